@@ -10,6 +10,9 @@ claims:
   two-stopped:
     - { cell: steps/etcd-and-raft.ts, whatIf: Stop two members, holds: ['etcdserver: request timed out', Not stored] }
     - { source: server/config/config.go, function: ServerConfig.ReqTimeout, project: etcd }
+  steps-down:
+    - { cell: steps/etcd-and-raft.ts, whatIf: Stop two members, holds: pre-candidate }
+    - { source: raft/raft.go, function: stepLeader, project: etcd }
   only-key:
     - { recording: story/nginx.json, at: setup.flags, holds: '--etcd-servers=http://127.0.0.1:2379' }
   majority:

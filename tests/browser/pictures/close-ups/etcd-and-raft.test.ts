@@ -20,6 +20,20 @@ test('nothing is ticked until a majority has the Pod, even if the error comes fi
   expect(stops.filter((stop) => at(stop).html.includes('<g data-tone="good"'))).toEqual(['Majority']);
 });
 
+test('a third disk that gets the Pod isn’t ticked, because two are a majority', async () => {
+  const [threeDisks, twoDisks] = [await play(closeUp), await play(closeUp, { stopped: ['etcd-3'] })];
+  const ticks = /<g data-tone="good"/g;
+  expect(threeDisks.at('Copy').caption).toContain('2 members save them');
+  expect(threeDisks.at('Majority').html.match(ticks)).toEqual(twoDisks.at('Majority').html.match(ticks));
+});
+
+test('a leader without a majority steps down, and is elected again when a member is back', async () => {
+  const { at } = await play(closeUp, { stopped: two, backAfter: 10 });
+  expect(at('Copy').text).toContain('etcd-1, leader');
+  expect(at('Answer').text).not.toContain(', leader');
+  expect(at('Majority').text).toContain('etcd-1, leader');
+});
+
 test('the headline run has one member', async () => {
   expect(draw(closeUp, await runWith('')).facts).toMatchObject({
     members: [{ name: 'etcd-1', savedAt: 3000 }],

@@ -9,9 +9,9 @@ import { ErrorBox, PassOrFail, Tag } from '../../kit/basic-shapes.tsx';
 import { ApiServer, DISKS_ROOF, Disks, POD_BARS } from '../../kit/components.tsx';
 import { At, pointAlong, pointOnArc, type Spot, slot, Wire } from '../../kit/place.tsx';
 import { LINE_HEIGHT, Text, widthOf, wrapText } from '../../kit/text.tsx';
-import type { EtcdMemberFacts, Facts } from './facts.ts';
+import { type EtcdMemberFacts, type Facts, leaderAt, votersWithCopy } from './facts.ts';
 import { savingStopOf } from './stops.tsx';
-import { Tally, WAIT_FRACTION } from './tally.tsx';
+import { elapsedAt, Tally, WAIT_FRACTION } from './tally.tsx';
 
 const GROUND = 216;
 const SERVER: Spot = [44, 72];
@@ -60,7 +60,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
             ),
         )}
       <At spot={pointAlong([door, from], sent)} opacity={1 - 0.7 * progress('Lost')}>
-        <Entry progress={progress} isCopy={false} />
+        <Entry holder={leader} facts={facts} progress={progress} isCopy={false} />
       </At>
       {answer && (
         <At
@@ -81,12 +81,12 @@ interface MemberProps extends DrawingProps<Facts> {
   readonly member: EtcdMemberFacts;
 }
 
-function Machine({ member, size, facts, progress }: MemberProps & { size: number }): ComponentChildren {
+function Machine({ member, size, facts, time, progress }: MemberProps & { size: number }): ComponentChildren {
   const { name, isStopped, backAt } = member;
   const isBack = backAt !== undefined && progress(savingStopOf(member, facts)) > WAIT_FRACTION;
   const later = progress('Later') > 0.5 ? facts.afterward : undefined;
   const isOff = (isStopped && !isBack) || later?.stopped.includes(name);
-  const isLeader = name === (later ?? facts).leader;
+  const isLeader = name === (later ? later.leader : leaderAt(facts, elapsedAt(facts, time)));
   const state = isOff ? 'down' : isLeader && 'leader';
   return (
     <>
@@ -104,18 +104,26 @@ function Machine({ member, size, facts, progress }: MemberProps & { size: number
   );
 }
 
-/** Draws the Pod as an entry in a member's log, with a check mark once a majority has saved it. */
-const Entry = ({
-  progress,
-  isCopy,
-}: Pick<MemberProps, 'progress'> & { isCopy: boolean }): ComponentChildren => (
-  <>
-    <Document bars={POD_BARS} isCopy={isCopy} />
-    <At spot={[18, -10]}>
-      <PassOrFail isGood shown={between(progress('Majority'), 0.3, 1)} />
-    </At>
-  </>
-);
+interface EntryProps extends Pick<MemberProps, 'facts' | 'progress'> {
+  /** The name of the member whose log has the entry. */
+  readonly holder: string | undefined;
+  readonly isCopy: boolean;
+}
+
+/** Draws the Pod as an entry in a member's log. The first entries to make up a majority get a check mark. */
+function Entry({ holder, facts, progress, isCopy }: EntryProps): ComponentChildren {
+  const quorum = votersWithCopy(facts).slice(0, facts.majority);
+  return (
+    <>
+      <Document bars={POD_BARS} isCopy={isCopy} />
+      {quorum.some(({ name }) => name === holder) && (
+        <At spot={[18, -10]}>
+          <PassOrFail isGood shown={between(progress('Majority'), 0.3, 1)} />
+        </At>
+      )}
+    </>
+  );
+}
 
 /** A copy flies from the leader to another member, and leaves a dotted arc. If it isn't saved, it falls. */
 function FlyingCopy({
@@ -164,7 +172,7 @@ function FlyingCopy({
         scale={mix(1, 1.1, pulse(arrived))}
         opacity={arrived > 0 ? 1 - 0.7 * progress('Lost') : 0}
       >
-        <Entry progress={progress} isCopy={arrived < 1} />
+        <Entry holder={member.name} facts={facts} progress={progress} isCopy={arrived < 1} />
       </At>
     </g>
   );

@@ -30,12 +30,21 @@ export interface EtcdMemberFacts {
   readonly hasLostIt: boolean;
 }
 
+/** A leader has stepped down, or a member has won an election. */
+interface LeaderChange {
+  readonly at: number;
+  /** Undefined while etcd has no leader. */
+  readonly leader: string | undefined;
+}
+
 export interface Facts {
   readonly pod: string;
   readonly members: readonly EtcdMemberFacts[];
   readonly majority: number;
   /** The member that put the Pod into the log. */
   readonly leader?: string;
+  /** Each change of leader after the Pod was put into the log. */
+  readonly leaderChanges: readonly LeaderChange[];
   /** Whether the request got stuck reading the LimitRanges, before it could write the Pod. */
   readonly isStuckInRead: boolean;
   readonly storedAt?: number;
@@ -59,6 +68,10 @@ export const votersWithCopy = ({ members }: Facts): EtcdMemberFacts[] =>
   members
     .filter(({ savedAt, isLearner }) => savedAt !== undefined && !isLearner)
     .sort((a, b) => (a.savedAt ?? 0) - (b.savedAt ?? 0));
+
+/** Returns the member that leads at a time, in microseconds since the API server first called etcd. */
+export const leaderAt = (facts: Facts, micros: number): string | undefined =>
+  (facts.leaderChanges.findLast(({ at }) => at <= micros) ?? facts).leader;
 
 function readRequest(run: Run, pod: string, request: number): Facts | undefined {
   const events = ofRequest(run, request);
@@ -98,6 +111,7 @@ function readRequest(run: Run, pod: string, request: number): Facts | undefined 
     members: [{ ...alone, savedAt: common.storedAt ?? 0 }],
     majority: 1,
     leader: name,
+    leaderChanges: [],
   };
 }
 
@@ -128,15 +142,21 @@ function readMembers(
   first: TraceEvent,
   call: TraceEvent<'etcd.requested'>,
   put: TraceEvent | undefined,
-): Pick<Facts, 'members' | 'majority' | 'leader'> {
+): Pick<Facts, 'members' | 'majority' | 'leader' | 'leaderChanges'> {
   const states = ofKind(run.events, 'raft.state');
   const before = new Map<string, MemberState>();
+  const latest = new Map<string, MemberState>();
+  const leaderChanges: LeaderChange[] = [];
   const backAt = new Map<string, number>();
   const savedAt = new Map<string, number>();
   let progress: TrackedEtcdCall = { ...call.data, disks: [] };
   let leader: string | undefined;
   for (const { id, at, data } of states) {
     const { name, role, synced, committed } = data;
+    const previousLeader = leaderOf(latest);
+    latest.set(name, data);
+    if (leader && leaderOf(latest) !== previousLeader)
+      leaderChanges.push({ at: at - first.at, leader: leaderOf(latest) });
     if (id < first.id) {
       before.set(name, data);
       continue;
@@ -165,7 +185,7 @@ function readMembers(
       ...(back !== undefined && { backAt: back }),
     };
   });
-  return { members, majority: majorityOf(voters.length), ...(leader && { leader }) };
+  return { members, majority: majorityOf(voters.length), leaderChanges, ...(leader && { leader }) };
 }
 
 /** The run's Pods, without those that only had a dry run. */

@@ -22,12 +22,18 @@ const RADIUS = 24;
 /** Possible durations of one turn of the timer. The shortest one that covers the whole run is used. */
 const DIAL_MICROS = [15e6, 60e6];
 
+const stopTimesOf = (facts: Facts): number[] =>
+  stops(facts).flatMap(({ at, isMissed }) => (isMissed ? [] : at));
+
+/** Returns the microseconds that the timer shows at a time in the animation. */
+export const elapsedAt = (facts: Facts, time: number): number =>
+  track(time, stopTimesOf(facts), 0, WAIT_FRACTION);
+
 /** Draws the disk count and the timer, centered on the origin. */
 export function Tally({ facts, time, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const { majority, answer } = facts;
-  const times = stops(facts).flatMap(({ at, isMissed }) => (isMissed ? [] : at));
-  const now = track(time, times, 0, WAIT_FRACTION);
-  const longest = Math.max(...times);
+  const now = elapsedAt(facts, time);
+  const longest = Math.max(...stopTimesOf(facts));
   const turns = now / (DIAL_MICROS.find((each) => each >= longest) ?? longest);
   const saved = votersWithCopy(facts).filter(
     (member) => progress(savingStopOf(member, facts)) > 0.85 && !(member.hasLostIt && progress('Lost') > 0.5),
