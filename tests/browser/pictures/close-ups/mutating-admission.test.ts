@@ -26,6 +26,10 @@ test('a sidecar gets its token in the second round', async () => {
   expect(at('Round 2').text).toMatch(/- name: log .*mountPath/);
 });
 
+test('the first stop shows the image, which the lesson is about to swap', async () => {
+  expect((await play(closeUp)).at('Sent').text).toContain('image: nginx');
+});
+
 test('each stop shows the Pod as it was then', async () => {
   const { at, stops, hint } = await play(
     closeUp,

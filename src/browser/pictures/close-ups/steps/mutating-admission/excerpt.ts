@@ -67,7 +67,7 @@ export function selectExcerpt(
   const rank = (line: TrackedLine): number => {
     const { tokenOf, text, tone } = line;
     if (text.endsWith(':')) return 3;
-    if (tone !== 'reader') return tokenOf ? 1 : 2;
+    if (tone !== 'reader') return tokenOf || evidence.includes(line) ? 1 : 2;
     // Prefer lines in `spec` to those in `metadata`, because what the Pod runs matters more than a label.
     return (
       (lines.indexOf(line) < spec ? 0.5 : 0) - wordsIn(text).filter((word) => mentioned.has(word)).length
