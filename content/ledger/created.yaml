@@ -1,6 +1,9 @@
 claims:
   phase-pending:
     - { source: pkg/registry/core/pod/strategy.go, function: podStrategy.PrepareForCreate }
+  status-column:
+    - { source: pkg/printers/internalversion/printers.go, function: printPod }
+    - { source: pkg/kubelet/kubelet_pods.go, function: getPhase }
   port-forward:
     - { source: staging/src/k8s.io/client-go/tools/portforward/portforward.go, function: PortForwarder.ForwardPorts }
   two-words:

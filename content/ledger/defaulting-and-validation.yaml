@@ -47,5 +47,5 @@ waived:
     - The API server only fills in fields
     - If you switch a running Pod
   direction:
-    - So you write the request yourself
+    - So you write the test Pod's request
     - With --dry-run=server

@@ -14,14 +14,14 @@ test('the book’s run has the times of the headline run', async () => {
     ['process', 90],
   ]);
   expect(draw(closeUp, await runWith('')).facts.phases).toEqual(facts.phases);
-  expect(caption).toBe('In the next steps, containerd builds the rest, and nginx will start after 992 ms.');
+  expect(caption).toBe('Next, containerd builds the rest, and nginx will start after 992 ms on the node.');
   expect(closeUp.reason?.(facts)).toEqual(['The longest part, 341 ms, is the wait for the token’s volume.']);
 });
 
 test('it ends with only the volume done, and says how long each request will take', async () => {
   const { stops, text, html } = await play(closeUp);
   expect(stops).toEqual(['Watch', 'Pod', 'Volumes', 'Requests']);
-  expect(text).toMatch(/RunPodSandbox \+229 ms .* StartContainer \+90 ms 341 ms so far/);
+  expect(text).toMatch(/RunPodSandbox \+229 ms .* StartContainer \+90 ms 341 ms on the node/);
   expect(/<svg viewBox="0 0 540 .*?<\/svg>/s.exec(html)?.[0].match(/data-tone="good"/g)).toHaveLength(1);
 });
 

@@ -32,7 +32,7 @@ export function stops(facts: Facts): Stop[] {
   return [
     {
       name: 'Start',
-      caption: `kubectl is connected, and hasn’t sent anything yet. Its cache is ${isCached ? 'full' : 'empty'}.`,
+      caption: `Back before its first request, kubectl is connected. Its cache is ${isCached ? 'full' : 'empty'}.`,
       shows: isCached,
     },
     ...groupIntoRounds(facts).flatMap((round) => {

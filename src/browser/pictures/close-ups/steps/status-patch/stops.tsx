@@ -126,7 +126,7 @@ export function reportStops(facts: Facts): StopWithBeats<StatusBeat>[] {
     {
       name: 'kubectl',
       last: beatsOfKind(beats, 'read')[0],
-      caption: 'kubectl gets the stored Pod from the API server, and prints its status.',
+      caption: 'kubectl gets the stored Pod from the API server, and prints READY and STATUS.',
     },
     { name: 'Requests', last: beats.at(-1), caption: describeOutcome(facts) },
   ]);

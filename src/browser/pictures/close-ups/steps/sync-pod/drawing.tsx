@@ -187,7 +187,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
             color="var(--ink)"
             size={15}
             isBold
-          >{`${formatMillis(Math.round(elapsed))} so far`}</Text>
+          >{`${formatMillis(Math.round(elapsed))} on the node`}</Text>
         </At>
       )}
       {error && (

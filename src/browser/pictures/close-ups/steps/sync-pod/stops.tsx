@@ -97,8 +97,8 @@ function describeOutcome({ phases, containers, unusedClaim }: Facts): ComponentC
   const who = containers.length === 1 ? containers[0]?.name : 'the Pod';
   return (
     <>
-      In the next steps, <Name tone="runtime">containerd</Name> builds the rest, and {who} will start after{' '}
-      {formatMillis(totalMillis(phases))}.
+      Next, <Name tone="runtime">containerd</Name> builds the rest, and {who} will start after{' '}
+      {formatMillis(totalMillis(phases))} on the node.
     </>
   );
 }
