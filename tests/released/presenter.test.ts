@@ -1,7 +1,7 @@
 /** What the presenter of 3dcb6a8f saved in the middle of a class, during a task of an edited agenda. */
 import { signal } from '@preact/signals';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { agendaKey } from '../../src/browser/state/saved-work/agendas.ts';
+import { agendaKey, SHOW_ITEM } from '../../src/browser/state/saved-work/agendas.ts';
 import { Draft } from '../../src/browser/state/saved-work/draft.ts';
 import { bookCatalog } from '../../src/build/book/catalog.ts';
 import { EditableAgenda } from '../../src/workshop/presenter/editable-agenda.ts';
@@ -82,3 +82,19 @@ test('the presenter resumes at the task, with its hints and its clock', { tags: 
   // The task has 12 minutes, and the instructor added 2.
   expect(secondsLeft(show.state, show.row, oneMinuteLater)).toBe(13 * 60);
 });
+
+test.each([
+  { row: 2, part: 1, slide: { kind: 'votes', question: { id: 'created' } } },
+  { row: 7, part: 0, slide: { kind: 'task', task: { id: 'contest' } } },
+  { row: 10, part: 0, slide: { kind: 'question', question: { id: 'same-address' } } },
+  { row: 11, part: 1, slide: { kind: 'ranking', isFinale: true } },
+])(
+  'row $row of the unedited default agenda resumes at the same slide',
+  { tags: ['slow'] },
+  async ({ row, part, slide }) => {
+    Object.assign(localStorage, recorded.localStorage);
+    const saved = JSON.parse(localStorage.getItem(SHOW_ITEM) ?? '');
+    localStorage.setItem(SHOW_ITEM, JSON.stringify({ ...saved, edited: {}, row, part }));
+    expect((await openShow()).slide).toMatchObject(slide);
+  },
+);

@@ -5,28 +5,25 @@
 import { shortHash } from '../../browser/base/dom/short-hash.ts';
 import { commonSubsequence } from '../../engine/trace/common-subsequence.ts';
 import type { AgendaRow } from './agenda.ts';
+import { CUSTOM_ID_PREFIX } from './questions.ts';
 import type { Slide } from './slides.ts';
 
-/** Names the part of the book that a row covers. Returns undefined if the instructor wrote its content. */
-function bookSubjectOf(row: AgendaRow): string | undefined {
-  switch (row.kind) {
-    case 'join':
-    case 'story':
-    case 'finale':
-    case 'end':
-      return row.kind;
-    case 'step':
-      return `step ${row.step.id}`;
-    case 'question':
-      return `question ${row.question.id}`;
-    case 'task':
-      return `task ${row.task.id}`;
-    default:
-      return undefined;
-  }
+/** Names what a row covers. Unlike a key, the name can be the same for several rows. */
+function subjectOf(row: AgendaRow): string {
+  if ('step' in row) return `${row.kind} ${row.step.id}`;
+  if ('question' in row) return `${row.kind} ${row.question.id}`;
+  if ('task' in row) return `${row.kind} ${row.task.id}`;
+  return isTextSlide(row) ? `${row.kind} ${shortHash(row.title)}` : row.kind;
 }
 
-const subjectOf = (row: AgendaRow): string => bookSubjectOf(row) ?? `${row.kind} ${shortHash(row.title)}`;
+const isTextSlide = ({ kind }: AgendaRow): boolean => kind === 'say' || kind === 'markdown';
+
+const isCustomQuestion = (row: AgendaRow): boolean =>
+  row.kind === 'question' && row.question.id.startsWith(CUSTOM_ID_PREFIX);
+
+/** Whether rewording could turn one row into the other. That's never true for the book's own content. */
+const isRewordable = (...rows: [AgendaRow, AgendaRow]): boolean =>
+  rows.every(isTextSlide) || rows.every(isCustomQuestion);
 
 /** Makes names unique by numbering their repeats: `a`, `b`, `a #2`. */
 function numberRepeats(names: readonly string[]): string[] {
@@ -80,7 +77,7 @@ export function matchRows(before: readonly AgendaRow[], after: readonly AgendaRo
   let nextIndex = 0;
   for (const old of before) {
     const candidate = after[nextIndex];
-    if (candidate && !bookSubjectOf(old) && !bookSubjectOf(candidate)) match(old, candidate);
+    if (candidate && isRewordable(old, candidate)) match(old, candidate);
     const edited = matches.get(old.key);
     if (edited) nextIndex = after.indexOf(edited) + 1;
   }

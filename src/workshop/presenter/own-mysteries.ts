@@ -1,6 +1,8 @@
 /** Adds the instructor's own mysteries to the book's catalog, so that an agenda can name them. */
 import { progressKey } from '../../explain/mystery-keys.ts';
+import type { Agenda } from '../agenda/agenda.ts';
 import type { Catalog, CatalogTask } from '../agenda/catalog.ts';
+import { parseAgenda } from '../agenda/parse.ts';
 import type { ClassMystery } from '../protocol/contents.ts';
 
 type NamedMystery = Pick<ClassMystery, 'id' | 'title'>;
@@ -30,4 +32,10 @@ export function withMysteriesNamedIn(text: string, catalog: Catalog): Catalog {
     catalog,
     [...ids].map((id) => ({ id, title: `The mystery “${id}”` })),
   );
+}
+
+/** Parses an agenda that was valid when it was saved. Returns undefined if it no longer is. */
+export function parseSavedAgenda(text: string, catalog: Catalog): Agenda | undefined {
+  const parsed = parseAgenda(text, withMysteriesNamedIn(text, catalog));
+  return 'agenda' in parsed ? parsed.agenda : undefined;
 }

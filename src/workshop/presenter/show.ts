@@ -6,11 +6,10 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Agenda, AgendaRow } from '../agenda/agenda.ts';
 import { paginateAnswer } from '../agenda/answer-pages.ts';
 import { type BookAgenda, type Catalog, type CatalogTask, CONTEST_TASK_ID } from '../agenda/catalog.ts';
-import { parseAgenda } from '../agenda/parse.ts';
 import { taskOf } from '../agenda/slide-task.ts';
 import { buildSlides, type Slide, type SlidePosition } from '../agenda/slides.ts';
 import type { SlideOverlay } from '../slides/slide-props.ts';
-import { withMysteriesNamedIn } from './own-mysteries.ts';
+import { parseSavedAgenda } from './own-mysteries.ts';
 import { DELETED_ROW_KEY, findSlideIndex, followEdit, slideKeysOfRow, withDeletedRow } from './position.ts';
 import { enterRow, withClockToggled, withMinutesAdded } from './schedule.ts';
 import type { SharedState } from './shared-state.ts';
@@ -198,11 +197,9 @@ export class Slideshow {
     this.#store.change((state) => update({ ...state, row: this.row.key }));
   }
 
-  /** Parses a text that was valid when it was saved. Falls back to the built-in agenda if it no longer is. */
+  /** Parses a saved text, and falls back to the built-in agenda if that text is invalid. */
   #parse(text: string): Agenda {
     const catalog = this.catalog.value;
-    const saved = parseAgenda(text, withMysteriesNamedIn(text, catalog));
-    const parsed = 'agenda' in saved ? saved : parseAgenda(this.file.text, catalog);
-    return (parsed as { agenda: Agenda }).agenda;
+    return parseSavedAgenda(text, catalog) ?? (parseSavedAgenda(this.file.text, catalog) as Agenda);
   }
 }
