@@ -21,7 +21,7 @@ test.describe.configure({ mode: 'serial' });
 const startersBills = ['$77.25', '$23.58', '$26.03', '$27.63'];
 const endlessLoop = scoring('while (true) {}');
 const needsNode = "import { tmpdir } from 'node:os';\nconsole.log(tmpdir());";
-const ranked = [/^1Sam.*the book’s solution/, /^2<b>Ada<\/b>/, /^The default scheduler/];
+const ranked = [/^1<b>Ada<\/b>/, /^The default scheduler/, /^Sam.*the book’s solution/];
 
 let room: Room;
 let workshop: UnpackedWorkshop;
@@ -65,8 +65,8 @@ async function join(name: string, path: string, viewport = desktop): Promise<Pag
 
 async function submit(page: Page, text?: string): Promise<void> {
   if (text) await rewrite(cardOf(page), () => text);
-  await press(page, 'Show the instructor');
-  await expect(cardOf(page)).toContainText('Your instructor has this version');
+  await press(page, 'Enter the contest');
+  await expect(cardOf(page)).toContainText('Entered.');
 }
 
 async function csv(): Promise<string> {
@@ -190,7 +190,7 @@ test('axe finds nothing in the rankings, and the class view fits a phone', async
 
 test('the finale outlasts a newer plugin and a crash of the server', async () => {
   const finale = await csv();
-  expect(finale).toMatch(/,<b>Ada<\/b>,.*,finale,2,74\.03,/);
+  expect(finale).toMatch(/,<b>Ada<\/b>,.*,finale,1,74\.03,/);
   await submit(sam, needsNode);
   await expect(view.getByText('The room has sent 1 newer plugin')).toBeVisible();
   await room.crash();

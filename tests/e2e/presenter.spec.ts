@@ -90,7 +90,7 @@ test('Page Down takes the room through the default agenda, from joining to the e
     await rewrite(card, (text) => text.replace(/metadata.labels = .*/, 'spec.nothing.here = 1;'));
     await run(card);
     await expect(column()).toContainText('1 has an error');
-    await press('Show the instructor');
+    await press('Ask for help');
     await expect(column()).toContainText('1 asked for help');
     expect(await violations(presenter)).toEqual([]);
     await expect(slide()).not.toContainText(/Ada|let its authors explain|initContainers/);
@@ -108,7 +108,7 @@ test('Page Down takes the room through the default agenda, from joining to the e
       text.replace(/(score\(pod, node.*\{)/, '$1 return node.pods.length > 0 ? 100 : 0;'),
     );
     await run(card);
-    await press('Show the instructor');
+    await press('Enter the contest');
     await expect(column()).toContainText('1 of 1 has sent a plugin');
     await pageDownTo('Run a practice ranking');
     await expect(slide().getByRole('row', { name: /Ada/ })).toContainText('$59.00');

@@ -251,7 +251,7 @@ test('a class hands out a cluster, checks a challenge, and projects what’s sen
     await ana.goto(server.url + SCHEDULER);
     await press(ana, 'Join');
     await expect(ana.getByRole('form', { name: 'Join the class' })).toBeHidden();
-    await ana.locator('.exercise').getByRole('button', { name: 'Show the instructor' }).click();
+    await ana.locator('.exercise').getByRole('button', { name: 'Ask for help' }).click();
     await expect(ana.getByText('Sent. Your instructor')).toBeVisible();
     await ana.getByRole('button', { name: 'Open', exact: true }).click();
     await expect(ana.getByText('These are your instructor’s files')).toBeVisible();
@@ -264,7 +264,7 @@ test('a class hands out a cluster, checks a challenge, and projects what’s sen
     await expect(ana.locator('.challenge-sheet header')).toContainText(/Solved.*step\s13/);
     await press(ana, 'Back to your commands');
     await expect(ana.locator('.command')).toHaveCount(2);
-    await press(ana, 'Show the instructor');
+    await press(ana, 'Offer my answer');
     await expect(ana.getByText('Sent. Your instructor')).toBeVisible();
 
     await page.goto(`${server.url}class/#results`);

@@ -31,7 +31,7 @@ rows:
       optional: true,
       notes: This one is for pairs that finish early.,
     }
-  - say: Press “Show the instructor”, and let's compare designs.
+  - say: Press “Offer my answer”, and let's compare designs.
     title: Compare designs
     minutes: 6
     notes: >-

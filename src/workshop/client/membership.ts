@@ -4,7 +4,7 @@
  */
 import { computed, type Signal, signal } from '@preact/signals';
 import type { Progress } from '../../browser/state/saved-work/progress.ts';
-import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
+import type { SubmissionDetails } from '../protocol/shared-code.ts';
 import { readErrorMessage, sendClassRequest } from './class-api.ts';
 import { pageLesson } from './lesson.ts';
 import { loadMember, MEMBER_STORAGE_KEY, type Member } from './saved-member.ts';
@@ -71,8 +71,8 @@ export class Membership {
    * Sends a card's files and their verdict to the instructor. Never retries, because code must only leave
    * this computer when the reader clicks.
    */
-  async submit(cell: string, text: string, verdict: TaskVerdict): Promise<Response | undefined> {
-    const response = await this.#request('POST', 'submissions', { cell, text, ...verdict });
+  async submit(cell: string, text: string, details: SubmissionDetails): Promise<Response | undefined> {
+    const response = await this.#request('POST', 'submissions', { cell, text, ...details });
     if (response?.status === 401) this.#setMember(undefined);
     return response;
   }

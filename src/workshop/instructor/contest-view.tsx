@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { formatCount } from '../../browser/base/words/format-count.ts';
 import { BILL_RULES, formatDollars } from '../participant/bill-text.ts';
 import { contestClusters } from '../participant/contest.ts';
-import { rankedVerdict, totalOf } from '../protocol/bill.ts';
+import { totalOf } from '../protocol/bill.ts';
 import type { ContestRound } from '../protocol/saved-ranking.ts';
 import type { Submission } from '../protocol/shared-code.ts';
 import { BillBar, BillLegend, fullBarAmount } from './bill-bar.tsx';
@@ -117,17 +117,7 @@ function RankingTable({
                 {bills[at] && formatDollars(totalOf(bills[at]))}
               </td>
             ))}
-            <td>
-              {submission && (
-                <CodeLinks
-                  instructor={instructor}
-                  card={card}
-                  submission={
-                    bill ? { ...submission, verdict: rankedVerdict(submission.verdict, bills) } : submission
-                  }
-                />
-              )}
-            </td>
+            <td>{submission && <CodeLinks instructor={instructor} card={card} submission={submission} />}</td>
           </tr>
         ))}
       </tbody>

@@ -164,13 +164,17 @@ export class Instructor {
     this.#saving = saving;
   }
 
-  async openSubmission({ id, cell, name, verdict }: Submission): Promise<void> {
+  async openSubmission({ id, cell, name, verdict, isOutdated }: Submission): Promise<void> {
     const sent = await getJson<WithText<Submission>>(`submissions/${id}`, this.#key);
     const firstFile = cell === YOUR_CLUSTER.key ? YOUR_CLUSTER.firstFile : cell;
     this.openedSubmission.value =
       'error' in sent
         ? { title: name, note: sent.error, files: {} }
-        : { title: name, note: verdict, files: programOfText(sent.text, firstFile.split('/').at(-1)).files };
+        : {
+            title: isOutdated ? `${name} (outdated)` : name,
+            note: verdict,
+            files: programOfText(sent.text, firstFile.split('/').at(-1)).files,
+          };
   }
 
   /** Fetches a handout's text. Resolves to undefined if the request fails. */

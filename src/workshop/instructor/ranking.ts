@@ -23,12 +23,13 @@ import {
   ERROR_CHARS_MAX,
   NO_RANKINGS,
   placeOf,
+  rankedVerdict,
   type SavedRanking,
   type SavedRankings,
   withPlaces,
 } from '../protocol/saved-ranking.ts';
 import type { Submission } from '../protocol/shared-code.ts';
-import { isBooksSolution } from './books-solution.ts';
+import { hasBooksBills, isBooksSolution } from './books-solution.ts';
 import { withRenamedNodes } from './renamed-nodes.ts';
 
 export interface RankingOptions {
@@ -63,9 +64,7 @@ interface Baseline {
 /** Sets up a round and resolves to its baseline, or to undefined if the round can't begin. */
 type BeginRound = (stop: AbortSignal) => Promise<Baseline | undefined>;
 
-/**
- * A row of the ranking table. Only plugins with a bill have a `place`, and the default scheduler has none.
- */
+/** A row of the ranking table. The default scheduler, copies and plugins without a bill have no `place`. */
 export interface RankingRow extends EntryResult {
   /** The submitted plugin. Undefined in the default scheduler's row. */
   readonly submission?: Submission;
@@ -141,12 +140,14 @@ export class Ranking {
     return cluster === contestCluster(undefined, original) ? undefined : cluster;
   }
 
-  /** Builds the table's rows, with the lowest bill first. Rows without a bill come last. */
+  /** Builds the table's rows, with the lowest bill first. Copies and rows without a bill come last. */
   buildRows(submissions: readonly Submission[]): RankingRow[] {
     const { round, results } = this.#shownRanking;
     const entries = submissions.map((submission): RankingRow => {
       const isRunning = this.#runningIds.value.includes(submission.id);
-      return isRunning ? { submission, isRunning } : { submission, ...results[submission.id] };
+      if (isRunning) return { submission, isRunning };
+      const result = results[submission.id] ?? {};
+      return { ...result, submission: { ...submission, verdict: rankedVerdict(submission.verdict, result) } };
     });
     const all = [round ? { bills: round.bills } : {}, ...entries] as RankingRow[];
     const billed = all.flatMap(({ bills, ...row }) =>
@@ -155,11 +156,13 @@ export class Ranking {
             ...row,
             bills,
             bill: sumOfBills(bills),
-            ...(row.submission && { place: row.place ?? placeOf(bills, entries) }),
+            ...(row.submission && { place: row.place ?? placeOf({ ...row, bills }, entries) }),
           }
         : [],
     );
-    return [...billed.sort((a, b) => totalOf(a.bill) - totalOf(b.bill)), ...all.filter((row) => !row.bills)];
+    const isUnplaced = ({ submission, place }: RankingRow): boolean => submission !== undefined && !place;
+    billed.sort((a, b) => Number(isUnplaced(a)) - Number(isUnplaced(b)) || totalOf(a.bill) - totalOf(b.bill));
+    return [...billed, ...all.filter((row) => !row.bills)];
   }
 
   /** Runs the submissions that have no bill yet, or all of them if the clusters or the days have changed. */
@@ -302,7 +305,7 @@ export class Ranking {
         };
       bills.push(bill);
     }
-    const isBooks = isBooksSolution(codeIn(submission.text), this.#options.solutions);
+    const isBooks = hasBooksBills(bills) || isBooksSolution(codeIn(submission.text), this.#options.solutions);
     const isUnrepeatable = results.some((result) => 'days' in result && result.repeats === false);
     return { bills, ...(isBooks && { isBooksSolution: true }), ...(isUnrepeatable && { isUnrepeatable }) };
   }

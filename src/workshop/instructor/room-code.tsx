@@ -3,7 +3,6 @@ import type { VNode } from 'preact';
 import { formatCount } from '../../browser/base/words/format-count.ts';
 import { pageLesson } from '../client/lesson.ts';
 import { CONTEST_CELL, selectContestEntries } from '../participant/contest.ts';
-import { rankedVerdict } from '../protocol/bill.ts';
 import type { Submission } from '../protocol/shared-code.ts';
 import { CodeLinks, type InstructorCardProps } from './code-links.tsx';
 import { ContestView } from './contest-view.tsx';
@@ -19,13 +18,11 @@ export function RoomCode({
   const entries = selectContestEntries(submissions);
   const sentFor = (key: string): Submission[] =>
     key === CONTEST_CELL
-      ? entries
+      ? submissions.filter((each) => each.cell === key || entries.includes(each))
       : submissions.filter((each) => each.cell === key && !entries.includes(each));
   const rows = instructor.contestRows;
-  const withRankedVerdict = (sent: Submission): Submission => {
-    const bills = rows.find(({ submission }) => submission?.id === sent.id)?.bills;
-    return bills ? { ...sent, verdict: rankedVerdict(sent.verdict, bills) } : sent;
-  };
+  const withRankedVerdict = (sent: Submission): Submission =>
+    rows.find(({ submission }) => submission?.id === sent.id)?.submission ?? sent;
   // Reverse the book's order, so that the card that the class reached last is at the top.
   const cards = plan.cards
     .toReversed()
@@ -36,15 +33,15 @@ export function RoomCode({
       <h2>The room’s code</h2>
       {cards.length === 0 && (
         <p class="explanation">
-          When participants press <b>Show the instructor</b> below a program, it appears here. To give them
-          yours, open its page in this browser, and press <b>Hand to the room</b>.
+          When participants ask for help, offer an answer or enter the contest, their code appears here. To
+          give them yours, open its page in this browser, and press <b>Hand to the room</b>.
         </p>
       )}
       {cards.map(({ card, sent }) => (
         <section key={card.cell} aria-label={card.title}>
           <h3>{card.title}</h3>
-          {card.cell === CONTEST_CELL && (
-            <ContestView instructor={instructor} card={card} submissions={sent} />
+          {card.cell === CONTEST_CELL && entries.length > 0 && (
+            <ContestView instructor={instructor} card={card} submissions={entries} />
           )}
           {groupByVerdict(sent.map(withRankedVerdict), participants).map((group) => (
             <Senders key={group.verdict} instructor={instructor} card={card} {...group} />
@@ -74,17 +71,14 @@ function Senders({
   isSolved,
   submissions,
 }: InstructorCardProps & VerdictGroup): VNode {
+  const isRanked = card.cell === CONTEST_CELL && submissions.every(({ purpose }) => purpose !== 'help');
   return (
-    <div
-      class="verdict"
-      data-solved={isSolved || undefined}
-      data-contest={card.cell === CONTEST_CELL || undefined}
-    >
+    <div class="verdict" data-solved={isSolved || undefined} data-contest={isRanked || undefined}>
       <p>
         <b>{formatCount(submissions.length, 'participant')}</b>
         {verdict && `: ${verdict}`}
       </p>
-      {card.cell === CONTEST_CELL ? (
+      {isRanked ? (
         // Only list the names, because the ranking table already links to the code.
         <p class="note">{submissions.map(({ name }) => name).join(', ')}</p>
       ) : (

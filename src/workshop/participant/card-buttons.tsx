@@ -1,4 +1,4 @@
-/** What a class adds to each card: "Show the instructor" for participants, and "Hand to the room" for the instructor. */
+/** The buttons that a class adds to each card, which send its code to the instructor or to the room. */
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
@@ -9,7 +9,7 @@ import { readErrorMessage, sendClassRequest } from '../client/class-api.ts';
 import { loadInstructorKey } from '../client/instructor-key.ts';
 import { pageLesson } from '../client/lesson.ts';
 import type { Membership } from '../client/membership.ts';
-import { checkTextSize } from '../protocol/shared-code.ts';
+import { checkTextSize, type SubmissionPurpose } from '../protocol/shared-code.ts';
 import { openHandout } from './handouts.tsx';
 import type { Practice } from './practice.ts';
 import { selectFilesToSend } from './sent-files.ts';
@@ -39,30 +39,45 @@ const latestVerdicts = new WeakMap<Cell, Promise<unknown>>();
 export function ParticipantButtons({ cell, ownRun, practice, membership }: ParticipantProps): VNode {
   const { key } = cell.source;
   const handout = pageLesson().value?.handouts.find((each) => each.cell === key);
-  const send: Send = async (fullText, onSending) => {
-    if (!membership.member.peek()) {
-      membership.hasDeclined.value = false;
-      return 'Join the class first, and then press this again.';
-    }
-    const { text, tooLarge } = selectFilesToSend(key, fullText);
-    const except = tooLarge.map((name) => ` ${name} was too large, so they’ll use their own.`).join('');
-    return (
-      checkTextSize('submissions', text) ??
-      shareCard({ way: 'submission', source: cell.source, text }, async (cleared) => {
-        onSending([]);
-        const pendingVerdict = computeVerdict(cell, fullText, ownRun, practice);
-        latestVerdicts.set(cell, pendingVerdict);
-        const response = await sendWithVerdict(
-          pendingVerdict,
-          (verdict) => membership.submit(key, cleared, verdict),
-          // Whether to resend with a late verdict. Never resend a contest entry, which may already be in a
-          // ranking.
-          (first) => first?.ok === true && !practice && latestVerdicts.get(cell) === pendingVerdict,
-        );
-        return describeOutcome(response, `Sent. Your instructor has this version.${except}`);
-      })
-    );
+  const createSender =
+    (purpose: SubmissionPurpose, confirmation: string): Send =>
+    async (fullText, onSending) => {
+      if (!membership.member.peek()) {
+        membership.hasDeclined.value = false;
+        return 'Join the class first, and then press this again.';
+      }
+      const { text, tooLarge } = selectFilesToSend(key, fullText);
+      const except = tooLarge.map((name) => ` ${name} was too large, so they’ll use their own.`).join('');
+      return (
+        checkTextSize('submissions', text) ??
+        shareCard({ way: 'submission', source: cell.source, text }, async (cleared) => {
+          onSending([]);
+          const pendingVerdict = computeVerdict(cell, fullText, ownRun, practice);
+          latestVerdicts.set(cell, pendingVerdict);
+          // Don't resend a contest entry, which may already be in a ranking, or code that has changed since.
+          const canResend = (): boolean =>
+            !(practice && purpose === 'answer') &&
+            latestVerdicts.get(cell) === pendingVerdict &&
+            cell.text.peek() === fullText;
+          const response = await sendWithVerdict(
+            pendingVerdict,
+            (verdict) => membership.submit(key, cleared, { ...verdict, purpose }),
+            (first) => first?.ok === true && canResend(),
+          );
+          return describeOutcome(response, confirmation + except);
+        })
+      );
+    };
+  const help = {
+    label: 'Ask for help',
+    send: createSender('help', 'Sent. Your instructor sees that you need help.'),
   };
+  const answer = practice
+    ? { label: 'Enter the contest', send: createSender('answer', 'Entered. If you improve it, enter again.') }
+    : {
+        label: 'Offer my answer',
+        send: createSender('answer', 'Sent. Your instructor may show it to the room.'),
+      };
   return (
     <>
       {handout && (
@@ -70,7 +85,7 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
           Open the handout
         </button>
       )}
-      <SendButton cell={cell} label="Show the instructor" send={send} />
+      <SendButtons cell={cell} actions={[help, answer]} />
     </>
   );
 }
@@ -93,7 +108,7 @@ export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
       );
     });
   };
-  return <SendButton cell={cell} label="Hand to the room" send={send} />;
+  return <SendButtons cell={cell} actions={[{ label: 'Hand to the room', send }]} />;
 }
 
 const describeOutcome = async (response: Response | undefined, success: string): Promise<string> =>
@@ -101,20 +116,20 @@ const describeOutcome = async (response: Response | undefined, success: string):
 
 interface SendProps {
   readonly cell: Cell;
-  readonly label: string;
-  readonly send: Send;
+  readonly actions: readonly { readonly label: string; readonly send: Send }[];
 }
 
-/** The outcome of the last click on the button. It's only shown while the card's text equals `text`. */
+/** The outcome of the last click on a button. It's only shown while the card's text equals `text`. */
 interface SendStatus {
   readonly text: string;
   readonly message: string;
-  readonly hasLeftOut?: boolean;
+  /** Asks again which files to send. Undefined unless some were left out. */
+  readonly chooseAgain?: (() => void) | undefined;
 }
 
-function SendButton({ cell, label, send }: SendProps): VNode {
+function SendButtons({ cell, actions }: SendProps): VNode {
   const [last, setLast] = useState<SendStatus>({ text: '', message: '' });
-  const press = async (asksAgain: boolean): Promise<void> => {
+  const press = async (send: Send, asksAgain: boolean): Promise<void> => {
     await cell.loadSavedDraft();
     const text = cell.text.peek();
     let hasLeftOut = false;
@@ -123,17 +138,19 @@ function SendButton({ cell, label, send }: SendProps): VNode {
       setLast({ text, message: 'Sending…' });
     };
     const message = (await send(text, onSending, asksAgain)) ?? 'Nothing was sent.';
-    setLast({ text, message, hasLeftOut });
+    setLast({ text, message, chooseAgain: hasLeftOut ? () => void press(send, true) : undefined });
   };
   const isCurrent = last.text === cell.text.value;
   return (
     <>
-      <button type="button" onClick={() => press(false)}>
-        {label}
-      </button>
+      {actions.map(({ label, send }) => (
+        <button key={label} type="button" onClick={() => press(send, false)}>
+          {label}
+        </button>
+      ))}
       <span role="status">{isCurrent && last.message}</span>
-      {isCurrent && last.hasLeftOut && (
-        <button type="button" onClick={() => press(true)}>
+      {isCurrent && last.chooseAgain && (
+        <button type="button" onClick={last.chooseAgain}>
           Choose files again
         </button>
       )}

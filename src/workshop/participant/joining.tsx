@@ -36,8 +36,8 @@ export function Invitation({ membership }: { readonly membership: Membership }):
         are done or are offline.
       </p>
       <p>
-        Your code and its errors stay here until you press “Show the instructor”. They may then show that code
-        to the room.
+        Your code and its errors stay here until you press a button to send them. Your instructor may then
+        show that code to the room.
       </p>
       {!member && (
         <label>

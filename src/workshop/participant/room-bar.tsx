@@ -41,7 +41,7 @@ function renderStatus({ moment, link, question, vote }: Seat): ComponentChildren
   if (moment.kind === 'finale')
     return (
       <>
-        Last call: send your plugin with <b>Show the instructor</b>
+        Last call: press <b>Enter the contest</b>
       </>
     );
   if (question && !question.answer && vote !== undefined) return 'Your vote has arrived.';

@@ -12,6 +12,7 @@ import { isStepProgram } from '../../browser/widgets/cell/source.ts';
 import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
 import { goalKey } from '../../explain/progress-keys.ts';
 import { needsNode } from '../../runtime/needs-node.ts';
+import { PENDING_VERDICT } from '../protocol/saved-ranking.ts';
 import type { Practice } from './practice.ts';
 
 /**
@@ -34,9 +35,7 @@ export async function sendWithVerdict<Sent>(
   // The code is worth sending even if it can't be judged.
   const judged = pendingVerdict.catch(() => ({ task: '', verdict: '' }));
   const verdict = await withTimeout(judged);
-  const sent = await send(
-    verdict ?? { task: '', verdict: 'The program was still running when it was sent.' },
-  );
+  const sent = await send(verdict ?? { task: '', verdict: PENDING_VERDICT });
   if (!verdict) void judged.then((late) => (shouldResend(sent) ? send(late) : undefined));
   return sent;
 }

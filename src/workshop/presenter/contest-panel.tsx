@@ -4,9 +4,9 @@ import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { formatCount } from '../../browser/base/words/format-count.ts';
 import { pageLesson } from '../client/lesson.ts';
+import { formatBadge } from '../instructor/board.ts';
 import { CodeLinks } from '../instructor/code-links.tsx';
 import type { ClassState, Instructor } from '../instructor/instructor.ts';
-import { formatParticipantName } from '../instructor/results.ts';
 import { formatDollars } from '../participant/bill-text.ts';
 import { CONTEST_CELL, contestCluster, selectContestEntries } from '../participant/contest.ts';
 import { totalOf } from '../protocol/bill.ts';
@@ -20,12 +20,9 @@ interface ContestProps {
 }
 
 export function ContestPanel(props: ContestProps): VNode {
-  const { instructor, state, isFinale, isRanking } = props;
+  const { instructor, state, isRanking } = props;
   const { participants } = state;
   const entries = selectContestEntries(state.submissions);
-  const missing = participants.filter(
-    ({ number }) => !entries.some(({ participant }) => participant === number),
-  );
   return (
     <>
       <h2>
@@ -33,9 +30,6 @@ export function ContestPanel(props: ContestProps): VNode {
       </h2>
       <EditedClusterWarning instructor={instructor} />
       {isRanking && entries.length > 0 && <RankingStatus {...props} />}
-      {isFinale && !isRanking && missing.length > 0 && (
-        <p>Still missing: {missing.map((each) => formatParticipantName(each, participants)).join(', ')}</p>
-      )}
     </>
   );
 }
@@ -103,13 +97,14 @@ function RankingStatus({ instructor, state, isFinale }: ContestProps): VNode {
       {!isUnfinished && newer.length > 0 && button('Run the finale again', () => ranking.run(entries, true))}
       <ul class="ranked" role="list">
         {finished.map(
-          ({ submission, place, bill, error }) =>
+          ({ submission, place, bill, error, ...row }) =>
             submission && (
               <li key={submission.id}>
                 <p>
                   {place && `${place}. `}
                   <b>{submission.name}</b>{' '}
-                  {bill ? formatDollars(totalOf(bill)) : <span class="failed">{error}</span>}
+                  {bill ? formatDollars(totalOf(bill)) : <span class="failed">{error}</span>}{' '}
+                  <span class="note">{formatBadge(row)}</span>
                 </p>
                 {card && <CodeLinks instructor={instructor} card={card} submission={submission} />}
               </li>

@@ -4,9 +4,9 @@ import type { VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import { isServedByClassServer } from '../../browser/base/dom/has-class.ts';
 import { type CatalogQuestion, type CatalogTask, CONTEST_TASK_ID } from '../agenda/catalog.ts';
+import { taskOf } from '../agenda/slide-task.ts';
 import { CodeLinks } from '../instructor/code-links.tsx';
 import type { ClassState, Instructor } from '../instructor/instructor.ts';
-import { selectContestEntries } from '../protocol/contest-entries.ts';
 import type { ParticipantActivity } from '../protocol/room.ts';
 import { ContestPanel } from './contest-panel.tsx';
 import { JoinAddress } from './join-address.tsx';
@@ -67,10 +67,10 @@ const NoClass = (): VNode =>
 function ClassPanel({ teaching, ...props }: ClassProps & { readonly teaching: TeachingSession }): VNode {
   const { row, slide } = teaching.show;
   const isContest = row.kind === 'finale' || (row.kind === 'task' && row.task.id === CONTEST_TASK_ID);
+  const task = slide.kind === 'last-call' && taskOf(slide, show.catalog.value);
+  if (task) return <Progress {...props} task={task} />;
   if (isContest && slide.kind !== 'task')
-    return (
-      <ContestPanel {...props} isFinale={row.kind === 'finale'} isRanking={slide.kind !== 'last-call'} />
-    );
+    return <ContestPanel {...props} isFinale={row.kind === 'finale'} isRanking />;
   if (row.kind === 'question') return <Votes {...props} question={row.question} />;
   if (row.kind === 'task') return <Progress {...props} task={row.task} />;
   return (
@@ -150,11 +150,9 @@ const describeActivity = (activity: ParticipantActivity, count: number): string 
 function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask }): VNode {
   const { participants, submissions } = props.state;
   const isContest = task.id === CONTEST_TASK_ID;
-  const sent = isContest
-    ? selectContestEntries(submissions)
-    : submissions.filter(({ cell }) => cell === task.cell);
+  const sent = submissions.filter(({ cell }) => cell === task.cell);
   const { askedForHelp, others } = groupParticipants(props.instructor.room?.people ?? [], participants, sent);
-  const done = others.find(({ activity }) => activity === 'done')?.people.length ?? 0;
+  const done = props.instructor.room?.people.filter(({ activity }) => activity === 'done').length ?? 0;
   const asking = askedForHelp.flatMap(({ people }) => people).length;
   return (
     <>
@@ -222,6 +220,7 @@ function Names({ instructor, state, people }: NamesProps): VNode {
                 onClick={() => (selected.value = number === selected.value ? undefined : number)}
               >
                 {name}
+                {sent.isOutdated && ' (outdated)'}
               </button>
             ) : (
               <span>{name}</span>

@@ -8,14 +8,12 @@ import type { Submission } from '../protocol/shared-code.ts';
 export interface RoomPerson {
   readonly number: number;
   readonly name: string;
-  /** The code that they've sent for this task. */
+  /** The newest code that they've sent for this task. */
   readonly submission: Submission | undefined;
 }
 
 export interface RoomGroups {
-  /**
-   * The participants who have sent code and aren't done, grouped by verdict. The largest group comes first.
-   */
+  /** The participants who are waiting for help, grouped by verdict. The largest group comes first. */
   readonly askedForHelp: readonly { readonly verdict: string; readonly people: readonly RoomPerson[] }[];
   readonly others: readonly {
     readonly activity: ParticipantActivity;
@@ -26,7 +24,7 @@ export interface RoomGroups {
 /** The order of the groups, starting with the people who need the instructor most. */
 const ORDER: readonly ParticipantActivity[] = ['error', 'trying', 'not-started', 'offline', 'done'];
 
-/** @param submissions only the submissions for the current task's card */
+/** @param submissions only the submissions for the current task's card, oldest first */
 export function groupParticipants(
   people: Room['people'],
   participants: ClassState['participants'],
@@ -35,10 +33,10 @@ export function groupParticipants(
   const all = participants.map((participant) => ({
     number: participant.number,
     name: formatParticipantName(participant, participants),
-    submission: submissions.find((each) => each.participant === participant.number),
+    submission: submissions.findLast((each) => each.participant === participant.number),
     activity: people.find(({ number }) => number === participant.number)?.activity ?? 'not-started',
   }));
-  const asking = all.filter(({ submission, activity }) => submission && activity !== 'done');
+  const asking = all.filter(({ submission, activity }) => submission && needsHelp(submission, activity));
   const verdicts = new Set(asking.map(({ submission }) => submission?.verdict ?? ''));
   return {
     askedForHelp: [...verdicts]
@@ -52,4 +50,9 @@ export function groupParticipants(
       people: all.filter((person) => person.activity === activity && !asking.includes(person)),
     })).filter((group) => group.people.length > 0),
   };
+}
+
+function needsHelp({ purpose, isOutdated }: Submission, activity: ParticipantActivity): boolean {
+  // Someone who's done can still ask, such as about the next goal, or after entering the contest.
+  return purpose ? purpose === 'help' && !isOutdated : activity !== 'done';
 }

@@ -52,8 +52,9 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
     picture?.toggleAttribute('inert', cell.origin.peek().waitsForRun || run?.cell?.key !== key),
   );
   const name = submission.name || `participant ${submission.participant}`;
+  const subject = submission.isOutdated ? 'Outdated code' : 'Code';
   return openProjector([card], 0, {
-    title: named ? `Code by ${name}` : 'Code from the room',
+    title: named ? `${subject} by ${name}` : `${subject} from the room`,
     address: hash,
     onLeave() {
       unsubscribe();

@@ -72,10 +72,3 @@ export function describeFines(bills: readonly Bill[]): string {
   if (pods + zones === 0) return 'It pays no fines.';
   return `Its largest fine is for ${pods >= zones ? 'Pods without a node' : 'apps in one zone'}.`;
 }
-
-/**
- * Returns the verdict to show for a ranked plugin. If the submitted verdict says that it failed on its
- * author's computer, describes the bills from the instructor's run instead.
- */
-export const rankedVerdict = (submittedVerdict: string, bills: readonly Bill[]): string =>
-  /^Error:|no bill|hasn’t run/.test(submittedVerdict) ? describeFines(bills) : submittedVerdict;

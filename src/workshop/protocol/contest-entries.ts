@@ -12,9 +12,9 @@ const LESSON_GOAL = goalKey('score', 1);
 /** Whether a task is one of the Score workbench's goals, which the contest replaces during a class. */
 export const isContestGoal = (task = ''): boolean => task.startsWith('goals/score/') && task !== LESSON_GOAL;
 
-/** Whether a submission is a contest entry. Code that was sent for the Score step's own goal isn't. */
-export const isForContest = ({ cell, task }: Submission): boolean =>
-  cell === CONTEST_CELL || (cell === LESSON_CELL && task !== LESSON_GOAL);
+/** Whether a submission is a contest entry. Code sent for help, or for the Score step's own goal, isn't. */
+export const isForContest = ({ cell, task, purpose }: Submission): boolean =>
+  purpose !== 'help' && (cell === CONTEST_CELL || (cell === LESSON_CELL && task !== LESSON_GOAL));
 
 /** Returns each participant's contest entry. If they've sent both cards, the workbench's takes priority. */
 export function selectContestEntries(submissions: readonly Submission[]): Submission[] {

@@ -13,12 +13,24 @@ export interface Handout {
   readonly at: number;
 }
 
+/** Why a participant sent their code. On the contest's card, an `answer` is an entry. */
+export type SubmissionPurpose = 'help' | 'answer';
+
+/** What a participant's page sends along with their code. */
+export interface SubmissionDetails extends TaskVerdict {
+  /** Empty or undefined if the code came from an older release, which had one button for both purposes. */
+  readonly purpose?: SubmissionPurpose | '';
+}
+
 /**
- * Code that a participant has sent to the instructor. Their next submission for the same card replaces it.
+ * Code that a participant has sent to the instructor. Their next submission for the same card replaces it,
+ * except that asking for help never replaces a contest entry.
  */
-export interface Submission extends Handout, TaskVerdict {
+export interface Submission extends Handout, SubmissionDetails {
   readonly participant: number;
   readonly name: string;
+  /** Whether this code failed, and its author has solved the task since. */
+  readonly isOutdated?: true;
 }
 
 export type WithText<Shared> = Shared & { readonly text: string };

@@ -9,7 +9,7 @@
  *     GET    moment                            anybody         RoomMoment
  *     POST   join    { name }                  anybody         { token, number, name }
  *     PUT    solved  { cells, usedSolutions }  a participant   { missing }, if the folder lacks some of those mysteries
- *     POST   submissions { cell, text }        a participant   may also have a TaskVerdict's fields
+ *     POST   submissions { cell, text }        a participant   may also have SubmissionDetails
  *     POST   stream  {}                        a participant   their Seat as a server-sent event, and again when it changes
  *     PUT    vote    { question, choice }      a participant   409 unless that question is open
  *     PUT    activity { task, activity }       a participant   `trying` or `error`; {} only says that they're online
@@ -47,6 +47,7 @@ import {
   withBody,
 } from './http-helpers.ts';
 import { LiveRoom } from './live-room.ts';
+import { markIfOutdated } from './outdated-code.ts';
 import { RateLimiter } from './rate-limiter.ts';
 import {
   activitySchema,
@@ -282,10 +283,12 @@ export class ClassRequests implements Middleware {
           return missing.length > 0 ? { status: 202, body: { missing } } : { status: 204 };
         }),
       'POST submissions': (number) =>
-        withBody(body, submissionSchema, ({ cell, text, task, verdict }) => {
+        withBody(body, submissionSchema, ({ cell, text, task, ...details }) => {
           const rejection = this.#checkCard('submissions', cell, text);
           if (rejection) return rejection;
-          if (store.code.submit(number, cell, text, now(), { task: course.resolveTask(cell, task), verdict }))
+          if (
+            store.code.submit(number, cell, text, now(), { ...details, task: course.resolveTask(cell, task) })
+          )
             return { status: 204 };
           return errorResponse(
             409,
@@ -311,7 +314,7 @@ export class ClassRequests implements Middleware {
     id: number,
     body: ParsedBody,
   ): Record<string, () => ClassResponse> {
-    const { store, lanAddresses, now = Date.now } = this.#options;
+    const { store, catalog, lanAddresses, now = Date.now } = this.#options;
     const [course, room] = [this.#course, this.#room];
     return {
       'PUT moment': () => withBody(body, moveSchema, ({ source, ...moment }) => room.move(moment, source)),
@@ -356,12 +359,20 @@ export class ClassRequests implements Middleware {
         this.#joinsByAddress.clear();
         return { status: 204 };
       },
-      'GET submissions': () => ({ status: 200, body: store.code.submissions() }),
-      'GET submissions/ID': () =>
-        okOrNotFound(
-          store.code.submission(id),
+      'GET submissions': () => {
+        const participants = store.participants();
+        const submissions = store.code
+          .submissions()
+          .map((each) => markIfOutdated(each, participants, catalog?.tasks));
+        return { status: 200, body: submissions };
+      },
+      'GET submissions/ID': () => {
+        const submission = store.code.submission(id);
+        return okOrNotFound(
+          submission && markIfOutdated(submission, store.participants(), catalog?.tasks),
           'This code has been deleted, or replaced by a newer version.',
-        ),
+        );
+      },
       'POST handouts': () =>
         withBody(body, handoutSchema, ({ cell, text }) => {
           const rejection = this.#checkCard('handouts', cell, text);

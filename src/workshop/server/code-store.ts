@@ -1,10 +1,14 @@
-/**
- * Stores submissions and handouts in class.sqlite. Each write is one statement, and is on disk when it
- * returns.
- */
+/** Stores submissions and handouts in class.sqlite. Each write is atomic, and is on disk when it returns. */
 import type { DatabaseSync } from 'node:sqlite';
-import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
-import { type Handout, SUBMISSIONS_MAX, type Submission, type WithText } from '../protocol/shared-code.ts';
+import { CONTEST_CELL } from '../protocol/contest-entries.ts';
+import {
+  type Handout,
+  SUBMISSIONS_MAX,
+  type Submission,
+  type SubmissionDetails,
+  type WithText,
+} from '../protocol/shared-code.ts';
+import { inTransaction } from './transaction.ts';
 
 const COLUMNS = 'id, cell, at, participant, name, task, verdict';
 const WITH_NAMES = 'JOIN participants ON number = participant';
@@ -25,23 +29,29 @@ export class CodeStore {
     cell: string,
     text: string,
     now: number,
-    { task, verdict }: TaskVerdict,
+    { task, verdict, purpose = '' }: SubmissionDetails,
   ): boolean {
     const others = this.#database
-      .prepare('SELECT id FROM submissions WHERE participant = ? AND cell != ?')
+      .prepare('SELECT DISTINCT cell FROM submissions WHERE participant = ? AND cell != ?')
       .all(participant, cell);
     if (others.length >= SUBMISSIONS_MAX) return false;
-    this.#database
-      .prepare(
-        'REPLACE INTO submissions (participant, cell, at, text, task, verdict) VALUES (?, ?, ?, ?, ?, ?)',
-      )
-      .run(participant, cell, now, Buffer.from(text), task, verdict);
+    const keepsContestEntry = cell === CONTEST_CELL && purpose === 'help';
+    inTransaction(this.#database, () => {
+      if (!keepsContestEntry)
+        this.#database
+          .prepare('DELETE FROM submissions WHERE participant = ? AND cell = ?')
+          .run(participant, cell);
+      this.#database
+        .prepare(`REPLACE INTO submissions (participant, cell, at, text, task, verdict, purpose)
+          VALUES (?, ?, ?, ?, ?, ?, ?)`)
+        .run(participant, cell, now, Buffer.from(text), task, verdict, purpose);
+    });
     return true;
   }
 
   /** Lists all submissions without their text, oldest first. */
   submissions(): Submission[] {
-    return this.#query(`SELECT ${COLUMNS} FROM submissions ${WITH_NAMES} ORDER BY id`);
+    return this.#query(`SELECT ${COLUMNS}, purpose FROM submissions ${WITH_NAMES} ORDER BY id`);
   }
 
   /**

@@ -2,10 +2,10 @@
  * Exports a class's results as CSV. A participant gets a line for each task that they solved, sent code for,
  * or whose solution they used, or one line if there's none. Each of their lines repeats their contest result.
  */
-import { rankedVerdict, sumOfBills, totalOf } from '../protocol/bill.ts';
-import { isForContest, selectContestEntries } from '../protocol/contest-entries.ts';
+import { sumOfBills, totalOf } from '../protocol/bill.ts';
+import { isContestGoal, isForContest, selectContestEntries } from '../protocol/contest-entries.ts';
 import type { Participant } from '../protocol/participant.ts';
-import { placeOf, type SavedRanking, type SavedRankings } from '../protocol/saved-ranking.ts';
+import { placeOf, rankedVerdict, type SavedRanking, type SavedRankings } from '../protocol/saved-ranking.ts';
 import type { Submission } from '../protocol/shared-code.ts';
 import type { ClassTask } from '../protocol/tasks.ts';
 
@@ -56,7 +56,7 @@ export function buildResultsCsv(
 
 /**
  * Builds one participant's lines. A task is `stuck` if they've sent code for it and haven't solved it.
- * Contest entries never are.
+ * The contest never is, because it can't be solved.
  */
 function buildTaskLines(
   { solved, usedSolutions }: Participant,
@@ -66,7 +66,9 @@ function buildTaskLines(
   const solvedAt = new Map(solved.map(({ cell, at }) => [cell, formatTime(at)]));
   const stuck = new Map(
     sent
-      .filter((each) => each.task && !solvedAt.has(each.task) && !isForContest(each))
+      .filter(
+        (each) => each.task && !solvedAt.has(each.task) && !isForContest(each) && !isContestGoal(each.task),
+      )
       .map(({ task, verdict }) => [task, verdict || 'The code doesn’t solve it yet.']),
   );
   return [...new Set([...solvedAt.keys(), ...usedSolutions, ...stuck.keys()])].map((cell) => ({
@@ -92,9 +94,9 @@ function buildContestColumns(entry: Submission, { round, results }: SavedRanking
   );
   return {
     ...ranked,
-    verdict: `${result.isUnrepeatable ? 'Day 1 doesn’t repeat. ' : ''}${rankedVerdict(verdict, bills)}`,
+    verdict: `${result.isUnrepeatable ? 'Day 1 doesn’t repeat. ' : ''}${rankedVerdict(verdict, result)}`,
     ...{ bill, bill_1, bill_2, bill_3 },
-    place: String(place ?? placeOf(bills, Object.values(results))),
+    place: (place ?? placeOf(result, Object.values(results)))?.toString(),
     books_solution: yesOrNo(isBooksSolution),
   };
 }

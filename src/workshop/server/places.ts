@@ -13,17 +13,17 @@ export function computePlaces(
 ): Map<number, ContestPlace> {
   const { round, results, entries = newest } = finale.round ? finale : practice;
   if (!round) return new Map();
-  const all = Object.values(results).filter(({ bills }) => bills);
+  const all = Object.values(results);
+  const places = all.flatMap((result) => result.place ?? placeOf(result, all) ?? []);
   // A finale's ranks don't change when someone leaves, so a rank can exceed the number of results. Avoid "5th
   // of 4".
-  const of = Math.max(all.length, ...all.map(({ place = 0 }) => place));
+  const of = Math.max(places.length, ...places);
   const shared = { of, standard: sumOf(round.bills), isFinale: round.isFinale };
   return new Map(
     entries.flatMap(({ id, participant }) => {
-      const { bills, place } = results[id] ?? {};
-      return bills
-        ? [[participant, { place: place ?? placeOf(bills, all), sum: sumOf(bills), ...shared }]]
-        : [];
+      const result = results[id] ?? {};
+      const { bills, place = placeOf(result, all) } = result;
+      return bills && place ? [[participant, { place, sum: sumOf(bills), ...shared }]] : [];
     }),
   );
 }

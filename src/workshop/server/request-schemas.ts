@@ -42,6 +42,7 @@ const toShortLine = (text: string): string =>
 export const submissionSchema = handoutSchema.extend({
   task: z.string().catch(''),
   verdict: z.string().overwrite(toShortLine).catch(''),
+  purpose: z.enum(['help', 'answer', '']).default(''),
 });
 
 export const voteSchema = z.object({ question: z.string(), choice: z.int().min(0) });

@@ -52,6 +52,19 @@ const migrations: readonly string[] = [
     participant INTEGER NOT NULL REFERENCES participants ON DELETE CASCADE,
     question TEXT NOT NULL, PRIMARY KEY (participant, question)
   ) STRICT, WITHOUT ROWID;`,
+  // Adds `purpose` to the unique key, so that a request for help can exist next to a contest entry. SQLite
+  // can't change a key, so this rebuilds the table, and carries over the counter of its IDs.
+  `ALTER TABLE submissions RENAME TO old_submissions;
+  CREATE TABLE submissions (
+    id INTEGER PRIMARY KEY AUTOINCREMENT,
+    participant INTEGER NOT NULL REFERENCES participants ON DELETE CASCADE,
+    cell TEXT NOT NULL, at INTEGER NOT NULL, text BLOB NOT NULL,
+    task TEXT NOT NULL DEFAULT '', verdict TEXT NOT NULL DEFAULT '', result TEXT,
+    purpose TEXT NOT NULL DEFAULT '', UNIQUE (participant, cell, purpose)
+  ) STRICT;
+  UPDATE sqlite_sequence SET name = 'submissions' WHERE name = 'old_submissions';
+  INSERT INTO submissions SELECT id, participant, cell, at, text, task, verdict, result, '' FROM old_submissions;
+  DROP TABLE old_submissions;`,
 ];
 
 export function migrate(database: DatabaseSync): void {

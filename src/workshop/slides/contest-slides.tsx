@@ -22,7 +22,7 @@ export function LastCallSlide(props: SlideProps): VNode {
         <>
           <div class="slide-directions">
             <p>
-              On the Score workbench, press <b>Show the instructor</b>. The finale runs your plugin on 30 days
+              On the Score workbench, press <b>Enter the contest</b>. The finale runs your plugin on 30 days
               that you haven’t seen.
             </p>
           </div>

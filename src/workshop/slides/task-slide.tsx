@@ -33,18 +33,24 @@ export function TaskSlide(props: Props): VNode {
           <TaskDirections {...props} />
         </p>
         <p>
-          <b>{room && isContest ? 'Ready to enter, or stuck?' : 'Stuck?'}</b>{' '}
+          <b>Stuck?</b>{' '}
           {room && task.cell ? (
             <>
-              Press <b>Show the instructor</b>.
+              Press <b>Ask for help</b>.
             </>
           ) : (
             'Raise your hand.'
           )}
         </p>
+        {room && task.cell && (
+          <p>
+            <b>{isContest ? 'Ready?' : 'Done?'}</b> Press{' '}
+            <b>{isContest ? 'Enter the contest' : 'Offer my answer'}</b>.
+          </p>
+        )}
         {task.next && (
           <p>
-            <b>Done early?</b> <TextWithCode of={task.next} />
+            <b>Time to spare?</b> <TextWithCode of={task.next} />
           </p>
         )}
       </div>

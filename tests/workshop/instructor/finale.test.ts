@@ -75,7 +75,6 @@ async function expectRanking(round: 'practice' | 'finale', all: [string, ...numb
 test('practice ranks the plugins by their bills on all three clusters', async () => {
   // The agenda quotes some of the sums.
   await expectRanking('practice', [
-    ['readsPrices', 14.45, 15.13, 15.5],
     ['MostAllocated', 30.15, 21.67, 19.6],
     ['Pack tightly', 23.58, 26.03, 27.63],
     ['namesNodes', 14, 39.03, 27.67],
@@ -84,12 +83,13 @@ test('practice ranks the plugins by their bills on all three clusters', async ()
     ['Prefer cheap nodes', 27, 43.2, 26.57],
     ['Save SSDs for db', 34, 27, 38],
     ['default', 42.4, 41.4, 41],
+    // The book's solution comes last, because its bills give it away as a copy.
+    ['readsPrices', 14.45, 15.13, 15.5],
   ]);
 });
 
 test('a clearly lower bill in practice wins the finale, unless it comes from the nodes’ names', async () => {
   await expectRanking('finale', [
-    ['readsPrices', 14.15, 15.27, 14.57],
     ['MostAllocated', 28.53, 21.73, 19.05],
     ['Pack tightly', 22.65, 27.07, 24.32],
     ['booksAnswer', 14, 35, 32],
@@ -98,6 +98,7 @@ test('a clearly lower bill in practice wins the finale, unless it comes from the
     ['Save SSDs for db', 33.4, 27, 38],
     ['default', 45.4, 41.4, 41],
     ['listsNames', 45.4, 41.4, 41],
+    ['readsPrices', 14.15, 15.27, 14.57],
   ]);
 });
 

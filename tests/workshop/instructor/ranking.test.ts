@@ -4,7 +4,7 @@ import { expect, test, vi } from 'vitest';
 import type { Comparison } from '#engine';
 import { fileIn, withFile } from '../../../src/runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS, RUN_TIMEOUT_MS } from '../../../src/runtime/protocol.ts';
-import { buildBoard } from '../../../src/workshop/instructor/board.ts';
+import { type Board, buildBoard, describePlace } from '../../../src/workshop/instructor/board.ts';
 import { Ranking, type RankingOptions } from '../../../src/workshop/instructor/ranking.ts';
 import { BOOK_SOLUTION_TOTALS } from '../../../src/workshop/participant/contest.ts';
 import { totalOf } from '../../../src/workshop/protocol/bill.ts';
@@ -236,6 +236,21 @@ test('the bookâ€™s solution is marked, and so is a plugin whose first day doesnâ
     1: { isBooksSolution: true },
     2: { isUnrepeatable: true },
   });
+});
+
+test('a copy is listed last without a place, and equal bills share a place on the podium', async () => {
+  const { start, board } = contest(
+    { copied: [0, 0, 0], Ada: [1, 1, 1], Kim: [1, 1, 1], Sam: [2, 2, 2] },
+    { solutions: ['0, 0, 0'] },
+  );
+  await start();
+  const finished = board() as Board;
+  expect(finished.rows.at(-1)).toMatchObject({ name: 'copied', place: undefined });
+  expect([3, 2, 1].map((place) => describePlace(finished, place))).toEqual([
+    '3rd place: Sam',
+    'No 2nd place, because of a tie above it',
+    '1st place: Ada and Kim',
+  ]);
 });
 
 test('a plugin that fails or changes the rules only loses its own row', async () => {

@@ -178,7 +178,7 @@ test('a class.sqlite of version 1 keeps its participants, their tokens and their
     await stop();
   }
   const database = new DatabaseSync(file);
-  expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 8 });
+  expect(database.prepare('PRAGMA user_version').get()).toEqual({ user_version: 9 });
   database.close();
 });
 

@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { expect, test } from 'vitest';
 import { CONTEST_CELL } from '../../../src/workshop/protocol/contest-entries.ts';
+import { PENDING_VERDICT } from '../../../src/workshop/protocol/saved-ranking.ts';
 import { smallBook } from './small-book.ts';
 import { newFolder, spawnClass, startClass } from './started-class.ts';
 
@@ -51,14 +52,36 @@ test.for(['practice', 'finale'])(
     await (name === 'finale' ? runFinale() : save({ round, results }));
     expect(contestIn(await csv())).toEqual([
       'round,place,bill,bill_1,bill_2,bill_3,verdict,books_solution',
-      `${name},3,27.75,9.25,9.25,9.25,It pays no fines.,no`,
-      `${name},1,6.75,1.25,2.25,3.25,Day 1 doesn’t repeat. Its largest fine is for apps in one zone.,yes`,
+      `${name},2,27.75,9.25,9.25,9.25,It pays no fines.,no`,
+      `${name},,6.75,1.25,2.25,3.25,Day 1 doesn’t repeat. Its largest fine is for apps in one zone.,yes`,
       `${name},1,6.75,3.25,2.25,1.25,"'+1",no`,
       `${name},,,,,,"'=SUM(A1) '@cmd",`,
       ',,,,,,,',
     ]);
   },
 );
+
+test('the CSV replaces the verdict of a plugin that was sent while it was still running', async () => {
+  const { csv, save, submit, tokens } = await classWithPlugins();
+  await submit(tokens[4], PENDING_VERDICT);
+  await save({ round, results: { 5: results[1] } });
+  expect(contestIn(await csv()).at(-1)).toContain('Its largest fine is for apps in one zone.');
+});
+
+test('asking for help neither enters the contest nor replaces an entry, and entering ends the request', async () => {
+  const { ask, get, save, startFinale, tokens } = await classWithPlugins();
+  const send = (token: string | undefined, purpose: string) =>
+    ask('POST', 'submissions', token, { cell: CONTEST_CELL, text: 'code', purpose });
+  await save({ round, results });
+  for (const token of [tokens[0], tokens[4], tokens[4]]) await send(token, 'help');
+  expect((await get('ranking')).practice.results).toEqual(results);
+  expect((await startFinale()).entries).toMatchObject([1, 2, 3, 4].map((id) => ({ id })));
+  await send(tokens[0], 'answer');
+  expect((await get('submissions')).slice(3)).toMatchObject([
+    { name: 'Zoe', purpose: 'help' },
+    { name: 'Ada', purpose: 'answer' },
+  ]);
+});
 
 test('a finale’s CSV and code stay after new plugins, a practice run and a restart', async () => {
   const folder = newFolder();

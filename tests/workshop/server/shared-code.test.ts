@@ -1,5 +1,7 @@
 /** Submissions and handouts on the server of a class. */
-import { readFileSync } from 'node:fs';
+import { copyFileSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { DatabaseSync } from 'node:sqlite';
 import { expect, test } from 'vitest';
 import { SUBMISSIONS_MAX, TEXT_BYTES_MAX } from '../../../src/workshop/protocol/shared-code.ts';
 import { smallBook } from './small-book.ts';
@@ -21,7 +23,7 @@ test('a submission arrives unchanged, and a newer one replaces it under a new ID
   await submit('first');
   await submit(text);
   expect(await get('submissions')).toEqual([
-    { id: 2, cell, at: expect.any(Number), participant: 1, name: 'Ada', task: '', verdict: '' },
+    { id: 2, cell, at: expect.any(Number), participant: 1, name: 'Ada', task: '', verdict: '', purpose: '' },
   ]);
   expect((await get('submissions/2')).text).toBe(text);
   expect((await ask('GET', 'submissions/1')).status).toBe(404);
@@ -36,6 +38,36 @@ test.for<[object, string, string]>([
   const { ask, get, ada } = await classWithAda();
   await ask('POST', 'submissions', ada, { cell: 'card-1.ts', text: 'code', ...sent });
   expect(await get('submissions')).toMatchObject([{ task, verdict }]);
+});
+
+test.for([
+  { verdict: 'Error: boom', solved: 'client/robot.ts', isOutdated: true },
+  { verdict: 'Error: boom', solved: 'goals/kubeconfig/1', isOutdated: undefined },
+  { verdict: 'Solved.', solved: 'client/robot.ts', isOutdated: undefined },
+])(
+  'only failing code is outdated once its task is solved: $verdict, $solved',
+  async ({ verdict, solved, isOutdated }) => {
+    const { ask, get, ada } = await classWithAda();
+    await ask('POST', 'submissions', ada, { cell: 'card-1.ts', text: 'code', verdict, purpose: 'help' });
+    await ask('PUT', 'solved', ada, { cells: [solved] });
+    expect((await get('submissions'))[0].isOutdated).toBe(isOutdated);
+    expect((await get('submissions/1')).isOutdated).toBe(isOutdated);
+  },
+);
+
+test('migrating version 7 keeps the submissions, and doesn’t reuse the IDs of deleted ones', async () => {
+  const folder = newFolder();
+  const file = join(folder, 'class.sqlite');
+  copyFileSync('tests/released/3dcb6a8f/class-7.sqlite', file);
+  const database = new DatabaseSync(file);
+  database.exec(`
+    REPLACE INTO submissions (id, participant, cell, at, text) VALUES (40, 1, 'a.ts', 0, x'61'), (50, 1, 'b.ts', 0, x'62');
+    DELETE FROM submissions WHERE id = 50;`);
+  database.close();
+  const { ask, get, enter } = await startClass(folder);
+  await ask('POST', 'submissions', await enter('Kim'), { cell, text: 'code' });
+  expect(await get('submissions/40')).toMatchObject({ cell: 'a.ts', text: 'a' });
+  expect((await get('submissions')).at(-1)).toMatchObject({ id: 51 });
 });
 
 test('only participants submit, and only the instructor reads submissions or changes handouts', async () => {

@@ -15,7 +15,7 @@ import type { CardAction } from './notices.tsx';
 export interface CardExtension {
   /** Arranges the card's parts (card.tsx) in another way. Add this before `<one-pod-cell>` is defined. */
   readonly view?: (colors: TokensByLine) => VNode;
-  /** Extra buttons for a live class, such as "Show the instructor". */
+  /** Extra buttons for a live class, such as "Ask for help". */
   readonly classButtons?: VNode;
   /** Returns a short note to show below a tab's name. */
   readonly noteOn?: (tab: string) => string;

@@ -1,0 +1,24 @@
+/** Marks failing code that its author has fixed since, so that the room doesn't take it for their answer. */
+import type { CatalogTask } from '../agenda/catalog.ts';
+import type { Participant } from '../protocol/participant.ts';
+import type { Submission } from '../protocol/shared-code.ts';
+
+/** Matches the verdict of code that solves an exercise, a challenge or a goal. */
+const PASSING_VERDICT = /^(?:Solved|Reached goal)\b/;
+
+export function markIfOutdated<Sent extends Submission>(
+  submission: Sent,
+  participants: readonly Participant[],
+  tasks: readonly CatalogTask[] = [],
+): Sent {
+  // Passing code can reach the server just before the result that it earned.
+  if (PASSING_VERDICT.test(submission.verdict)) return submission;
+  // Failing code doesn't always show which of its card's goals it was meant for, so any of them counts.
+  const keys = [
+    submission.task,
+    ...tasks.filter(({ cell }) => cell === submission.cell).map(({ key }) => key),
+  ];
+  const author = participants.find(({ number }) => number === submission.participant);
+  const isOutdated = author?.solved.some(({ cell, at }) => keys.includes(cell) && at >= submission.at);
+  return isOutdated ? { ...submission, isOutdated } : submission;
+}
