@@ -2,7 +2,6 @@
  * Lists the tasks that a workshop agenda can refer to. Their texts, hints and answers come from the book's
  * pages.
  */
-import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { challenges } from '../../../content/cells/small/challenges/texts.ts';
 import { bookCluster } from '../../browser/pages/small/book-cluster.ts';
@@ -18,13 +17,12 @@ import { buildAnswerFile } from './answer-file.ts';
 import { readCard, readCardText } from './card-files.ts';
 import { contentIndex } from './content-index.ts';
 import { readExerciseAnswer } from './exercise-answer.ts';
-import { parseHints } from './hints.ts';
 import { bookMysteries } from './mysteries.ts';
-import { readText } from './read-text.ts';
 import { contestAnswer } from './scheduler-answers.ts';
 import { goalsOf } from './step-goals.ts';
 import { type BookStep, bookSteps } from './steps.ts';
 import { challengeSolution } from './still-cluster.ts';
+import { readTaskHints, readWorkshopHints } from './task-hints.ts';
 
 export const workbenchTaskTitles: Readonly<Record<Workbench['name'], string>> = {
   mutate: 'Write a webhook',
@@ -37,10 +35,6 @@ export async function buildCatalogTasks(): Promise<CatalogTask[]> {
   const goals = await Promise.all(bookSteps().map(goalTasks));
   return [...goals.flat(), contestTask(), ...exerciseTasks(), ...clusterTasks(), ...mysteryTasks()];
 }
-
-const hintsOf = (file: string): string[] => (existsSync(file) ? parseHints(file, readText(file)) : []);
-
-export const contestHints = (): string[] => hintsOf('content/workshop/hints/contest.md');
 
 /**
  * Returns a task for each goal of a step and of its workbench. A workbench's first goal gets the ID
@@ -59,7 +53,7 @@ async function goalTasks(step: BookStep): Promise<CatalogTask[]> {
       text: goal.text,
       path: `${step.path}#try-it`,
       cell: goal.program,
-      hints: goal.idea ? [goal.idea] : [],
+      hints: goal.idea ? [{ text: goal.idea }] : [],
       answer: goal.changes,
       ...(next && { next }),
     };
@@ -71,7 +65,7 @@ async function goalTasks(step: BookStep): Promise<CatalogTask[]> {
       path: workbenchPath(workbench),
     };
     if (index > 0) return onWorkbench;
-    const hints = [...task.hints, ...hintsOf(`content/workshop/hints/${workbench.name}.md`)];
+    const hints = [...task.hints, ...readWorkshopHints(workbench.name)];
     return { ...onWorkbench, id: `workbench/${workbench.name}`, hints };
   });
 }
@@ -90,7 +84,7 @@ const contestTask = (): CatalogTask => ({
   text: 'Write the Score plugin with the lowest bill on three clusters.',
   path: 'workbench/score/#contest',
   cell: CONTEST_CELL,
-  hints: contestHints(),
+  hints: readWorkshopHints(CONTEST_TASK_ID),
   answer: [buildAnswerFile('plugin.ts', contestAnswer, fileIn(readCardText(CONTEST_CELL), 'plugin.ts'))],
 });
 
@@ -108,7 +102,7 @@ function exerciseTasks(): CatalogTask[] {
       text: task,
       path: `${path}#${basename(id)}`,
       cell: file,
-      hints: hintsOf(`content/cells/${id}/hints.md`),
+      hints: readTaskHints(`content/cells/${id}/hints.md`),
       answer: [buildAnswerFile(`${basename(id)}.${language}`, code, readCard(file).original)],
       ...(following?.path === path && {
         next: `Solve the exercise “${following.exercise}” on the same page.`,
@@ -137,7 +131,7 @@ function clusterTasks(): CatalogTask[] {
         title,
         text: `${symptom} ${task}`,
         commands,
-        hints,
+        hints: hints.map((text) => ({ text })),
         answer: [buildAnswerFile(solutionFile, challengeSolution(id), tabsIn(bookCluster)[solutionFile])],
         ...(following && { next: `Solve the challenge “${following.title}”.` }),
       };
@@ -158,7 +152,7 @@ const mysteryTasks = (): CatalogTask[] =>
       title,
       text: story,
       path: `mysteries/play/#${id}/1`,
-      hints,
+      hints: hints.map((text) => ({ text })),
       answer: [{ file: 'commands', code: causes.flatMap(({ fix }) => fix).join('\n') }],
     };
   });

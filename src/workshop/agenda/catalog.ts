@@ -107,11 +107,17 @@ export interface CatalogTask {
   readonly path: string;
   /** The key of the program to edit, such as `workbench/mutate.ts`. Undefined for a mystery. */
   readonly cell?: string;
-  readonly hints: readonly string[];
+  readonly hints: readonly TaskHint[];
   /** The files of the book's solution. */
   readonly answer: readonly AnswerFile[];
   /** A further goal for people who finish early. */
   readonly next?: string;
+}
+
+export interface TaskHint {
+  readonly text: string;
+  /** Code to paste into the task's program. `text` says where. */
+  readonly code?: string;
 }
 
 export interface AnswerFile {

@@ -168,7 +168,8 @@ function Hints({
       <ol>
         {hints.map((hint, index) => (
           <li key={index} data-shown={index < hintsShown || undefined}>
-            <TextWithCode of={hint} />
+            <TextWithCode of={hint.text} />
+            {hint.code && <pre translate={false}>{hint.code}</pre>}
           </li>
         ))}
       </ol>

@@ -1,7 +1,7 @@
 /** The slide for a task: what to do, where to find it, how to get help, and how many people are done. */
 import type { VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
-import { type CatalogTask, CONTEST_TASK_ID } from '../agenda/catalog.ts';
+import { type CatalogTask, CONTEST_TASK_ID, type TaskHint } from '../agenda/catalog.ts';
 import { BILL_RULES } from '../participant/bill-text.ts';
 import { audienceUrlOf, formatShortUrl } from './address.ts';
 import { SlideBar } from './question-slide.tsx';
@@ -19,15 +19,7 @@ export function TaskSlide(props: Props): VNode {
       <Paragraphs class="slide-topic" text={title} />
       <Assignment text={task.text} />
       {isContest && hints.length === 0 && <p>{BILL_RULES}</p>}
-      {hints.length > 0 && (
-        <ol class="slide-hints" aria-label="Hints">
-          {hints.map((hint) => (
-            <li key={hint}>
-              <TextWithCode of={hint} />
-            </li>
-          ))}
-        </ol>
-      )}
+      {hints.length > 0 && <Hints hints={hints} hasClassServer={room !== undefined} />}
       <div class="slide-directions">
         <p>
           <TaskDirections {...props} />
@@ -74,12 +66,40 @@ function Assignment({ text }: { readonly text: string }): VNode {
   return <Paragraphs text={isCut ? `${first} The details are on the task’s page.` : text} />;
 }
 
+interface HintsProps {
+  readonly hints: readonly TaskHint[];
+  readonly hasClassServer: boolean;
+}
+
+/**
+ * Draws the revealed hints. A slide only has room for one block of code, so the list starts at the newest hint
+ * that has code. In a class, the newest hint is enough, because people have the others on their devices.
+ */
+function Hints({ hints, hasClassServer }: HintsProps): VNode {
+  const first = hasClassServer
+    ? hints.length - 1
+    : Math.max(
+        0,
+        hints.findLastIndex(({ code }) => code),
+      );
+  return (
+    <ol class="slide-hints" aria-label="Hints" start={first + 1}>
+      {hints.slice(first).map(({ text, code }) => (
+        <li key={text}>
+          <TextWithCode of={text} />
+          {code && <pre translate={false}>{code}</pre>}
+        </li>
+      ))}
+    </ol>
+  );
+}
+
 export function TaskDirections(props: Props): VNode {
-  const { task, room, catalog } = props;
+  const { task, room, catalog, hintsShown } = props;
   if (room)
     return (
       <>
-        Press <b>Open</b> at the top of your page.
+        Press <b>{hintsShown > 0 ? 'Hints' : 'Open'}</b> at the top of your page.
       </>
     );
   const address = audienceUrlOf(props);

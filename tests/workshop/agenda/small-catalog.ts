@@ -7,7 +7,7 @@ const task = (id: string, title: string): CatalogTask => ({
   text: 'Do it.',
   path: `${id}/`,
   cell: `${id}.ts`,
-  hints: ['First hint.', 'Second hint.'],
+  hints: [{ text: 'First hint.' }, { text: 'Second hint.' }],
   answer: [{ file: 'a.ts', code: 'run();\n'.repeat(30) }],
 });
 

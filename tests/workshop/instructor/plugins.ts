@@ -2,8 +2,10 @@
 
 import { readCardText } from '../../../src/build/book/card-files.ts';
 import { contestAnswer, scoreAnswers } from '../../../src/build/book/scheduler-answers.ts';
+import { readWorkshopHints } from '../../../src/build/book/task-hints.ts';
 import { withFile } from '../../../src/runtime/card-text.ts';
 import { CONTEST_CELL } from '../../../src/workshop/participant/contest.ts';
+import { pasteHint } from '../paste-hint.ts';
 
 export const original = readCardText(CONTEST_CELL);
 
@@ -21,25 +23,25 @@ export const listsNames =
   const list = lists[state.handle.nodes().length];
   return list?.some((number) => node.name === 'node-' + number) ? 100 : 0;`);
 
-const openCheapest = (used: number, more = ''): string =>
-  scoring(`const pricePerCpu = Number(node.labels['price']) / (node.allocatable.milliCpu / 1000);
-  let points = node.pods.length > 0 ? ${used} : Math.max(0, Math.round(50 - 20 * pricePerCpu));
-  ${more}
-  return points;`);
+const pasteHints = (count: number): string =>
+  readWorkshopHints('contest')
+    .slice(0, count)
+    .reduce((text, hint) => pasteHint(text, 'plugin.ts', hint), original);
 const outvoting = (text: string): string => text.replace('weight = 3;', 'weight = 100;');
 
 /** The plugin after each of the agenda's hints. */
 export const followHints = [
-  scoring('return node.pods.length > 0 ? 100 : 0;'),
-  openCheapest(100),
-  outvoting(openCheapest(100)),
+  pasteHints(1),
+  pasteHints(2),
+  outvoting(pasteHints(2)),
   outvoting(
-    openCheapest(
-      70,
-      `const zone = (each: NodeInfo) => each.labels['topology.kubernetes.io/zone'];
+    scoring(`const price = Number(node.labels['price'] ?? 1);
+  const cpus = node.allocatable.milliCpu / 1000;
+  let points = node.pods.length > 0 ? 70 : Math.max(0, Math.round(50 - 20 * price / cpus));
+  const zone = (each: NodeInfo) => each.labels['topology.kubernetes.io/zone'];
   const app = (each: ReadonlyPod) => each.metadata.labels?.['app'];
   const zones = new Set(state.handle.nodes().filter((each) => each.pods.some((other) => app(other) === app(pod))).map(zone));
-  if (zones.size === 1 && !zones.has(zone(node))) points += 30;`,
-    ),
+  if (zones.size === 1 && !zones.has(zone(node))) points += 30;
+  return points;`),
   ),
 ];

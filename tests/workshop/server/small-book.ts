@@ -29,7 +29,12 @@ export const contents: ClassContents = {
   ],
 };
 
-const task = { text: 'Do it.', path: 'step/', hints: ['A hidden hint.'], answer: [] };
+const task = {
+  text: 'Do it.',
+  path: 'step/',
+  hints: [{ text: 'A hint.', code: 'run();' }, { text: 'A hidden hint.' }],
+  answer: [],
+};
 
 export const catalog: RowCatalog = {
   steps: [

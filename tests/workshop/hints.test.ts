@@ -1,0 +1,39 @@
+/** The code in the workshop's hints works when it's pasted. finale.test.ts checks the contest's bills. */
+import { expect, test } from 'vitest';
+import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
+import { loadCloseUpOf } from '../../src/browser/pictures/close-ups/load-close-up.ts';
+import type { PageRun } from '../../src/browser/state/run/run.ts';
+import { readCardText } from '../../src/build/book/card-files.ts';
+import { readWorkshopHints } from '../../src/build/book/task-hints.ts';
+import { computeGoalVerdict } from '../../src/workshop/participant/verdict.ts';
+import { runText } from '../content/run-cell.ts';
+import { pasteHint } from './paste-hint.ts';
+
+test.for([
+  { name: 'mutate', file: 'webhook.ts', expected: [/init/, /^Reached goal/] },
+  { name: 'validate', file: 'policy.yaml', expected: [/init/, /^Reached goal/] },
+  { name: 'filter', file: 'plugin.ts', expected: [/^Reached goal/] },
+])(
+  'pasting the hints for $name in order reaches the goal',
+  { tags: ['slow'] },
+  async ({ name, file, expected }) => {
+    const closeUp = (await loadCloseUpOf(`workbench/${name}.ts`)) as CloseUp;
+    const verdicts = [];
+    let text = readCardText(closeUp.program);
+    for (const hint of readWorkshopHints(name)) {
+      text = pasteHint(text, file, hint);
+      const run = { ...(await runText(text)), outputs: [] } as unknown as PageRun;
+      verdicts.push(computeGoalVerdict(name, closeUp, run).verdict);
+    }
+    expect(verdicts).toEqual(expected.map((pattern) => expect.stringMatching(pattern)));
+  },
+);
+
+test('only the contest’s first two hints have code', () => {
+  expect(readWorkshopHints('contest').map(({ code }) => code !== undefined)).toEqual([
+    true,
+    true,
+    false,
+    false,
+  ]);
+});
