@@ -10,6 +10,7 @@ import type { Membership } from '../client/membership.ts';
 import { type Member, memberName } from '../client/saved-member.ts';
 import { Farewell } from './farewell.tsx';
 import { reportActivity } from './report-activity.ts';
+import { RevealedHints } from './revealed-hints.tsx';
 import { RoomBar } from './room-bar.tsx';
 import { createSheetState, RoomSheet, type RoomSheetState } from './room-sheet.tsx';
 import { Vote } from './vote.tsx';
@@ -65,7 +66,13 @@ function RowSheet({
 }): VNode | null {
   const seat = attendance.seat.value;
   if (!seat || !sheet.isOpen.value) return null;
-  const { moment, question } = seat;
+  const { moment, question, hints } = seat;
+  if (hints)
+    return (
+      <RoomSheet onClose={sheet.close}>
+        <RevealedHints hints={hints} />
+      </RoomSheet>
+    );
   return (
     <RoomSheet key={question?.key} onClose={sheet.close}>
       {moment.kind === 'question' && question ? (

@@ -11,13 +11,13 @@ import type { RowLink, Seat } from '../protocol/room.ts';
 interface Props {
   readonly name: string;
   readonly attendance: Attendance;
-  /** Opens the dialog for the current question, or for the end of the workshop. */
+  /** Opens the dialog for the current question, the task's hints, or the end of the workshop. */
   onShow(): void;
 }
 
 export function RoomBar({ name, attendance, onShow }: Props): VNode {
   const [seat, isLost] = [attendance.seat.value, attendance.isDisconnected.value];
-  const { moment, link, question } = seat ?? {};
+  const { moment, link, question, hints } = seat ?? {};
   return (
     <section class="class-bar" aria-label="Your class" data-lost={isLost || undefined}>
       <p role="status">
@@ -25,6 +25,11 @@ export function RoomBar({ name, attendance, onShow }: Props): VNode {
       </p>
       <span>{name}</span>
       {link && !isCurrentPage(link) && <a href={bookUrl(link.path)}>Open</a>}
+      {hints && (
+        <button type="button" class="hints-button" onClick={onShow}>
+          Hints ({hints.length})
+        </button>
+      )}
       {(question || moment?.kind === 'end') && (
         <button type="button" onClick={onShow}>
           {question && !question.answer ? 'Vote' : 'Show'}
@@ -37,7 +42,7 @@ export function RoomBar({ name, attendance, onShow }: Props): VNode {
 /** Whether a link points to the current page. False if it has a fragment, because it's then still useful. */
 const isCurrentPage = ({ path }: RowLink): boolean => bookUrl(path) === location.origin + location.pathname;
 
-function renderStatus({ moment, link, question, vote }: Seat): ComponentChildren {
+function renderStatus({ moment, link, question, vote, hints }: Seat): ComponentChildren {
   if (moment.kind === 'finale')
     return (
       <>
@@ -54,6 +59,7 @@ function renderStatus({ moment, link, question, vote }: Seat): ComponentChildren
       <b>
         <TextWithCode of={title} />
       </b>
+      {hints && <span class="visually-hidden">. Hint {hints.length} has arrived.</span>}
     </>
   );
 }

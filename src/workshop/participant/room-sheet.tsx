@@ -1,6 +1,6 @@
 /**
- * A participant's modal dialog for a question or the end of the workshop. It opens automatically when the
- * class gets there, unless the reader is typing.
+ * A participant's modal dialog for a question, a task's hints or the end of the workshop. Hints wait for a
+ * click. The others open when the class gets there, unless the reader is typing.
  */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { RenderableProps, VNode } from 'preact';
@@ -23,7 +23,10 @@ export interface RoomSheetState {
 export function createSheetState(seat: ReadonlySignal<Seat | undefined>, stop: AbortSignal): RoomSheetState {
   const isOpen = signal(false);
   const isTyping = watchTyping(stop);
-  const row = computed(() => JSON.stringify(seat.value?.moment ?? null));
+  // Ignore the number of hints, so that a new hint doesn't close the dialog.
+  const row = computed(() =>
+    JSON.stringify({ ...seat.value?.moment, hintsShown: seat.value?.hints && true }),
+  );
   const dispose = effect(() => {
     const wasClosed = loadClosedRow() === row.value;
     const kind = seat.peek()?.moment.kind;

@@ -62,8 +62,13 @@ export class Slideshow {
     return this.agenda.rows[this.slide.row] as AgendaRow;
   }
 
+  /** How many of the task's hints are revealed. The finale keeps those of the contest. */
   get hintsShown(): number {
-    return progressOf(this.state, this.row.key).hintsShown;
+    const isContest = (row: AgendaRow): boolean => row.kind === 'task' && row.task.id === CONTEST_TASK_ID;
+    const row = this.row.kind === 'finale' ? this.agenda.rows.findLast(isContest) : this.row;
+    return row?.kind === 'task'
+      ? Math.min(progressOf(this.state, row.key).hintsShown, row.task.hints.length)
+      : 0;
   }
 
   /** The task whose answer can cover this slide. The contest's answer waits until the finale has a winner. */

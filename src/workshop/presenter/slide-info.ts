@@ -7,19 +7,20 @@ import type { Slide } from '../agenda/slides.ts';
 import { formatOrdinal } from '../participant/bill-text.ts';
 import type { RoomMoment } from '../protocol/room.ts';
 
-export function momentOf({ rows }: Agenda, slide: Slide): RoomMoment {
+export function momentOf({ rows }: Agenda, slide: Slide, hintsShown = 0): RoomMoment {
+  const hints = hintsShown > 0 && { hintsShown };
   const row = rows[slide.row];
   switch (row?.kind) {
     case 'finale':
       // Once the ranking runs, it's too late to send a plugin.
-      return { kind: slide.kind === 'last-call' ? 'finale' : 'pause' };
+      return slide.kind === 'last-call' ? { kind: 'finale', ...hints } : { kind: 'pause' };
     case 'story':
     case 'end':
       return { kind: row.kind };
     case 'step':
       return { kind: 'step', id: row.step.id };
     case 'task':
-      return { kind: 'task', id: row.task.id };
+      return { kind: 'task', id: row.task.id, ...hints };
     case 'question':
       return { kind: 'question', id: row.question.id, isOpen: slide.kind !== 'answer' };
     default:

@@ -43,9 +43,9 @@ export class TeachingSession {
     );
     setInterval(() => (this.now.value = Date.now()), 1000);
     const updateJson = computed(() => {
-      const { agenda, slide, state } = this.show;
+      const { agenda, slide, state, hintsShown } = this.show;
       return JSON.stringify({
-        moment: momentOf(agenda, slide),
+        moment: momentOf(agenda, slide, hintsShown),
         browserId: state.browserId,
         movedAt: state.movedAt,
       });

@@ -1,11 +1,14 @@
 /** Types for the live state of a class: its position in the agenda, and what the participants are doing. */
-import type { CatalogQuestion, CatalogTask, PrintedCommand } from '../agenda/catalog.ts';
+import type { CatalogQuestion, CatalogTask, PrintedCommand, TaskHint } from '../agenda/catalog.ts';
 
 /** The current agenda row. Anyone can fetch it, so it only has catalog IDs, and no text by the instructor. */
 export type RoomMoment =
   /** `pause` stands for any row in which the participants have nothing to open or do. */
-  | { readonly kind: 'pause' | 'story' | 'finale' | 'end' }
-  | { readonly kind: 'step' | 'task'; readonly id: string }
+  | { readonly kind: 'pause' | 'story' | 'end' }
+  | { readonly kind: 'step'; readonly id: string }
+  /** `hintsShown` is how many hints the instructor has revealed. The finale's last call has the contest's. */
+  | { readonly kind: 'task'; readonly id: string; readonly hintsShown?: number | undefined }
+  | { readonly kind: 'finale'; readonly hintsShown?: number | undefined }
   /** `isOpen` is whether votes are accepted, which ends when the answer is shown. */
   | { readonly kind: 'question'; readonly id: string; readonly isOpen: boolean };
 
@@ -39,6 +42,8 @@ export interface Room {
 export interface Seat {
   readonly moment: RoomMoment;
   readonly link?: RowLink | undefined;
+  /** The task's revealed hints. Undefined until there's one. */
+  readonly hints?: readonly TaskHint[] | undefined;
   readonly question?: AskedQuestion | undefined;
   /** The index of the choice that the participant voted for. */
   readonly vote?: number | undefined;

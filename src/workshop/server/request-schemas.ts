@@ -57,9 +57,13 @@ export const activitySchema = z.object({
 
 export type ActivityRequest = z.infer<typeof activitySchema>;
 
+const hintsShown = z.int().min(0).optional();
+
 const momentSchema: z.ZodType<RoomMoment> = z.discriminatedUnion('kind', [
-  z.object({ kind: z.enum(['pause', 'story', 'finale', 'end']) }),
-  z.object({ kind: z.enum(['step', 'task']), id: z.string() }),
+  z.object({ kind: z.enum(['pause', 'story', 'end']) }),
+  z.object({ kind: z.literal('step'), id: z.string() }),
+  z.object({ kind: z.literal('task'), id: z.string(), hintsShown }),
+  z.object({ kind: z.literal('finale'), hintsShown }),
   z.object({ kind: z.literal('question'), id: z.string(), isOpen: z.boolean() }),
 ]);
 

@@ -1,7 +1,7 @@
 /** Looks up an agenda row's step, question or task, in the book's catalog and the instructor's mysteries. */
 
 import { progressKey } from '../../explain/mystery-keys.ts';
-import { type Catalog, type CatalogQuestion, CONTEST_TASK_ID } from '../agenda/catalog.ts';
+import { type Catalog, type CatalogQuestion, CONTEST_TASK_ID, type TaskHint } from '../agenda/catalog.ts';
 import type { AskedQuestion, RoomMoment, RowLink, Seat } from '../protocol/room.ts';
 import type { MysterySource } from './course.ts';
 
@@ -50,9 +50,16 @@ export class RowLookup {
     return {
       moment,
       link: this.linkOf(moment),
+      hints: this.#revealedHintsOf(moment),
       question: question && toAskedQuestion(question, 'isOpen' in moment && moment.isOpen),
       publicAddress: moment.kind === 'end' ? this.#catalog.publicAddress : undefined,
     };
+  }
+
+  #revealedHintsOf(moment: RoomMoment): TaskHint[] | undefined {
+    if (!('hintsShown' in moment) || !moment.hintsShown) return undefined;
+    const id = moment.kind === 'finale' ? CONTEST_TASK_ID : moment.id;
+    return this.#catalog.tasks.find((task) => task.id === id)?.hints.slice(0, moment.hintsShown);
   }
 
   #findTaskLink(id: string): RowLink | undefined {

@@ -321,7 +321,8 @@ test('the board has the ten best and the default scheduler, and names no one who
   );
   expect(board()).toBeUndefined();
   await start(true);
-  expect(board()).toEqual({
+  expect(JSON.stringify(board())).not.toMatch(/Sam|Oops/);
+  expect(board()).toMatchObject({
     isFinale: true,
     toBeat: BOOK_SOLUTION_TOTALS.finale,
     rows: [

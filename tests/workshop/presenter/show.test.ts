@@ -60,6 +60,16 @@ test('Next closes an overlay before it moves', () => {
   expect(show.state).toMatchObject({ row: 'step score', slide: 'stop 0', overlay: undefined });
 });
 
+test('A does nothing in the contest until the finale has revealed its winner', () => {
+  show.goTo({ row: 4, part: 0 });
+  for (const kind of ['ranking', 'last-call', 'ranking', 'podium', 'podium', 'podium']) {
+    show.toggleOverlay('answer');
+    expect(show.move(1)?.kind).toBe(kind);
+  }
+  show.toggleOverlay('answer');
+  expect(show.answerPage(1)).toEqual({ kind: 'answer', page: 1 });
+});
+
 test('Next turns the pages of a long answer, and then closes it', () => {
   show.goTo({ row: 3, part: 0 });
   show.toggleOverlay('answer');

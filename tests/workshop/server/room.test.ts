@@ -65,6 +65,18 @@ describe('the row', () => {
     ]);
   });
 
+  test('brings only the revealed hints, and keeps the contest’s for the last call', async () => {
+    const { enter, follow, move } = await startRoom();
+    const next = await follow(await enter('Ada'));
+    await next();
+    for (const moment of [robot, { kind: 'finale' }]) {
+      await move({ ...moment, hintsShown: 1 });
+      expect((await next())?.hints).toEqual([{ text: 'A hint.', code: 'run();' }]);
+    }
+    await move(robot);
+    expect(await next()).not.toHaveProperty('hints');
+  });
+
   test('can be one of the instructor’s mysteries', async () => {
     const folder = newFolder({ 'mysteries/shop.yaml': exampleIn('docs/mysteries.md') });
     const { enter, follow, move } = await startRoom(folder);
