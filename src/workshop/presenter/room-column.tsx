@@ -67,7 +67,7 @@ const NoClass = (): VNode =>
 function ClassPanel({ teaching, ...props }: ClassProps & { readonly teaching: TeachingSession }): VNode {
   const { row, slide } = teaching.show;
   const isContest = row.kind === 'finale' || (row.kind === 'task' && row.task.id === CONTEST_TASK_ID);
-  const task = slide.kind === 'last-call' && taskOf(slide, show.catalog.value);
+  const task = slide.kind === 'last-call' && taskOf(slide, teaching.show.catalog.value);
   if (task) return <Progress {...props} task={task} />;
   if (isContest && slide.kind !== 'task')
     return <ContestPanel {...props} isFinale={row.kind === 'finale'} isRanking />;
