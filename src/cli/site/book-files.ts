@@ -31,11 +31,18 @@ export const filesIn = (folder: string): BookFiles => ({
 export function withGeneratedFile(book: BookFiles, name: string, generate: () => Promise<Buffer>): BookFiles {
   let cached: Promise<BookFileInfo & { readonly content: Buffer }> | undefined;
   const getFile = () =>
-    (cached ??= generate().then((content) => ({
-      content,
-      bytes: content.length,
-      version: createHash('sha256').update(content).digest('hex'),
-    })));
+    (cached ??= generate().then(
+      (content) => ({
+        content,
+        bytes: content.length,
+        version: createHash('sha256').update(content).digest('hex'),
+      }),
+      (error: unknown) => {
+        // Don't cache a failure, so that the next request tries again.
+        cached = undefined;
+        throw error;
+      },
+    ));
   return {
     async stat(path) {
       if (path !== name) return book.stat(path);
