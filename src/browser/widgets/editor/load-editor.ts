@@ -9,6 +9,9 @@ export type EditorKind = 'monaco' | 'codemirror';
 
 const KEY = 'one-pod.editor';
 
+/** The reader's choice on this page, if it couldn't be saved. */
+let unsavedChoice: EditorKind | undefined;
+
 /** The language of the file to edit: YAML if `yaml` is truthy, and TypeScript otherwise. */
 interface FileLanguage {
   readonly yaml?: unknown;
@@ -20,6 +23,7 @@ export const canChooseEditor = ({ yaml }: FileLanguage = {}): boolean =>
 
 export function editorKind(edited?: FileLanguage): EditorKind {
   if (!canChooseEditor(edited)) return 'codemirror';
+  if (unsavedChoice) return unsavedChoice;
   try {
     const chosen = localStorage.getItem(KEY);
     if (chosen === 'monaco' || chosen === 'codemirror') return chosen;
@@ -32,8 +36,9 @@ export function editorKind(edited?: FileLanguage): EditorKind {
 export function chooseEditor(kind: EditorKind): void {
   try {
     localStorage.setItem(KEY, kind);
+    unsavedChoice = undefined;
   } catch {
-    // Without storage, the choice is lost, and the device's default applies.
+    unsavedChoice = kind;
   }
 }
 
