@@ -4,7 +4,7 @@
  * opened that way.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { type Plugin, rolldown } from 'rolldown';
 import { SEPARATE_PARTS } from '../../runtime/assets.ts';
 
@@ -17,7 +17,7 @@ const source = join(root, 'src/browser/base/from-file');
  */
 const notBundled =
   /^(?:monaco|editor\.|editorWebWorker|ts\.worker|tsMode|typescript\.|shell\.|node-shell|search-dialog)/;
-const isLeftOut = (path: string): boolean => notBundled.test(path.slice(path.lastIndexOf('/') + 1));
+const isLeftOut = (path: string): boolean => notBundled.test(basename(path));
 /**
  * The data files that pages fetch, each of which gets wrapped in a script. runtime/on-demand.js already is
  * one.
