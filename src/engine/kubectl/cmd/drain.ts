@@ -135,10 +135,11 @@ async function selectPodsToEvict(session: Session, pods: readonly Pod[]): Promis
   const evictable = pods.filter((pod) => {
     if (pod.metadata.annotations?.['kubernetes.io/config.mirror']) return false;
     const matching = hasEnded(pod) ? [] : obstacles.filter((one) => one.is(pod));
+    // kubectl stops checking a Pod once it has decided to leave it on the node.
+    if (matching[0]?.stays) matching.length = 1;
     const refused = matching.find(({ flag }) => !session.flags.on(flag));
     if (refused) note(refusals, refused.refused, pod);
-    // The warning names the last obstacle, unless an earlier one keeps the Pod on its node.
-    const last = matching.find(({ stays }) => stays) ?? matching.at(-1);
+    const last = matching.at(-1);
     if (!refused && last) note(warnings, last.allowed, pod);
     return !refused && !last?.stays;
   });
