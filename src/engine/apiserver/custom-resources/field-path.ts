@@ -11,7 +11,7 @@ import { additionalOf, below, isObject, type Json, propertyOf, type Schema } fro
 export function valuesAt(value: unknown, path: string): unknown[] {
   let matches: unknown[] = [value];
   for (const [, name, quoted, index, star, filter] of path.matchAll(pathSegment)) {
-    const key = name ?? quoted?.replace(/\\(.)/g, '$1');
+    const key = (name ?? quoted)?.replace(/\\(.)/g, '$1');
     matches = matches.flatMap((each) => {
       if (key !== undefined) return isObject(each) && ownValue(each, key) !== undefined ? [each[key]] : [];
       if (star !== undefined) return isObject(each) ? Object.values(each) : Array.isArray(each) ? each : [];
