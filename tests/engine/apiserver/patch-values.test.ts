@@ -1,14 +1,14 @@
-/** Typed objects as the value of a policy's JSONPatch. */
+/** The values that a policy's JSONPatch adds: typed objects and unknown fields. */
 import { expect, test } from 'vitest';
 import { applied } from '../controllers/deployed.ts';
 
-async function runWith(path: string, value: string): Promise<string> {
+async function runWith(path: string, value: string, failurePolicy = 'Fail'): Promise<string> {
   const head = 'apiVersion: admissionregistration.k8s.io/v1, metadata: {name: add}';
   const rule = '{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}';
   const expression = JSON.stringify(`[JSONPatch{op: "add", path: "${path}", value: ${value}}]`);
   const mutation = `{patchType: JSONPatch, jsonPatch: {expression: ${expression}}}`;
   const cluster = await applied(
-    `{${head}, kind: MutatingAdmissionPolicy, spec: {matchConstraints: {resourceRules: [${rule}]}, reinvocationPolicy: Never, mutations: [${mutation}]}}`,
+    `{${head}, kind: MutatingAdmissionPolicy, spec: {matchConstraints: {resourceRules: [${rule}]}, failurePolicy: ${failurePolicy}, reinvocationPolicy: Never, mutations: [${mutation}]}}`,
     `{${head}, kind: MutatingAdmissionPolicyBinding, spec: {policyName: add}}`,
   );
   await cluster.sleep('5s');
@@ -31,4 +31,19 @@ test('an object inside it must be named after its field', async () => {
   expect(await runWith('/spec/containers/-', container('containers', 'Object.other'))).toContain(
     'unexpected type name "Object.other", expected "Object.spec.containers.securityContext"',
   );
+});
+
+test.each([
+  ['/spec/containers/0/imagePullpolicy', '"Never"', 'unknown field "spec.containers[0].imagePullpolicy"'],
+  ['/metadata/label', '{"a": "b"}', 'unknown field "metadata.label"'],
+  [
+    '/spec/securityContext',
+    '{"user": 1, "group": 1}',
+    'unknown field "spec.securityContext.group", unknown field "spec.securityContext.user"',
+  ],
+])('an unknown field at %s fails the request, whatever the failurePolicy', async (path, value, message) => {
+  for (const failurePolicy of ['Fail', 'Ignore'])
+    expect(await runWith(path, value, failurePolicy)).toBe(
+      `Error from server (InternalError): Internal error occurred: strict decoding error: ${message}\n`,
+    );
 });

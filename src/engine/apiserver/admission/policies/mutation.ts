@@ -3,14 +3,17 @@
  * Source: k8s.io/apiserver/pkg/admission/plugin/policy/mutating/patch, 1.36.4.
  */
 import '../../../api/go-types/other-tables.ts';
+import { goJson } from '../../../api/encoding/go-values.ts';
 import { kindType } from '../../../api/go-types/go-types.ts';
 import type { KubeObject } from '../../../api/object.ts';
 import { applyJsonPatch, type PatchOperation } from '../../../api/patch/json-patch.ts';
 import { PatchError } from '../../../api/patch/patch-error.ts';
+import { internalError } from '../../../api/status.ts';
 import { type CelType, listType, structType } from '../../../cel/cel-type.ts';
 import { misnamedTypes, toJson } from '../../../cel/kubernetes/patch-types.ts';
 import { CelMap, type CelValue } from '../../../cel/values.ts';
 import type { ExpectedKind } from '../../decoding/codec.ts';
+import { decodeOrFail } from '../../decoding/decode.ts';
 import { errorsOfConfiguration } from '../../managed-fields/check-configuration.ts';
 import { merged } from '../../managed-fields/merge.ts';
 import {
@@ -34,7 +37,7 @@ export interface CompiledMutation {
   readonly expression: CompiledExpression;
 }
 
-type ObjectKind = Pick<ExpectedKind, 'group' | 'kind'>;
+type ObjectKind = Pick<ExpectedKind, 'group' | 'version' | 'kind'>;
 
 /** A mutation failed. The policy's failurePolicy decides whether the request fails, too. */
 export class MutationFailed extends Error {
@@ -54,7 +57,7 @@ export function compileMutation(compiler: PolicyCompiler, mutation: Mutation): C
   return { patchType: isPatch ? 'JSONPatch' : 'ApplyConfiguration', expression };
 }
 
-/** Returns the mutated object. Throws a MutationFailed. */
+/** Returns the mutated object. Throws a MutationFailed, or a StatusError if the result can't be decoded. */
 export function mutated(
   { patchType, expression }: CompiledMutation,
   object: KubeObject,
@@ -64,7 +67,21 @@ export function mutated(
   if (expression.compileError !== undefined) throw new MutationFailed(expression.compileError);
   const result = evaluator.evaluate(expression);
   if ('error' in result) throw new MutationFailed(result.error);
-  return patchType === 'JSONPatch' ? patched(object, result.value) : configured(object, result.value, kind);
+  if (patchType !== 'JSONPatch') return configured(object, result.value, kind);
+  const document = patched(object, result.value);
+  checkFields(document, kind);
+  return document;
+}
+
+/** Rejects unknown fields in a built-in kind. In a webhook's patch, such fields would be dropped instead. */
+function checkFields(document: unknown, { group, version, kind }: ObjectKind): void {
+  const type = kindType(group, kind, version);
+  if (!type) return;
+  const fail = (why: string): never => {
+    throw internalError(why);
+  };
+  const { strictErrors } = decodeOrFail(type, document, fail);
+  if (strictErrors.length > 0) fail(`strict decoding error: ${strictErrors.join(', ')}`);
 }
 
 function configured(object: KubeObject, value: CelValue, { group, kind }: ObjectKind): unknown {
@@ -141,6 +158,7 @@ function operationOf(value: CelValue): PatchOperation {
     op: text('op'),
     path: text('path'),
     ...(from && { from }),
-    ...(given !== undefined && { value: toJson(given) }),
+    // Go sorts the value's keys, which decides the order of errors about them.
+    ...(given !== undefined && { value: JSON.parse(goJson(toJson(given), '', true)) }),
   } as PatchOperation;
 }
