@@ -9,6 +9,7 @@ import { wholePodTotals } from '../../api/pod-totals.ts';
 import { quantityMillis, quantityValue } from '../../api/quantities.ts';
 import { StatusError } from '../../api/status.ts';
 import { matchesNodeSelector } from '../../plugin-api/scheduling/node-affinity.ts';
+import { HostPorts, hostPortsOf } from '../../plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { tolerates } from '../../plugin-api/scheduling/taints.ts';
 import { rfc3339 } from '../../sim/time.ts';
@@ -93,8 +94,7 @@ function check(context: WorkerContext, pod: ReadonlyPod): Objection | undefined 
       !matchesNodeSelector(required, { name: context.nodeName, labels: node.metadata.labels ?? {} }))
   )
     return failed('NodeAffinity', "didn't match Pod's node affinity/selector");
-  const usedPorts = () => neighbors(context, pod).flatMap(hostPorts);
-  if (hostPorts(pod).some((port) => usedPorts().some((other) => collide(port, other))))
+  if (hasPortConflict(context, pod))
     return failed('NodePorts', "didn't have free ports for the requested pod ports");
   if (node.spec.taints?.some((taint) => taint.effect === 'NoExecute' && isUntolerated(taint)))
     return failed('TaintToleration', "had taints that the pod didn't tolerate");
@@ -108,17 +108,13 @@ const needsAppArmor = (pod: ReadonlyPod): boolean =>
     ({ securityContext }) => (securityContext?.appArmorProfile?.type ?? 'Unconfined') !== 'Unconfined',
   );
 
-const hostPorts = ({ spec }: ReadonlyPod) =>
-  spec.containers.flatMap(({ ports = [] }) =>
-    ports.flatMap(({ hostPort, protocol, hostIP = '0.0.0.0' }) =>
-      hostPort ? { port: `${hostPort}/${protocol}`, hostIP } : [],
-    ),
-  );
-
-type HostPort = ReturnType<typeof hostPorts>[number];
-
-const collide = (a: HostPort, b: HostPort): boolean =>
-  a.port === b.port && (a.hostIP === b.hostIP || [a.hostIP, b.hostIP].includes('0.0.0.0'));
+function hasPortConflict(context: WorkerContext, pod: ReadonlyPod): boolean {
+  const wanted = hostPortsOf(pod);
+  if (wanted.length === 0) return false;
+  const used = new HostPorts();
+  for (const port of neighbors(context, pod).flatMap(hostPortsOf)) used.add(port);
+  return wanted.some((port) => used.conflicts(port));
+}
 
 /** The other Pods that were admitted and haven't ended. */
 const neighbors = ({ workers, statuses }: WorkerContext, { metadata }: ReadonlyPod): ReadonlyPod[] =>

@@ -1,0 +1,34 @@
+/** The kubelet's check of host ports, for Pods that skip the scheduler. */
+import { expect, test } from 'vitest';
+import { applied, apply } from '../controllers/deployed.ts';
+
+const main = { name: 'main', image: 'busybox', command: ['sleep', '1000'] };
+const withPort = { ...main, name: 'port', ports: [{ containerPort: 80, hostPort: 7000 }] };
+const specs = {
+  regular: { containers: [withPort] },
+  sidecar: { containers: [main], initContainers: [{ ...withPort, restartPolicy: 'Always' }] },
+  init: { containers: [main], initContainers: [withPort] },
+};
+
+const pod = (name: string, spec: object): string =>
+  JSON.stringify({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name },
+    spec: { nodeName: 'node-1', ...spec },
+  });
+
+test.each([
+  ['sidecar', 'regular', 'NodePorts'],
+  ['regular', 'sidecar', 'NodePorts'],
+  ['init', 'regular', undefined],
+] as const)(
+  'one hostPort in %s and %s containers gives the second Pod the reason %s',
+  async (first, second, reason) => {
+    const cluster = await applied(pod('first', specs[first]));
+    await cluster.sleep('5s');
+    await apply(cluster, pod('second', specs[second]));
+    await cluster.sleep('5s');
+    expect(cluster.pod('second')?.status.reason).toBe(reason);
+  },
+);
