@@ -15,7 +15,8 @@ import { dataOf } from '../volumes/object-data.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { valueIn } from './environment-file.ts';
 import { expanded } from './expansion.ts';
-import { type Addresses, fieldValue, resourceValue } from './field-references.ts';
+import { type Addresses, fieldValue } from './field-references.ts';
+import { containerNotFound, resourceVariable } from './resource-references.ts';
 import { apiEnvironment } from './service-environment.ts';
 import { StartError } from './start-error.ts';
 
@@ -62,7 +63,9 @@ export async function ownEnvironment(
       const node = resourceFieldRef.resource.startsWith('limits.')
         ? await client.get<Node>(`/api/v1/nodes/${nodeName}`)
         : undefined;
-      values.set(name, resourceValue(container, resourceFieldRef, node));
+      const amount = resourceVariable(pod, container, resourceFieldRef, node);
+      if (amount === undefined) throw refused(containerNotFound(resourceFieldRef));
+      values.set(name, amount);
     } else if (valueFrom?.fileKeyRef) {
       const inFile = fileValue(context, pod, valueFrom.fileKeyRef);
       if (inFile) values.set(name, inFile);

@@ -1,14 +1,10 @@
 /**
  * What a Pod can tell its containers about itself: by a variable, or in a file of a downward API volume.
- * Source: pkg/fieldpath/fieldpath.go, pkg/kubelet/kubelet_pods.go (`podFieldSelectorRuntimeValue`),
- * pkg/api/v1/resource/helpers.go (`ExtractContainerResourceValue`), 1.36.4.
+ * Source: pkg/fieldpath/fieldpath.go, pkg/kubelet/kubelet_pods.go (`podFieldSelectorRuntimeValue`), 1.36.4.
  */
 
-import type { Node, ResourceFieldSelector } from '../../api/generated/core-v1.ts';
-import type { DeepReadonly } from '../../api/object.ts';
 import { ownValue } from '../../api/own-value.ts';
-import { quantityMillis, quantityValue } from '../../api/quantities.ts';
-import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
+import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 
 /** What only the node knows. */
 export interface Addresses {
@@ -43,22 +39,3 @@ const lines = (map: Readonly<Record<string, string>> = {}): string =>
     .sort()
     .map((key) => `${key}=${JSON.stringify(map[key])}`)
     .join('\n');
-
-/** A request or limit, in units of the divisor. A limit that's missing is what the node has. */
-export function resourceValue(
-  container: ReadonlyContainer | undefined,
-  { resource, divisor = '1' }: DeepReadonly<ResourceFieldSelector>,
-  node: DeepReadonly<Node> | undefined,
-): string {
-  const [kind, name = ''] = resource.split(/\.(.*)/s);
-  const quantity =
-    container?.resources?.[kind as 'limits' | 'requests']?.[name] ??
-    (kind === 'limits' ? node?.status.allocatable?.[name] : undefined) ??
-    '0';
-  const unit = divisor === '0' ? '1' : divisor;
-  return String(
-    name === 'cpu'
-      ? Math.ceil(quantityMillis(quantity) / quantityMillis(unit))
-      : Math.ceil(quantityValue(quantity) / quantityValue(unit)),
-  );
-}

@@ -3,7 +3,7 @@
  * Source: pkg/volume/{configmap,secret,projected,downwardapi,emptydir,csi,util/atomic_writer.go}, 1.36.4.
  */
 
-import type { KeyToPath, Node, Volume, VolumeProjection } from '../../api/generated/core-v1.ts';
+import type { KeyToPath, Volume, VolumeProjection } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import { ownValue } from '../../api/own-value.ts';
 import { wholePodTotals } from '../../api/pod-totals.ts';
@@ -20,7 +20,8 @@ import {
 } from '../../linux/files.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { seconds } from '../../sim/time.ts';
-import { fieldValue, resourceValue } from '../containers/field-references.ts';
+import { fieldValue } from '../containers/field-references.ts';
+import { containerNotFound, resourceFile } from '../containers/resource-references.ts';
 import { volumePath } from '../pods/pod-paths.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { writeAtomically } from './atomic-writer.ts';
@@ -110,6 +111,7 @@ type Files = Map<string, FileNode>;
 
 async function filesOf(context: WorkerContext, pod: ReadonlyPod, sources: readonly Source[]): Promise<Files> {
   const files: Files = new Map();
+  const errors = new Set<string>();
   const { namespace } = pod.metadata;
   for (const source of sources) {
     const { projection, mode } = source;
@@ -130,13 +132,15 @@ async function filesOf(context: WorkerContext, pod: ReadonlyPod, sources: readon
       files.set(serviceAccountToken.path, tokenFile(pod, source.issued.token, mode));
     }
     for (const { path, fieldRef, resourceFieldRef, mode: own } of downwardAPI?.items ?? []) {
-      const container = pod.spec.containers.find(({ name }) => name === resourceFieldRef?.containerName);
       const text = resourceFieldRef
-        ? resourceValue(container, resourceFieldRef, context.node as Node)
+        ? resourceFile(pod, resourceFieldRef, context.node)
         : fieldValue(pod, fieldRef?.fieldPath ?? '', { podIP: '', hostIP: '' });
-      add(path, text, own);
+      if (text !== undefined) add(path, text, own);
+      else if (resourceFieldRef) errors.add(containerNotFound(resourceFieldRef));
     }
   }
+  const message = [...errors].join(', ');
+  if (message) throw new MountError(errors.size > 1 ? `[${message}]` : message);
   return files;
 }
 
