@@ -123,3 +123,21 @@ test('NGINX_ENTRYPOINT_QUIET_LOGS silences the setup scripts, which still run', 
   expect((await cluster.kubectl('logs web')).stdout).not.toContain('.sh:');
   expect(await page(cluster)).toContain('Today:');
 });
+
+test.each([
+  ['server { listen tcp://10.96.0.5:80; }', 'invalid host in "tcp://10.96.0.5:80" of the "listen" directive'],
+  [
+    'server { listen [::]:tcp://10.96.0.5:80; }',
+    'invalid host in "[::]:tcp://10.96.0.5:80" of the "listen" directive',
+  ],
+  ['server { listen 80/tcp; }', 'invalid host in "80/tcp" of the "listen" directive'],
+  ['server { listen :80; }', 'no host in ":80" of the "listen" directive'],
+  ['upstream app { server tcp://10.96.0.5:80; }', 'invalid host in upstream "tcp://10.96.0.5:80"'],
+  [
+    'server { location / { proxy_pass http://app:tcp://10.96.0.5:80; } }',
+    'invalid port in upstream "app:tcp://10.96.0.5:80"',
+  ],
+])('nginx refuses a malformed address: %s', async (text, message) => {
+  const { stdout } = await (await started({}, text)).kubectl('logs web');
+  expect(stdout).toContain(`[emerg] ${message} in /etc/nginx/conf.d/default.conf:1`);
+});

@@ -1,5 +1,6 @@
 /** The directives of nginx's configuration. Any that isn't listed here gets a note. */
 import type { LinuxProcess } from '../../linux/process.ts';
+import { addressMistake } from './nginx-addresses.ts';
 
 export interface Directive {
   readonly name: string;
@@ -131,23 +132,14 @@ const WITH_VARIABLES =
 /** Finds a value that nginx can't read, such as a shell's `${PORT:-80}`, which envsubst leaves in a template. */
 function valueMistake({ name, values }: Directive): string | undefined {
   const [first = ''] = values;
-  if (name === 'listen' && hasInvalidPort(first))
-    return `invalid port in "${first}" of the "listen" directive`;
-  if (name === 'listen' && first.startsWith('$'))
-    return `host not found in "${first}" of the "listen" directive`;
-  if (name === 'server' && hasInvalidPort(first)) return `invalid port in upstream "${first}"`;
+  const wrongAddress = addressMistake(name, first);
+  if (wrongAddress) return wrongAddress;
   if (name === 'worker_connections' && !/^\d+$/.test(first)) return `invalid number "${first}"`;
   if (/^worker_processes$|_timeout$|buffer_size$/.test(name) && first.includes('$'))
     return `"${name}" directive invalid value`;
   if (name === 'return' && first.startsWith('${')) return `invalid return code "${first}"`;
   const unclosed = WITH_VARIABLES.test(name) ? /\$\{(\w+)(?![\w}])/.exec(values.join(' '))?.[1] : undefined;
   return unclosed && `the closing bracket in "${unclosed}" variable is missing`;
-}
-
-function hasInvalidPort(address: string): boolean {
-  if (address.startsWith('unix:')) return false;
-  const port = /^\d+$/.test(address) ? address : /:(.*)/.exec(address.replace(/^\[.*\]/, ''))?.[1];
-  return port !== undefined && !(/^\d+$/.test(port) && Number(port) >= 1 && Number(port) <= 65_535);
 }
 
 function unsimulatedPart(name: string, values: readonly string[], hasBlock: boolean): string | undefined {
