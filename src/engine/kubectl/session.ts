@@ -26,6 +26,10 @@ export interface KubectlEnvironment extends CommandOptions {
    * running as long as it listens on a port, as in `kubectl port-forward`.
    */
   readonly isProcess?: boolean;
+  /** Whether a shell sends stdout and stderr to different places, as with `| jq` or `2>/dev/null`. */
+  readonly splitsOutput?: boolean;
+  /** Shows typed text on the screen. A shell sets this if stdout goes somewhere else. */
+  readonly echo?: (text: string) => void;
   /** Runs a line that only a shell understands, such as one with a pipe. */
   shell(line: string): Promise<CommandResult>;
   /** Whether to point out mistakes that the real kubectl ignores, such as a misspelled `--sort-by` field. */

@@ -55,7 +55,8 @@ export async function runKubectl(
       if (error instanceof BrokenPipe) return 'interrupt';
       throw error;
     }
-    unseen += stdout + stderr;
+    // stdout comes last, because it may end with the program's prompt.
+    unseen += stderr + stdout;
     if (progress.reads && outer) {
       const seen = { ...progress, stdout: unseen, stderr: '' };
       unseen = '';
@@ -69,6 +70,12 @@ export async function runKubectl(
       ...environment,
       env: Object.fromEntries(process.environment),
       files: { ...filesAtHome(home), ...(process.files.root !== home && namedFiles(process, args)) },
+      ...(environment.echo && {
+        echo(text: string): void {
+          unseen += text;
+          environment.echo?.(text);
+        },
+      }),
       ...(!isTyped && { stdin }),
       terminal: { pace, edits: outer?.edits ?? false, types: outer?.types ?? false },
     },

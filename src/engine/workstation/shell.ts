@@ -85,7 +85,12 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
     const isTyped = terminal !== undefined && environment.stdin === undefined && process.input === keyboard;
     const inner = { sim, ...others, files: filesAtHome(root), env: Object.fromEntries(process.environment) };
     const editing = { ...inner, shell: (script: string) => runInShell(script, inner) };
-    return runKubectl(process, args, editing, root, isTyped, terminal, () => {
+    const isOnScreen = (stream: unknown): boolean => stream === output || stream === errors;
+    const redirections = {
+      splitsOutput: process.output !== process.errors && ![process.output, process.errors].every(isOnScreen),
+      ...(!isOnScreen(process.output) && { echo: (text: string) => errors.write(text) }),
+    };
+    return runKubectl(process, args, { ...editing, ...redirections }, root, isTyped, terminal, () => {
       paced.streams = true;
     });
   };

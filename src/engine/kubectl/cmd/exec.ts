@@ -79,14 +79,17 @@ const lacksTerminal = (session: Session): boolean =>
 const isTyped = (session: Session): boolean =>
   session.flags.on('stdin') && hasTerminal(session) && session.environment.terminal?.types === true;
 
+/** While a person types, stderr joins stdout to keep the lines in order, unless a shell has separated the two. */
+const errorOutput = (session: Session): 'stdout' | 'stderr' =>
+  isTyped(session) && !session.environment.splitsOutput ? 'stdout' : 'stderr';
+
 const NO_TTY = 'Unable to use a TTY - input is not a terminal or the right kind of file\n';
 
-/** Shows the program's output until it ends. On a terminal, stderr goes to stdout to keep the lines in order. */
+/** Shows the program's output until it ends. */
 async function follow(session: Session, stream: ProcessStream): Promise<void> {
-  const typed = isTyped(session);
-  if (typed) letType(session, stream);
+  if (isTyped(session)) letType(session, stream);
   await showStream(session, stream, (text, to) => {
-    session[typed ? 'stdout' : to] += text;
+    session[to === 'stderr' ? errorOutput(session) : to] += text;
   });
   if (stream.error !== undefined) throw new CommandError(stream.error);
   if (session.interrupted) throw new ExitError(130);
@@ -95,7 +98,7 @@ async function follow(session: Session, stream: ProcessStream): Promise<void> {
 
 /** Asks for a line whenever the program waits for one. The terminal shows what's typed, too. */
 function letType(session: Session, stream: ProcessStream): void {
-  const { sim } = session.environment;
+  const { sim, echo } = session.environment;
   sim.spawn('stdin', async () => {
     while (await stream.reads.receive()) {
       // What the program has printed before it waits arrives first.
@@ -104,7 +107,10 @@ function letType(session: Session, stream: ProcessStream): void {
       session.streams = true;
       const answer = await ask(session, true);
       if (typeof answer !== 'object' || !('typed' in answer)) return session.interrupt();
-      session.stdout += answer.typed.replace('\x04', '');
+      const line = answer.typed.replace('\x04', '');
+      // With -t, the container's terminal echoes the line, so the line is part of the output.
+      if (echo && !session.flags.on('tty')) echo(line);
+      else session.stdout += line;
       stream.write(answer.typed);
     }
   });
@@ -117,7 +123,7 @@ export async function attachTo(session: Session, pod: Pod, container: string): P
   if (session.flags.on('tty') && !hasTty && !session.flags.on('quiet'))
     session.stderr += `error: Unable to use a TTY - container ${container} did not allocate one\n`;
   else if (lacksTerminal(session)) session.stderr += NO_TTY;
-  if (!session.flags.on('quiet')) session[isTyped(session) ? 'stdout' : 'stderr'] += ATTACH_NOTICE;
+  if (!session.flags.on('quiet')) session[errorOutput(session)] += ATTACH_NOTICE;
   const stream = await connect(session, pod, 'attach', container, []);
   session.streams = true;
   await follow(session, stream);

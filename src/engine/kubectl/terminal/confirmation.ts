@@ -8,11 +8,12 @@ export const answersYes = async (session: Session): Promise<boolean> =>
 
 /** From a pipe, or from the person at the terminal. */
 async function readLine(session: Session): Promise<string> {
-  const { stdin, terminal } = session.environment;
+  const { stdin, terminal, echo } = session.environment;
   if (stdin !== undefined || !terminal?.types) return stdin ?? '';
   session.streams = true;
   const answer = await ask(session, true);
   const line = typeof answer === 'object' && 'typed' in answer ? answer.typed.replace('\x04', '\n') : '\n';
-  session.stdout += line;
+  if (echo) echo(line);
+  else session.stdout += line;
   return line;
 }
