@@ -186,7 +186,7 @@ async function injectInto(outgoing: ServerResponse, entry: Entry, injection: Inj
   outgoing.writeHead(status, headers).end(body);
 }
 
-function headersOf(raw: readonly string[]): Record<string, string> {
+export function headersOf(raw: readonly string[]): Record<string, string> {
   const headers: Record<string, string> = {};
   for (let at = 0; at < raw.length; at += 2) {
     const [name = '', value = ''] = raw.slice(at);

@@ -3,6 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { apiRecorder } from '../api-recorder/recorder.ts';
 import { startServer } from '../api-recorder/server.ts';
+import { kubectlRecorder } from '../kubectl-recorder/recorder.ts';
 import { wantedVersion } from '../programs/cache.ts';
 import { isolate } from '../programs/isolate.ts';
 import { realScheduler } from '../scheduler-recorder/program.ts';
@@ -12,7 +13,7 @@ import { replayAll } from './replay-all.ts';
 
 const usage = (): string => `Usage: npm run record -- PATH... [options]
 
-Plays recordings of the API server or the scheduler against the real program.
+Plays recordings of the API server, the scheduler or kubectl against the real program.
 PATH is a file or a folder. The command needs Linux and Go.
 
   --kubernetes VERSION   Build and run this version instead of ${wantedVersion()}.
@@ -43,7 +44,7 @@ async function main(): Promise<number> {
     return options.help ? 0 : 2;
   }
   if (options.kubernetes) process.env['ONE_POD_KUBERNETES'] = options.kubernetes;
-  const recorders = [apiRecorder(startServer), ...schedulerRecorders(realScheduler)];
+  const recorders = [apiRecorder(startServer), ...schedulerRecorders(realScheduler), kubectlRecorder()];
   const recordings = paths.flatMap((path) => recordingsAt(path, recorders));
   if (options.write) {
     const twice = recordings.find((one) =>
