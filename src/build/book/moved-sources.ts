@@ -21,7 +21,8 @@ const moved: Readonly<Record<string, string>> = {
   'apiserver/admission/on-demand/quota-evaluators.ts': 'plugin-api/admission/quota-evaluators.ts',
   'apiserver/admission/on-demand/when-written.ts': 'apiserver/admission/on-demand/load-on-write.ts',
   'apiserver/admission/on-demand/where-there-are.ts': 'apiserver/admission/on-demand/load-if-configured.ts',
-  'apiserver/admission/patch-fault.ts': 'apiserver/admission/patch-error.ts',
+  'apiserver/admission/patch-error.ts': 'api/patch/operation-error.ts',
+  'apiserver/admission/patch-fault.ts': 'api/patch/operation-error.ts',
   'apiserver/admission/plugins/default-storage-class.ts':
     'apiserver/admission/on-demand/default-storage-class.ts',
   'apiserver/admission/pod-security-on-demand.ts': 'apiserver/admission/plugins/pod-security.ts',

@@ -5,6 +5,7 @@
 
 import { type DeepReadonly, deepCopy, deepEqual, deepFreeze, type KubeObject } from '../../api/object.ts';
 import { applyJsonPatch, type PatchOperation } from '../../api/patch/json-patch.ts';
+import { patchError } from '../../api/patch/operation-error.ts';
 import { PatchError } from '../../api/patch/patch-error.ts';
 import { badRequest, internalError, StatusError } from '../../api/status.ts';
 import {
@@ -23,7 +24,6 @@ import type { AdmissionRequest, ReviewResponse } from './hooks.ts';
 import { POLICY_GROUP } from './links.ts';
 import { isFromPerson, isSelected, ruleMatches, traceSkip } from './matching.ts';
 import { MUTATING_WEBHOOKS, VALIDATING_WEBHOOKS } from './order.ts';
-import { patchError } from './patch-error.ts';
 import { patchBetween } from './patched.ts';
 import type { Reinvocation } from './reinvocation.ts';
 import { beforeDeadline } from './request-deadline.ts';

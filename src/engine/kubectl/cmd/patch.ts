@@ -95,6 +95,8 @@ export async function patchedHere(session: Session, { type, object }: Info, how:
     const { patchSchema } = await sim.load(() => import('../../api/patch/patch-schema.ts'));
     return applyStrategicMergePatch(object, body, patchSchema(type.group, type.kind)) as KubeObject;
   } catch (error) {
+    const missingKey = error instanceof CommandError && /doc is missing key: (.*)/s.exec(error.message)?.[1];
+    if (missingKey) throw new CommandError(`Object to be patched is missing field (${missingKey})`);
     throw error instanceof PatchError ? new CommandError(error.message) : error;
   }
 }

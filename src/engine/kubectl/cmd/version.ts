@@ -18,8 +18,8 @@ const clientVersion = {
   gitVersion: `v${KUBERNETES_VERSION}`,
   gitCommit: 'bb826b1d48562f110659e64e8ec444327433db95',
   gitTreeState: 'clean',
-  buildDate: '2026-09-29T20:03:31Z',
-  goVersion: 'go1.27.1',
+  buildDate: '1970-01-01T00:00:00Z',
+  goVersion: 'go1.26.8',
   compiler: 'gc',
   platform: 'linux/amd64',
 };

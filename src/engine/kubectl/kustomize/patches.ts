@@ -47,14 +47,9 @@ export function patched(
   return [...all];
 }
 
-/** Kustomize's library lets `replace` set a field that isn't there yet. */
 function applyJson(resource: Resource, operations: readonly unknown[]): void {
   resource.earlierIds.push(resource.id);
-  for (const operation of operations) {
-    const sets =
-      isJsonObject(operation) && operation.op === 'replace' && !/\/(\d+|-)$/.test(String(operation.path));
-    change(resource, () => jsonPatched(resource.object, [sets ? { ...operation, op: 'add' } : operation]));
-  }
+  change(resource, () => jsonPatched(resource.object, operations));
 }
 
 function change(resource: Resource, apply: () => unknown): void {

@@ -31,7 +31,7 @@ export function overridden(built: Json, flags: Flags): Json {
   const { kind } = built as unknown as KubeObject;
   try {
     const patched = patch(built, type, flags.get('overrides'), kind) as Partial<KubeObject>;
-    const struct = structOf(jsonKind(patched) === 'object' ? inOrderOf(built, patched) : patched);
+    const struct = structOf(patched);
     const decoded = withFineQuantities(decodeAs(struct, patched).value, patched);
     const printed = printedAs(struct, decoded, 'whole') as Json;
     return {
@@ -54,12 +54,6 @@ function withEmptyLists(printed: unknown, given: unknown): unknown {
     withEmptyLists(each, (given as Json | undefined)?.[key]),
   ]);
   return Array.isArray(printed) ? entries.map(([, each]) => each) : Object.fromEntries(entries);
-}
-
-/** A patch leaves the fields where they were. */
-function inOrderOf(built: Json, patched: object): object {
-  const kept = Object.keys(built).filter((key) => key in patched);
-  return Object.assign(Object.fromEntries(kept.map((key) => [key, null])), patched);
 }
 
 function structOf(object: Partial<KubeObject>): GoType {

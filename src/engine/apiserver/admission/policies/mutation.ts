@@ -7,6 +7,7 @@ import { goJson } from '../../../api/encoding/go-values.ts';
 import { kindType } from '../../../api/go-types/go-types.ts';
 import type { KubeObject } from '../../../api/object.ts';
 import { applyJsonPatch, type PatchOperation } from '../../../api/patch/json-patch.ts';
+import { patchError } from '../../../api/patch/operation-error.ts';
 import { PatchError } from '../../../api/patch/patch-error.ts';
 import { internalError } from '../../../api/status.ts';
 import { type CelType, listType, structType } from '../../../cel/cel-type.ts';
@@ -25,7 +26,6 @@ import {
   schemaOf,
   shapeOf,
 } from '../../managed-fields/schema.ts';
-import { patchError } from '../patch-error.ts';
 import type { CompiledExpression, Evaluator, PolicyCompiler } from './expression.ts';
 import type { Mutation } from './policy.ts';
 

@@ -1,6 +1,6 @@
 /** Why an operation of a JSON Patch can't be applied. Source: gopkg.in/evanphx/json-patch.v4, 4.13.0. */
-import { goQuote } from '../../api/encoding/go-quote.ts';
-import { applyJsonPatch, type PatchOperation, parsePointer, read } from '../../api/patch/json-patch.ts';
+import { goQuote } from '../encoding/go-quote.ts';
+import { applyJsonPatch, type PatchOperation, parsePointer, read } from './json-patch.ts';
 
 /** Explains an operation that has failed on `document`. */
 export function patchError(document: unknown, operation: PatchOperation | null): string {
