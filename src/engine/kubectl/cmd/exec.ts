@@ -79,14 +79,17 @@ const lacksTerminal = (session: Session): boolean =>
 const isInteractive = (session: Session): boolean =>
   session.flags.on('stdin') && hasTerminal(session) && session.environment.terminal?.types === true;
 
+/** While a person types, stderr joins stdout to keep the lines in order, unless a shell has separated the two. */
+const errorOutput = (session: Session): 'stdout' | 'stderr' =>
+  isInteractive(session) && !session.environment.splitsOutput ? 'stdout' : 'stderr';
+
 const NO_TTY = 'Unable to use a TTY - input is not a terminal or the right kind of file\n';
 
-/** Shows the program's output until it ends. On a terminal, stderr goes to stdout to keep the lines in order. */
+/** Shows the program's output until it ends. */
 async function follow(session: Session, stream: ProcessStream): Promise<void> {
-  const typed = isInteractive(session);
-  if (typed) forwardTypedInput(session, stream);
+  if (isInteractive(session)) forwardTypedInput(session, stream);
   await showStream(session, stream, (text, to) => {
-    session[typed ? 'stdout' : to] += text;
+    session[to === 'stderr' ? errorOutput(session) : to] += text;
   });
   if (stream.error !== undefined) throw new CommandError(stream.error);
   // 130 is the exit code for Ctrl-C: 128 + SIGINT.
@@ -96,7 +99,7 @@ async function follow(session: Session, stream: ProcessStream): Promise<void> {
 
 /** Prompts for a line whenever the program reads from stdin, echoes it, and sends it to the program. */
 function forwardTypedInput(session: Session, stream: ProcessStream): void {
-  const { sim } = session.environment;
+  const { sim, echo } = session.environment;
   sim.spawn('stdin', async () => {
     while (await stream.reads.receive()) {
       // Let the program's pending output arrive before prompting.
@@ -105,7 +108,10 @@ function forwardTypedInput(session: Session, stream: ProcessStream): void {
       session.streams = true;
       const answer = await ask(session, true);
       if (typeof answer !== 'object' || !('typed' in answer)) return session.interrupt();
-      session.stdout += answer.typed.replace('\x04', '');
+      const line = answer.typed.replace('\x04', '');
+      // With -t, the container's terminal echoes the line, so the line is part of the output.
+      if (echo && !session.flags.on('tty')) echo(line);
+      else session.stdout += line;
       stream.write(answer.typed);
     }
   });
@@ -118,7 +124,7 @@ export async function attachTo(session: Session, pod: Pod, container: string): P
   if (session.flags.on('tty') && !hasTty && !session.flags.on('quiet'))
     session.stderr += `error: Unable to use a TTY - container ${container} did not allocate one\n`;
   else if (lacksTerminal(session)) session.stderr += NO_TTY;
-  if (!session.flags.on('quiet')) session[isInteractive(session) ? 'stdout' : 'stderr'] += ATTACH_NOTICE;
+  if (!session.flags.on('quiet')) session[errorOutput(session)] += ATTACH_NOTICE;
   const stream = await connect(session, pod, 'attach', container, []);
   session.streams = true;
   await follow(session, stream);

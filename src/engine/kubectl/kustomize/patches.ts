@@ -50,14 +50,9 @@ export function patched(
   return [...all];
 }
 
-/** Applies a JSON patch. As in Kustomize, `replace` may set a field that doesn't exist yet. */
 function applyJson(resource: Resource, operations: readonly unknown[]): void {
   resource.earlierIds.push(resource.id);
-  for (const operation of operations) {
-    const sets =
-      isJsonObject(operation) && operation.op === 'replace' && !/\/(\d+|-)$/.test(String(operation.path));
-    change(resource, () => jsonPatched(resource.object, [sets ? { ...operation, op: 'add' } : operation]));
-  }
+  change(resource, () => jsonPatched(resource.object, operations));
 }
 
 function change(resource: Resource, apply: () => unknown): void {

@@ -34,7 +34,7 @@ export function overridden(built: Json, flags: Flags): Json {
   const { kind } = built as unknown as KubeObject;
   try {
     const patched = patch(built, type, flags.get('overrides'), kind) as Partial<KubeObject>;
-    const struct = structOf(jsonKind(patched) === 'object' ? inOrderOf(built, patched) : patched);
+    const struct = structOf(patched);
     const decoded = withFineQuantities(decodeAs(struct, patched).value, patched);
     const printed = printedAs(struct, decoded, 'whole') as Json;
     return {
@@ -60,12 +60,6 @@ function withEmptyLists(printed: unknown, original: unknown): unknown {
     withEmptyLists(each, (original as Json | undefined)?.[key]),
   ]);
   return Array.isArray(printed) ? entries.map(([, each]) => each) : Object.fromEntries(entries);
-}
-
-/** Returns `patched` with its top-level fields in the same order as in `built`. */
-function inOrderOf(built: Json, patched: object): object {
-  const sharedKeys = Object.keys(built).filter((key) => key in patched);
-  return Object.assign(Object.fromEntries(sharedKeys.map((key) => [key, null])), patched);
 }
 
 function structOf(object: Partial<KubeObject>): GoType {

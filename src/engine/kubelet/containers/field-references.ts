@@ -1,14 +1,10 @@
 /**
  * The downward API, which gives a container its Pod's fields as environment variables or files.
- * Source: pkg/fieldpath/fieldpath.go, pkg/kubelet/kubelet_pods.go (`podFieldSelectorRuntimeValue`),
- * pkg/api/v1/resource/helpers.go (`ExtractContainerResourceValue`), 1.36.4.
+ * Source: pkg/fieldpath/fieldpath.go, pkg/kubelet/kubelet_pods.go (`podFieldSelectorRuntimeValue`), 1.36.4.
  */
 
-import type { Node, ResourceFieldSelector } from '../../api/generated/core-v1.ts';
-import type { DeepReadonly } from '../../api/object.ts';
 import { ownValue } from '../../api/own-value.ts';
-import { quantityMillis, quantityValue } from '../../api/quantities.ts';
-import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
+import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 
 /** The IP addresses of a Pod and its node, which may not be in the Pod's status yet. */
 export interface Addresses {
@@ -43,25 +39,3 @@ const formatMap = (map: Readonly<Record<string, string>> = {}): string =>
     .sort()
     .map((key) => `${key}=${JSON.stringify(map[key])}`)
     .join('\n');
-
-/**
- * Resolves a `resourceFieldRef`, in units of its divisor. A missing limit defaults to the node's allocatable
- * amount.
- */
-export function resourceValue(
-  container: ReadonlyContainer | undefined,
-  { resource, divisor = '1' }: DeepReadonly<ResourceFieldSelector>,
-  node: DeepReadonly<Node> | undefined,
-): string {
-  const [kind, name = ''] = resource.split(/\.(.*)/s);
-  const quantity =
-    container?.resources?.[kind as 'limits' | 'requests']?.[name] ??
-    (kind === 'limits' ? node?.status.allocatable?.[name] : undefined) ??
-    '0';
-  const unit = divisor === '0' ? '1' : divisor;
-  return String(
-    name === 'cpu'
-      ? Math.ceil(quantityMillis(quantity) / quantityMillis(unit))
-      : Math.ceil(quantityValue(quantity) / quantityValue(unit)),
-  );
-}
