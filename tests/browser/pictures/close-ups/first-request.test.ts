@@ -67,3 +67,35 @@ test('a Service with many Pods and no client is summed up', async () => {
   expect(at('List').caption).toContain('5 of 5 are ready');
   expect(text).toContain('+2');
 });
+
+const withServiceField =
+  (field: string) =>
+  (program: string): string =>
+    program.replace('  clusterIP:', `  ${field}\n$&`);
+const withLocalPolicy = withServiceField('internalTrafficPolicy: Local');
+
+test('a Local traffic policy without a local Pod is drawn as one rule that drops requests', async () => {
+  const { text, caption } = await play(closeUp, withLocalPolicy);
+  expect(text).toContain('drop: no local endpoints');
+  expect(text).not.toContain('%');
+  expect(caption).toContain('times out');
+});
+
+test('a Local traffic policy only has a rule for the Pod on the client’s node', async () => {
+  const { text, caption } = await play(closeUp, (program) =>
+    withLocalPolicy(program).replace('nodeName: node-2', 'nodeName: node-1'),
+  );
+  expect(text.match(/\d+%/g)).toEqual(['100%']);
+  expect(caption).toContain('only allows Pods on node-1');
+});
+
+test.for<[string, (program: string) => string]>([
+  ['Session affinity keeps', withServiceField('sessionAffinity: ClientIP')],
+  ['The rules are for UDP', (program) => program.replace('- port: 80', '- { port: 80, protocol: UDP }')],
+  [
+    'can’t show the requests',
+    (program) => program.replace('for (const pod', "await cluster.kubectl('delete pod web-1');\n$&"),
+  ],
+])('the last caption names an unusual cause: %s', async ([cause, edit]) => {
+  expect((await play(closeUp, edit)).caption).toContain(cause);
+});

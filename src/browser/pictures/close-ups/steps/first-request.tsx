@@ -43,6 +43,7 @@ export const closeUp: CloseUp<Facts> = {
           ? 'Only ready Pods get a rule.'
           : 'Every request went to one Pod.',
       hint(facts) {
+        if (facts.rules?.action === 'drop') return `Only a ready Pod on ${facts.node} can answer.`;
         if (failedRequestCount(facts) > 0)
           return facts.hasRule ? 'Leave one Pod that’s ready, and only one.' : undefined;
         return facts.backends.some(({ isInRules }) => !isInRules)

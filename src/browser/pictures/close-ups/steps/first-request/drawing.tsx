@@ -171,12 +171,19 @@ function Slice({ progress, layout: { slice, lanes } }: PartProps): ComponentChil
   );
 }
 
+/** The labels that replace the routes if no rule leads to a Pod in the drawing. */
+const noRouteLabels = {
+  reject: 'reject: no endpoints',
+  drop: 'drop: no local endpoints',
+  forward: 'only to Pods that aren’t shown',
+};
+
 /** Draws kube-proxy and its rules. Each rule is an address label on the route from the node to a Pod. */
 function Rules({ facts, progress, layout: { proxy, desk, lanes } }: PartProps): ComponentChildren {
   const written = progress('Rules');
   const roof: Spot = [proxy[0], proxy[1] - 46];
   const usable = lanes.filter(({ isInRules }) => isInRules);
-  const chance = `${Math.round(100 / facts.backends.filter(({ isInRules }) => isInRules).length)}%`;
+  const chance = `${Math.round(100 / (facts.rules?.endpointCount || 1))}%`;
   return (
     <>
       {usable.map(({ name, way }) => (
@@ -212,7 +219,7 @@ function Rules({ facts, progress, layout: { proxy, desk, lanes } }: PartProps): 
         </At>
       ))}
       <At spot={[desk[0], 232]} opacity={usable.length === 0 ? eased(written, 0.6, 1) : 0}>
-        <Tag tone="bad">reject: no endpoints</Tag>
+        <Tag tone="bad">{facts.rules ? noRouteLabels[facts.rules.action] : 'none for this Service'}</Tag>
       </At>
     </>
   );
@@ -241,9 +248,10 @@ function FirstRequest({ facts, progress, layout }: PartProps): ComponentChildren
     rewritten: stuck === 1 ? target : undefined,
   } as const;
   const way = routeOf(facts, layout, first);
+  const isLost = !hasRule || facts.rules?.action === 'drop';
   return (
     <>
-      {!hasRule && <Wire way={way} tone="bad" isDashed drawn={eased(deliver, 0, 0.85)} />}
+      {isLost && <Wire way={way} tone="bad" isDashed drawn={eased(deliver, 0, 0.85)} />}
       <At spot={spot} opacity={deliver > 0 ? 1 : 0}>
         <Packet {...packet} isTrace />
       </At>
@@ -266,7 +274,7 @@ function FirstRequest({ facts, progress, layout }: PartProps): ComponentChildren
         </At>
       )}
       <At
-        spot={hasRule ? [layout.client[0] + 22, layout.client[1] - 22] : (way.at(-1) ?? spot)}
+        spot={isLost ? (way.at(-1) ?? spot) : [layout.client[0] + 22, layout.client[1] - 22]}
         opacity={first.address ? 0 : 1}
       >
         <PassOrFail isGood={false} shown={eased(deliver, 0.8, 1)} />

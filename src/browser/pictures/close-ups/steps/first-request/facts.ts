@@ -2,6 +2,7 @@
 import type { Pod, TraceEvent } from '#engine';
 import type { Service } from '../../../../../engine/api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../../../../engine/api/generated/discovery-v1.ts';
+import type { RuleEndpoint, ServiceRule } from '../../../../../engine/kube-proxy/rules.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 
@@ -24,6 +25,18 @@ export interface ServiceRequest {
   readonly isAnswered: boolean;
 }
 
+/** What the rules on the client's node do with a connection to the Service's address. */
+export interface NodeRules {
+  readonly action: 'forward' | 'reject' | 'drop';
+  readonly protocol: string;
+  /** How many endpoints the rules choose from. */
+  readonly endpointCount: number;
+  /** Whether `internalTrafficPolicy: Local` limits the rules to the node's own Pods. */
+  readonly isLocal: boolean;
+  /** Whether `sessionAffinity: ClientIP` sends a client to the same Pod each time. */
+  readonly isSticky: boolean;
+}
+
 export interface Facts {
   readonly service: string;
   readonly selector: string;
@@ -39,6 +52,12 @@ export interface Facts {
   /** A name that CoreDNS didn't know, if no request has reached the Service's address. */
   readonly unknownName?: string | undefined;
   readonly backends: readonly Backend[];
+  /** Whether the selector matches any Pod, even one that has no address yet. */
+  readonly hasSelectedPods: boolean;
+  /** Undefined if kube-proxy hasn't written any rule for the Service. */
+  readonly rules: NodeRules | undefined;
+  /** Whether a request reached the Service through another address, such as a node port. */
+  readonly hasOtherTraffic: boolean;
   /** The client's latest requests, in order. */
   readonly requests: readonly ServiceRequest[];
   /** Totals for all of the client's requests under the current rules, even those that `requests` omits. */
@@ -85,14 +104,15 @@ export function read(run: Run, subject: string): Facts | undefined {
     allSyncs.find(({ data }) => data.node !== 'control-plane')?.data.node ??
     'a node';
   const syncs = allSyncs.filter(({ data }) => data.node === node);
-  const endpointsIn = (sync: Sync | undefined) =>
-    sync?.data.rules.find((rule) => rule.service === keyOf(service) && rule.port === port)?.endpoints;
-  const endpoints = endpointsIn(syncs.at(-1)) ?? [];
+  const ruleIn = (sync: Sync | undefined): ServiceRule | undefined =>
+    sync?.data.rules.find((rule) => rule.service === keyOf(service) && rule.port === port);
+  const rule = ruleIn(syncs.at(-1));
+  const endpoints = endpointsOf(rule);
   // Find when the rules last changed, to leave out the requests that followed older rules.
   const outdated = syncs.findLastIndex(
-    (sync) => JSON.stringify(endpointsIn(sync)) !== JSON.stringify(endpoints),
+    (sync) => JSON.stringify(endpointsOf(ruleIn(sync))) !== JSON.stringify(endpoints),
   );
-  const since = syncs[outdated + 1]?.at ?? 0;
+  const since = rule ? (syncs[outdated + 1]?.at ?? 0) : 0;
   const sent = traffic.filter((each) => each.client === last?.client && each.port === last?.port);
   const current = sent.filter(({ sentAt }) => sentAt >= since);
   const requests = current.slice(-REQUESTS_MAX);
@@ -112,9 +132,18 @@ export function read(run: Run, subject: string): Facts | undefined {
       ({ data }) => data.client === last?.client && data.addresses.includes(clusterIP),
     )?.data.name,
     backends: readEndpoints(run, service).map((backend) => {
-      const endpoint = endpoints.find(({ address }) => address === backend.address);
+      const endpoint = endpoints?.find(({ address }) => address === backend.address);
       return { ...backend, port: endpoint?.port, isInRules: endpoint !== undefined };
     }),
+    hasSelectedPods: objectsOf<Pod>(run, 'Pod').some(
+      ({ metadata: { namespace, labels } }) =>
+        namespace === service.metadata.namespace &&
+        Object.entries(selector).every(([key, value]) => labels?.[key] === value),
+    ),
+    rules: rule && summarizeRule(rule),
+    hasOtherTraffic: ofKind(run.events, 'traffic.sent').some(
+      ({ data }) => data.service === keyOf(service) && data.to !== clusterIP,
+    ),
     requests: requests.map(({ endpoint, outcome }) => ({
       address: endpoint?.address,
       isAnswered: outcome === 'answered',
@@ -128,6 +157,23 @@ export function read(run: Run, subject: string): Facts | undefined {
     areDropped:
       requests.length > 0 && requests.every(({ endpoint, outcome }) => endpoint && outcome === 'timed out'),
     hasRule: requests.every((each) => each.service !== undefined),
+  };
+}
+
+/** Returns the endpoints that get the connections to a Service's cluster IP. */
+const endpointsOf = (rule: ServiceRule | undefined): readonly RuleEndpoint[] | undefined =>
+  rule?.local?.internal ? rule.local.endpoints : rule?.endpoints;
+
+function summarizeRule(rule: ServiceRule): NodeRules {
+  const endpointCount = endpointsOf(rule)?.length ?? 0;
+  // kube-proxy only rejects connections if no other node has an endpoint either.
+  const fallback = rule.endpoints.length > 0 ? 'drop' : 'reject';
+  return {
+    action: endpointCount > 0 ? 'forward' : fallback,
+    protocol: rule.protocol,
+    endpointCount,
+    isLocal: rule.local?.internal === true,
+    isSticky: rule.affinitySeconds !== undefined,
   };
 }
 

@@ -27,15 +27,16 @@ export function requestProgressOf({ requests }: Facts, delivered: number, repeat
 
 /**
  * Returns a request's route after the rules. It leads nowhere if no rule matches, and back to the client if
- * there's no Pod.
+ * a rule rejects the request.
  */
 export function routeOf(
-  { hasRule }: Facts,
+  { hasRule, rules }: Facts,
   { lanes, desk, client }: FirstRequestLayout,
   { address }: ServiceRequest,
 ): readonly Spot[] {
   const lane = lanes.find((each) => each.address === address);
   if (lane) return lane.way;
+  if (hasRule && rules?.action === 'drop') return [desk, [desk[0], 206]];
   // A request without a drawn Pod leaves the node through the gap between the first two rules.
   const gap = (desk[0] * 2) / 3 + 2;
   return hasRule && !address ? [desk, client] : [desk, [desk[0], 189], [gap, 189], [gap, NODE_BOTTOM + 12]];

@@ -5,10 +5,9 @@ import { Name } from '../../kit/text.tsx';
 import { type Facts, failedRequestCount, podsReached } from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
-  const { service, selector, askedFor, unknownName, node, backends, requests, port } = facts;
+  const { askedFor, unknownName, backends, requests, port } = facts;
   const [first] = requests;
   const isLost = unknownName !== undefined;
-  const ready = backends.filter(({ isReady }) => isReady).length;
   const lookup: Stop = {
     name: 'DNS',
     caption: isLost ? (
@@ -24,31 +23,9 @@ export function stops(facts: Facts): Stop[] {
     seconds: 2,
   };
   const setUp: Stop[] = [
-    {
-      name: 'Service',
-      caption:
-        first || isLost
-          ? `No machine has the address of the Service ${service}.`
-          : `No client has used ${service} yet.`,
-    },
-    {
-      name: 'List',
-      caption:
-        backends.length > 0
-          ? `A controller lists its Pods: ${ready} of ${backends.length} are ready.`
-          : `No Pod matches the selector ${selector}.`,
-      shows: backends,
-      seconds: 1.3,
-    },
-    {
-      name: 'Rules',
-      caption: (
-        <>
-          <Name tone="runtime">kube-proxy</Name> turns the list into rules on {node}.
-        </>
-      ),
-      seconds: 1.5,
-    },
+    { name: 'Service', caption: describeService(facts) },
+    { name: 'List', caption: describeList(facts), shows: backends, seconds: 1.3 },
+    { name: 'Rules', caption: describeRules(facts), shows: facts.rules, seconds: 1.5 },
   ];
   const later: Stop[] = [
     {
@@ -64,13 +41,83 @@ export function stops(facts: Facts): Stop[] {
     later.push({ name: 'Repeat', caption: describeAllRequests(facts), shows: requests, seconds: 3 });
   return [
     ...setUp,
-    ...(askedFor || isLost ? [lookup] : []),
+    ...((askedFor && first) || isLost ? [lookup] : []),
     ...later.map((stop) => (isLost ? { ...stop, isMissed: true } : stop)),
   ];
 }
 
-function describeRewrite({ hasRule, port, requests: [first] }: Facts): ComponentChildren {
-  if (!hasRule) return `No rule matches port ${port}, so the address stays.`;
+function describeService({ service, requests, unknownName, hasEarlier, hasOtherTraffic }: Facts): string {
+  return requests.length > 0 || unknownName || hasEarlier || hasOtherTraffic
+    ? `No machine has the address of the Service ${service}.`
+    : `No client has used ${service} yet.`;
+}
+
+function describeList({ backends, selector, hasSelectedPods }: Facts): string {
+  const ready = backends.filter(({ isReady }) => isReady).length;
+  if (!selector) return 'The Service has no selector, so no controller looks for its Pods.';
+  if (backends.length > 0) return `A controller lists its Pods: ${ready} of ${backends.length} are ready.`;
+  return hasSelectedPods
+    ? `Pods match the selector ${selector}, but none of them is on the list.`
+    : `No Pod matches the selector ${selector}.`;
+}
+
+function describeRules({
+  rules,
+  node,
+  backends,
+  requests,
+  hasEarlier,
+  hasOtherTraffic,
+}: Facts): ComponentChildren {
+  const proxy = <Name tone="runtime">kube-proxy</Name>;
+  if (!rules)
+    return (
+      <>
+        {proxy} hasn’t written any rules for this Service on {node}.
+      </>
+    );
+  if (requests.length === 0 && hasEarlier)
+    return 'The rules changed after the last request, so the picture can’t show the requests.';
+  if (requests.length === 0 && hasOtherTraffic)
+    return 'The picture can’t show requests to a node port or an external address.';
+  if (rules.action === 'drop')
+    return (
+      <>
+        No ready Pod is on {node}, so {proxy} writes a rule that drops requests.
+      </>
+    );
+  if (rules.isLocal)
+    return (
+      <>
+        The traffic policy is Local, so {proxy} only uses the Pods on {node}.
+      </>
+    );
+  if (rules.endpointCount > backends.filter(({ isInRules }) => isInRules).length)
+    return `The rules on ${node} still have an old address, which the picture can’t show.`;
+  if (backends.some(({ isReady, isInRules }) => isReady && !isInRules))
+    return (
+      <>
+        The rules that {proxy} wrote on {node} don’t include every ready Pod.
+      </>
+    );
+  return (
+    <>
+      {proxy} turns the list into rules on {node}.
+    </>
+  );
+}
+
+/** Says why no rule matches the requests, as the start of a sentence. */
+function describeMismatch({ rules, node, port, servicePort }: Facts): string {
+  if (!rules) return `${node} has no rules for this Service`;
+  return port === servicePort && rules.protocol !== 'TCP'
+    ? `The rules are for ${rules.protocol} and the request uses TCP`
+    : `No rule matches port ${port}`;
+}
+
+function describeRewrite(facts: Facts): ComponentChildren {
+  const [first] = facts.requests;
+  if (!facts.hasRule) return `${describeMismatch(facts)}, so the address stays.`;
   if (!first?.address) return 'The rules have no Pod to pick.';
   return (
     <>
@@ -79,8 +126,12 @@ function describeRewrite({ hasRule, port, requests: [first] }: Facts): Component
   );
 }
 
-function describeDelivery({ hasRule, port, areDropped, requests: [first] }: Facts): string {
-  if (!hasRule) return `No rule matches port ${port}, so nothing answers.`;
+function describeDelivery(facts: Facts): string {
+  const { hasRule, rules, node, areDropped } = facts;
+  const [first] = facts.requests;
+  if (!hasRule) return `${describeMismatch(facts)}, so nothing answers.`;
+  if (rules?.action === 'drop')
+    return `No ready Pod is local to ${node}, so its rule drops each request, which times out.`;
   if (!first?.address) return 'With no Pod to pick, the client’s own node refuses.';
   if (areDropped) return 'The rules pick a Pod, but the connection is dropped.';
   return first.isAnswered
@@ -99,7 +150,7 @@ function describeAllRequests(facts: Facts): ComponentChildren {
           {pods === 1 ? 'One Pod answers' : `${pods} Pods share`} the {hasEarlier && 'last '}
           {total.sent} requests.
         </Name>{' '}
-        Rules on the client’s node swap in {pods === 1 ? 'its address' : 'their addresses'}.
+        {describeChoice(facts)}
       </>
     );
   return (
@@ -112,4 +163,10 @@ function describeAllRequests(facts: Facts): ComponentChildren {
       .
     </>
   );
+}
+
+function describeChoice({ rules, node, total: { pods } }: Facts): string {
+  if (rules?.isSticky && pods === 1) return 'Session affinity keeps the client with its first Pod.';
+  if (rules?.isLocal) return `The traffic policy only allows Pods on ${node}.`;
+  return `Rules on the client’s node swap in ${pods === 1 ? 'its address' : 'their addresses'}.`;
 }
