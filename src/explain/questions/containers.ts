@@ -33,7 +33,7 @@ export function criCallsFor(run: Run, pod: string, method: 'RunPodSandbox' | 'Pu
     .map((called) => readCriCall(run, called));
 }
 
-function readCriCall(run: Run, called: TraceEvent<'cri.called'>): CriCall {
+export function readCriCall(run: Run, called: TraceEvent<'cri.called'>): CriCall {
   const causes = new Set<number | undefined>([called.id]);
   const events: TraceEvent[] = [];
   for (const event of run.events.slice(called.id)) {

@@ -5,6 +5,7 @@ import { imageReference, parseReference } from '../../../engine/api/image-refere
 import { exists } from '../../../engine/containerd/images/image-names.ts';
 import { hasStandInProgram } from '../../../engine/containerd/images/image-programs.ts';
 import { isInCatalog } from '../../../engine/containerd/images/registry.ts';
+import { normalizeCommand, sleepSecondsOf } from '../../manifest/commands.ts';
 import { containersOf } from './changed-pods.ts';
 
 /**
@@ -21,26 +22,6 @@ export function hasKnownImage({ image = '' }: Container): boolean {
   if (!imageReference.test(image) || image.includes('@')) return false;
   const reference = parseReference(image);
   return reference.registry === 'docker.io' && isInCatalog(reference) && exists(reference);
-}
-
-/** Joins a command into one line, and strips a leading `sh -c`, `/bin/` or `/usr/bin/`. */
-const normalizeCommand = (command: readonly string[]): string =>
-  command
-    .join(' ')
-    .trim()
-    .replace(/^(?:\/bin\/)?sh -c /, '')
-    .replace(/^(?:\/usr)?\/bin\//, '');
-
-const SECONDS: Readonly<Record<string, number>> = { m: 60, h: 3_600, d: 86_400 };
-
-/**
- * Returns the seconds for which a command such as `sleep 5m` waits, or undefined if it does anything else.
- */
-export function sleepSecondsOf(command: readonly string[]): number | undefined {
-  const line = normalizeCommand(command);
-  if (line === 'sleep infinity' || line === 'tail -f /dev/null') return Number.POSITIVE_INFINITY;
-  const [, amount, unit = ''] = /^sleep (\d+(?:\.\d+)?)([smhd]?)$/.exec(line) ?? [];
-  return amount ? Number(amount) * (SECONDS[unit] ?? 1) : undefined;
 }
 
 const isIdle = (command: readonly string[]): boolean =>

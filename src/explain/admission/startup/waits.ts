@@ -3,7 +3,7 @@
  * check uses this to decide how long to watch the Pod.
  */
 import type { Probe } from '../../../engine/api/generated/core-v1.ts';
-import { sleepSecondsOf } from './known.ts';
+import { sleepSecondsOf } from '../../manifest/commands.ts';
 import type { ContainerSnapshot, PodSnapshot, ProbeResult } from './pod-snapshot.ts';
 
 export interface StartupWait {

@@ -90,3 +90,25 @@ test('a trap doesn’t start while the shell waits for its command, so it earns 
   expect(isGoalMet).toBe(false);
   expect(hint).toContain('& wait');
 });
+
+test.each([
+  ["exec: { command: [sleep, '45'] }", 'The 45-second preStop hook didn’t finish within the grace period.'],
+  ['exec: { command: [sleep, infinity] }', 'The preStop hook didn’t finish'],
+  ["exec: { command: [sleep, '29'] }", 'preStop took 29\u00a0s.'],
+  ['sleep: { seconds: 10 }', 'preStop took 10\u00a0s.'],
+  ['exec: { command: [/drain.sh] }', 'preStop failed'],
+  ['httpGet: { port: 8080 }', 'preStop failed'],
+])('the last caption says how the preStop hook %s ended', async (hook, ending) => {
+  const { caption } = await play(closeUp, (program) =>
+    program.replace('    command:', `    lifecycle: { preStop: { ${hook} } }\n$&`),
+  );
+  expect(caption).toContain(ending);
+});
+
+test('the last caption says that a sidecar had to wait for its signal', async () => {
+  const sidecar = '{ name: log, image: busybox, command: [sleep, 1h], restartPolicy: Always }';
+  const { caption } = await play(closeUp, (program) =>
+    program.replace('  containers:', `  initContainers: [${sidecar}]\n$&`),
+  );
+  expect(caption).toBe('The sidecar log got SIGTERM last, after 30\u00a0s. SIGKILL came 2\u00a0s later.');
+});

@@ -67,10 +67,10 @@ export const closeUp: CloseUp<Facts> = {
           ? 'The handler finished just after the grace period.'
           : 'The grace period covered preStop and the handler.',
       hint(facts) {
-        const { stop, killedAt, hasPreStop } = facts;
+        const { stop, killedAt, preStop } = facts;
         if (!stop) return undefined;
         if (stop.effect === 'dropped')
-          return hasPreStop ? 'SIGTERM comes later, but is still ignored.' : undefined;
+          return preStop && stop.at >= 1000 ? 'SIGTERM comes later, but is still ignored.' : undefined;
         if (facts.trap === 'waiting') return NEVER_STARTED;
         if (facts.trap === 'returned') return 'The handler ran, but it didn’t exit.';
         if (killedAt !== undefined)

@@ -38,10 +38,10 @@ export const closeUp: CloseUp<Facts> = {
       isMet: (facts) => isDelayed(facts) && hasSaved(facts),
       finding: 'preStop and the handler share one grace period.',
       hint(facts) {
-        const { stop, killedAt, hasPreStop } = facts;
+        const { stop, killedAt, preStop } = facts;
         if (!stop) return undefined;
         if (stop.effect === 'dropped')
-          return hasPreStop ? 'SIGTERM comes later, but still bounces off.' : undefined;
+          return preStop ? 'SIGTERM comes later, but still bounces off.' : undefined;
         if (killedAt !== undefined)
           return `Saving takes 10\u00a0s, and only ${formatWholeSeconds(killedAt - stop.at)} were left.`;
         return hasSaved(facts)

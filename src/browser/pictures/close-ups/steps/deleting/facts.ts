@@ -4,6 +4,7 @@ import { podsOf } from '../../../../../explain/questions/requests.ts';
 import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { msOf } from '../pod-status/spans.ts';
+import { type PreStop, readPreStop } from './pre-stop.ts';
 
 type Signaled = TraceEvent<'container.signaled'>['data'];
 
@@ -15,7 +16,9 @@ export interface Facts {
   readonly pod: string;
   readonly graceSeconds: number;
   readonly finalizers: readonly string[];
-  readonly hasPreStop: boolean;
+  readonly preStop: PreStop | undefined;
+  /** The container's name, if it's a sidecar, which only gets its signal after the other containers end. */
+  readonly sidecar: string | undefined;
   /**
    * The stop signal, usually SIGTERM. With several containers, it's the signal to the one that ended last.
    */
@@ -56,13 +59,18 @@ export function read(run: Run, key: string): Facts | undefined {
   const id = stop?.data.id;
   const kill = signals.find(({ data }) => data.id === id && data.signal === 'SIGKILL');
   const exit = exitOf(id);
-  const container = spec.containers.find(({ name }) => name === stop?.data.container) ?? spec.containers[0];
+  const sidecar = spec.initContainers?.find(
+    ({ name, restartPolicy }) => name === stop?.data.container && restartPolicy === 'Always',
+  );
+  const container = sidecar ?? spec.containers.find(({ name }) => name === stop?.data.container);
+  const graceSeconds = metadata.deletionGracePeriodSeconds ?? 0;
 
   return {
     pod: nameOf(key),
-    graceSeconds: metadata.deletionGracePeriodSeconds ?? 0,
+    graceSeconds,
     finalizers: (writes.at(-1)?.data.value as Pod | undefined)?.metadata.finalizers ?? [],
-    hasPreStop: container?.lifecycle?.preStop !== undefined,
+    preStop: stop && container && readPreStop(run, container, stop, graceSeconds),
+    sidecar: sidecar?.name,
     stop: stop && {
       at: since(stop),
       signal: stop.data.signal,

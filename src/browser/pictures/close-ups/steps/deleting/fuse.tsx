@@ -32,7 +32,7 @@ export function Fuse({
   progress,
   end,
 }: Pick<DrawingProps<Facts>, 'facts' | 'progress'> & { end: number }): ComponentChildren {
-  const { graceSeconds, stop, killedAt, exit, goneAt, endAt, hasPreStop } = facts;
+  const { graceSeconds, stop, killedAt, exit, goneAt, endAt, preStop, sidecar } = facts;
   const xOf = (at: number): number => xOnFuse(facts, end, at);
   const laid = eased(progress('Delete'), 0.4, 1);
   const signaled = stop?.at ?? 0;
@@ -40,6 +40,7 @@ export function Fuse({
   const now = mix(hooked, killedAt ?? exit?.at ?? goneAt ?? endAt, progress('Wait'));
   const isOut = eased(Math.max(progress('Kill'), progress('Exit'), progress('Remove')), 0, 0.3);
   const isUsed = stop?.effect === 'handled' && (facts.trap ?? 'running') === 'running';
+  const hookLabel = preStop?.outcome === 'cut off' && hooked === signaled ? 'preStop cut off at' : 'preStop';
   const rope = `M${rounded(end)} ${FUSE_Y}H${rounded(Math.min(end, mix(end, xOf(now), laid)))}`;
   return (
     <At opacity={eased(laid, 0, 0.2)}>
@@ -51,7 +52,7 @@ export function Fuse({
         from={xOf(0)}
         to={xOf(hooked)}
         tone="kubelet"
-        labelParts={hasPreStop ? ['preStop', formatWholeSeconds(hooked)] : []}
+        labelParts={preStop || sidecar ? [sidecar ? 'waiting' : hookLabel, formatWholeSeconds(hooked)] : []}
       />
       <BurnedSegment
         from={xOf(hooked)}

@@ -5,7 +5,7 @@ import { Name } from '../../kit/text.tsx';
 import { type Facts, formatWholeSeconds, type Signal } from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
-  const { pod, graceSeconds, hasPreStop, stop, killedAt, exit, goneAt } = facts;
+  const { pod, graceSeconds, preStop, stop, killedAt, exit, goneAt } = facts;
   const start: Stop[] = [
     { name: 'Pod', caption: `You’re about to delete a Pod called ${pod}.` },
     {
@@ -25,11 +25,9 @@ export function stops(facts: Facts): Stop[] {
     ...start,
     {
       name: 'Hook',
-      caption: hasPreStop
-        ? `The kubelet runs preStop for ${formatWholeSeconds(stop.at)}, then calls containerd.`
-        : 'The kubelet tells containerd to stop the container.',
+      caption: describeHook(facts, stop),
       shows: formatWholeSeconds(stop.at),
-      seconds: hasPreStop ? 1.8 : 1.4,
+      seconds: preStop ? 1.8 : 1.4,
     },
     { name: 'Signal', caption: describeSignal(stop), shows: stop.effect, seconds: 2 },
     ...buildWaitStops(stop, facts),
@@ -50,6 +48,17 @@ export function stops(facts: Facts): Stop[] {
   ];
   // A forced deletion removes the Pod while its process still runs.
   return goneAt === undefined ? all : all.filter(({ isMissed }) => !isMissed);
+}
+
+function describeHook({ preStop, sidecar }: Facts, { at }: Signal): string {
+  const time = formatWholeSeconds(at);
+  if (preStop?.outcome === 'cut off')
+    return `preStop is still running after ${time}, so the kubelet stops waiting.`;
+  if (preStop?.outcome === 'failed') return 'preStop fails, and the kubelet calls containerd anyway.';
+  if (sidecar) return `${sidecar} is a sidecar, so the kubelet stops it last, after ${time}.`;
+  return preStop
+    ? `The kubelet runs preStop for ${time}, then calls containerd.`
+    : 'The kubelet tells containerd to stop the container.';
 }
 
 function buildWaitStops({ at, effect }: Signal, facts: Facts): Stop[] {
@@ -82,7 +91,7 @@ const endsTooSoon = ({ goneAt, isConfirmed, endAt, graceSeconds }: Facts): boole
   goneAt === undefined && !isConfirmed && endAt < 1000 * (graceSeconds - 1);
 
 function describeRemoval(facts: Facts): string {
-  const { goneAt, isConfirmed, finalizers, hasPreStop, killedAt, trap, stop, exit } = facts;
+  const { goneAt, isConfirmed, finalizers, preStop, sidecar, killedAt, trap, stop, exit } = facts;
   if (endsTooSoon(facts))
     return `The run ends while the Pod is still Terminating, with ${formatWholeSeconds(1000 * facts.graceSeconds - facts.endAt)} of its grace period left.`;
   if (goneAt === undefined)
@@ -92,10 +101,17 @@ function describeRemoval(facts: Facts): string {
   if (!isConfirmed)
     return `The Pod is removed without its kubelet${stop && !exit ? ', while its process still runs' : ''}.`;
   if (!stop || !exit) return 'The kubelet removes the Pod.';
+  const ending = `${killedAt === undefined ? 'PID 1 exited' : 'SIGKILL came'} ${formatWholeSeconds((killedAt ?? exit.at) - stop.at)} later.`;
+  if (preStop?.outcome === 'cut off')
+    return `The ${preStop.seconds ? `${preStop.seconds}-second ` : ''}preStop hook didn’t finish within the grace period. ${ending}`;
+  if (preStop?.outcome === 'failed')
+    return `preStop failed, and containerd sent ${stop.signal} anyway. ${ending}`;
+  if (sidecar)
+    return `The sidecar ${sidecar} got ${stop.signal} last, after ${formatWholeSeconds(stop.at)}. ${ending}`;
   if (killedAt === undefined)
     return `${endings[stop.effect]}, so the Pod is gone after ${formatWholeSeconds(goneAt)}.`;
   const left = formatWholeSeconds(killedAt - stop.at);
-  if (stop.effect === 'dropped' && hasPreStop)
+  if (stop.effect === 'dropped' && preStop)
     return `preStop took ${formatWholeSeconds(stop.at)}. PID 1 ignored ${stop.signal} for ${left}, so containerd killed it.`;
   if (stop.effect === 'handled' && trap === 'waiting')
     return `The handler never started: the shell waited for its command, and was killed after ${left}.`;
