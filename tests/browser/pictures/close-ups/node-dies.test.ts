@@ -86,3 +86,39 @@ test.each(['control-plane', 'kube-apiserver'])(
     for (const stop of ['Before', 'Taint']) expect(at(stop).text).toContain('What kubectl shows');
   },
 );
+
+test.each([
+  [
+    'taint node node-1 node.kubernetes.io/out-of-service=nodeshutdown:NoExecute',
+    'The out-of-service taint removes the old Pod',
+    [],
+  ],
+  ['delete node node-1', 'Deleting the Node removes the old Pod', []],
+  ['delete pods --field-selector spec.nodeName=node-1 --force', 'Your command removes the old Pod', []],
+  [
+    'taint node node-1 broken:NoExecute',
+    'The broken taint gets the Pod replaced after 1:00.',
+    ['Terminating'],
+  ],
+])('after kubectl %s, the picture ends as the run does', async (command, cause, statuses) => {
+  const { facts, caption, at } = await play(closeUp, (program) =>
+    program.replace(
+      "sleep('6m');",
+      `sleep('1m'); await cluster.kubectl('${command}'); await cluster.sleep('2m');`,
+    ),
+  );
+  expect(caption).toContain(cause);
+  expect(at('Evict').caption).toContain('before its time is up');
+  expect(lastSnapshotOf(facts).nodes[0].pods.map(({ status }) => status)).toEqual(statuses);
+});
+
+test('a change after the replacement gets a stop of its own', async () => {
+  const { caption, at } = await play(closeUp, (program) =>
+    program.replace(
+      "sleep('6m');",
+      "sleep('7m'); await cluster.kubectl('scale deployment web --replicas 4'); await cluster.sleep('10s');",
+    ),
+  );
+  expect(at('Evict').caption).toBe('Time’s up, so a controller deletes the Pod.');
+  expect(caption).toBe('The run ends with 4 Pods really running. node-1 is NotReady.');
+});

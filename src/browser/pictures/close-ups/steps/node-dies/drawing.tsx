@@ -30,6 +30,7 @@ const timing: Readonly<
   Evict: { time: [0, 0.55], write: [0.55, 0.85], record: [0.8, 1], machine: [0.8, 1] },
   Replace: { time: [0, 1], write: [0, 0.4], record: [0.35, 0.6], machine: [0.6, 1] },
   Return: { time: [0, 0.5], record: [0.7, 1], machine: [0.3, 0.7] },
+  End: { time: [0, 1], record: [0.4, 0.8], machine: [0.4, 0.8] },
 };
 const HEARTBEATS_PER_STOP = 2;
 /** Where the upper half ends. */
@@ -47,7 +48,9 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
   const roof: Spot = [width / 2, 56];
   const isReplaced = from.nodes[1]?.pods.length !== to.nodes[1]?.pods.length;
   const target: Spot = [xOf(to.name === 'Replace' ? 1 : 0), to.name === 'Taint' ? RECORD_TOP + 26 : 100];
-  const written = parts.write && (to.name !== 'Replace' || isReplaced) ? between(move, ...parts.write) : 0;
+  const isByReader = to.name === 'Evict' && facts.evictionCause?.kind === 'reader';
+  const written =
+    parts.write && !isByReader && (to.name !== 'Replace' || isReplaced) ? between(move, ...parts.write) : 0;
   const now = mix(from.at, to.at, between(move, ...parts.time));
   const { pending } = eased(move, ...parts.record) < 0.5 ? from : to;
   const { taintedAt = 0, tolerationSeconds = Number.POSITIVE_INFINITY } = facts;

@@ -6,6 +6,7 @@ import { isReady } from '../../../../../explain/questions/pod-state.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { msOf } from '../pod-status/spans.ts';
+import { type DeletionCause, readDeletionCause, UNREACHABLE } from './deletion-cause.ts';
 
 export type NodeFailure = 'power' | 'network' | 'kubelet';
 
@@ -19,6 +20,8 @@ export interface StoredPod {
 export interface NodeState {
   readonly name: string;
   readonly failure: NodeFailure | undefined;
+  /** Whether the Node object has been deleted. Its machine may still run. */
+  readonly isDeleted: boolean;
   readonly isReady: boolean;
   readonly isTainted: boolean;
   readonly pods: readonly StoredPod[];
@@ -27,7 +30,7 @@ export interface NodeState {
 }
 
 export interface OutageSnapshot {
-  readonly name: 'Before' | 'Failure' | 'Taint' | 'Wait' | 'Evict' | 'Replace' | 'Return';
+  readonly name: 'Before' | 'Failure' | 'Taint' | 'Wait' | 'Evict' | 'Replace' | 'Return' | 'End';
   readonly at: number;
   /** The node that failed, and one other. */
   readonly nodes: readonly [NodeState, ...NodeState[]];
@@ -45,12 +48,14 @@ export interface Facts {
   readonly tolerationSeconds: number | undefined;
   readonly taintedAt: number | undefined;
   readonly evictedAt: number | undefined;
+  readonly evictionCause: DeletionCause | undefined;
+  /** Set if the evicted Pod was removed from the API server without its kubelet's confirmation. */
+  readonly forcedRemoval: { readonly at: number; readonly cause: DeletionCause } | undefined;
   readonly backAt: number | undefined;
   /** One snapshot for each phase that this run reaches, in order. */
   readonly snapshots: readonly [OutageSnapshot, ...OutageSnapshot[]];
 }
 
-const UNREACHABLE = 'node.kubernetes.io/unreachable';
 /** How long after the failure, the eviction and the return their snapshots are taken, so that each shows its effects. */
 const SILENCE_MS = 20_000;
 const REPLACEMENT_MS = 5_000;
@@ -80,8 +85,9 @@ const lastFault = (run: Run, node: string): Fault | undefined =>
 
 export const failedNodes = (run: Run): string[] => nodeNames(run).filter((node) => lastFault(run, node));
 
-const hasTaint = (node: Node | undefined): boolean =>
-  node?.spec.taints?.some(({ effect }) => effect === 'NoExecute') ?? false;
+/** Returns the keys of the taints that evict Pods from a node. */
+const evictingTaintsOf = (node: Node | undefined): string[] =>
+  node?.spec.taints?.flatMap(({ key, effect }) => (effect === 'NoExecute' ? key : [])) ?? [];
 
 const keyOf = ({ metadata }: Pod): string => `${metadata.namespace}/${metadata.name}`;
 
@@ -95,28 +101,33 @@ export function read(run: Run, node: string): Facts | undefined {
 
   const end = since(later.at(-1)) ?? 0;
   const taintedAt = since(
-    writes.find(({ data }) => data.key === `/registry/minions/${node}` && hasTaint(data.value as Node)),
-  );
-  const evictedAt = since(
     writes.find(
       ({ data }) =>
-        pod && data.key === `/registry/pods/${keyOf(pod)}` && (data.value as Pod).metadata.deletionTimestamp,
+        data.key === `/registry/minions/${node}` &&
+        evictingTaintsOf(data.value as Node).includes(UNREACHABLE),
     ),
   );
+  const podKey = pod && `/registry/pods/${keyOf(pod)}`;
+  const removal = ofKind(later, 'etcd.deleted').find(({ data }) => data.key === podKey);
+  const eviction =
+    writes.find(({ data }) => data.key === podKey && (data.value as Pod).metadata.deletionTimestamp) ??
+    removal;
+  const evictedAt = since(eviction);
+  const removalCause = pod && removal && readDeletionCause(run, pod, removal);
+  const forcedRemoval =
+    removalCause && removalCause.kind !== 'kubelet'
+      ? { at: since(removal) ?? 0, cause: removalCause }
+      : undefined;
   const backAt = since(ofKind(later, 'fault.ended').find((each) => failureOf(each, node)));
   const getCommands = ofKind(later, 'command.started').filter(({ data }) => / get /.test(data.line));
 
-  const times: [OutageSnapshot['name'], number][] = [
-    ['Failure', Math.min(SILENCE_MS, (backAt ?? Infinity) / 2)],
-  ];
-  if (taintedAt !== undefined) {
-    const until = Math.min(evictedAt ?? Infinity, backAt ?? Infinity);
+  const until = Math.min(evictedAt ?? Infinity, backAt ?? Infinity);
+  const times: [OutageSnapshot['name'], number][] = [['Failure', Math.min(SILENCE_MS, until / 2)]];
+  if (taintedAt !== undefined) times.push(['Taint', taintedAt]);
+  if (taintedAt !== undefined && taintedAt <= until) {
     // The wait is shown at the time when the program ran `kubectl get`, if that was during it.
     const lookedAt = getCommands.map(since).findLast((at = 0) => at > taintedAt && at < until);
-    times.push(
-      ['Taint', taintedAt],
-      ['Wait', lookedAt ?? (until === Infinity ? end : (taintedAt + until) / 2)],
-    );
+    times.push(['Wait', lookedAt ?? (until === Infinity ? end : (taintedAt + until) / 2)]);
   }
   if (evictedAt !== undefined) {
     // A repair soon after the eviction belongs to the next snapshot.
@@ -126,20 +137,27 @@ export function read(run: Run, node: string): Facts | undefined {
   if (backAt !== undefined) times.push(['Return', backAt + RETURN_MS]);
 
   const snapshotAt = createSnapshotReader(run, node, fault);
+  const snapshots = times
+    .toSorted(([, a], [, b]) => a - b)
+    .map(([name, at]) => snapshotAt(name, Math.min(at, end)));
+  const outcome = snapshotAt('End', end);
+  const isOutcomeShown =
+    JSON.stringify({ ...snapshots.at(-1), name: 'End', at: end }) === JSON.stringify(outcome);
+  if (forcedRemoval || !isOutcomeShown) snapshots.push(outcome);
   return {
     wanted: objectsOf<ReplicaSet>(run, 'ReplicaSet', fault.id).reduce(
       (sum, { spec }) => sum + (spec?.replicas ?? 1),
       0,
     ),
-    tolerationSeconds: pod?.spec.tolerations?.find(({ key }) => !key || key === UNREACHABLE)
-      ?.tolerationSeconds,
+    tolerationSeconds: pod?.spec.tolerations?.find(
+      ({ key, effect }) => (!key || key === UNREACHABLE) && (!effect || effect === 'NoExecute'),
+    )?.tolerationSeconds,
     taintedAt,
     evictedAt,
+    evictionCause: pod && eviction && readDeletionCause(run, pod, eviction),
+    forcedRemoval,
     backAt,
-    snapshots: [
-      snapshotAt('Before', -1),
-      ...times.toSorted(([, a], [, b]) => a - b).map(([name, at]) => snapshotAt(name, Math.min(at, end))),
-    ],
+    snapshots: [snapshotAt('Before', -1), ...snapshots],
   };
 }
 
@@ -179,8 +197,9 @@ function createSnapshotReader(
       return {
         name,
         failure: last?.kind === 'fault.began' ? failureOf(last, name) : undefined,
+        isDeleted: !node,
         isReady: isReady(node),
-        isTainted: hasTaint(node),
+        isTainted: evictingTaintsOf(node).length > 0,
         pods: pods
           .filter(({ spec }) => spec.nodeName === name)
           .map((pod) => ({ number: numberOf(keyOf(pod)), status: columnsOf(pod, fault.at).status })),

@@ -62,7 +62,7 @@ export function NodeRecord({
   tolerance,
 }: RecordProps): ComponentChildren {
   const tainted = mix(Number(from.isTainted), Number(to.isTainted), share);
-  const { name, isReady, isTainted, pods } = share < 0.5 ? from : to;
+  const { name, isDeleted, isReady, isTainted, pods } = share < 0.5 ? from : to;
   const numbersOf = (state: NodeState): number[] => state.pods.map(({ number }) => number);
   const row = crossFade(numbersOf(from), numbersOf(to), share);
   const statusOf = (state: NodeState, wanted: number): string | undefined =>
@@ -85,7 +85,7 @@ export function NodeRecord({
         scale={from.isReady === to.isReady ? 1 : 1 + 0.4 * pulse(share)}
       >
         <Text anchor="end" tone={isReady ? 'good' : 'bad'} isBold>
-          {isReady ? 'Ready' : 'NotReady'}
+          {isReady ? 'Ready' : isDeleted ? 'deleted' : 'NotReady'}
         </Text>
       </At>
       {row.map(([number, shown], index) => {

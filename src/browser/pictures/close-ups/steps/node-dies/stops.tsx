@@ -1,7 +1,9 @@
 /** Step 28's stops: one for each snapshot. */
 import type { ComponentChildren } from 'preact';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
+import type { DeletionCause } from './deletion-cause.ts';
 import { type Facts, formatMinutesAndSeconds, type OutageSnapshot } from './facts.ts';
 
 export const stops = (facts: Facts): Stop[] =>
@@ -17,12 +19,35 @@ const describePending = (count: number, at: number): string =>
     ? `A replacement is created after ${formatMinutesAndSeconds(at)}, but it stays Pending.`
     : `${count} replacements are created after ${formatMinutesAndSeconds(at)}, but they stay Pending.`;
 
-function describeSnapshot(
-  { tolerationSeconds, taintedAt, evictedAt, snapshots }: Facts,
-  snapshot: OutageSnapshot,
-): ComponentChildren {
+/** Names what deleted the Pod, as the subject of a sentence. */
+function formatCause(cause: DeletionCause): string {
+  if (cause.kind === 'taint') return `The ${cause.taint.replace('node.kubernetes.io/', '')} taint`;
+  if (cause.kind === 'deleted node') return 'Deleting the Node';
+  return cause.kind === 'reader' ? 'Your command' : 'A controller';
+}
+
+function describeEnd(
+  { forcedRemoval, taintedAt }: Facts,
+  { nodes: [node], running, pending }: OutageSnapshot,
+): string {
+  if (forcedRemoval) {
+    const caveat = node.running.includes(1) ? 'but it still runs' : 'without its kubelet';
+    return `${formatCause(forcedRemoval.cause)} removes the old Pod after ${formatMinutesAndSeconds(forcedRemoval.at)}, ${caveat}.`;
+  }
+  if (node.isDeleted) return `The run ends after the Node ${node.name} is deleted.`;
+  if (!node.isReady && !node.isTainted && taintedAt === undefined)
+    return `${node.name} is NotReady when the run ends, but it has no taint that evicts Pods.`;
+  const stuck = pending.length > 0 ? `, and ${pending.length} Pending` : '';
+  return `The run ends with ${formatCount(running, 'Pod')} really running${stuck}. ${node.name} is ${node.isReady ? 'Ready' : 'NotReady'}.`;
+}
+
+function describeSnapshot(facts: Facts, snapshot: OutageSnapshot): ComponentChildren {
+  const { tolerationSeconds, taintedAt, evictedAt, evictionCause, forcedRemoval, snapshots } = facts;
+  const earlyCause = evictionCause && evictionCause.kind !== 'timeout' && formatCause(evictionCause);
   const { name, pods, running, failure } = snapshot.nodes[0];
-  const known = snapshots[0].nodes.flatMap((node) => node.pods).map(({ number }) => number);
+  const hasNewPod = snapshot.nodes.some((node, index) =>
+    node.pods.some(({ number }) => !snapshots[0].nodes[index]?.pods.some((old) => old.number === number)),
+  );
   const isLast = snapshot === snapshots.at(-1);
   if (snapshot.isApiServerOff)
     return name === 'control-plane' && failure === 'power'
@@ -49,20 +74,26 @@ function describeSnapshot(
         ? 'Its Pod tolerates the taint forever.'
         : `Its Pod tolerates the taint for ${tolerationSeconds}\u00a0seconds (${formatMinutesAndSeconds(1000 * tolerationSeconds)}).`;
     case 'Evict':
-      return 'Time’s up, so a controller deletes the Pod.';
+      return earlyCause
+        ? `${earlyCause} evicts the Pod before its time is up.`
+        : 'Time’s up, so a controller deletes the Pod.';
     case 'Replace':
       if (snapshot.pending.length > 0) return describePending(snapshot.pending.length, evictedAt ?? 0);
-      if (snapshot.nodes.every((node) => node.pods.every(({ number }) => known.includes(number))))
-        return 'No new Pod takes the old one’s place.';
+      if (!hasNewPod) return 'No new Pod takes the old one’s place.';
+      if (earlyCause)
+        return `${earlyCause} gets the Pod replaced after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`;
       if (!failure) return `A replacement starts after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`;
       return running.length > 0
         ? `The Pod runs, but its kubelet can’t report. It’s replaced after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`
         : `${name}’s dead kubelet can’t update the Pod. It’s only replaced after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`;
     case 'Return':
+      if (forcedRemoval) return `${name} is back, but its old Pod has already been removed.`;
       if (evictedAt !== undefined)
         return `${name} is back after the eviction. Only now can its kubelet remove the old Pod.`;
       return taintedAt === undefined
         ? `${name} is back before the control plane notices.`
         : `${name} is back before the toleration ends, and keeps its Pod.`;
+    case 'End':
+      return describeEnd(facts, snapshot);
   }
 }
