@@ -67,6 +67,14 @@ export const mutationsOf = ({ events, verdicts }: Admission): EventData['admissi
     .map(({ data }) => data)
     .filter((data) => verdicts.some(({ by, result }) => result === 'changed' && by === authorOf(data)));
 
+/**
+ * Returns the object as the API server stored it, or as admission left it if nothing was stored. Defaults and
+ * the second round of plugins can undo a rule's change.
+ */
+export const storedObjectOf = ({ events, object }: Admission): unknown =>
+  ofKind(events, 'etcd.put').findLast(({ data }) => Object(data.value).kind === object?.kind)?.data.value ??
+  object;
+
 /** Whether the program sent a file of objects, directly or, as older saved programs do, with kubectl. */
 export const hasSentObjects = ({ events }: Run): boolean =>
   events.some(

@@ -6,6 +6,7 @@ import { type MutatingHook, type Pod, patched } from '#engine';
 import { webhook as sidecar } from '../../../content/cells/workbench/mutate/starter-1-sidecar.ts';
 import { readChangedPod, readProvidedObjects } from '../../../src/explain/admission/startup/changed-pods.ts';
 import { checkStartup, type StartupResult } from '../../../src/explain/admission/startup/check.ts';
+import { watchPod } from '../../../src/explain/admission/startup/watch-pod.ts';
 import {
   cronJob,
   labeling,
@@ -231,4 +232,54 @@ test.for(['mutate', 'validate'])('the sample Pods of %s run without a hook', asy
   const { stdout } = await cluster.kubectl('get pods -A --no-headers');
   for (const { metadata } of pods)
     expect(stdout).toMatch(new RegExp(` ${metadata.name} +(\\d)/\\1 +Running +0 `));
+});
+
+test.for<[string, MutatingHook, object]>([
+  ['a server', adding('nginx:1.30'), shows('unfinished', { container: 'extra' })],
+  [
+    'an endless loop',
+    beside({ image: 'a.io/log', command: ['sh', '-c', 'while true; do date; sleep 5; done'] }),
+    shows('unfinished'),
+  ],
+  [
+    'a loop with an exit',
+    beside({ image: 'busybox', command: ['sh', '-c', 'while true; do test -f /end && exit; done'] }),
+    { why: 'image' },
+  ],
+  ['a native sidecar', init({ image: 'nginx', restartPolicy: 'Always' }), { why: 'image' }],
+])('the check judges %s in a Job with an unknown image', async ([, hook, startup]) => {
+  const report = object('Job batch/v1', 'report', {
+    spec: { template: { spec: job({ image: 'a.io/report' }) } },
+  });
+  expect(await check(hook, report)).toMatchObject([startup]);
+});
+
+test.for<[string, string, object, object]>([
+  ['/usr/local/bin', 'redis', { emptyDir: {} }, { hiddenProgram: '/usr/local/bin/redis-server' }],
+  [
+    '/usr/local/',
+    'postgres',
+    { secret: { secretName: 'a' } },
+    { hiddenProgram: '/usr/local/bin/docker-entrypoint.sh' },
+  ],
+  ['/usr/sbin', 'nginx', { configMap: { name: 'a' } }, { hiddenProgram: '/usr/sbin/nginx' }],
+  ['/usr/local/bin', 'nginx', { emptyDir: {} }, ran(2)],
+  ['/opt/tools', 'redis', { emptyDir: {} }, ran(2)],
+  ['/usr/local/bin', 'redis', { hostPath: { path: '/opt' } }, { why: 'data' }],
+])('the check judges a mount at %s in %s, of %j', async ([mountPath, image, source, startup]) => {
+  const hook = editing(({ volumes, containers }) => {
+    volumes?.push({ name: 'extra', ...source });
+    containers[0]?.volumeMounts?.push({ name: 'extra', mountPath });
+  });
+  expect(await check(hook, pod('a', { containers: [{ name: 'app', image }] }))).toMatchObject([startup]);
+});
+
+test('the kubelet agrees that a mount over /usr/local/bin keeps redis from starting', async () => {
+  const containers = [
+    { name: 'app', image: 'redis', volumeMounts: [{ name: 'a', mountPath: '/usr/local/bin' }] },
+  ];
+  const { failures } = await watchPod(
+    pod('a', { containers, volumes: [{ name: 'a', emptyDir: {} }] }, { namespace: 'default' }) as Pod,
+  );
+  expect(failures[0]?.message).toContain('"docker-entrypoint.sh": executable file not found');
 });

@@ -10,7 +10,7 @@ import {
   type Startups,
   StartupsContext,
 } from '../../pictures/close-ups/steps/admission/startups.ts';
-import { describeChecks, describePodProblems, describeQosChanges } from './describe-pods.ts';
+import { describeChecks, describePodProblems, describeSideEffects } from './describe-pods.ts';
 import { Finding, renderInlineCode } from './finding.tsx';
 
 interface Props {
@@ -24,7 +24,7 @@ export function AdmissionFinding({ table, paste }: Props): VNode {
   const startups = useContext(StartupsContext);
   if (failure) return <Finding headline={`Couldn’t use ${failure.file}.`} />;
   const [alarm, ...others] = describePodProblems(table, startups);
-  const asides = [...others, ...describeQosChanges(table), ...reads];
+  const asides = [...others, ...describeSideEffects(table), ...reads];
   return (
     <Finding headline={alarm ?? describeTrialOutcome(outcome)}>
       {alarm && outcome.groups.some(isObjection) && <p>{describeTrialOutcome(outcome)}</p>}

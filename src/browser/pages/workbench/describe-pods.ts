@@ -2,13 +2,14 @@
  * Describes the side effects on the Pods that the reader's webhook or policy changed, and which checks were
  * run.
  */
+import type { Pod } from '#engine';
 import { qosClass } from '../../../engine/api/qos-class.ts';
-import { capitalized, count, formatList } from '../../../explain/words.ts';
+import { capitalized, code, count, formatList } from '../../../explain/words.ts';
+import { spellCount } from '../../base/words/format-count.ts';
 import { groupByKey } from '../../pictures/close-ups/steps/admission/groups.ts';
 import type { TrialTable } from '../../pictures/close-ups/steps/admission/rows.ts';
 import {
   countUnchecked,
-  formatMinutes,
   formatSymptom,
   type Startups,
 } from '../../pictures/close-ups/steps/admission/startups.ts';
@@ -26,9 +27,12 @@ export function describePodProblems(table: TrialTable, startups: Startups): stri
     ({ symptom = '' }) => symptom,
   ).sort((a, b) => b.length - a.length);
   const needy = results.filter(({ kind }) => kind === 'needs').length;
+  const stripped = table.rows.filter(({ lostSettings }) => lostSettings?.length).length;
   const clauses = [
     formatList(failures.map((same) => `${pods(same.length)} ${formatSymptom(same[0].symptom, same.length)}`)),
     describeLostOwners(table),
+    stripped > 0 &&
+      `${count(stripped, 'Pod')} ${stripped === 1 ? 'loses some of its' : 'lose some of their'} own settings`,
     needy > 0 &&
       `${pods(needy, failures.length > 0 ? 'other Pod' : 'Pod')} ${needy === 1 ? 'needs' : 'need'} something that your cluster may lack`,
   ].filter((clause): clause is string => Boolean(clause));
@@ -52,30 +56,46 @@ function describeLostOwners({ rows }: TrialTable): string {
 
 /** Describes the checks that found no problem, and how many Pods couldn't be checked. */
 export function describeChecks({ rows }: TrialTable, { results }: Startups): string[] {
-  const startups = rows.flatMap(({ title, losses }) => (losses?.length ? [] : (results.get(title) ?? [])));
+  const startups = rows.flatMap(({ title, losses, lostSettings }) =>
+    losses?.length || lostSettings?.length ? [] : (results.get(title) ?? []),
+  );
   const times = startups.flatMap((each) => (each.kind === 'quiet' ? each.minutes : []));
   const [least, most] = [Math.min(...times), Math.max(...times)];
   const unknown = startups.filter(({ kind }) => kind === 'unknown').length;
   const relabeled = rows.flatMap(({ losses }) => (losses ? [losses] : []));
   const hasFindings = times.length + unknown < results.size;
   const ran = count(times.length, hasFindings ? 'other Pod' : 'Pod');
+  const [endless] = startups.flatMap((each) => (each.kind === 'quiet' && each.endlessContainer) || []);
+  const hasJob = rows.some(({ kind, pod }) => kind === 'Job' || kind === 'CronJob' || pod?.isJob);
   return [
     times.length > 0
-      ? `We ran ${ran} for ${least < most ? 'at least ' : ''}${formatMinutes(least)}, and saw no new problem.`
+      ? `We ran ${ran} for ${least < most ? 'at least ' : ''}${spellCount(least, 'minute')}, and saw no new problem.`
       : [],
     unknown > 0 ? `We couldn’t check ${count(unknown, unknown < results.size ? 'other Pod' : 'Pod')}.` : [],
+    endless && !hasJob ? `We tried no Job. One that got ${code(endless)} would never finish.` : [],
     relabeled.length > 0 && relabeled.every(({ length }) => length === 0)
       ? 'No Pod loses its controller or Service.'
       : [],
   ].flat();
 }
 
-export function describeQosChanges({ rows }: TrialTable): string[] {
+/** Describes the effects that are easy to miss in the diff, and aren't a problem in themselves. */
+export const describeSideEffects = (table: TrialTable): string[] => [
+  ...describeTransitions(table, 'QoS class', qosClass),
+  ...describeTransitions(table, 'DNS policy', ({ spec }) => spec.dnsPolicy ?? 'ClusterFirst'),
+  ...(table.undoneFields.length > 0
+    ? [
+        `The API server undoes a change to ${formatList(table.undoneFields.map(code))}, so we only show what it stores.`,
+      ]
+    : []),
+];
+
+function describeTransitions({ rows }: TrialTable, property: string, read: (pod: Pod) => string): string[] {
   const changes = rows
-    .flatMap(({ pod }) => (pod ? [[qosClass(pod.before), qosClass(pod.after)]] : []))
+    .flatMap(({ pod }) => (pod ? [[read(pod.before), read(pod.after)]] : []))
     .filter(([before, after]) => before !== after);
-  return groupByKey(changes, (classes) => classes).map(
+  return groupByKey(changes, (values) => values).map(
     ({ length, 0: [before, after] }) =>
-      `The QoS class of ${count(length, 'Pod')} changes from ${before} to ${after}.`,
+      `The ${property} of ${count(length, 'Pod')} changes from ${before} to ${after}.`,
   );
 }

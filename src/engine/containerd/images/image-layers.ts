@@ -20,7 +20,7 @@ import {
 import { overlay, upperLayer } from '../../linux/overlay.ts';
 import type { Task } from '../tasks/task.ts';
 import { volumesOf } from './image-folders.ts';
-import { lacksShell, mayHave, onlyProgram, programsOf } from './image-programs.ts';
+import { installPathOf, lacksShell, mayHave, onlyProgram, programsOf } from './image-programs.ts';
 import { addNginx, nginxScripts } from './nginx-layers.ts';
 import type { RegistryImage } from './registry.ts';
 
@@ -46,7 +46,7 @@ export function layersOf(image: RegistryImage): Directory[] {
   const [first = ''] = image.settings.entrypoint ?? image.settings.cmd ?? [];
   for (const name of own)
     if (!programs.includes(name) && first !== `/${name}`)
-      add(`/usr/${name.startsWith('nginx') ? 'sbin' : 'bin'}/${name}`, executable());
+      add(installPathOf(name) ?? `/usr/bin/${name}`, executable());
   const release = releaseOf(repository, tag);
   if (release) add('/etc/os-release', file(release), 0);
   // Only busybox needs this directory. In Alpine and Debian, /var/run is a link to /run.
@@ -81,7 +81,7 @@ function releaseOf(repository: string, tag: string): string | undefined {
 export function imageFiles({ image, spec: { process } }: Task): Directory {
   const root = layersOf(image).reduce(overlay);
   const [program] = process.args;
-  if (!program || !mayHave(image, program)) return root;
+  if (!program || !mayHave(image, program) || programsOf(image).own.includes(program)) return root;
   const path = program.includes('/') ? absolutePath(program, process.cwd) : `/usr/bin/${program}`;
   // Only handle ENOENT. runc reports other errors later, such as a parent directory that's really a file.
   if (errnoOf(() => find(root, path))?.code === 'ENOENT') place(root, path, executable());

@@ -78,6 +78,16 @@ export function programsOf({ reference, settings }: RegistryImage): ImageProgram
   };
 }
 
+/** Returns where the official images install one of their own programs, or undefined if we don't know. */
+export function installPathOf(program: string): string | undefined {
+  if (/^(?:nginx|mysqld$)/.test(program)) return `/usr/sbin/${program}`;
+  if (/^(?:mongod|caddy)$/.test(program)) return `/usr/bin/${program}`;
+  const isLocal = /^(?:docker-entrypoint\.sh|httpd-foreground|memcached|node|redis-.*|traefik)$/.test(
+    program,
+  );
+  return isLocal ? `/usr/local/bin/${program}` : undefined;
+}
+
 /** Whether the image is a web server from the Kubernetes tutorials that the engine simulates. */
 export const isKnownApp = ({ repository }: ImageReference): boolean => isApp(repository);
 

@@ -8,6 +8,8 @@ import { ofKind, type Run } from '../../questions/run.ts';
 export interface ChangedPod {
   readonly before: Pod;
   readonly after: Pod;
+  /** Whether the Pod belongs to a Job, and so is meant to finish. */
+  readonly isJob?: boolean;
 }
 
 /** An object in the reader's file that a Pod may refer to, such as a Secret. Its values are omitted. */
@@ -32,13 +34,16 @@ export function readChangedPod(admission: Admission): ChangedPod | undefined {
   const pod = admission.dependents.find(({ kind, operation }) => kind === 'Pod' && operation === 'create');
   const chain = [admission, ...admission.dependents.filter(({ kind }) => kind !== 'Pod'), pod ?? []].flat();
   if (chain.some(({ isAccepted, object }) => !isAccepted && hasPods(object))) return undefined;
-  const mutations = chain
-    .flatMap(mutationsOf)
-    .filter(({ before, object }) => hasPods(before) && hasPods(object));
-  if (mutations.length === 0) return undefined;
-  const before = buildStandalonePod(mutations[0]?.before, admission);
-  const after = buildStandalonePod(mutations.at(-1)?.object, admission);
-  return deepEqual(before.spec, after.spec) ? undefined : { before, after };
+  const mutated = chain.filter((request) => hasPods(request.object) && mutationsOf(request).length > 0);
+  const [first] = mutated.flatMap(mutationsOf);
+  if (!hasPods(first?.before)) return undefined;
+  const before = buildStandalonePod(first?.before, admission);
+  // Use the outcome of all of admission, because its second round can restore what a rule removed.
+  const after = buildStandalonePod(mutated.at(-1)?.object, admission);
+  const isJob = [admission, ...(admission.sent?.metadata?.ownerReferences ?? [])].some(
+    ({ kind }) => kind === 'Job' || kind === 'CronJob',
+  );
+  return deepEqual(before.spec, after.spec) ? undefined : { before, after, isJob };
 }
 
 export const hasPods = (object: unknown): boolean =>

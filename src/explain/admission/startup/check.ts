@@ -5,13 +5,18 @@
  * 2. A new failure counts if known.ts says that it can't come from our simulation.
  * 3. Otherwise, needs.ts lists what the change asks of the reader's cluster.
  *
+ * Two failures follow from the spec, even if the Pod has unknown parts: a mount that hides a known image's
+ * program, and a container that never exits in a Job.
+ *
  * No result promises that a Pod works, because real programs fail in many ways that ours don't.
  */
 import { type Container, display, type Pod, readFile } from '#engine';
 import { deepEqual } from '../../../engine/api/object.ts';
 import { quantityValue } from '../../../engine/api/quantities.ts';
 import { type ChangedPod, containersOf, type ProvidedObject } from './changed-pods.ts';
+import { findEndlessAddition, neverExits } from './endless-containers.ts';
 import { lowestLimitIn, type StartFailure } from './failures.ts';
+import { findHiddenProgram } from './hidden-programs.ts';
 import {
   findUnknownInProbe,
   findUnknownPart,
@@ -37,7 +42,12 @@ export type StartupResult =
   | { readonly kind: 'needs'; readonly needs: readonly string[] }
   | { readonly kind: 'unknown'; readonly why: StartupDoubt }
   /** No new problem appeared while the Pod was watched for `minutes`. */
-  | { readonly kind: 'quiet'; readonly minutes: number };
+  | {
+      readonly kind: 'quiet';
+      readonly minutes: number;
+      /** The name of an added container that never exits. */
+      readonly endlessContainer?: string;
+    };
 
 export interface StartupQuestion {
   readonly pods: readonly ChangedPod[];
@@ -54,15 +64,27 @@ export async function checkStartup(
   change: ChangedPod,
   provided: readonly ProvidedObject[],
 ): Promise<StartupResult> {
+  const hidden = findHiddenProgram(change);
+  if (hidden) return { kind: 'fails', ...hidden };
   const unknown = findUnknownPart(change.after);
   const verdict: StartupResult =
     unknown && !mayFailWithAnyProgram(change.after)
       ? { kind: 'unknown', why: unknown }
       : await compareStartups(change);
   if (verdict.kind === 'fails') return verdict;
+  const endlessContainer = findEndlessAddition(change);
+  if (endlessContainer && change.isJob && !change.before.spec.containers.some(neverExits))
+    return {
+      kind: 'fails',
+      symptom: 'unfinished',
+      container: endlessContainer,
+      reason: 'NotReady',
+      message: '',
+    };
   const needs = findNewNeeds(change, provided);
   if (needs.length > 0) return { kind: 'needs', needs };
-  return unknown ? { kind: 'unknown', why: unknown } : verdict;
+  if (unknown) return { kind: 'unknown', why: unknown };
+  return verdict.kind === 'quiet' && endlessContainer ? { ...verdict, endlessContainer } : verdict;
 }
 
 /** Whether a memory limit is below 1Mi, which is too little for runc to create any container. */

@@ -21,6 +21,8 @@ export interface StartFailure {
   readonly probe?: ProbeResult['probe'];
   /** The memory limit under which the runtime can't even create a container. */
   readonly limit?: string;
+  /** The path of the container's program, if a volume is mounted over its folder. */
+  readonly hiddenProgram?: string;
 }
 
 const OUT_OF_MEMORY = /container init was OOM-killed[^:"]*/;

@@ -59,6 +59,11 @@ test.for<[string, string, string[]]>([
     ],
   ],
   [
+    'replaced init containers',
+    'spec.initContainers = [];',
+    ['With your hook, 1 Pod loses some of its own settings.', 'Loses the container setup'],
+  ],
+  [
     'a new label',
     "metadata.labels = { ...metadata.labels, team: 'db' };",
     ['Your hook changes 10 of 11 objects.', 'No Pod loses its controller or Service.'],
@@ -66,4 +71,13 @@ test.for<[string, string, string[]]>([
 ])('%s', async ([, line, sentences]) => {
   const words = await wordsFor(line);
   for (const sentence of sentences) expect(words).toContain(sentence);
+});
+
+test('the diff leaves out the default tolerations, which come back in the second round', async () => {
+  const words = await wordsFor(
+    "if (metadata.name === 'plain') spec.tolerations = [{ key: 'spot', operator: 'Exists' }];",
+  );
+  expect(words).toContain('Your hook changes 1 of 11 objects. The API server undoes a change to tolerations');
+  expect(words).toContain('key: spot');
+  expect(words).not.toContain('unreachable');
 });

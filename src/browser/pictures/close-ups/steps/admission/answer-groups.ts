@@ -25,6 +25,7 @@ export interface AnswerGroup {
   readonly minutes: number | undefined;
   /** The Services and controllers whose selectors no longer match these Pods. */
   readonly losses: readonly SelectorLoss[];
+  readonly lostSettings: readonly string[];
   /** The reader's rule got these objects rejected, or breaks their Pods. */
   readonly isHarm: boolean;
   /** Whether the startup check has results for other Pods, but not for these. */
@@ -55,7 +56,7 @@ export function groupRowsByAnswer(
 }
 
 function createSingleRowGroup(row: ObjectRow, results: ReadonlyMap<string, StartupResult>): AnswerGroup {
-  const { losses = [] } = row;
+  const { losses = [], lostSettings = [] } = row;
   const { answers } = row.dependents?.[row.decidedBy] ?? row;
   const startup = results.get(row.title);
   const isChanged = answers.some(({ result }) => result === 'changed');
@@ -74,7 +75,11 @@ function createSingleRowGroup(row: ObjectRow, results: ReadonlyMap<string, Start
     startups: startup && startup.kind !== 'quiet' ? [startup] : [],
     minutes: startup?.kind === 'quiet' ? startup.minutes : undefined,
     losses,
-    isHarm: startup?.kind === 'fails' || losses.length > 0 || answers.filter(isRefusal).some(isCausedByRule),
+    lostSettings,
+    isHarm:
+      startup?.kind === 'fails' ||
+      losses.length + lostSettings.length > 0 ||
+      answers.filter(isRefusal).some(isCausedByRule),
     isUnchecked: row.result === 'changed' && row.pod !== undefined && !startup && results.size > 0,
   };
 }
@@ -87,12 +92,20 @@ const WORD = /[\w./:@-]*[\w-]/g;
  * messages.
  */
 function keyOf(group: AnswerGroup, ignored: readonly string[]): unknown {
-  const { result, answers, startups, minutes, losses, isUnchecked } = group;
+  const { result, answers, startups, minutes, losses, lostSettings, isUnchecked } = group;
   const reasons = answers.map((answer) => ({
     ...answer,
     words: answer.words.replace(WORD, (word) => (ignored.includes(word) ? '' : word)),
   }));
-  return [result, reasons, minutes, losses, isUnchecked, { ...startups[0], container: '', why: '' }];
+  return [
+    result,
+    reasons,
+    minutes,
+    losses,
+    lostSettings,
+    isUnchecked,
+    { ...startups[0], container: '', why: '' },
+  ];
 }
 
 const mergeGroups = (groups: readonly [AnswerGroup, ...AnswerGroup[]]): AnswerGroup => ({
@@ -101,8 +114,8 @@ const mergeGroups = (groups: readonly [AnswerGroup, ...AnswerGroup[]]): AnswerGr
   startups: groups.flatMap(({ startups }) => startups),
 });
 
-function urgencyOf({ startups: [startup], losses, result }: AnswerGroup): number {
-  if (startup?.kind === 'fails' || losses.length > 0) return 3;
+function urgencyOf({ startups: [startup], losses, lostSettings, result }: AnswerGroup): number {
+  if (startup?.kind === 'fails' || losses.length + lostSettings.length > 0) return 3;
   if (isRefusal({ result })) return 2;
   if (startup?.kind === 'needs') return 1;
   if (!isNotable({ result })) return -2;

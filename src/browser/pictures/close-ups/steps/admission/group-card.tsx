@@ -3,6 +3,7 @@ import { type ComponentChildren, Fragment } from 'preact';
 import { useContext, useId } from 'preact/hooks';
 import { isRefusal } from '../../../../../explain/questions/rule-verdicts.ts';
 import { capitalized, formatList } from '../../../../../explain/words.ts';
+import { spellCount } from '../../../../base/words/format-count.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { BUSY_DAY } from '../../close-up.ts';
 import { PickContext } from '../../kit/openable.tsx';
@@ -12,18 +13,17 @@ import { useFold } from './fold.tsx';
 import { OpenRow } from './open-row.tsx';
 import { formatResult } from './outcome-messages.ts';
 import type { RowAnswer, TrialTable } from './rows.ts';
-import { LossReason, StartupReason } from './startup-reason.tsx';
-import { formatMinutes } from './startups.ts';
+import { LossReason, LostSettingsReason, StartupReason } from './startup-reason.tsx';
 
 const ROWS_IN_VIEW = 10;
 
 export function GroupCard({ group, table }: { group: AnswerGroup; table: TrialTable }): ComponentChildren {
-  const { rows, answers, startups, losses, isExample, owners } = group;
+  const { rows, answers, startups, losses, lostSettings, isExample, owners } = group;
   const { open, details } = table;
   const pick = useContext(PickContext);
   const id = useId();
   const { shown, button } = useFold(rows, ROWS_IN_VIEW);
-  const hasReason = answers.length + startups.length + losses.length > 0;
+  const hasReason = answers.length + startups.length + losses.length + lostSettings.length > 0;
   const rowsBeside = shown.findIndex(({ title }) => title === open) + 1 || shown.length;
   return (
     <div class="request-group" data-plain={!hasReason || undefined}>
@@ -32,6 +32,7 @@ export function GroupCard({ group, table }: { group: AnswerGroup; table: TrialTa
           {losses.map((loss) => (
             <LossReason key={`${loss.kind} ${loss.name}`} {...loss} />
           ))}
+          {lostSettings.length > 0 && <LostSettingsReason settings={lostSettings} />}
           <StartupReason startups={startups} />
           {answers.map((answer, index) => (
             <Reason key={index} {...answer} />
@@ -82,7 +83,7 @@ function headingOf(
 ): string {
   if (isUnchecked) return 'Changed, but not checked yet';
   if (minutes && result === 'changed')
-    return `Changed, and ran for ${formatMinutes(minutes)} without a new problem`;
+    return `Changed, and ran for ${spellCount(minutes, 'minute')} without a new problem`;
   if (result === 'not matched') return `Skipped (not matched by your ${ruleNoun})`;
   return result === 'allowed' && canMutate ? 'Allowed without a change' : capitalized(result);
 }

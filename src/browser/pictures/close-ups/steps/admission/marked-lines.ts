@@ -65,9 +65,10 @@ function linesInside({ value, changes, reads }: Field): MarkedLine[] {
   const lines = [...keys].flatMap((key, index) =>
     linesOf(isList ? undefined : key, {
       value: parts.get(key),
+      // Skip a change that was undone, such as the removal of a default toleration.
       changes: versions
         .map(([before, after]) => [before.get(key), after.get(key)] as const)
-        .filter(([before, after]) => !deepEqual(before, after)),
+        .filter(([before, after]) => !deepEqual(before, after) && !deepEqual(before, parts.get(key))),
       reads: reads.filter(([step]) => step === (isList ? index : key)).map((path) => path.slice(1)),
     }),
   );

@@ -1,9 +1,10 @@
 /**
  * Builds the data for the admission table in steps 7 and 9, with one row for each of the reader's requests.
  */
-import type { EventData } from '#engine';
+import type { EventData, TraceEvent } from '#engine';
 import { adviceFor, clusterUseWarning } from '../../../../../explain/admission/advice.ts';
 import { coverageOf, type TrialCoverage } from '../../../../../explain/admission/coverage.ts';
+import { findLostSettings } from '../../../../../explain/admission/lost-settings.ts';
 import { type TrialTally, tallyResults } from '../../../../../explain/admission/outcome.ts';
 import {
   findSelectorLosses,
@@ -17,7 +18,11 @@ import {
   readProvidedObjects,
 } from '../../../../../explain/admission/startup/changed-pods.ts';
 import { templateOf } from '../../../../../explain/manifest/workloads.ts';
-import { type Admission, decidingAdmission } from '../../../../../explain/questions/admission.ts';
+import {
+  type Admission,
+  decidingAdmission,
+  storedObjectOf,
+} from '../../../../../explain/questions/admission.ts';
 import {
   type AdmissionResult,
   authorOf,
@@ -30,7 +35,7 @@ import { isSampleObject } from './book-objects.ts';
 import { describeFilledValues, describeRuleReads } from './caveat-messages.ts';
 import { changesIn, describeChange } from './changes.ts';
 import { buildMarkedLines, type MarkedLine, rootOf } from './marked-lines.ts';
-import { findSharedChanges, type SharedChange } from './shared-changes.ts';
+import { findSharedChanges, findUndoneFields, type SharedChange } from './shared-changes.ts';
 
 export interface RowAnswer {
   readonly result: AdmissionResult;
@@ -77,6 +82,8 @@ export interface ObjectRow extends TrialRow {
   readonly names: readonly string[];
   /** The mutated Pod, for the startup check. Only set if a rule changed its `spec`. */
   readonly pod?: ChangedPod | undefined;
+  /** The Pod's own settings that a rule removed, such as "the variable `MODE`". */
+  readonly lostSettings?: readonly string[] | undefined;
   /** The Services and controllers that no longer select the Pod. Only set if a rule changed its labels. */
   readonly losses?: readonly SelectorLoss[] | undefined;
 }
@@ -97,6 +104,8 @@ export interface TrialTable {
   /** The rows, starting with those that need attention. */
   readonly rows: readonly ObjectRow[];
   readonly changes: readonly SharedChange[];
+  /** The fields in which admission undid a rule's change before the object was stored. */
+  readonly undoneFields: readonly string[];
   /** The objects that a changed Pod may refer to. */
   readonly provided: readonly ProvidedObject[];
   /** Notes about inputs that may explain the outcome, such as a rule reading the clock or an absent field. */
@@ -178,6 +187,7 @@ export function buildTrialTable(
   return {
     rows,
     changes: findSharedChanges(requests),
+    undoneFields: [...new Set(all.flatMap(findUndoneFields))],
     provided: rows.some(({ pod }) => pod) ? readProvidedObjects({ events }) : [],
     reads: ofKind(events, 'trial.read').flatMap(({ data }) => describeRuleReads(data, outcome)),
     hasOnlySamples: [...requests.values()].every(({ sent }) => isSampleObject(sent)),
@@ -253,6 +263,7 @@ const pluralOf = (kind: string): string => (kind.endsWith('s') ? kind : `${kind}
 function buildObjectRow(title: string, admission: Admission): ObjectRow {
   const { kind, dependents } = admission;
   const decided = decidingAdmission(admission);
+  const pod = readChangedPod(admission);
   return {
     ...buildRow(title, admission),
     kind,
@@ -260,7 +271,8 @@ function buildObjectRow(title: string, admission: Admission): ObjectRow {
     subject: decided.kind === kind ? kind : `${pluralOf(decided.kind)} of ${kind}`,
     name: title.slice(kind.length + 1),
     names: namesIn(decided),
-    pod: readChangedPod(admission),
+    pod,
+    lostSettings: pod && findLostSettings(pod),
   };
 }
 
@@ -296,8 +308,9 @@ function answerOf(verdict: RuleVerdict, admission: Admission): RowAnswer {
 
 function plainAnswerOf(
   { result, by, message = '', reason = message, about }: RuleVerdict,
-  { events }: Admission,
+  admission: Admission,
 ): RowAnswer {
+  const { events } = admission;
   if (about) return { result, by, about, words: message };
   const operation =
     ofKind(events, 'admission.failed').find(({ data }) => data.hook === by)?.data.unapplied?.operation ??
@@ -309,12 +322,22 @@ function plainAnswerOf(
   }
   if (result !== 'changed') return { result, by, words: reason };
   const calls = ofKind(events, 'admission.mutated').filter(({ data }) => authorOf(data) === by);
-  const [first = '', second] = calls.map((call) => changesIn([call]).map(describeChange).join(', '));
+  const [first = '', second] = calls.map((call) => describeLastingChanges(call, admission));
   return {
     result,
     by,
     words: second ? `${first}${second === first ? ', twice' : `. Called again, it ${second}`}` : first,
   };
+}
+
+/** Describes the changes of one call that are still in the stored object. */
+function describeLastingChanges(call: TraceEvent<'admission.mutated'>, admission: Admission): string {
+  const stored = changesIn([{ ...call, data: { ...call.data, object: storedObjectOf(admission) } }]);
+  const lasting = changesIn([call]).filter(
+    ({ verb, noun, name }) =>
+      verb === 'changed' || stored.some((each) => each.noun === noun && each.name === name),
+  );
+  return lasting.map(describeChange).join(', ') || 'made a change that was undone';
 }
 
 const EXEMPT = 'With `one-pod webhook`, `kube-system` is exempt, so your webhook wouldn’t get this request.';

@@ -1,11 +1,12 @@
 /**
  * Lists each distinct mutation by the reader's rules once, as a diff, with the objects that it was applied
- * to.
+ * to. A diff only has the changes that reach the stored object.
  */
 import { toYaml } from '../../../../../engine/api/encoding/yaml.ts';
 import { deepEqual, isJsonObject } from '../../../../../engine/api/object.ts';
+import { isSubset } from '../../../../../explain/admission/is-subset.ts';
 import { templateOf } from '../../../../../explain/manifest/workloads.ts';
-import { type Admission, mutationsOf } from '../../../../../explain/questions/admission.ts';
+import { type Admission, mutationsOf, storedObjectOf } from '../../../../../explain/questions/admission.ts';
 import { authorOf } from '../../../../../explain/questions/rule-verdicts.ts';
 import { groupByKey } from './groups.ts';
 import { keyedEntries, type MarkedLine } from './marked-lines.ts';
@@ -47,12 +48,7 @@ export function findSharedChanges(requests: ReadonlyMap<string, Admission>): Sha
   const edits = [...requests].flatMap(([title, admission]) =>
     [admission, ...admission.dependents]
       .filter(({ isAccepted }) => isAccepted)
-      .flatMap(mutationsOf)
-      .flatMap((mutation) =>
-        splitEdit({ path: [], marks: [], before: mutation.before, after: mutation.object }).map(
-          (edit): ObjectEdit => ({ ...edit, title, by: authorOf(mutation), object: mutation.before }),
-        ),
-      ),
+      .flatMap((request) => findStoredEdits(request, title)),
   );
   const fields = groupByKey(edits, ({ by, path, item, container, after }) => [
     by,
@@ -83,6 +79,41 @@ export function findSharedChanges(requests: ReadonlyMap<string, Admission>): Sha
   return groupByKey(changes, ({ about }) => about)
     .map((same) => ({ ...same[0].about, lines: formatDiff(same.map(({ edit }) => edit)) }))
     .sort((a, b) => b.titles.length - a.titles.length);
+}
+
+const diffObjects = (before: unknown, after: unknown): Edit[] =>
+  splitEdit({ path: [], marks: [], before, after });
+
+const isSameField = (a: Edit, b: Edit): boolean =>
+  a.container === b.container && a.item === b.item && deepEqual(a.path, b.path);
+
+/** Returns each rule's edits to a request's object, without those that were later undone or overwritten. */
+function findStoredEdits(admission: Admission, title: string): ObjectEdit[] {
+  const stored = storedObjectOf(admission);
+  const edits = mutationsOf(admission).flatMap((mutation) =>
+    diffObjects(mutation.before, mutation.object).map(
+      (edit): ObjectEdit => ({ ...edit, title, by: authorOf(mutation), object: mutation.before }),
+    ),
+  );
+  return groupByKey(edits, ({ by }) => by).flatMap(([{ by, object }]) =>
+    diffObjects(object, stored).flatMap((net) => {
+      const last = edits.findLast((edit) => isSameField(edit, net));
+      if (last?.by !== by) return [];
+      // Show a new container as the rule wrote it, without the defaults that the API server filled in.
+      return { ...last, ...net, after: isSubset(last.after, net.after) ? last.after : net.after };
+    }),
+  );
+}
+
+/** Returns the names of the fields, such as `tolerations`, in which a rule's edit was undone. */
+export function findUndoneFields(admission: Admission): string[] {
+  if (!admission.isAccepted) return [];
+  return mutationsOf(admission).flatMap(({ before, object }) => {
+    const lasting = diffObjects(before, storedObjectOf(admission));
+    return diffObjects(before, object)
+      .filter((edit) => !lasting.some((net) => isSameField(edit, net)))
+      .flatMap(({ path }) => path.slice(-1));
+  });
 }
 
 function splitEdit(edit: Edit): Edit[] {

@@ -66,11 +66,12 @@ export function StartupReason({ startups }: { startups: readonly StartupResult[]
 }
 
 function describeFailure(
-  { symptom, exitCode, reason, probe, limit }: StartFailure,
+  { symptom, exitCode, reason, probe, limit, hiddenProgram }: StartFailure,
   container: string,
 ): string {
   const subject = capitalized(container);
   if (limit) return `No container can start with a memory limit of ${code(limit)}`;
+  if (hiddenProgram) return `${subject} can’t start, because a mount hides ${code(hiddenProgram)}`;
   if (probe) return `${subject} fails its ${probe} probe`;
   if (symptom === 'init') return `${subject} never exits, so the containers after it never start`;
   if (symptom === 'unfinished') return `${subject} keeps running after the Pod’s work is done`;
@@ -81,7 +82,8 @@ function describeFailure(
   return `${subject} exits with code ${exitCode}`;
 }
 
-function adviceFor({ symptom, limit = '' }: StartFailure): string | undefined {
+function adviceFor({ symptom, limit = '', hiddenProgram }: StartFailure): string | undefined {
+  if (hiddenProgram) return 'A mount hides the image’s files in that folder. Use a folder of its own.';
   if (/^\d+m$/.test(limit))
     return `${code(limit)} means ${Number.parseInt(limit, 10) / 1_000} bytes. For mebibytes, write ${code(limit.replace('m', 'Mi'))}.`;
   if (/^\d+$/.test(limit)) return 'A number without a unit, such as `Mi`, counts bytes.';
@@ -108,3 +110,15 @@ export function LossReason({ kind, name, labels, isOutdated }: SelectorLoss): Co
     </div>
   );
 }
+
+export const LostSettingsReason = ({ settings }: { settings: readonly string[] }): ComponentChildren => (
+  <div>
+    <p>
+      <b>Loses</b>
+    </p>
+    <p class="request-message">{withCode(formatList(settings, 'and', 3))}</p>
+    {settings.some((setting) => setting.startsWith('the toleration')) && (
+      <p class="request-label">Without its toleration, a Pod no longer fits on a node with that taint.</p>
+    )}
+  </div>
+);

@@ -31,6 +31,3 @@ const symptoms: Readonly<Record<Symptom, readonly [one: string, several: string]
 /** Formats a symptom as a verb phrase that agrees with the number of Pods, such as "keep restarting". */
 export const formatSymptom = (symptom: Symptom | undefined, pods = 1): string =>
   symptom ? symptoms[symptom][pods === 1 ? 0 : 1] : 'won’t run';
-
-export const formatMinutes = (minutes: number): string =>
-  `${'two three four five six seven eight nine ten'.split(' ')[minutes - 2]} minutes`;

@@ -34,8 +34,8 @@ export function TablePanel({ table, time }: Props & { time: number }): Component
     NOTES_IN_VIEW,
     'notes',
   );
-  const kindOf = ({ result, startups, losses }: AnswerGroup): string =>
-    losses.length > 0 ? 'fails' : (startups[0]?.kind ?? result);
+  const kindOf = ({ result, startups, losses, lostSettings }: AnswerGroup): string =>
+    losses.length + lostSettings.length > 0 ? 'fails' : (startups[0]?.kind ?? result);
   return (
     // Hide the answers until the clock starts, unless a row is expanded. Expanding one creates a new scene,
     // which rewinds the clock.

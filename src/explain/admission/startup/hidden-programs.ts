@@ -1,0 +1,52 @@
+/** Finds a container that can't start, because a volume is mounted over the folder with its program. */
+import type { Container, Pod } from '#engine';
+import { parseReference } from '../../../engine/api/image-reference.ts';
+import { installPathOf, programsOf } from '../../../engine/containerd/images/image-programs.ts';
+import { Registry } from '../../../engine/containerd/images/registry.ts';
+import { type ChangedPod, containersOf } from './changed-pods.ts';
+import type { StartFailure } from './failures.ts';
+import { hasKnownImage } from './known.ts';
+
+/** Returns the failure of the first container whose program is only hidden after the change. */
+export function findHiddenProgram({ before, after }: ChangedPod): StartFailure | undefined {
+  const alreadyHidden = listHiddenPrograms(before).map(({ container }) => container);
+  return listHiddenPrograms(after).find(({ container }) => !alreadyHidden.includes(container));
+}
+
+function listHiddenPrograms(pod: Pod): StartFailure[] {
+  return containersOf(pod)
+    .filter(hasKnownImage)
+    .flatMap((container) => {
+      const folders = (container.volumeMounts ?? [])
+        .filter(({ name }) => !mayHoldPrograms(name, container, pod))
+        .map(({ mountPath }) => mountPath.replace(/\/*$/, '/'));
+      const hiddenProgram = listStartPrograms(container).findLast((path) =>
+        folders.some((folder) => path.startsWith(folder)),
+      );
+      return hiddenProgram
+        ? { container: container.name, reason: 'StartError', message: '', hiddenProgram }
+        : [];
+    });
+}
+
+/** Returns the paths of the image's own programs that a container starts with: its entrypoint and its server. */
+function listStartPrograms({ image: name = '', command, args }: Container): string[] {
+  const image = new Registry().image(parseReference(name));
+  const { entrypoint = [], cmd = [] } = image.settings;
+  return (command ? [command[0]] : [entrypoint[0], (args ?? cmd)[0]]).flatMap((program = '') =>
+    programsOf(image).own.includes(program) ? (installPathOf(program) ?? []) : [],
+  );
+}
+
+/** Whether a volume might bring its own copy of the programs that it hides from `container`. */
+function mayHoldPrograms(name: string, container: Container, { spec }: Pod): boolean {
+  const { emptyDir, configMap, secret, projected, downwardAPI } =
+    spec.volumes?.find((each) => each.name === name) ?? {};
+  // An init container can fill an empty folder before the container starts.
+  if (emptyDir)
+    return (spec.initContainers ?? []).some(
+      (init) => init !== container && init.volumeMounts?.some((mount) => mount.name === name),
+    );
+  const files = configMap ?? secret ?? projected ?? downwardAPI;
+  return !files || ((files.defaultMode ?? 0) & 0o111) !== 0;
+}
