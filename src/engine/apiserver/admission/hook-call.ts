@@ -5,6 +5,7 @@ import { deepCopy, type KubeObject } from '../../api/object.ts';
 import type { AdmissionContext } from '../../plugin-api/admission/admission.ts';
 import { host } from '../../sim/host.ts';
 import { isLanguageError } from '../../sim/language-errors.ts';
+import type { FieldRead } from '../trace-events.ts';
 import type {
   AdmissionRequest,
   MutatingHook,
@@ -19,11 +20,15 @@ type HookFunction = MutatingHook<KubeObject> | ValidatingHook<KubeObject>;
 export type AnyHook = HookFunction | MutatingWebhook | ValidatingWebhook;
 
 /**
- * An admission context with a callback that the workbench's trials set, to record which fields a hook reads.
+ * An admission context with callbacks that the workbench's trials set, to learn which fields a rule needs.
  */
 export interface WatchedContext extends AdmissionContext {
   watchReview?: (hook: string, review: AdmissionRequest<KubeObject>) => AdmissionRequest<KubeObject>;
+  watchReads?: (reads: readonly FieldRead[], holdsWithout: HoldsWithout) => void;
 }
+
+/** Tests whether a policy's expressions have the same result without the fields that `isUnknown` selects. */
+export type HoldsWithout = (isUnknown: (read: FieldRead) => boolean) => boolean;
 
 export function webhookOf(hook: AnyHook, mutates: boolean): Webhook {
   const { name, rules, failurePolicy, namespaceSelector, objectSelector, sideEffects } = hook;

@@ -2,8 +2,10 @@
  * Records each guess (a value that the reader didn't supply) that an admission rule read, or that decided
  * whether it ran. explain/questions/admission-guesses.ts decides what that means for the request's result.
  */
-import type { WatchedContext } from '../../apiserver/admission/hook-call.ts';
+
+import type { HoldsWithout, WatchedContext } from '../../apiserver/admission/hook-call.ts';
 import type { RequestContext } from '../../apiserver/request/request-context.ts';
+import type { FieldRead } from '../../apiserver/trace-events.ts';
 import type {
   AdmissionAttributes,
   AdmissionChain,
@@ -26,6 +28,8 @@ interface Phase {
   readonly context: AdmissionContext;
   readonly events: readonly TraceEvent[];
   readonly hookReads: HookReads;
+  /** For the reads of each policy evaluation, a way to test whether its result needs them. */
+  readonly reevaluations: ReadonlyMap<readonly FieldRead[], HoldsWithout>;
   readonly isRefused: boolean;
 }
 
@@ -57,6 +61,8 @@ export class RuleWatch {
           const reads = phaseReads.find(({ rule }) => rule.name === hook);
           return hookReads.watched(hook, reads?.watched(review) ?? review);
         };
+        const reevaluations = new Map<readonly FieldRead[], HoldsWithout>();
+        context.watchReads = (reads, holdsWithout) => reevaluations.set(reads, holdsWithout);
         if (!isValidating) this.#guesses.see(attributes);
         let isRefused = true;
         try {
@@ -66,7 +72,7 @@ export class RuleWatch {
         } finally {
           const { id } = context as RequestContext;
           const events = this.#trace.events.slice(start).filter(({ data }) => Object(data).request === id);
-          const phase = { attributes, context, events, hookReads, isRefused };
+          const phase = { attributes, context, events, hookReads, reevaluations, isRefused };
           const objects = [attributes.object ?? [], attributes.oldObject ?? []].flat();
           for (const reads of phaseReads) {
             const { rule } = reads;
@@ -95,12 +101,24 @@ export class RuleWatch {
     if (skipped && (rule.isValidating || !isRefused)) this.#record(rule, skipped, 'passed', phase);
     if (matched && answers.some(({ hasActed }) => hasActed)) this.#record(rule, matched, 'objected', phase);
     for (const { reads, hasActed, missingKey } of answers)
-      for (const read of reads) {
+      for (const read of this.#withoutNeedlessReads(reads, rule, phase)) {
         const guess = this.#guesses.guessIn(read, rule, attributes, reads);
         if (!guess) continue;
         const isMissing = read.value === undefined && read.path.at(-1) === missingKey;
         this.#record(rule, guess, isMissing ? 'missing' : hasActed ? 'objected' : 'passed', phase);
       }
+  }
+
+  /** Leaves out an evaluation's reads if no guess can change its result, as in `isAdmin || true`. */
+  #withoutNeedlessReads(
+    reads: readonly FieldRead[],
+    rule: Rule,
+    { attributes, reevaluations }: Phase,
+  ): readonly FieldRead[] {
+    const isGuess = (read: FieldRead): boolean =>
+      this.#guesses.guessIn(read, rule, attributes, reads) !== undefined;
+    const [evaluated = [], holdsWithout] = [...reevaluations].find(([[first]]) => first === reads[0]) ?? [];
+    return evaluated.some(isGuess) && holdsWithout?.(isGuess) ? reads.slice(evaluated.length) : reads;
   }
 
   #checkPodSecurity(phase: Phase): void {

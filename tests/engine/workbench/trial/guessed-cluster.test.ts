@@ -110,7 +110,7 @@ describe('the namespace of an object without one', () => {
     ['has(object.metadata.namespace)', 'allowed'],
     [`${OK} || request.namespace != 'prod'`, 'allowed'],
     ["request.namespace != 'prod' || false", GUESS],
-    [`!variables.isExempt || ${OK}`, GUESS],
+    ['!variables.isExempt || false', GUESS],
     ["!variables.home.startsWith('live-') || false", GUESS],
     ["request.namespace in ['default', 'ops'] || false", GUESS],
     ['size(object.metadata.namespace) < 10', GUESS],

@@ -102,3 +102,17 @@ test('PodSecurity’s level covers every namespace that doesn’t set its own', 
     'denied',
   ]);
 });
+
+const IS_ROBOT = "request.userInfo.username == 'robot'";
+
+test.for<[string, string, object?]>([
+  [`${IS_ROBOT} || object.metadata.name == 'a'`, 'allowed'],
+  [`!(${IS_ROBOT}) || object.metadata.name == 'a'`, 'allowed'],
+  ["'trusted' in namespaceObject.metadata.labels || object.metadata.name == 'a'", 'allowed'],
+  [`${IS_ROBOT} && object.metadata.name == 'b'`, 'denied'],
+  ['false', 'not matched', when(`${IS_ROBOT} && object.metadata.name == 'b'`)],
+  [`${IS_ROBOT} || object.metadata.name == 'b'`, 'denied, unless another user sends it'],
+  [`!(${IS_ROBOT}) && object.metadata.name == 'a'`, 'depends: the user'],
+])('a guess only counts if it can change the result: %s is %s', async ([expression, answer, spec]) => {
+  expect(await answers([policy(expression, pods, spec)], inShop)).toEqual([answer]);
+});

@@ -71,7 +71,7 @@ export class FieldReads {
 const formatCheck = (check: AuthorizationCheck): string =>
   `${check.verb} ${'path' in check ? check.path : [check.resource, check.subresource].filter(Boolean).join('/')}`;
 
-function formatValue(value: CelValue): string {
+export function formatValue(value: CelValue): string {
   if (Array.isArray(value)) return `[${value.map(formatValue).join(', ')}]`;
   if (value instanceof CelMap) return value.entries.size > 0 ? '{…}' : '{}';
   return String(value) || '""';

@@ -18,6 +18,7 @@ import {
 } from './expression.ts';
 import { FieldReads, type Reads } from './field-reads.ts';
 import type { Params, PolicySpec } from './policy.ts';
+import { offerReevaluation } from './unknown-fields.ts';
 
 export interface MatchResult {
   readonly matches: boolean;
@@ -53,7 +54,9 @@ export function conditionsHold(
   const unmetBy = (condition: CompiledExpression): NonNullable<MatchResult['unmet']> => {
     const reads = new FieldReads(values);
     new Evaluator(reads.values, variables).evaluate(condition);
-    return { expression: condition.expression, ...reads.all };
+    const unmet = { expression: condition.expression, ...reads.all };
+    offerReevaluation(context, unmet, { expressions: [condition], result: false, values, variables });
+    return unmet;
   };
   const errors = new Map<string, CompiledExpression>();
   try {

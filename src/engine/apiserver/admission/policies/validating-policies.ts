@@ -36,6 +36,7 @@ import {
   readsOfConditions,
 } from './match-conditions.ts';
 import type { Params, ValidatingAdmissionPolicy, Validation } from './policy.ts';
+import { offerReevaluation } from './unknown-fields.ts';
 
 /** Why a policy rejects a request. */
 interface Denial {
@@ -216,6 +217,17 @@ function evaluate(
     const evaluation = failure
       ? { ...failure, ...readsOfConditions(compiled, attributes, context, params) }
       : passed;
+    if (evaluation.result !== 'failed') {
+      const expressions = compiled.validations.filter(
+        (each) => !failure || each.expression === failure.expression,
+      );
+      offerReevaluation(context, evaluation, {
+        expressions,
+        result: !failure,
+        values,
+        variables: compiled.variables,
+      });
+    }
     return { denials, evaluation, ...evaluateAnnotations(policy, new Evaluator(values, compiled.variables)) };
   } catch (error) {
     if (error instanceof OutOfBudget) return failed(error.message);

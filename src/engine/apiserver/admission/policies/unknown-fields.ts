@@ -1,0 +1,58 @@
+/**
+ * Finds out whether a policy's result depends on some of the fields that it read. Reading such a field is made
+ * an error, which CEL only ignores if it can't affect the result: `error || true` is true.
+ */
+import { CelError, CelMap, type CelValue, Opaque } from '../../../cel/values.ts';
+import type { FieldRead } from '../../trace-events.ts';
+import type { WatchedContext } from '../hook-call.ts';
+import { type CompiledExpression, Evaluator, OutOfBudget, type Variables } from './expression.ts';
+import { formatValue, type Reads } from './field-reads.ts';
+
+interface Decision {
+  readonly expressions: readonly CompiledExpression[];
+  /** The value that each of the expressions had. */
+  readonly result: boolean;
+  readonly values: ReadonlyMap<string, CelValue>;
+  readonly variables: Variables;
+}
+
+const UNKNOWN = new CelError('unknown value');
+
+/** Lets a trial repeat the decision behind `reads` with some fields unknown. Does nothing outside a trial. */
+export function offerReevaluation(
+  { watchReads }: WatchedContext,
+  { reads = [] }: Reads,
+  { expressions, result, values, variables }: Decision,
+): void {
+  watchReads?.(reads, (isUnknown) => {
+    const masked = new Map([...values].map(([name, value]) => [name, maskFields(value, [name], isUnknown)]));
+    const evaluator = new Evaluator(masked, variables);
+    try {
+      return expressions
+        .map((expression) => evaluator.evaluate(expression))
+        .every((outcome) => 'value' in outcome && outcome.value === result);
+    } catch (error) {
+      if (error instanceof OutOfBudget) return false;
+      throw error;
+    }
+  });
+}
+
+function maskFields(
+  value: CelValue,
+  path: FieldRead['path'],
+  isUnknown: (read: FieldRead) => boolean,
+): CelValue {
+  // The only opaque variable is `authorizer`, whose answers depend on the user.
+  if (value instanceof Opaque) return UNKNOWN;
+  if (Array.isArray(value)) return value.map((item, index) => maskFields(item, [...path, index], isUnknown));
+  if (!(value instanceof CelMap)) return value;
+  const { entries, type } = value;
+  const get = (key: CelValue): CelValue | undefined => {
+    const field = entries.get(key);
+    const read = { path: [...path, String(key)], ...(field !== undefined && { value: formatValue(field) }) };
+    if (isUnknown(read)) return UNKNOWN;
+    return field === undefined ? field : maskFields(field, read.path, isUnknown);
+  };
+  return new CelMap({ size: entries.size, keys: () => entries.keys(), get }, type);
+}
