@@ -416,10 +416,10 @@ export class Scheduler {
       tally: (tally) => countAnew(tally, snapshot.list),
       list: (resource) => [...(this.#store(resource)?.values() ?? [])],
       get: (resource, key) => this.#store(resource)?.get(key),
-      sleep: (span) => sim.sleep(span),
+      sleep: (span) => sim.timer(span),
       // Not an arrow function: what-if.ts copies this method to another object, which must become `this`.
       async volumeBinder(bindTimeoutSeconds) {
-        return new ClaimBinder(this, bindTimeoutSeconds);
+        return new ClaimBinder({ ...this, sleep: (span) => sim.sleep(span) }, bindTimeoutSeconds);
       },
       runFilters: (pod, node, state) => framework().runFiltersWithNominatedPods(pod, node, state),
       runAddPod: (pod, added, node, state) => framework().runAddPod(pod, added, node, state),

@@ -68,6 +68,10 @@ export class Process {
   abandon: ((error: Error) => void) | undefined;
   /** Called each time the process is resumed. */
   resuming: (() => void) | undefined;
+  /** How many timers from `Simulation.timer` this process has pending. */
+  timers = 0;
+  /** Whether the process is blocked because its custom code awaits one of those timers. */
+  awaitsTimer = false;
   #whenEnded: (() => void)[] = [];
 
   constructor(name: string, cause: number | undefined) {
@@ -265,6 +269,27 @@ export class Simulation {
   }
 
   /**
+   * Like `sleep`, but for custom code, which may go on without awaiting the result, as in `timer('2s').then(…)`.
+   * The calling process only blocks once it turns out to be waiting. See `#unstick`.
+   */
+  timer(span: Duration): Promise<void> {
+    const length = parseDuration(span);
+    const owner = this.#current;
+    if (owner) owner.timers++;
+    return new Promise((resolve) => {
+      this.after(length, () => {
+        if (owner) owner.timers--;
+        if (owner?.awaitsTimer) return this.#makeReady(owner, resolve);
+        // Run the callbacks in a new process, so that they can send requests. It ends when they're all idle.
+        const process = this.spawn(owner?.name ?? 'timer', () => {
+          resolve();
+          return new Promise((end) => (process.abandon = () => end()));
+        });
+      });
+    });
+  }
+
+  /**
    * Like `sleep`, but uses less CPU: if nothing else is due, it moves the clock immediately.
    * Await the result right away: code between the call and the `await` might see the clock already advanced.
    */
@@ -390,7 +415,9 @@ export class Simulation {
         (value: V): void => {
           if (process.abandon !== reject) return;
           process.abandon = undefined;
-          pass(value);
+          // Another process can settle the promise first, as in `Promise.race([timer, allArrived])`.
+          if (process.awaitsTimer) this.#makeReady(process, pass, value);
+          else pass(value);
         };
       process.abandon = reject;
       result.then(done(resolve), done(reject));
@@ -500,6 +527,7 @@ export class Simulation {
   }
 
   #makeReady(process: Process, resume: Turn['resume'], value?: unknown): void {
+    process.awaitsTimer = false;
     const turn: Turn = { process, resume, value, next: undefined };
     if (this.#firstReady) (this.#lastReady as Turn).next = turn;
     else this.#firstReady = turn;
@@ -612,15 +640,24 @@ export class Simulation {
     });
   }
 
+  /** Blocks a stuck process until its next timer fires. If it has no timer, its wait fails. */
   #unstick(process: Process): void {
+    if (process.timers > 0) {
+      process.state = 'blocked';
+      process.awaitsTimer = true;
+      return this.#release(process);
+    }
     const why = `process "${process.name}" waits for something outside the simulation`;
+    const howToWait = process.name.startsWith('kube-scheduler')
+      ? "with state.handle.sleep('2s')"
+      : HOW_TO_WAIT;
     const { abandon } = process;
     process.abandon = undefined;
-    if (abandon) abandon(new NeverSettledError(`${why}: a promise that never settles; wait ${HOW_TO_WAIT}`));
+    if (abandon) abandon(new NeverSettledError(`${why}: a promise that never settles; wait ${howToWait}`));
     else
       this.#stop(
         process,
-        `${why} (a timer, the network, or a promise that never settles); wait ${HOW_TO_WAIT}`,
+        `${why} (a timer, the network, or a promise that never settles); wait ${howToWait}`,
       );
   }
 

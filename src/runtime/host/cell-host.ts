@@ -7,9 +7,10 @@ import type { Cluster, CommandProgress, Host } from '#engine';
 import type { host as engineHost } from '../../engine/sim/host.ts';
 import { Recorder } from '../calls/recorder.ts';
 import { CellException, cellErrorFrom, type LocateFile, positionOf } from '../errors/errors.ts';
-import type { CommandRequest, PaceAnswer, RunMessage } from '../protocol.ts';
+import type { CellError, CommandRequest, PaceAnswer, RunMessage } from '../protocol.ts';
 import type { Activity } from '../run/run-state.ts';
 import { replaceConsole } from './console-methods.ts';
+import { withCallerHint } from './forbidden-globals.ts';
 import { LimitedOutput } from './limited-output.ts';
 import { simulateDateAndRandom } from './program-date.ts';
 import { TraceSender } from './trace-sender.ts';
@@ -84,7 +85,9 @@ export function startCellHost(options: CellHostOptions): CellHost {
     trace.follow(cluster.trace);
   };
   host.traceCreated = (created) => trace.follow(created);
-  host.readerError = createReaderErrorHandler(output, calls, locate);
+  const describeError = (thrown: unknown): CellError =>
+    withCallerHint(cellErrorFrom(thrown, locate), wholeHost.simulation?.running);
+  host.readerError = createReaderErrorHandler(output, calls, describeError);
   const progress = createProgressReporter(post, options.now, trace);
   const entering = announceEntering(post, options.now, () => {
     trace.flushIfOld();
@@ -128,7 +131,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
 
   const fail = (thrown: unknown) => {
     exitCode = 1;
-    output.error(cellErrorFrom(thrown, locate));
+    output.error(describeError(thrown));
   };
 
   return {
@@ -215,10 +218,14 @@ export function startCellHost(options: CellHostOptions): CellHost {
  * Shows each error from a hook or plugin once, although it's thrown for every node and attempt. The cluster handles
  * the error, so the program hasn't failed.
  */
-function createReaderErrorHandler(output: LimitedOutput, calls: Recorder, locate: LocateFile) {
+function createReaderErrorHandler(
+  output: LimitedOutput,
+  calls: Recorder,
+  describeError: (thrown: unknown) => CellError,
+) {
   const shown = new Set<string>();
   return (name: string, thrown: unknown) => {
-    const error = cellErrorFrom(thrown, locate);
+    const error = describeError(thrown);
     const key = `${name} ${error.message} ${error.file}:${error.line}:${error.column}`;
     const place = error.line === undefined && { readerCode: name };
     calls.fail(name, { ...error, ...place });

@@ -345,7 +345,7 @@ export interface Handle {
   list(resource: ListedResource): readonly DeepReadonly<KubeObject>[];
   /** One object, by its name, or by `namespace/name` if it has a namespace. */
   get(resource: ListedResource, key: string): DeepReadonly<KubeObject> | undefined;
-  /** Waits until `span` of simulated time has passed. */
+  /** Resolves after `span` of simulated time, such as `'2s'`. Await it, or use `.then` to act later. */
   sleep(span: Duration): Promise<void>;
   /** Creates a VolumeBinder, which binds a Pod's claims to matching volumes. */
   volumeBinder(bindTimeoutSeconds: number): Promise<VolumeBinder>;

@@ -76,6 +76,7 @@ export class Framework {
   #signers: readonly Having<'signPod'>[] | 'none' | undefined;
   #fastPath: FastPath | undefined;
   #isolated: typeof isolatedPlugin | undefined;
+  #hasExplainedNaN = false;
   readonly #scratch = new Map<string, Float64Array>();
 
   /**
@@ -431,18 +432,31 @@ export class Framework {
       } catch (error) {
         return thrown(plugin.name, error);
       }
+      const cause =
+        typeof score === 'number' && !Number.isFinite(score)
+          ? await this.#explainNaN(plugin.name, scoring, node)
+          : '';
       if (typeof score !== 'number') {
         const pending = score;
         const settled = isThenable(pending) ? await this.#settle(plugin.name, () => pending) : pending;
         if (settled instanceof Status) return settled;
         score = settled;
       }
-      const error = wrongScore(plugin.name, score, node.name);
+      const error = wrongScore(plugin.name, score, node.name, 'score', cause);
       if (error) return error;
       raw[index] = score;
       if (known) known[node.position] = score;
     }
     return undefined;
+  }
+
+  /** Finds the likely cause of a score of NaN. That takes an extra call of the plugin, so it's only done once. */
+  async #explainNaN(name: string, { pod, state }: Scoring, node: NodeInfo): Promise<string> {
+    const plugin = this.plugins.find((each) => each.plugin.name === name)?.plugin;
+    if (!plugin || this.#hasExplainedNaN) return '';
+    this.#hasExplainedNaN = true;
+    const { explainScore } = await this.#sim.load(() => import('../isolation/explain-nan.ts'));
+    return explainScore(plugin, pod, node, state);
   }
 
   async #normalize(plugin: AnyPlugin, scoring: Scoring, raw: Float64Array): Promise<Float64Array | Status> {

@@ -64,13 +64,14 @@ export function wrongScore(
   score: unknown,
   node: string,
   point = 'score',
+  cause = '',
 ): Status | undefined {
   if (Number.isSafeInteger(score)) return undefined;
   const advice =
     Number.isFinite(score) && !Number.isInteger(score)
       ? 'a score has to be a whole number. Use Math.round(…) or Math.floor(…)'
       : 'a score has to be a whole number from 0 to 100';
-  return wrongAnswer(plugin, point, score, advice, `The node was ${node}.`);
+  return wrongAnswer(plugin, point, score, advice, `The node was ${node}. ${cause}`.trim());
 }
 
 /** Reports a score that is too small or too large once it is normalized. */

@@ -2,6 +2,7 @@
  * Calls the reader's custom metrics (the `figures` option) with the nodes at the end of a comparison's day.
  */
 import { NodeInfo, podInfoOf } from '../../plugin-api/scheduling/node-info.ts';
+import { explainNaN } from '../../scheduler/isolation/explain-nan.ts';
 import { host } from '../../sim/host.ts';
 import type { ComparisonOptions, DayOutcome } from './comparison.ts';
 import type { Workload } from './workload.ts';
@@ -21,8 +22,13 @@ export function measure(
     }
     host.entering(name);
     const value = figure(nodes);
-    if (!Number.isFinite(value))
-      throw new TypeError(`The metric "${name}" returned ${String(value)}, but it has to return a number.`);
+    if (!Number.isFinite(value)) {
+      const error = new TypeError(
+        `The metric "${name}" returned ${String(value)}, but it has to return a number.`,
+      );
+      const hint = typeof value === 'number' && explainNaN({ nodes }, (inputs) => figure(inputs.nodes));
+      throw Object.assign(error, hint && { hint });
+    }
     return [name, value];
   });
   return Object.fromEntries(entries);

@@ -1,0 +1,91 @@
+/** Explains why custom code returned NaN or Infinity, by calling it again and recording the values that it reads. */
+import type { AnyPlugin, ScorePlugin } from '../../plugin-api/scheduling/framework.ts';
+import { misreadOf } from '../../workbench/comparison/misread-amounts.ts';
+import { isolatedPlugin } from './isolated-plugin.ts';
+
+/** Each value that the code read, by its expression, such as `node.labels['price']`. */
+type Reads = Map<string, unknown>;
+
+const SUSPECTS_MAX = 2;
+const AMOUNT =
+  /^(state\.podRequests|node\.(?:allocatable|requested|nonZeroRequested))(\.scalar)?(?:\.(\w+)|\['(.+)'\])$/;
+const MAP_ENTRY = /\.(?:labels|annotations|requests|limits|allocatable|capacity)[.[]|\.get\(/;
+/** Matches the optional fields that `podRequests` or `JSON.stringify` looks for. */
+const ROUTINE_READ = /(?:Statuses|\.initContainers|\.overhead|spec\.resources|\.restartPolicy|\.toJSON)$/;
+
+/** Calls a plugin's `score` again, and returns sentences about the likely cause of its NaN. */
+export function explainScore(plugin: AnyPlugin, ...inputs: Parameters<ScorePlugin['score']>): string {
+  let explanation = '';
+  const score: ScorePlugin['score'] = (pod, node, state) => {
+    explanation = explainNaN({ pod, node, state }, (copy) => plugin.score?.(copy.pod, copy.node, copy.state));
+    return 0;
+  };
+  void isolatedPlugin({ name: plugin.name, score }).score?.(...inputs);
+  return explanation;
+}
+
+/** Returns sentences about the likely cause of a NaN from `compute`, or an empty string. Backticks mark code. */
+export function explainNaN<Inputs extends object>(
+  inputs: Inputs,
+  compute: (inputs: Inputs) => unknown,
+): string {
+  const reads: Reads = new Map();
+  try {
+    compute(recordReads(inputs, '', reads) as Inputs);
+  } catch {
+    // Some code can't handle a proxy, such as `structuredClone`. The reads so far still count.
+  }
+  return describeSuspects([...reads].filter(([path]) => !ROUTINE_READ.test(path)));
+}
+
+function describeSuspects(reads: readonly (readonly [path: string, value: unknown])[]): string {
+  const missing = reads.flatMap(([path, value]) => (value === undefined ? path : []));
+  const [misread] = missing.flatMap((path) => {
+    const [, amounts, within, property, key = property] = AMOUNT.exec(path) ?? [];
+    return (amounts && key && misreadOf(amounts, key, within)) || [];
+  });
+  if (misread) return `\`${misread.read}\` is always undefined. Read \`${misread.instead} ?? 0\` instead.`;
+  const zeros = reads.flatMap(([path, value]) =>
+    value === 0 && /allocatable|length$|podRequests/.test(path) ? path : [],
+  );
+  const texts = reads.filter(
+    ([path, value]) => typeof value === 'string' && MAP_ENTRY.test(path) && Number.isNaN(Number(value)),
+  );
+  const suspects = [
+    ...missing
+      .slice(-SUSPECTS_MAX)
+      .map((path) => `\`${path}\` is undefined, so it needs a default, such as \`?? 0\`.`),
+    ...zeros.slice(-1).map((path) => `\`${path}\` is 0, so check for that if you divide by it.`),
+  ];
+  // Code often reads text just to compare it, so only mention text if no value is missing.
+  if (missing.length === 0)
+    suspects.push(
+      ...texts.slice(-1).map(([path, text]) => `\`${path}\` is "${text}", which isn't a number.`),
+    );
+  return suspects.join(' ');
+}
+
+function recordReads(value: unknown, path: string, reads: Reads): unknown {
+  if (typeof value !== 'object' || value === null) {
+    reads.set(path, value);
+    return value;
+  }
+  // The target is a copy, because a proxy can't replace the fields of a frozen object.
+  const target = Array.isArray(value) ? [...value] : Object.isFrozen(value) ? { ...value } : value;
+  return new Proxy(target, {
+    get(_, key) {
+      const member: unknown = Reflect.get(target, key);
+      if (value instanceof Map && key === 'get')
+        return (name: string) => recordReads(value.get(name), `${path}.get('${name}')`, reads);
+      if (typeof member === 'function') return Array.isArray(value) ? member : member.bind(value);
+      return typeof key === 'string'
+        ? recordReads(member, path ? path + formatAccess(key) : key, reads)
+        : member;
+    },
+  });
+}
+
+function formatAccess(key: string): string {
+  if (/^\d+$/.test(key)) return `[${key}]`;
+  return /^\w+$/.test(key) ? `.${key}` : `['${key}']`;
+}
