@@ -45,7 +45,11 @@ export async function connectResults(element: CellElement): Promise<void> {
   );
   const playback = createPlayback(
     closeUp,
-    trackLastGoodScene(state, () => firstError(store.run.value) !== undefined),
+    trackLastGoodScene(
+      state,
+      () => firstError(store.run.value) !== undefined,
+      () => store.latest.value?.id !== store.run.value?.id,
+    ),
   );
   const { clock } = playback;
   const status = createRunStatus(cell, workbench, state, playback.scene);

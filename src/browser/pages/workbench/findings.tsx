@@ -10,7 +10,6 @@ import { BUSY_DAY } from '../../pictures/close-ups/close-up.ts';
 import { Controls, WithSettings } from '../../pictures/close-ups/frame.tsx';
 import type { FrameProps } from '../../pictures/close-ups/frame-props.ts';
 import { ToolButton } from '../../pictures/close-ups/menu.tsx';
-import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { Caption, Stage } from '../../pictures/close-ups/stage.tsx';
 import type { Starter } from '../../widgets/cell/source.ts';
 import { AdmissionFinding } from './admission-result.tsx';
@@ -22,7 +21,7 @@ import { Finding } from './finding.tsx';
 import { Goals } from './goals.tsx';
 import { hasBooksInput } from './input-file.ts';
 import { StarterButtons } from './starters.tsx';
-import { workbenchFactsOf } from './workbench-facts.ts';
+import { isPartial, workbenchFactsOf } from './workbench-facts.ts';
 
 interface Props extends FrameProps {
   readonly workbench: Workbench;
@@ -117,11 +116,6 @@ export function Findings(props: Props): VNode {
   );
 }
 
-function isPartial(scene: Scene): boolean {
-  const { day } = workbenchFactsOf(scene);
-  return day !== undefined && day.repeats === undefined;
-}
-
 function Summary(props: Props): VNode {
   const { workbench, scene, error, actions } = props;
   const { day, report, table } = workbenchFactsOf(scene);
@@ -130,10 +124,17 @@ function Summary(props: Props): VNode {
     return (
       <Finding
         headline={error.headline}
-        caveat={props.isOld && day?.hasMovedPods && `Before that: ${report?.headline}`}
+        caveat={props.isOld && day?.hasMovedPods && !isPartial(scene) && `Before that: ${report?.headline}`}
       />
     );
   if (table) return <AdmissionFinding table={table} paste={<PasteButton {...props} />} />;
+  if (day && isPartial(scene) && !props.isPending)
+    return (
+      <Finding
+        headline={`The comparison stopped after ${day.figures.with.length} of ${day.plannedDays} days.`}
+        caveat={`Press Run for the result. So far: ${report?.headline}`}
+      />
+    );
   if (day && report)
     return <DaysFinding day={day} report={report} pick={actions?.pick} paste={<PasteButton {...props} />} />;
   const lack = workbench.kind === 'scheduling' ? 'compares no schedulers' : 'sends no objects to your rule';

@@ -5,16 +5,19 @@
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
-import { workbenchFactsOf } from './workbench-facts.ts';
+import { isPartial, workbenchFactsOf } from './workbench-facts.ts';
 
 export const SLOW_DAYS_MS = 2_000;
 
 /**
- * Returns a signal with the scene to draw. `hasError` says whether the run behind `state.scene` has an error.
+ * Returns a signal with the scene to draw.
+ * @param hasError Whether the run behind `state.scene` has an error.
+ * @param isSuperseded Whether a newer run has started, which interrupts a comparison.
  */
 export function trackLastGoodScene(
   state: Pick<CloseUpState, 'scene' | 'isFillingIn'>,
   hasError: () => boolean,
+  isSuperseded: () => boolean = () => false,
 ): ReadonlySignal<Scene> {
   const isSlow = signal(false);
   effect(() => {
@@ -28,9 +31,11 @@ export function trackLastGoodScene(
     if (state.isFillingIn.value && !isSlow.value) return last;
     const { day, table } = workbenchFactsOf(state.scene.value);
     const hasAnswers = table && !table.failure && table.rows.length > 0;
-    const isDrawn = day ? !day.error : hasAnswers || !hasError();
+    const isDrawn = day
+      ? !day.error && !(isPartial(state.scene.value) && isSuperseded())
+      : hasAnswers || !hasError();
     last = isDrawn ? state.scene.value : worked;
-    if (!state.isFillingIn.value && !hasError()) worked = last;
+    if (!state.isFillingIn.value && !hasError() && !isPartial(last)) worked = last;
     return last;
   });
 }

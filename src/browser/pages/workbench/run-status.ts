@@ -50,7 +50,7 @@ export function createRunStatus(
     const isListed = firstError(store.run.value) !== undefined;
     if (runError.value && workbench.kind !== 'scheduling')
       return readHookFailure(store.latest.peek()) ?? runError.value;
-    if (!report || (isListed && !runError.value)) return runError.value;
+    if (!report || !day?.error || (isListed && !runError.value)) return runError.value;
     return {
       headline: report.headline,
       clues: [...(isListed ? [] : [day?.error]), ...report.caveats].join(' '),

@@ -15,3 +15,9 @@ interface WorkbenchFacts {
  * has rewritten may produce neither.
  */
 export const workbenchFactsOf = ({ facts }: Scene): WorkbenchFacts => facts ?? {};
+
+/** Whether a scene shows a comparison that's still running, or that was interrupted. */
+export function isPartial(scene: Scene): boolean {
+  const { day } = workbenchFactsOf(scene);
+  return day !== undefined && day.repeats === undefined;
+}

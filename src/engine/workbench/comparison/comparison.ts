@@ -76,6 +76,8 @@ export interface DayOutcome {
    * How often a custom filter rejected a node, over all scheduling attempts. Undefined without such a filter.
    */
   readonly rejections?: number;
+  /** The longest time from choosing a Pod's node to binding the Pod, if a plugin delayed that. */
+  readonly bindingDelay?: Micros;
   /** The scheduler's message, if a plugin failed. */
   readonly error?: string;
 }
@@ -162,6 +164,14 @@ export interface Comparison {
   /** The fields that your plugin read but no object has. Unlike `untested`, they never change a verdict. */
   readonly absent?: readonly AbsentRead[];
   readonly misread?: readonly Misread[];
+  /** The fields that your plugin read, and that have the same value in all Pods, or in all nodes. */
+  readonly uniform?: readonly {
+    readonly kind: 'Pod' | 'Node';
+    readonly path: string;
+    readonly value: string;
+  }[];
+  /** Whether your plugin passed a plain number to `handle.sleep`, which counts microseconds. */
+  readonly hasUnitlessSleep?: boolean;
   /** The labels that your plugin read from a node, and that some node has. */
   readonly labelsRead?: readonly string[];
   /** The simulated time at which your program first read `Date`, if it did. */

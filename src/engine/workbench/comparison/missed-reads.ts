@@ -31,6 +31,9 @@ export class MissedReads {
   readonly nodeLabels: Set<string> = new Set();
   /** Resources that were read from the wrong property, keyed by the wrong expression. */
   readonly misread: Map<string, Misread> = new Map();
+  /** The paths of the strings, numbers and booleans that the code read. */
+  readonly present: Set<string> = new Set();
+  hasUnitlessSleep = false;
   readonly #counts = new Map<string, number>();
   readonly #proxies = new WeakMap<object, unknown>();
   readonly #absent = new Map<string, { path: string; key?: string }>();
@@ -85,7 +88,11 @@ export class MissedReads {
     return new Proxy(handle, {
       get: (_, key) => {
         const member: unknown = Reflect.get(handle, key);
-        return typeof member === 'function' ? (...args: unknown[]) => this.#wrap(member(...args)) : member;
+        if (typeof member !== 'function') return member;
+        return (...args: unknown[]) => {
+          this.hasUnitlessSleep ||= key === 'sleep' && typeof args[0] === 'number';
+          return this.#wrap(member(...args));
+        };
       },
     });
   }
@@ -161,7 +168,9 @@ export class MissedReads {
     const has = (copy: object, key: string | symbol): boolean => {
       if (typeof key !== 'string') return key in copy;
       if (!(key in copy) && key !== 'toJSON') this.#recordMiss(path, key);
-      if (path === NODE_LABELS && listed.shift() !== key) this.nodeLabels.add(key);
+      if (listed.shift() === key) return key in copy;
+      if (path === NODE_LABELS) this.nodeLabels.add(key);
+      if (Object.hasOwn(copy, key)) this.present.add(`${path} ${key}`);
       return key in copy;
     };
     return new Proxy(
@@ -216,6 +225,7 @@ export class MissedReads {
         const isRemoved = !(key in copy) && (!retainedShapeOf(key) || key === 'volumes');
         if (path === 'Pod status' ? !EARLY_STATUS.includes(key) : isRemoved)
           this.#recordRead(`${path} ${key}`);
+        if (key in copy && typeof copy[key] !== 'object') this.present.add(`${path} ${key}`);
         if (key in copy || path === 'Pod status') return copy[key];
         this.#recordMiss(`${path} ${key}`);
         // Return an empty proxy, so that we learn which key `annotations?.['team']` asks for.

@@ -6,7 +6,7 @@ import { podInfoOf } from '../../plugin-api/scheduling/node-info.ts';
 import { host } from '../../sim/host.ts';
 import { micros } from '../../sim/time.ts';
 import { appOf } from '../export/owners.ts';
-import type { AbsentRead, Misread, UntestedField } from './comparison.ts';
+import type { AbsentRead, Comparison, UntestedField } from './comparison.ts';
 import { IMAGES, MissedReads, NODE_LABELS, REQUESTS } from './missed-reads.ts';
 import { type DayPlan, scheduleDay } from './one-day.ts';
 import { type Figures, measure } from './own-figures.ts';
@@ -48,6 +48,9 @@ const ABSENT_MAX = 50;
 /** The extra day schedules one Pod of each app, and then more Pods until it reaches this number. */
 export const PODS_ENOUGH = 200;
 
+type CodeReads = Required<Pick<Comparison, 'untested' | 'absent' | 'misread' | 'labelsRead'>> &
+  Pick<Comparison, 'uniform' | 'hasUnitlessSleep'>;
+
 /**
  * Runs the extra day, and returns the fields that the reader's code read but no object has.
  * @param isTrimmed whether the cluster file is a stripped export. Any other file has all the fields that its
@@ -59,7 +62,7 @@ export async function missingForCode(
   workload: Workload,
   plan: DayPlan,
   isTrimmed: boolean,
-): Promise<{ untested: UntestedField[]; absent: AbsentRead[]; misread: Misread[]; labelsRead: string[] }> {
+): Promise<CodeReads> {
   if (!rule.options.plugins?.length && Object.keys(figures).length === 0)
     return { untested: [], absent: [], misread: [], labelsRead: [] };
   const reads = new MissedReads();
@@ -96,7 +99,30 @@ export async function missingForCode(
     .filter(({ path, key }) => !SET_LATER.test(path) && !hasField(workload, path, key))
     .map((read) => ({ ...read, ...split(read.path) }));
   const labelsRead = [...reads.nodeLabels].filter((label) => hasField(workload, NODE_LABELS, label));
-  return { untested, absent, misread: [...reads.misread.values()].slice(0, ABSENT_MAX), labelsRead };
+  return {
+    untested,
+    absent,
+    misread: [...reads.misread.values()].slice(0, ABSENT_MAX),
+    labelsRead,
+    uniform: findUniformReads(reads, workload),
+    hasUnitlessSleep: reads.hasUnitlessSleep,
+  };
+}
+
+/** Returns the fields that the code read, but that can't tell one Pod or node from another. */
+function findUniformReads(
+  { present }: MissedReads,
+  { nodes, pods }: Workload,
+): NonNullable<Comparison['uniform']> {
+  return [...present].flatMap((path) => {
+    const [kind, ...keys] = path.split(' ');
+    const objects: readonly unknown[] = kind === 'Node' ? nodes : pods;
+    const values = new Set(objects.map((object) => keys.reduce((value, key) => Object(value)[key], object)));
+    const [value] = values;
+    // Skip top-level fields such as `kind`, which are always the same.
+    const isUniform = keys.length > 1 && objects.length > 1 && values.size === 1 && value !== undefined;
+    return isUniform ? { ...split(path), value: String(value) } : [];
+  });
 }
 
 /**

@@ -111,6 +111,7 @@ export async function scheduleDay(
     return profiles.map((name) => pluginUsesIn(scheduler.frameworkOf(name))).find(({ length }) => length > 0);
   });
   const error = errorOf();
+  const bindingDelay = plugins && findBindingDelay(trace);
   const indexes = new Map(
     store.deleted.length > 0 ? workload.pods.map((pod, at) => [objectKey(pod), at]) : [],
   );
@@ -120,6 +121,7 @@ export async function scheduleDay(
     ...(preempted.length > 0 && { preempted }),
     ...(store.looping.size > 0 && { keepsPreempting: true }),
     ...(plugins && { plugins }),
+    ...(bindingDelay && { bindingDelay }),
     events: trace.events,
     hasPluginActed: rule.hasActed(trace),
     ...(plugins?.some(({ points }) => points.includes('Filter')) && {
@@ -127,6 +129,20 @@ export async function scheduleDay(
     }),
     ...(error && { error }),
   };
+}
+
+/** Binding takes less than this, unless a plugin waits. */
+const USUAL_BINDING_MICROS = 10_000;
+
+/** Returns the longest time between choosing a Pod's node and binding the Pod, if that's unusually long. */
+function findBindingDelay(trace: Trace): Micros | undefined {
+  const assumedAt = new Map<string, Micros>();
+  let longest = 0;
+  for (const { kind, at, data } of trace.ofKind('pod.assumed', 'pod.bound')) {
+    if (kind === 'pod.assumed') assumedAt.set(data.pod, at);
+    else longest = Math.max(longest, at - (assumedAt.get(data.pod) ?? at));
+  }
+  return longest > USUAL_BINDING_MICROS ? micros(longest) : undefined;
 }
 
 /**

@@ -79,7 +79,10 @@ export async function runDays(
   const used = new Set(workload.pods.filter(({ spec }) => !spec.nodeName).map((pod) => rule.profileOf(pod)));
   const isChosen = rule.schedulerNames.includes(settings.profile ?? '');
   const findMissing = async (): Promise<
-    Pick<Comparison, 'missing' | 'untested' | 'absent' | 'misread' | 'labelsRead'>
+    Pick<
+      Comparison,
+      'missing' | 'untested' | 'absent' | 'misread' | 'uniform' | 'hasUnitlessSleep' | 'labelsRead'
+    >
   > => {
     const code = await missingForCode(rule, figures, workload, planDay(workload, seed, 0), isPasted);
     const untested = [...missingForConfiguration(rule, workload, isPasted), ...code.untested];
@@ -87,6 +90,8 @@ export async function runDays(
       ...(untested.length > 0 && { missing: [...new Set(untested.map(shortFieldOf))], untested }),
       ...(code.absent.length > 0 && { absent: code.absent }),
       ...(code.misread.length > 0 && { misread: code.misread }),
+      ...(code.uniform?.length && { uniform: code.uniform }),
+      ...(code.hasUnitlessSleep && { hasUnitlessSleep: true }),
       ...(code.labelsRead.length > 0 && { labelsRead: code.labelsRead }),
     };
   };

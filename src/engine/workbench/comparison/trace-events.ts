@@ -15,6 +15,14 @@ export interface ComparisonEvents {
   };
   'comparison.ended': Pick<
     Comparison,
-    'repeats' | 'missing' | 'untested' | 'absent' | 'misread' | 'labelsRead' | 'dateReadAt'
+    | 'repeats'
+    | 'missing'
+    | 'untested'
+    | 'absent'
+    | 'misread'
+    | 'uniform'
+    | 'hasUnitlessSleep'
+    | 'labelsRead'
+    | 'dateReadAt'
   >;
 }

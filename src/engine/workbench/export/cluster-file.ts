@@ -156,11 +156,12 @@ export class ClusterFile implements ObjectSink {
     const { kind, metadata } = object;
     if (hasEnded(object)) return;
     const name = `${kind} ${metadata.namespace ?? 'default'}/${metadata.name}`;
-    if (this.#names.has(name))
-      throw new ClusterFileError(
-        line,
-        `There's already a ${kind} called ${metadata.name}. Give this one another name.`,
-      );
+    if (this.#names.has(name)) {
+      const advice = ['Deployment', 'StatefulSet', 'DaemonSet'].includes(kind)
+        ? "A comparison doesn't simulate updates or rollouts, so keep only one version. If this is another app, rename it."
+        : 'Give this one another name.';
+      throw new ClusterFileError(line, `There's already a ${kind} called ${metadata.name}. ${advice}`);
+    }
     this.#names.add(name);
     if (kind === 'Node' && ++this.#nodes > NODES_MAX) throw tooLarge(line);
     if (kind === 'Pod' && ++this.#pods > PODS_MAX) throw tooLarge(line);

@@ -19,14 +19,16 @@ const PACK = 'score: (_, node) => Math.round((100 * node.requested.milliCpu) / n
 
 async function resultOf(
   method: string,
-  { figures = '', days = 30, view = '', metadata = '', label = '' } = {},
+  { figures = '', days = 30, view = '', metadata = '', label = '', cluster = '' } = {},
 ) {
   const plugin = `import { Status } from '#engine';\nexport const plugin = { name: 'Yours', ${method} };`;
   const program = programOf(closeUp)
     .replace('  figures,', `figures: { ${figures} }, days: ${days},`)
     .replace(/price: "[24]"/g, `$&\n    ${label}`)
     .replace('name: node-1', `$&\n  ${metadata}`);
-  const run = await runText(withFile(program, 'plugin.ts', plugin));
+  const run = await runText(
+    withFile(cluster ? withFile(program, 'cluster.yaml', cluster) : program, 'plugin.ts', plugin),
+  );
   const scene = buildScene(
     withReport(closeUp as CloseUp),
     run,
@@ -49,7 +51,7 @@ test('packing gets an outcome, a gain and a harm, each with a day that shows it'
   expect(result).toMatchObject({
     headline: 'Your plugin fits all Pods on 25 of 30 days, up from 14.',
     sentences: [
-      'An average day costs $19.23 instead of $31, and uses 4.6 nodes instead of 6.',
+      'An average day costs $19.23 instead of $31, and uses 4.6 nodes instead of 6. Three more metrics changed.',
       'But db or ml ends up in one zone on 5 days, up from 0. That could be chance.',
     ],
     number: 4,
@@ -70,8 +72,8 @@ test('if no figure changed, that comes before a lesser effect', async () => {
   const { headline, sentences } = await resultOf(
     "score: (pod, { name }) => (name === 'node-2' && pod.metadata.name < 'web-3' && pod.metadata.name > 'w' ? 100 : 0)",
   );
-  expect(headline).toMatch(/doesn’t help more|could be chance|no metric clearly changed/);
-  expect(sentences[0]).toMatch(/^All Pods fit on .* rises? from/);
+  expect(headline).toMatch(/doesn’t help more|could be chance/);
+  expect(sentences.join(' ')).toMatch(/^All Pods fit on .* rises? from/);
 });
 
 test('a filter that refuses every Pod gets no credit for empty nodes, and its reason is quoted', async () => {
@@ -132,7 +134,9 @@ test('a filter’s rejections are counted', async () => {
 });
 
 test.each([
-  ["void Status.unschedulable('no')", 'it has to `return Status.unschedulable(…)`'],
+  ["void Status.unschedulable('no')", 'it doesn’t `return Status.unschedulable(…)`'],
+  ['void pod.metadata.namespace', '`metadata.namespace`, which is `default` for every Pod'],
+  ['void pod.spec.priority', '`spec.priority`, which is `0` for every Pod'],
   ["void node.allocatable['nvidia.com/gpu']", "Read `node.allocatable.scalar.get('nvidia.com/gpu')` instead"],
   ["void node.requested.scalar['a.io/b']", "Read `node.requested.scalar.get('a.io/b')` instead"],
   [
@@ -175,4 +179,55 @@ test('a run that fails before its first answer shows the last table without an e
   expect(drawn.value).toBe(state.scene.value);
   state.scene.value = sceneWith([]);
   expect(drawn.value).toBe(first);
+});
+
+test('a comparison that a newer run interrupts gives way to the last complete one', () => {
+  const complete: Scene = { subjects: [], facts: { day: { repeats: true } } };
+  const state = { scene: signal(complete), isFillingIn: signal(false) };
+  const isSuperseded = signal(false);
+  const drawn = trackLastGoodScene(
+    state,
+    () => false,
+    () => isSuperseded.value,
+  );
+  state.scene.value = { subjects: [], facts: { day: {} } };
+  expect(drawn.value).toBe(state.scene.value);
+  isSuperseded.value = true;
+  expect(drawn.value).toBe(complete);
+});
+
+const twoNodesWith = (replicas: number): string =>
+  [
+    ...['a', 'b'].map(
+      (name) => `{ kind: Node, metadata: { name: ${name} }, status: { allocatable: { cpu: 4 } } }`,
+    ),
+    `{ kind: Deployment, metadata: { name: web }, spec: { replicas: ${replicas},
+      template: { spec: { containers: [{ name: web, resources: { requests: { cpu: 1 } } }] } } } }`,
+  ].join('\n---\n');
+
+test('if only the lesser metrics change, one gets the headline, and the summary names the others', async () => {
+  const { headline, sentences, day } = await resultOf("score: (_, node) => node.name === 'a' ? 100 : 0", {
+    cluster: twoNodesWith(6),
+    days: 12,
+  });
+  expect(headline).toMatch(/ rises? from /);
+  const changed = day?.series.filter(({ verdict }) => verdict !== 'same') ?? [];
+  expect(changed).toHaveLength(3);
+  for (const { name } of changed) expect([headline, ...sentences].join()).toContain(name);
+});
+
+const ALLOW = "handle.waitingPod(pod.metadata.uid).allow('Yours')";
+const permitAfter = (statement: string): string =>
+  `permit(pod, _, { handle }) { ${statement}; return { status: Status.wait(), timeout: '1m' }; }`;
+
+test.each([
+  permitAfter(`handle.sleep('20s').then(() => ${ALLOW})`),
+  permitAfter(`(async () => { await handle.sleep('5s'); await handle.sleep(15000 + 'ms'); ${ALLOW}; })()`),
+  "async preBind(pod, _, { handle }) { await handle.sleep('20s'); }",
+  "async preBind(pod, _, { handle }) { await Promise.all([handle.sleep('1s'), handle.sleep('20s')]); }",
+  "preBind: (pod, _, { handle }) => Promise.race([handle.sleep('20s'), handle.sleep('1m')])",
+])('a plugin that waits binds every Pod, and learns its delay: %s', async (method) => {
+  const { caveats, unplaced } = await resultOf(method, { cluster: twoNodesWith(2), days: 1 });
+  expect(unplaced.with).toEqual([0]);
+  expect(caveats[0]).toBe('Your plugin delayed bindings by up to 20s.');
 });

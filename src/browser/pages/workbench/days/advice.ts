@@ -3,11 +3,15 @@
  * mistakes.
  */
 import type { Comparison } from '#engine';
+import { formatDuration, millis } from '../../../../engine/sim/time.ts';
 import type { ComparisonResult } from '../../../../engine/workbench/comparison/result.ts';
 import { caveatsOf } from '../../../../engine/workbench/comparison/summary.ts';
 import { lackOf } from '../../../../engine/workbench/comparison/untested-words.ts';
 
 const MISREADS_MAX = 2;
+const UNIFORM_READS_MAX = 2;
+/** The extension points that mostly decide when a Pod gets its node. */
+const TIMING_POINTS = ['PreEnqueue', 'QueueSort', 'Permit', 'PreBind', 'Bind'];
 
 /** Counts how often the reader's filter rejected a node, over all days. Undefined if they have no filter. */
 const countRejections = ({ days }: Comparison): number | undefined =>
@@ -45,19 +49,49 @@ export function buildAdvice(comparison: Comparison, result: ComparisonResult): s
         ? `Part of your rule couldn’t be tested, because ${lackOf(gaps)}.`
         : `Your metric couldn’t be counted, because ${lackOf(untested)}.`,
     );
-  if (outcome === 'unmoved' && mistakes.length === 0) advice.push(guessWhyUnmoved(comparison));
+  const timing = outcome === 'failed' ? [] : describeTiming(comparison);
+  advice.push(...timing);
+  if (outcome === 'unmoved' && mistakes.length + timing.length === 0)
+    advice.push(guessWhyUnmoved(comparison));
   if (days.length < plannedDays && !days.at(-1)?.with.error)
     advice.push(`Only ${days.length} of the ${plannedDays} days have run.`);
   return advice.filter(Boolean);
 }
 
+/** Describes what a plugin did to the Pods' waiting time, which no metric shows. */
+function describeTiming({ days, hasUnitlessSleep }: Comparison): string[] {
+  const delayMs = Math.max(...days.map((day) => (day.with.bindingDelay ?? 0) / 1_000));
+  const points = days[0]?.with.plugins?.flatMap((plugin) => plugin.points) ?? [];
+  const rounded = millis(delayMs < 1_000 ? Math.round(delayMs) : 1_000 * Math.round(delayMs / 1_000));
+  return [
+    rounded > 0 ? `Your plugin delayed bindings by up to ${formatDuration(rounded)}.` : [],
+    hasUnitlessSleep
+      ? "A plain number in `sleep` counts microseconds. For milliseconds, write `sleep(delay + 'ms')`."
+      : [],
+    points.some((point) => TIMING_POINTS.includes(point))
+      ? 'The metrics only count where Pods end up, and not how long they wait.'
+      : [],
+  ].flat();
+}
+
 function guessWhyUnmoved(comparison: Comparison): string {
+  const { uniform = [], absent = [], isConfigured, days } = comparison;
   const rejections = countRejections(comparison);
   if (rejections) return '';
-  // Only blame the filter if there's no active scoring plugin or configuration that the reader may be working
-  // on.
-  const onlyFilters = !comparison.isConfigured && comparison.days.every((day) => !day.with.hasPluginActed);
-  return rejections === 0 && onlyFilters
-    ? 'Your filter never rejected a node. To reject one, it has to `return Status.unschedulable(…)`.'
-    : 'On these days, Pods only arrive. None restarts or finishes.';
+  // Only blame the plugin if there's no score or configuration with an effect, which the reader may be working on.
+  const isIdle = !isConfigured && days.every((day) => !day.with.hasPluginActed);
+  const sameValues = uniform
+    .slice(0, UNIFORM_READS_MAX)
+    .map(
+      ({ kind, path, value }) =>
+        `\`${path}\`, which is \`${value}\` for every ${kind === 'Node' ? 'node' : kind}`,
+    );
+  if (isIdle && sameValues.length > 0)
+    return `Your plugin read ${sameValues.join(', and ')}. To test it, vary that in \`cluster.yaml\`.`;
+  if (!isIdle || rejections === undefined)
+    return 'On these days, Pods only arrive. None restarts or finishes.';
+  // Another sentence already names the missing label, which is the likelier cause.
+  return absent.some(({ key }) => key)
+    ? 'Your filter never rejected a node.'
+    : 'Your filter never rejected a node. Either no node met its condition, or it doesn’t `return Status.unschedulable(…)`.';
 }

@@ -8,7 +8,6 @@ import { useRef } from 'preact/hooks';
 import { listed } from '../../../../engine/display/listed.ts';
 import type { Side } from '../../../../engine/workbench/comparison/figures.ts';
 import { shortName } from '../../../../engine/workbench/comparison/short-name.ts';
-import { nameOf } from '../../../../explain/questions/run.ts';
 import { unbroken } from '../../../base/dom/unbroken.tsx';
 import { useSize } from '../../../base/dom/use-size.ts';
 import type { Clock } from '../../../pictures/clock/clock.ts';
@@ -124,7 +123,7 @@ function Legend({ day }: Pick<Props, 'day'>): VNode {
       <ul translate={false}>
         {apps.map((app, index) => (
           <li key={app} style={{ '--app': colorOfApp(index) }}>
-            {nameOf(app)}
+            {shortName(app, apps)}
           </li>
         ))}
       </ul>

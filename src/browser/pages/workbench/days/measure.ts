@@ -49,13 +49,25 @@ export const changedRows = (comparison: Comparison, { rows }: ComparisonResult):
 
 export function chooseHeadlineMetric(comparison: Comparison, result: ComparisonResult): Measure {
   const custom = customMetricRows(result);
-  return (
-    custom.find(isChange) ??
-    custom[0] ??
-    changedRows(comparison, result)[0] ??
-    buildUnplacedMetric(comparison)
-  );
+  const unplaced = buildUnplacedMetric(comparison);
+  // If the default scheduler leaves Pods without a node, the headline says whether the rule helps with that.
+  const fallback =
+    missesTheProblem(unplaced) || mayGain(unplaced)
+      ? undefined
+      : (result.leading ?? result.rows.find(isChange));
+  return custom.find(isChange) ?? custom[0] ?? changedRows(comparison, result)[0] ?? fallback ?? unplaced;
 }
+
+/** Whether the default scheduler leaves Pods without a node, and the rule doesn't help. */
+export const missesTheProblem = (unplaced: Measure): boolean =>
+  !isChange(unplaced) &&
+  unplaced.without.some(Boolean) &&
+  countDaysAllPodsFit(unplaced.with) <= countDaysAllPodsFit(unplaced.without) &&
+  Math.round(changeOf(unplaced)) >= 0;
+
+/** Whether all Pods fit on more days, but not on enough of them to rule out chance. */
+export const mayGain = (unplaced: Measure): boolean =>
+  !isChange(unplaced) && countDaysAllPodsFit(unplaced.with) > countDaysAllPodsFit(unplaced.without);
 
 /**
  * Returns the day, counted from 1, on which the metric differs most between the two schedulers. If it didn't

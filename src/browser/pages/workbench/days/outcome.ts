@@ -6,22 +6,21 @@ import type { Comparison, DayOutcome } from '#engine';
 import { capitalized, inDays } from '../../../../engine/workbench/comparison/change-words.ts';
 import { appsInOneZone, meanOf, verdictOf } from '../../../../engine/workbench/comparison/figures.ts';
 import { findingOf, movementOf, preemptionsOf } from '../../../../engine/workbench/comparison/finding.ts';
-import {
-  isOwn,
-  isSearched,
-  metricOf,
-  valueInWords,
-} from '../../../../engine/workbench/comparison/metrics.ts';
+import { isOwn, metricOf, valueInWords } from '../../../../engine/workbench/comparison/metrics.ts';
 import { type ComparisonResult, isChange, type Row } from '../../../../engine/workbench/comparison/result.ts';
 import { changeOf } from '../../../../engine/workbench/comparison/shift.ts';
 import { shortName } from '../../../../engine/workbench/comparison/short-name.ts';
+import { spellCount } from '../../../base/words/format-count.ts';
 import { ruleOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import {
+  buildUnplacedMetric,
   type ChangedMetric,
   changedRows,
   countDaysAllPodsFit,
   customMetricRows,
   type Measure,
+  mayGain,
+  missesTheProblem,
 } from './measure.ts';
 
 export type Phrase = string | { readonly words: string; readonly isGain: boolean };
@@ -58,13 +57,15 @@ export function describeComparison(
   const fit = changed.find(({ figure, countsDays }) => countsDays && figure !== measure.figure);
   const others = changed.filter((row) => row.figure !== measure.figure && row !== fit);
   const gains = others.filter((row) => changeOf(row) < 0);
-  const harms = describeAppHarms(comparison, result);
   const isToldByApp = (row: Row) => metricOf(row).isToldByApp && row.hasHarm && !row.without.some(Boolean);
+  const allHarms = describeAppHarms(comparison, result);
+  const headlineHarm = isToldByApp(measure) ? allHarms.find(({ kind }) => kind === 'one zone') : undefined;
+  const harms = allHarms.filter((harm) => harm !== headlineHarm);
   const costs = others.filter((row) => changeOf(row) > 0 && !isToldByApp(row));
   const isGoodSoFar = gains.length > 0 || (fit ?? measure).verdict !== 'worse';
   const remarks = [
     ...customMetricRows(result).flatMap((row) => (row === measure ? [] : describeCustomMetric(row))),
-    ...(changed.length === 0 ? describeMinorEffects(comparison, result, measure) : []),
+    ...(changed.length === 0 ? describeUnchanged(comparison) : []),
   ];
   const lines: OutcomeLine[] = [];
   if (remarks.length > 0) lines.push({ phrases: [remarks.join(' ')] });
@@ -74,26 +75,48 @@ export function describeComparison(
     const opening = isGoodSoFar && costs.length + index === 0 ? 'But ' : 'Also, ';
     lines.push({ phrases: [opening, { words, isGain: false }, rest], day });
   }
-  if (lines.length === 0)
-    lines.push({
-      phrases: [
-        measure.verdict === 'worse' ? 'We measured no gain in return.' : 'No metric got clearly worse.',
-      ],
-    });
-  return { headline: buildHeadline(rule, measure, changed[0], result), lines };
+  const isMentioned = (row: Row): boolean =>
+    row === measure ||
+    isOwn(row) ||
+    changed.some(
+      (each) => each.figure === row.figure || (metricOf(each).isUnplaced && metricOf(row).isUnplaced),
+    );
+  const unmentioned = result.rows.filter((row) => isChange(row) && !isMentioned(row));
+  return {
+    headline: headlineHarm
+      ? `With ${rule}, ${headlineHarm.words}${headlineHarm.rest}`
+      : buildHeadline(rule, measure, changed[0], result),
+    lines: withOtherChanges(lines, unmentioned, result),
+  };
+}
+
+/** Adds the table's remaining changes to a summary. A summary that's already long only gets their number. */
+function withOtherChanges(
+  lines: readonly OutcomeLine[],
+  rows: readonly Row[],
+  { shift }: ComparisonResult,
+): readonly OutcomeLine[] {
+  const [first, ...rest] = lines;
+  if (rows.length === 0) return first ? lines : [{ phrases: ['We found no other clear gain or loss.'] }];
+  if (!first || rest.length === 0)
+    return [...lines, { phrases: [rows.map((row) => `${movementOf(row, shift)}.`).join(' ')] }];
+  // The button for the whole table follows the first line.
+  const remark = ` ${capitalized(spellCount(rows.length, 'more metric'))} changed.`;
+  return [{ ...first, phrases: [...first.phrases, remark] }, ...rest];
 }
 
 function buildHeadline(
   rule: string,
   measure: Measure,
   change: ChangedMetric | undefined,
-  { hasMovedPods }: ComparisonResult,
+  { hasMovedPods, shift }: ComparisonResult,
 ): string {
   const subject = capitalized(rule);
   if (isOwn(measure)) return describeCustomMetric(measure);
   if (missesTheProblem(measure))
     return `${subject} ${hasMovedPods ? 'moves Pods, but doesn’t help more of them' : 'doesn’t help more Pods'} fit.`;
   if (mayGain(measure)) return `${subject} may help, but the gain could be chance.`;
+  if (!change && isChange(measure)) return `${movementOf(measure, shift)}.`;
   if (!change)
     return hasMovedPods
       ? `${subject} moves Pods, but no metric clearly changed.`
@@ -108,17 +131,6 @@ function buildHeadline(
     `${change.lead.does(after).join(' ')} on average, ${falls ? 'down' : 'up'} from ${before}`;
   return `${subject} ${predicate}.`;
 }
-
-/** Whether the default scheduler leaves Pods without a node, and the rule doesn't help. */
-const missesTheProblem = (unplaced: Measure): boolean =>
-  !isChange(unplaced) &&
-  unplaced.without.some(Boolean) &&
-  countDaysAllPodsFit(unplaced.with) <= countDaysAllPodsFit(unplaced.without) &&
-  Math.round(changeOf(unplaced)) >= 0;
-
-/** Whether all Pods fit on more days, but not on enough of them to rule out chance. */
-const mayGain = (unplaced: Measure): boolean =>
-  !isChange(unplaced) && countDaysAllPodsFit(unplaced.with) > countDaysAllPodsFit(unplaced.without);
 
 function describeFit(unplaced: Measure): [days: string, rest: string] {
   const before = countDaysAllPodsFit(unplaced.without);
@@ -140,20 +152,11 @@ function describeCustomMetric(row: Row): string {
   return `“${row.name}” didn’t change${row.verdict === 'same' ? '' : ' by more than chance'}.`;
 }
 
-/** Describes minor effects of the rule. It's used when none of the main metrics changed. */
-function describeMinorEffects(
-  comparison: Comparison,
-  { rows, leading, shift }: ComparisonResult,
-  measure: Measure,
-): string[] {
-  const lesser = [leading, ...rows].find((row) => row && isSearched(row) && isChange(row));
-  return [
-    ...(isOwn(measure) ? [] : [`All Pods fit on ${describeFit(measure).join('')}`]),
-    ...(isOwn(measure) || missesTheProblem(measure) ? ['The main metrics didn’t clearly change.'] : []),
-    ...(comparison.changesPreemption ? [preemptionsOf(comparison.days)] : []),
-    ...(lesser && !isChange(measure) ? [`${movementOf(lesser, shift)}.`] : []),
-  ];
-}
+/** Says how many Pods fit and are preempted, for a rule that changes none of the main metrics. */
+const describeUnchanged = (comparison: Comparison): string[] => [
+  `All Pods fit on ${describeFit(buildUnplacedMetric(comparison)).join('')}`,
+  ...(comparison.changesPreemption ? [preemptionsOf(comparison.days)] : []),
+];
 
 const meansOf = (row: Row): { before: string; after: string } => ({
   before: valueInWords(row, meanOf(row.without)),
@@ -212,7 +215,7 @@ function buildAverageLine(article: string, rows: readonly ChangedMetric[]): Outc
 function describeAppHarms(
   comparison: Comparison,
   { harms }: ComparisonResult,
-): (Statement & { day: number })[] {
+): (Statement & { kind: 'no node' | 'one zone'; day: number })[] {
   const { pods, days } = comparison;
   const all = [...new Set(pods.map(({ app }) => app))];
   return (['no node', 'one zone'] as const).flatMap((kind) => {
@@ -229,6 +232,7 @@ function describeAppHarms(
     const words = kind === 'one zone' ? `${subject} ends up in one zone` : `a Pod of ${subject} gets no node`;
     const doubt = verdictOf([], hits) === 'worse' ? '' : ' That could be chance.';
     return {
+      kind,
       words,
       rest: ` on ${inDays(hits.filter(Boolean).length)}, up from 0.${doubt}`,
       day: hits.indexOf(1) + 1,

@@ -1,7 +1,7 @@
 /** Draws a busy day: the cluster without and with the reader's rule, above the metrics of all days. */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { nameOf } from '../../../../../../explain/questions/run.ts';
+import { shortName } from '../../../../../../engine/workbench/comparison/short-name.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../../close-up.ts';
 import { Box, ErrorBox } from '../../../kit/basic-shapes.tsx';
 import { ViewButton } from '../../../kit/openable.tsx';
@@ -66,7 +66,7 @@ function Header({ day, width }: { readonly day: DayFacts; readonly width: number
   return (
     <>
       {day.apps.map((app, index) => {
-        const [name, left] = [truncateToWidth(nameOf(app), 80), right];
+        const [name, left] = [truncateToWidth(shortName(app, day.apps), 80), right];
         right += widthOf(name) + 22;
         return (
           right < resourceX - 22 && (

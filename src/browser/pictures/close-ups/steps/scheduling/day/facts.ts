@@ -67,6 +67,8 @@ export interface DayFacts extends Pick<Comparison, 'digest' | 'plannedDays' | 'i
   readonly sentence: string;
   readonly hasMovedPods: boolean;
   readonly hasPluginActed: boolean;
+  /** The custom plugins' extension points, such as `Filter`. Older programs don't record them. */
+  readonly points?: readonly string[] | undefined;
   /** Set if the plugin was never called at this picture's extension point, on any day. */
   readonly isNeverCalled?: true;
   readonly repeats: boolean | undefined;
@@ -164,6 +166,7 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     unusedProfiles: comparison.unusedProfiles ?? [],
     hasMovedPods: result.hasMovedPods,
     hasPluginActed: days.some((each) => each.with.hasPluginActed),
+    points: day.with.plugins?.flatMap(({ points }) => points),
     error: day.with.error,
   };
 }

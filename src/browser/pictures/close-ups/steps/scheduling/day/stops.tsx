@@ -45,10 +45,14 @@ export function explainNoMoves(day: DayFacts, point: ExtensionPoint): string[] {
     return day.unusedProfiles.length > 0
       ? [`No Pod went elsewhere, and none asks for the profile ${day.unusedProfiles.join(' or ')}.`]
       : ['Both sides are the same, and we can’t tell why.', `This cluster may not test ${day.ruleName}.`];
-  if (day.hasPluginActed)
-    return point === 'score'
-      ? ['Your plugin never changed the winner, so no Pod moved.', 'Try more points, or more weight.']
-      : ['Your plugin never ruled out the winner, so no Pod moved.'];
+  if (day.hasPluginActed) {
+    const { points = [point === 'score' ? 'Score' : 'Filter'] } = day;
+    if (points.includes('Score'))
+      return ['Your plugin never changed the winner, so no Pod moved.', 'Try more points, or more weight.'];
+    return points.includes('Filter') || points.includes('PreFilter')
+      ? ['Your plugin never ruled out the winner, so no Pod moved.']
+      : ['Your plugin neither filters nor scores nodes, and no Pod moved.'];
+  }
   if (day.isNeverCalled) return [`Your plugin was never called to ${point} a node, so no Pod moved.`];
   return [
     `Your plugin ${point === 'score' ? 'preferred no node' : 'let every node through'}.`,
