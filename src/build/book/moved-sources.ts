@@ -103,6 +103,7 @@ const moved: Readonly<Record<string, string>> = {
   'cluster/program-files.ts': 'workstation/program-files.ts',
   'cluster/trial': 'workbench/trial',
   comparison: 'workbench/comparison',
+  'comparison/misread-amounts.ts': 'scheduler/isolation/misread-amounts.ts',
   'comparison/cluster-file.ts': 'workbench/export/cluster-file.ts',
   'comparison/owners.ts': 'workbench/export/owners.ts',
   export: 'workbench/export',
@@ -190,6 +191,7 @@ const moved: Readonly<Record<string, string>> = {
   'until.ts': 'cluster/until.ts',
   'wire/connection.ts': 'wire/dial-tcp-tls.ts',
   'wire/der.ts': 'api/encoding/der.ts',
+  'workbench/comparison/misread-amounts.ts': 'scheduler/isolation/misread-amounts.ts',
 };
 
 /** Folders that were split into subfolders. `FOLDER/a.ts` redirects to `FOLDER/SUBFOLDER/a.ts`. */

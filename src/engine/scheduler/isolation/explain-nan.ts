@@ -1,7 +1,7 @@
 /** Explains why custom code returned NaN or Infinity, by calling it again and recording the values that it reads. */
 import type { AnyPlugin, ScorePlugin } from '../../plugin-api/scheduling/framework.ts';
-import { misreadOf } from '../../workbench/comparison/misread-amounts.ts';
 import { isolatedPlugin } from './isolated-plugin.ts';
+import { misreadOf } from './misread-amounts.ts';
 
 /** Each value that the code read, by its expression, such as `node.labels['price']`. */
 type Reads = Map<string, unknown>;

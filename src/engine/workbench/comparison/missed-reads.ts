@@ -6,10 +6,10 @@ import { type GoType, kindType } from '../../api/go-types/go-types.ts';
 import { isJsonObject, type KubeObject } from '../../api/object.ts';
 import { CycleState } from '../../plugin-api/scheduling/framework.ts';
 import { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
+import { misreadOf, POD_REQUESTS } from '../../scheduler/isolation/misread-amounts.ts';
 import { clusterKinds } from '../export/cluster-file.ts';
 import { isList, type Shape, shapeOfField } from '../export/shape.ts';
 import type { Misread } from './comparison.ts';
-import { misreadOf, POD_REQUESTS } from './misread-amounts.ts';
 
 export const NODE_LABELS = 'Node metadata labels';
 export const IMAGES = 'Node status images';

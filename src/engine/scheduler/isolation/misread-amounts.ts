@@ -1,6 +1,5 @@
 /** Recognizes a resource that a plugin looks for in the wrong place, such as `node.allocatable['nvidia.com/gpu']`. */
 import { isScalarResource } from '../../plugin-api/scheduling/pod-requests.ts';
-import type { Misread } from './comparison.ts';
 
 export const POD_REQUESTS = 'state.podRequests';
 
@@ -15,7 +14,11 @@ const RESOURCE = /cpu|gpu|mem|storage|^pods$|^scalar$/i;
  * @param amounts the object that the plugin read, such as `node.allocatable` or `state.podRequests`
  * @param within `.scalar` if the plugin read the key as a property of that Map
  */
-export function misreadOf(amounts: string, key: string, within = ''): Misread | undefined {
+export function misreadOf(
+  amounts: string,
+  key: string,
+  within = '',
+): { read: string; instead: string } | undefined {
   if (!RESOURCE.test(key) && !isScalarResource(key)) return undefined;
   const access = /^\w+$/.test(key) ? `.${key}` : `['${key}']`;
   return { read: amounts + within + access, instead: correctExpression(amounts, key) };
