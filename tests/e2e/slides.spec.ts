@@ -67,14 +67,16 @@ test('a step’s slide has controls and code, and neither touches the instructor
   await expect.poll(() => codeOf(cell(page, SCORE))).toContain('my own');
 });
 
-test('only the projector may frame the book, and its sandbox still lets nothing out', async ({
+test('only the projector and the presenter may frame the book, and the sandbox still lets nothing out', async ({
   page,
   request,
   baseURL,
   consoleErrors,
 }) => {
   for (const path of ['projector/', 'class/', pageOf(SCORE)])
-    expect(/frame-src 'self'/.test(await (await request.get(path)).text()), path).toBe(path === 'projector/');
+    expect(/frame-src 'self'/.test(await (await request.get(path)).text()), path).toBe(
+      path !== pageOf(SCORE),
+    );
 
   const [site, listener] = await Promise.all([startRuntimeSite('small'), serveListener()]);
   try {

@@ -149,6 +149,6 @@ function postProcessHtml(
     // The search needs WebAssembly. It normally runs in a worker with its own policy, but under `file:` it
     // runs in the search page, which has no cells.
     allowsWebAssembly: file.startsWith('search'),
-    allowsOwnFrames: file === 'projector/index.html',
+    allowsOwnFrames: file === 'projector/index.html' || file === 'class/index.html',
   });
 }
