@@ -1,5 +1,5 @@
 /** Reads from a run what containerd did for a Pod. */
-import type { OciSpec, TraceEvent } from '#engine';
+import type { Container, OciSpec, Pod, TraceEvent } from '#engine';
 import type { PodSandboxConfig } from '../../engine/api/types/cri-v1.ts';
 import { aboutPod, nameOf, ofKind, type Run } from './run.ts';
 
@@ -46,9 +46,20 @@ export function readCriCall(run: Run, called: TraceEvent<'cri.called'>): CriCall
   return { called, events, answer: undefined };
 }
 
-/** Returns one event for each container created for a Pod, including restarts but not the pause container. */
-export const containersOf = (run: Run, pod: string): TraceEvent<'container.state'>[] =>
-  ofKind(aboutPod(run, pod), 'container.state').filter(({ data }) => data.state === 'created');
+/** Returns the Pod's container or init container with this name, or else its first container. */
+export function findContainer(pod: Pod | undefined, name: string | undefined): Container | undefined {
+  const { containers = [], initContainers = [] } = pod?.spec ?? {};
+  return [...containers, ...initContainers].find((each) => each.name === name) ?? containers[0];
+}
+
+/**
+ * Returns one event for each container created for a Pod, including restarts but not the pause container.
+ * With a `name`, it only returns that container's events.
+ */
+export const containersOf = (run: Run, pod: string, name?: string): TraceEvent<'container.state'>[] =>
+  ofKind(aboutPod(run, pod), 'container.state').filter(
+    ({ data }) => data.state === 'created' && (!name || data.container === name),
+  );
 
 /**
  * Returns a container's last state before the event with the id `before`, or at the end of the run. Also

@@ -140,7 +140,7 @@ function findExitFailure(key: string, pod: Pod, podEvents: readonly TraceEvent[]
  * Returns the Pod's last Warning Event, other than FailedScheduling. Only Events say why a volume or a
  * sandbox failed.
  */
-const lastWarning = ({ metadata }: Pod, events: readonly TraceEvent[]): Event | undefined =>
+export const lastWarning = ({ metadata }: Pod, events: readonly TraceEvent[]): Event | undefined =>
   ofKind(events, 'etcd.put')
     .map(({ data }) => data.value as Event)
     .findLast(

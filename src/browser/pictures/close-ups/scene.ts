@@ -20,9 +20,13 @@ export interface Scene {
   readonly facts?: unknown;
   /** A sentence that explains why there are no `facts`. */
   readonly stopped?: string;
+  /** Whether the Pod bypassed the step, as opposed to stopping before it. */
+  readonly isSkipped?: true;
   /** The first of the run's Pods that has failed, whether or not it's the subject. */
   readonly failure?: PodFailure;
   readonly calls?: readonly ReaderCall[];
+  /** The names of the drawing's `Part`s that an edit on an earlier step has changed. */
+  readonly outlined?: readonly string[];
 }
 
 /**
@@ -44,15 +48,15 @@ export function buildScene(
   const failure = subjects.includes(BUSY_DAY) ? undefined : findPodFailure(run);
   if (subject === undefined) return { subjects, calls, ...(failure && { failure }) };
   const facts = closeUp.read(run, subject, isEdited, view);
+  const skipped = facts === undefined ? closeUp.skipped?.(run, subject) : undefined;
   return {
     subjects,
     subject,
     ...(view && { view }),
     calls,
     ...(failure && { failure }),
-    ...(facts === undefined
-      ? { stopped: closeUp.skipped?.(run, subject) ?? describeWherePodStopped(run, subject) }
-      : { facts }),
+    ...(skipped && { isSkipped: true }),
+    ...(facts === undefined ? { stopped: skipped ?? describeWherePodStopped(run, subject) } : { facts }),
   };
 }
 

@@ -1,4 +1,5 @@
 /** A close-up's drawing and its caption, at the clock's time. */
+
 import type { ComponentChildren } from 'preact';
 import { useErrorBoundary, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { nameOf } from '../../../explain/questions/run.ts';
@@ -8,6 +9,7 @@ import { arrival } from '../clock/motion.ts';
 import { withMarkedNames } from './caption-names.tsx';
 import { BUSY_DAY, type CloseUp, HEIGHT, NARROW, TALL, VIEW_SEPARATOR, WIDE } from './close-up.ts';
 import { openablesIn, PickContext } from './kit/openable.tsx';
+import { OutlinedParts } from './kit/part.tsx';
 import { callAt, type Scene, stopAt, stopsOf } from './scene.ts';
 
 /** The minimum box width for the wide drawing, in px. Below it, the text would be too small. */
@@ -154,14 +156,16 @@ export function Drawing({ closeUp, scene, clock, width, height }: StageProps & S
       role={isDay ? 'group' : 'img'}
       aria-label={isDay ? BUSY_DAY : `${closeUp.description} ${closeUp.details?.(scene.facts) ?? ''}`.trim()}
     >
-      <closeUp.Drawing
-        facts={scene.facts}
-        time={time}
-        progress={progress}
-        width={width}
-        height={height}
-        call={callAt(stops, scene, time)}
-      />
+      <OutlinedParts.Provider value={scene.outlined}>
+        <closeUp.Drawing
+          facts={scene.facts}
+          time={time}
+          progress={progress}
+          width={width}
+          height={height}
+          call={callAt(stops, scene, time)}
+        />
+      </OutlinedParts.Provider>
     </svg>
   );
 }
@@ -170,7 +174,8 @@ export function Drawing({ closeUp, scene, clock, width, height }: StageProps & S
 export function Caption({ closeUp, scene, clock }: StageProps): ComponentChildren {
   const stops = useMemo(() => stopsOf(closeUp, scene), [scene]);
   if (scene.subject === undefined) return 'This run has several candidates. Pick the one to draw.';
-  if (scene.facts === undefined) return 'This run didn’t get far enough for this picture.';
+  if (scene.facts === undefined)
+    return scene.isSkipped ? 'This run skips this step.' : 'This run didn’t get far enough for this picture.';
   const stop = stops.slice(0, stopAt(clock.time.value) + 1).findLast(({ isMissed }) => !isMissed);
   return withMarkedNames(stop?.caption);
 }

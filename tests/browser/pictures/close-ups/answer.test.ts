@@ -2,7 +2,6 @@
 import { expect, test } from 'vitest';
 import { describeEditResult } from '../../../../src/browser/pictures/close-ups/answer.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
-import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { runText as runProgram } from '../../../content/run-cell.ts';
@@ -229,12 +228,4 @@ test.each<[string, Edit, RegExp]>([
 ])('%s: the output shows the edit (%#)', { tags: ['slow'] }, async (step, edit, printed) => {
   const { shown } = await runProgram(readCardText(`steps/${step}.ts`).replace(...edit));
   expect(shown.join('\n')).toMatch(printed);
-});
-
-test('step 7 has no tick for a Pod that fails later', async () => {
-  const [book, failed] = [await play(mutating), await play(mutating, codeSolution({}, goldDisk))];
-  const ticksIn = ({ html }: typeof book): number => html.split('<g data-tone="good"').length - 1;
-  // Each of the two drawings has a tick and a running process.
-  expect([ticksIn(book), ticksIn(failed)]).toEqual([4, 0]);
-  expect(failed.text).toContain('Later, nothing runs.');
 });

@@ -59,13 +59,12 @@ test('the text has the picture’s numbers of lines', async () => {
 });
 
 test.each([
-  [{}, 'label', 'nginx'],
-  [{ swapsImage: true }, 'image', 'redis'],
-  [{ addsCache: true }, 'container', 'nginx redis'],
-])('with %j, the drawing names the change and what runs', async (settings, change, images) => {
+  [{}, 'label'],
+  [{ swapsImage: true }, 'image'],
+  [{ addsCache: true }, 'container'],
+])('with %j, the drawing names the change', async (settings, change) => {
   const { text } = await play(closeUp, settings);
   expect(text).toContain(`your webhook ${change}`);
-  expect(text).toContain(`Later, node-1 runs ${images}`);
 });
 
 test('a plugin that’s switched off writes nothing', async () => {

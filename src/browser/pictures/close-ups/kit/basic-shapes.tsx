@@ -1,4 +1,5 @@
 /** Basic shapes for drawings. Most are centered on the origin, so wrap them in `At` to position them. */
+
 import type { ComponentChildren } from 'preact';
 import type { ReaderCall } from '../../../../explain/questions/calls.ts';
 import { pop } from '../../clock/motion.ts';
@@ -6,6 +7,7 @@ import { Badge } from '../../shapes/process.tsx';
 import { project, rounded } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
 import { WATCHER_SIZE, Watcher } from '../../shapes/watcher.tsx';
+import { Part } from './part.tsx';
 import { At } from './place.tsx';
 import { LINE_HEIGHT, Text, truncateToWidth, widthOf, wrapText } from './text.tsx';
 
@@ -154,7 +156,9 @@ export function ErrorBox({ width, children }: ReasonProps): ComponentChildren {
   const height = errorBoxHeight(children, width);
   return (
     <At spot={[0, -height / 2]}>
-      <Box tone="bad" width={width} height={height} radius={8} fill="var(--card)" stroke="var(--solid)" />
+      <Part name="error" padding={2}>
+        <Box tone="bad" width={width} height={height} radius={8} fill="var(--card)" stroke="var(--solid)" />
+      </Part>
       <Text tone="bad" width={room} lines={REASON_LINES_MAX}>
         {children}
       </Text>

@@ -4,6 +4,7 @@ import { formatCount } from '../../../base/words/format-count.ts';
 import type { CloseUp } from '../close-up.ts';
 import { type ControlOption, Slider } from '../kit/controls.tsx';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
+import { describeSkippedScheduling } from './scheduling/skipped.ts';
 import { Drawing } from './score/drawing.tsx';
 import { type Facts, read } from './score/facts.ts';
 import { settings } from './score/settings.ts';
@@ -29,6 +30,7 @@ const onePod: CloseUp<Facts> = {
   read,
   stops,
   showsFailure: ({ failure }) => failure?.plugin !== undefined,
+  skipped: describeSkippedScheduling,
   ground: 'scheduler',
   description: 'Each plugin throws bricks onto the nodes. The Pod jumps onto the highest stack.',
   Controls: () => (

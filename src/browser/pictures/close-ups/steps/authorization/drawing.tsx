@@ -2,6 +2,7 @@
  * Step 6's drawing: the API server at the back, a wall with one door per authorizer, and the senders in
  * front.
  */
+
 import type { ComponentChildren } from 'preact';
 import { between, eased, pop } from '../../../clock/motion.ts';
 import { Line, repeatPath } from '../../../shapes/block.tsx';
@@ -9,6 +10,7 @@ import { Document } from '../../../shapes/document.tsx';
 import type { DrawingProps } from '../../close-up.ts';
 import { PassOrFail, Stamp } from '../../kit/basic-shapes.tsx';
 import { ApiServer } from '../../kit/components.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, pointAlong, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { NEW_POD } from '../client/machines.tsx';
@@ -167,7 +169,9 @@ function Reply({ trip, door, width }: { trip: Trip; door: number; width: number 
             <Line d="M-5 0H5" color="#fff" width={2.7} />
           </At>
         ) : (
-          <PassOrFail isGood={answer.decision === 'Allow'} shown={shown} />
+          <Part name={answer.decision === 'Allow' ? 'decision' : undefined}>
+            <PassOrFail isGood={answer.decision === 'Allow'} shown={shown} />
+          </Part>
         )}
       </At>
       <At opacity={answer.decision === 'NoOpinion' ? shown : 0}>
@@ -177,9 +181,11 @@ function Reply({ trip, door, width }: { trip: Trip; door: number; width: number 
       </At>
       {isLast && !question.isAllowed && (
         <At spot={[0, -20]}>
-          <Stamp tone="bad" shown={shown}>
-            {answer.decision === 'Error' ? '500' : '403'}
-          </Stamp>
+          <Part name="decision">
+            <Stamp tone="bad" shown={shown}>
+              {answer.decision === 'Error' ? '500' : '403'}
+            </Stamp>
+          </Part>
         </At>
       )}
     </At>

@@ -1,7 +1,9 @@
 /** The Pods in etcd. Each has a blank for its nodeName, until its binding has arrived. */
+
 import type { ComponentChildren } from 'preact';
 import { eased, pop, track } from '../../../clock/motion.ts';
 import { Box, Sheet, UpcomingBox } from '../../kit/basic-shapes.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, pointOnArc, type Spot } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { BOTTOM, type Layout, milestoneProgress, shortenPodName, TOP } from './layout.ts';
@@ -52,7 +54,9 @@ export function StoredPods(layout: Layout): ComponentChildren {
           </Text>
         ))}
         <At spot={blankSpot}>
-          <UpcomingBox tone="scheduler" width={blank} height={22} radius={5} />
+          <Part name="nodeName">
+            <UpcomingBox tone="scheduler" width={blank} height={22} radius={5} />
+          </Part>
         </At>
         <At spot={pointOnArc(roof, blankSpot, written)} scale={pop(Math.min(1, 3 * written))}>
           <g data-tone="server" data-pod={pod}>

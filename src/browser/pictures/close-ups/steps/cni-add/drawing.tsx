@@ -104,6 +104,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         />
       )}
       <Label
+        part="network"
         at={layout.network}
         to={toScreen(camera, [284, 150, 12])}
         title={hasNetwork ? 'Pod’s network' : 'node’s network'}
@@ -179,6 +180,7 @@ function CableLabels({ facts, progress, layout, isChanged }: CableLabelsProps): 
   return (
     <>
       <Label
+        part="address"
         at={layout.address}
         to={toScreen(camera, CABLE.at(1), 7, -1)}
         title={hasAddress ? cable.address : 'no address'}

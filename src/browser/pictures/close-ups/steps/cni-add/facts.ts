@@ -12,11 +12,11 @@ import {
   type PodVeth,
   readPodVeth,
 } from '../../../../../explain/questions/containers.ts';
+import { truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
 import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
-import { truncateAtDeletion } from '../node/deletion.ts';
 
 export interface Packet {
   /** The destination port. Undefined for a ping. */

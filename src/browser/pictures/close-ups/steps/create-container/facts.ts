@@ -24,12 +24,12 @@ export interface Facts {
   readonly configError?: string;
 }
 
-export function read(run: Run, pod: string): Facts | undefined {
+export function read(run: Run, pod: string, _isEdited?: boolean, containerName?: string): Facts | undefined {
   const configError = waitingMessage(run, pod, 'CreateContainerConfigError');
   if (configError) {
     return { entrypoint: [], cmd: [], command: [], args: [], variables: [], result: [], configError };
   }
-  const created = containersOf(run, pod).at(-1);
+  const created = containersOf(run, pod, containerName).at(-1);
   if (!created?.data.image) return undefined;
   const [call] = ofKind([...causesOf(run, created)], 'cri.called');
   if (!call) return undefined;

@@ -2,9 +2,11 @@
  * Draws containerd as a funnel with two slots, one for each part of the command line. It prints their
  * contents on a sheet, config.json.
  */
+
 import type { ComponentChildren } from 'preact';
 import { mix } from '../../../clock/motion.ts';
 import { Sheet } from '../../kit/basic-shapes.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import type { Facts } from './facts.ts';
@@ -43,18 +45,22 @@ export function Hopper({
         <Text x={10} y={13} anchor="start" tone="runtime" isBold>
           config.json
         </Text>
-        <Text x={10} y={37} anchor="start" color="var(--ink)" width={sheetWidth - 24} lines={2} isCode>
-          {result.join(' ')}
-        </Text>
-        <Text
-          x={sheetWidth - 16}
-          y={13}
-          anchor="end"
-          tone={variables.length > 0 ? 'reader' : undefined}
-          width={variables.length > 0 ? sheetWidth - 104 : undefined}
-        >
-          {variables.length > 0 ? `+ env: ${variables.join(', ')}` : '+ mounts, namespaces, …'}
-        </Text>
+        <Part name="command">
+          <Text x={10} y={37} anchor="start" color="var(--ink)" width={sheetWidth - 24} lines={2} isCode>
+            {result.join(' ')}
+          </Text>
+        </Part>
+        <Part name="extras">
+          <Text
+            x={sheetWidth - 16}
+            y={13}
+            anchor="end"
+            tone={variables.length > 0 ? 'reader' : undefined}
+            width={variables.length > 0 ? sheetWidth - 104 : undefined}
+          >
+            {variables.length > 0 ? `+ env: ${variables.join(', ')}` : '+ mounts, namespaces, …'}
+          </Text>
+        </Part>
       </At>
       <path
         d={`M12 ${TOP + 6}H${width - 12}V${shoulder}L${width - INSET} ${BOTTOM - 3}H${INSET}L12 ${shoulder}Z`}

@@ -3,6 +3,7 @@
  * scheduler and kubelet did afterward.
  */
 import type { Pod, TraceEvent } from '#engine';
+import { truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
 import { podCreates } from '../../../../../explain/questions/requests.ts';
 import {
   aboutPod,
@@ -13,7 +14,6 @@ import {
   type Run,
 } from '../../../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
-import { truncateAtDeletion } from '../node/deletion.ts';
 import { isKubeletDown, isSchedulerDown } from '../store/outages.ts';
 
 /** A version of the Pod in etcd. Times are microseconds since the command began. */

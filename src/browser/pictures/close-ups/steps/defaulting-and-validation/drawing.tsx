@@ -2,6 +2,7 @@
  * Draws step 8: the Pod's spec as YAML, and the Pod at the validation gate. If the Pod requests resources,
  * its node replaces the gate at the end.
  */
+
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
@@ -9,6 +10,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { ErrorBox } from '../../kit/basic-shapes.tsx';
 import { POD_BARS } from '../../kit/components.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
 import { LINE_HEIGHT, Text, wrapText } from '../../kit/text.tsx';
 import { GATE_ROAD, GateRoad } from '../gate/gate-road.tsx';
@@ -94,25 +96,27 @@ function NodeReservation(props: { facts: Facts; landed: number; isWide: boolean 
         />
       </At>
       <At spot={isWide ? [0, 100] : [156, requests.memory ? -20 : -8]}>
-        <Text color="var(--ink)" width={180}>
-          {share('cpu') >= 1 ? `${node.name} is full` : node.name}
-        </Text>
-        <Text
-          y={19}
-          tone={toneOf(requests.cpu)}
-          isBold
-        >{`${requests.cpu?.value ?? 0} of ${node.cpu} CPUs reserved`}</Text>
-        {requests.memory && (
-          <>
-            <Text
-              y={38}
-              tone={toneOf(requests.memory)}
-              width={180}
-              isBold
-            >{`and ${requests.memory.text} of memory`}</Text>
-            <Text y={57}>{`QoS class: ${qosClass}`}</Text>
-          </>
-        )}
+        <Part name="requests" padding={6}>
+          <Text color="var(--ink)" width={180}>
+            {share('cpu') >= 1 ? `${node.name} is full` : node.name}
+          </Text>
+          <Text
+            y={19}
+            tone={toneOf(requests.cpu)}
+            isBold
+          >{`${requests.cpu?.value ?? 0} of ${node.cpu} CPUs reserved`}</Text>
+          {requests.memory && (
+            <>
+              <Text
+                y={38}
+                tone={toneOf(requests.memory)}
+                width={180}
+                isBold
+              >{`and ${requests.memory.text} of memory`}</Text>
+              <Text y={57}>{`QoS class: ${qosClass}`}</Text>
+            </>
+          )}
+        </Part>
       </At>
     </>
   );

@@ -1,11 +1,11 @@
 /** What the trace says about a new Pod's defaults, its requests and limits, and the mistakes that validation found. */
-import type { Node, Pod } from '#engine';
+import type { Node, Pod, TraceEvent } from '#engine';
 import { qosClass } from '../../../../../engine/api/qos-class.ts';
 import { isQuantity, quantityMillis } from '../../../../../engine/api/quantities.ts';
 import { podCreationEventsOf, podsOf, readRequests } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
-import { buildSpecLines, type SpecLine } from './spec-lines.ts';
+import { buildLinesWithLateLimits, buildSpecLines, type SpecLine } from './spec-lines.ts';
 
 export const RESOURCES = ['cpu', 'memory'] as const;
 export type Resource = (typeof RESOURCES)[number];
@@ -15,7 +15,8 @@ export interface ResourceAmount {
   readonly text: string;
   /** The quantity as a number of CPUs or bytes. */
   readonly value: number;
-  readonly origin: 'sent' | 'copied' | 'admission';
+  /** `copied later` is a request that defaulting copied from a limit that admission had added. */
+  readonly origin: 'sent' | 'copied' | 'admission' | 'copied later';
 }
 
 export type ResourceAmounts = { readonly [Each in Resource]?: ResourceAmount };
@@ -58,12 +59,17 @@ export function read(run: Run, pod: string): Facts | undefined {
   const admitted = versions.at(-1)?.object as Pod;
   const amounts = (list: List): ResourceAmounts =>
     amountsOf(listOf(versions[0]?.object, list), listOf(defaulted.data.object, list), listOf(admitted, list));
+  const requests = markLateCopies(amounts('requests'), request);
+  const origins = Object.values(requests).map(({ origin }) => origin);
+  const hasLateLimits = origins.includes('copied later') && !origins.includes('admission');
   const node = nodeOf(run, pod, end);
   return {
     pod: nameOf(pod),
-    lines: buildSpecLines(versions[0]?.object, defaulted.data.object),
+    lines: hasLateLimits
+      ? buildLinesWithLateLimits(versions[0]?.object, defaulted.data.object as Pod, admitted)
+      : buildSpecLines(versions[0]?.object, defaulted.data.object),
     limits: amounts('limits'),
-    requests: amounts('requests'),
+    requests,
     ...(validated && {
       qosClass: qosClass({ ...admitted, spec: admitted.spec ?? {} }),
       mistakes: validated.data.causes.map(({ field = '', message = '' }) => ({ field, message })),
@@ -114,6 +120,20 @@ function amountsOf(sent: Quantities, defaulted: Quantities, admitted: Quantities
       return [resource, { text, value: numberOf(text), origin }];
     },
   );
+  return Object.fromEntries(entries);
+}
+
+/** Marks the requests that defaulting filled in when it ran again, after a webhook's patch. */
+function markLateCopies(requests: ResourceAmounts, events: readonly TraceEvent[]): ResourceAmounts {
+  const reruns = ofKind(events, 'object.defaulted').slice(1);
+  const entries = Object.entries(requests).map(([resource, amount]): [string, ResourceAmount] => {
+    const isCopied = reruns.some(
+      ({ data }) =>
+        !(resource in listOf(data.before, 'requests')) &&
+        listOf(data.object, 'requests')[resource] === amount.text,
+    );
+    return [resource, isCopied ? { ...amount, origin: 'copied later' } : amount];
+  });
   return Object.fromEntries(entries);
 }
 

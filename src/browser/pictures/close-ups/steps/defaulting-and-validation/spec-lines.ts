@@ -1,11 +1,14 @@
 /** A Pod's spec as lines of YAML, and where each line came from. */
+import type { Pod } from '#engine';
 import { linesOf } from '../../../../../explain/questions/lines.ts';
 import type { PodVersion } from '../../../../../explain/questions/versions.ts';
 
 export interface SpecLine {
   /** The line of YAML, including its indentation. */
   readonly text: string;
-  readonly origin: 'sent' | 'default' | 'copied';
+  readonly origin: 'sent' | 'default' | 'copied' | 'admission';
+  /** Whether the line only appears during mutating admission. */
+  readonly isLate?: boolean;
   /** The field's path in the format of validation errors, such as `spec.containers[0].image`. */
   readonly field: string;
 }
@@ -30,4 +33,16 @@ export function buildSpecLines(sent: unknown, defaulted: unknown): SpecLine[] {
       field: ['spec', ...parents.map(({ key, index }) => (index < 0 ? key : `${key}[${index}]`))].join('.'),
     };
   });
+}
+
+/** Like `buildSpecLines`, but adds the limits that admission set, and the requests that were copied from them. */
+export function buildLinesWithLateLimits(sent: unknown, defaulted: Pod, admitted: Pod): SpecLine[] {
+  const earlyFields = new Set(buildSpecLines(sent, defaulted).map(({ field }) => field));
+  const [first, ...others] = defaulted.spec.containers;
+  const containers = [{ ...first, resources: admitted.spec.containers[0]?.resources }, ...others];
+  return buildSpecLines(sent, { ...defaulted, spec: { ...defaulted.spec, containers } }).map((line) =>
+    earlyFields.has(line.field)
+      ? line
+      : { ...line, origin: line.origin === 'copied' ? 'copied' : 'admission', isLate: true },
+  );
 }

@@ -2,16 +2,20 @@
  * Draws the Pod's spec as a sheet of YAML. A defaulted line is a dashed blank until the API server fills it
  * in.
  */
+
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { Box, Sheet } from '../../kit/basic-shapes.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import type { Facts } from './facts.ts';
 import type { SpecLine } from './spec-lines.ts';
 
 export const SHEET_PADDING = 6;
+
+const tones = { sent: 'kubectl', default: 'server', copied: 'server', admission: 'reader' } as const;
 
 const isWrong = ({ field }: SpecLine, { mistakes = [] }: Facts): boolean =>
   mistakes.some((mistake) => `${field}.`.startsWith(`${mistake.field}.`));
@@ -54,6 +58,7 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
   const yOf = (row: number): number => SHEET_PADDING + (row + 0.5) * pitch;
   const writtenOf = (line: SpecLine): number => {
     if (line.origin === 'sent') return 1;
+    if (line.isLate) return between(2 * progress('Admission') - Number(line.origin === 'copied'), 0, 1);
     const turn = defaults.indexOf(line);
     return turn < 0
       ? eased(progress('Copy'), 0, 0.9)
@@ -71,7 +76,7 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
           writtenOf(line),
         ];
         const isMarked = isWrong(line, facts) && progress('Check') > 0.3;
-        const tone = isMarked ? 'bad' : line.origin === 'sent' ? 'kubectl' : 'server';
+        const tone = isMarked ? 'bad' : tones[line.origin];
         const limit =
           line.origin === 'copied' && !text.endsWith(':')
             ? lines.findIndex(({ field }) => field === line.field.replace('.requests.', '.limits.'))
@@ -118,9 +123,11 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
               />
             )}
             <At spot={[x, limit < 0 ? y : mix(yOf(limit), y, written)]} opacity={3 * written}>
-              <Text anchor="start" tone={line.field ? tone : undefined} width={width - x - 4} isCode>
-                {text}
-              </Text>
+              <Part name={line.text.trim()}>
+                <Text anchor="start" tone={line.field ? tone : undefined} width={width - x - 4} isCode>
+                  {text}
+                </Text>
+              </Part>
             </At>
           </g>
         );

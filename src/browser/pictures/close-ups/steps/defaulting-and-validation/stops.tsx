@@ -108,7 +108,7 @@ function describeReservation({ requests, node }: Facts): ComponentChildren {
 
 /** Returns the end of the caption, which says who set the requests: defaulting, admission or the reader. */
 function describeRequestOrigin(requests: ResourceAmounts): string {
-  const [copied, other] = withOrigin(requests, 'copied');
+  const [copied, other] = [...withOrigin(requests, 'copied'), ...withOrigin(requests, 'copied later')];
   if (copied) return `, because the API server copied your ${other ? 'limits' : `${names[copied]} limit`}`;
   if (withOrigin(requests, 'admission').length > 0) return ', as admission requested';
   return ', as you requested';

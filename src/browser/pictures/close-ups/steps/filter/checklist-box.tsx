@@ -1,7 +1,9 @@
 /** One box of the checklist: what a plugin sees on a node, and whether the node passes. */
+
 import type { ComponentChildren } from 'preact';
 import { insufficientResources } from '../../../../../explain/why/messages/refusals.ts';
 import { Box, PassOrFail, UpcomingBox } from '../../kit/basic-shapes.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text, type TextProps, widthOf } from '../../kit/text.tsx';
 import { formatCpus } from '../scheduling/cpu.ts';
@@ -51,7 +53,9 @@ export function ChecklistBox({ facts, plugin, lane, width, shown }: Props): Comp
           </Text>
         ) : (
           <>
-            <Box {...size} tone="bad" fill={answer === 'yes' ? 'var(--card)' : undefined} />
+            <Part name={`${lane.name} ${plugin.name}`} padding={0}>
+              <Box {...size} tone="bad" fill={answer === 'yes' ? 'var(--card)' : undefined} />
+            </Part>
             <At spot={markAt} scale={isOneLine ? 0.8 : 0.62}>
               <PassOrFail isGood={answer === 'yes'} shown={shown} />
             </At>

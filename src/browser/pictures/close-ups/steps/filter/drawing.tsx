@@ -1,4 +1,5 @@
 /** Step 13's drawing is the scheduler's checklist. It has a column for each node, and a row for each plugin. */
+
 import type { ComponentChildren } from 'preact';
 import { arrival, between, eased, mix } from '../../../clock/motion.ts';
 import { Cordon } from '../../../shapes/cordon.tsx';
@@ -6,6 +7,7 @@ import { facing } from '../../../shapes/projection.ts';
 import { SmallNode } from '../../../shapes/small-node.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { Box, CallPill, PassOrFail, Tower, UpcomingBox } from '../../kit/basic-shapes.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import { formatCpus } from '../scheduling/cpu.ts';
@@ -136,9 +138,11 @@ function Survivor({ shown, ...column }: ChecklistColumn & { shown: number }): Co
     <>
       <Wire way={EXIT_ARROW} tone="good" drawn={moved} hasArrow />
       <At spot={[0, mix(ROWS_END + 30, HEIGHT - 30, moved)]} opacity={moved}>
-        <Machine name={nameIn(column)} width={column.width - 3} tone="good">
-          {widthOf('passed') <= column.width - 3 ? 'passed' : 'OK'}
-        </Machine>
+        <Part name={column.lane.name} padding={2}>
+          <Machine name={nameIn(column)} width={column.width - 3} tone="good">
+            {widthOf('passed') <= column.width - 3 ? 'passed' : 'OK'}
+          </Machine>
+        </Part>
       </At>
     </>
   );

@@ -1,6 +1,7 @@
 /**
  * Draws one of the API server's checks as a gate on the road to its tower, in the same style as the story.
  */
+
 import type { ComponentChildren } from 'preact';
 import { type GateName, gateNames } from '../../../../../explain/questions/requests.ts';
 import { between, eased, mix } from '../../../clock/motion.ts';
@@ -10,6 +11,7 @@ import { gateSigns } from '../../../world/scenery/api-server.tsx';
 import { arrowsAlong, wayThrough } from '../../../world/way.ts';
 import { PassOrFail } from '../../kit/basic-shapes.tsx';
 import { ApiServer } from '../../kit/components.tsx';
+import { Part } from '../../kit/part.tsx';
 import { Arch, FarPost, GATE_HEIGHT, HALF_WIDTH } from '../validating-admission/gate.tsx';
 
 /** Places along the road. The gate is at 0. */
@@ -72,7 +74,9 @@ export function GateRoad({ gate, arrived, judged, isRefused, children }: Props):
         <path d={gateSigns[gateNames.indexOf(gate)]} fill="var(--pen)" fill-rule="evenodd" />
       </g>
       <g transform={facing([6, HALF_WIDTH + 6, GATE_HEIGHT + 16], 1.2)}>
-        <PassOrFail isGood={!isRefused} shown={between(judged, 0.1, 0.4)} />
+        <Part name="decision">
+          <PassOrFail isGood={!isRefused} shown={between(judged, 0.1, 0.4)} />
+        </Part>
       </g>
     </g>
   );

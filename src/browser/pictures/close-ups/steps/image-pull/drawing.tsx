@@ -1,10 +1,12 @@
 /** Step 19's drawing: the image's name grows, containerd sends a question to the registry, and layers fly back. */
+
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { Block, Fade } from '../../../shapes/block.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { type DrawingProps, TALL, WIDE } from '../../close-up.ts';
 import { ErrorBox, errorBoxHeight } from '../../kit/basic-shapes.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text, truncateToWidth } from '../../kit/text.tsx';
 import {
@@ -106,7 +108,9 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
       />
 
       <At spot={[EDGE, EDGE]}>
-        <Plate width={width - 2 * EDGE} height={62} />
+        <Part name="name" padding={2}>
+          <Plate width={width - 2 * EDGE} height={62} />
+        </Part>
       </At>
       <At spot={[width / 2, 24]}>
         <FullName name={facts.name} width={width - 28} completed={between(progress('Name'), 0, 0.8)} />
@@ -126,6 +130,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         title="containerd"
       />
       <Label
+        part="image"
         at={[store[0] + 20, store[1] + 50]}
         to={toScreen(camera, IMAGE, 0, 18)}
         title={hasLayers && !hasImage ? 'layers' : 'the image'}
@@ -160,12 +165,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
           hasNotes={isTall}
         />
       </Fade>
-      <OmittedContainers
-        at={[EDGE, 92]}
-        anchor="start"
-        backdrop={backdrop}
-        drawn={backdrop.containers.slice(0, 1)}
-      />
+      <OmittedContainers at={[EDGE, 92]} anchor="start" backdrop={backdrop} drawn={[facts.container]} />
       {error && (
         <At
           spot={[registry[0] - 10 - reasonWidth / 2, ANSWER_Y - 10 + errorBoxHeight(error, reasonWidth)]}

@@ -1,7 +1,12 @@
-/** What the trace says about a Pod's first image: its full name, the requests for it, and what happened to each layer. */
+/** What the trace says about a container's image: its full name, the requests for it, and what happened to each layer. */
 import type { Pod } from '#engine';
 import { parseReference } from '../../../../../engine/api/image-reference.ts';
-import { type CriCall, containersOf, criCallsFor } from '../../../../../explain/questions/containers.ts';
+import {
+  type CriCall,
+  containersOf,
+  criCallsFor,
+  findContainer,
+} from '../../../../../explain/questions/containers.ts';
 import { waitingMessage } from '../../../../../explain/questions/pod-state.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
@@ -21,6 +26,7 @@ export interface ImageLayer {
 export interface Facts {
   readonly backdrop: Backdrop;
   readonly node: string;
+  readonly container: string;
   readonly name: readonly NamePart[];
   readonly server: string;
   /** The tag or the digest that containerd would ask for. */
@@ -43,9 +49,9 @@ export interface Facts {
 
 const MAX_TRIES = 4;
 
-export function read(run: Run, pod: string): Facts | undefined {
+export function read(run: Run, pod: string, _isEdited?: boolean, containerName?: string): Facts | undefined {
   const stored = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
-  const { name, image = '', imagePullPolicy = '' } = stored?.spec.containers[0] ?? {};
+  const { name = '', image = '', imagePullPolicy = '' } = findContainer(stored, containerName) ?? {};
   const pulls = criCallsFor(run, pod, 'PullImage').filter(({ called, answer }) => {
     const asked = (called.data.request as { image: { image: string } }).image.image;
     return answer && [image, `${image}:latest`].includes(asked);
@@ -59,6 +65,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   return {
     backdrop: readBackdrop(run, pod),
     node: stored?.spec.nodeName ?? '',
+    container: name,
     name: expandImageName(image),
     server: registry,
     version: image.split('@')[1]?.slice(0, 13) ?? tag,

@@ -1,17 +1,18 @@
 /** Step 7's drawing: the plugins in a row, the Pod's way past them, and below it what each one has written. */
+
 import type { ComponentChildren } from 'preact';
 import { arrival, clamp, eased, track } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { CallPill, ErrorBox, errorBoxHeight, PassOrFail, Stamp, Station } from '../../kit/basic-shapes.tsx';
 import { POD_BARS } from '../../kit/components.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { describeMutation } from './change-names.ts';
 import { type Facts, FIRST_MUTATOR_STOP, type Mutator } from './facts.ts';
 import type { TrackedLine } from './line-history.ts';
 import { ARRIVAL_FRACTION, PodSheet } from './pod-sheet.tsx';
-import { RUNNING_HEIGHT, RunningContainers } from './running.tsx';
 import { hasBlockedPod, isOnlyWebhook, secondRoundMutatorIndex, toneOf } from './stops.tsx';
 
 const STATIONS = 32;
@@ -20,7 +21,7 @@ const WAY = 98;
 const SHEET = 116;
 
 export function Drawing({ facts, time, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
-  const { pod, mutators, lines, hasSecondRound, rejection, invalid, failsLater } = facts;
+  const { pod, mutators, lines, hasSecondRound, rejection, invalid } = facts;
   const count = mutators.length + 1;
   const [left, right] = width === WIDE ? [8, width - 8] : [2, width - 2];
   const xOf = (stop: number): number => slot(stop - 1, count, left, right);
@@ -29,8 +30,6 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   const way = [16, ...stationStops.map(xOf), ...(hasSecondRound ? [again] : []), width - 18];
   const x = track(time, way, 0, ARRIVAL_FRACTION);
   const repeater = mutators[secondRoundMutatorIndex(facts)];
-  const hasOutcome = facts.running !== undefined || failsLater;
-  const outcomeRoom = hasOutcome ? RUNNING_HEIGHT * eased(progress('Done'), 0, ARRIVAL_FRACTION) : 0;
   const refused = mutators.findIndex(hasBlockedPod);
   const end = hasSecondRound ? count + 1 : FIRST_MUTATOR_STOP + refused;
   const rejected = eased(
@@ -62,14 +61,16 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         return (
           <g key={stop}>
             <At spot={[xOf(stop), STATIONS]}>
-              <Station
-                title={mutator ? titleOf(mutator) : 'defaults'}
-                tone={tone}
-                width={(right - left) / count - (width === WIDE ? 6 : 2)}
-                height={52}
-                isBusy={Math.abs(x - xOf(stop)) < 1 && progress('Done') === 0}
-                isOff={mutator?.outcome === 'off'}
-              />
+              <Part name={mutator?.name} padding={1}>
+                <Station
+                  title={mutator ? titleOf(mutator) : 'defaults'}
+                  tone={tone}
+                  width={(right - left) / count - (width === WIDE ? 6 : 2)}
+                  height={52}
+                  isBusy={Math.abs(x - xOf(stop)) < 1 && progress('Done') === 0}
+                  isOff={mutator?.outcome === 'off'}
+                />
+              </Part>
             </At>
             <At spot={[xOf(stop), CHANGES]} opacity={eased(arrival(time, stop), 0.6, 0.9)}>
               <Text tone={tone} width={(right - left) / count} isBold>
@@ -96,7 +97,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         <Document bars={POD_BARS} />
       </At>
       <At spot={[width - 34, WAY - 10]} scale={0.8}>
-        <PassOrFail isGood={!invalid && !failsLater} shown={eased(progress('Done'), ARRIVAL_FRACTION, 1)} />
+        <PassOrFail isGood={!invalid} shown={eased(progress('Done'), ARRIVAL_FRACTION, 1)} />
       </At>
       <At spot={[10, SHEET]}>
         <PodSheet
@@ -104,22 +105,13 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
           lines={lines}
           time={time}
           width={width - 18}
-          height={HEIGHT - SHEET - 8 - outcomeRoom}
+          height={HEIGHT - SHEET - 8}
           covered={rejected > 0 ? errorBoxHeight(reason, width - 36) + 4 : 0}
           reason={rejected > 0 ? reason : ''}
           hasBars={width === WIDE}
           authorOf={authorOf}
         />
       </At>
-      {hasOutcome && (
-        <At spot={[20, HEIGHT - RUNNING_HEIGHT / 2]}>
-          <RunningContainers
-            running={facts.running}
-            width={width - 28}
-            shown={eased(progress('Done'), ARRIVAL_FRACTION, 1)}
-          />
-        </At>
-      )}
       <At spot={[clamp(x - 92, 80, width - 100), WAY]}>
         <CallPill call={call} width={160} />
       </At>

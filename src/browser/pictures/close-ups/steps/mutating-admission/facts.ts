@@ -7,11 +7,9 @@ import {
   pluginOrder,
 } from '../../../../../engine/apiserver/admission/order.ts';
 import { linesOf } from '../../../../../explain/questions/lines.ts';
-import { findPodFailure } from '../../../../../explain/questions/pod-failure.ts';
-import { containerStatusesOf } from '../../../../../explain/questions/pod-state.ts';
 import { podCreationEventsOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
+import { podVersions } from '../../../../../explain/questions/versions.ts';
 import { changesIn, type PodChange } from '../admission/changes.ts';
 import { buildLineHistory, TOKEN_PATH, type TrackedLine } from './line-history.ts';
 
@@ -42,10 +40,6 @@ export interface Facts {
   readonly rejection?: string;
   /** Why validation rejected the Pod after this step, such as for two containers with one name. */
   readonly invalid?: string;
-  /** Set if the Pod was admitted, but failed later. */
-  readonly failsLater?: true;
-  /** The images of the containers that run when the program ends. */
-  readonly running?: { readonly node: string; readonly images: readonly string[] } | undefined;
 }
 
 /**
@@ -115,7 +109,6 @@ export function read(run: Run, pod: string): Facts | undefined {
 
   const { containers = [], volumes } = (versions.at(-1)?.object as Partial<Pod> | undefined)?.spec ?? {};
   const { message = '' } = ofKind(request, 'response.sent')[0]?.data ?? {};
-  const failure = findPodFailure(run);
   return {
     pod: nameOf(pod),
     mutators,
@@ -131,21 +124,9 @@ export function read(run: Run, pod: string): Facts | undefined {
           : projected?.sources?.some((source) => source?.serviceAccountToken);
       }),
     })),
-    running: isRejected ? undefined : readRunningImages(run, pod),
     ...(isRejected && { rejection: message }),
     ...(ofKind(request, 'object.validated')[0]?.data.causes[0] && { invalid: message }),
-    ...(failure && failure.kind !== 'rejected' && failure.pod === pod && { failsLater: true }),
   };
-}
-
-function readRunningImages(run: Run, pod: string): Facts['running'] {
-  const last = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
-  const { nodeName, containers = [], initContainers = [] } = last?.spec ?? {};
-  const names = containerStatusesOf(last).flatMap(({ name, state }) => (state?.running ? name : []));
-  const images = [...containers, ...initContainers].flatMap(({ name, image = '' }) =>
-    names.includes(name) ? image : [],
-  );
-  return nodeName && images.length > 0 ? { node: nodeName, images } : undefined;
 }
 
 export const hasNoToken = ({ containers, rejection, invalid }: Facts): boolean =>

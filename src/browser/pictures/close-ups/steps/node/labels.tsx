@@ -1,10 +1,12 @@
 /** The labels and arrows on the node. They're drawn outside the camera's zoom, so they never shrink. */
+
 import type { ComponentChildren } from 'preact';
 import { clamp } from '../../../clock/motion.ts';
 import { Fade, Line } from '../../../shapes/block.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
+import { Part } from '../../kit/part.tsx';
 import { pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import type { Backdrop } from './backdrop.ts';
@@ -52,6 +54,8 @@ interface LabelProps {
   /** Fills the label with its color. Only one label at a time should be filled. */
   readonly isMain?: boolean;
   readonly opacity?: number;
+  /** The label's name as a `Part`. */
+  readonly part?: string;
 }
 
 const TITLE_SIZE = 15;
@@ -85,7 +89,9 @@ export const Label = memo<LabelProps>((props) => {
         />
       )}
       <g data-tone={tone} transform={`translate(${rounded(left)} ${rounded(top)})`}>
-        <Plate width={width} height={height} fill={isMain ? 'var(--accent)' : undefined} />
+        <Part name={props.part}>
+          <Plate width={width} height={height} fill={isMain ? 'var(--accent)' : undefined} />
+        </Part>
         <Text {...line} y={11.5} size={TITLE_SIZE} tone={tone} isBold>
           {title}
         </Text>

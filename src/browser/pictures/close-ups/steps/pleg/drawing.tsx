@@ -10,6 +10,7 @@ import { Document } from '../../../shapes/document.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { PassOrFail } from '../../kit/basic-shapes.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, pointOnArc, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import {
@@ -168,7 +169,9 @@ const Columns = memo<ColumnsProps>(({ width, ready = '', status = '', restarts =
   ] as const;
   return (
     <At spot={[EDGE, EDGE]}>
-      <Plate width={width - 2 * EDGE} height={44} />
+      <Part name="status" padding={1}>
+        <Plate width={width - 2 * EDGE} height={44} />
+      </Part>
       {width === WIDE && (
         <Text x={12} y={22} anchor="start" tone="kubectl" isCode>
           kubectl get pods
@@ -216,7 +219,9 @@ function ProbeResults({ name, x, target, probes }: ProbeResultsProps): Component
     <>
       <LeaderLine way={[[x - 48, 92], target]} tone="kubelet" />
       <At spot={[x - 56, 55]}>
-        <Plate width={112} height={47} />
+        <Part name="probe" padding={1}>
+          <Plate width={112} height={47} />
+        </Part>
       </At>
       <Text x={x} y={67} tone="kubelet" isBold>{`${name} probe`}</Text>
       {Array.from({ length: FAILURE_THRESHOLD }, (_, index) => (

@@ -1,14 +1,15 @@
 /**
- * What the trace says about a Pod's first container: its starts and exits, its probe, and what kubectl shows.
+ * What the trace says about one of a Pod's containers: its starts and exits, its probe, and what kubectl shows.
  */
 
 import type { Pod, TraceEvent } from '#engine';
+import { findContainer } from '../../../../../explain/questions/containers.ts';
+import { wasDeleted } from '../../../../../explain/questions/deletion.ts';
 import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
 import { isReady } from '../../../../../explain/questions/pod-state.ts';
 import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
-import { wasDeleted } from '../node/deletion.ts';
 import {
   type Attempt,
   findAnswerChanges,
@@ -79,10 +80,10 @@ const MAX_LIVES = 8;
 const MAX_CHANGES = 6;
 const MAX_REPORTS = 40;
 
-export function read(run: Run, pod: string): Facts | undefined {
+export function read(run: Run, pod: string, _isEdited?: boolean, containerName?: string): Facts | undefined {
   const writes = writesOf(run, pod);
   const stored = writes.at(-1)?.data.value as Pod | undefined;
-  const spec = stored?.spec.containers[0];
+  const spec = findContainer(stored, containerName);
   const states = ofKind(aboutPod(run, pod), 'container.state').filter(
     ({ data }) => data.container === spec?.name,
   );

@@ -2,10 +2,12 @@
  * Draws step 17: the sandbox's Linux namespaces, as a stack of trays. A file holds the network namespace
  * open, and the pause process holds the others.
  */
+
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { Fade, Line } from '../../../shapes/block.tsx';
 import { type DrawingProps, TALL, WIDE } from '../../close-up.ts';
+import { Part } from '../../kit/part.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import type { Backdrop } from '../node/backdrop.ts';
 import {
@@ -123,14 +125,15 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         title="containerd"
       />
       {names.map((name, index) => (
-        <ContainerProcess
-          key={name}
-          name={name}
-          spot={seat(index)}
-          radius={radius}
-          moment={moment}
-          isDeleted={isDeleted}
-        />
+        <Part name={name} key={name}>
+          <ContainerProcess
+            name={name}
+            spot={seat(index)}
+            radius={radius}
+            moment={moment}
+            isDeleted={isDeleted}
+          />
+        </Part>
       ))}
       <Seat
         spot={seat(PAUSE_SEAT)}
@@ -151,6 +154,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       <Label
         at={[width - EDGE, toScreen(camera, onTray(0, 270), 0, 52)[1]]}
         anchor="end"
+        part="namespaces"
         tone={trays === 0 ? 'quiet' : 'runtime'}
         to={toScreen(camera, onTray(0, 250))}
         title={

@@ -9,10 +9,10 @@ import {
   readPodVeth,
   specOf,
 } from '../../../../../explain/questions/containers.ts';
+import { wasDeleted } from '../../../../../explain/questions/deletion.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
-import { wasDeleted } from '../node/deletion.ts';
 import type { NamespaceType } from '../node/namespaces.ts';
 
 /** Whose namespace the processes are in: the node's, one for the whole Pod, or one each. */

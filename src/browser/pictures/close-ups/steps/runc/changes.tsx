@@ -1,7 +1,9 @@
 /** Draws a checklist of the four things that runc changes about a process, each with its current value. */
+
 import type { ComponentChildren } from 'preact';
 import { between } from '../../../clock/motion.ts';
 import { PassOrFail } from '../../kit/basic-shapes.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { LeaderLine, Plate } from '../node/labels.tsx';
@@ -61,7 +63,9 @@ export function Changes({
           <LeaderLine way={[[left, top + 20], target]} tone={tone} />
         )}
         <At spot={[left, top]}>
-          <Plate width={width} height={hasKeys ? 92 : 40} />
+          <Part name={stage} padding={2}>
+            <Plate width={width} height={hasKeys ? 92 : 40} />
+          </Part>
           <Text x={8} y={12} anchor="start" tone={tone} isBold>
             {title}
           </Text>

@@ -2,6 +2,7 @@
  * Draws step 21: a process gets a cgroup (a glass), namespaces (a tray) and the image's files, drops
  * capabilities (keys), and becomes the Pod's program.
  */
+
 import type { ComponentChildren } from 'preact';
 import { between, clamp, ease, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Fade } from '../../../shapes/block.tsx';
@@ -14,6 +15,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import { type DrawingProps, TALL, WIDE } from '../../close-up.ts';
 import { ErrorBox, PassOrFail } from '../../kit/basic-shapes.tsx';
 import { Ball } from '../../kit/linux.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import {
@@ -105,12 +107,14 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
         </At>
       </NodeStage>
       <At spot={toScreen(camera, foot, 0, 4)} scale={1 + 0.12 * pulse(eased(starts, 0.1, 0.9))}>
-        <Ball
-          tone={tone}
-          radius={23 * camera.zoom}
-          name={hasBecome ? programNameOf(facts) : 'runc'}
-          note={noteOf()}
-        />
+        <Part name="process">
+          <Ball
+            tone={tone}
+            radius={23 * camera.zoom}
+            name={hasBecome ? programNameOf(facts) : 'runc'}
+            note={noteOf()}
+          />
+        </Part>
       </At>
       <At spot={toScreen(camera, foot, 0, 4)}>
         <CapabilityCount kept={kept} />

@@ -7,10 +7,10 @@ import {
   nodeOf,
   specOf,
 } from '../../../../../explain/questions/containers.ts';
+import { truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
-import { truncateAtDeletion } from '../node/deletion.ts';
 import type { NamespaceType } from '../node/namespaces.ts';
 
 export const stages = ['cgroup', 'namespaces', 'root', 'privileges', 'search', 'wait', 'execve'] as const;
@@ -62,11 +62,16 @@ export interface Facts {
   readonly lastLogLine?: string | undefined;
 }
 
-export function read(whole: Run, pod: string): Facts | undefined {
+export function read(
+  whole: Run,
+  pod: string,
+  _isEdited?: boolean,
+  containerName?: string,
+): Facts | undefined {
   const run = truncateAtDeletion(whole, pod);
   const answers = ofKind(run.events, 'runc.answered').filter(({ data }) => data.operation === 'create');
   const answerFor = (id: string) => answers.find(({ data }) => data.container === id);
-  const container = containersOf(run, pod).findLast(({ data }) => answerFor(data.id));
+  const container = containersOf(run, pod, containerName).findLast(({ data }) => answerFor(data.id));
   if (!container) return undefined;
   const { id } = container.data;
   const [spec, answer] = [specOf(run, id), answerFor(id)];

@@ -1,9 +1,11 @@
 /** Step 14's drawing: the scheduler with its plugins and the Pod, and a stack of bricks on each node. */
+
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../../../base/words/format-count.ts';
 import { eased, mix } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { Box, CallPill, ErrorBox, PassOrFail, Station, Tower, UpcomingBox } from '../../kit/basic-shapes.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, pointOnArc, type Spot, slot } from '../../kit/place.tsx';
 import { LINE_HEIGHT, Text, widthOf } from '../../kit/text.tsx';
 import { Machine, PodCopy } from '../scheduling/shapes.tsx';
@@ -97,13 +99,15 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         return (
           <g key={node.name} data-node={node.name}>
             <At spot={[nodeX(index), FLOOR + 23]}>
-              <Machine
-                name={node.name}
-                width={brickWidth + 8}
-                tone={index === best && won > 0.9 ? 'good' : 'quiet'}
-              >
-                {formatNodeNote(node, progress('Room') > 0, brickWidth)}
-              </Machine>
+              <Part name={node.name} padding={2}>
+                <Machine
+                  name={node.name}
+                  width={brickWidth + 8}
+                  tone={index === best && won > 0.9 ? 'good' : 'quiet'}
+                >
+                  {formatNodeNote(node, progress('Room') > 0, brickWidth)}
+                </Machine>
+              </Part>
             </At>
             <At spot={[nodeX(index), FLOOR]} opacity={1 - eased(time, 0.2, 0.6)}>
               <UpcomingStack node={node} facts={facts} width={brickWidth} />
@@ -146,7 +150,9 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       {moreNodes > 0 && <Text x={right - 4} y={10} anchor="end">{`+${formatCount(moreNodes, 'node')}`}</Text>}
       {nodes.length === 0 && winner !== undefined && (
         <At spot={[peak[0], FLOOR + 23]}>
-          <Machine name={winner} width={140} tone={won > 0.9 ? 'good' : 'quiet'} />
+          <Part name={winner}>
+            <Machine name={winner} width={140} tone={won > 0.9 ? 'good' : 'quiet'} />
+          </Part>
         </At>
       )}
       {failure && (

@@ -1,4 +1,5 @@
 /** Step 23's drawing: the way back from nginx to your laptop, with the stored status and kubectl's output above it. */
+
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop } from '../../../clock/motion.ts';
 import { Document, Envelope, Slip } from '../../../shapes/document.tsx';
@@ -6,6 +7,7 @@ import { type DrawingProps, WIDE } from '../../close-up.ts';
 import { PassOrFail, Tower } from '../../kit/basic-shapes.tsx';
 import { ApiServer, Disks, POD_BARS } from '../../kit/components.tsx';
 import { Ball } from '../../kit/linux.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, pointAlong, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { beatsOfKind, playedAt } from '../pod-status/beats.ts';
@@ -119,10 +121,14 @@ function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren 
       />
       <Wire way={[[etcd, TOP + PANEL_HEIGHT], disks]} tone="server" isDashed />
       <At spot={[margin, TOP]}>
-        <Terminal version={printed} width={panel} />
+        <Part name="status">
+          <Terminal version={printed} width={panel} />
+        </Part>
       </At>
       <At spot={[width - margin - panel, TOP]}>
-        <StoredStatus version={stored.at(-1)} width={panel} gate={facts.gate} />
+        <Part name="status">
+          <StoredStatus version={stored.at(-1)} width={panel} gate={facts.gate} />
+        </Part>
       </At>
 
       <At spot={disks} scale={0.8 * scale}>

@@ -1,12 +1,12 @@
 /** What the trace says about a Pod's conditions, its readiness probes, and whether it answered requests. */
 
 import type { Pod } from '#engine';
+import { removalOf, truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
 import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
 import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { toneOfRole } from '../../../shapes/tone.ts';
-import { removalOf, truncateAtDeletion } from '../node/deletion.ts';
 import {
   type Attempt,
   findAnswerChanges,
@@ -43,6 +43,8 @@ export interface Facts {
   readonly gate: string | undefined;
   readonly versions: readonly PodStatusVersion[];
   readonly hasProbe: boolean;
+  /** How often the Pod's containers were restarted. */
+  readonly restarts: number;
   /** When the first container started. */
   readonly startedAt: number | undefined;
   readonly readyAt: number | undefined;
@@ -102,6 +104,7 @@ export function read(run: Run, key: string): Facts | undefined {
       (_, index) => index < MAX_VERSIONS / 2 || index >= versions.length - MAX_VERSIONS / 2,
     ),
     hasProbe: pod.spec.containers.some(({ readinessProbe }) => readinessProbe),
+    restarts: pod.status.containerStatuses.reduce((sum, { restartCount }) => sum + restartCount, 0),
     startedAt: started && msOf(started),
     readyAt: versions.find(({ conditions }) => conditions['Ready'])?.at,
     answers: started ? findAnswerChanges(msOf(started), visits, probes).slice(0, MAX_ATTEMPTS) : [],

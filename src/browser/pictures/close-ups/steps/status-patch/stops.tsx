@@ -152,6 +152,8 @@ function describeOutcome(facts: Facts): ComponentChildren {
     );
   if (!versions.at(-1)?.conditions['Ready'])
     return 'The Pod isn’t Ready anymore, so a Service would send it no requests.';
+  if (facts.restarts > 0)
+    return `${pod} is Ready for now, but its status counts ${formatCount(facts.restarts, 'restart')}.`;
   if (hasProbe)
     return (
       <>

@@ -145,6 +145,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
       {needs.map(({ name, title, tone }) => (
         <Label
           key={name}
+          part={name}
           opacity={name === current?.name ? 1 : otherLabelsOpacity}
           at={labels[name]}
           to={targets[name]}
@@ -167,6 +168,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
         </Text>
       )}
       <Label
+        part="status"
         at={[width - EDGE, 18]}
         anchor="end"
         title={isWide ? `STATUS: ${status}` : status}

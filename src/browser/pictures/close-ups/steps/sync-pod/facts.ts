@@ -3,12 +3,12 @@
  */
 
 import type { Container, KubeObject, Node, Pod, TraceEvent } from '#engine';
+import { truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
 import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
 import { waitingOf } from '../../../../../explain/questions/pod-state.ts';
 import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Backdrop, hasDownloaded, isTokenVolume, readBackdrop } from '../node/backdrop.ts';
-import { truncateAtDeletion } from '../node/deletion.ts';
 import { phaseNames, readPhases, type StartupPhase } from './phases.ts';
 
 /** A volume or a container. */
@@ -60,6 +60,8 @@ export function read(fullRun: Run, key: string): Facts | undefined {
   const events = aboutPod(run, key).filter(({ id }) => id > created);
   const [received] = ofKind(events, 'kubelet.pod');
   const { phase = 'Pending' } = pod.status;
+  // A kubelet that rejects a Pod, such as for lack of CPU, never starts to work on it.
+  if (phase === 'Failed' && pod.status.message?.startsWith('Pod was rejected')) return undefined;
   const waiting = waitingOf(pod);
   const failures = readMountFailures(run, pod);
   const volumes = readVolumes(pod, events, failures);
