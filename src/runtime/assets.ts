@@ -25,6 +25,9 @@ export const REHEARSAL = 'rehearsal.js';
 /** The part that checks whether a Pod still runs after a mutating rule has changed it. */
 export const STARTUP = 'startup.js';
 
+/** The part that lets a step's cluster run on, to see how its Pod ends up. */
+export const CONTINUE = 'continue.js';
+
 /** Only one page needs each of these parts, so `ON_DEMAND` leaves them out. */
 export const SEPARATE_PARTS: readonly string[] = [STORY, REHEARSAL, STARTUP];
 

@@ -83,6 +83,7 @@ export async function buildRuntimeAssets(
       story: join(src, 'explain/story/show.ts'),
       rehearsal: join(src, 'extras/rehearsal/core/show.ts'),
       startup: join(src, 'explain/admission/startup/check.ts'),
+      continue: join(src, 'explain/admission/startup/continue-cluster.ts'),
     }),
   };
   const { chunks, exported, initialFiles, partsByProgram } = await buildEngineChunks(

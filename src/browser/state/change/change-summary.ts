@@ -20,7 +20,7 @@ import {
 import { type ComparableRun, readOutputLines } from './output-lines.ts';
 import { outputText } from './output-text.ts';
 import { type PodFacts, type RunFacts, readRunFacts } from './run-facts.ts';
-import type { SentencePair, SentencePart } from './sentence.ts';
+import { lowerFirst, type SentencePair, type SentencePart } from './sentence.ts';
 
 export type { ComparableRun, SentencePart };
 
@@ -95,10 +95,6 @@ const compareResponses: DifferenceFinder = ({ before, after, otherSide }) => {
   }
   return undefined;
 };
-
-/** Lowercases a sentence's first word, unless it's a name. */
-const lowerFirst = (text: string): string =>
-  text.replace(/^(The|There's|You|Your)\b/, (word) => word.toLowerCase());
 
 const podCounts = (count: number, was: number): SentencePart[] => [
   { mark: formatCount(count, 'Pod') },

@@ -58,7 +58,7 @@ export function describePodFailure(
 }
 
 /** Extracts the root cause of a wrapped error: its last two clauses, without any `(pod: …)` suffix. */
-const causeIn = (message: string): string =>
+export const causeIn = (message: string): string =>
   message
     .replace(/ \(pod: .*/s, '')
     .split(': ')

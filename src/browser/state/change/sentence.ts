@@ -6,8 +6,10 @@ export type SentencePart = string | { readonly mark: string };
 /** The sentences that describe the effect of the reader's edit. */
 export interface SentencePair {
   readonly sentence: readonly SentencePart[];
-  /** The sentence to show when the reader presses "Without it". */
+  /** The sentence to show when the reader presses "Original". */
   readonly without?: readonly SentencePart[];
+  /** The parts of the two sentences that the picture already shows, so that the card needn't repeat them. */
+  readonly captions?: readonly SentencePart[];
   /** An extra sentence about a command that only fails with the edit. `compareRuns` sets it. */
   readonly failedCommand?: readonly SentencePart[];
   /** Whether `failedCommand` from `compareRuns` may be appended. Only a sentence from a picture sets this. */
@@ -17,6 +19,10 @@ export interface SentencePair {
 /** Splits a sentence into parts. Text between `**` and `**` becomes a highlighted part. */
 export const parseSentence = (sentence: string): readonly SentencePart[] =>
   sentence.split('**').map((text, index) => (index % 2 === 0 ? text : { mark: text }));
+
+/** Lowercases a sentence's first word, unless it's a name. */
+export const lowerFirst = (text: string): string =>
+  text.replace(/^(No|The|There's|You|Your)\b/, (word) => word.toLowerCase());
 
 /** The most characters of a message that a sentence quotes. */
 const MESSAGE_MAX = 160;

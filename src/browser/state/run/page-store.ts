@@ -23,7 +23,7 @@ import { firstError, type Moment, type PageRun, type RunRequest } from './run.ts
 import type { Runtimes } from './runtimes.ts';
 import type { ClusterStorage } from './saved-cluster.ts';
 
-/** Which run the page shows: the reader's ("With your change") or the book's ("Without it"). */
+/** Which run the page shows: the reader's ("Edited") or the book's ("Original"). */
 export type ComparisonSide = 'yours' | 'without';
 
 const NEW_CLUSTER = "import { Cluster } from '#engine';\n\nconst cluster = new Cluster();\n";
@@ -232,7 +232,7 @@ export class PageStore {
       const at = moment?.position ?? without.events.length;
       const result = await without.realm.command({ ...request, at }, pace);
       if (!result.forks) return result;
-      return refusal('This run is only for comparing. Press “With your change” to change the cluster.');
+      return refusal('This run is only for comparing. Press “Edited” to change the cluster.');
     }
     const live = this.#shown.peek();
     if (!moment || !live) return undefined;

@@ -1,0 +1,111 @@
+/** Compares how each container got its image and its configuration, in steps 19 and 20. */
+import { ofKind } from '../../../../explain/questions/run.ts';
+import { formatList } from '../../../../explain/words.ts';
+import { truncateLine } from '../output-changes.ts';
+import { lowerFirst } from '../sentence.ts';
+import { byContainer, except, type StepComparison } from './difference.ts';
+import { type ContainerJourney, hasMadeUpImage } from './journey.ts';
+
+const MADE_UP = 'We don’t know this image, so we made up its contents.';
+
+const hasDownloaded = ({ pulls }: ContainerJourney): boolean =>
+  pulls.some(({ events }) => ofKind(events, 'layer.unpacked').length > 0);
+
+const imageOf = ({ spec }: ContainerJourney): string => (spec.image ?? '').replace(/:latest$/, '');
+
+export const compareImages: StepComparison = byContainer((edited, original, { node, containers }) => {
+  const { label, pulls, created, failure } = edited;
+  const image = imageOf(edited);
+  if (failure?.reason.includes('Image'))
+    return {
+      title: pulls.length > 0 ? 'The pull fails' : 'The image is missing',
+      summary: `${node} can’t get the image ${image}.`,
+      verdict: `${label} can’t start on ${node}.`,
+      outlined: ['error'],
+    };
+  if (pulls.length === 0 && !created) return undefined;
+  const detail = hasMadeUpImage(edited) ? MADE_UP : undefined;
+  const verb = pulls.length > 0 ? 'pulls' : 'uses';
+  const done = pulls.length > 0 ? 'pulled' : 'used';
+  if (!original) {
+    if (containers.find((each) => imageOf(each) === image) !== edited) return undefined;
+    return {
+      title: `A second image is ${done}`,
+      summary: `${node} also ${verb} the image ${image}, for ${lowerFirst(label)}.`,
+      detail,
+      outlined: ['name'],
+    };
+  }
+  if (image !== imageOf(original))
+    return {
+      title: `Another image is ${done}`,
+      summary: `${node} ${verb} the image ${image} instead of ${imageOf(original)}.`,
+      detail,
+      outlined: ['name'],
+    };
+  const isDownloaded = hasDownloaded(edited);
+  if (isDownloaded === hasDownloaded(original)) return undefined;
+  return {
+    title: isDownloaded ? 'The image is downloaded' : 'Nothing is downloaded',
+    summary: `${node} ${isDownloaded ? 'has to download' : 'already has'} the image ${image}.`,
+    outlined: ['image'],
+  };
+});
+
+const commandLineOf = ({ created }: ContainerJourney): string => created?.data.args?.join(' ') ?? '';
+
+const variablesOf = ({ config }: ContainerJourney): string[] =>
+  config?.envs?.map(({ key, value = '' }) => `${key}=${value}`) ?? [];
+
+const mountsOf = ({ spec }: ContainerJourney): string[] =>
+  spec.volumeMounts?.map(({ mountPath }) => mountPath) ?? [];
+
+export const compareConfigs: StepComparison = byContainer((edited, original, { node }) => {
+  const { label, spec, created, failure } = edited;
+  if (failure?.reason.startsWith('CreateContainer')) {
+    const isKubelet = failure.reason === 'CreateContainerConfigError';
+    return {
+      title: isKubelet ? 'The kubelet refuses' : 'No container is created',
+      summary: `${isKubelet ? `The kubelet, which starts the Pods on ${node}, refuses to` : `${node} can’t`} create the container ${spec.name}.`,
+      verdict: `${label} can’t start on ${node}.`,
+      outlined: ['error'],
+    };
+  }
+  if (!created || !original) return undefined;
+  // Only name the variables. Their values may come from Secrets.
+  const variables = except(variablesOf(edited), variablesOf(original)).map((each) =>
+    each.replace(/=.*/s, ''),
+  );
+  const variablesSentence =
+    variables.length > 0
+      ? `The container gets the environment variable${variables.length > 1 ? 's' : ''} ${formatList(variables, 'and', 2)}.`
+      : undefined;
+  if (commandLineOf(edited) !== commandLineOf(original))
+    return {
+      title: 'It gets another command',
+      summary: `The container’s command line is “${truncateLine(commandLineOf(edited))}”.`,
+      detail: hasMadeUpImage(edited) ? MADE_UP : variablesSentence,
+      outlined: variablesSentence ? ['command', 'extras'] : ['command'],
+    };
+  if (variablesSentence)
+    return {
+      title: `The container gets ${variables.length > 1 ? `${variables.length} variables` : variables[0]}`,
+      summary: variablesSentence,
+      outlined: ['extras'],
+    };
+  const [added] = except(mountsOf(edited), mountsOf(original));
+  const [removed] = except(mountsOf(original), mountsOf(edited));
+  if (added ?? removed)
+    return {
+      title: `The container ${added ? 'gets' : 'loses'} a mount`,
+      summary: `The container ${added ? 'gets a' : 'has no'} volume at ${added ?? removed}.`,
+      outlined: ['extras'],
+    };
+  const folder = edited.oci?.process.cwd;
+  if (!spec.workingDir || !folder || folder === original.oci?.process.cwd) return undefined;
+  return {
+    title: 'It starts in another folder',
+    summary: `${label} starts in ${folder}.`,
+    outlined: ['extras'],
+  };
+});

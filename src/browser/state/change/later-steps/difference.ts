@@ -1,0 +1,66 @@
+/** The result of comparing one step in two runs, and helpers for writing such a comparison. */
+import { causeIn } from '../failure-sentence.ts';
+import { clipMessage } from '../sentence.ts';
+import type { ContainerJourney, Journey } from './journey.ts';
+
+/** Says where a step's picture shows a difference. */
+export interface PictureFocus {
+  /** The names of the drawing's `Part`s to outline. */
+  readonly outlined?: readonly string[] | undefined;
+  /** The container to draw, in a picture that only has room for one. */
+  readonly container?: string | undefined;
+  /** How many of the run's events to draw, in a picture that shows the latest request. */
+  readonly position?: number | undefined;
+}
+
+/** How a step's own decision or result differs. Write its texts for someone who hasn't read that step. */
+export interface StepDifference extends PictureFocus {
+  /** A few words for the step's button, such as "node-2 is too small". */
+  readonly title: string;
+  /** One sentence about the edited run. It must also make sense after "With your change in step 7,". */
+  readonly summary: string;
+  /** A second sentence, with the original's result, or a reason that the trace shows. */
+  readonly detail?: string | undefined;
+  /** How the Pod ends up, if it fails in this step. */
+  readonly verdict?: string | undefined;
+  /** The last step of a difference that covers several. */
+  readonly lastStep?: number;
+  /** Whether this only reports an earlier step's result. It's then left out, unless there's nothing else. */
+  readonly isEcho?: boolean;
+}
+
+/** Returns undefined if the step went the same way in both runs, or if the edited Pod never reached it. */
+export type StepComparison = (edited: Journey, original: Journey) => StepDifference | undefined;
+
+/** Like `StepComparison`, for one container. `original` is undefined if the edit added the container. */
+export type ContainerComparison = (
+  edited: ContainerJourney,
+  original: ContainerJourney | undefined,
+  journey: Journey,
+) => StepDifference | undefined;
+
+/** Compares each container, and returns the first failure, or else the first difference. */
+export const byContainer =
+  (compare: ContainerComparison): StepComparison =>
+  (edited, original) => {
+    const namesakeOf = ({ spec }: ContainerJourney): ContainerJourney | undefined =>
+      original.containers.find((each) => each.spec.name === spec.name);
+    const isRenamed = !edited.containers.some(namesakeOf);
+    const differences = edited.containers.flatMap((container, index) => {
+      const difference = compare(
+        container,
+        isRenamed ? original.containers[index] : namesakeOf(container),
+        edited,
+      );
+      return difference ? { ...difference, container: container.spec.name } : [];
+    });
+    return differences.find(({ verdict }) => verdict) ?? differences[0];
+  };
+
+/** Returns the items that `others` doesn't have. */
+export const except = (items: readonly string[], others: readonly string[]): string[] =>
+  items.filter((item) => !others.includes(item));
+
+/** Quotes the root cause of a wrapped error, as a sentence. */
+export const quoteError = (message: string | undefined): string | undefined =>
+  message ? `The error says: ${clipMessage(causeIn(message))}` : undefined;

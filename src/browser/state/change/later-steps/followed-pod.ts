@@ -1,0 +1,42 @@
+/** Chooses the Pod to follow in an edited run, and the Pod of the original run to compare it with. */
+import type { Pod } from '#engine';
+import { deepEqual } from '../../../../engine/api/object.ts';
+import { type PodCreate, podCreates, podCreationEventsOf } from '../../../../explain/questions/requests.ts';
+import { ofKind, type Run } from '../../../../explain/questions/run.ts';
+
+const NGINX = 'default/nginx';
+
+/** Like `podCreates`, but includes the requests that the API server refused before it read their Pod. */
+export function listPodRequests(run: Run): PodCreate[] {
+  const decoded = podCreates(run);
+  const refused = ofKind(run.events, 'request.sent').flatMap(({ data: { method, path, body, request } }) => {
+    const namespace = method === 'POST' && /namespaces\/([^/]+)\/pods(?:\?|$)/.exec(path)?.[1];
+    const name = (body as Partial<Pod> | undefined)?.metadata?.name;
+    if (!namespace || !name || decoded.some((each) => each.request === request)) return [];
+    return { pod: `${namespace}/${name}`, request };
+  });
+  return [...decoded, ...refused].sort((a, b) => a.request - b.request);
+}
+
+const listPods = (run: Run): string[] => listPodRequests(run).map(({ pod }) => pod);
+
+/**
+ * Returns the picture's subject, if that's a Pod. Steps 1 to 6 draw a command or a request instead. For them,
+ * this prefers a Pod that the original run creates with another spec, and then nginx.
+ */
+export function findFollowedPod(run: Run, subject: string, original: Run): string | undefined {
+  const pods = listPods(run);
+  if (pods.includes(subject)) return subject;
+  const shared = listPods(original).filter((pod) => pods.includes(pod));
+  const changed = shared.find((pod) => !deepEqual(sentSpecOf(run, pod), sentSpecOf(original, pod)));
+  return changed ?? (pods.includes(NGINX) ? NGINX : pods[0]);
+}
+
+/** Returns the original run's Pod with the same name. A new or renamed Pod is compared with nginx. */
+export const findCounterpart = (original: Run, pod: string): string =>
+  listPods(original).includes(pod) ? pod : NGINX;
+
+function sentSpecOf(run: Run, pod: string): Pod['spec'] | undefined {
+  const [defaulted] = ofKind(podCreationEventsOf(run, pod), 'object.defaulted');
+  return (defaulted?.data.object as Pod | undefined)?.spec;
+}

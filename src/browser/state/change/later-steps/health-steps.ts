@@ -1,0 +1,121 @@
+/** Compares whether the containers kept running, and what the Pod's status says, in steps 22 and 23. */
+import type { Pod } from '#engine';
+import { columnsOf } from '../../../../explain/questions/pod-columns.ts';
+import { conditionOf, containerStatusesOf, isReady } from '../../../../explain/questions/pod-state.ts';
+import { ofKind } from '../../../../explain/questions/run.ts';
+import { writesOf } from '../../../../explain/questions/versions.ts';
+import { spellCount } from '../../../base/words/format-count.ts';
+import { clipMessage } from '../sentence.ts';
+import { byContainer, type StepComparison, type StepDifference } from './difference.ts';
+import type { ContainerJourney, Journey } from './journey.ts';
+
+/** The smallest delay in turning ready that's reported. The kubelet only checks once a second. */
+const NOTICEABLE_SECONDS = 3;
+
+export const compareRestarts: StepComparison = byContainer((edited, original, journey) => {
+  const { label, spec, starts, exits, isInit, failure } = edited;
+  if (starts.length === 0 || (isInit && !failure)) return undefined;
+  if (exits.length > 0) return { ...describeExits(edited, journey), outlined: ['status', 'probe'] };
+  const check = ofKind(journey.events, 'probe.finished').findLast(
+    ({ data }) => data.container === spec.name && !original?.spec[`${data.probe}Probe`],
+  )?.data;
+  if (!check) return undefined;
+  const result = check.result === 'success' ? 'passes' : 'fails';
+  return {
+    title: `The probe ${result}`,
+    summary: `${label} ${result} its ${check.probe} probe, and isn’t restarted.`,
+    outlined: ['probe'],
+  };
+});
+
+function describeExits(container: ContainerJourney, { name, node, last }: Journey): StepDifference {
+  const { label, spec, starts, exits, wasStopped, failure } = container;
+  if (last?.status.reason)
+    return {
+      title: 'The node stops it',
+      summary: `${node} stops ${name}, with the reason ${last.status.reason}.`,
+      verdict: `${name} is stopped by ${node}.`,
+    };
+  if (failure?.probe && failure.symptom !== 'unready') {
+    const isRestarted = failure.symptom === 'restarts';
+    return {
+      title: `The probe ${isRestarted ? 'keeps restarting' : 'stops'} ${spec.name}`,
+      summary: `${label} fails its ${failure.probe} probe, so ${node} ${isRestarted ? 'keeps restarting' : 'stops'} it.`,
+      verdict: `${label} ${isRestarted ? 'keeps restarting on' : 'is stopped by'} ${node}.`,
+    };
+  }
+  const code = exits.at(-1)?.data.exitCode;
+  const ownExit = failure?.reason === 'OOMKilled' ? 'runs out of memory' : `exits with code ${code}`;
+  const exit = wasStopped ? 'gets stopped' : ownExit;
+  // After a signal, which gives a code above 128, the log's last line says nothing about the exit.
+  const detail =
+    failure?.message && Number(code) <= 128 ? `Its log says: ${clipMessage(failure.message)}` : undefined;
+  if (starts.length === 1)
+    return {
+      title: 'It isn’t restarted',
+      summary: `${label} ${exit}, and isn’t restarted.`,
+      detail,
+      verdict: code === 0 ? undefined : `${label} fails on ${node}.`,
+    };
+  if (exits.length === 1)
+    return { title: 'It’s restarted', summary: `${label} ${exit}, and ${node} restarts it.` };
+  const habit = wasStopped ? 'keeps restarting' : `keeps ${code === 0 ? 'exiting' : 'crashing'}`;
+  return {
+    title: `${spec.name} ${habit}`,
+    summary: `${label} ${exit} again and again, and ${node} keeps restarting it.`,
+    detail,
+    verdict: `${label} ${habit} on ${node}.`,
+  };
+}
+
+/** Formats what `kubectl get pods` prints at the end of the run, such as "1/1 Running, with two restarts". */
+function formatStatus({ last, run }: Journey): string | undefined {
+  const end = run.events.at(-1);
+  if (!last || !end) return undefined;
+  const { ready, status } = columnsOf(last, end.at);
+  const restarts = containerStatusesOf(last).reduce((sum, { restartCount }) => sum + restartCount, 0);
+  return `${ready} ${status}${restarts > 0 ? `, with ${spellCount(restarts, 'restart')}` : ''}`;
+}
+
+/** Returns how many seconds after the start of its last container the Pod turned ready. */
+function secondsUntilReady({ run, key, containers }: Journey): number {
+  const startedAt = Math.max(...containers.map(({ starts }) => starts[0]?.at ?? 0));
+  const ready = writesOf(run, key).find(({ at, data }) => at >= startedAt && isReady(data.value as Pod));
+  return ready ? Math.round((ready.at - startedAt) / 1_000_000) : 0;
+}
+
+export const compareStatus: StepComparison = (edited, original) => {
+  const { name, node, last, containers, isDeleted, run } = edited;
+  if (isDeleted || !containers[0]?.starts.length) return undefined;
+  const outlined = ['status'];
+  const isSteady = containers.every(
+    ({ isInit, starts, exits }) => isInit || (starts.length > 0 && exits.length === 0),
+  );
+  if (isSteady && !isReady(last)) {
+    const probe = run.outcome.failures.find(({ symptom }) => symptom === 'unready')?.probe;
+    const isGated = conditionOf(last, 'Ready')?.reason === 'ReadinessGatesNotReady';
+    const gate = isGated ? 'It’s waiting for a readiness gate.' : undefined;
+    return {
+      title: 'It isn’t ready',
+      summary: `${name} isn’t ready, so a Service would send it no requests.`,
+      detail: probe ? `Its ${probe} probe fails.` : gate,
+      verdict: `${name} runs on ${node}, but isn’t ready.`,
+      outlined,
+    };
+  }
+  const seconds = secondsUntilReady(edited);
+  if (isSteady && seconds - secondsUntilReady(original) >= NOTICEABLE_SECONDS)
+    return {
+      title: 'It’s ready later',
+      summary: `${name} only counts as ready ${seconds} seconds after it starts.`,
+      outlined,
+    };
+  if (formatStatus(edited) === formatStatus(original)) return undefined;
+  return {
+    title: 'kubectl shows the change',
+    summary: `kubectl ends up showing ${formatStatus(edited)}.`,
+    detail: `Without your change, it shows ${formatStatus(original)}.`,
+    outlined,
+    isEcho: true,
+  };
+};

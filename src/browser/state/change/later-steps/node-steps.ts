@@ -1,0 +1,169 @@
+/** Compares how the node prepared for the Pod's containers, in steps 16 to 18. */
+import type { Node } from '#engine';
+import { readPodVeth } from '../../../../explain/questions/containers.ts';
+import { lastWarning } from '../../../../explain/questions/pod-failure.ts';
+import { ofKind } from '../../../../explain/questions/run.ts';
+import { objectsOf } from '../../../../explain/questions/versions.ts';
+import { capitalized, formatList } from '../../../../explain/words.ts';
+import { spellCount } from '../../../base/words/format-count.ts';
+import { except, quoteError, type StepComparison, type StepDifference } from './difference.ts';
+import type { Journey } from './journey.ts';
+
+const volumesOf = ({ events }: Journey): string[] =>
+  ofKind(events, 'volume.mounted').map(({ data: { volume } }) =>
+    volume.startsWith('kube-api-access-') ? 'the token’s volume' : `the volume ${volume}`,
+  );
+
+const initContainersOf = ({ containers }: Journey): string[] =>
+  containers.filter(({ isInit }) => isInit).map(({ spec }) => spec.name);
+
+export const compareSync: StepComparison = (edited, original) => {
+  const { name, node, sandboxes, containers } = edited;
+  if (!node) return undefined;
+  if (sandboxes.length === 0) return describeStalledSync(edited);
+  const [init] = except(initContainersOf(edited), initContainersOf(original));
+  const endless = containers.find(({ failure }) => failure?.symptom === 'init')?.spec.name;
+  if (init)
+    return {
+      title: endless ? `${endless} doesn’t finish` : `It waits for ${init}`,
+      summary: `${name} can’t start until the init container ${endless ?? init} has finished.`,
+      verdict: endless && `${name} keeps waiting for ${endless}.`,
+      outlined: ['init'],
+    };
+  const [added] = except(volumesOf(edited), volumesOf(original));
+  const [removed] = except(volumesOf(original), volumesOf(edited));
+  if (!added && !removed) return undefined;
+  return {
+    title: added ? 'A volume is added' : 'A volume is left out',
+    summary: `${node} ${added ? 'also' : 'no longer'} prepares ${added ?? removed} for ${name}.`,
+    outlined: ['volumes'],
+  };
+};
+
+/** Says why a Pod that has a node never got as far as a sandbox. */
+function describeStalledSync({
+  run,
+  name,
+  node,
+  last,
+  events,
+  isDeleted,
+}: Journey): StepDifference | undefined {
+  if (!objectsOf<Node>(run, 'Node').some(({ metadata }) => metadata.name === node))
+    return {
+      title: `There’s no ${node}`,
+      summary: `${name} is assigned to ${node}, which doesn’t exist.`,
+      verdict: `${name} never starts.`,
+      outlined: ['status'],
+    };
+  if (!last || isDeleted) return undefined;
+  if (ofKind(events, 'kubelet.pod').length === 0)
+    return {
+      title: `${node} doesn’t react`,
+      summary: `The kubelet, which starts the Pods on ${node}, doesn’t pick up ${name}.`,
+      verdict: `${name} stays Pending on ${node}.`,
+      outlined: ['status'],
+    };
+  if (last.status.phase === 'Failed')
+    return {
+      title: `${node} rejects it`,
+      summary: `${node} refuses to run ${name}, with the reason ${last.status.reason}.`,
+      verdict: `${name} is rejected by ${node}.`,
+      outlined: ['status'],
+    };
+  const warning = lastWarning(last, run.events);
+  const isVolume = warning?.reason === 'FailedMount';
+  return {
+    title: isVolume ? 'A volume is missing' : `${node} gets stuck`,
+    summary: `${node} can’t prepare ${isVolume ? 'a volume for ' : ''}${name}.`,
+    detail: isVolume ? undefined : quoteError(warning?.message),
+    verdict: `${name} can’t start on ${node}.`,
+    outlined: [isVolume ? 'error' : 'status'],
+  };
+}
+
+const networkErrorOf = ({ sandboxes }: Journey): string | undefined =>
+  ofKind(sandboxes.at(-1)?.events ?? [], 'cni.answered').find(({ data }) => data.error)?.data.error;
+
+const sandboxMembersOf = ({ containers }: Journey): string[] =>
+  containers.filter(({ isInit, starts }) => !isInit && starts.length > 0).map(({ spec }) => spec.name);
+
+const sharingOptions = [
+  ['hostPID', 'It sees the node’s processes', 'can see all of the node’s processes'],
+  ['hostIPC', 'It shares the node’s IPC', 'can use the node’s shared memory'],
+  ['shareProcessNamespace', 'Processes are shared', 'has one list of processes for all of its containers'],
+] as const;
+
+export const compareSandbox: StepComparison = (edited, original) => {
+  const { name, node, sandboxes, last } = edited;
+  if (sandboxes.length === 0 || networkErrorOf(edited)) return undefined;
+  const error = sandboxes.at(-1)?.answer?.error;
+  if (error)
+    return {
+      title: 'The sandbox fails',
+      summary: `${node} can’t create the sandbox, the space that ${name}’s containers would share.`,
+      detail: quoteError(error),
+      verdict: `${name} can’t start on ${node}.`,
+    };
+  const [members, before] = [sandboxMembersOf(edited), sandboxMembersOf(original)];
+  if (members.length > before.length)
+    return {
+      title: `${capitalized(spellCount(members.length, 'container'))} share the sandbox`,
+      summary: `${formatList(members)} share one sandbox, so they have the same network address.`,
+      outlined: except(members, before),
+    };
+  const hostname = last?.spec.hostNetwork ? undefined : last?.spec.hostname;
+  if (hostname && hostname !== name)
+    return {
+      title: 'It gets another hostname',
+      summary: `${name} gets the hostname ${hostname}.`,
+      outlined: ['namespaces'],
+    };
+  const [, title, effect] =
+    sharingOptions.find(([field]) => last?.spec[field] && !original.last?.spec[field]) ?? [];
+  return title && { title, summary: `${name} ${effect}.`, outlined: ['namespaces'] };
+};
+
+function addressOf({ sandboxes }: Journey): string | undefined {
+  const sandbox = sandboxes.at(-1);
+  return sandbox && readPodVeth(sandbox)?.address;
+}
+
+function describeHostPort({ name, node, last }: Journey): StepDifference | undefined {
+  const port = last?.spec.containers.flatMap(({ ports = [] }) => ports).find(({ hostPort }) => hostPort);
+  return (
+    port && {
+      title: `It gets a port on ${node}`,
+      summary: `${node} forwards its port ${port.hostPort} to ${name}’s port ${port.containerPort}.`,
+      outlined: ['address'],
+    }
+  );
+}
+
+export const compareNetwork: StepComparison = (edited, original) => {
+  const { name, node, last, sandboxes } = edited;
+  if (networkErrorOf(edited))
+    return {
+      title: 'It gets no address',
+      summary: `${node} can’t connect ${name} to the network.`,
+      verdict: `${name} can’t start on ${node}.`,
+      outlined: ['error'],
+    };
+  const [address, before] = [addressOf(edited), addressOf(original)];
+  if (sandboxes.length === 0) return undefined;
+  if (address === before) return describeHostPort(edited);
+  const detail = `Without your change, it gets ${before}.`;
+  if (last?.spec.hostNetwork)
+    return {
+      title: 'It uses the node’s address',
+      summary: `${name} uses ${node}’s own address, ${last.status.hostIP}.`,
+      detail,
+      outlined: ['network'],
+    };
+  return {
+    title: node === original.node ? 'It gets another address' : `It gets an address on ${node}`,
+    summary: `${name} gets the address ${address}, from ${node}’s range.`,
+    detail,
+    outlined: ['address'],
+  };
+};

@@ -1,0 +1,140 @@
+/** Compares the limits and privileges with which each container's process started, in step 21. */
+import type { OciSpec } from '#engine';
+import { formatList } from '../../../../explain/words.ts';
+import { formatCount } from '../../../base/words/format-count.ts';
+import { lowerFirst } from '../sentence.ts';
+import { byContainer, except, type StepComparison } from './difference.ts';
+import type { ContainerJourney } from './journey.ts';
+
+/** An exit within this time counts as part of the start. Step 22 reports any later exit. */
+const AT_ONCE_US = 1_000_000;
+
+interface ProcessChange {
+  readonly title: string;
+  /** The rest of a sentence that starts with the container's name. */
+  readonly predicate: string;
+  /** The `Part` of step 21's drawing that shows the change. */
+  readonly part: string;
+}
+
+type ProcessComparison = (edited: OciSpec, original: OciSpec) => ProcessChange | undefined;
+
+function formatLimits({ linux: { resources } }: OciSpec): string {
+  const { quota = 0, period } = resources.cpu;
+  const bytes = resources.memory?.limit;
+  return formatList([
+    ...(quota > 0 && period ? [formatCount(quota / period, 'CPU')] : []),
+    ...(bytes ? [`${Math.round(bytes / 2 ** 20)} MiB of memory`] : []),
+  ]);
+}
+
+const compareResources: ProcessComparison = (edited, original) => {
+  const limits = formatLimits(edited);
+  if (limits && limits !== formatLimits(original))
+    return { title: 'Linux enforces the limits', predicate: `may use at most ${limits}`, part: 'cgroup' };
+  if ((edited.linux.resources.cpu.shares ?? 0) <= (original.linux.resources.cpu.shares ?? 0))
+    return undefined;
+  return {
+    title: 'It gets a larger CPU share',
+    predicate: 'gets a larger share of the CPU when the node is busy',
+    part: 'cgroup',
+  };
+};
+
+const comparePrivileges: ProcessComparison = ({ process }, { process: before }) => {
+  const part = 'privileges';
+  const { uid } = process.user;
+  if (uid !== before.user.uid)
+    return { title: `It starts as user ${uid}`, predicate: `starts as user ${uid}`, part };
+  const [kept = [], usual = []] = [process.capabilities.bounding, before.capabilities.bounding];
+  const [gained, lost] = [except(kept, usual), except(usual, kept)];
+  if (kept.length === 0 && lost.length > 0)
+    return {
+      title: 'It starts without privileges',
+      predicate: 'starts without any of root’s privileges',
+      part,
+    };
+  if (gained.length + lost.length === 0) return undefined;
+  if (kept.length === usual.length)
+    return {
+      title: 'It has other privileges',
+      predicate: `starts with ${formatList(gained)} instead of ${formatList(lost)}`,
+      part,
+    };
+  return {
+    title: `It has ${kept.length > usual.length ? 'more' : 'fewer'} privileges`,
+    predicate: `starts with ${kept.length} of root’s privileges instead of ${usual.length}`,
+    part,
+  };
+};
+
+/** Builds a comparison for a setting that the edit may have turned on. */
+const whenTurnedOn =
+  (isOn: (spec: OciSpec) => unknown, change: ProcessChange): ProcessComparison =>
+  (edited, original) =>
+    isOn(edited) && !isOn(original) ? change : undefined;
+
+const processComparisons: readonly ProcessComparison[] = [
+  comparePrivileges,
+  whenTurnedOn(({ root }) => root.readonly, {
+    title: 'Its files are read-only',
+    predicate: 'can’t write to its image’s files',
+    part: 'root',
+  }),
+  compareResources,
+  whenTurnedOn(({ linux }) => !linux.namespaces.some(({ type, path }) => type === 'pid' && !path), {
+    title: 'It sees other processes',
+    predicate: 'can see processes outside its container',
+    part: 'namespaces',
+  }),
+  whenTurnedOn(({ linux }) => linux.seccomp, {
+    title: 'Its system calls are filtered',
+    predicate: 'may only make the system calls that a filter allows',
+    part: 'privileges',
+  }),
+  whenTurnedOn(({ process }) => process.noNewPrivileges, {
+    title: 'It can’t gain privileges',
+    predicate: 'can’t gain privileges after it has started',
+    part: 'privileges',
+  }),
+];
+
+/** Returns the exit code of a container that exited right after each start, unless that's its job. */
+function findEarlyExitCode({ starts, exits, isInit, wasStopped }: ContainerJourney): number | undefined {
+  const code = exits[0]?.data.exitCode;
+  // The run may end between the last start and its exit, so allow one more start after several exits.
+  const isAlways = exits.length === starts.length || exits.length > 1;
+  const isEarly = exits.every(({ at }, index) => at - (starts[index]?.at ?? 0) < AT_ONCE_US);
+  return isAlways && isEarly && !wasStopped && !(isInit && code === 0) ? code : undefined;
+}
+
+export const compareProcesses: StepComparison = byContainer((edited, original, { node }) => {
+  const { label, oci, starts, failure } = edited;
+  if (!oci) return undefined;
+  if (starts.length === 0)
+    return (
+      failure && {
+        title: 'The process can’t start',
+        summary: `${node} can’t start the process of ${lowerFirst(label)}.`,
+        verdict: `${label} can’t start on ${node}.`,
+        outlined: ['error'],
+      }
+    );
+  const before = original?.oci;
+  const changes = before ? processComparisons.flatMap((compare) => compare(oci, before) ?? []) : [];
+  const [first, ...others] = changes;
+  const outlined = changes.map(({ part }) => part);
+  const detail =
+    others.length > 0 ? `It also ${formatList(others.map(({ predicate }) => predicate))}.` : undefined;
+  const exitCode = findEarlyExitCode(edited);
+  if (exitCode === undefined)
+    return first && { title: first.title, summary: `${label} ${first.predicate}.`, detail, outlined };
+  return {
+    title: first
+      ? `${first.title}, and ${first.title.startsWith('It ') ? '' : 'it '}exits`
+      : `${edited.spec.name} exits at once`,
+    summary: `${label} ${first?.predicate ?? 'starts'}, and exits at once with code ${exitCode}.`,
+    detail,
+    outlined: [...outlined, 'process'],
+  };
+});

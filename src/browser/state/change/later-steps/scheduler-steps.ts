@@ -1,0 +1,149 @@
+/** Compares what the scheduler did with the Pod, in steps 13 to 15. */
+
+import type { Node } from '#engine';
+import { quantityMillis } from '../../../../engine/api/quantities.ts';
+import { podRequests } from '../../../../engine/plugin-api/scheduling/pod-requests.ts';
+import type { NodeRefusal } from '../../../../engine/scheduler/trace-events.ts';
+import { ofKind } from '../../../../explain/questions/run.ts';
+import { objectsOf } from '../../../../explain/questions/versions.ts';
+import { formatList } from '../../../../explain/words.ts';
+import { describeCycleFailure, describeNodeRefusals } from '../../../base/words/describe-refusals.ts';
+import { formatCount } from '../../../base/words/format-count.ts';
+import { except, quoteError, type StepComparison, type StepDifference } from './difference.ts';
+import type { Journey } from './journey.ts';
+
+const BIND_STEP = 15;
+
+const feasibleNodesOf = ({ cycle }: Journey): readonly string[] => cycle?.filtered?.data.feasible ?? [];
+const describeNoNode = ({ name }: Journey): string => `${name} gets no node.`;
+
+export const compareFiltering: StepComparison = (edited, original) => {
+  const { name, cycle } = edited;
+  if (!cycle) return describeMissingCycle(edited);
+  if (cycle.failed?.data.error?.point.endsWith('Filter')) return describePluginFailure(edited);
+  const [feasible, before] = [feasibleNodesOf(edited), feasibleNodesOf(original)];
+  // The scheduler doesn't filter at all if it has already made room for the Pod on a node.
+  if (!cycle.filtered && cycle.selected) return undefined;
+  const refusals = cycle.filtered?.data.refused.filter(({ node }) => before.includes(node)) ?? [];
+  const outlined = refusals.map(({ node, plugin }) => `${node} ${plugin}`);
+  const shortage = describeCpuShortage(edited, refusals);
+  const reasons = refusals.length > 0 ? `${describeNodeRefusals(refusals)}.` : undefined;
+  // A PreFilter plugin can rule out all nodes at once, such as for a missing volume.
+  const early = ofKind(cycle.events, 'nodes.prefiltered');
+  if (feasible.length === 0)
+    return {
+      title: 'No node fits',
+      summary: `No node can run ${name}.`,
+      detail: shortage ?? reasons,
+      verdict: describeNoNode(edited),
+      outlined:
+        outlined.length > 0
+          ? outlined
+          : early.flatMap(({ data }) => before.map((node) => `${node} ${data.plugin}`)),
+    };
+  const [lost, gained] = [except(before, feasible), except(feasible, before)];
+  if (lost.length > 0 && shortage)
+    return { title: `${formatNodes(lost)} too small`, summary: shortage, outlined };
+  if (lost.length > 0)
+    return {
+      title: `${formatNodes(lost)} ruled out`,
+      summary: `${name} can no longer go to ${formatList(lost, 'or')}.`,
+      detail: reasons,
+      outlined,
+    };
+  if (gained.length === 0) return undefined;
+  return {
+    title: `${formatNodes(gained)} allowed, too`,
+    summary: `${name} could also go to ${formatList(gained, 'or')}.`,
+    outlined: gained,
+  };
+};
+
+/** Returns a subject and its verb: "node-2 is" or "2 nodes are". */
+const formatNodes = (nodes: readonly string[]): string =>
+  nodes.length === 1 ? `${nodes[0]} is` : `${nodes.length} nodes are`;
+
+/** Says that the refused nodes have fewer CPUs than the Pod requests, if that's why they were all refused. */
+function describeCpuShortage(
+  { run, name, first }: Journey,
+  refusals: readonly NodeRefusal[],
+): string | undefined {
+  if (
+    !first ||
+    refusals.length === 0 ||
+    !refusals.every(({ reasons }) => reasons.includes('Insufficient cpu'))
+  )
+    return undefined;
+  const nodes = refusals.map(({ node }) => node);
+  const sizes = objectsOf<Node>(run, 'Node')
+    .filter(({ metadata }) => nodes.includes(metadata.name ?? ''))
+    .map(({ status }) => quantityMillis(status.allocatable?.['cpu'] ?? 0));
+  const [requested, largest] = [podRequests(first).milliCpu, Math.max(0, ...sizes)];
+  if (requested <= largest) return undefined;
+  const have = nodes.length === 1 ? 'only has' : 'each have at most';
+  return `${name} requests ${formatCount(requested / 1000, 'CPU')}, and ${formatList(nodes)} ${have} ${largest / 1000}.`;
+}
+
+function describeMissingCycle(edited: Journey): StepDifference | undefined {
+  const { name, node, last, isDeleted } = edited;
+  if (node)
+    return {
+      title: 'The scheduler is skipped',
+      summary: `${name} goes straight to ${node}.`,
+      detail: 'Without your change, the scheduler chooses its node.',
+      lastStep: BIND_STEP,
+    };
+  if (!last || isDeleted) return undefined;
+  const { schedulerName, schedulingGates: [gate] = [] } = last.spec;
+  const otherScheduler =
+    schedulerName === 'default-scheduler' ? undefined : `It asks for the scheduler ${schedulerName}.`;
+  return {
+    title: 'No scheduler takes it',
+    summary: `No scheduler looks for a node for ${name}.`,
+    detail: gate ? `It’s waiting for the gate ${gate.name} to be removed.` : otherScheduler,
+    verdict: describeNoNode(edited),
+  };
+}
+
+function describePluginFailure(edited: Journey): StepDifference | undefined {
+  const failure = edited.cycle?.failed?.data;
+  return (
+    failure && {
+      title: 'Scheduling fails',
+      summary: `The scheduler can’t place ${edited.name}, because ${describeCycleFailure(failure)}.`,
+      verdict: describeNoNode(edited),
+      outlined: ['error'],
+    }
+  );
+}
+
+export const compareScoring: StepComparison = (edited, original) => {
+  const [winner, before] = [edited, original].map(({ cycle }) => cycle?.selected?.data.node);
+  if (!winner) return describePluginFailure(edited);
+  if (winner === before) return undefined;
+  return {
+    title: `${winner} is chosen`,
+    summary: `The scheduler chooses ${winner} instead of ${before}.`,
+    detail: feasibleNodesOf(edited).length === 1 ? 'It’s the only node left.' : undefined,
+    outlined: [winner],
+  };
+};
+
+export const compareBinding: StepComparison = (edited, original) => {
+  const { name, node, cycle, isDeleted } = edited;
+  if (!cycle?.selected || node === original.node || (isDeleted && !node)) return undefined;
+  if (!node)
+    return {
+      title: 'The choice isn’t saved',
+      summary: `The scheduler chooses ${cycle.selected.data.node}, but that choice isn’t written into ${name}.`,
+      detail: quoteError(cycle.failed?.data.message),
+      verdict: describeNoNode(edited),
+      outlined: ['nodeName'],
+    };
+  return {
+    title: `It’s bound to ${node}`,
+    summary: `${name} goes to ${node}.`,
+    detail: `Without your change, its nodeName is ${original.node}.`,
+    outlined: ['nodeName'],
+  };
+};

@@ -1,0 +1,49 @@
+/** Replays a program, and lets its cluster run on, because most programs end before their Pod could crash. */
+import type { ContinueUntil } from '../../../explain/admission/startup/continue-cluster.ts';
+import type { StartupOutcome } from '../../../explain/admission/startup/outcome.ts';
+import { CONTINUE } from '../../../runtime/assets.ts';
+import { BOOK_RUN_TIMEOUT_MS, type CellRuntime, type Program } from '../../../runtime/protocol.ts';
+import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
+import type { ContinuedRun } from '../change/later-steps/journey.ts';
+import { LiveRun } from './live-run.ts';
+import type { RunRequest } from './run.ts';
+
+/** How long a canceled replay may go on. Killing it at once would discard a warmed-up worker. */
+const GRACE_MS = 1_000;
+
+const COLLECT_CLUSTERS = `import { host } from '#engine';
+export const clusters = [];
+const { clusterCreated } = host;
+host.clusterCreated = (cluster, options) => {
+  clusters.push(cluster);
+  clusterCreated(cluster, options);
+};`;
+
+/** Returns the program with a new entry file, which runs the old entry and then continues its last cluster. */
+export function withContinuation({ files, entry }: Program, until: ContinueUntil): Program {
+  const main = `import { clusters } from './one-pod-clusters.ts';
+import './${entry}';
+const { showOutcome } = await ${CHUNK_LOADER}('${CONTINUE}');
+await showOutcome(clusters.at(-1), ${JSON.stringify(until)});`;
+  return {
+    files: { ...files, 'one-pod-clusters.ts': COLLECT_CLUSTERS, 'one-pod-continue.ts': main },
+    entry: 'one-pod-continue.ts',
+  };
+}
+
+/** Runs a program from `withContinuation`. Returns undefined if it fails, or if its trace is too long to load. */
+export async function runContinued(
+  program: Program,
+  sandbox: CellRuntime,
+  signal?: AbortSignal,
+): Promise<ContinuedRun | undefined> {
+  const request: RunRequest = { program, trigger: 'control', title: '', timeoutMs: BOOK_RUN_TIMEOUT_MS };
+  const live = new LiveRun(0, request, sandbox, {}, () => {});
+  signal?.addEventListener('abort', () => setTimeout(() => live.kill(), GRACE_MS));
+  const { status, kept, outputs, events, untraced } = await live.ended;
+  live.kill();
+  const view = outputs.findLast((output) => output.kind === 'view')?.view;
+  if (status !== 'done' || kept > 0 || view?.kind !== 'object') return undefined;
+  const { outcome } = view.value as { outcome?: StartupOutcome };
+  return outcome && { events, untraced, outcome };
+}

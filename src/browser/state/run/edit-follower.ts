@@ -1,0 +1,86 @@
+/** Follows an edit through the later steps, by continuing both the edited and the original program. */
+import type { Run } from '../../../explain/questions/run.ts';
+import { needsNode } from '../../../runtime/needs-node.ts';
+import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
+import { compareJourneys, type EditSummary } from '../change/later-steps/edit-summary.ts';
+import { findCounterpart, findFollowedPod } from '../change/later-steps/followed-pod.ts';
+import { type ContinuedRun, type Journey, readJourney } from '../change/later-steps/journey.ts';
+import { runContinued, withContinuation } from './continued-run.ts';
+
+export interface Edit {
+  /** The number of the step whose program was edited. */
+  readonly step: number;
+  readonly program: Program;
+  readonly original: Program;
+  /** The edited program's run, as the page shows it. */
+  readonly run: Run;
+  /** The Pod or command that the step's picture draws. */
+  readonly subject: string;
+}
+
+export interface FollowedRun {
+  /** The program that produces the journey's run, including the time after the card's program has ended. */
+  readonly program: Program;
+  readonly journey: Journey;
+}
+
+export interface FollowedEdit extends EditSummary {
+  readonly edited: FollowedRun;
+  readonly original: FollowedRun;
+}
+
+/** How long most Pods are watched. Continuing the original for this long first usually saves a replay. */
+const USUAL_MINUTES = 2;
+
+export class EditFollower {
+  readonly #sandbox: CellRuntime;
+  /** Caches the original's runs, by their program as JSON. */
+  readonly #originals = new Map<string, ContinuedRun | undefined>();
+  #queue: Promise<unknown> = Promise.resolve();
+
+  /** @param sandbox a sandbox that the card doesn't use, so that a replay never holds up the card's next run */
+  constructor(sandbox: CellRuntime) {
+    this.#sandbox = sandbox;
+  }
+
+  /** Returns undefined if there's no Pod to follow, or if the replay differs from the edit's run. */
+  follow(edit: Edit, signal?: AbortSignal): Promise<FollowedEdit | undefined> {
+    // Replays take turns, so that they all use the same worker.
+    const followed = this.#queue.then(() => this.#follow(edit, signal));
+    this.#queue = followed.catch(() => {});
+    return followed;
+  }
+
+  async #follow(edit: Edit, signal?: AbortSignal): Promise<FollowedEdit | undefined> {
+    if (needsNode(edit.program.files)) return undefined;
+    const usual = await this.#runOriginal(withContinuation(edit.original, { minutes: USUAL_MINUTES }));
+    const pod = usual && findFollowedPod(edit.run, edit.subject, usual);
+    if (!pod || signal?.aborted) return undefined;
+
+    const program = withContinuation(edit.program, { pod });
+    const run = await runContinued(program, this.#sandbox, signal);
+    if (!run || signal?.aborted || !startsWith(run, edit.run)) return undefined;
+
+    const originalProgram = withContinuation(edit.original, { minutes: run.outcome.minutes });
+    const originalRun = await this.#runOriginal(originalProgram);
+    if (!originalRun) return undefined;
+    const edited = readJourney(run, pod);
+    const original = readJourney(originalRun, findCounterpart(originalRun, pod));
+    return {
+      ...compareJourneys(edited, original, edit.step),
+      edited: { program, journey: edited },
+      original: { program: originalProgram, journey: original },
+    };
+  }
+
+  async #runOriginal(program: Program): Promise<ContinuedRun | undefined> {
+    const key = JSON.stringify(program);
+    const run = this.#originals.get(key) ?? (await runContinued(program, this.#sandbox));
+    this.#originals.set(key, run);
+    return run;
+  }
+}
+
+/** Whether a replay repeats a run. It may not, for example if the program reads the real clock. */
+const startsWith = (replay: Run, { events }: Run): boolean =>
+  events.every((event, index) => JSON.stringify(event) === JSON.stringify(replay.events[index]));

@@ -1,0 +1,48 @@
+/** Remembers this tab's most recent edit that affects later steps, so that those steps can mention and draw it. */
+import type { Program } from '../../../runtime/protocol.ts';
+import type { PictureFocus } from '../change/later-steps/difference.ts';
+
+/** The key in sessionStorage. The inline script of components/EarlierEdit.astro reads it, too. */
+export const REMEMBERED_EDIT_KEY = 'one-pod.edit';
+
+export interface RememberedStep extends PictureFocus {
+  /** The words after "With your change in step 7,". */
+  readonly effect: string;
+}
+
+export interface RememberedEdit {
+  /** The edited step's number, and the address and key of its card. */
+  readonly step: number;
+  readonly url: string;
+  readonly key: string;
+  /** The text that ran. */
+  readonly code: string;
+  /** The card's saved text at the time. It differs from `code` if the reader ran a link without editing it. */
+  readonly savedText: string | undefined;
+  /** The program from `withContinuation`, and the key of the Pod that it follows. */
+  readonly program: Program;
+  readonly pod: string;
+  /** The affected steps, by number. */
+  readonly steps: Readonly<Record<number, RememberedStep>>;
+  /** Whether those steps open on "Edited". */
+  readonly showsEdited: boolean;
+}
+
+export function readRememberedEdit(): RememberedEdit | undefined {
+  try {
+    return JSON.parse(sessionStorage.getItem(REMEMBERED_EDIT_KEY) ?? 'null') ?? undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Replaces the remembered edit. Pass undefined to forget it. */
+export function rememberEdit(edit: RememberedEdit | undefined): void {
+  try {
+    // Remove the old edit first, so that it doesn't stay if there's no room for the new one.
+    sessionStorage.removeItem(REMEMBERED_EDIT_KEY);
+    if (edit) sessionStorage.setItem(REMEMBERED_EDIT_KEY, JSON.stringify(edit));
+  } catch {
+    // Without storage, the later steps only show the original run.
+  }
+}

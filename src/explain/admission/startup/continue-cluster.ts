@@ -1,0 +1,23 @@
+/** Lets a program's cluster run on after the program has ended. This is the entry of continue.js. */
+import { type Cluster, display, type Pod } from '#engine';
+import { judgeStartup, type StartupOutcome, WATCH_MINUTES } from './outcome.ts';
+
+/** How long to continue: until a Pod such as `default/nginx` can be judged, or for a fixed time. */
+export type ContinueUntil = { readonly pod: string } | { readonly minutes: number };
+
+/** Continues a cluster, and displays the outcome for the page to read. */
+export async function showOutcome(cluster: Cluster, until: ContinueUntil): Promise<void> {
+  display({ outcome: await continueCluster(cluster, until) });
+}
+
+export async function continueCluster(cluster: Cluster, until: ContinueUntil): Promise<StartupOutcome> {
+  for (let minutes = 1; ; minutes++) {
+    await cluster.sleep('1m');
+    const pod = 'pod' in until && cluster.pod(until.pod);
+    if (pod) {
+      const outcome = await judgeStartup(cluster, pod as Pod, minutes);
+      if (outcome) return outcome;
+    } else if (minutes >= ('minutes' in until ? until.minutes : WATCH_MINUTES.least))
+      return { failures: [], minutes, late: [], hasSucceeded: false };
+  }
+}

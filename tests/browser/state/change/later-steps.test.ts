@@ -1,0 +1,195 @@
+/** Which later steps an edit affects, what they say, and what their pictures outline. */
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { describe, expect, test } from 'vitest';
+import { createClock } from '../../../../src/browser/pictures/clock/clock.ts';
+import { lastCaptionOf } from '../../../../src/browser/pictures/close-ups/answer.ts';
+import { HEIGHT, WIDE } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { buildFocusedScene } from '../../../../src/browser/pictures/close-ups/focused-scene.ts';
+import { stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
+import { Drawing } from '../../../../src/browser/pictures/close-ups/stage.tsx';
+import { pickUnfolded } from '../../../../src/browser/state/change/later-steps/edit-summary.ts';
+import type { FollowedEdit } from '../../../../src/browser/state/run/edit-follower.ts';
+import { closeUpOf } from '../../../../src/build/book/still-close-up.ts';
+import { followEdit, inWebhook, stepAt, suggestedEditsOf, type TextEdit } from './follow-edit.ts';
+
+const STILL_RUNS = 'nginx still runs on node-1.';
+const CANT_START = 'nginx can’t start on node-1.';
+const LIMITS = "nginx.resources = { limits: { cpu: '1500m', memory: '64Mi' } }";
+const SIDECAR = "spec.containers.push({ name: 'cache', image: 'redis' })";
+const DROP_ALL = "nginx.securityContext = { capabilities: { drop: ['ALL'] } }";
+const PROBE = 'nginx.livenessProbe = { httpGet: { port: 81 } }';
+const NODE_NAME = "spec.nodeName = 'node-3'";
+
+async function follow(step: number, ...edits: readonly TextEdit[]): Promise<FollowedEdit> {
+  const edit = await followEdit(step, ...edits);
+  if (!edit) throw new Error('The edit has no Pod to follow.');
+  return edit;
+}
+
+const rowOf = ({ verdict, later }: FollowedEdit): string[] => [
+  verdict,
+  ...later.map(({ step, lastStep, title }) => `${step}${lastStep > step ? `-${lastStep}` : ''}: ${title}`),
+];
+
+async function drawStep({ later, edited: { journey } }: FollowedEdit, step: number) {
+  const closeUp = await closeUpOf(stepAt(step).name);
+  const scene = buildFocusedScene(
+    closeUp,
+    journey.run,
+    journey.key,
+    later.find((each) => each.step === step) ?? {},
+  );
+  const clock = createClock(stopsOf(closeUp, scene));
+  const html = scene.facts
+    ? renderToString(h(Drawing, { closeUp, scene, clock, width: WIDE, height: HEIGHT }))
+    : '';
+  const outlined = [...html.matchAll(/data-outlines="(.*?)"/g)].map(([, name]) => name);
+  return { html, outlined, caption: scene.stopped ?? lastCaptionOf(closeUp, scene) };
+}
+
+async function expectRow(edit: FollowedEdit, row: readonly string[]): Promise<void> {
+  expect(rowOf(edit)).toEqual(row);
+  for (const { step } of edit.later.filter(({ outlined }) => outlined))
+    expect((await drawStep(edit, step)).outlined, `step ${step}`).not.toEqual([]);
+}
+
+describe('a line in step 7’s webhook lists the steps whose own result differs', () => {
+  test.each([
+    ["metadata.labels.tier = 'gold'", [STILL_RUNS]],
+    [
+      LIMITS,
+      [
+        STILL_RUNS,
+        '8: The limits become requests',
+        '13: node-2 is too small',
+        '21: Linux enforces the limits',
+      ],
+    ],
+    ["nginx.env = [{ name: 'REGION', value: 'eu' }]", [STILL_RUNS, '20: The container gets REGION']],
+    [SIDECAR, [STILL_RUNS, '17: Two containers share the sandbox', '19: A second image is pulled']],
+    [
+      NODE_NAME,
+      ['nginx now runs on node-3.', '13-15: The scheduler is skipped', '18: It gets an address on node-3'],
+    ],
+    ['spec.hostNetwork = true', [STILL_RUNS, '18: It uses the node’s address']],
+    ["nginx.resources = { requests: { cpu: '64' } }", ['nginx gets no node.', '13: No node fits']],
+    ["nginx.image = 'ngnix'", [CANT_START, '19: The pull fails']],
+    ['spec.securityContext = { runAsNonRoot: true }', [CANT_START, '20: The kubelet refuses']],
+    [
+      DROP_ALL,
+      [
+        'nginx keeps crashing on node-1.',
+        '21: It starts without privileges, and exits',
+        '22: nginx keeps crashing',
+      ],
+    ],
+    [PROBE, ['nginx keeps restarting on node-1.', '22: The probe keeps restarting nginx']],
+  ])('%s', async (line, row) => expectRow(await follow(7, inWebhook(line)), row));
+
+  test.each([
+    ["metadata.name = 'web'", ['web runs on node-1.']],
+    ["nginx.name = 'Bad'", ['nginx is rejected.', '8: The Pod is invalid']],
+    [
+      "spec.nodeName = 'node-9'",
+      ['nginx never starts.', '13-15: The scheduler is skipped', '16: There’s no node-9'],
+    ],
+    ["spec.hostname = 'shop'", [STILL_RUNS, '17: It gets another hostname']],
+    [
+      "spec.volumes.push({ name: 'data', persistentVolumeClaim: { claimName: 'none' } })",
+      ['nginx gets no node.', '13: No node fits'],
+    ],
+    ["nginx.command = ['nope']", [CANT_START, '20: It gets another command', '21: The process can’t start']],
+    [
+      "nginx.lifecycle = { postStart: { exec: { command: ['false'] } } }",
+      ['nginx keeps restarting on node-1.', '22: nginx keeps restarting'],
+    ],
+    [
+      'nginx.readinessProbe = { httpGet: { port: 81 } }',
+      ['nginx runs on node-1, but isn’t ready.', '22: The probe fails', '23: It isn’t ready'],
+    ],
+    [
+      'nginx.livenessProbe = { httpGet: { port: 81 }, initialDelaySeconds: 3600 }',
+      ['nginx runs for the 2 minutes that we watched.'],
+    ],
+    [
+      "spec.containers.push({ name: 'log', image: 'ngnix' })",
+      ['The container log can’t start on node-1.', '19: The pull fails'],
+    ],
+  ])('%s', { tags: ['slow'] }, async (line, row) => expectRow(await follow(7, inWebhook(line)), row));
+});
+
+test.each<[number, TextEdit, string[]]>([
+  [
+    14,
+    ["'none'", "'node-2'"],
+    ['nginx now runs on node-2.', '15: It’s bound to node-2', '18: It gets an address on node-2'],
+  ],
+  [
+    1,
+    ['--image nginx', '--image nginx:1.27'],
+    ['Your Pod runs nginx:1.27 on node-1.', '8: It gets another default', '19: Another image is pulled'],
+  ],
+  [4, ['web --image nginx', 'web --image ngnix'], ['web can’t start on node-1.', '19: The pull fails']],
+  [5, ['O=system:masters', 'O=dev'], ['nginx is rejected.', '6: The request isn’t allowed']],
+  [13, ['image: nginx', 'image: ngnix'], [CANT_START, '19: The pull fails']],
+])('an edit on step %i is followed past the end of its program', async (step, edit, row) =>
+  expectRow(await follow(step, edit), row),
+);
+
+test('a later picture only outlines what the edit caused, and has captions that fit the edited run', async () => {
+  const limits = await follow(7, ...suggestedEditsOf(7));
+  expect(limits.later[1]?.summary).toBe('nginx requests 1.5 CPUs, and node-2 only has 1.');
+  expect((await drawStep(limits, 13)).outlined).toEqual(['node-2 NodeResourcesFit']);
+  expect((await drawStep(limits, 8)).caption).toContain('because the API server copied your limits');
+  expect((await drawStep(await follow(7, inWebhook(NODE_NAME)), 14)).caption).toContain(
+    'skips the scheduler',
+  );
+  expect((await drawStep(await follow(7, inWebhook(SIDECAR)), 19)).html).toContain('>redis<');
+  expect((await drawStep(await follow(7, inWebhook(PROBE)), 23)).caption).toMatch(/counts \d restarts/);
+});
+
+test('a slow probe extends the watch, for both the edited and the original run', async () => {
+  const { verdict, edited, original } = await follow(
+    7,
+    inWebhook(`${PROBE}; nginx.livenessProbe.initialDelaySeconds = 200`),
+  );
+  expect(verdict).toBe('nginx keeps restarting on node-1.');
+  expect([edited, original].map(({ journey }) => journey.run.outcome.minutes)).toEqual([4, 4]);
+});
+
+test('a folded row keeps the step where the Pod stops, and the selected step', async () => {
+  const { later } = await follow(7, inWebhook([LIMITS, SIDECAR, DROP_ALL].join(';')));
+  expect(later.map(({ step }) => step)).toEqual([8, 13, 17, 19, 21, 22]);
+  expect(pickUnfolded(later).map(({ step }) => step)).toEqual([8, 13, 17, 22]);
+  expect(pickUnfolded(later, later[4]).map(({ step }) => step)).toEqual([8, 13, 21, 22]);
+});
+
+test('a Pod that stops in the edited step doesn’t count as making no difference', async () => {
+  expect(await follow(9, ...suggestedEditsOf(9))).toMatchObject({
+    verdict: 'nginx is rejected.',
+    later: [],
+    emptyNote: 'It doesn’t get past this step.',
+  });
+});
+
+test.each<[string, number, TextEdit]>([
+  ['creates no Pod', 1, ["'run nginx --image nginx'", "'get pods'"]],
+  ['fails', 14, ['await cluster.until', "throw new Error('Oops');\nawait cluster.until"]],
+  ['reads the real clock', 7, inWebhook('metadata.labels.at = String(performance.now())')],
+])('there’s nothing to follow if the program %s', async (_, step, edit) => {
+  expect(await followEdit(step, edit)).toBeUndefined();
+});
+
+test.each(Array.from({ length: 22 }, (_, index) => index + 1))(
+  'a comment on step %i lists nothing',
+  { tags: ['slow'] },
+  async (step) => {
+    expect(await follow(step, ['import ', '// A comment\nimport '])).toMatchObject({
+      verdict: STILL_RUNS,
+      here: undefined,
+      later: [],
+      emptyNote: 'We saw no difference in the later steps.',
+    });
+  },
+);
