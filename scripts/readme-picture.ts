@@ -1,4 +1,4 @@
-/** Takes the README's picture of step 14 from the built book: `npm run generate:readme-picture`. */
+/** Takes the README's picture of step 7 from the built book: `npm run generate:readme-picture`. */
 import { resolve } from 'node:path';
 import { chromium } from 'playwright';
 import sharp from 'sharp';
@@ -21,16 +21,16 @@ try {
     reducedMotion: 'reduce',
     serviceWorkers: 'block',
   });
-  await page.goto(new URL('3-handoff/score/', site.url).href);
-  const card = page.locator('one-pod-cell[data-file="steps/score.ts"]');
+  await page.goto(new URL('2-gate/mutating-admission/', site.url).href);
+  const card = page.locator('one-pod-cell[data-file="steps/mutating-admission.ts"]');
   await card.getByRole('button', { name: 'Make this change' }).click();
-  await card.locator('.sentence', { hasText: 'instead of node-1' }).waitFor();
+  await page.getByRole('button', { name: 'Step 13' }).click();
   await card.evaluate((element) => element.scrollIntoView());
-  await page.getByText('thanks to your plugin').filter({ visible: true }).first().waitFor();
+  await page.getByRole('link', { name: 'Read step 13' }).waitFor();
   // The package ships the picture, and a palette makes it much smaller.
   await sharp(await page.screenshot())
     .png({ palette: true })
-    .toFile('docs/step-14.png');
+    .toFile('docs/step-7.png');
 } finally {
   await browser.close();
   await site.close();

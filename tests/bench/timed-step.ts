@@ -104,8 +104,8 @@ export class TimedStep {
   }
 
   /** Opens the editor, with the cursor at the end of the line that has these words. */
-  async openEditorAt(words: string): Promise<void> {
-    await openEditor(this.page.locator('one-pod-cell'));
+  async openEditorAt(words: string, card = this.page.locator('one-pod-cell')): Promise<void> {
+    await openEditor(card);
     await this.page.locator('.view-line', { hasText: words }).click();
     await this.page.keyboard.press('End');
     await this.page.waitForTimeout(2 * LOOKING_MS);

@@ -1,7 +1,7 @@
 /** A card's YAML files, the controls that edit them, and the buttons in the text that set those controls. */
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { cell, codeOf, pageOf, retype, rewrite, run, use } from './cell-card.ts';
-import { closeUpOf, scrollToMiddle, setControl } from './close-up-controls.ts';
+import { closeUpOf, scrollToMiddle, setControl, sideOf } from './close-up-controls.ts';
 import { expect, overflow, phone, test, violations } from './fixtures.ts';
 
 const [rollout, runc] = ['steps/rollout.ts', 'steps/runc.ts'];
@@ -40,14 +40,14 @@ test('a reader edits a card that has a YAML file', async ({ page }) => {
     const original = await codeOf(card);
     await rewrite(card, (text) => `// Mine\n${text}`);
     await run(card);
-    await expect(closeUp).toContainText('Showing your changes.');
+    await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
     await expect(whatIf.locator('.told')).toBeHidden();
     await whatIf.getByRole('button', { name: 'Mistype the name' }).click();
     await expect(whatIf.locator('.told')).toBeVisible();
     await expect(closeUp.locator('.close-up-picture')).toContainText('ngnix');
     expect(await codeOf(card)).toBe(`// Mine\n${original}`);
     await scrollToMiddle(card);
-    await expect(closeUp).toContainText('Showing your changes.');
+    await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
   });
 
   await test.step('a mistake leads to its line in its file, also from another tab', async () => {

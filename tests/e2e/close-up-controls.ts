@@ -111,3 +111,7 @@ export async function useMenu(closeUp: Locator, item: string): Promise<void> {
   await closeUp.getByRole('button', { name: 'Picture menu' }).click();
   await closeUp.getByRole('button', { name: item, exact: true }).click();
 }
+
+/** One button of the switch “Edited | Original”. */
+export const sideOf = (within: Page | Locator, name: 'Edited' | 'Original'): Locator =>
+  within.getByRole('button', { name, exact: true });

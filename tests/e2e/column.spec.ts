@@ -2,7 +2,7 @@
 
 import { isSoak } from '../soak.ts';
 import { cell, run } from './cell-card.ts';
-import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
+import { closeUpOf, liveCloseUp, sideOf } from './close-up-controls.ts';
 import { expect, overflow, phone, stepPages, test } from './fixtures.ts';
 import { openContents } from './header.ts';
 import { answerOf, openMap, playerOf, resultOf, runWithNode3, score, scrubberOf } from './run-column.ts';
@@ -39,16 +39,16 @@ test('on a laptop, the picture, the header, the output and the terminal are with
     await expect(header.locator('summary')).toBeFocused();
   });
 
-  await test.step('“Without it” switches the output and the picture together', async () => {
+  await test.step('“Original” switches the output and the picture together', async () => {
     const closeUp = await closeUpOf(page);
     await cell(page, 'steps/score.ts').getByRole('button', { name: 'Make this change' }).click();
     await expect(closeUp.locator('.close-up-caption')).toContainText('node-2 beats');
-    await resultOf(page).getByRole('button', { name: 'Without it' }).click();
+    await sideOf(closeUp, 'Original').click();
     await expect(answerOf(page)).toContainText('node-1');
     await expect(resultOf(page)).toContainText('node-1 has the highest total');
     await expect(closeUp.locator('.close-up-caption')).toContainText('node-1 wins');
     await expect(closeUp).toContainText('Showing the run without your change.');
-    await resultOf(page).getByRole('button', { name: 'With your change' }).click();
+    await sideOf(closeUp, 'Edited').click();
   });
 
   await test.step('a wide terminal shows a FailedScheduling event to its end', async () => {

@@ -56,7 +56,7 @@ test('a changed program runs on from a moment of the run without the change', as
   await rewrite(card, (source) => source.replace("'web'", "'data'"));
   await run(card);
   await openMap(page);
-  for (const side of ['Without it', 'With your change', 'Without it']) {
+  for (const side of ['Original', 'Edited', 'Original']) {
     await button(page, side).click();
     await expect(button(page, side)).toHaveAttribute('aria-pressed', 'true');
   }

@@ -107,7 +107,7 @@ async function expectEditor(page: Page, { name }: BookStep): Promise<void> {
   await page.getByRole('link', { name: 'Edit the code' }).click();
   await expect(editorOf(card)).toBeInViewport();
   await run(card);
-  await expect(closeUp.locator('.close-up-name p')).toHaveText(runNameOf(name));
+  await expect(closeUp).toContainText(runNameOf(name));
   await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
 }
 

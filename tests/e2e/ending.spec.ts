@@ -32,7 +32,7 @@ test('goals and answers stay, travel in a work file, and go with Delete all', as
   await setControl(closeUp, 'favorite', 'node-3', 'mouse');
   await setControl(closeUp, 'yourWeight', 4, 'mouse');
   await expect(goalOf(page)).toContainText('Done:');
-  await closeUp.getByRole('button', { name: 'Reset' }).click();
+  await page.getByRole('button', { name: 'Reset' }).click();
   await expect(goalOf(page)).toContainText('Goal reached earlier:');
   await page.reload();
   await closeUpOf(page);

@@ -86,11 +86,16 @@ async function secondRunIsTheSame(card: Locator): Promise<void> {
   await menuSays(card, 'has passed the test');
   await expect(card).not.toContainText('Comparing with');
   const sentence = await card.locator('.result .sentence').textContent();
-  await expect.poll(announced).toEqual([sentence]);
+  const row = card.page().locator('#picture .step-row:not([data-stale])');
+  await expect(row).toBeVisible();
+  const verdict = await card.page().locator('.close-up-name p').textContent();
+  const results = async (): Promise<string[]> => (await announced()).filter((text) => text !== verdict);
+  await expect.poll(results).toEqual([sentence]);
   const inSandbox = await answerOf(card);
   await runsIn(card, 'WebContainer');
   await expect.poll(() => answerOf(card)).toEqual(inSandbox);
-  await expect.poll(announced).toEqual([sentence, sentence]);
+  await expect.poll(results).toEqual([sentence, sentence]);
+  await expect(row).toBeVisible();
 }
 
 test('step 14: Run moves to the container, but typing and links don’t, and its failure costs nothing', async ({

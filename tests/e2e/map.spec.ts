@@ -72,7 +72,7 @@ test('the map follows a reader’s program', async ({ page }) => {
 
   await test.step('with and without the change: the map, the result, and kubectl switch together', async () => {
     await expect(podsOf(page, 'node-3')).toHaveCount(1);
-    await button(page, 'Without it').click();
+    await button(page, 'Original').click();
     await expect(podsOf(page, 'node-1')).toHaveCount(1);
     await expect(answerOf(page)).toHaveText('Without your change, nginx goes to node-1 instead of node-3.');
     await expect(await kubectl(page, 'get pods -o wide')).toContainText(/Running.*node-1/);

@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { oneThenSoak } from '../soak.ts';
 import { cell, codeOf, editorOf, openEditor, run, runBy, statusOf, use } from './cell-card.ts';
-import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
+import { closeUpOf, liveCloseUp, sideOf } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';
 import { score } from './run-column.ts';
 import { menuOf } from './runtime-menu.ts';
@@ -159,7 +159,7 @@ test('the card has its controls before the picture’s code arrives, so the prog
   await page.evaluate(() => document.fonts.ready);
   const before = await controls.boundingBox();
   release();
-  await expect(await liveCloseUp(page)).toContainText('Showing your changes.');
+  await expect(sideOf(await liveCloseUp(page), 'Edited')).toHaveAttribute('aria-pressed', 'true');
   await expect(favorite).toHaveAttribute('aria-valuetext', 'node-3');
   expect((await controls.boundingBox())?.height).toBe(before?.height);
 });
@@ -179,10 +179,10 @@ for (const [path, details] of oneThenSoak(['2-gate/mutating-admission/', score])
       const closeUp = await closeUpOf(page);
       const card = page.locator('one-pod-cell').first();
       await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).tap());
-      await expect(card.getByRole('button', { name: 'Without it' })).toBeAttached();
+      await expect(card.locator('.step-row')).toBeAttached();
       await expect.poll(() => isUncovered(card.locator('.line.own:visible').first())).toBe(true);
       await expect(closeUp).toBeInViewport({ ratio: 0.99 });
-      await expect(closeUp).toContainText('Showing your changes.');
+      await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
 
       await test.step('“Ran with your change” and “in the sandbox” share a line', async () => {
         await run(card);

@@ -7,6 +7,7 @@ import {
   scrollToMiddle,
   setControl,
   showControls,
+  sideOf,
 } from './close-up-controls.ts';
 import { expect, holdBack, test, violations } from './fixtures.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
@@ -42,7 +43,7 @@ test('a control in the text changes a copy, and “Edit the code” only brings 
   await expect(editorOf(card).locator(':focus')).toBeAttached();
   await expect.poll(() => codeOf(card)).toContain('disk: ssd');
   expect(await codeOf(card)).not.toContain('cordon node-1');
-  await expect(closeUp).toContainText('Showing your changes.');
+  await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
 
   await test.step('the ending has the book’s run until a control is used', async () => {
     await scrollToMiddle(page.locator('.step-ending'));
@@ -109,13 +110,13 @@ test('choosing a task leaves the code alone, a goal names what’s in its way, a
 }) => {
   await page.goto(pageOf(FILTER));
   const [card, closeUp, tasks] = [cell(page, FILTER), await closeUpOf(page), page.locator('.tasks')];
-  const [original, stage] = [await codeOf(card), closeUp.locator('.close-up-stage')];
-  const place = await stage.boundingBox();
+  const [original, controls] = [await codeOf(card), closeUp.locator('.close-up-controls')];
+  const place = await controls.boundingBox();
   await expect(goalOf(page)).toHaveCount(0);
   await card.getByRole('button', { name: 'Make this change' }).click();
   await expect(tasks).toContainText('Warm-up, done');
-  await expect(closeUp).toContainText('Showing your changes.');
-  expect(await stage.boundingBox()).toEqual(place);
+  await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
+  expect(await controls.boundingBox()).toEqual(place);
   const changed = await codeOf(card);
   await tasks.getByRole('button', { name: 'Next: Goal 1' }).click();
   await expect(card.getByText('Change something:')).toBeHidden();
@@ -128,7 +129,7 @@ test('choosing a task leaves the code alone, a goal names what’s in its way, a
     ['Undo reset', changed],
     ['Reset', original],
   ] as const) {
-    await tasks.getByRole('button', { name: button, exact: true }).click();
+    await card.getByRole('button', { name: button, exact: true }).click();
     await expect.poll(() => codeOf(card)).toBe(text);
   }
   await setControl(closeUp, 'isCordoned', true, 'mouse');

@@ -3,7 +3,7 @@ import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { oneThenSoak } from '../soak.ts';
 import { cell, rewrite, run, solve } from './cell-card.ts';
-import { liveCloseUp, setControl } from './close-up-controls.ts';
+import { liveCloseUp, setControl, sideOf } from './close-up-controls.ts';
 import { desktop, expect, phone, stepPages, test } from './fixtures.ts';
 import { answerOf, resultOf, runWithNode3, score, wantNode3 } from './run-column.ts';
 
@@ -65,7 +65,7 @@ for (const [[name, size], details] of oneThenSoak(sizes))
 
     await test.step('it doesn’t pull the page back once the reader has scrolled away', async () => {
       await page.setViewportSize(desktop);
-      const without = card.getByRole('button', { name: 'Without it' });
+      const without = card.getByRole('button', { name: 'Original' });
       await without.click();
       const heading = page.getByRole('heading', { level: 1 });
       await heading.scrollIntoViewIfNeeded();
@@ -82,7 +82,7 @@ for (const [[name, size], details] of oneThenSoak(sizes, 1))
     await page.goto(score);
     await solve(cell(page, 'handoff/gather.ts'));
     await expect(answerOf(page)).toHaveText('Solved: all four Pods go to node-1.');
-    await expect(resultOf(page).getByRole('button', { name: 'Without it' })).toBeVisible();
+    await expect(resultOf(page).getByRole('button', { name: 'Original' })).toBeVisible();
     // The exercise is done, so the next one is a click away.
     const next = page.locator('#gather').getByRole('link', { name: /^Next exercise: / });
     const place = (await next.getAttribute('href')) ?? '';
@@ -140,7 +140,7 @@ test('on a step, the answer and the changed lines are in view while typing, and 
   );
   await expect(answerOf(page)).toContainText('The handler wasn’t done');
   await run(card);
-  const without = card.getByRole('button', { name: 'Without it' });
+  const without = sideOf(page, 'Original');
   await expect(without).toBeVisible();
   await expect(answerOf(page)).toContainText('The handler wasn’t done');
   await without.click();

@@ -1,11 +1,9 @@
-/** The README's counts are those of the book, and its plugin does what it says. */
+/** The README's counts are those of the book, and its example does what it says. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { readCardText } from '../../../src/build/book/card-files.ts';
 import { smallFiles } from '../../../src/build/book/small.ts';
 import { bookSteps } from '../../../src/build/book/steps.ts';
-import { withFile } from '../../../src/runtime/card-text.ts';
-import { runText } from '../../content/run-cell.ts';
+import { followEdit, inWebhook } from '../../browser/state/change/follow-edit.ts';
 
 const readme = readFileSync('README.md', 'utf8');
 const countsOf = (pattern: RegExp): number[] =>
@@ -26,8 +24,8 @@ test('the lines of the compact control plane', () => {
   expect(readme).toContain(`about ${(Math.round(lines / 100) * 100).toLocaleString('en')} lines`);
 });
 
-test('the plugin sends nginx to node-2', async () => {
-  const [, plugin = ''] = /```ts(.*?)```/s.exec(readme) ?? [];
-  const { shown } = await runText(withFile(readCardText('steps/score.ts'), 'plugin.ts', plugin));
-  expect(shown.join()).toContain('node-2 has the highest total');
+test('the example affects steps 8, 13 and 21', async () => {
+  const [, lines = ''] = /```ts(.*?)```/s.exec(readme) ?? [];
+  const edit = await followEdit(7, inWebhook(lines));
+  expect(edit?.later.map(({ step }) => step)).toEqual([8, 13, 21]);
 });

@@ -29,7 +29,9 @@ export function describeEditResult(
   const failed = failure && !isFailureShown ? describePodFailure(failure, shorten) : [];
   if (facts === undefined) {
     const sentence = failed.length === 0 && stopped ? [clipMessage(shorten(stopped))] : failed;
-    return sentence.length > 0 ? { sentence, without: [bookCaption] } : undefined;
+    return sentence.length > 0
+      ? { sentence, without: [bookCaption], captions: [bookCaption, ...(failed.length > 0 ? [] : sentence)] }
+      : undefined;
   }
   // If any stop of the book's scene has this caption, it's no news: the run has at most ended sooner.
   const isInBookScene = stopsOf(closeUp, book).some((stop) =>
@@ -40,6 +42,7 @@ export function describeEditResult(
   return {
     sentence: [shorten(caption), ...(added ? [' ', ...added] : [])],
     without: [bookCaption],
+    captions: [shorten(caption), bookCaption],
     isOpen: !failure && !closeUp.showsCommandFailures,
   };
 }

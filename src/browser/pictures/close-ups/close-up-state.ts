@@ -116,6 +116,9 @@ export class CloseUpState {
       : undefined,
   );
 
+  /** Whether the reader has switched from their edited run to the original. */
+  readonly showsOriginal: ReadonlySignal<boolean> = computed(() => this.#baselineRun.value !== undefined);
+
   /**
    * A key that decides when the scene is rebuilt. It changes with each run and command. Passing time only
    * changes it after a command has modified the cluster.

@@ -8,6 +8,8 @@ import type { StageProps } from './stage.tsx';
 export interface FrameProps extends StageProps {
   /** The top row. Defaults to `EmbedTop`. */
   readonly top?: ComponentChildren;
+  /** Content that replaces everything below the top row, such as a later step's picture. */
+  readonly body?: ComponentChildren;
   /** The settings that the lesson's text has introduced so far. Only set on a step's page. */
   readonly usedSettings?: readonly Settings[] | undefined;
   readonly original: string;

@@ -10,6 +10,7 @@ import type { CloseUpState } from './close-up-state.ts';
 import { Frame } from './frame.tsx';
 import type { FrameActions } from './frame-props.ts';
 import { createPlayback, type Playback } from './playback.ts';
+import type { Scene } from './scene.ts';
 import type { Settings } from './settings.ts';
 import { renderOverStaticHtml } from './take-over.ts';
 
@@ -20,13 +21,17 @@ export interface LiveCloseUp {
   readonly usedSettings?: ReadonlySignal<readonly Settings[]>;
   /** The top row of a step's close-up. */
   top?(actions: FrameActions): ComponentChildren;
+  /** Returns content that replaces everything below the top row, or undefined for the usual picture. */
+  body?(): ComponentChildren;
+  /** A scene to play instead of the state's, which comes from another step's program. */
+  readonly borrowedScene?: ReadonlySignal<Scene | undefined>;
 }
 
 export function mountLiveCloseUp(figure: HTMLElement, live: LiveCloseUp): Playback {
   const { closeUp } = live.state.peek();
   const playback = createPlayback(
     closeUp,
-    computed(() => live.state.value.scene.value),
+    computed(() => live.borrowedScene?.value ?? live.state.value.scene.value),
   );
   const { clock } = playback;
   const hasFocus = signal(figure.matches(':focus-within'));
@@ -39,11 +44,12 @@ export function mountLiveCloseUp(figure: HTMLElement, live: LiveCloseUp): Playba
         scene={playback.scene.value}
         clock={clock}
         top={live.top?.(actions)}
+        body={live.body?.()}
         usedSettings={live.usedSettings?.value}
         original={state.original}
         program={state.controlsText.value}
         label={state.label.value}
-        isElsewhere={state.label.value?.isElsewhere}
+        isElsewhere={live.borrowedScene?.value !== undefined || state.label.value?.isElsewhere}
         stop={state.isFillingIn.value ? () => state.stop() : undefined}
         isPending={state.isPending.value}
         isReplaying={!playback.hasEnded.value}

@@ -1,5 +1,7 @@
 /** The top row of a step's close-up. It names the run that the picture shows, and leads to the controls and the code. */
+
 import type { ComponentChildren } from 'preact';
+import { SideSwitch, type SideSwitchProps } from '../../base/dom/side-switch.tsx';
 import type { RunLabel } from './close-up-state.ts';
 import { Menu, type MenuItem, SubjectPicker, ToolButton } from './menu.tsx';
 import type { Scene } from './scene.ts';
@@ -7,6 +9,10 @@ import type { Scene } from './scene.ts';
 export interface RunName extends RunLabel {
   /** Which of the lesson's predefined runs this is. Undefined if the reader has changed the program. */
   readonly of?: 'book' | 'what-if' | undefined;
+  /** Whether the text is about an older run, because the current one is still being checked. */
+  readonly isStale?: boolean;
+  /** The switch "Edited | Original", if there's an edit to compare. */
+  readonly sides?: SideSwitchProps | undefined;
 }
 
 interface Props {
@@ -34,8 +40,11 @@ export const StepTop = ({
     <div class="close-up-top">
       <div class="close-up-name" data-run={name.of} data-pagefind-ignore>
         {/* A screen reader hears when an experiment starts and ends. The card announces the results of edits. */}
-        <p aria-live={name.of ? 'polite' : 'off'}>{name.text}</p>
+        <p aria-live={name.of ? 'polite' : 'off'} data-stale={name.isStale || undefined}>
+          {name.text}
+        </p>
         {name.action && <ToolButton {...name.action} />}
+        {name.sides && <SideSwitch {...name.sides} />}
       </div>
       {/* CSS picks the label, so that it's right before the picture's code has loaded. */}
       <button type="button" class="show-controls" data-pagefind-ignore onClick={toggleControls}>

@@ -3,9 +3,9 @@ import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { useAnnouncement } from '../../base/dom/announce.ts';
 import { narrow } from '../../base/dom/narrow.ts';
+import { SideSwitch } from '../../base/dom/side-switch.tsx';
 import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
 import { Output } from '../../pictures/output/output.tsx';
-import type { ComparisonSide } from '../../state/run/page-store.ts';
 import type { Cell } from './cell.ts';
 import { editedResult } from './explain.ts';
 import type { CardResultData } from './runs.ts';
@@ -20,11 +20,6 @@ import {
 } from './source.ts';
 import { useLazyModule } from './use-lazy-module.ts';
 
-const sides: readonly (readonly [ComparisonSide, string])[] = [
-  ['yours', 'With your change'],
-  ['without', 'Without it'],
-];
-
 const loadPicture = async () => (await import('./result-picture.tsx')).loadResultPicture();
 const loadLog = () => import('../../pictures/output/store-log.tsx');
 
@@ -37,9 +32,12 @@ export function ResultView({
 }): VNode {
   const { store } = cell;
   const element = useRef<HTMLElement>(null);
-  const originalRun =
-    result.run === store.run.value?.id && result.comparison?.without ? store.without.value : undefined;
+  const isCompared = result.comparison?.without !== undefined || store.side.value === 'without';
+  const originalRun = result.run === store.run.value?.id && isCompared ? store.without.value : undefined;
   const showsOriginal = originalRun !== undefined && store.side.value === 'without';
+  // A step's picture has the switch and the caption, unless a call or the map covers it.
+  const hasFrame = isStepProgram(cell.source) && !cell.playback.showsCall.value && !store.isMapOpen.value;
+  const hasSwitch = originalRun !== undefined && !hasFrame;
   const outputs = showsOriginal ? originalRun.outputs : result.outputs;
   const answer = cell.playback.answer.value?.run === result.run ? cell.playback.answer.value : undefined;
   const sentence =
@@ -89,7 +87,8 @@ export function ResultView({
   // Scroll again when the comparison, picture or checks arrive and enlarge the result, unless the reader has
   // scrolled away.
   useEffect(() => {
-    const isGrown = originalRun || (result.wasAskedFor && (picture || checks.length > 0));
+    const isGrown =
+      (originalRun && result.comparison?.without) || (result.wasAskedFor && (picture || checks.length > 0));
     if (isGrown && element.current && isOnScreen(element.current)) bringIntoView(element.current, cell);
   }, [originalRun, picture, checks.length > 0]);
 
@@ -132,7 +131,16 @@ export function ResultView({
           `From your last visit.${cell.source.driver ? '' : ' Run it again to see it in the picture.'}`}
       </p>
       <p class="sentence">
-        {sentence.map((part) => (typeof part === 'string' ? part : <mark key={part.mark}>{part.mark}</mark>))}
+        {sentence.map((part) => {
+          if (typeof part !== 'string') return <mark key={part.mark}>{part.mark}</mark>;
+          return hasFrame && answer?.captions?.includes(part) ? (
+            <span key={part} class="visually-hidden">
+              {part}
+            </span>
+          ) : (
+            part
+          );
+        })}
         {/* For screen readers only, because the picture's caption already shows this text. */}
         {ending && <span class="visually-hidden">{ending}</span>}
       </p>
@@ -146,19 +154,11 @@ export function ResultView({
           ))}
         </ul>
       )}
-      {originalRun && (
-        <fieldset class="sides" aria-label="Which run">
-          {sides.map(([side, words]) => (
-            <button
-              key={side}
-              type="button"
-              aria-pressed={store.side.value === side}
-              onClick={() => (store.side.value = side)}
-            >
-              {words}
-            </button>
-          ))}
-        </fieldset>
+      {hasSwitch && (
+        <SideSwitch
+          showsEdited={!showsOriginal}
+          choose={(isEdited) => (store.side.value = isEdited ? 'yours' : 'without')}
+        />
       )}
       {!showsOriginal &&
         result.problems?.map(({ file, line, column, message }) => (

@@ -92,6 +92,7 @@ export class Runs {
   #lastRun: AbortController | undefined;
   #currentRun: Promise<void> | undefined;
   #rerun: Promise<unknown> | undefined;
+  #wasUsedByReader = false;
   #latestStartId = 0;
   #lastRunMs = Number.POSITIVE_INFINITY;
   #debounceTimer: ReturnType<typeof setTimeout> | undefined;
@@ -107,9 +108,15 @@ export class Runs {
     return this.#lastRun !== undefined;
   }
 
+  /** Whether the reader has edited the card or pressed Run on this visit. Opening saved work doesn't count. */
+  get wasUsedByReader(): boolean {
+    return this.#wasUsedByReader;
+  }
+
   async start(options: RunOptions): Promise<void> {
     this.cancelRerun();
     const { trigger = 'button', timeoutMs = this.extendedTimeoutMs } = options;
+    this.#wasUsedByReader ||= trigger === 'button';
     const startId = ++this.#latestStartId;
     const patienceMs = this.#extensions.get('patienceMs');
     if (trigger === 'typing' && patienceMs) {
@@ -130,6 +137,7 @@ export class Runs {
   }
 
   rerunAfterPause(): void {
+    this.#wasUsedByReader = true;
     this.cancelRerun();
     if (this.#draft.origin.peek().waitsForRun) return;
     const pauseMs =

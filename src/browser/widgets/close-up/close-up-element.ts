@@ -45,7 +45,8 @@ export class CloseUpElement extends HTMLElement {
   }
 
   async #start(): Promise<void> {
-    await waitUntilReading();
+    // A notice about an earlier edit has to be checked at once, and its run may have to be drawn.
+    if (!document.querySelector('#earlier-edit:not([hidden])')) await waitUntilReading();
     const { connectCloseUp } = await import('./connect-close-up.tsx');
     this.#runs = await connectCloseUp(this, await this.#cell());
     this.dataset['ready'] = '';

@@ -36,6 +36,10 @@ export function pinPicture(place: HTMLElement, card: HTMLElement, store: PageSto
   const noteEdit = (): void => void (card.querySelector(':is(.code, .editor) :focus') && makeRoom());
   for (const type of ['click', 'input']) card.addEventListener(type, noteEdit);
   noteEdit();
+  // Selecting a later step in the card's list asks for its picture.
+  card.addEventListener('click', ({ target }) => {
+    if ((target as Element).closest('.step-row [aria-pressed]')) size.value = 'pinned';
+  });
   phone.addEventListener('change', stopEditing);
   new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting || stopEditing(), {
     rootMargin: '-25% 0px',

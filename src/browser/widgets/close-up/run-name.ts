@@ -1,16 +1,19 @@
-/** Builds the label above a step's picture, such as "Showing your changes.", and its Reset or Undo button. */
+/** Builds the label above a step's picture, such as "Your nginx", and its button or switch. */
 import { bookRunName, whatIfName } from '../../base/words/run-names.ts';
+import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import type { RunName } from '../../pictures/close-ups/step-top.tsx';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../cell/cell.ts';
-import { resetActionOf } from '../cell/reset.ts';
 import { changedLines, tabsOf } from '../cell/source.ts';
 import type { StepRuns } from './step-runs.ts';
 
-export function nameOfRun({ part, copy, card }: StepRuns, cell: Cell): RunName {
+export function nameOfRun({ part, copy, card, offeredEdit }: StepRuns, cell: Cell): RunName {
   const book = bookRunName(card.closeUp);
-  if (!copy.value)
-    return card.label.value ?? nameOfCardsRun(cell, book, card.program.value, card.hasRun.value);
+  if (offeredEdit.value) return offeredEdit.value.name.value;
+  if (!copy.value) {
+    const name = card.label.value ?? nameOfCardsRun(cell, book, card.program.value, card.hasRun.value);
+    return { ...name, sides: buildSideSwitch(cell, card) };
+  }
   const { state, button, dropped } = copy.value;
   const changed =
     state.label.value ??
@@ -29,16 +32,26 @@ export function nameOfRun({ part, copy, card }: StepRuns, cell: Cell): RunName {
 function nameOfCardsRun(cell: Cell, book: string, drawn: string, hasRun: boolean): RunName {
   const { original } = cell.source;
   const origin = cell.origin.value;
-  const action = isForeign(origin) ? undefined : resetActionOf(cell);
   if (drawn !== original && origin.waitsForRun)
     return { text: 'Showing an earlier run. Press Run to see the card’s.' };
-  if (drawn !== original)
-    return { text: isForeign(origin) ? 'Showing the code in the card.' : 'Showing your changes.', action };
+  if (drawn !== original) return { text: isForeign(origin) ? 'Showing the code in the card.' : '' };
   if (cell.text.value !== original && origin.waitsForRun)
     return { text: `${book}. Press Run to see the card’s program.` };
   if (hasRun && cell.runs.seed.value !== undefined)
-    return { text: `${book}, with seed ${cell.runs.seed.value}`, action };
-  return { text: book, of: 'book', action };
+    return { text: `${book}, with seed ${cell.runs.seed.value}` };
+  return { text: book, of: 'book' };
+}
+
+function buildSideSwitch({ store, source, origin }: Cell, card: CloseUpState): RunName['sides'] {
+  const showsEdited = !card.showsOriginal.value;
+  if (showsEdited && (card.program.value === card.original || origin.value.waitsForRun)) return undefined;
+  const showOriginal = async (): Promise<void> => {
+    // The store can only compare its current run, which may be another card's.
+    const { key, original } = store.run.peek()?.cell ?? {};
+    if (key !== source.key || !original) await card.run();
+    if (await store.compare()) store.side.value = 'without';
+  };
+  return { showsEdited, choose: (isEdited) => (isEdited ? (store.side.value = 'yours') : showOriginal()) };
 }
 
 /**

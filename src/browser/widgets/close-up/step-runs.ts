@@ -3,9 +3,10 @@
  * ending. Their scenes are prebuilt, so scrolling never starts a program. Only the card's program is saved.
  * In other sections, the controls edit a temporary copy.
  */
+
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { needsNode } from '../../../runtime/needs-node.ts';
-import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
+import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import { CloseUpState, hasChangedCluster } from '../../pictures/close-ups/close-up-state.ts';
@@ -17,6 +18,7 @@ import {
   withSettings,
 } from '../../pictures/close-ups/settings.ts';
 import * as shownRun from '../../pictures/close-ups/shown-run.ts';
+import type { RunName } from '../../pictures/close-ups/step-top.tsx';
 import type { ClusterSource } from '../../state/run/page-store.ts';
 import type { PageRun, RunRequest } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
@@ -24,6 +26,8 @@ import { buildCardProgram } from '../cell/source.ts';
 import { buildBookRunRequest } from './book-request.ts';
 import { createStepProgram } from './programs.ts';
 import { warmProgram } from './warm-program.ts';
+
+const CONTINUED_TITLE = 'the program in the picture';
 
 export interface WhatIf {
   readonly button: string;
@@ -42,6 +46,25 @@ interface ProgramCopy {
   readonly dropped: Signal<Settings | undefined>;
 }
 
+/** A later step's picture of the card's run. */
+export interface LaterPicture {
+  readonly step: number;
+  readonly closeUp: CloseUp;
+  readonly scene: Scene;
+  /** The program that produced the scene. It runs for longer than the card's. */
+  readonly program: Program;
+  /** What the edit changes in that step. Undefined for the original run. */
+  readonly caption: string | undefined;
+}
+
+/** An edit on an earlier step that affects this step. */
+interface EarlierEdit {
+  readonly program: Program;
+  readonly name: ReadonlySignal<RunName>;
+  /** This step's scene of the edited run, while "Edited" is selected. */
+  readonly scene: ReadonlySignal<Scene | undefined>;
+}
+
 export class StepRuns implements ClusterSource {
   readonly card: CloseUpState;
   readonly #cell: Cell;
@@ -55,6 +78,15 @@ export class StepRuns implements ClusterSource {
   readonly copy: ReadonlySignal<ProgramCopy | undefined> = computed(() => this.#copies.get(this.part.value));
   /** What the picture draws. */
   readonly state: ReadonlySignal<CloseUpState> = computed(() => this.copy.value?.state ?? this.card);
+  /** The later step's picture that covers this step's own, while the reader is at the card. */
+  readonly laterPicture: Signal<LaterPicture | undefined> = signal(undefined);
+  readonly earlierEdit: Signal<EarlierEdit | undefined> = signal(undefined);
+  /** `earlierEdit`, in the sections that would otherwise show the book's run. */
+  readonly offeredEdit: ReadonlySignal<EarlierEdit | undefined> = computed(() => {
+    const { state, button } = this.copy.value ?? {};
+    const showsBookRun = state && !button && state.program.value === state.original && !state.label.value;
+    return showsBookRun && !this.isProjected.value ? this.earlierEdit.value : undefined;
+  });
 
   /** @param scene the prebuilt scene of the unedited program */
   constructor(closeUp: CloseUp, cell: Cell, scene: Scene, whatIfs: readonly BuiltWhatIf[]) {
@@ -101,6 +133,12 @@ export class StepRuns implements ClusterSource {
     this.#shown.value = shownRun.reduce(this.#shown.peek(), action);
   }
 
+  /** Undoes what the controls have changed in the current section's copy of the program. */
+  resetCopy(): void {
+    const state = this.copy.peek()?.state;
+    if (state && state.program.peek() !== state.original) void state.reset();
+  }
+
   /** Applies a control's new settings to the current section's program. */
   set(settings: Settings): Promise<void> {
     return batch(() => {
@@ -126,6 +164,8 @@ export class StepRuns implements ClusterSource {
    * Returns the request that creates a cluster for the terminal and the map, matching the run in the picture.
    */
   firstRun(): RunRequest {
+    const program = this.#continuedProgram;
+    if (program) return { program, trigger: 'page', title: CONTINUED_TITLE, timeoutMs: BOOK_RUN_TIMEOUT_MS };
     const [{ source, origin }, code] = [this.#cell, this.state.peek().program.peek()];
     if (origin.peek().kind === 'submission' || needsNode(buildCardProgram(source, code).files))
       return buildBookRunRequest(source, source.original, '#ending');
@@ -134,11 +174,19 @@ export class StepRuns implements ClusterSource {
 
   isOutdated(run: PageRun): boolean {
     const isChanged = hasChangedCluster(run) || run.stretches.length > 0;
+    if (!isChanged && run.title === CONTINUED_TITLE) return run.program !== this.#continuedProgram;
+    if (!isChanged && this.offeredEdit.peek()?.scene.peek()) return true;
     const cluster = { part: this.#partOf(run), isChanged, isReaders: run.trigger !== 'page' };
     return (
       this.#cell.origin.peek().kind !== 'submission' &&
       !shownRun.shouldKeepCluster(this.#shown.peek(), cluster)
     );
+  }
+
+  /** The program behind the picture, if it shows an edit from one step in the drawing of another. */
+  get #continuedProgram(): Program | undefined {
+    const edit = this.offeredEdit.peek();
+    return edit?.scene.peek() ? edit.program : this.laterPicture.peek()?.program;
   }
 
   #partOf({ cell }: Partial<PageRun> = {}): shownRun.PagePart | undefined {

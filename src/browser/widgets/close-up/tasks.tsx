@@ -1,5 +1,5 @@
 /** Shows one task at a time at the top of a step's card. Choosing one never changes the code. On a phone, the picture's controls are there too. */
-import { computed, effect, signal, useSignal } from '@preact/signals';
+import { computed, effect, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { narrow } from '../../base/dom/narrow.ts';
@@ -12,7 +12,6 @@ import { noteWarmUp } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import type { Cell } from '../cell/cell.ts';
-import { undo } from '../cell/reset.ts';
 import { hasSuggestedChange } from '../cell/source.ts';
 import { watchForBlockedGoal } from './blocked-goal.ts';
 import { saveGoals } from './save-goals.ts';
@@ -21,7 +20,7 @@ import { TaskBar } from './task-bar.tsx';
 
 /** The goal index that stands for the warm-up task. */
 const WARM_UP = -1;
-const IN_THE_WAY = 'One of your changes may be in this goal’s way.';
+const IN_THE_WAY = 'One of your changes may be in this goal’s way. You can reset the program below.';
 
 /** Renders the tasks into the card element `host`. `name` is the step's ID, such as `score`. */
 export function showTasks(
@@ -86,7 +85,13 @@ export function showTasks(
           />
         )}
         {index !== WARM_UP && (
-          <BlockedGoalNotice key={index} cell={cell} isInTheWay={blocked.value === index} />
+          <div role="status">
+            {blocked.value === index && (
+              <div class="notice">
+                <p>{IN_THE_WAY}</p>
+              </div>
+            )}
+          </div>
         )}
       </>
     );
@@ -106,35 +111,4 @@ export function showTasks(
     />
   );
   renderOverStaticHtml(<CardControls />, host.querySelector('.card-controls') as HTMLElement);
-}
-
-/**
- * Warns that the reader's edits may block the goal, and offers Reset. The button then offers Undo until the
- * next edit.
- */
-function BlockedGoalNotice({
-  cell,
-  isInTheWay,
-}: {
-  readonly cell: Cell;
-  readonly isInTheWay: boolean;
-}): VNode {
-  const hasPressed = useSignal(false);
-  const canUndo = hasPressed.value && cell.draft.undoable === 'reset';
-  const press = (): void => {
-    hasPressed.value = true;
-    void (canUndo ? undo(cell) : cell.write(cell.source.original, 'reset'));
-  };
-  return (
-    <div role="status">
-      {(canUndo || isInTheWay) && (
-        <div class="notice">
-          <p>{canUndo ? 'The card has the book’s program again.' : IN_THE_WAY}</p>
-          <button type="button" onClick={press}>
-            {canUndo ? 'Undo reset' : 'Reset'}
-          </button>
-        </div>
-      )}
-    </div>
-  );
 }

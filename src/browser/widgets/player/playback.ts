@@ -35,7 +35,7 @@ export class PlayerPlayback {
   readonly #clockMoment = signal<Moment | undefined>(undefined);
   /** The time that this class last set on the clock, used to detect when the reader moves it. */
   #setTime: number | undefined;
-  /** Identifies the displayed run: its ID, or the run object for the "Without it" side of a comparison. */
+  /** Identifies the displayed run: its ID, or the run object for the "Original" side of a comparison. */
   #identity: unknown;
   /**
    * The command history when the current film began, so that later commands of the same shell loop don't
@@ -141,7 +141,7 @@ export class PlayerPlayback {
   }
 
   /**
-   * Switches between the "With your change" and "Without it" runs, running the original program first if
+   * Switches between the "Edited" and "Original" runs, running the original program first if
    * needed.
    */
   async showSide(side: ComparisonSide): Promise<void> {

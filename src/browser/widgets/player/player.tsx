@@ -2,9 +2,11 @@
  * The run player: an animated picture of the cluster, with a timeline, a switch between compared runs, and
  * event details.
  */
+
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren, ComponentType } from 'preact';
 import { useEffect, useErrorBoundary } from 'preact/hooks';
+import { SideSwitch } from '../../base/dom/side-switch.tsx';
 import { ClockBar } from '../../pictures/clock/clock-bar.tsx';
 import { EventDetails } from './event-details.tsx';
 import { EventList } from './event-list.tsx';
@@ -84,27 +86,14 @@ function Caption({ playback: { store, caption } }: Props): ComponentChildren {
   );
 }
 
-const sides = [
-  ['yours', 'With your change'],
-  ['without', 'Without it'],
-] as const;
-
 function Sides({ playback }: Props): ComponentChildren {
   const { run, side } = playback.store;
   if (!run.value?.cell?.original) return null;
   return (
-    <fieldset class="player-sides" aria-label="Which run">
-      {sides.map(([each, label]) => (
-        <button
-          key={each}
-          type="button"
-          aria-pressed={side.value === each}
-          onClick={() => void playback.showSide(each)}
-        >
-          {label}
-        </button>
-      ))}
-    </fieldset>
+    <SideSwitch
+      showsEdited={side.value === 'yours'}
+      choose={(isEdited) => void playback.showSide(isEdited ? 'yours' : 'without')}
+    />
   );
 }
 

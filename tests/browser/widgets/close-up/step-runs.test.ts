@@ -81,7 +81,7 @@ test('every run has a name, and a copy’s Reset can be undone', async () => {
   }
   scrollTo(runs, '#ending');
   await runs.set({ disk: 'hdd' });
-  expect(name().text).toBe('Showing your changes.');
+  expect(name().sides?.showsEdited).toBe(true);
   scrollTo(runs, '#ending');
   expect(name().text).toBe('Your nginx, without your changes in the card');
 });

@@ -1,0 +1,85 @@
+/** Connects the notice about an edit on an earlier step, and draws that edit's run if the reader asks for it. */
+import { computed, effect, signal, untracked } from '@preact/signals';
+import { buildFocusedScene } from '../../../pictures/close-ups/focused-scene.ts';
+import type { Scene } from '../../../pictures/close-ups/scene.ts';
+import { runContinued } from '../../../state/run/continued-run.ts';
+import { type RememberedEdit, readRememberedEdit, rememberEdit } from '../../../state/run/remembered-edit.ts';
+import { pageWork } from '../../../state/saved-work/page-work.ts';
+import { savedTextOf } from '../../../state/saved-work/revision.ts';
+import type { Cell } from '../../cell/cell.ts';
+import type { StepRuns } from '../step-runs.ts';
+
+export async function connectEarlierEdit(
+  notice: HTMLElement,
+  runs: StepRuns,
+  { step, store }: Cell,
+): Promise<void> {
+  const edit = readRememberedEdit();
+  const focus = edit?.steps[step];
+  const close = (): void => {
+    notice.hidden = true;
+    runs.earlierEdit.value = undefined;
+  };
+  if (!edit || !focus || !(await checkStillCurrent(edit))) return close();
+
+  const showsEdited = signal(edit.showsEdited);
+  const drawn = signal<Scene | 'running' | 'failed' | undefined>(undefined);
+  const draw = async (): Promise<void> => {
+    if (drawn.value && drawn.value !== 'failed') return;
+    drawn.value = 'running';
+    const run = await runContinued(edit.program, store.runtimes.sandbox);
+    drawn.value = run ? buildFocusedScene(runs.card.closeUp, run, edit.pod, focus) : 'failed';
+  };
+  const choose = (isEdited: boolean): void => {
+    showsEdited.value = isEdited;
+    rememberEdit({ ...edit, showsEdited: isEdited });
+    if (isEdited) runs.resetCopy();
+  };
+  const describe = (): string => {
+    if (drawn.value === 'failed') return 'Couldn’t run your change, so this is the original.';
+    return drawn.value === 'running' ? 'Running your change…' : `Your change in step ${edit.step}`;
+  };
+  runs.earlierEdit.value = {
+    program: edit.program,
+    scene: computed(() => (showsEdited.value && typeof drawn.value === 'object' ? drawn.value : undefined)),
+    name: computed(() => ({
+      text: showsEdited.value ? describe() : '',
+      sides: { showsEdited: showsEdited.value, choose },
+    })),
+  };
+
+  const toggle = notice.querySelector('[data-action="toggle"]') as HTMLElement;
+  toggle.addEventListener('click', () => choose(!showsEdited.peek()));
+  effect(() => {
+    toggle.textContent = showsEdited.value ? 'Show the original' : 'Show mine';
+    if (showsEdited.value) void untracked(draw);
+  });
+  notice.querySelector('[data-action="dismiss"]')?.addEventListener('click', () => {
+    rememberEdit(undefined);
+    close();
+    document.getElementById('picture')?.focus({ preventScroll: true });
+  });
+
+  // Check again when the reader comes back from another tab, or with the Back button.
+  const recheck = async (): Promise<void> => {
+    if (await checkStillCurrent(edit)) showsEdited.value = readRememberedEdit()?.showsEdited ?? false;
+    else close();
+  };
+  document.addEventListener('visibilitychange', () => document.hidden || void recheck());
+  (await pageWork()).listen((message) => {
+    const hasChanged = message.type === 'revision' && message.revision.cell === edit.key;
+    if (!hasChanged || notice.hidden || savedTextOf(message.revision) === edit.savedText) return;
+    rememberEdit(undefined);
+    close();
+  });
+}
+
+/** Whether the tab still remembers this edit. Forgets the edit if its card has changed since, in any tab. */
+async function checkStillCurrent({ key, code, savedText }: RememberedEdit): Promise<boolean> {
+  if (readRememberedEdit()?.code !== code) return false;
+  const work = await pageWork();
+  const isCurrent =
+    work.saveError !== undefined || savedTextOf((await work.history(key)).at(-1)) === savedText;
+  if (!isCurrent) rememberEdit(undefined);
+  return isCurrent;
+}

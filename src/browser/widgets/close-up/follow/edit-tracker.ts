@@ -1,0 +1,101 @@
+/** Follows each run of a step's edited card through the later steps, and holds the step that the reader selected. */
+import { batch, computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import { hasErrors } from '../../../../explain/questions/half-typed.ts';
+import type { CloseUpState } from '../../../pictures/close-ups/close-up-state.ts';
+import type { AffectedStep } from '../../../state/change/later-steps/edit-summary.ts';
+import type { EditFollower, FollowedEdit } from '../../../state/run/edit-follower.ts';
+import type { PageRun } from '../../../state/run/run.ts';
+import type { Cell } from '../../cell/cell.ts';
+import { buildCardProgram } from '../../cell/source.ts';
+
+/** The delay before a replay, which lets the step's own picture render, and skips a slider's values in between. */
+const PAUSE_MS = 120;
+
+interface Checked {
+  readonly run: PageRun;
+  readonly subject: string;
+  readonly edit: FollowedEdit | undefined;
+}
+
+export class EditTracker {
+  readonly #cell: Cell;
+  readonly #follower: EditFollower;
+  /** The card's last run, if it's an edited one that worked. */
+  readonly #run = signal<PageRun | undefined>(undefined);
+  readonly #subject = signal<string | undefined>(undefined);
+  readonly #checked = signal<Checked | undefined>(undefined);
+  readonly #selectedStep = signal<number | undefined>(undefined);
+
+  /** The last result. It stays while the next run is being checked. */
+  readonly edit: ReadonlySignal<FollowedEdit | undefined> = computed(() => this.#checked.value?.edit);
+  /** Whether the run in the picture is still being checked. */
+  readonly isChecking: ReadonlySignal<boolean> = computed(() => {
+    const [run, subject, checked] = [this.#run.value, this.#subject.value, this.#checked.value];
+    return (
+      run !== undefined && subject !== undefined && (checked?.run !== run || checked.subject !== subject)
+    );
+  });
+  /** Whether `edit` is about an older run, or about code that has changed since. */
+  readonly isStale: ReadonlySignal<boolean> = computed(
+    () => this.isChecking.value || this.#checked.value?.run.cell?.code !== this.#cell.text.value,
+  );
+  /** The selected later step, as long as the edit affects it. Undefined stands for "Here". */
+  readonly selected: ReadonlySignal<AffectedStep | undefined> = computed(() => {
+    const number = this.#selectedStep.value ?? 0;
+    return this.edit.value?.later.find(({ step, lastStep }) => step <= number && number <= lastStep);
+  });
+
+  constructor(cell: Cell, card: CloseUpState, follower: EditFollower) {
+    this.#cell = cell;
+    this.#follower = follower;
+    cell.store.run.subscribe((run) => this.#handleRun(run));
+    effect(() => {
+      // With a label, the picture shows something else, such as the original or the effect of a command.
+      if (!card.label.value) this.#subject.value = card.scene.value.subject;
+    });
+    effect(() => this.#scheduleCheck());
+  }
+
+  select(step: number | undefined): void {
+    this.#selectedStep.value = step;
+  }
+
+  #handleRun(run: PageRun | undefined): void {
+    const { source, origin } = this.#cell;
+    if (run?.cell?.key !== source.key || run.status === 'pending' || run.id === this.#run.peek()?.id) return;
+    const isEdited = run.cell.code !== source.original && origin.peek().kind !== 'submission';
+    batch(() => {
+      this.#run.value = isEdited && run.status === 'done' && !hasErrors(run) ? run : undefined;
+      // Don't let an old selection come back during a drag, because its picture would replace the control.
+      if (!isEdited || (run.trigger === 'control' && !this.selected.peek())) this.select(undefined);
+    });
+  }
+
+  /** Starts checking the current run after a pause. Returns a function that cancels the check. */
+  #scheduleCheck(): (() => void) | undefined {
+    const [run, subject] = [this.#run.value, this.#subject.value];
+    if (!run || subject === undefined) return void (this.#checked.value = undefined);
+    // Leave the CPU to the card's next run.
+    if (!this.isChecking.value || run.cell?.code !== this.#cell.text.value) return undefined;
+    const canceled = new AbortController();
+    const pause = setTimeout(async () => {
+      // A reader's program can put anything into its trace, so reading it may fail.
+      const edit = await this.#follow(run, subject, canceled.signal).catch(
+        (error) => void console.warn(error),
+      );
+      if (!canceled.signal.aborted) this.#checked.value = { run, subject, edit };
+    }, PAUSE_MS);
+    return () => {
+      clearTimeout(pause);
+      canceled.abort();
+    };
+  }
+
+  #follow(run: PageRun, subject: string, signal: AbortSignal): Promise<FollowedEdit | undefined> {
+    const { step, source } = this.#cell;
+    const { program, cell, events, programEvents, untraced } = run;
+    const original = cell?.original ?? buildCardProgram(source, source.original);
+    const withoutCommands = { events: events.slice(0, programEvents), untraced };
+    return this.#follower.follow({ step, program, original, run: withoutCommands, subject }, signal);
+  }
+}

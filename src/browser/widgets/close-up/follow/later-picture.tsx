@@ -1,0 +1,36 @@
+/** A later step's picture of the card's run. It's a still, with a caption that says what differs. */
+import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
+import { createClock } from '../../../pictures/clock/clock.ts';
+import { withMarkedNames } from '../../../pictures/close-ups/caption-names.tsx';
+import { stopsOf } from '../../../pictures/close-ups/scene.ts';
+import { Caption, Stage } from '../../../pictures/close-ups/stage.tsx';
+import type { LaterPicture } from '../step-runs.ts';
+
+interface Props {
+  readonly picture: LaterPicture;
+  /** The address of the later step's page. */
+  readonly url: string;
+  onRead(): void;
+}
+
+export function LaterPictureView({ picture, url, onRead }: Props): ComponentChildren {
+  const { step, closeUp, scene, caption } = picture;
+  const clock = useMemo(() => createClock(stopsOf(closeUp, scene)), [scene]);
+  const stage = { closeUp, scene, clock };
+  return (
+    <>
+      <div class="close-up-picture">
+        <Stage key={step} {...stage} />
+      </div>
+      <p class="close-up-caption later-caption">
+        <span>
+          {caption ? withMarkedNames(caption) : <Caption {...stage} />}{' '}
+          <a href={url} onClick={onRead}>
+            Read step {step}
+          </a>
+        </span>
+      </p>
+    </>
+  );
+}

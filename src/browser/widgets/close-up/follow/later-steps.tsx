@@ -1,0 +1,110 @@
+/** Adds the verdict, the row of later steps and their pictures to a step's page. It loads after the first edit. */
+import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { createSandbox } from '../../../../runtime/sandbox/sandbox.ts';
+import { useAnnouncement } from '../../../base/dom/announce.ts';
+import { mount } from '../../../base/dom/mount.ts';
+import type { CloseUp } from '../../../pictures/close-ups/close-up.ts';
+import { buildFocusedScene } from '../../../pictures/close-ups/focused-scene.ts';
+import { loadCloseUp } from '../../../pictures/close-ups/load-close-up.ts';
+import type { RunName } from '../../../pictures/close-ups/step-top.tsx';
+import { EditFollower } from '../../../state/run/edit-follower.ts';
+import type { Cell } from '../../cell/cell.ts';
+import type { LaterPicture, StepRuns } from '../step-runs.ts';
+import { EditTracker } from './edit-tracker.ts';
+import { LaterPictureView } from './later-picture.tsx';
+import { rememberCardEdit, rememberEdits } from './remember.ts';
+import { StepRow } from './step-row.tsx';
+
+/** The parts that the picture's frame draws. */
+export interface LaterSteps {
+  /** The text that replaces the run's name, such as "nginx still runs on node-1." */
+  readonly verdict: ReadonlySignal<Pick<RunName, 'text' | 'isStale'> | undefined>;
+  Row(): ComponentChildren;
+  Picture(props: { readonly picture: LaterPicture }): ComponentChildren;
+}
+
+/** @param element the `<one-pod-close-up>` */
+export function showLaterSteps(element: HTMLElement, cell: Cell, runs: StepRuns): LaterSteps {
+  const { store, source } = cell;
+  const { laterPaths = '', rootUrl = '' } = element.dataset;
+  const pathOf = (step: number): string => laterPaths.split(' ')[step - cell.step - 1] ?? '';
+  const follower = new EditFollower(createSandbox({ load: store.runtimes.load }));
+  const tracker = new EditTracker(cell, runs.card, follower);
+  const showsOriginal = runs.card.showsOriginal;
+  const isAtCard = computed(
+    () => runs.part.value === 'card' && !runs.isProjected.value && !runs.card.label.value?.isElsewhere,
+  );
+  const picture = trackSelectedPicture(cell, tracker, showsOriginal, pathOf);
+  effect(() => {
+    const shown = isAtCard.value ? picture.value : undefined;
+    runs.laterPicture.value = shown;
+    element.dataset['tone'] = (shown ?? runs.card).closeUp.ground;
+  });
+  rememberEdits(cell, tracker);
+
+  const List = (): ComponentChildren => <StepRow tracker={tracker} isHidden={showsOriginal.value} />;
+  mount(<List />, (host) => document.getElementById(source.key)?.append(host));
+
+  const readWithEdit = (): void => {
+    const edit = tracker.edit.peek();
+    if (edit && !tracker.isStale.peek()) rememberCardEdit(cell, edit, !showsOriginal.peek());
+  };
+  return {
+    verdict: computed(() => {
+      const [edit, step] = [tracker.edit.value, runs.laterPicture.value?.step];
+      if (step && showsOriginal.value) return { text: `Step ${step}, without your change` };
+      if (!isAtCard.value || runs.card.label.value || cell.origin.value.waitsForRun) return undefined;
+      if (edit) return { text: edit.verdict, isStale: tracker.isStale.value };
+      return tracker.isChecking.value ? { text: 'Checking how your Pod ends up…', isStale: true } : undefined;
+    }),
+    Row() {
+      const isNews = !tracker.isStale.value && cell.runs.wasUsedByReader;
+      useAnnouncement(isNews && (() => tracker.edit.peek()?.verdict));
+      return isAtCard.value && <List />;
+    },
+    Picture({ picture }) {
+      useAnnouncement(() => picture.caption);
+      return (
+        <LaterPictureView picture={picture} url={rootUrl + pathOf(picture.step)} onRead={readWithEdit} />
+      );
+    },
+  };
+}
+
+/** Builds the selected step's picture. Each step's drawing is only loaded once the reader selects that step. */
+function trackSelectedPicture(
+  cell: Cell,
+  tracker: EditTracker,
+  showsOriginal: ReadonlySignal<boolean>,
+  pathOf: (step: number) => string,
+): ReadonlySignal<LaterPicture | undefined> {
+  const loaded = signal<{ readonly step: number; readonly closeUp: CloseUp } | undefined>(undefined);
+  const selectedStep = computed(() => tracker.selected.value?.step);
+  selectedStep.subscribe(async (step) => {
+    if (step === undefined) return void (loaded.value = undefined);
+    // A path such as `3-handoff/score/` ends with the name of the step's close-up.
+    const closeUp = await cell.load(`step ${step}’s picture`, () =>
+      loadCloseUp(pathOf(step).split('/').at(-2)),
+    );
+    if (step !== selectedStep.peek()) return;
+    if (closeUp) loaded.value = { step, closeUp };
+    else tracker.select(undefined);
+  });
+  return computed(() => {
+    const edit = tracker.edit.value;
+    const entry = edit?.later.find(({ step }) => step === loaded.value?.step);
+    if (!edit || !entry || !loaded.value) return undefined;
+    const { step, closeUp } = loaded.value;
+    const { program, journey } = showsOriginal.value ? edit.original : edit.edited;
+    const focus = showsOriginal.value ? { position: entry.position && journey.request.at(-1)?.id } : entry;
+    const caption = showsOriginal.value ? undefined : `${entry.summary} ${entry.detail ?? ''}`.trim();
+    return {
+      step,
+      closeUp,
+      program,
+      caption,
+      scene: buildFocusedScene(closeUp, journey.run, journey.key, focus),
+    };
+  });
+}

@@ -1,0 +1,112 @@
+/** Following an edit: the row of later steps, and the notice on those steps. */
+import type { Locator, Page } from '@playwright/test';
+import { cell, pageOf, rewrite, run } from './cell-card.ts';
+import { clockOf, closeUpOf, liveCloseUp, scrollToMiddle, sideOf } from './close-up-controls.ts';
+import { expect, test, violations } from './fixtures.ts';
+
+const WEBHOOK = 'steps/mutating-admission.ts';
+const SCORE = 'steps/score.ts';
+const BIND = 'steps/bind.ts';
+
+const rowOf = (page: Page): Locator => page.getByRole('group', { name: 'Steps that your change affects' });
+const noticeOf = (page: Page): Locator => page.locator('#earlier-edit');
+
+async function makeSuggestedChange(page: Page, file: string): Promise<Locator> {
+  await page.goto(pageOf(file));
+  const closeUp = await closeUpOf(page);
+  await cell(page, file).getByRole('button', { name: 'Make this change' }).click();
+  await expect(rowOf(page)).toBeVisible();
+  return closeUp;
+}
+
+test('the row shows an edit in later steps’ pictures, and follows further edits', async ({ page }) => {
+  await page.goto(pageOf(WEBHOOK));
+  const [card, closeUp, row] = [cell(page, WEBHOOK), await closeUpOf(page), rowOf(page)];
+  const clockPlace = await clockOf(closeUp).boundingBox();
+  await card.getByRole('button', { name: 'Make this change' }).click();
+  await expect(row.getByRole('button')).toHaveText([/^Here/, /^Step 8/, /^Step 13/, /^Step 21/]);
+  await expect(closeUp).toContainText('nginx still runs on node-1.');
+  expect((await clockOf(closeUp).boundingBox())?.y).toBe(clockPlace?.y);
+  await expect(page.getByRole('button', { name: 'Reset' })).toHaveCount(1);
+
+  await row.getByRole('button', { name: 'Step 13' }).press('Enter');
+  await expect(closeUp).toContainText('nginx requests 1.5 CPUs, and node-2 only has 1.');
+  await expect(closeUp.locator('[data-outlines]')).toBeVisible();
+  expect(await violations(page, { part: '#picture' })).toEqual([]);
+
+  await test.step('“Original” draws the same step without the edit', async () => {
+    await sideOf(page, 'Original').click();
+    await expect(closeUp).toContainText('3 of 4 nodes pass');
+    await expect(row).toBeHidden();
+    await sideOf(page, 'Edited').click();
+  });
+
+  await test.step('the step stays selected through a mistake and another edit', async () => {
+    await rewrite(card, (text) => text.replace("'1500m'", "'64"));
+    await expect(row).toHaveAttribute('data-stale');
+    await rewrite(card, (text) => text.replace("cpu: '64", "cpu: '64'"));
+    await run(card);
+    await expect(closeUp).toContainText('nginx gets no node.');
+    await expect(row.getByRole('button', { pressed: true })).toHaveText('Step 13 No node fits');
+  });
+
+  await test.step('“Read step 13” opens that step on “Edited”, but its card keeps its own run', async () => {
+    await closeUp.getByRole('link', { name: 'Read step 13' }).click();
+    await expect(noticeOf(page)).toContainText('With your change in step 7, no node can run nginx.');
+    await expect(await liveCloseUp(page)).toContainText('No node is left for nginx.');
+    await scrollToMiddle(cell(page, 'steps/filter.ts'));
+    await expect(closeUp).toContainText('3 of 4 nodes pass');
+  });
+});
+
+test('the affected steps remember an edit until it’s dismissed or reset', async ({ page, context }) => {
+  const closeUp = await makeSuggestedChange(page, SCORE);
+  await page.goto(pageOf(BIND));
+  await expect(noticeOf(page)).toContainText('With your change in step 14, nginx goes to node-2.');
+  await expect(sideOf(closeUp, 'Original')).toHaveAttribute('aria-pressed', 'true');
+  await noticeOf(page).getByRole('button', { name: 'Show mine' }).click();
+  await expect(closeUp).toContainText('node-2 gets nginx');
+
+  await page.goto(pageOf('steps/filter.ts'));
+  await expect(noticeOf(page)).toBeHidden();
+  await page.goto(pageOf('steps/cni-add.ts'));
+  await expect(closeUp).toContainText('10.244.2.2');
+
+  await test.step('after Dismiss, opening the saved edit doesn’t bring it back', async () => {
+    await noticeOf(page).getByRole('button', { name: 'Dismiss' }).click();
+    await expect(sideOf(closeUp, 'Edited')).toBeHidden();
+    await page.goto(pageOf(SCORE));
+    await closeUpOf(page);
+    await expect(rowOf(page)).toBeVisible();
+    await page.goto(pageOf(BIND));
+    await expect(noticeOf(page)).toBeHidden();
+  });
+
+  await test.step('Run brings it back, and a Reset in another tab ends it', async () => {
+    await page.goto(pageOf(SCORE));
+    await closeUpOf(page);
+    await run(cell(page, SCORE));
+    await expect(closeUp.locator('.step-row:not([data-stale])')).toBeVisible();
+    await page.goto(pageOf(BIND));
+    await expect(sideOf(closeUp, 'Edited')).toBeVisible();
+    const other = await context.newPage();
+    await other.goto(pageOf(SCORE));
+    await cell(other, SCORE).getByRole('button', { name: 'Reset' }).click();
+    await expect(noticeOf(page)).toBeHidden();
+  });
+});
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' });
+
+  test('the steps are a list in the card, and the pinned picture shows the selected one', async ({
+    page,
+  }) => {
+    const closeUp = await makeSuggestedChange(page, WEBHOOK);
+    await cell(page, WEBHOOK).getByRole('button', { name: 'Step 21' }).tap();
+    await expect(closeUp.locator('[data-outlines="cgroup"]')).toBeInViewport();
+    expect(await violations(page, { part: '.step-row' })).toEqual([]);
+    await sideOf(closeUp, 'Original').tap();
+    await expect(closeUp).toContainText('no limits set');
+  });
+});
