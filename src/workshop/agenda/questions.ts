@@ -34,6 +34,18 @@ export const toCatalogQuestion = (
   proof: [],
 });
 
+/** Converts a question back for the class server, which only gets the answer once the room may see it. */
+export function toCustomQuestion(
+  { title, choices }: CatalogQuestion,
+  isAnswerShown: boolean,
+): CustomQuestion {
+  const right = choices.findIndex(({ isRight }) => isRight);
+  const answer = isAnswerShown ? { right, explanation: choices[right]?.because ?? '' } : undefined;
+  return { title, choices: choices.map(({ says }) => says), answer };
+}
+
+export const isCustom = ({ id }: { readonly id: string }): boolean => id.startsWith(CUSTOM_ID_PREFIX);
+
 export const isPoll = ({ choices }: CatalogQuestion): boolean => !choices.some(({ isRight }) => isRight);
 
 /** Returns a choice's label: A for the index 0, B for 1, and so on. */

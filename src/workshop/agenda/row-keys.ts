@@ -5,7 +5,7 @@
 import { shortHash } from '../../browser/base/dom/short-hash.ts';
 import { commonSubsequence } from '../../engine/trace/common-subsequence.ts';
 import type { AgendaRow } from './agenda.ts';
-import { CUSTOM_ID_PREFIX } from './questions.ts';
+import { isCustom } from './questions.ts';
 import type { Slide } from './slides.ts';
 
 /** Names what a row covers. Unlike a key, the name can be the same for several rows. */
@@ -19,7 +19,7 @@ function subjectOf(row: AgendaRow): string {
 const isTextSlide = ({ kind }: AgendaRow): boolean => kind === 'say' || kind === 'markdown';
 
 const isCustomQuestion = (row: AgendaRow): boolean =>
-  row.kind === 'question' && row.question.id.startsWith(CUSTOM_ID_PREFIX);
+  row.kind === 'question' && isCustom(row.question);
 
 /** Whether rewording could turn one row into the other. That's never true for the book's own content. */
 const isRewordable = (...rows: [AgendaRow, AgendaRow]): boolean =>

@@ -3,6 +3,7 @@
  */
 
 import type { Agenda } from '../agenda/agenda.ts';
+import { isCustom, toCustomQuestion } from '../agenda/questions.ts';
 import type { Slide } from '../agenda/slides.ts';
 import { formatOrdinal } from '../participant/bill-text.ts';
 import type { RoomMoment } from '../protocol/room.ts';
@@ -21,8 +22,16 @@ export function momentOf({ rows }: Agenda, slide: Slide, hintsShown = 0): RoomMo
       return { kind: 'step', id: row.step.id };
     case 'task':
       return { kind: 'task', id: row.task.id, ...hints };
-    case 'question':
-      return { kind: 'question', id: row.question.id, isOpen: slide.kind !== 'answer' };
+    case 'question': {
+      const { question } = row;
+      const isOpen = slide.kind !== 'answer';
+      return {
+        kind: 'question',
+        id: question.id,
+        isOpen,
+        ...(isCustom(question) && { custom: toCustomQuestion(question, !isOpen) }),
+      };
+    }
     default:
       return { kind: 'pause' };
   }

@@ -1,7 +1,8 @@
 /** Types for the live state of a class: its position in the agenda, and what the participants are doing. */
 import type { CatalogQuestion, CatalogTask, PrintedCommand, TaskHint } from '../agenda/catalog.ts';
+import type { CustomQuestion } from '../agenda/questions.ts';
 
-/** The current agenda row. Anyone can fetch it, so it only has catalog IDs, and no text by the instructor. */
+/** The current agenda row. Anyone can fetch it, except for `custom`, which is the instructor's own text. */
 export type RoomMoment =
   /** `pause` stands for any row in which the participants have nothing to open or do. */
   | { readonly kind: 'pause' | 'story' | 'end' }
@@ -10,7 +11,15 @@ export type RoomMoment =
   | { readonly kind: 'task'; readonly id: string; readonly hintsShown?: number | undefined }
   | { readonly kind: 'finale'; readonly hintsShown?: number | undefined }
   /** `isOpen` is whether votes are accepted, which ends when the answer is shown. */
-  | { readonly kind: 'question'; readonly id: string; readonly isOpen: boolean };
+  | {
+      readonly kind: 'question';
+      readonly id: string;
+      readonly isOpen: boolean;
+      readonly custom?: CustomQuestion | undefined;
+    };
+
+export const withoutCustomText = (moment: RoomMoment): RoomMoment =>
+  moment.kind === 'question' ? { kind: moment.kind, id: moment.id, isOpen: moment.isOpen } : moment;
 
 /** Which of the instructor's browsers sent a `RoomMoment`, and why. */
 export interface MomentSource {

@@ -32,6 +32,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Middleware } from '../../cli/site/site-server.ts';
 import type { ClassContents } from '../protocol/contents.ts';
 import { isContestGoal, selectContestEntries } from '../protocol/contest-entries.ts';
+import { withoutCustomText } from '../protocol/room.ts';
 import { checkTextSize, SUBMISSIONS_MAX, TEXT_BYTES_MAX } from '../protocol/shared-code.ts';
 import type { ClassStore } from './class-store.ts';
 import { Course, type MysterySource } from './course.ts';
@@ -238,7 +239,7 @@ export class ClassRequests implements Middleware {
           headers: this.pageHeaders,
         };
       case 'GET moment':
-        return { status: 200, body: this.#room.moment };
+        return { status: 200, body: withoutCustomText(this.#room.moment) };
       case 'GET handouts/ID':
         return okOrNotFound(
           store.code.handout(id),

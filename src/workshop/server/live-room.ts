@@ -3,6 +3,7 @@
  * and activities are only in memory, because the participants' pages resend them after a restart.
  */
 import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
+import { isCustom } from '../agenda/questions.ts';
 import { isContestGoal, selectContestEntries } from '../protocol/contest-entries.ts';
 import type { ContentChoice } from '../protocol/lesson.ts';
 import type { Participant } from '../protocol/participant.ts';
@@ -111,7 +112,10 @@ export class LiveRoom {
       return errorResponse(409, 'This vote is closed.');
     const chosen = question.choices[choice];
     if (!chosen) return errorResponse(400, 'The question has no such choice. The first choice is 0.');
-    this.#store.votes.cast({ participant, question: question.key, choice }, chosen.isRight, now);
+    const vote = { participant, question: question.key, choice };
+    // The server doesn't know a custom question's answer yet, so it can't grade the vote.
+    if (isCustom(question)) this.#store.votes.save(vote);
+    else this.#store.votes.cast(vote, chosen.isRight, now);
     this.#streams.sendUpdates(this.#createSeatLookup(), participant);
     return { status: 204 };
   }

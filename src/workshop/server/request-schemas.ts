@@ -3,6 +3,7 @@
  * handlers check that its IDs exist.
  */
 import * as z from 'zod';
+import { CHOICES_MAX, CHOICES_MIN, QUESTION_CHARS_MAX } from '../agenda/questions.ts';
 import type { RoomMoment } from '../protocol/room.ts';
 import { CLUSTER_COUNT, ERROR_CHARS_MAX } from '../protocol/saved-ranking.ts';
 import { NAME_LETTERS_MAX, sanitizeName } from './participant-name.ts';
@@ -57,6 +58,19 @@ export const activitySchema = z.object({
 
 export type ActivityRequest = z.infer<typeof activitySchema>;
 
+const questionText = z.string().max(QUESTION_CHARS_MAX);
+
+const customQuestion = z
+  .object({
+    title: questionText,
+    choices: z.array(questionText).min(CHOICES_MIN).max(CHOICES_MAX),
+    answer: z.object({ right: z.int().min(0), explanation: questionText }).optional(),
+  })
+  .refine(
+    ({ choices, answer }) => !answer || answer.right < choices.length,
+    'The answer isn’t one of the choices.',
+  );
+
 const hintsShown = z.int().min(0).optional();
 
 const momentSchema: z.ZodType<RoomMoment> = z.discriminatedUnion('kind', [
@@ -64,7 +78,12 @@ const momentSchema: z.ZodType<RoomMoment> = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('step'), id: z.string() }),
   z.object({ kind: z.literal('task'), id: z.string(), hintsShown }),
   z.object({ kind: z.literal('finale'), hintsShown }),
-  z.object({ kind: z.literal('question'), id: z.string(), isOpen: z.boolean() }),
+  z.object({
+    kind: z.literal('question'),
+    id: z.string(),
+    isOpen: z.boolean(),
+    custom: customQuestion.optional(),
+  }),
 ]);
 
 const momentSource = z.object({ browserId: z.string().max(64), movedAt: z.number(), isMove: z.boolean() });

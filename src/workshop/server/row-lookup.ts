@@ -2,7 +2,14 @@
 
 import { progressKey } from '../../explain/mystery-keys.ts';
 import { type Catalog, type CatalogQuestion, CONTEST_TASK_ID, type TaskHint } from '../agenda/catalog.ts';
-import type { AskedQuestion, RoomMoment, RowLink, Seat } from '../protocol/room.ts';
+import { isCustom, toCatalogQuestion } from '../agenda/questions.ts';
+import {
+  type AskedQuestion,
+  type RoomMoment,
+  type RowLink,
+  type Seat,
+  withoutCustomText,
+} from '../protocol/room.ts';
 import type { MysterySource } from './course.ts';
 
 export type RowCatalog = Pick<Catalog, 'steps' | 'questions' | 'tasks' | 'publicAddress'>;
@@ -22,9 +29,9 @@ export class RowLookup {
   }
 
   questionOf(moment: RoomMoment): CatalogQuestion | undefined {
-    return moment.kind === 'question'
-      ? this.#catalog.questions.find(({ id }) => id === moment.id)
-      : undefined;
+    if (moment.kind !== 'question') return undefined;
+    if (isCustom(moment)) return moment.custom && toCatalogQuestion(moment.id, moment.custom);
+    return this.#catalog.questions.find(({ id }) => id === moment.id);
   }
 
   linkOf(moment: RoomMoment): RowLink | undefined {
@@ -48,7 +55,7 @@ export class RowLookup {
   buildSharedSeat(moment: RoomMoment): Seat {
     const question = this.questionOf(moment);
     return {
-      moment,
+      moment: withoutCustomText(moment),
       link: this.linkOf(moment),
       hints: this.#revealedHintsOf(moment),
       question: question && toAskedQuestion(question, 'isOpen' in moment && moment.isOpen),
@@ -88,5 +95,11 @@ function toAskedQuestion(
     reasons: choices.map(({ because }) => because),
     proof,
   };
-  return { key, title, commands, choices: choices.map(({ says }) => says), ...(!isOpen && { answer }) };
+  return {
+    key,
+    title,
+    commands,
+    choices: choices.map(({ says }) => says),
+    ...(!isOpen && answer.right >= 0 && { answer }),
+  };
 }

@@ -1,4 +1,4 @@
-/** Stores votes in class.sqlite, one per participant and question. A vote is on disk when `cast` returns. */
+/** Stores votes in class.sqlite, one per participant and question. A vote is on disk once it's saved. */
 import type { DatabaseSync } from 'node:sqlite';
 import { inTransaction } from './transaction.ts';
 
@@ -16,6 +16,13 @@ export class VoteStore {
     this.#database = database;
   }
 
+  /** Saves a vote without changing the participant's results. */
+  save({ participant, question, choice }: Vote): void {
+    this.#database
+      .prepare('REPLACE INTO votes (participant, question, choice) VALUES (?, ?, ?)')
+      .run(participant, question, choice);
+  }
+
   /**
    * Saves a vote, and counts it like an answer on the question's page. A right vote goes into `solved`. A
    * wrong one goes into `used_solutions`, unless the question is already solved, and so does any vote by
@@ -25,7 +32,7 @@ export class VoteStore {
     const run = (statement: string, ...values: (number | string)[]): unknown =>
       this.#database.prepare(statement).run(participant, question, ...values);
     inTransaction(this.#database, () => {
-      run('REPLACE INTO votes (participant, question, choice) VALUES (?, ?, ?)', choice);
+      this.save({ participant, question, choice });
       if (!isRight || this.#hasSeenAnswer(participant, question))
         run(
           'INSERT OR IGNORE INTO used_solutions (participant, cell) SELECT ?, ? EXCEPT SELECT participant, cell FROM solved',

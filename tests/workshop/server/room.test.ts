@@ -13,6 +13,8 @@ const QUESTION = 'questions/1-client/typo';
 const [WRONG, RIGHT] = [0, 1];
 const open: RoomMoment = { kind: 'question', id: 'typo', isOpen: true };
 const closed: RoomMoment = { ...open, isOpen: false };
+const custom = { title: 'Tea or coffee?', choices: ['Tea', 'Coffee'] };
+const customVote = { kind: 'question', id: 'custom/drink', isOpen: true } as const;
 const robot: RoomMoment = { kind: 'task', id: 'client/robot' };
 
 async function startRoom(folder = newFolder()) {
@@ -224,7 +226,31 @@ describe('a vote', () => {
     expect(participants.map(({ usedSolutions }) => usedSolutions)).toEqual([[], [QUESTION], []]);
   });
 
-  test('outlasts kill -9, and the key doesn’t', { tags: ['slow'] }, async () => {
+  test('on a custom question needs joining, and its answer only arrives once it’s shown', async () => {
+    const { enter, follow, move, get, room, statusOf } = await startRoom();
+    const ada = await enter('Ada');
+    const quiz = { ...custom, answer: { right: 1, explanation: 'It’s early.' } };
+    const vote = (token: string) => statusOf('PUT', 'vote', token, { question: customVote.id, choice: 1 });
+    await move({ ...customVote, custom: quiz });
+    expect(await get('moment', '')).toEqual(customVote);
+    const next = await follow(ada);
+    expect(await next()).toEqual({
+      moment: customVote,
+      question: { ...custom, key: customVote.id, commands: [] },
+    });
+    expect([await vote(''), await vote(ada)]).toEqual([401, 204]);
+    expect((await next())?.vote).toBe(1);
+    expect((await room()).votes).toEqual([0, 1]);
+    await move({ ...customVote, isOpen: false, custom: quiz });
+    expect((await next())?.question?.answer).toMatchObject({ right: 1, reasons: ['', 'It’s early.'] });
+    expect(await vote(ada)).toBe(409);
+    expect(await get('participants')).toMatchObject([{ solved: [], usedSolutions: [] }]);
+  });
+
+  test.for([
+    { ...open, id: 'typo' },
+    { ...customVote, custom },
+  ])('on $id outlasts kill -9, and the key doesn’t', { tags: ['slow'] }, async (moment) => {
     const folder = newFolder(smallBook);
     const before = await startRoom(folder);
     const tokens = await Promise.all(Array.from({ length: 20 }, () => before.enter('')));
@@ -236,16 +262,15 @@ describe('a vote', () => {
         headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
         body: JSON.stringify(body),
       });
-    await put('moment', key, open);
-    const votes = tokens.map((token) => put('vote', token, { question: 'typo', choice: RIGHT }));
+    await put('moment', key, moment);
+    const votes = tokens.map((token) => put('vote', token, { question: moment.id, choice: RIGHT }));
     await Promise.any(votes);
     server.kill('SIGKILL');
     await exited;
     const confirmed = (await Promise.allSettled(votes)).flatMap((each, at) =>
       each.status === 'fulfilled' && each.value.ok ? (tokens[at] ?? []) : [],
     );
-    const { move, follow, statusOf } = await startRoom(folder);
-    await move(open);
+    const { follow, statusOf } = await startRoom(folder);
     expect(confirmed).not.toEqual([]);
     for (const token of confirmed) expect((await (await follow(token))())?.vote).toBe(RIGHT);
     expect(await statusOf('GET', 'room', key)).toBe(401);
