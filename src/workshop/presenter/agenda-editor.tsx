@@ -1,13 +1,15 @@
-/** The "Edit this agenda" view: a YAML editor with error messages, and a list of the available IDs. */
+/** The "Edit this agenda" view: a YAML editor with error messages, a preview, and a list of the available IDs. */
 import type { VNode } from 'preact';
+import { useState } from 'preact/hooks';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import { downloadAs } from '../../browser/base/dom/download.ts';
 import { formatCount } from '../../browser/base/words/format-count.ts';
 import { OpenFileButton, YamlField } from '../../browser/widgets/editor/yaml-field.tsx';
 import { totalMinutes } from '../agenda/agenda.ts';
 import type { Catalog } from '../agenda/catalog.ts';
-import { listSubjects, type Verb } from '../agenda/subjects.ts';
+import { listPartIds, listSubjects, type Verb } from '../agenda/subjects.ts';
 import type { EditableAgenda } from './editable-agenda.ts';
+import { RowPreview } from './row-preview.tsx';
 import type { Slideshow } from './show.ts';
 
 export interface AgendaEditorProps {
@@ -19,11 +21,14 @@ export interface AgendaEditorProps {
 export function AgendaEditor({ show, own, onClose }: AgendaEditorProps): VNode {
   const { draft, file } = own;
   const problems = own.problems.value;
+  const parsed = own.parsed.value;
+  const warnings = parsed?.warnings ?? [];
+  const [line, setLine] = useState(1);
   const save = (): void => downloadAs(new Blob([draft.text.value], { type: 'text/yaml' }), `${file.id}.yaml`);
   const verdict =
     problems.length > 0
       ? `This file has ${formatCount(problems.length, 'mistake')}, so the last agenda that worked is still in use.`
-      : `✓ This agenda takes ${formatCount(totalMinutes(show.agenda), 'minute')}.`;
+      : `✓ This agenda takes ${formatCount(totalMinutes(show.agenda), 'minute')}${warnings.length > 0 ? `, and has ${formatCount(warnings.length, 'warning')}` : ''}.`;
   return (
     <section class="agenda-editor" aria-label="Edit this agenda">
       <p class="presenter-buttons">
@@ -53,8 +58,10 @@ export function AgendaEditor({ show, own, onClose }: AgendaEditorProps): VNode {
         draft={draft}
         label="The agenda’s YAML"
         status={own.openError.value || verdict}
-        problems={problems}
+        problems={[...problems, ...warnings]}
+        onCursor={setLine}
       />
+      <RowPreview parsed={parsed} line={line} catalog={show.catalog.value} />
       <IdReference catalog={show.catalog.value} />
     </section>
   );
@@ -69,7 +76,7 @@ const headings: Readonly<Record<Verb, string>> = {
 function IdReference({ catalog }: { readonly catalog: Catalog }): VNode {
   const entries = listSubjects(catalog);
   return (
-    <div>
+    <div class="agenda-ids">
       {Object.entries(headings).map(([verb, heading]) => (
         <details key={verb}>
           <summary>{heading}</summary>
@@ -85,6 +92,11 @@ function IdReference({ catalog }: { readonly catalog: Catalog }): VNode {
                     <TextWithCode
                       of={subject.kind === 'task' && id.startsWith('goals/') ? subject.task.text : title}
                     />
+                    {Object.entries(listPartIds(subject)).map(([field, ids]) => (
+                      <p key={field}>
+                        <code>{`${field}: [${ids.join(', ')}]`}</code>
+                      </p>
+                    ))}
                   </dd>
                 </div>
               ))}

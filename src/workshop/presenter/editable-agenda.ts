@@ -6,12 +6,14 @@ import type { YamlProblem } from '../../explain/yaml-file/file-format.ts';
 import { readPickedFile } from '../../explain/yaml-file/file-text.ts';
 import type { BookAgenda } from '../agenda/catalog.ts';
 import { agendaFormat } from '../agenda/format.ts';
-import { parseAgenda } from '../agenda/parse.ts';
+import { type ParsedAgenda, parseAgenda } from '../agenda/parse.ts';
 import type { Slideshow } from './show.ts';
 
 export class EditableAgenda {
   readonly file: BookAgenda;
   readonly draft: Draft;
+  /** The draft as an agenda. Undefined while it has problems. */
+  readonly parsed: ReadonlySignal<ParsedAgenda | undefined>;
   readonly problems: ReadonlySignal<readonly YamlProblem[]>;
   /** The error message if the last file couldn't be opened, or `''`. */
   readonly openError: Signal<string> = signal('');
@@ -21,10 +23,9 @@ export class EditableAgenda {
     this.#show = show;
     this.file = file;
     this.draft = new Draft({ key: agendaKey(file.id), original: file.text });
-    this.problems = computed(() => {
-      const parsed = parseAgenda(this.draft.text.value, show.catalog.value);
-      return 'problems' in parsed ? parsed.problems : [];
-    });
+    const result = computed(() => parseAgenda(this.draft.text.value, show.catalog.value));
+    this.parsed = computed(() => ('agenda' in result.value ? result.value : undefined));
+    this.problems = computed(() => ('problems' in result.value ? result.value.problems : []));
   }
 
   /** Starts applying each valid edit to the slides. Call this after the draft has loaded its saved text. */

@@ -21,7 +21,11 @@ export function SlideFrame({ of, look, status, picture, children }: Props): VNod
   const address = look === 'join' ? undefined : audienceUrlOf(of);
   useSize(textBox);
   useLayoutEffect(() => {
-    const refit = (): void => void (textBox.current && shrinkToFit(textBox.current));
+    const refit = (): void => {
+      if (!textBox.current) return;
+      const scale = shrinkToFit(textBox.current);
+      of.onFit?.(scale >= READABLE_SCALE_MIN);
+    };
     refit();
     if (document.fonts.status === 'loading') void document.fonts.ready.then(refit);
   });
@@ -48,13 +52,16 @@ export function SlideFrame({ of, look, status, picture, children }: Props): VNod
  * slide.css).
  */
 const FIT_SCALES = [1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.45, 0.4, 0.35, 0.3, 0.25, 0.2, 0.15, 0.1];
+const READABLE_SCALE_MIN = 0.5;
 
-function shrinkToFit(textBox: HTMLElement): void {
+/** Shrinks the text until it fits. Returns the scale, or 0 if even the smallest one overflows. */
+function shrinkToFit(textBox: HTMLElement): number {
   for (const scale of FIT_SCALES) {
     textBox.style.setProperty('--fit', String(scale));
     if (textBox.scrollHeight <= textBox.clientHeight + 1 && textBox.scrollWidth <= textBox.clientWidth + 1)
-      return;
+      return scale;
   }
+  return 0;
 }
 
 /** Draws text as paragraphs. Blank lines separate them, and backticks mark code. */

@@ -24,6 +24,8 @@ export interface SlideProps {
   readonly room: RoomCounts | undefined;
   /** Whether this is the presenter's small preview, which has no iframes and no controls. */
   readonly isPreview: boolean;
+  /** Called after each layout, with whether the slide's text fits at a size that a room can read. */
+  onFit?(fits: boolean): void;
 }
 
 /** Content that covers the slide until the instructor presses Next, Back or Escape. */

@@ -12,13 +12,15 @@ interface FieldProps {
   readonly label: string;
   readonly status: string;
   readonly problems: readonly YamlProblem[];
+  /** Called with the cursor's line, counted from 1, after each edit or move. */
+  onCursor?(line: number): void;
 }
 
-export function YamlField({ draft, label, status, problems }: FieldProps): VNode {
+export function YamlField({ draft, label, status, problems, onCursor }: FieldProps): VNode {
   const field = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView | undefined>(undefined);
   useLayoutEffect(() => {
-    const view = (editor.current = openEditor(draft, label, field.current as HTMLElement));
+    const view = (editor.current = openEditor(draft, label, field.current as HTMLElement, onCursor));
     const unsubscribe = draft.text.subscribe((text) => {
       const { doc } = view.state;
       if (!view.state.toText(text).eq(doc))
@@ -28,7 +30,7 @@ export function YamlField({ draft, label, status, problems }: FieldProps): VNode
       unsubscribe();
       view.destroy();
     };
-  }, [draft, label]);
+  }, [draft, label, onCursor]);
   return (
     <div class="yaml-field">
       <div class="field" ref={field} />
@@ -76,7 +78,12 @@ function selectLine(view: EditorView, line: number): void {
   view.focus();
 }
 
-const openEditor = (draft: Draft, label: string, parent: HTMLElement): EditorView =>
+const openEditor = (
+  draft: Draft,
+  label: string,
+  parent: HTMLElement,
+  onCursor: FieldProps['onCursor'],
+): EditorView =>
   new EditorView({
     parent,
     doc: draft.text.peek(),
@@ -86,9 +93,10 @@ const openEditor = (draft: Draft, label: string, parent: HTMLElement): EditorVie
       lineNumbers(),
       keymap.of([...historyKeymap, ...defaultKeymap]),
       EditorView.contentAttributes.of({ tabindex: '0', 'aria-label': label }),
-      EditorView.updateListener.of(({ docChanged, state }) => {
+      EditorView.updateListener.of(({ docChanged, selectionSet, state }) => {
         if (docChanged && !state.toText(draft.text.peek()).eq(state.doc))
           draft.write(state.doc.toString(), 'typed');
+        if (docChanged || selectionSet) onCursor?.(state.doc.lineAt(state.selection.main.head).number);
       }),
     ],
   });
