@@ -20,7 +20,8 @@ rows:
   - { task: client/by-hand, minutes: 8 }
   - { ask: no-such-image, minutes: 3 }
   - { ask: already-exists, minutes: 2, optional: true }
-  - { say: Coffee, minutes: 15 }
+  - say: Coffee
+    minutes: 15
   - { show: authentication, minutes: 8 }
   - { task: goals/authentication/1, minutes: 7 }
   - { show: authorization, minutes: 8 }
@@ -33,7 +34,8 @@ rows:
   - { task: goals/defaulting-and-validation/1, minutes: 7 }
   - { show: validating-admission, minutes: 8 }
   - { task: goals/validating-admission/1, minutes: 7 }
-  - { say: Lunch, minutes: 60 }
+  - say: Lunch
+    minutes: 60
   - { show: etcd-and-raft, minutes: 8 }
   - { task: goals/etcd-and-raft/1, minutes: 7 }
   - { show: created, minutes: 7 }
@@ -47,7 +49,8 @@ rows:
   - { task: contest, minutes: 20 }
   - { show: bind, minutes: 7 }
   - { ask: stays-put, minutes: 3 }
-  - { say: Coffee, minutes: 15 }
+  - say: Coffee
+    minutes: 15
   - { show: sync-pod, minutes: 8 }
   - { task: goals/sync-pod/1, minutes: 7 }
   - { show: run-pod-sandbox, minutes: 7 }

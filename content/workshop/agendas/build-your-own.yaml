@@ -25,12 +25,10 @@ rows:
     minutes: 8
     notes: Show the code, type this challenge's commands, and ask which part is at fault.
   - { task: challenges/lost-node, minutes: 10 }
-  - {
-      task: challenges/new-image,
-      minutes: 4,
-      optional: true,
-      notes: This one is for pairs that finish early.,
-    }
+  - task: challenges/new-image
+    minutes: 4
+    optional: true
+    notes: This one is for pairs that finish early.
   - say: Press “Offer my answer”, and let's compare designs.
     title: Compare designs
     minutes: 6

@@ -15,7 +15,8 @@ rows:
   - { task: life/stop-cleanly, minutes: 18 }
   - { show: coming-back, minutes: 15 }
   - { task: life/keeper, minutes: 30 }
-  - { say: Coffee, minutes: 15 }
+  - say: Coffee
+    minutes: 15
   - { show: rollout, minutes: 15 }
   - { task: life/no-lost-request, minutes: 25 }
   - { show: node-dies, minutes: 12 }

@@ -35,6 +35,8 @@ export type AgendaRow = RowSubject & {
   readonly minutes: number;
   /** Speaker notes, which only the instructor sees. */
   readonly notes: string;
+  /** More speaker notes, with one item for each of the row's slides. */
+  readonly slideNotes?: readonly string[] | undefined;
   /** Markdown for the printed handout. */
   readonly handout?: string | undefined;
   readonly isOptional: boolean;

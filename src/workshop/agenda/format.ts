@@ -25,6 +25,7 @@ export const TEXT_FIELDS: readonly string[] = [
   'answer',
   'explanation',
   'notes',
+  'slideNotes',
   'handout',
 ];
 
@@ -44,6 +45,7 @@ const row = z.strictObject({
   minutes: z.int().min(0).max(MINUTES_MAX),
   title: title.optional(),
   notes: z.string().optional(),
+  slideNotes: z.array(z.string()).optional(),
   optional: z.boolean().optional(),
   handout: z.union([z.boolean(), markdown]).optional(),
   scenes: partIds,

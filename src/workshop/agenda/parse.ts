@@ -71,6 +71,7 @@ const buildRow = ({ subject, title, notes = '' }: ResolvedRow, row: RawAgendaRow
   ...subject,
   title: row.title ?? title,
   notes: row.notes?.trim() ?? notes,
+  slideNotes: row.slideNotes,
   handout: row.handout === true ? row.slide : row.handout || undefined,
   key: '',
   start: 0,

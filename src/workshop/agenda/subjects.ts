@@ -39,8 +39,6 @@ const FINALE: SubjectEntry = {
   id: 'finale',
   subject: { kind: 'finale' },
   title: 'The finale',
-  notes:
-    'Wait until everyone has sent their newest plugin. The finale has other days and other node names than the practice.\n\nAfterward, ask on which cluster the winner gained the most. Project the winning code, and let its authors explain it.',
 };
 
 export const listSubjects = ({ scenes, steps, questions, tasks }: Catalog): SubjectEntry[] => [

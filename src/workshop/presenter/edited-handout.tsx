@@ -1,9 +1,9 @@
-/** Puts the tasks of the instructor's edited agendas on the handout. */
+/** Puts the instructor's edited agendas on the handout. */
 import { render } from 'preact';
 import { parseAgenda } from '../agenda/parse.ts';
-import { HandoutTasks } from '../instructor/handout-tasks.tsx';
 import { fetchCatalog } from './fetch-catalog.ts';
 import { withMysteriesNamedIn } from './own-mysteries.ts';
+import { PrintedHandout } from './printed-handout.tsx';
 import { loadEditedAgendas } from './saved-state.ts';
 
 export async function showEditedAgendas(host: HTMLElement): Promise<void> {
@@ -15,9 +15,9 @@ export async function showEditedAgendas(host: HTMLElement): Promise<void> {
       document.getElementById(`for/${id}`),
       parseAgenda(text, withMysteriesNamedIn(text, catalog)),
     ];
-    const tasks = section?.querySelector('.tasks');
-    if (!tasks || !('agenda' in parsed)) continue;
-    tasks.replaceChildren();
-    render(<HandoutTasks agenda={parsed.agenda} />, tasks);
+    const handout = section?.querySelector('.handout');
+    if (!handout || !('agenda' in parsed)) continue;
+    handout.replaceChildren();
+    render(<PrintedHandout agenda={parsed.agenda} />, handout);
   }
 }

@@ -7,7 +7,7 @@ import type { SlideOverlay } from '../slides/slide-props.ts';
 import { SlideView } from '../slides/slide-view.tsx';
 import { EditCode } from './edit-code.tsx';
 import { EXTRA_MINUTES, type Slideshow } from './show.ts';
-import { noteOf } from './slide-note.ts';
+import { collectNotes } from './slide-note.ts';
 import type { TeachingSession } from './teaching.tsx';
 
 const JOIN_LINE_CHARS_MAX = 80;
@@ -28,10 +28,9 @@ export function MomentColumn({ teaching }: Props): VNode {
       <section class="notes" tabIndex={0} aria-label="Notes" key={`${show.slide.row}/${show.slide.part}`}>
         <Actions show={show} />
         {show.state.overlay?.kind === 'code' && <EditCode teaching={teaching} />}
-        {show.slide.row === 0 && <Preparation teaching={teaching} />}
         {row.kind === 'join' && <JoinLineField show={show} />}
-        <Paragraphs text={row.notes} />
-        <Paragraphs text={noteOf(show.slide) ?? ''} />
+        <Paragraphs text={collectNotes(row, show.slide)} />
+        {show.slide.row === 0 && <Preparation teaching={teaching} />}
         {row.kind === 'task' && <Hints show={show} task={row.task} />}
       </section>
       <p class="back-and-next">

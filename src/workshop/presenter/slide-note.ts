@@ -1,9 +1,22 @@
-/** The notes of a single slide, which the presenter shows together with the notes of its row. */
+/** Collects the speaker notes for a slide, from the agenda and from the book. */
+import type { AgendaRow } from '../agenda/agenda.ts';
 import type { CatalogQuestion } from '../agenda/catalog.ts';
 import { isPoll, letterOf } from '../agenda/questions.ts';
-import type { SlideContent } from '../agenda/slides.ts';
+import type { Slide, SlideContent } from '../agenda/slides.ts';
 
-export function noteOf(slide: SlideContent): string | undefined {
+/** Returns a slide's notes as paragraphs. After a row's first slide, the row's notes move below what's new. */
+export function collectNotes(row: AgendaRow, slide: Slide): string {
+  const ofSlide = [row.slideNotes?.[slide.part], bookNotesOf(slide)];
+  return (slide.part === 0 ? [row.notes, ...ofSlide] : [...ofSlide, row.notes]).filter(Boolean).join('\n\n');
+}
+
+const podiumNotes: Readonly<Record<number, string>> = {
+  3: 'Read out third place, and wait for the applause. Equal bills share a place.',
+  2: 'Read out second place. Ask them which change saved the most.',
+  1: 'Congratulate the winners. Project their code, and let them explain it.',
+};
+
+function bookNotesOf(slide: SlideContent): string | undefined {
   switch (slide.kind) {
     case 'scene':
       return slide.scene.notes;
@@ -16,13 +29,21 @@ export function noteOf(slide: SlideContent): string | undefined {
     case 'outcome':
       return slide.step.whatIfs[slide.whatIf]?.answer;
     case 'question':
-      return `Read the slide aloud, and wait until most people have chosen. ${describeAnswer(slide.question)}`;
+      return `Read the question aloud, and wait until most people have chosen. ${describeAnswer(slide.question)}`;
     case 'votes':
       return isPoll(slide.question)
         ? 'Ask one person from each of the two largest groups for their reason.'
         : `If the room is split, have neighbors convince each other, and vote again. ${describeAnswer(slide.question)}`;
     case 'answer':
       return explainChoices(slide.question);
+    case 'last-call':
+      return 'Wait until everyone has entered their newest plugin. The finale has other days and other node names than the practice.';
+    case 'ranking':
+      return slide.isFinale
+        ? 'Wait until every plugin has run. Ask who expects to be in the top three, which Next reveals one by one.'
+        : 'This round is only practice. Ask the leaders for one tip. If there’s time left, press Back, and let people improve their plugins.';
+    case 'podium':
+      return podiumNotes[slide.place];
     default:
       return undefined;
   }

@@ -2,8 +2,10 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { AGENDA_IDS, bookCatalog, loadBookAgenda } from '../../../src/build/book/catalog.ts';
-import { totalMinutes } from '../../../src/workshop/agenda/agenda.ts';
+import { type AgendaRow, totalMinutes } from '../../../src/workshop/agenda/agenda.ts';
+import { buildSlides } from '../../../src/workshop/agenda/slides.ts';
 import { listPartIds, listSubjects } from '../../../src/workshop/agenda/subjects.ts';
+import { collectNotes } from '../../../src/workshop/presenter/slide-note.ts';
 
 test('the book’s agendas are valid, and have their totals', async () => {
   const totals = await Promise.all(
@@ -18,6 +20,20 @@ test('the book’s agendas are valid, and have their totals', async () => {
     'part-two': 235,
   });
   expect(readdirSync('content/workshop/agendas').sort()).toEqual(AGENDA_IDS.map((id) => `${id}.yaml`).sort());
+});
+
+test('the default agenda has 35 minutes of tasks, and time and notes for every other slide', async () => {
+  const agenda = await loadBookAgenda('hands-on');
+  const slides = buildSlides(agenda);
+  const tasks = agenda.rows.filter(({ kind }) => kind === 'task');
+  expect(tasks.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(35);
+  for (const [index, { title, minutes, slideNotes = [] }] of agenda.rows.entries()) {
+    const count = slides.filter(({ row }) => row === index).length;
+    expect((60 * minutes) / count, title).toBeGreaterThanOrEqual(40);
+    expect(slideNotes.length, title).toBeLessThanOrEqual(count);
+  }
+  const notes = slides.map((slide) => collectNotes(agenda.rows[slide.row] as AgendaRow, slide));
+  expect(notes.filter((text, index) => !text || notes.indexOf(text) !== index)).toEqual([]);
 });
 
 const namedIds = async (): Promise<string[]> =>

@@ -1,12 +1,22 @@
 import { expect, test } from 'vitest';
+import type { AgendaRow } from '../../../src/workshop/agenda/agenda.ts';
 import { buildSlides } from '../../../src/workshop/agenda/slides.ts';
-import { noteOf } from '../../../src/workshop/presenter/slide-note.ts';
+import { collectNotes } from '../../../src/workshop/presenter/slide-note.ts';
 import { parseValid, withRows } from '../agenda/agenda-text.ts';
 
-const notesOf = (row: string) =>
-  buildSlides(parseValid(withRows(row)).agenda)
+function notesOf(row: string): string[] {
+  const { agenda } = parseValid(withRows(row));
+  return buildSlides(agenda)
     .slice(1, -1)
-    .map(noteOf);
+    .map((slide) => collectNotes(agenda.rows[slide.row] as AgendaRow, slide));
+}
+
+test('a row’s notes stay on all of its slides, and each of its slideNotes on one', () => {
+  expect(notesOf('{ show: story, notes: Row., slideNotes: ["", Second.], minutes: 1 }')).toEqual([
+    'Row.\n\nkubectl sends it.',
+    'Second.\n\nThe kubelet reports it.\n\nRow.',
+  ]);
+});
 
 test('each stop has its own notes, and both slides of a what-if have its answer', () => {
   expect(notesOf('{ show: score, minutes: 1 }')).toEqual([
