@@ -73,10 +73,12 @@ const stops = {
     await editor.dispatchEvent('drop', { dataTransfer });
     await expect(rows).toHaveText(['0:00 Join', '0:00 <i>Go</i>', '0:09 Take it home']);
     await editor.press('ControlOrMeta+End');
+    await page.keyboard.insertText(`  - { slide: "# Long${'\\n- item'.repeat(30)}", minutes: 1 }\n`);
+    await expect(page.getByRole('region', { name: 'Preview' })).toContainText(/Long.*doesn’t fit on a slide/);
     await page.keyboard.insertText('  - { show: scroe, minutes: 5 }');
-    await expect(page.getByRole('list', { name: 'Mistakes' })).toContainText(/Line 5.*Did you mean “score”/);
+    await expect(page.getByRole('list', { name: 'Mistakes' })).toContainText(/Line 6.*Did you mean “score”/);
     await page.reload();
-    await expect(rows).toHaveCount(3);
+    await expect(rows).toHaveCount(4);
     await page.goto(addressIn(root, 'workshop/handout/'));
     await expect(page.getByRole('heading', { level: 3 })).toHaveText(['1. <i>Go</i>']);
   },

@@ -64,21 +64,20 @@ test('Page Down takes the room through the default agenda, from joining to the e
   await expect(presenter.getByText('Projector is open')).toBeVisible();
 
   await test.step('joining', async () => {
+    await expect(slide()).toContainText('kubectl run nginx');
+    await pageDownTo('Join');
     await ada.goto(`http://${ROOM_HOST}:${address.port}/`);
     await ada.getByLabel('Name').fill('Ada');
     await press('Join');
     await expect(slide()).toContainText('1 has joined');
   });
 
-  await test.step('a vote, which she changes', async () => {
-    await pageDownTo('Why does kubectl still say');
-    await press(/^A kubectl prints/);
-    await press(/^B The Pod is stored/);
-    await expect(ada.getByRole('dialog')).toContainText('Your vote for B has arrived');
+  await test.step('the agenda’s own poll', async () => {
+    await pageDownTo('What happens next?');
+    await press(/^C The scheduler/);
+    await expect(ada.getByRole('dialog')).toContainText('Your vote for C has arrived');
     await pageDownTo('Show the votes');
-    await expect(slide().locator('.slide-choices li > b:last-child')).toHaveText(['0', '1', '0']);
-    await pageDownTo('Show the answer');
-    await expect(ada.getByRole('dialog')).toContainText('Correct');
+    await expect(slide().locator('.slide-choices li > b:last-child')).toHaveText(['0', '0', '1', '0']);
   });
 
   await test.step('a task, in which she asks for help', async () => {
@@ -93,10 +92,21 @@ test('Page Down takes the room through the default agenda, from joining to the e
     await press('Ask for help');
     await expect(column()).toContainText('1 asked for help');
     expect(await violations(presenter)).toEqual([]);
-    await expect(slide()).not.toContainText(/Ada|let its authors explain|initContainers/);
+    await expect(slide()).not.toContainText(/Ada|Walk around|initContainers/);
     await rewrite(card, (text) => text.replace(/metadata.labels = .*/, LIMITS));
     await run(card);
     await expect(slide()).toContainText('1 of 1 are done');
+  });
+
+  await test.step('a vote, which she changes', async () => {
+    await pageDownTo('Why does kubectl still say');
+    await press(/^A kubectl prints/);
+    await press(/^B The Pod is stored/);
+    await expect(ada.getByRole('dialog')).toContainText('Your vote for B has arrived');
+    await pageDownTo('Show the votes');
+    await expect(slide().locator('.slide-choices li > b:last-child')).toHaveText(['0', '1', '0']);
+    await pageDownTo('Show the answer');
+    await expect(ada.getByRole('dialog')).toContainText('Correct');
   });
 
   await test.step('the contest', async () => {

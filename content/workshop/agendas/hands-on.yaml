@@ -1,8 +1,10 @@
 format: 1
 title: The whole journey, hands-on
 about: >-
-  Start with this one. People follow nginx from Enter to a running container, vote four times, and write a webhook
-  and a scheduler plugin. Each pair needs a laptop. The examples and hints supply most of the JavaScript.
+  Start with this one. People follow nginx from Enter to a running
+  container, vote four times, and write a webhook and a scheduler
+  plugin. Each pair needs a laptop. The examples and hints supply most
+  of the JavaScript.
 rows:
   - title: The command
     slide: |
@@ -15,9 +17,10 @@ rows:
       Follow one Pod, and you'll know where to look when yours is stuck.
     minutes: 1
     notes: >-
-      Ask who has typed this, and who has had a Pod that wouldn't start. On our
-      cluster, nginx runs after about a second. Today, that second takes 90
-      minutes, and everyone changes two parts of it with their own code.
+      Ask who has typed this, and who has had a Pod that wouldn't
+      start. On our cluster, nginx runs after about a second. Today,
+      that second takes 90 minutes, and everyone changes two parts of
+      it with their own code.
 
   - show: join
     minutes: 3
@@ -27,11 +30,13 @@ rows:
       - kubectl connects to a node, and starts nginx there.
       - The API server picks a node, and tells it to start nginx.
       - The scheduler picks a node, and tells it to start nginx.
-      - No component gives an order, but a node starts nginx anyway.
+      - A node finds out by itself, and starts nginx.
     minutes: 2
     slideNotes:
       - A guess is fine. The projector never shows who picked what.
-      - Write down the counts. D is closest, but keep that to yourself until the Pod has a node.
+      - >-
+        Write down the counts. D is closest, but keep that to yourself
+        until the Pod has a node.
 
   # The API server
 
@@ -49,13 +54,18 @@ rows:
     minutes: 4
     slideNotes:
       - Tell people to watch the Pod grow, from 14 lines to 59.
-      - Ask who has seen a volume called `kube-api-access` in a Pod.
+      - >-
+        Ask who has seen a volume called `kube-api-access`. A few of
+        the new lines are defaults.
       - People can find these lines with `kubectl get pod -o yaml`.
       - >-
-        This stop is yours. A webhook is a small server that gets each new Pod,
-        and answers with changes. Many service meshes add their proxy this way.
+        A webhook is a small server that gets each new Pod, and
+        answers with changes. Many service meshes add their proxy this
+        way.
       - Ask whether kubectl will warn you.
-      - If a Pod differs from your YAML, look for a webhook. Now people write a more useful one.
+      - >-
+        If a Pod differs from your YAML, look for a webhook. Now
+        people write a more useful one.
 
   - title: An example webhook
     slide: |
@@ -74,15 +84,19 @@ rows:
       - `??=` sets a field **only if it's missing**.
     minutes: 2
     notes: |
-      Read the code aloud, line by line. `{}` is an empty set of fields. JavaScript can't put `cpu` into `requests` until `requests` exists.
+      Read the code aloud, line by line. `{}` is an empty set of
+      fields. JavaScript can't put `cpu` into `requests` until
+      `requests` exists.
 
-      Ask what happens to a container that already requests 2 CPUs. It keeps them. The task has the same shape, with another field.
+      Ask what happens to a container that already requests 2 CPUs. It
+      keeps them. The task has the same shape, with another field.
 
   - task: workbench/mutate
     minutes: 13
     notes: >-
-      Walk around. Show the first hint after four minutes, and the second after
-      eight. A pair that's nearly done has usually missed the init containers.
+      Walk around. Show the first hint after four minutes, and the
+      second after eight. A pair that's nearly done has usually missed
+      the init containers.
     handout: |
       | In your code | What it is |
       | --- | --- |
@@ -95,37 +109,64 @@ rows:
   - show: answer/workbench/mutate
     minutes: 2
     notes: >-
-      The three dots join both lists, so one loop is enough. At work, a
-      LimitRange sets such a default without code. A webhook is for rules that
-      Kubernetes doesn't have, and by default, Pods are rejected while it's down.
+      The three dots join both lists, so one loop is enough. At work,
+      a LimitRange sets such a default without code. A webhook is for
+      rules that Kubernetes doesn't have, and by default, Pods are
+      rejected while it's down.
 
   - ask: created
     minutes: 2
     slideNotes:
-      - Back to nginx. It has passed admission, and kubectl is about to answer.
+      - >-
+        Back to nginx. It has passed admission, and kubectl is about
+        to answer.
 
   # The scheduler
 
   - show: story
     title: From etcd to the scheduler
     scenes: [store, watch, schedule]
-    minutes: 4
+    minutes: 3
     slideNotes:
-      - kubectl is finished, so that rules out A in the opening poll.
-      - Slow down, because this is the idea to take home. It rules out B.
-      - Tell people to remember the points. In the contest, they give their own.
+      - >-
+        Point out that kubectl is finished, and no node has heard of
+        nginx.
+      - Slow down, because this is the idea to take home.
+      - >-
+        Tell people to remember the points. In the contest, they give
+        their own.
 
   - ask: idle-but-full
     minutes: 2
     optional: true
     slideNotes:
-      - Here, the scheduler has ruled out every node. Only read the words `3 Insufficient cpu` from its message.
+      - >-
+        Here, the scheduler has ruled out every node. Only read the
+        words `3 Insufficient cpu` from its message.
 
   - show: story
-    title: The answer to the poll
+    title: From the scheduler to the node
     scenes: [bind]
     minutes: 1
-    notes: That rules out C, and leaves D. Read out the counts from the opening poll.
+    notes: >-
+      Ask people to find a road from the scheduler to the node.
+      There's none.
+
+  - title: Back to the poll
+    slide: |
+      # So what happens after Enter?
+
+      - ~~kubectl connects to a node, and starts nginx there.~~
+      - ~~The API server picks a node, and tells it to start nginx.~~
+      - ~~The scheduler picks a node, and tells it to start nginx.~~
+      - **A node finds out by itself, and starts nginx.**
+
+      The scheduler writes down its choice, and the kubelet is watching.
+    minutes: 1
+    notes: >-
+      Read out the counts from the opening poll. The third choice was
+      half right. Ask what happens if the scheduler is down for a
+      minute. New Pods wait in etcd, and it finds them when it's back.
 
   # The node
 
@@ -133,7 +174,7 @@ rows:
     choices:
       - No. Only a running container has an address.
       - Yes. The scheduler picked one, along with the node.
-      - Yes. The node sets up the network before it pulls the image.
+      - Yes. The node sets up the network first.
     answer: C
     explanation: >-
       The address belongs to the Pod, and its containers share it. So if a stuck
@@ -147,7 +188,9 @@ rows:
     minutes: 3
     slideNotes:
       - From here until nginx runs, kubectl shows `ContainerCreating`.
-      - A typo in the image's name gets this far, and then causes `ErrImagePull`.
+      - >-
+        A typo in the image's name gets this far, and then causes
+        `ErrImagePull`.
       - Ask whether `ps` on the node would list nginx. It would.
 
   - show: runc
@@ -155,13 +198,17 @@ rows:
     minutes: 4
     optional: true
     slideNotes:
-      - Replay that scene slowly. runc changes four things about the process.
+      - >-
+        This is the last scene in slow motion. runc changes four
+        things about the process.
 
   - show: story
     title: nginx is running
     scenes: [report]
     minutes: 1
-    notes: That was the whole second. Take a question or two before the contest.
+    notes: >-
+      This scene completes the second. Afterward, take a question or
+      two before the contest.
 
   # The contest
 
@@ -170,10 +217,13 @@ rows:
     minutes: 4
     slideNotes:
       - >-
-        Go back to the decision that costs money. Each of the scheduler's plugins
-        gives a node 0 to 100 points, which are multiplied by the plugin's weight.
+        The contest is about the scheduler's choice of a node. Each of
+        the scheduler's plugins gives a node 0 to 100 points, which
+        are multiplied by the plugin's weight.
       - By default, the scheduler spreads Pods out.
-      - Ask what spreading does to a cloud bill. It keeps more nodes in use.
+      - >-
+        Ask what spreading does to a cloud bill. It keeps more nodes
+        in use.
 
   - title: The contest's rules
     slide: |
@@ -187,12 +237,14 @@ rows:
       | Each Pod that gets no node | Twice the highest price |
       | Each app whose replicas are all in one zone | Half the highest price |
 
-      The finale has new days and new node names.
+      The finale renames the nodes, so don't rely on their names.
     minutes: 1
     notes: |
-      An empty node is free, because an autoscaler could remove it. Ask what that suggests, but don't answer.
+      An empty node is free, because an autoscaler could remove it.
+      Ask what that suggests, but don't answer.
 
-      A bill is the average of 30 simulated days. Using the hints is fine, but a copy of the book's solution gets no place.
+      A bill is the average of 30 simulated days. Using the hints is
+      fine, but a copy of the book's solution gets no place.
 
   - title: An example Score plugin
     slide: |
@@ -211,16 +263,20 @@ rows:
       - Points are **whole numbers from 0 to 100**.
     minutes: 2
     notes: |
-      `===` compares two values, and `node.pods.length` counts a node's Pods. Ask what an empty node without an SSD gets. It gets 50.
+      `===` compares two values, and `node.pods.length` counts a
+      node's Pods. Ask what an empty node without an SSD gets. It gets
+      50.
 
-      This plugin ignores the bill, so people need a better rule. The handout lists what they can read about a node.
+      This plugin ignores the bill, so people need a better rule. The
+      handout lists what they can read about a node.
 
   - task: contest
     minutes: 22
     slideNotes:
       - >-
-        Give a hint every four minutes, and run a practice ranking halfway. Don't
-        start with prices, because the starter “Prefer cheap nodes” has a high bill.
+        Give a hint every four minutes, and run a practice ranking
+        halfway. Don't start with prices, because the starter “Prefer
+        cheap nodes” has a high bill.
     handout: |
       Return a whole number from 0 to 100 for each node. The finale has new days and new node names. Equal bills
       share a place. You may use the hints, but a copy of the book's solution gets no place.
@@ -243,10 +299,13 @@ rows:
   - show: answer/contest
     minutes: 2
     slideNotes:
-      - This half only collects facts, such as prices, zones and free memory. Don't read every line.
       - >-
-        Read the three comments. At work, you can pack nodes without a plugin:
-        set the scoring strategy of NodeResourcesFit to `MostAllocated`.
+        This half only collects facts, such as prices, zones and free
+        memory. Don't read every line.
+      - >-
+        Read the three comments. At work, you can pack nodes without a
+        plugin: set the scoring strategy of NodeResourcesFit to
+        `MostAllocated`.
 
   # The recap
 
@@ -259,30 +318,40 @@ rows:
       | `Pending` | Usually, the **scheduler** has found no node. | `kubectl events --for pod/nginx` |
       | `ContainerCreating` | The **kubelet** waits for a volume, network or image. | `kubectl events --for pod/nginx` |
       | `ErrImagePull`, `ImagePullBackOff` | **containerd** can't pull the image. | `kubectl events --for pod/nginx` |
+      | `CreateContainerConfigError` | The **kubelet** may be missing a ConfigMap or Secret. | `kubectl describe pod nginx` |
       | `StartError`, `RunContainerError` | **runc** can't start the program. | `kubectl describe pod nginx` |
     minutes: 2
     handout: true
     notes: |
-      The rows are today's journey, in order. A status tells you how far the Pod got, so you can skip the rows above it. Both tables are on the handout.
+      The rows are today's journey, in order. A status tells you how
+      far the Pod got, so you can skip the rows above it. Both tables
+      are on the handout.
 
-      If `can-i` says yes, admission rejected the Pod, and the error says why. If a `Pending` Pod has a node, check that node's kubelet.
+      If `can-i` says yes, admission rejected the Pod, and the error
+      says why. If a `Pending` Pod has a node, check that node's
+      kubelet.
 
   - slide: |
       # If it starts, and then goes wrong
 
       | Status | Who is behind it | What to run |
       | --- | --- | --- |
-      | `Running`, but `0/1` | Usually, the **kubelet**'s readiness probe fails. | `kubectl describe pod nginx` |
+      | `Init:0/1` | The **kubelet** waits for an init container. | `kubectl logs nginx -c NAME` |
+      | `Running`, but `0/1` | Usually, the **kubelet's** readiness probe fails. | `kubectl describe pod nginx` |
       | `Error`, `Completed` | **Your program** has exited. | `kubectl logs nginx` |
       | `OOMKilled` | **Linux** killed it, usually at its memory limit. | `kubectl describe pod nginx` |
       | `CrashLoopBackOff` | The **kubelet** waits before the next restart. | `kubectl logs nginx --previous` |
+      | `Evicted` | The **kubelet** had to free memory or disk. | `kubectl describe pod nginx` |
       | `Terminating` | The **kubelet** hasn't stopped it, or it has a finalizer. | `kubectl get pod nginx -o yaml` |
     minutes: 2
     handout: true
     notes: |
-      Ask for the last status that cost someone an afternoon, and let the room name the component.
+      Ask for the last status that cost someone an afternoon, and let
+      the room name the component.
 
-      Close with the big idea. No component is in charge: each one watches the stored Pod, and does its own job. So when a Pod is stuck, ask whose turn it is.
+      Close with the big idea. No component is in charge: each one
+      watches the stored Pod, and does its own job. So when a Pod is
+      stuck, ask whose turn it is.
 
   - show: end
     minutes: 2

@@ -70,7 +70,7 @@ function checkPosition(rows: readonly RawAgendaRow[], index: number): FieldMista
 const buildRow = ({ subject, title, notes = '' }: ResolvedRow, row: RawAgendaRow): AgendaRow => ({
   ...subject,
   title: row.title ?? title,
-  notes: row.notes?.trim() ?? notes,
+  notes: row.notes?.trim() ?? (row.slideNotes ? '' : notes),
   slideNotes: row.slideNotes,
   handout: row.handout === true ? row.slide : row.handout || undefined,
   key: '',

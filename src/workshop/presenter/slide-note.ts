@@ -23,7 +23,8 @@ function bookNotesOf(slide: SlideContent): string | undefined {
     case 'stop':
       return slide.step.stops[slide.stop]?.notes;
     case 'guess': {
-      const answer = slide.step.whatIfs[slide.whatIf]?.answer;
+      // Two sentences are enough to judge a guess. The next slide's notes have the rest.
+      const answer = slide.step.whatIfs[slide.whatIf]?.answer?.split(/(?<=\.) /, 2).join(' ');
       return `Take two or three guesses before you go on.${answer ? `\n\nThe answer: ${answer}` : ''}`;
     }
     case 'outcome':

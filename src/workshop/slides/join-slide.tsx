@@ -1,4 +1,4 @@
-/** The first slide: the book's URL, its QR code, and the head count. It can be shown again for latecomers. */
+/** The slide for joining: the book's URL, its QR code, and the head count. It can be shown again for latecomers. */
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { buildScript } from '../../browser/pictures/world/story/frame.ts';
