@@ -36,14 +36,12 @@ test('a reader edits a card that has a YAML file', async ({ page }) => {
   await page.goto(pageOf(runc));
   const [card, closeUp, whatIf] = [cell(page, runc), await closeUpOf(page), page.locator('.what-if')];
 
-  await test.step('a button in the text shows its answer, and leaves the reader’s code alone', async () => {
+  await test.step('a button in the text shows its run, and leaves the reader’s code alone', async () => {
     const original = await codeOf(card);
     await rewrite(card, (text) => `// Mine\n${text}`);
     await run(card);
     await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
-    await expect(whatIf.locator('.told')).toBeHidden();
     await whatIf.getByRole('button', { name: 'Mistype the name' }).click();
-    await expect(whatIf.locator('.told')).toBeVisible();
     await expect(closeUp.locator('.close-up-picture')).toContainText('ngnix');
     expect(await codeOf(card)).toBe(`// Mine\n${original}`);
     await scrollToMiddle(card);

@@ -1,3 +1,4 @@
+import type { Locator } from '@playwright/test';
 import { cell, codeOf, editorOf, pageOf } from './cell-card.ts';
 import {
   clockOf,
@@ -13,6 +14,7 @@ import { expect, holdBack, test, violations } from './fixtures.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 
 const FILTER = 'steps/filter.ts';
+const TRANSPARENT = 'rgba(0, 0, 0, 0)';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
@@ -102,6 +104,48 @@ test('the picture beside the text', async ({ page }) => {
       await expect(drawing).toBeInViewport({ ratio: 0.99 });
       await expect.poll(async () => zoom * (await letterSize())).toBeGreaterThanOrEqual(unzoomed);
     }
+  });
+});
+
+test('a what-if’s answer is covered until the reader gets to it, and then stays', async ({ page }) => {
+  await page.goto(pageOf(FILTER));
+  const closeUp = await liveCloseUp(page);
+  const answer = (index: number): Locator => page.locator('.told').nth(index).locator('p').first();
+  const textHeight = (): Promise<number> =>
+    page.locator('#try-it').evaluate((heading: HTMLElement) => heading.offsetTop);
+
+  await test.step('screen readers and print get a covered answer', async () => {
+    await expect(answer(0)).toHaveCSS('color', TRANSPARENT);
+    expect(await answer(0).ariaSnapshot()).toContain('node-1');
+    await page.emulateMedia({ media: 'print' });
+    await expect(answer(0)).not.toHaveCSS('color', TRANSPARENT);
+    await page.emulateMedia({ media: 'screen' });
+  });
+
+  await test.step('scrolling reveals an answer and its run, without moving the text', async () => {
+    await scrollToMiddle(page.getByRole('button', { name: 'Cordon node-1' }));
+    await expect(answer(0)).toHaveCSS('color', TRANSPARENT);
+    const height = await textHeight();
+    await scrollToMiddle(answer(0));
+    await expect(answer(0)).not.toHaveCSS('color', TRANSPARENT);
+    await expect(closeUp).toContainText('What if you cordon node-1?');
+    expect(await textHeight()).toBe(height);
+  });
+
+  await test.step('Page Down stops at the next covered answer', async () => {
+    await expect(answer(1)).toHaveCSS('color', TRANSPARENT);
+    await page.keyboard.press('PageDown');
+    await expect(closeUp).toContainText('What if you require an SSD, too?');
+    await expect(answer(1)).toBeInViewport({ ratio: 1 });
+  });
+
+  await test.step('scrolling back covers nothing, and find in page reveals the rest', async () => {
+    await scrollToMiddle(page.locator('h1'));
+    await expect(closeUp).toContainText('Your nginx');
+    await expect(answer(1)).not.toHaveCSS('color', TRANSPARENT);
+    await expect(answer(2)).toHaveCSS('color', TRANSPARENT);
+    await page.keyboard.press('ControlOrMeta+f');
+    await expect(answer(2)).not.toHaveCSS('color', TRANSPARENT);
   });
 });
 

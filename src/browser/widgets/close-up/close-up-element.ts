@@ -8,6 +8,8 @@ import type { Cell } from '../cell/cell.ts';
 import type { CellElement } from '../cell/cell-element.tsx';
 import { buildBookRunRequest } from './book-request.ts';
 import { wantsAllControls } from './controls-choice.ts';
+import { middleOfText } from './middle-of-text.ts';
+import { revealAnswersAbove, revealAnswersWhenFound } from './reveal-answers.ts';
 import type { StepRuns } from './step-runs.ts';
 
 export class CloseUpElement extends HTMLElement {
@@ -17,6 +19,13 @@ export class CloseUpElement extends HTMLElement {
   connectedCallback(): void {
     this.toggleAttribute('data-all-controls', wantsAllControls());
     addEventListener('beforeprint', () => this.#printStill());
+    revealAnswersWhenFound();
+    // The reading line comes with the picture's code. Until that has loaded, use the middle of the text.
+    const revealEarly = (): void => {
+      if (!this.#runs) revealAnswersAbove(middleOfText());
+    };
+    addEventListener('scroll', revealEarly, { passive: true });
+    if (scrollY > 0) revealEarly();
     storeOf(this).setClusterSource({
       firstRun: async () => this.#runs?.firstRun() ?? buildBookRunRequest((await this.#cell()).source),
       isOutdated: (run) => this.#runs?.isOutdated(run) ?? false,

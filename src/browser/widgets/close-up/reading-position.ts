@@ -24,10 +24,10 @@ export const queryVisible = (selector: string): HTMLElement[] =>
 
 export function partAt(line: number, card: Element): PagePart {
   if (topOf(document.getElementById('try-it')) <= line) return bottomOf(card) > line ? 'card' : '#ending';
-  // A what-if's section ends at the next what-if, heading or outside cue. It counts once its button is
-  // pressed, or always if it's `.open`.
+  // A what-if's section ends at the next what-if, heading or outside cue. It starts at its answer, or at
+  // its button once that's been pressed.
   const whatIf = queryVisible(
-    '.lesson :is(h2, .what-if.asked, .what-if.open .told, [data-cue]:not(.what-if *) + *)',
+    '.lesson :is(h2, .what-if.asked, .what-if .told, [data-cue]:not(.what-if *) + *)',
   )
     .findLast((element) => topOf(element) <= line)
     ?.closest<HTMLElement>('.what-if');

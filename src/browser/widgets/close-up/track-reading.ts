@@ -3,8 +3,9 @@
  * and scrolling.
  */
 
+import { middleOfText } from './middle-of-text.ts';
 import { ReadingLine } from './reading-line.ts';
-import { queryAll, queryVisible, topOf } from './reading-position.ts';
+import { queryVisible, topOf } from './reading-position.ts';
 
 export interface ReadingTracker {
   /** The line's distance from the top of the screen, in px. */
@@ -42,13 +43,6 @@ export function trackReading(): ReadingTracker {
       readingLine.startAt(last.line, scrollY);
     },
   };
-}
-
-/** Returns the vertical middle of the screen, or of the area below a pinned picture. */
-function middleOfText(): number {
-  const [picture] = queryAll('one-pod-close-up');
-  const isPinned = picture && getComputedStyle(picture).position === 'sticky';
-  return (innerHeight + (isPinned ? picture.offsetHeight : 0)) / 2;
 }
 
 /** The top of the first paragraph that neither the header nor a pinned picture covers. */
