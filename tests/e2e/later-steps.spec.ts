@@ -1,6 +1,6 @@
 /** Following an edit: the row of later steps, and the notice on those steps. */
 import type { Locator, Page } from '@playwright/test';
-import { cell, pageOf, rewrite, run } from './cell-card.ts';
+import { cell, codeOf, pageOf, rewrite, run } from './cell-card.ts';
 import { clockOf, closeUpOf, liveCloseUp, scrollToMiddle, sideOf } from './close-up-controls.ts';
 import { expect, test, violations } from './fixtures.ts';
 
@@ -42,9 +42,10 @@ test('the row shows an edit in later steps’ pictures, and follows further edit
   });
 
   await test.step('the step stays selected through a mistake and another edit', async () => {
-    await rewrite(card, (text) => text.replace("'1500m'", "'64"));
+    const edited = await codeOf(card);
+    await rewrite(card, () => edited.replace("'1500m'", "'64"));
     await expect(row).toHaveAttribute('data-stale');
-    await rewrite(card, (text) => text.replace("cpu: '64", "cpu: '64'"));
+    await rewrite(card, () => edited.replace('1500m', '64'));
     await run(card);
     await expect(closeUp).toContainText('nginx gets no node.');
     await expect(row.getByRole('button', { pressed: true })).toHaveText('Step 13 No node fits');
