@@ -1,6 +1,7 @@
 /**
  * Runs kubectl at an earlier moment. A separate API server holds the objects as they were then, and its clock stands
- * still. It's read-only. A command that tries to write is refused, and its result has `forks` set.
+ * still. It's read-only. A command that tries to write is refused, and its result has `forks` set. If a
+ * command needs a node, a watch or time to pass, its result also has `needsRunningCluster` set.
  */
 
 import type { ApiRequest, Transport } from '../api/client/client.ts';
@@ -23,15 +24,17 @@ import { formatDuration, type Micros } from '../sim/time.ts';
 import { Trace } from '../trace/trace.ts';
 import { Network } from '../wire/dial-tcp-tls.ts';
 import { runInShell } from '../workstation/shell.ts';
+import { changesMachine, missesItsObject, opensLocalPort } from './command-changes.ts';
+import { needsMetricsServer } from './metrics-on-demand.ts';
 import { provideNetwork } from './provide-network.ts';
 
 /** Runs a kubectl command against the cluster as it was after the first `position` events. */
-export function kubectlInThePast(
+export async function kubectlInThePast(
   line: string,
   position: number,
   record: Run,
   options: CommandOptions,
-): Promise<CommandResult & { readonly forks: boolean }> {
+): Promise<CommandResult & { readonly forks: boolean; readonly needsRunningCluster?: boolean }> {
   const at = (record.events[position - 1]?.at ?? 0) as Micros;
   const sim = new Simulation();
   const trace = new Trace(sim);
@@ -39,20 +42,29 @@ export function kubectlInThePast(
   const admission = createAdmissionChain();
   const server = new ApiServer({ sim, trace, etcd, admission, aggregatedRoles: true });
   const network = new Network(sim, trace, server);
-  return sim.call('kubectl', async () => {
+  let usedNetwork = false;
+  let forks =
+    changesMachine(line, options.stdin) ||
+    opensLocalPort(line) ||
+    needsMetricsServer(line, { events: record.events.slice(0, position) });
+  let needsRunningCluster = false;
+  const onUnanswerable = (): void => {
+    needsRunningCluster = true;
+  };
+  const onWrite = (): void => {
+    forks = true;
+  };
+  const run = async (): Promise<CommandResult> => {
     await sim.sleep(at);
     await restoreObjects(server, etcd, record, position);
-    let forks = false;
-    const onWrite = (): void => {
-      forks = true;
-    };
     const connect = async ({ certificate }: Kubeconfig) =>
-      readOnlyTransport(await network.dial('kubectl', certificate), at, onWrite);
+      readOnlyTransport(await network.dial('kubectl', certificate), at, onWrite, onUnanswerable);
     // Watches are refused here, so no command should keep running. Interrupt any that does.
     const terminal: Terminal = {
       edits: true,
       pace: async ({ opens }) => {
         if (opens) refuseWrite(at, onWrite);
+        onUnanswerable();
         return 'interrupt';
       },
     };
@@ -66,16 +78,24 @@ export function kubectlInThePast(
       shell: (script) => runInShell(script, environment),
     };
     // Containers and proxies need a running cluster, so note whether the command tries to reach one.
-    let usedNetwork = false;
     provideNetwork(sim, async () => {
       usedNetwork = true;
       throw new ConnectionError('unreachable');
     });
-    const result = await kubectl(line, environment);
-    if (!usedNetwork && localPorts(sim).size === 0) return { ...result, forks };
-    const stderr = `error: you're looking at an earlier moment of the run (${formatDuration(at)}), where no program is running. Go to the end of the run and try again\n`;
-    return { stdout: '', stderr, exitCode: 1, forks: true };
+    return kubectl(line, environment);
+  };
+  // Some programs, such as ssh, don't expect a cluster without a network, and throw.
+  const result = await sim.call('kubectl', run).catch((error: unknown) => {
+    if (!usedNetwork) throw error;
   });
+  // A changed kubeconfig or an open port has to last for the next commands.
+  forks ||= result?.files?.[kubeconfig.path] !== undefined || localPorts(sim).size > 0;
+  forks ||= result !== undefined && missesItsObject(line, result.stdout + result.stderr);
+  const needs =
+    !forks && (usedNetwork || needsRunningCluster) ? { forks: true, needsRunningCluster: true } : { forks };
+  if (result && !usedNetwork && localPorts(sim).size === 0) return { ...result, ...needs };
+  const stderr = `error: you're looking at an earlier moment of the run (${formatDuration(at)}), where no program is running. Go to the end of the run and try again\n`;
+  return { stdout: '', stderr, exitCode: 1, ...needs };
 }
 
 /** Fills etcd with the objects as they were after `position` events, each at its original revision. */
@@ -99,6 +119,9 @@ async function restoreObjects(server: ApiServer, etcd: Etcd, record: Run, positi
 }
 
 const reviews = /^\/apis\/(?:authorization|authentication)\.k8s\.io\//;
+/** The paths that a node or the real API server has to answer. */
+const livePaths =
+  /\/(?:pods|nodes|services)\/[^/]+\/(?:log|exec|attach|portforward|proxy)\b|^\/(?:livez|readyz|healthz|metrics|apis\/metrics)/;
 
 function refuseWrite(at: Micros, onWrite: () => void): never {
   onWrite();
@@ -107,15 +130,23 @@ function refuseWrite(at: Micros, onWrite: () => void): never {
   );
 }
 
-function readOnlyTransport(transport: Transport, at: Micros, onWrite: () => void): Transport {
+function readOnlyTransport(
+  transport: Transport,
+  at: Micros,
+  onWrite: () => void,
+  onUnanswerable: () => void,
+): Transport {
   return {
     roundTrip(request: ApiRequest) {
-      const isRead =
-        request.method === 'GET' || reviews.test(request.path) || request.query?.dryRun === 'All';
-      if (isRead) return transport.roundTrip(request);
+      // Reviews and dry runs depend on the program's own authorizers and webhooks, which this server lacks.
+      const isLive =
+        livePaths.test(request.path) || reviews.test(request.path) || request.query?.dryRun === 'All';
+      if (isLive) onUnanswerable();
+      if (isLive || request.method === 'GET') return transport.roundTrip(request);
       return refuseWrite(at, onWrite);
     },
     watch() {
+      onUnanswerable();
       throw new CommandError(
         `you're looking at an earlier moment of the run (${formatDuration(at)}), so there's nothing to watch. Go to the end of the run, or leave out -w`,
       );

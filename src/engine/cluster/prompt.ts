@@ -9,6 +9,7 @@ import { notesOf } from '../sim/notes.ts';
 import { standInsOf } from '../sim/stand-ins.ts';
 import { type Micros, parseDuration, seconds } from '../sim/time.ts';
 import type { Trace } from '../trace/trace.ts';
+import { changesMachine, hasChangeSince } from './command-changes.ts';
 import type { Completed } from './complete-line.ts';
 import { newIdleKinds } from './idle-kinds.ts';
 import { METRICS_NOTE, METRICS_WAIT, metricsManifest, needsMetricsServer } from './metrics-on-demand.ts';
@@ -23,7 +24,9 @@ export type PromptRequest =
       readonly line: string;
       /** Reads the objects as they were after this many events, instead of now. */
       readonly at?: number;
-    } & Pick<CommandOptions, 'stdin' | 'files'>)
+      /** Pauses the rest of the cluster, so that the command sees a single moment. A command that waits ends the pause. */
+      readonly pausesCluster?: boolean;
+    } & Pick<CommandOptions, 'stdin' | 'files' | 'env'>)
   /** Lets time pass on the cluster's clock: `30s`. */
   | { readonly kind: 'sleep'; readonly span: string }
   /** Completes a line. The line doesn't include the word `kubectl`. */
@@ -42,6 +45,12 @@ export interface PromptAnswer extends CommandResult {
   readonly stdin?: string;
   /** Whether the command tried to change the cluster at an earlier moment, which needs a new run. */
   readonly forks?: boolean;
+  /** Set along with `forks` if the command may only read, but needs more than stored objects, as `logs` does. */
+  readonly needsRunningCluster?: boolean;
+  /** Whether the command outlasted the pause that `pausesCluster` asked for. */
+  readonly hasPassedTime?: boolean;
+  /** Whether the command changed an object, a node or a container. */
+  readonly hasChangedCluster?: boolean;
   /** What the prompt ran by itself before the command. Run these first to repeat the command. */
   readonly earlier?: readonly EarlierCommand[];
 }
@@ -61,6 +70,9 @@ interface PromptCluster {
   until(state: { readonly time: Micros }): Promise<void>;
 }
 
+/** How long `pausesCluster` lasts. That's enough for a few kubectl commands in one line. */
+const PAUSE_LIMIT = seconds(0.5);
+
 /** Runs one request from the prompt. `pace` is called while a command runs, and can interrupt it. */
 export async function answerPrompt(
   request: PromptRequest,
@@ -72,10 +84,16 @@ export async function answerPrompt(
     const { completeLine } = await import('./complete-line.ts');
     return completeLine(request.line, request.files ?? [], context);
   }
-  const line = request.kind === 'kubectl' && request.at === undefined ? request.line : '';
+  if (request.kind === 'kubectl' && request.at !== undefined)
+    return answerInThePast(request, request.at, cluster, context);
+  const line = request.kind === 'kubectl' ? request.line : '';
+  const pausesCluster = request.kind === 'kubectl' && request.pausesCluster;
   const needsMetrics = needsMetricsServer(line, cluster.trace);
   const earlier = needsMetrics ? await installMetricsServer(cluster) : [];
-  if ([needsNewRules, needsNewKubelet].some((needs) => needs(line, cluster.trace, cluster.now)))
+  if (
+    !pausesCluster &&
+    [needsNewRules, needsNewKubelet].some((needs) => needs(line, cluster.trace, cluster.now))
+  )
     earlier.push(await wait(RULES_WAIT, cluster));
   const startedAt = cluster.now;
   let interruptedAt: Micros | undefined;
@@ -98,12 +116,9 @@ export async function answerPrompt(
   const options = request.kind === 'kubectl' && {
     ...(request.stdin !== undefined && { stdin: request.stdin }),
     ...(request.files && { files: request.files }),
+    ...(request.env && { env: request.env }),
   };
-  if (request.kind === 'kubectl' && request.at !== undefined) {
-    const { kubectlInThePast } = await import('./past.ts');
-    const read = await kubectlInThePast(request.line, request.at, cluster.trace, { ...options });
-    return { ...read, startedAt, endedAt: startedAt };
-  }
+  const resume = pausesCluster ? context.sim.pausePendingWork(PAUSE_LIMIT) : undefined;
   const before = cluster.trace.events.at(-1)?.id ?? 0;
   const [result, notSimulatedNotes] = await notesOf(context.sim).atPrompt(() =>
     request.kind === 'sleep'
@@ -115,15 +130,17 @@ export async function answerPrompt(
   );
   const { trace } = cluster;
   const programs = componentPrograms(context.sim);
-  const lacksKubeSystem = programs.size === 0 && looksAtKubeSystem(line);
+  const hasPassedTime = resume?.() === false;
+  const hasChangedCluster =
+    request.kind === 'kubectl' &&
+    (needsMetrics || hasChangeSince(trace, before) || changesMachine(line, typed ?? request.stdin));
   const sentences =
     request.kind === 'kubectl'
       ? [
           ...newIdleKinds(trace, before),
           ...(standInsOf(context.sim).options.healthy ? [] : newStandIns(trace, before, programs)),
           ...notSimulatedNotes,
-          ...(lacksKubeSystem ? [NO_KUBE_SYSTEM] : []),
-          ...(looksForCustomWebhookConfig(line, result, trace) ? [CUSTOM_WEBHOOK_NOTE] : []),
+          ...explainMissingObjects(line, result, trace, context),
         ]
       : notSimulatedNotes;
   const background = backgroundErrors(context.sim).splice(0).join('');
@@ -137,10 +154,47 @@ export async function answerPrompt(
     startedAt,
     endedAt: cluster.now,
     ...(interruptedAt !== undefined && { interruptedAfter: (interruptedAt - startedAt) as Micros }),
+    ...(hasPassedTime && { hasPassedTime }),
+    ...(hasChangedCluster && { hasChangedCluster }),
     ...(typed !== undefined && { stdin: typed }),
     ...(edited.length > 0 && { saved: buildEditReplayOptions(edited) }),
   };
 }
+
+async function answerInThePast(
+  { line, stdin, files, env }: Extract<PromptRequest, { kind: 'kubectl' }>,
+  position: number,
+  { trace, now }: PromptCluster,
+  context: Completed,
+): Promise<PromptAnswer> {
+  const { kubectlInThePast } = await import('./past.ts');
+  const result = await kubectlInThePast(line, position, trace, {
+    ...(stdin !== undefined && { stdin }),
+    files: { ...context.files, ...files },
+    env: { ...context.env, ...env },
+  });
+  const notes = explainMissingObjects(line, result, trace, context)
+    .map((note) => `${note}\n`)
+    .join('');
+  return {
+    ...result,
+    stderr: result.stderr + notes,
+    ...(result.screen && { screen: result.screen + notes }),
+    startedAt: now,
+    endedAt: now,
+  };
+}
+
+/** Returns notes about objects that a command would find on a real cluster, but not on this one. */
+const explainMissingObjects = (
+  line: string,
+  result: CommandResult,
+  trace: Trace,
+  { sim }: Completed,
+): string[] => [
+  ...(componentPrograms(sim).size === 0 && looksAtKubeSystem(line) ? [NO_KUBE_SYSTEM] : []),
+  ...(looksForCustomWebhookConfig(line, result, trace) ? [CUSTOM_WEBHOOK_NOTE] : []),
+];
 
 const CUSTOM_WEBHOOK_NOTE =
   'Your webhook is a function in this program, so it has no configuration here. On a real cluster, it would have one.';

@@ -394,6 +394,29 @@ export class Simulation {
     while (this.#current);
   }
 
+  /**
+   * Sets aside all pending timers and ready processes, so that only new work runs. They continue after `limit`,
+   * or when you call the returned function, which says whether they were still paused.
+   */
+  pausePendingWork(limit: Micros): () => boolean {
+    const [timers, firstReady, pausedAt] = [this.#timers, this.#firstReady, this.#now];
+    this.#timers = [];
+    this.#firstReady = undefined;
+    let isPaused = true;
+    const resume = (): boolean => {
+      if (!isPaused) return false;
+      isPaused = false;
+      for (const timer of timers) timer.at = micros(timer.at + this.#now - pausedAt);
+      // A sorted array is a valid heap.
+      this.#timers = [...timers, ...this.#timers].sort((a, b) => (firesBefore(a, b) ? -1 : 1));
+      for (let turn = firstReady; turn; turn = turn.next)
+        this.#makeReady(turn.process, turn.resume, turn.value);
+      return true;
+    };
+    this.after(limit, resume);
+    return resume;
+  }
+
   /** The calls into the simulation that haven't returned yet. */
   get outstanding(): readonly { readonly name: string; readonly madeAt: Error }[] {
     return [...this.#outsideCalls];
