@@ -9,6 +9,8 @@ import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { type Files, joinFiles, splitFiles, yamlFilesOf } from '../../src/runtime/card-text.ts';
 import { needsNode } from '../../src/runtime/needs-node.ts';
 import type { Program } from '../../src/runtime/protocol.ts';
+import { rewind } from '../../src/runtime/replay/rewind.ts';
+import type { RewindRequest } from '../../src/runtime/replay/typed-commands.ts';
 import { validateRunMessage } from '../../src/runtime/run/received-message.ts';
 
 export const cells = resolve(import.meta.dirname, '../../content/cells');
@@ -53,6 +55,7 @@ export function programOf(file: string): string {
 export async function runCell(
   file: string,
   yaml: Files = splitFiles(readCardText(file)).others,
+  rewound?: RewindRequest,
 ): Promise<CellRun> {
   if (file.endsWith('.yaml')) return runText(programOf(file));
   const path = resolve(cells, fileOfCell(file));
@@ -81,7 +84,8 @@ export async function runCell(
   let error: Error | undefined;
   try {
     // It is a module, and one of the same name would not run again.
-    await import(`${path}?run=${++runs}`);
+    const load = () => import(`${path}?run=${++runs}`);
+    await (rewound ? rewind(host, load, rewound) : load());
   } catch (thrown) {
     error = thrown as Error;
   } finally {
@@ -94,7 +98,7 @@ export async function runCell(
   return { shown, notes, events, untraced: trace?.untraced ?? [], cluster, error, readerErrors };
 }
 
-export async function runText(text: string): Promise<CellRun> {
+export async function runText(text: string, rewound?: RewindRequest): Promise<CellRun> {
   // A program finds '#engine' through the package that it's in.
   const cache = resolve(import.meta.dirname, '../../.cache');
   mkdirSync(cache, { recursive: true });
@@ -103,7 +107,7 @@ export async function runText(text: string): Promise<CellRun> {
     const { first, others } = splitFiles(text);
     for (const [name, content] of Object.entries({ ...others, 'program.ts': first }))
       writeFileSync(join(folder, name), content);
-    return await runCell(join(folder, 'program.ts'), others);
+    return await runCell(join(folder, 'program.ts'), others, rewound);
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -67,7 +67,9 @@ test('a control changes a line of the program, its output and its picture, and m
   await setControl(closeUp, 'taintWeight', 1, 'keyboard');
   await expect(closeUp.locator('[data-node="node-1"]')).toContainText('197');
   await expect(outputOf(cell(page, 'steps/score.ts'))).toContainText('197');
-  await expect(terminalOf(page).getByRole('button', { expanded: false })).toBeVisible();
+  await expect(
+    terminalOf(page).getByRole('button', { name: 'kubectl terminal', expanded: false }),
+  ).toBeVisible();
   expect(await page.evaluate(() => scrollY)).toBe(scrolled);
   await expect(slider).toBeFocused();
   expect(await slider.boundingBox()).toEqual(place);

@@ -6,6 +6,7 @@ import type { Page } from '@playwright/test';
 import { cell, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { kubectl } from './run-column.ts';
+import { jumpToEnd } from './terminal.ts';
 
 /** Types the commands as one line, and waits for its end. Returns what it has printed. */
 async function type(page: Page, ...commands: string[]): Promise<string> {
@@ -21,7 +22,10 @@ const runWith = (name: string, container: object, spec: object = {}): string =>
     spec: { containers: [{ name, image: 'nginx', ...container }], ...spec },
   })}'`;
 
-test.beforeEach(({ page }) => page.goto('5-first-breath/pleg/'));
+test.beforeEach(async ({ page }) => {
+  await page.goto('5-first-breath/pleg/');
+  await jumpToEnd(page);
+});
 
 test('probes decide about READY and restarts', { tag: '@soak' }, async ({ page }) => {
   const probe = { httpGet: { path: '/none', port: 80 }, periodSeconds: 3 };

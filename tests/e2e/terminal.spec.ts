@@ -1,8 +1,19 @@
 /** The terminal: commands against the cluster of the page's run, in the sandbox. Its editor is in terminal-editor.spec.ts. */
 import { cell, outputOf, run } from './cell-card.ts';
+import { closeUpOf } from './close-up-controls.ts';
 import { expect, phone, test } from './fixtures.ts';
 import { button, goToEvent, openMap, score, scrubberOf } from './run-column.ts';
-import { fileOf, kubectl, lastAnswer, lineOf, logOf, openKubectl, statusOf, terminalOf } from './terminal.ts';
+import {
+  fileOf,
+  jumpToEnd,
+  kubectl,
+  lastAnswer,
+  lineOf,
+  logOf,
+  openKubectl,
+  statusOf,
+  terminalOf,
+} from './terminal.ts';
 
 test('the drawer and its line have a terminal’s keys', async ({ page }) => {
   await page.goto(score);
@@ -94,6 +105,7 @@ test('the drawer and its line have a terminal’s keys', async ({ page }) => {
 
 test('commands belong to the current run', async ({ page }) => {
   await page.goto(score);
+  await jumpToEnd(page);
 
   await test.step('what was typed becomes a program that does the same', async () => {
     await kubectl(page, '$ kubectl run web --image nginx\nsleep 9s\nget pods');
@@ -174,6 +186,48 @@ test('a command goes on for a long time', async ({ page }) => {
     await expect(lastAnswer(page)).toHaveText('^C');
     await kubectl(page, 'get nodes');
     await expect(lastAnswer(page)).toContainText('control-plane');
+  });
+});
+
+test('the picture, the Pod’s status and the terminal share one moment', async ({ page }) => {
+  await page.goto('3-handoff/bind/');
+  const closeUp = await closeUpOf(page);
+  const status = terminalOf(page).locator('.pod-status');
+
+  await test.step('the status follows the text, and opens the document with this step’s lines', async () => {
+    await expect(status).toHaveText('At this moment: nginx is Pending');
+    await page.locator('[data-cue="Store"]').first().dispatchEvent('click');
+    await expect(status).toContainText('Pending, assigned to node-1');
+    await status.press('Enter');
+    await expect(
+      terminalOf(page).locator('[data-new]').filter({ hasText: 'nodeName: node-1' }),
+    ).toBeVisible();
+    await expect(terminalOf(page)).toContainText('creates nginx from nginx.yaml');
+  });
+
+  await test.step('commands answer at that moment, and leave the picture alone', async () => {
+    await kubectl(page, 'wait --for=condition=Ready pod/nginx');
+    await expect(lastAnswer(page)).toContainText('condition met');
+    await kubectl(page, 'get pods -o wide');
+    await expect(lastAnswer(page)).toContainText(/Pending.*node-1/);
+    await expect(closeUp).toContainText('The binding puts');
+  });
+
+  await test.step('a suggested command runs at its own paragraph’s stop', async () => {
+    await page.locator('.try-command a').press('Enter');
+    await expect(status).toHaveText('At this moment: nginx is Pending');
+    await expect(lastAnswer(page)).toContainText(/Pending.*(<none>\s*){4}/);
+  });
+
+  await test.step('a change survives a reload, until the reader goes back to the picture', async () => {
+    await kubectl(page, 'label pod nginx shift=late');
+    await expect(lastAnswer(page)).toHaveText('pod/nginx labeled');
+    await page.reload();
+    await kubectl(page, 'get pods --show-labels');
+    await expect(lastAnswer(page)).toContainText('shift=late');
+    await terminalOf(page).getByRole('button', { name: 'Back to the picture' }).click();
+    await kubectl(page, 'get pods -l shift');
+    await expect(lastAnswer(page)).toHaveText('No resources found in default namespace.');
   });
 });
 
@@ -276,6 +330,7 @@ test.describe('on a phone', () => {
     });
 
     await test.step('exec -it opens a shell in the container, where the next lines go', async () => {
+      await jumpToEnd(page);
       await kubectl(page, 'exec -ti nginx -- bash');
       const input = page.getByRole('textbox', { name: 'Input for the container' });
       await expect(input).toBeFocused();

@@ -20,6 +20,12 @@ export async function openKubectl(page: Page): Promise<void> {
   await lineOf(page).focus();
 }
 
+/** In a lesson, makes commands answer at the end of the run instead of at the picture's moment. */
+export async function jumpToEnd(page: Page): Promise<void> {
+  await openKubectl(page);
+  await terminalOf(page).getByRole('button', { name: 'Jump to the end' }).click();
+}
+
 /** Types a command. Returns the terminal's log. */
 export async function kubectl(page: Page, line: string): Promise<Locator> {
   await openKubectl(page);

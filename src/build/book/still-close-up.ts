@@ -10,6 +10,7 @@ import { bookRunName } from '../../browser/base/words/run-names.ts';
 import { createClock } from '../../browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { Controls, Frame } from '../../browser/pictures/close-ups/frame.tsx';
+import { readPodMoments } from '../../browser/pictures/close-ups/pod-moments.ts';
 import { buildScene, type Scene, stopsOf } from '../../browser/pictures/close-ups/scene.ts';
 import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { buildEmbedProgram, type EmbedVersion } from '../../browser/pictures/close-ups/share/embed-link.ts';
@@ -17,6 +18,7 @@ import { version2 } from '../../browser/pictures/close-ups/share/version-2.ts';
 import { StillPicture } from '../../browser/pictures/close-ups/stage.tsx';
 import { StepTop } from '../../browser/pictures/close-ups/step-top.tsx';
 import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
+import type { Run } from '../../explain/questions/run.ts';
 import { runAtBuild } from '../prerender/prerender.ts';
 import { fileOfCell, readCardText } from './card-files.ts';
 import { loadEmbedContent } from './embedded.ts';
@@ -59,7 +61,7 @@ export async function prerenderCloseUp(step: string, embed?: EmbedVersion): Prom
   const file = join('content/cells', fileOfCell(closeUp.program));
   const text = embed === 2 ? buildEmbedProgram('', program, 2, closeUp.settings, version2[step]) : program;
   const { trace, untraced } = await runAtBuild(file, { text });
-  const scene = buildScene(closeUp, { events: trace, untraced });
+  const scene = (embed ? buildScene : buildSceneWithMoments)(closeUp, { events: trace, untraced });
   if (scene.facts === undefined)
     throw new Error(
       `${file} doesn't reach its step. ${scene.stopped ?? `Its subject has to match one of: ${scene.subjects.join(', ')}`}`,
@@ -82,6 +84,11 @@ export async function prerenderCloseUp(step: string, embed?: EmbedVersion): Prom
     program,
     workbenchProgram,
   };
+}
+
+function buildSceneWithMoments(closeUp: CloseUp, run: Run): Scene {
+  const scene = buildScene(closeUp, run);
+  return { ...scene, moments: readPodMoments(closeUp, scene, run) };
 }
 
 /** Renders the controls that a step's card shows in a narrow window. */
@@ -107,7 +114,7 @@ export async function prerenderWhatIfs({ name, text }: BookStep): Promise<BuiltW
       const { trace, untraced } = await runAtBuild(join('content/cells', closeUp.program), {
         text: withSettings(program, whatIf.set, closeUp.settings),
       });
-      return { ...whatIf, scene: buildScene(closeUp, { events: trace, untraced }) };
+      return { ...whatIf, scene: buildSceneWithMoments(closeUp, { events: trace, untraced }) };
     }),
   );
 }

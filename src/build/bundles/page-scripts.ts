@@ -48,6 +48,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
   result: ['browser/widgets/cell/explain.ts', 'browser/widgets/cell/result.tsx'],
   progress: ['browser/state/saved-work/note-progress.ts', 'browser/widgets/reading/steps-read.ts'],
   questions: [
+    'browser/pictures/close-ups/stop-events.ts',
     'explain/questions/pod-state.ts',
     'explain/questions/requests.ts',
     'explain/questions/versions.ts',

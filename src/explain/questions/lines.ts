@@ -1,6 +1,7 @@
 /** Prints an object as lines of YAML, and tracks who wrote each line, like `git blame`. */
 
-import { toYaml } from '../../engine/api/encoding/yaml.ts';
+import { byNaturalOrder, toYaml } from '../../engine/api/encoding/yaml.ts';
+import { isJsonObject } from '../../engine/api/object.ts';
 import { diffLines } from '../../engine/display/display.ts';
 import type { Author, PodVersion } from './versions.ts';
 
@@ -56,6 +57,19 @@ export function everyLineOf(versions: readonly Draft[], max: number): LineInTime
     all.push(...old);
   }
   return all;
+}
+
+/** Sorts an object's keys as kubectl does, and removes the last-applied-configuration annotation. */
+export function asKubectlShowsIt(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(asKubectlShowsIt);
+  if (!isJsonObject(value)) return value;
+  const fields = Object.keys(value)
+    .filter((key) => key !== 'kubectl.kubernetes.io/last-applied-configuration')
+    .sort(byNaturalOrder)
+    .map((key) => [key, asKubectlShowsIt(value[key])] as const);
+  return Object.fromEntries(
+    fields.filter(([key, field]) => key !== 'annotations' || JSON.stringify(field) !== '{}'),
+  );
 }
 
 function applyVersion(lines: readonly PodLine[], { object, author }: Draft, version: number): PodLine[] {

@@ -7,6 +7,8 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { BadInput, checkSize, MANIFEST_CHARS_MAX } from '../../../explain/manifest/bad-input.ts';
 import { readManifestFiles } from '../../../explain/manifest/file-text.ts';
 import { documentAt, type StoryAuthor } from '../../../explain/story/story.ts';
+import { AuthoredLines } from '../../pictures/output/authored-lines.tsx';
+import type { Tone } from '../../pictures/shapes/tone.ts';
 import { AsCode } from './as-code.tsx';
 import { openManifest, startStory } from './first-screen.tsx';
 import { ProblemNote } from './inline-text.tsx';
@@ -140,7 +142,7 @@ function formatExcerpt(text: string, line: number): string {
     .join('\n');
 }
 
-const authors: Readonly<Record<StoryAuthor, readonly [tone: string, name: string]>> = {
+const authors: Readonly<Record<StoryAuthor, readonly [tone: Tone, name: string]>> = {
   kubectl: ['kubectl', 'kubectl'],
   server: ['server', 'API server'],
   reader: ['reader', 'your webhook'],
@@ -159,18 +161,15 @@ function Document({ page }: PageProps): ComponentChildren {
         {kind} <code>{name}</code>
       </h2>
       <p class="note">The document at the end of this scene, and who wrote each line.</p>
-      <ol class="lines" tabIndex={0} aria-labelledby="story-dialog">
-        {lines.map(({ text, author, at }, index) => (
-          <li
-            key={index}
-            data-tone={authors[author][0]}
-            data-new={scene && scene.from > 0 && at > scene.from ? '' : undefined}
-          >
-            <code>{text}</code>
-            {author !== lines[index - 1]?.author && <span>{authors[author][1]}</span>}
-          </li>
-        ))}
-      </ol>
+      <AuthoredLines
+        labelId="story-dialog"
+        lines={lines.map(({ text, author, at }) => ({
+          text,
+          tone: authors[author][0],
+          author: authors[author][1],
+          isNew: scene !== undefined && scene.from > 0 && at > scene.from,
+        }))}
+      />
       <p class="actions">
         <button type="submit">Close</button>
       </p>

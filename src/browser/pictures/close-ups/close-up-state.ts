@@ -12,7 +12,7 @@ import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import type { RevisionReason } from '../../state/saved-work/revision.ts';
 import type { CloseUp } from './close-up.ts';
 import { OneAtATime } from './one-at-a-time.ts';
-import { buildScene, meetsGoal, type Scene, stopsOf } from './scene.ts';
+import { buildScene, meetsGoal, type Scene, stopsOf, withSubjects } from './scene.ts';
 import { hasEditedCode, type Settings, withSettings } from './settings.ts';
 
 /** The picture's program, which the controls change. */
@@ -66,6 +66,8 @@ export class CloseUpState {
   readonly #run = signal<PageRun | undefined>(undefined);
   /** The program's last run that ended without an error. */
   #lastGoodRun: PageRun | undefined;
+  /** The program's last run that no command has cut short, by changing the cluster at an earlier moment. */
+  #lastWholeRun: PageRun | undefined;
   /**
    * The ID of a failed run that's still in the store, but that the picture has replaced with `#lastGoodRun`.
    */
@@ -91,6 +93,7 @@ export class CloseUpState {
     if (!this.#isRunOfProgram(run) || run.id === this.#discardedRunId) return;
     if (run.id === this.#lastGoodRun?.id || (run.status !== 'pending' && !hasErrors(run)))
       this.#lastGoodRun = run;
+    if (run.stretches.length === 0) this.#lastWholeRun = run;
     this.#run.value = run;
     if (run.status === 'pending' && this.#runs.hasNext) queueMicrotask(() => this.stop());
   }
@@ -134,9 +137,7 @@ export class CloseUpState {
     const run = this.#version.value === undefined ? undefined : this.#run.peek();
     if (baselineRun) return { scene: this.#buildScene(baselineRun, picked) };
     if (!run) return { scene: this.bookScene };
-    const events =
-      run.events.length > run.programEvents ? run.events.slice(0, run.programEvents) : run.events;
-    const scene = this.#buildScene({ ...run, events }, picked);
+    const scene = this.#buildSceneWithoutCommands(run, picked);
     if (run.typed.length + run.stretches.length === 0 || this.#program.showsCommands?.value === false)
       return { scene };
     // A command that only reads leaves the picture alone, but the reader can pick it as the subject.
@@ -146,7 +147,7 @@ export class CloseUpState {
       (picked !== undefined && after.subject === picked && scene.subject !== picked);
     const differs = after.facts !== undefined && JSON.stringify(after.facts) !== JSON.stringify(scene.facts);
     if (isWanted && differs) return { scene: after, hasCommands: true };
-    return { scene: { ...scene, subjects: [...new Set([...scene.subjects, ...after.subjects])] } };
+    return { scene: withSubjects(scene, after.subjects) };
   });
 
   readonly scene: ReadonlySignal<Scene> = computed(() => this.#drawn.value.scene);
@@ -213,6 +214,18 @@ export class CloseUpState {
     ),
   );
 
+  #buildSceneWithoutCommands(run: PageRun, picked: string | undefined): Scene {
+    // A lesson's text describes the whole run, even if a command has replaced the run's end.
+    const isForLesson = this.#program.showsCommands !== undefined;
+    if (isForLesson && picked === undefined && run.cell?.code === this.original) return this.bookScene;
+    const whole = (isForLesson && this.#lastWholeRun) || run;
+    const { events, programEvents } = whole;
+    return this.#buildScene(
+      events.length > programEvents ? { ...whole, events: events.slice(0, programEvents) } : whole,
+      picked,
+    );
+  }
+
   #buildScene(run: Run, picked: string | undefined): Scene {
     const code = (!this.#baselineRun.peek() && this.#run.peek()?.cell?.code) || this.original;
     const isEdited = hasEditedCode(code, this.original, this.closeUp.settings);
@@ -272,7 +285,7 @@ export class CloseUpState {
 }
 
 /** Whether a command has sent a request that writes. */
-export function hasChangedCluster({ events, programEvents }: PageRun): boolean {
+function hasChangedCluster({ events, programEvents }: PageRun): boolean {
   return ofKind(events.slice(programEvents), 'request.sent').some(
     ({ actor, data }) => actor === 'kubectl' && data.method !== 'GET',
   );

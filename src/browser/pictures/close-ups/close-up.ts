@@ -6,6 +6,7 @@ import type { Run } from '../../../explain/questions/run.ts';
 import type { Stop as ClockStop } from '../clock/clock.ts';
 import type { Tone } from '../shapes/tone.ts';
 import type { Places } from './settings.ts';
+import type { StopEvents } from './stop-events.ts';
 
 /** A drawing is this high, and has one of two widths. The frame scales it up to fill its box. */
 export const HEIGHT = 340;
@@ -44,6 +45,11 @@ export interface CloseUp<Facts = unknown> {
   read(run: Run, subject: string, isEdited?: boolean, view?: string): Facts | undefined;
   /** Returns the animation's stops (keyframes), in order. The first one is the initial state. */
   stops(facts: Facts): readonly Stop[];
+  /**
+   * Finds each stop's position in the trace, so that the Pod's status and the terminal can show the same
+   * moment. Only the steps that follow a single Pod have this.
+   */
+  findStopEvents?(run: Run, subject: string, facts: Facts, view?: string): StopEvents;
   /** Whether the last stop shows this failure and its reason. If it doesn't, the card adds them. */
   showsFailure?(facts: Facts, failure: PodFailure): boolean;
   /** Whether the last caption reports a failed command. If not, the card reports it after a run. */

@@ -7,6 +7,7 @@ import { type ReaderCall, readCalls } from '../../../explain/questions/calls.ts'
 import { findPodFailure, type PodFailure } from '../../../explain/questions/pod-failure.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../explain/questions/run.ts';
+import type { PodMoment } from '../../state/run/run.ts';
 import { BUSY_DAY, type CloseUp, type Goal, type Stop, VIEW_SEPARATOR } from './close-up.ts';
 import { describeWherePodStopped } from './where-it-stopped.ts';
 
@@ -27,6 +28,27 @@ export interface Scene {
   readonly calls?: readonly ReaderCall[];
   /** The names of the drawing's `Part`s that an edit on an earlier step has changed. */
   readonly outlined?: readonly string[];
+  /** Where the Pod is at each stop. Only the build adds this, because the page doesn't get its scenes' runs. */
+  readonly moments?: readonly PodMoment[];
+}
+
+interface SceneSource {
+  readonly closeUp: CloseUp;
+  readonly run: Run;
+}
+
+/** What each scene was built from. It isn't part of the scene, which has to stay small and plain. */
+const sources = new WeakMap<Scene, SceneSource>();
+
+/** Returns what a scene was built from, or undefined for a scene that came with the page. */
+export const sourceOf = (scene: Scene): SceneSource | undefined => sources.get(scene);
+
+/** Returns a copy of a scene that lets the reader pick more subjects. */
+export function withSubjects(scene: Scene, subjects: readonly string[]): Scene {
+  const copy = { ...scene, subjects: [...new Set([...scene.subjects, ...subjects])] };
+  const source = sourceOf(scene);
+  if (source) sources.set(copy, source);
+  return copy;
 }
 
 /**
@@ -49,7 +71,7 @@ export function buildScene(
   if (subject === undefined) return { subjects, calls, ...(failure && { failure }) };
   const facts = closeUp.read(run, subject, isEdited, view);
   const skipped = facts === undefined ? closeUp.skipped?.(run, subject) : undefined;
-  return {
+  const scene: Scene = {
     subjects,
     subject,
     ...(view && { view }),
@@ -58,6 +80,8 @@ export function buildScene(
     ...(skipped && { isSkipped: true }),
     ...(facts === undefined ? { stopped: skipped ?? describeWherePodStopped(run, subject) } : { facts }),
   };
+  sources.set(scene, { closeUp, run });
+  return scene;
 }
 
 /**

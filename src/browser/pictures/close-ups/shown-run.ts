@@ -42,6 +42,8 @@ export type ShownRunAction =
   | { readonly type: 'moved a control' }
   /** This part's cluster has answered a command. */
   | { readonly type: 'answered'; readonly part: PagePart }
+  /** The terminal follows the picture again, so earlier commands no longer choose the picture's run. */
+  | { readonly type: 'returned' }
   /** Projector mode now shows this part. Undefined means that the reader has left projector mode. */
   | { readonly type: 'projected'; readonly part: PagePart | undefined };
 
@@ -67,12 +69,20 @@ export function reduce(shown: ShownRun, action: ShownRunAction): ShownRun {
       const isDistant = action.part !== shownPart(shown) || used?.by === 'distant command';
       return { ...shown, used: { part: action.part, by: isDistant ? 'distant command' : 'command' } };
     }
+    case 'returned':
+      return used?.by === 'hand' ? shown : { reading, isProjected };
     case 'projected':
       return { reading: action.part ?? reading, isProjected: action.part !== undefined };
   }
 }
 
 export const shownPart = ({ reading, used }: ShownRun): PagePart => used?.part ?? reading;
+
+/** Returns whether the reader is above the card, at it, or below it. */
+export function sectionOf({ reading, used }: ShownRun): 'lesson' | 'card' | 'ending' {
+  if (reading === 'card' || (used?.part === 'card' && used.by === 'hand')) return 'card';
+  return reading === '#ending' ? 'ending' : 'lesson';
+}
 
 /**
  * Whether a part's picture includes the effects of commands. It only does right after a command, so that it

@@ -210,7 +210,8 @@ function withCommand(
     ...(interruptedAfter !== undefined && { interruptedAfter }),
     ...(input !== undefined && { stdin: input }),
     ...(kubectl?.files && { files: kubectl.files }),
-    ...(saved && { env: saved.env, files: { ...kubectl?.files, ...saved.files } }),
+    ...(kubectl?.env && { env: kubectl.env }),
+    ...(saved && { env: { ...kubectl?.env, ...saved.env }, files: { ...kubectl?.files, ...saved.files } }),
   };
   return [...typed, ...earlier, command];
 }

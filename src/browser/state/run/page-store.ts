@@ -8,6 +8,7 @@
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Completions } from '#engine';
 import { hasUnreadableFile, isHalfTyped } from '../../../explain/questions/half-typed.ts';
+import type { Run } from '../../../explain/questions/run.ts';
 import {
   BOOK_RUN_TIMEOUT_MS,
   type CommandResult,
@@ -19,7 +20,8 @@ import {
 } from '../../../runtime/protocol.ts';
 import { type BookRun, BookRunCache } from './book-run.ts';
 import { LiveRun, type Replay, type RunCommand } from './live-run.ts';
-import { firstError, type Moment, type PageRun, type RunRequest } from './run.ts';
+import { PastClusters, type PastMoment } from './past-clusters.ts';
+import { firstError, type Moment, type PageRun, type PictureMoment, type RunRequest } from './run.ts';
 import type { Runtimes } from './runtimes.ts';
 import type { ClusterStorage } from './saved-cluster.ts';
 
@@ -52,6 +54,12 @@ export class PageStore {
   readonly runtimes: Runtimes;
   readonly #storage: ClusterStorage | undefined;
   readonly #bookRuns = new BookRunCache();
+  readonly #pictureRuns = new BookRunCache();
+  readonly #past: PastClusters;
+  readonly #hasJumpedToEnd = signal(false);
+  readonly #isClusterChanged = signal(false);
+  /** The shell variables that were set at an earlier moment, where no cluster remembers them. */
+  #pastVariables: CommandResult['env'];
   readonly #latest = signal<LiveRun | undefined>(undefined);
   readonly #shown = signal<LiveRun | undefined>(undefined);
   readonly #without = signal<BookRun | undefined>(undefined);
@@ -74,6 +82,16 @@ export class PageStore {
   readonly moment = signal<Moment | undefined>(undefined);
   /** Whether the map of the whole cluster is open, covering the step's picture. */
   readonly isMapOpen = signal(false);
+  /** The moment that a step's picture shows. Undefined if the picture doesn't follow a Pod. */
+  readonly pictureMoment = signal<PictureMoment | undefined>(undefined);
+  /** Whether commands have changed the terminal's cluster, which may still be waiting to be restored. */
+  readonly isClusterChanged: ReadonlySignal<boolean> = this.#isClusterChanged;
+  /** Whether the next command answers at `pictureMoment`. */
+  readonly isAtPicture: ReadonlySignal<boolean> = computed(
+    () =>
+      this.pictureMoment.value?.section === 'lesson' &&
+      !(this.isMapOpen.value || this.#hasJumpedToEnd.value || this.#isClusterChanged.value),
+  );
   /** Whether restoring the cluster after a reload failed. The terminal reports that, and resets this flag. */
   readonly hasLostCluster = signal(false);
 
@@ -84,6 +102,9 @@ export class PageStore {
   constructor(runtimes: Runtimes, storage?: ClusterStorage) {
     this.runtimes = runtimes;
     this.#storage = storage;
+    this.#past = new PastClusters(runtimes.sandbox);
+    const saved = storage?.read();
+    this.#isClusterChanged.value = saved !== undefined && !saved.isUnchanged;
     runtimes.rememberTypes(NEW_CLUSTER, '');
   }
 
@@ -97,7 +118,7 @@ export class PageStore {
     const { from = 0, cell, runtime } = request;
     // End the old program first, because its servers would block the ports.
     if (runtime) this.end();
-    this.#storage?.write(undefined);
+    this.#forgetCluster();
     const commands = [...(this.run.peek()?.typed ?? [])];
     const fork =
       cell?.original && from > 0 ? { original: cell.original, position: from, commands } : undefined;
@@ -148,7 +169,8 @@ export class PageStore {
 
   /** Stops the program that's running, or else the command. */
   stop(): void {
-    (this.isPending.peek() ? this.#latest : this.#shown).peek()?.kill();
+    if (this.#past.isBusy && !this.isPending.peek()) this.#past.discard();
+    else (this.isPending.peek() ? this.#latest : this.#shown).peek()?.kill();
   }
 
   /** Kills the running programs, to free their ports or to switch runtimes. The picture stays. */
@@ -166,14 +188,43 @@ export class PageStore {
   async open(): Promise<void> {
     await this.#settled();
     const shown = this.#shown.peek();
-    if (shown && !this.moment.peek() && this.#source.isOutdated?.(shown.state.peek()))
-      this.#storage?.write(undefined);
+    if (shown && !this.moment.peek() && this.#source.isOutdated?.(shown.state.peek())) this.#forgetCluster();
     else if (shown?.isKilled === false) return;
     this.#opening ??= this.#openFirstRun().finally(() => {
       this.#opening = undefined;
     });
     await this.#opening;
     await this.#settled();
+  }
+
+  #forgetCluster(): void {
+    this.#storage?.write(undefined);
+    this.#isClusterChanged.value = false;
+  }
+
+  /** Makes commands in a lesson answer at the end of the picture's run. */
+  jumpToEnd(): void {
+    this.#hasJumpedToEnd.value = true;
+  }
+
+  /** Makes commands in a lesson answer at the picture's moment again, and discards their changes. */
+  returnToPicture(): void {
+    batch(() => {
+      this.#hasJumpedToEnd.value = false;
+      if (!this.#isClusterChanged.peek()) return;
+      this.#forgetCluster();
+      this.#shown.peek()?.kill();
+      this.#shown.value = undefined;
+    });
+  }
+
+  /** Returns the trace of the picture's run. If the build drew the picture, its program runs in the background. */
+  async loadPictureRun(): Promise<Run | undefined> {
+    return this.pictureMoment.peek()?.run ?? this.#runInBackground(await this.#source.firstRun());
+  }
+
+  #runInBackground({ program }: RunRequest): Promise<BookRun | undefined> {
+    return this.#pictureRuns.getOrRun(program, this.runtimes.sandbox);
   }
 
   async #settled(): Promise<void> {
@@ -192,7 +243,7 @@ export class PageStore {
       if (live?.state.peek().id !== id) return;
       live.caughtUpAt = leftAt;
       if (status === 'done') return;
-      this.#storage?.write(undefined);
+      this.#forgetCluster();
       this.hasLostCluster.value = true;
     }
     const started = this.#runsStarted;
@@ -201,14 +252,52 @@ export class PageStore {
   }
 
   /** Runs a command at the moment on the screen. A command that changes the past forks the run there first. */
-  async command(request: RunCommand, pace?: Pace): Promise<CommandResult> {
+  async command(typed: RunCommand, pace?: Pace): Promise<CommandResult> {
+    const env = this.#pastVariables;
+    const request = env && typed.kind === 'kubectl' ? { ...typed, env } : typed;
+    // Wait for the run that a control has started, because it moves the picture's moment.
+    await this.#settled();
+    const picture = this.isAtPicture.peek() && this.pictureMoment.peek();
+    const result = await (picture
+      ? this.#commandAtPicture(picture, request, pace)
+      : this.#commandInRun(request, pace));
+    if (result.env && (env || picture || this.moment.peek())) this.#pastVariables = { ...env, ...result.env };
+    this.#answer.value = result;
+    return result;
+  }
+
+  /** Runs a command on a hidden copy of the picture's run. Only a change, or `sleep`, replaces the page's run. */
+  async #commandAtPicture(
+    { position, isStored }: PictureMoment,
+    request: RunCommand,
+    pace?: Pace,
+  ): Promise<CommandResult> {
+    const firstRun = await this.#source.firstRun();
+    const hidden = await this.#runInBackground(firstRun);
+    // If the sandbox can't start, the page's own run says why.
+    if (!hidden) return this.#commandInRun(request, pace);
+    const replay = { stretches: [{ commands: [], position }] };
+    const moment = { program: firstRun.program, position, replay };
+    const result =
+      request.kind === 'kubectl' ? await this.#past.command(hidden.realm, moment, request, pace) : undefined;
+    if (result && !result.forks) return result;
+    // Before the Pod is stored, continue from the run's end, because the program might never get to create it.
+    const title = `${firstRun.title}, continued from ${isStored ? 'the picture’s moment' : 'the end of its run'}`;
+    const { status } = await this.#launch(
+      { ...firstRun, trigger: 'terminal', title, titleBeforeFork: firstRun.title },
+      isStored ? replay : {},
+    );
+    if (isStored && status !== 'done') return refusal(CANT_GO_BACK);
+    this.#isClusterChanged.value = true;
+    return this.#commandNow(withInputOf(request, result), pace);
+  }
+
+  async #commandInRun(request: RunCommand, pace?: Pace): Promise<CommandResult> {
     await this.open();
     const position = this.run.peek()?.events.length ?? 0;
     const result = (await this.#commandInPast(request, pace)) ?? (await this.#commandNow(request, pace));
-    if (result.exitCode !== exitCodes.ok && (await this.#recover(position)))
-      return this.command(request, pace);
-    this.#answer.value = result;
-    return result;
+    const shouldRetry = result.exitCode !== exitCodes.ok && (await this.#recover(position));
+    return shouldRetry ? this.#commandInRun(request, pace) : result;
   }
 
   /** If the run's WebContainer is gone, this repeats the run and its commands in the sandbox, and resolves with true. */
@@ -221,26 +310,37 @@ export class PageStore {
   }
 
   /**
-   * Runs a command at an earlier moment, or on the book's unedited run. Returns undefined if the caller
-   * should run it at the end of the current run instead, as after a fork.
+   * Runs a command at an earlier moment, or on the book's unedited run. Returns undefined if the map
+   * shows neither.
    */
   async #commandInPast(request: RunCommand, pace?: Pace): Promise<CommandResult | undefined> {
     if (request.kind !== 'kubectl') return undefined;
     const moment = this.moment.peek();
     const without = this.side.peek() === 'without' ? this.#without.peek() : undefined;
-    if (without) {
-      const at = moment?.position ?? without.events.length;
-      const result = await without.realm.command({ ...request, at }, pace);
+    const live = this.#shown.peek();
+    if (!live) return undefined;
+    const { program, cell, clusters, runtime = this.runtimes.sandbox } = live.state.peek();
+    // Only the sandbox can repeat a run up to a moment.
+    const canRepeat = runtime.kind === 'sandbox';
+    const readAt = (realm: RunningProgram, past: PastMoment): Promise<CommandResult> =>
+      canRepeat
+        ? this.#past.command(realm, past, request, pace)
+        : realm.command({ ...request, at: past.position }, pace);
+    if (without && cell?.original) {
+      const position = moment?.position ?? without.events.length;
+      const replay = { clusters, stretches: [{ commands: [], position }] };
+      const result = await readAt(without.realm, { program: cell.original, position, replay });
       if (!result.forks) return result;
       return refusal('This run is only for comparing. Press “Edited” to change the cluster.');
     }
-    const live = this.#shown.peek();
-    if (!moment || !live) return undefined;
-    const result = await live.realm.command({ ...request, at: moment.position }, pace);
-    const { kind } = live.state.peek().runtime ?? this.runtimes.sandbox;
-    if (!result.forks || kind !== 'sandbox') return result;
-    if (await this.fork(moment)) return undefined;
-    return refusal("This run can't go back to that moment. Run its program again.");
+    if (!moment) return undefined;
+    const { position } = moment;
+    const replay = { fork: live.replay.fork, clusters, stretches: live.segmentsUpTo(position) };
+    const result = await readAt(live.realm, { program, position, replay });
+    if (!result.forks || !canRepeat) return result;
+    return (await this.fork(moment))
+      ? this.#commandNow(withInputOf(request, result), pace)
+      : refusal(CANT_GO_BACK);
   }
 
   async #commandNow(request: RunCommand, pace?: Pace): Promise<CommandResult> {
@@ -252,7 +352,10 @@ export class PageStore {
       this.moment.value = undefined;
     });
     await live.catchUp();
+    const cd = this.#past.takeLoginCommand();
+    if (cd) await live.command(cd);
     const result = await live.command(request, pace);
+    if (result.hasChangedCluster && this.#shown.peek() === live) this.#isClusterChanged.value = true;
     const { title, titleBeforeFork, isClusterTitle } = live.state.peek();
     const { program, cell, clusters, programEvents, stretches, typed, events, runtime, timeoutMs } =
       live.state.peek();
@@ -267,6 +370,7 @@ export class PageStore {
         clusters,
         programEvents,
         stretches: [...stretches, { commands: typed, position: events.length }],
+        isUnchanged: !this.#isClusterChanged.peek(),
         leftAt: Date.now(),
       });
     return result;
@@ -311,11 +415,14 @@ export class PageStore {
 
   /** Lets the cluster's clock catch up with the reader's, unless they're looking at an earlier moment. */
   async passTime(): Promise<void> {
-    if (!this.moment.peek() && !this.isPending.peek()) await this.#shown.peek()?.catchUp();
+    const isInPast = this.moment.peek() !== undefined || this.isAtPicture.peek();
+    if (!isInPast && !this.isPending.peek()) await this.#shown.peek()?.catchUp();
   }
 
   /** Returns the tab completions for a command line. */
   async complete(line: string, files: readonly string[]): Promise<Completions | undefined> {
+    if (this.isAtPicture.peek())
+      return (await this.#runInBackground(await this.#source.firstRun()))?.realm.complete(line, files);
     await this.open();
     return this.#shown.peek()?.realm.complete(line, files);
   }
@@ -343,6 +450,12 @@ export class PageStore {
     return without;
   }
 }
+
+const CANT_GO_BACK = "This run can't go back to that moment. Run its program again.";
+
+/** Adds what the reader typed into a container to a request, so that repeating it doesn't ask again. */
+const withInputOf = (request: RunCommand, result: CommandResult | undefined): RunCommand =>
+  request.kind === 'kubectl' && result?.stdin !== undefined ? { ...request, stdin: result.stdin } : request;
 
 const refusal = (message: string): CommandResult => ({
   stdout: '',

@@ -1,5 +1,6 @@
 /** A run as the page sees it: where it came from, how far it is, what it printed, and its trace. */
 import type { TraceEvent, UntracedWrite } from '#engine';
+import type { Run } from '../../../explain/questions/run.ts';
 import type { CellError, CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
 import type { CommandSegment, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 
@@ -93,4 +94,27 @@ export interface Moment {
   readonly time: string;
   /** What's happening, such as "node-1 wins with 397 points". */
   readonly words: string;
+}
+
+/** Where the Pod is at one stop of a step's picture. */
+export interface PodMoment {
+  /** The Pod's key, such as `default/nginx`. */
+  readonly pod: string;
+  /** How many events have happened. */
+  readonly position: number;
+  /** A sentence such as "nginx is Pending, assigned to node-1". */
+  readonly status: string;
+  readonly isStored: boolean;
+  /** Set if the stop looks back or ahead from its step. */
+  readonly when?: 'Earlier' | 'Later';
+}
+
+/** The moment that a step's picture shows right now. */
+export interface PictureMoment extends PodMoment {
+  /** The number of the step whose picture this is. */
+  readonly step: number;
+  /** Where the reader is on the page. The terminal only follows the picture in the lesson, above the card. */
+  readonly section: 'lesson' | 'card' | 'ending';
+  /** The picture's run, unless the build drew the picture. */
+  readonly run?: Run | undefined;
 }

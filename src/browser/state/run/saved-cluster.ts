@@ -14,6 +14,8 @@ export interface SavedCluster extends Pick<RunRequest, 'title' | 'isClusterTitle
   readonly clusters: number;
   readonly programEvents: number;
   readonly stretches: readonly CommandSegment[];
+  /** True if no command has changed the cluster. A lesson's terminal then follows the picture instead. */
+  readonly isUnchanged?: boolean;
   /** When the last command ended, as `Date.now()`. */
   readonly leftAt: number;
 }

@@ -31,6 +31,7 @@ const FOLLOWED_EVERY_MS = 250;
 const HELP = `${availableCommandsHint} "kubectl --help" lists the commands, and "kubectl run --help" explains one of them. Tab completes a word. The up and down arrows bring back earlier commands, and Ctrl+R searches them. Ctrl+U cuts the line, and Ctrl+Y brings it back. To apply a manifest, paste it here, or type vi and a file name.`;
 const INCOMPLETE =
   'Your command isn’t complete. Close the quotation mark or the loop, or end the text with the word after << on a line of its own.';
+const BACK_AT_MOMENT = 'Time passed during that command. The next one starts at the picture’s moment again.';
 const NOT_SAVED = "Your browser won't keep this file. Copy its text before you leave the page.";
 
 export class Terminal {
@@ -50,7 +51,8 @@ export class Terminal {
   readonly #containerLines = new InputLine(new CommandHistory(undefined));
   readonly #hasOwnFiles: boolean;
   #lastFile = 'pod.yaml';
-  #lastRunId: number | undefined;
+  /** The ID of the run that answered the last command, or 'picture' if that was at the picture's moment. */
+  #lastRunId: number | 'picture' | undefined;
   /** Resolves when everything that was typed so far is done. */
   #queue: Promise<void> = Promise.resolve();
   #following: ReturnType<typeof setInterval> | undefined;
@@ -193,6 +195,7 @@ export class Terminal {
       killRun: () => this.store.stop(),
     });
     this.running.value = running;
+    const wasAtPicture = this.store.isAtPicture.value;
     const result = await this.store.command(
       typed.kind === 'sleep'
         ? typed
@@ -209,7 +212,9 @@ export class Terminal {
     this.login.value = result.login;
     this.message.value = '';
     this.#rescueEdit();
-    this.#noteClusterChange(running.entry);
+    if (wasAtPicture) this.#lastRunId = 'picture';
+    if (!wasAtPicture || this.store.isClusterChanged.value) this.#noteClusterChange(running.entry);
+    if (result.hasPassedTime) this.log.addNote(BACK_AT_MOMENT);
     this.#followRealTime();
     return !running.isInterrupted;
   }

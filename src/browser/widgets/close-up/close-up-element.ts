@@ -3,6 +3,7 @@
  * into it. Once someone is reading the page, the element loads the code that makes it interactive.
  */
 import { waitUntilReading } from '../../base/dom/first-interaction.ts';
+import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import type { Cell } from '../cell/cell.ts';
 import type { CellElement } from '../cell/cell-element.tsx';
@@ -30,9 +31,12 @@ export class CloseUpElement extends HTMLElement {
       firstRun: async () => this.#runs?.firstRun() ?? buildBookRunRequest((await this.#cell()).source),
       isOutdated: (run) => this.#runs?.isOutdated(run) ?? false,
     });
+    this.#shareFirstMoment();
     this.#start().catch((error) => {
       console.warn(error);
       this.dataset['failed'] = '';
+      // The static picture doesn't follow the reader, so the terminal shouldn't stay at its moment.
+      storeOf(this).pictureMoment.value = undefined;
     });
   }
 
@@ -45,6 +49,13 @@ export class CloseUpElement extends HTMLElement {
     const noscript = this.querySelector('noscript');
     noscript?.insertAdjacentHTML('afterend', noscript.textContent);
     addEventListener('afterprint', () => this.querySelector('.still')?.remove(), { once: true });
+  }
+
+  /** Gives the store the static picture's moment, so that the Pod's status doesn't wait for the picture's code. */
+  #shareFirstMoment(): void {
+    const { scene = '', stepNumber } = this.dataset;
+    const first = (JSON.parse(scene) as Scene).moments?.[0];
+    storeOf(this).pictureMoment.value = first && { ...first, step: Number(stepNumber), section: 'lesson' };
   }
 
   /** Returns the cell whose program the picture draws. */

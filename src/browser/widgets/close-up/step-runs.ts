@@ -9,7 +9,7 @@ import { needsNode } from '../../../runtime/needs-node.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
-import { CloseUpState, hasChangedCluster } from '../../pictures/close-ups/close-up-state.ts';
+import { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import {
   isSameSetting,
@@ -20,7 +20,7 @@ import {
 import * as shownRun from '../../pictures/close-ups/shown-run.ts';
 import type { RunName } from '../../pictures/close-ups/step-top.tsx';
 import type { ClusterSource } from '../../state/run/page-store.ts';
-import type { PageRun, RunRequest } from '../../state/run/run.ts';
+import type { PageRun, PictureMoment, RunRequest } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
 import { buildCardProgram } from '../cell/source.ts';
 import { buildBookRunRequest } from './book-request.ts';
@@ -73,9 +73,16 @@ export class StepRuns implements ClusterSource {
   readonly #copies = new Map<string | undefined, ProgramCopy>();
   readonly part: ReadonlySignal<shownRun.PagePart> = computed(() => shownRun.shownPart(this.#shown.value));
   readonly used: ReadonlySignal<shownRun.PagePart | undefined> = computed(() => this.#shown.value.used?.part);
+  /** Whether a terminal command has chosen what the picture shows. */
+  readonly followsCommand: ReadonlySignal<boolean> = computed(() =>
+    shownRun.showsCommandsOf(this.#shown.value, this.part.value),
+  );
   readonly isProjected: ReadonlySignal<boolean> = computed(() => this.#shown.value.isProjected);
   /** The current section's copy of the program, or undefined while the reader is at the card. */
   readonly copy: ReadonlySignal<ProgramCopy | undefined> = computed(() => this.#copies.get(this.part.value));
+  readonly section: ReadonlySignal<PictureMoment['section']> = computed(() =>
+    shownRun.sectionOf(this.#shown.value),
+  );
   /** What the picture draws. */
   readonly state: ReadonlySignal<CloseUpState> = computed(() => this.copy.value?.state ?? this.card);
   /** The later step's picture that covers this step's own, while the reader is at the card. */
@@ -96,9 +103,10 @@ export class StepRuns implements ClusterSource {
     for (const part of ['#opening', '#ending'] as const) this.#addCopy(part, scene);
     for (const [at, whatIf] of whatIfs.entries())
       this.#addCopy(shownRun.whatIfPart(at), whatIf.scene, whatIf);
+    cell.store.isAtPicture.subscribe((isAtPicture) => isAtPicture && this.dispatch({ type: 'returned' }));
     cell.store.answer.subscribe((answer) => {
       const part = this.#partOf(cell.store.run.peek());
-      if (answer && part) this.dispatch({ type: 'answered', part });
+      if (answer && part && !cell.store.isAtPicture.peek()) this.dispatch({ type: 'answered', part });
     });
   }
 
@@ -173,7 +181,7 @@ export class StepRuns implements ClusterSource {
   }
 
   isOutdated(run: PageRun): boolean {
-    const isChanged = hasChangedCluster(run) || run.stretches.length > 0;
+    const isChanged = this.#cell.store.isClusterChanged.peek() || run.stretches.length > 0;
     if (!isChanged && run.title === CONTINUED_TITLE) return run.program !== this.#continuedProgram;
     if (!isChanged && this.offeredEdit.peek()?.scene.peek()) return true;
     const cluster = { part: this.#partOf(run), isChanged, isReaders: run.trigger !== 'page' };

@@ -1,30 +1,40 @@
 /**
  * The terminal's frame. As a drawer, it's a bar at the bottom of the text that opens, and whose top edge can be dragged.
  * As a pane, it fills its box and is always open, except in a narrow window, where it's a drawer too. Both can
- * be widened to the window.
+ * be widened to the window. On a step, the bar also has the Pod's status, which opens the Pod's document.
  */
 import { type Signal, useSignal } from '@preact/signals';
 import type { ComponentChildren, RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { PictureMoment } from '../../state/run/run.ts';
 import { Icon } from './icon.tsx';
 
 export type TerminalLayout = 'drawer' | 'pane';
 
+/** What the drawer shows, or undefined while it's closed. */
+export type DrawerView = 'terminal' | 'pod' | undefined;
+
 /** The drawer's height, in percent of the window's. The style sheet keeps it below the page's header. */
-const HEIGHT = { min: 20, initial: 40, max: 100, perKey: 10 } as const;
+const HEIGHT = { min: 20, initial: 40, withStatus: 47, max: 100, perKey: 10 } as const;
 
 interface Props {
   readonly place: TerminalLayout;
-  readonly isOpen: Signal<boolean>;
+  readonly view: Signal<DrawerView>;
+  readonly moment?: PictureMoment | undefined;
+  readonly podDocument?: ComponentChildren;
   readonly children?: ComponentChildren;
 }
 
-export function Drawer({ place, isOpen, children }: Props): ComponentChildren {
+export function Drawer({ place, view, moment, podDocument, children }: Props): ComponentChildren {
+  const isOpen = view.value !== undefined;
+  const showsPod = view.value === 'pod';
+  const status = useRef<HTMLButtonElement>(null);
   const frame = useRef<HTMLElement>(null);
   const toggle = useRef<HTMLButtonElement>(null);
   /** Where Escape takes the focus back to. */
   const cameFrom = useRef<HTMLElement | null>(null);
-  const height = useSignal<number>(HEIGHT.initial);
+  const initialHeight = moment ? HEIGHT.withStatus : HEIGHT.initial;
+  const height = useSignal<number>(initialHeight);
   const isWide = useSignal(false);
   /** Incremented each time the reader opens the terminal, to trigger the effect that focuses its input. */
   const entered = useSignal(0);
@@ -33,13 +43,13 @@ export function Drawer({ place, isOpen, children }: Props): ComponentChildren {
     event.preventDefault();
     if (!frame.current?.contains(document.activeElement))
       cameFrom.current = document.activeElement as HTMLElement;
-    isOpen.value = true;
+    view.value = 'terminal';
     entered.value++;
   };
   const leave = (): void => {
-    isOpen.value = false;
+    view.value = undefined;
     const before = cameFrom.current === document.body ? null : cameFrom.current;
-    (before ?? toggle.current)?.focus({ preventScroll: true });
+    ((showsPod ? status.current : before) ?? toggle.current)?.focus({ preventScroll: true });
     cameFrom.current = null;
   };
 
@@ -57,16 +67,16 @@ export function Drawer({ place, isOpen, children }: Props): ComponentChildren {
   // Expose the drawer's height to CSS, so that the page can keep its content clear of the drawer.
   useLayoutEffect(() => {
     const { style } = document.documentElement;
-    if (isOpen.value) style.setProperty('--terminal-block', `${height.value}dvh`);
+    if (isOpen) style.setProperty('--terminal-block', `${height.value}dvh`);
     else style.removeProperty('--terminal-block');
-  }, [isOpen.value, height.value]);
+  }, [isOpen, height.value]);
   // Scroll a card's result into view if the opened drawer covers it.
   useLayoutEffect(() => {
     const top = frame.current?.getBoundingClientRect().top ?? 0;
     const isCovered = ({ bottom }: DOMRect): boolean => bottom > top && bottom <= innerHeight;
-    const results = isOpen.value ? [...document.querySelectorAll('one-pod-cell .result')] : [];
+    const results = isOpen ? [...document.querySelectorAll('one-pod-cell .result')] : [];
     results.find((result) => isCovered(result.getBoundingClientRect()))?.scrollIntoView({ block: 'nearest' });
-  }, [isOpen.value]);
+  }, [isOpen]);
   // Focus the editor or the input. If neither has loaded, focus `.body`, which passes the focus on later.
   useLayoutEffect(() => {
     const find = (selector: string) => frame.current?.querySelector<HTMLElement>(selector);
@@ -79,20 +89,42 @@ export function Drawer({ place, isOpen, children }: Props): ComponentChildren {
       id="terminal"
       class={place}
       aria-label="kubectl terminal"
-      data-open={isOpen.value ? '' : undefined}
-      data-wide={isWide.value ? '' : undefined}
+      data-open={view.value}
+      data-wide={isWide.value && !showsPod ? '' : undefined}
       style={{ '--height': `${height.value}dvh` }}
       ref={frame}
       onKeyDown={(event) => event.key === 'Escape' && !event.defaultPrevented && leave()}
     >
-      <ResizeHandle frame={frame} height={height} />
+      <ResizeHandle frame={frame} height={height} initialHeight={initialHeight} />
+      {moment && (
+        <button
+          type="button"
+          class="pod-status"
+          title="Show the Pod’s document"
+          data-section={moment.section}
+          aria-expanded={showsPod}
+          ref={status}
+          onClick={() => (view.value = showsPod ? undefined : 'pod')}
+        >
+          {moment.when ? `${moment.when}: ` : <span class="now">At this moment: </span>}
+          <b>{moment.status}</b>
+        </button>
+      )}
+      {showsPod && (
+        <div class="pod">
+          {podDocument}
+          <button type="button" class="close" onClick={leave}>
+            Close
+          </button>
+        </div>
+      )}
       <button
         type="button"
         class="toggle"
-        aria-expanded={isOpen.value}
+        aria-expanded={view.value === 'terminal'}
         aria-keyshortcuts="Alt+K"
         ref={toggle}
-        onClick={(event) => (isOpen.value ? (isOpen.value = false) : enter(event))}
+        onClick={(event) => (view.value === 'terminal' ? (view.value = undefined) : enter(event))}
       >
         <Icon name="prompt" />
         kubectl terminal
@@ -111,7 +143,7 @@ export function Drawer({ place, isOpen, children }: Props): ComponentChildren {
       >
         Wide
       </button>
-      <div class="body" tabIndex={-1}>
+      <div class="body" hidden={showsPod} tabIndex={-1}>
         {children}
       </div>
     </section>
@@ -121,10 +153,11 @@ export function Drawer({ place, isOpen, children }: Props): ComponentChildren {
 interface ResizeHandleProps {
   readonly frame: RefObject<HTMLElement | null>;
   readonly height: Signal<number>;
+  readonly initialHeight: number;
 }
 
 /** The drawer's resize handle, for dragging or the arrow keys. A double click toggles full height. */
-function ResizeHandle({ frame, height }: ResizeHandleProps): ComponentChildren {
+function ResizeHandle({ frame, height, initialHeight }: ResizeHandleProps): ComponentChildren {
   const grabbed = useRef({ height: 0, y: 0 });
   const shown = (): number => (100 * (frame.current?.offsetHeight ?? 0)) / innerHeight;
   const resize = (percent: number): void => {
@@ -146,7 +179,7 @@ function ResizeHandle({ frame, height }: ResizeHandleProps): ComponentChildren {
       aria-valuemax={HEIGHT.max}
       aria-valuenow={Math.round(height.value)}
       onKeyDown={onKeyDown}
-      onDblClick={() => resize(height.value === HEIGHT.max ? HEIGHT.initial : HEIGHT.max)}
+      onDblClick={() => resize(height.value === HEIGHT.max ? initialHeight : HEIGHT.max)}
       onPointerDown={({ currentTarget, pointerId, clientY }) => {
         grabbed.current = { height: shown(), y: clientY };
         currentTarget.setPointerCapture(pointerId);

@@ -5,7 +5,7 @@ import { idle, waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { narrow } from '../../base/dom/narrow.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import type { Terminal } from '../../state/terminal/terminal.ts';
-import { Drawer, type TerminalLayout } from './drawer.tsx';
+import { Drawer, type DrawerView, type TerminalLayout } from './drawer.tsx';
 
 /** What Terminal.astro puts into `data-options`. */
 export interface TerminalOptions {
@@ -17,7 +17,8 @@ export interface TerminalOptions {
 }
 
 export class TerminalElement extends HTMLElement {
-  readonly #isOpen = signal(false);
+  readonly #view = signal<DrawerView>(undefined);
+  readonly #podDocument = signal<ComponentChildren>(<p class="note">Loading…</p>);
   readonly #body = signal<ComponentChildren>(<p class="note">Loading…</p>);
   #loading: Promise<Terminal | undefined> | undefined;
 
@@ -27,21 +28,58 @@ export class TerminalElement extends HTMLElement {
 
   connectedCallback(): void {
     const options = this.#options;
-    this.#isOpen.value = options.startsOpen && !narrow.matches;
+    const { pictureMoment, isMapOpen } = storeOf(this);
+    if (options.startsOpen && !narrow.matches) this.#view.value = 'terminal';
     const Frame = (): ComponentChildren => (
-      <Drawer place={options.place} isOpen={this.#isOpen}>
+      <Drawer
+        place={options.place}
+        view={this.#view}
+        moment={isMapOpen.value ? undefined : pictureMoment.value}
+        podDocument={this.#podDocument.value}
+      >
         {this.#body.value}
       </Drawer>
     );
     render(<Frame />, this);
     const load = (): void => void this.load();
-    this.#isOpen.subscribe((isOpen) => (isOpen || options.place === 'pane') && load());
+    this.#view.subscribe((view) => {
+      if (view === 'pod') void this.#loadPodDocument();
+      else if (view || options.place === 'pane') load();
+    });
+    // The map covers the picture, and has a moment of its own.
+    isMapOpen.subscribe((isOpen) => {
+      if (isOpen && this.#view.peek() === 'pod') this.#view.value = undefined;
+    });
     void waitUntilReading().then(load);
+    this.#linkSuggestedCommands();
+  }
+
+  /** Turns each command that the text suggests into a link, which opens the terminal and runs the command. */
+  #linkSuggestedCommands(): void {
+    for (const command of document.querySelectorAll('.try-command')) {
+      const link = Object.assign(document.createElement('a'), {
+        href: '#terminal',
+        title: 'Run in the terminal',
+      });
+      link.append(...command.childNodes);
+      command.append(link);
+      link.addEventListener('click', async () => (await this.load())?.submit(link.textContent));
+    }
   }
 
   /** Loads the terminal once. Resolves to undefined on failure, and the next call tries again. */
   load(): Promise<Terminal | undefined> {
     return (this.#loading ??= this.#load(this.#options));
+  }
+
+  async #loadPodDocument(): Promise<void> {
+    try {
+      const { PodView } = await import('./pod-view.tsx');
+      this.#podDocument.value = <PodView store={storeOf(this)} />;
+    } catch (error) {
+      console.warn(error);
+      this.#podDocument.value = <p class="note">Couldn't load the Pod. Check your connection and reload.</p>;
+    }
   }
 
   async #load({ note, suggestions, makesPrograms }: TerminalOptions): Promise<Terminal | undefined> {

@@ -7,6 +7,7 @@ import { FileView } from './file-view.tsx';
 import { Icon } from './icon.tsx';
 import { LineView } from './line-view.tsx';
 import { LogView } from './log-view.tsx';
+import { MomentNote } from './moment-note.tsx';
 import { openAsProgram } from './open-as-program.ts';
 
 interface Props {
@@ -67,7 +68,7 @@ export function TerminalView({
             </p>
           )}
         </LogView>
-        <MomentNote terminal={terminal} />
+        <MomentNote store={terminal.store} isBusy={terminal.running.value !== undefined} />
         <Status terminal={terminal} />
         <LineView terminal={terminal} field={field} />
       </div>
@@ -93,21 +94,6 @@ function Tools({ terminal, makesPrograms }: Props): ComponentChildren {
         YAML
       </button>
     </div>
-  );
-}
-
-function MomentNote({ terminal: { store } }: { readonly terminal: Terminal }): ComponentChildren {
-  const moment = store.moment.value;
-  return (
-    <p class="moment" hidden={!moment}>
-      <span role="status">
-        {moment &&
-          `You're at ${moment.time}: ${moment.words}. Commands show that moment. Change something, and a new run starts from here.`}
-      </span>
-      <button type="button" onClick={() => (store.moment.value = undefined)}>
-        Back to now
-      </button>
-    </p>
   );
 }
 

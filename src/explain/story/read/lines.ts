@@ -1,7 +1,5 @@
 /** Builds the lines of an object's YAML over time, for the story's picture. */
-import { byNaturalOrder } from '../../../engine/api/encoding/yaml.ts';
-import { isJsonObject } from '../../../engine/api/object.ts';
-import { everyLineOf } from '../../questions/lines.ts';
+import { asKubectlShowsIt, everyLineOf } from '../../questions/lines.ts';
 import { admittedVersions, clientOf, storedVersion } from '../../questions/versions.ts';
 import type { StoryLine } from '../story.ts';
 import type { SentRequest } from './passage.ts';
@@ -39,19 +37,6 @@ export function buildYamlLines(
     isKey: false,
   }));
   return markKeyLines(lines.filter(({ at, until }) => at !== until));
-}
-
-/** Sorts an object's keys as kubectl does, and removes the last-applied-configuration annotation. */
-function asKubectlShowsIt(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(asKubectlShowsIt);
-  if (!isJsonObject(value)) return value;
-  const fields = Object.keys(value)
-    .filter((key) => key !== 'kubectl.kubernetes.io/last-applied-configuration')
-    .sort(byNaturalOrder)
-    .map((key) => [key, asKubectlShowsIt(value[key])] as const);
-  return Object.fromEntries(
-    fields.filter(([key, field]) => key !== 'annotations' || JSON.stringify(field) !== '{}'),
-  );
 }
 
 /**

@@ -15,6 +15,7 @@ import {
 import { noteSolved } from '../../../browser/state/saved-work/note-progress.ts';
 import { noteUsedSolution } from '../../../browser/state/saved-work/used-solutions.ts';
 import { Terminal } from '../../../browser/state/terminal/terminal.ts';
+import type { DrawerView } from '../../../browser/widgets/terminal/drawer.tsx';
 import { type CommandResult, exitCodes } from '../../../runtime/protocol.ts';
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import type { MysteryVerdict } from '../core/check.ts';
@@ -50,7 +51,7 @@ export class Game {
   /** The terminal, or undefined while no cluster is running. Each start creates a new one. */
   readonly terminal: Signal<Terminal | undefined> = signal();
   /** Whether the terminal covers the text, in a narrow window. */
-  readonly isDrawerOpen: Signal<boolean> = signal(false);
+  readonly drawerView: Signal<DrawerView> = signal();
   #hasLeft = false;
   /** Stops listening to the terminal. */
   #unsubscribe = (): void => {};
@@ -156,7 +157,7 @@ export class Game {
       for (const unsubscribe of subscriptions) unsubscribe();
     };
     this.terminal.value = terminal;
-    this.isDrawerOpen.value = true;
+    this.drawerView.value = 'terminal';
   }
 
   #closeTerminal(): void {
@@ -172,7 +173,7 @@ export class Game {
   #end(ending: NonNullable<MysteryAttempt['ending']>): void {
     this.#set({ hasJustEnded: true });
     this.#save({ ending });
-    this.isDrawerOpen.value = false;
+    this.drawerView.value = undefined;
   }
 
   #afterCommand({ exitCode, endedAt }: CommandResult): void {

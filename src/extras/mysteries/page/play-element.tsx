@@ -83,7 +83,7 @@ function PlayView({ play, list, steps }: Props): ComponentChildren {
 function GameTerminal({ game }: { readonly game: Game }): ComponentChildren {
   const terminal = game.terminal.value;
   return (
-    <Drawer place="pane" isOpen={game.isDrawerOpen}>
+    <Drawer place="pane" view={game.drawerView}>
       {terminal ? (
         // Don't focus on a touch screen, where the keyboard would cover the symptom.
         <TerminalView

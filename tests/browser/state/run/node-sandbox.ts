@@ -20,7 +20,7 @@ export function nodeStore(shelf?: ClusterStorage): { store: PageStore; started: 
     dispose() {},
     run(program, options) {
       started.push(options);
-      const ran = (turn = turn.then(() => runText(textOf(program)))) as Promise<CellRun>;
+      const ran = (turn = turn.then(() => runText(textOf(program), options.rewound))) as Promise<CellRun>;
       const trace = new TraceSender(
         (message) => state.message(JSON.parse(JSON.stringify(message))),
         () => 0,

@@ -5,6 +5,7 @@ import { Choice } from '../kit/controls.tsx';
 import { Drawing } from './authentication/drawing.tsx';
 import { type Facts, read, subjects } from './authentication/facts.ts';
 import { settings } from './authentication/settings.ts';
+import { findStopEvents } from './authentication/stop-events.ts';
 import { stops } from './authentication/stops.tsx';
 
 export const closeUp: CloseUp<Facts> = {
@@ -14,6 +15,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  findStopEvents,
   showsFailure: ({ user }) => !user,
   showsCommandFailures: true,
   ground: 'server',

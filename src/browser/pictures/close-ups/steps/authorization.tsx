@@ -5,6 +5,7 @@ import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './authorization/drawing.tsx';
 import { type AccessCheck, deciderOf, type Facts, read, subjects } from './authorization/facts.ts';
 import { settings } from './authorization/settings.ts';
+import { findStopEvents } from './authorization/stop-events.ts';
 import { stops } from './authorization/stops.tsx';
 
 const questions: readonly ControlOption[] = [
@@ -23,6 +24,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  findStopEvents,
   showsCommandFailures: true,
   ground: 'server',
   description:

@@ -8,6 +8,7 @@ import { Choice, type ControlOption, Slider, Switch } from '../kit/controls.tsx'
 import { Drawing } from './bind/drawing.tsx';
 import { type Attempt, type Facts, milestonesOf, read, rivalOf, subjects } from './bind/facts.ts';
 import { settings } from './bind/settings.ts';
+import { findStopEvents } from './bind/stop-events.ts';
 import { stops } from './bind/stops.tsx';
 import { MISSING_NODE_OUTCOME } from './scheduling/missing-node.ts';
 import { describeSkippedScheduling } from './scheduling/skipped.ts';
@@ -33,6 +34,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  findStopEvents,
   showsFailure: (facts, { kind }) => kind === 'no node' || (kind === 'ignored' && namesMissingNode(facts)),
   reason: (facts) => (milestonesOf(facts).at(-1)?.attempt.isNodeMissing ? [MISSING_NODE_OUTCOME] : undefined),
   skipped: describeSkippedScheduling,

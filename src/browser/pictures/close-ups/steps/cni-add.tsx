@@ -4,6 +4,7 @@ import { Choice, type ControlOption } from '../kit/controls.tsx';
 import { Drawing } from './cni-add/drawing.tsx';
 import { type Facts, read } from './cni-add/facts.ts';
 import { settings } from './cni-add/settings.ts';
+import { findStopEvents } from './cni-add/stop-events.ts';
 import { stops } from './cni-add/stops.tsx';
 
 const tools: readonly ControlOption[] = [
@@ -25,6 +26,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  findStopEvents,
   showsFailure: ({ failure }) => failure !== undefined,
   ground: 'land',
   canBeTall: true,

@@ -5,6 +5,7 @@ import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './command-line/drawing.tsx';
 import { type Facts, read, subjects } from './command-line/facts.ts';
 import { settings } from './command-line/settings.ts';
+import { findStopEvents } from './command-line/stop-events.ts';
 import { stops } from './command-line/stops.tsx';
 
 const optionsOf = (...values: string[]): ControlOption[] => values.map((value) => [value, value]);
@@ -20,6 +21,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  findStopEvents,
   ground: 'kubectl',
   description: 'Words fly from the command into the blanks of a template, which then goes to the API server.',
   Controls: () => (

@@ -4,6 +4,7 @@ import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './create-container/drawing.tsx';
 import { type Facts, read } from './create-container/facts.ts';
 import { settings } from './create-container/settings.ts';
+import { findStopEvents } from './create-container/stop-events.ts';
 import { reason, stops } from './create-container/stops.tsx';
 
 const images: readonly ControlOption[] = [
@@ -25,6 +26,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  findStopEvents,
   reason,
   ground: 'land',
   description:

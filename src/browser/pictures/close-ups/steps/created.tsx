@@ -8,6 +8,7 @@ import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './created/drawing.tsx';
 import { type Facts, read } from './created/facts.ts';
 import { settings } from './created/settings.ts';
+import { findStopEvents } from './created/stop-events.ts';
 import { stops } from './created/stops.tsx';
 import { isPlainExit } from './node/plain-exit.ts';
 
@@ -23,6 +24,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  findStopEvents,
   showsFailure: ({ isNodeUnknown, isKubeletStopped, exitCode }, failure) =>
     failure.kind === 'ignored'
       ? isNodeUnknown || isKubeletStopped

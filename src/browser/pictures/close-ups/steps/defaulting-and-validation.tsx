@@ -5,6 +5,7 @@ import { Choice, type ControlOption } from '../kit/controls.tsx';
 import { Drawing } from './defaulting-and-validation/drawing.tsx';
 import { type Facts, read, subjects } from './defaulting-and-validation/facts.ts';
 import { settings } from './defaulting-and-validation/settings.ts';
+import { findStopEvents } from './defaulting-and-validation/stop-events.ts';
 import { details, stops } from './defaulting-and-validation/stops.tsx';
 
 const NONE: ControlOption = ['', 'none'];
@@ -19,6 +20,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  findStopEvents,
   showsFailure: ({ mistakes }) => mistakes?.length !== 0,
   ground: 'server',
   description:

@@ -8,6 +8,7 @@ import { Choice, type ControlOption, Group, Switch } from '../kit/controls.tsx';
 import { Drawing } from './etcd-and-raft/drawing.tsx';
 import { type Facts, read, subjects } from './etcd-and-raft/facts.ts';
 import { settings } from './etcd-and-raft/settings.ts';
+import { findStopEvents } from './etcd-and-raft/stop-events.ts';
 import { HANG_MICROS, stops } from './etcd-and-raft/stops.tsx';
 
 const delays: readonly ControlOption[] = [
@@ -23,6 +24,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  findStopEvents,
   showsFailure: ({ answer }) => answer?.error !== undefined,
   showsCommandFailures: true,
   ground: 'server',

@@ -5,6 +5,7 @@ import { Choice, type ControlOption, Slider, Switch } from '../kit/controls.tsx'
 import { Drawing } from './filter/drawing.tsx';
 import { countNodes, type Facts, read } from './filter/facts.ts';
 import { settings } from './filter/settings.ts';
+import { findStopEvents } from './filter/stop-events.ts';
 import { stops } from './filter/stops.tsx';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
 import { describeSkippedScheduling } from './scheduling/skipped.ts';
@@ -29,6 +30,7 @@ const onePod: CloseUp<Facts> = {
   settings,
   read,
   stops,
+  findStopEvents,
   showsFailure: (_, { kind }) => kind === 'no node',
   skipped: describeSkippedScheduling,
   ground: 'scheduler',

@@ -5,6 +5,7 @@ import { formatTotalSize, groupLayers } from './image-pull/contents.ts';
 import { Drawing } from './image-pull/drawing.tsx';
 import { type Facts, read } from './image-pull/facts.ts';
 import { settings } from './image-pull/settings.ts';
+import { findStopEvents } from './image-pull/stop-events.ts';
 import { stops } from './image-pull/stops.tsx';
 
 const images: readonly ControlOption[] = [
@@ -25,6 +26,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  findStopEvents,
   showsFailure: (_, { kind }) => kind === 'no image',
   reason: ({ isMadeUp }) =>
     isMadeUp ? ['Our simulated registry accepts most names, so a real pull might fail.'] : undefined,

@@ -5,6 +5,7 @@ import { Choice, Switch } from '../kit/controls.tsx';
 import { Drawing } from './kubeconfig/drawing.tsx';
 import { type Facts, read, subjects } from './kubeconfig/facts.ts';
 import { settings } from './kubeconfig/settings.ts';
+import { findStopEvents } from './kubeconfig/stop-events.ts';
 import { stops } from './kubeconfig/stops.tsx';
 
 const PROD = '10.0.9.5';
@@ -16,6 +17,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  findStopEvents,
   showsCommandFailures: true,
   ground: 'kubectl',
   description:

@@ -6,6 +6,7 @@ import { Drawing } from './mutating-admission/drawing.tsx';
 import { type Facts, hasEmptyMount, hasNoToken, read } from './mutating-admission/facts.ts';
 import { judgeLimits } from './mutating-admission/limits-goal.ts';
 import { settings } from './mutating-admission/settings.ts';
+import { findStopEvents } from './mutating-admission/stop-events.ts';
 import { stops } from './mutating-admission/stops.tsx';
 
 const optsOut = ({ text }: { text: string }): boolean => text.includes('automountServiceAccountToken: false');
@@ -18,6 +19,7 @@ export const onePod = {
   subject: 'nginx',
   read,
   stops,
+  findStopEvents,
   Drawing,
   ground: 'server',
   description: 'The Pod passes a row of plugins. Below them is its YAML, with the author of each new line.',

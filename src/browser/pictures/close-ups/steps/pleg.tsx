@@ -6,6 +6,7 @@ import { isPlainExit } from './node/plain-exit.ts';
 import { Drawing } from './pleg/drawing.tsx';
 import { type Facts, read } from './pleg/facts.ts';
 import { settings } from './pleg/settings.ts';
+import { findStopEvents } from './pleg/stop-events.ts';
 import { stops } from './pleg/stops.tsx';
 
 const scripts: readonly ControlOption[] = [
@@ -25,6 +26,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  findStopEvents,
   showsFailure: ({ lives }, failure) => lives.some(({ exit }) => exit) && isPlainExit(failure),
   ground: 'land',
   canBeTall: true,

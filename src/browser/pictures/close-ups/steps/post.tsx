@@ -5,6 +5,7 @@ import { Choice, Switch } from '../kit/controls.tsx';
 import { Drawing } from './post/drawing.tsx';
 import { type Facts, hasDiscovery, read, subjects } from './post/facts.ts';
 import { settings } from './post/settings.ts';
+import { findStopEvents } from './post/stop-events.ts';
 import { stops } from './post/stops.tsx';
 
 export const closeUp: CloseUp<Facts> = {
@@ -14,6 +15,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  findStopEvents,
   showsCommandFailures: true,
   ground: 'kubectl',
   description:

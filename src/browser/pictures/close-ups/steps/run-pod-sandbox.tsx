@@ -4,6 +4,7 @@ import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './run-pod-sandbox/drawing.tsx';
 import { type Facts, hasExited, hasOwnNetwork, read } from './run-pod-sandbox/facts.ts';
 import { settings } from './run-pod-sandbox/settings.ts';
+import { findStopEvents } from './run-pod-sandbox/stop-events.ts';
 import { stops } from './run-pod-sandbox/stops.tsx';
 
 const victims = ['', 'nginx', 'pause'].map((name): ControlOption => [name, name || 'nothing']);
@@ -15,6 +16,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  findStopEvents,
   showsFailure: ({ previous }, { kind }) => kind === 'exited' && previous !== undefined,
   ground: 'land',
   canBeTall: true,

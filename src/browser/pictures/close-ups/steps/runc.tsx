@@ -7,6 +7,7 @@ import { describeDifferences } from './runc/differences.ts';
 import { Drawing } from './runc/drawing.tsx';
 import { type Facts, read } from './runc/facts.ts';
 import { settings } from './runc/settings.ts';
+import { findStopEvents } from './runc/stop-events.ts';
 import { stops } from './runc/stops.tsx';
 
 const images: readonly ControlOption[] = [
@@ -33,6 +34,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  findStopEvents,
   showsFailure: ({ failure, exitCode }, failed) =>
     failure !== undefined || (exitCode !== undefined && isPlainExit(failed)),
   reason(facts) {

@@ -8,6 +8,7 @@ import { describeSkippedScheduling } from './scheduling/skipped.ts';
 import { Drawing } from './score/drawing.tsx';
 import { type Facts, read } from './score/facts.ts';
 import { settings } from './score/settings.ts';
+import { findStopEvents } from './score/stop-events.ts';
 import { stops } from './score/stops.tsx';
 
 export const weights = [1, 2, 3, 4].map((weight): ControlOption => [weight, `×${weight}`]);
@@ -29,6 +30,7 @@ const onePod: CloseUp<Facts> = {
   settings,
   read,
   stops,
+  findStopEvents,
   showsFailure: ({ failure }) => failure?.plugin !== undefined,
   skipped: describeSkippedScheduling,
   ground: 'scheduler',

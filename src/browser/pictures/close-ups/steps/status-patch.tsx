@@ -4,6 +4,7 @@ import { type ControlOption, Slider } from '../kit/controls.tsx';
 import { Drawing } from './status-patch/drawing.tsx';
 import { type Facts, failedWhileReady, read } from './status-patch/facts.ts';
 import { settings } from './status-patch/settings.ts';
+import { findStopEvents } from './status-patch/stop-events.ts';
 import { stops } from './status-patch/stops.tsx';
 
 const inSeconds = (...values: readonly number[]): ControlOption[] =>
@@ -30,6 +31,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  findStopEvents,
   showsCommandFailures: true,
   ground: 'server',
   description:

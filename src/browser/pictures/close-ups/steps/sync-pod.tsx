@@ -5,6 +5,7 @@ import { Drawing } from './sync-pod/drawing.tsx';
 import { type Facts, firstIncompletePhase, isToken, read } from './sync-pod/facts.ts';
 import { totalMillis } from './sync-pod/phases.ts';
 import { settings } from './sync-pod/settings.ts';
+import { findStopEvents } from './sync-pod/stop-events.ts';
 import { describeLongestPhase, formatMillis, stopNames, stops } from './sync-pod/stops.tsx';
 
 const volumeKinds: readonly ControlOption[] = [
@@ -24,6 +25,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  findStopEvents,
   showsFailure: ({ mountError, isHeard }, { kind }) =>
     mountError !== undefined || !isHeard || kind === 'no image',
   reason: describeLongestPhase,

@@ -5,6 +5,7 @@ import { Choice, Group, Switch } from '../kit/controls.tsx';
 import { Drawing } from './tcp-and-tls/drawing.tsx';
 import { type Facts, read, subjects } from './tcp-and-tls/facts.ts';
 import { settings } from './tcp-and-tls/settings.ts';
+import { findStopEvents } from './tcp-and-tls/stop-events.ts';
 import { stops } from './tcp-and-tls/stops.tsx';
 
 export const closeUp: CloseUp<Facts> = {
@@ -14,6 +15,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  findStopEvents,
   showsCommandFailures: true,
   ground: 'kubectl',
   description:

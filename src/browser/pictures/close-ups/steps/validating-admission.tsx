@@ -6,6 +6,7 @@ import { Drawing } from './validating-admission/drawing.tsx';
 import { type Facts, isClosed, read } from './validating-admission/facts.ts';
 import { judge } from './validating-admission/goals.ts';
 import { settings } from './validating-admission/settings.ts';
+import { findStopEvents } from './validating-admission/stop-events.ts';
 import { stops } from './validating-admission/stops.tsx';
 
 export const levels: readonly ControlOption[] = [
@@ -20,6 +21,7 @@ export const onePod = {
   subject: 'risky',
   read,
   stops,
+  findStopEvents,
   Drawing,
   ground: 'server',
   description: 'A Pod rides through gates to etcd. Each gate is wired to the fields that it reads.',

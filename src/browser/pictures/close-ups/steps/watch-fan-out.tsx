@@ -5,6 +5,7 @@ import { Drawing } from './watch-fan-out/drawing.tsx';
 import { type Delivery, type Facts, read, readerWatchOf } from './watch-fan-out/facts.ts';
 import { formatSelector } from './watch-fan-out/filters.ts';
 import { settings } from './watch-fan-out/settings.ts';
+import { findStopEvents } from './watch-fan-out/stop-events.ts';
 import { stops } from './watch-fan-out/stops.tsx';
 
 const selectors = ['', 'spec.nodeName=', 'spec.nodeName=node-2', 'status.phase=Pending'].map(
@@ -23,6 +24,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
+  findStopEvents,
   ground: 'quiet',
   description:
     'Pipes lead from the API server to four watchers. Each pipe has a filter, and the messages that pass it line up at the far end.',

@@ -51,9 +51,16 @@ function needsTable(run: Run, requests: AdmissionsByTitle): boolean {
 }
 
 export function withTable<Facts extends object>(
-  { read, stops, Drawing }: Pick<CloseUp<Facts>, 'read' | 'stops' | 'Drawing'>,
+  {
+    read,
+    stops,
+    findStopEvents,
+    Drawing,
+  }: Pick<CloseUp<Facts>, 'read' | 'stops' | 'findStopEvents' | 'Drawing'>,
   judge: (requests: AdmissionsByTitle, run: Run) => Record<string, Judgment>,
-): Pick<CloseUp<WithTable<Facts>>, 'subjects' | 'read' | 'stops' | 'Drawing' | 'panel'> {
+): Required<
+  Pick<CloseUp<WithTable<Facts>>, 'subjects' | 'read' | 'stops' | 'findStopEvents' | 'Drawing' | 'panel'>
+> {
   return {
     subjects(run) {
       const requests = rowsOf(run);
@@ -70,6 +77,8 @@ export function withTable<Facts extends object>(
       return facts && { ...facts, judgments: judge(indexByTitle(admissions), run) };
     },
     stops: (facts) => (facts.table ? tableStops(facts.table) : stops(facts)),
+    findStopEvents: (run, subject, facts) =>
+      facts.table ? {} : (findStopEvents?.(run, subject, facts) ?? {}),
     Drawing: ({ facts, ...props }) =>
       facts.table ? (
         <Summary table={facts.table} width={props.width} />

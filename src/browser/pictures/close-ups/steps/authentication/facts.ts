@@ -45,7 +45,7 @@ function factsOf({ received: { data, at }, events }: TracedRequest): Facts | und
   };
 }
 
-function labelOf(request: TracedRequest): string | undefined {
+export function labelOf(request: TracedRequest): string | undefined {
   const facts = factsOf(request);
   // Skip requests that create a token, because they're only setup for a later request.
   if (!facts || (facts.user && request.received.data.resource === 'serviceaccounts/token')) return undefined;

@@ -63,7 +63,7 @@ export function read(run: Run, label: string): Facts | undefined {
  * Returns the requests that can be drawn: the reader's, and any refused ones. A Pod's creation and its
  * follow-up request form one subject.
  */
-function subjectsByLabel(run: Run): Map<string, Requests> {
+export function subjectsByLabel(run: Run): Map<string, Requests> {
   const requests = readRequests(run);
   const labeled = indexRequestsByLabel(run, labelOf);
   const followUp = findFollowUp(run, [...labeled.values()].filter(isFromReader));

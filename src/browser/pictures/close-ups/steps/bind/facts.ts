@@ -58,7 +58,7 @@ const MAX_NODES = 3;
  * Groups scheduling cycles that are close in time, so they can be drawn together. Each group starts with a
  * cycle that found a node.
  */
-function groupIntoBursts(run: Run): [SchedulingCycle, ...SchedulingCycle[]][] {
+export function groupIntoBursts(run: Run): [SchedulingCycle, ...SchedulingCycle[]][] {
   const bursts: [SchedulingCycle, ...SchedulingCycle[]][] = [];
   for (const cycle of readCycles(run)) {
     const last = bursts.at(-1);

@@ -11,7 +11,10 @@ export interface Command {
 }
 
 /** The commands that have an event of one of these kinds. */
-export function commandsWith(run: Run, ...kinds: readonly EventKind[]): Command[] {
+export const commandsWith = (run: Run, ...kinds: readonly EventKind[]): Command[] =>
+  readCommands(run).filter(({ events }) => events.some(({ kind }) => kinds.includes(kind)));
+
+function readCommands(run: Run): Command[] {
   const commands: Command[] = [];
   const running = new Set<Command>();
   const owners = new Map<number | undefined, Command>();
@@ -35,8 +38,12 @@ export function commandsWith(run: Run, ...kinds: readonly EventKind[]): Command[
     owners.set(event.id, owner);
     if (event.kind === 'command.finished') running.delete(owner);
   }
-  return commands.filter(({ events }) => events.some(({ kind }) => kinds.includes(kind)));
+  return commands;
 }
+
+/** Returns kubectl's events for the command with this subject. */
+export const eventsOfCommand = (run: Run, subject: string): TraceEvent[] =>
+  readCommands(run).find((command) => command.subject === subject)?.events ?? [];
 
 /** Returns the Pod that `kubectl run` built. Ignores other kinds, which come from `kubectl create`. */
 export const builtPod = (events: readonly TraceEvent[]): KubeObject | undefined =>

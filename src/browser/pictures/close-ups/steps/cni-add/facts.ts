@@ -5,6 +5,7 @@
 
 import type { Pod, TraceEvent } from '#engine';
 import {
+  type CriCall,
   containerStateOf,
   containersOf,
   criCallsFor,
@@ -65,9 +66,13 @@ function rangeOf(events: readonly TraceEvent[]): string | undefined {
   return /"subnet":"([^"]+)"/.exec(configurations)?.[1]?.replace(/\.0\/24$/, '.x');
 }
 
+/** Returns the last call of RunPodSandbox that has ended, or has at least created a veth pair. */
+export const findDrawnCall = (run: Run, pod: string): CriCall | undefined =>
+  criCallsFor(run, pod, 'RunPodSandbox').findLast((each) => each.answer ?? readPodVeth(each));
+
 export function read(whole: Run, pod: string): Facts | undefined {
   const run = truncateAtDeletion(whole, pod);
-  const call = criCallsFor(run, pod, 'RunPodSandbox').findLast((each) => each.answer ?? readPodVeth(each));
+  const call = findDrawnCall(run, pod);
   if (!call) return undefined;
   const answers = ofKind(call.events, 'cni.answered')
     .map(({ data }) => data)

@@ -1,5 +1,5 @@
 /** What the trace says about a container's image: its full name, the requests for it, and what happened to each layer. */
-import type { Pod } from '#engine';
+import type { Pod, TraceEvent } from '#engine';
 import { parseReference } from '../../../../../engine/api/image-reference.ts';
 import {
   type CriCall,
@@ -49,15 +49,30 @@ export interface Facts {
 
 const MAX_TRIES = 4;
 
-export function read(run: Run, pod: string, _isEdited?: boolean, containerName?: string): Facts | undefined {
+interface Pulls {
+  readonly pulls: readonly CriCall[];
+  /** The pull that the picture draws: the one that worked, or else the last. */
+  readonly pull: CriCall | undefined;
+  /** The event in which a container was created from the image. */
+  readonly created: TraceEvent<'container.state'> | undefined;
+}
+
+export function findPulls(run: Run, pod: string, containerName?: string): Pulls {
   const stored = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
-  const { name = '', image = '', imagePullPolicy = '' } = findContainer(stored, containerName) ?? {};
+  const { name, image = '' } = findContainer(stored, containerName) ?? {};
   const pulls = criCallsFor(run, pod, 'PullImage').filter(({ called, answer }) => {
     const asked = (called.data.request as { image: { image: string } }).image.image;
     return answer && [image, `${image}:latest`].includes(asked);
   });
   const pull = pulls.find(({ answer }) => !answer?.error) ?? pulls.at(-1);
   const created = containersOf(run, pod).findLast(({ data }) => data.container === name);
+  return { pulls, pull, created };
+}
+
+export function read(run: Run, pod: string, _isEdited?: boolean, containerName?: string): Facts | undefined {
+  const stored = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
+  const { name = '', image = '', imagePullPolicy = '' } = findContainer(stored, containerName) ?? {};
+  const { pulls, pull, created } = findPulls(run, pod, containerName);
   const refusal = waitingMessage(run, pod, 'ErrImageNeverPull');
   if (!pull && !created && !refusal) return undefined;
   const requests = ofKind(pull?.events ?? [], 'registry.requested');

@@ -35,6 +35,8 @@ export interface Facts {
 
 const REQUESTS_MAX = 4;
 
+export const DISCOVERY_PATH = /^\/apis?$/;
+
 export const isForSchema = ({ path }: Pick<KubectlRequest, 'path'>): boolean => path.startsWith('/openapi');
 
 export const hasDiscovery = ({ requests }: KubectlCall): boolean =>
@@ -69,7 +71,7 @@ function readCall({ line, events }: Command): KubectlCall {
       .map(({ request, method, path, body }) => ({
         method,
         path,
-        isDiscovery: /^\/apis?$/.test(path),
+        isDiscovery: DISCOVERY_PATH.test(path),
         hasBody: body !== undefined,
         status: replies.find((reply) => reply.request === request)?.status,
       })),

@@ -20,7 +20,7 @@ export type RuncStage = (typeof stages)[number];
  * The system call that proves that each stage is done. The search makes none, so it uses the start of the
  * wait, which only follows a successful search.
  */
-const proofs: Readonly<Record<RuncStage, RegExp>> = {
+export const proofs: Readonly<Record<RuncStage, RegExp>> = {
   cgroup: /cgroup\.procs/,
   namespaces: /^unshare/,
   root: /^pivot_root/,

@@ -1,0 +1,72 @@
+/**
+ * Says where the Pod is at each stop of a picture. The build does this for the book's own runs, so a page
+ * only loads this file once the reader has made a run of their own.
+ */
+import type { KubeObject } from '#engine';
+import {
+  locatePod,
+  type PodWhereabouts,
+  runUpTo,
+  type UnstoredStage,
+} from '../../../explain/questions/pod-moment.ts';
+import { podsOf } from '../../../explain/questions/requests.ts';
+import { nameOf, ofKind, type Run } from '../../../explain/questions/run.ts';
+import type { PodMoment } from '../../state/run/run.ts';
+import { BUSY_DAY, type CloseUp } from './close-up.ts';
+import { type Scene, stopsOf } from './scene.ts';
+import type { StopEvent } from './stop-events.ts';
+
+/**
+ * Returns a moment for each of a scene's stops, or none if the picture doesn't follow a Pod. If the Pod never
+ * reached the step, the only moment is the end of the run.
+ */
+export function readPodMoments(closeUp: CloseUp, scene: Scene, run: Run): PodMoment[] {
+  const { subject, facts } = scene;
+  if (!closeUp.findStopEvents || subject === undefined || scene.subjects.includes(BUSY_DAY)) return [];
+  const pod = findFollowedPod(run, subject);
+  if (!pod) return [];
+  const momentAt = ({ id: position, when }: StopEvent): PodMoment => {
+    const whereabouts = locatePod(runUpTo(run, position), pod);
+    const status = `${nameOf(pod)} ${describeWhereabouts(whereabouts)}`;
+    return { pod, position, status, isStored: whereabouts.stage === 'stored', ...(when && { when }) };
+  };
+  let event: StopEvent = { id: run.events.length };
+  if (facts === undefined) return [momentAt(event)];
+  const events = closeUp.findStopEvents(run, subject, facts, scene.view);
+  return stopsOf(closeUp, scene).map(({ name, isMissed }) => {
+    if (!isMissed) event = events[name] ?? event;
+    return momentAt(event);
+  });
+}
+
+/** Returns the picture's Pod. If the picture is about a command or a request, that's nginx, or else the first Pod. */
+function findFollowedPod(run: Run, subject: string): string | undefined {
+  // Include the Pods that the API server never decoded, such as after a failed handshake.
+  const manifests = ofKind(run.events, 'object.built', 'request.sent').flatMap(({ kind, data }) => {
+    const object = (kind === 'object.built' ? data.object : data.body) as Partial<KubeObject> | undefined;
+    const { namespace = 'default', name } = object?.metadata ?? {};
+    return object?.kind === 'Pod' && name ? `${namespace}/${name}` : [];
+  });
+  const pods = [...podsOf(run), ...manifests];
+  return pods.includes(subject) ? subject : (pods.find((pod) => nameOf(pod) === 'nginx') ?? pods[0]);
+}
+
+const unstoredPhrases: Readonly<Record<UnstoredStage, string>> = {
+  unsent: 'is on your laptop',
+  sent: 'is on its way to the API server',
+  received: 'is in the API server, but not stored yet',
+  rejected: 'was rejected',
+  failed: 'isn’t stored, and its request has failed',
+  'dry run': 'was accepted, but not stored',
+  deleted: 'has been deleted',
+};
+
+function describeWhereabouts(pod: PodWhereabouts): string {
+  if (pod.stage !== 'stored') return unstoredPhrases[pod.stage];
+  const { status, node, unreported } = pod;
+  if (unreported === 'exited') return `has exited, but kubectl says ${status}`;
+  if (unreported && status !== 'Running') return `is running, but kubectl says ${status}`;
+  if (status === 'Pending' && node) return `is Pending, assigned to ${node}`;
+  // "nginx is Running" reads well, but "nginx is Error" doesn't.
+  return `${status.endsWith('ing') ? 'is' : 'has the status'} ${status}${node ? ` on ${node}` : ''}`;
+}

@@ -1,0 +1,25 @@
+import type { Pod } from '#engine';
+import { podCreationEventsOf } from '../../../../../explain/questions/requests.ts';
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { writesOf } from '../../../../../explain/questions/versions.ts';
+import { earlier, endOfGate, justBefore, later, type StopEvents } from '../../stop-events.ts';
+
+export function findStopEvents(run: Run, pod: string): StopEvents {
+  const request = podCreationEventsOf(run, pod);
+  const [defaulted] = ofKind(request, 'object.defaulted');
+  if (!defaulted) {
+    const refusal = ofKind(run.events, 'response.sent').findLast(({ data }) => data.status === 400);
+    return { Sent: earlier(justBefore(refusal)), Read: refusal };
+  }
+  const bound = writesOf(run, pod).find(
+    ({ id, data }) => id > defaulted.id && (data.value as Pod).spec.nodeName,
+  );
+  return {
+    Sent: earlier(justBefore(defaulted)),
+    Defaults: defaulted,
+    Copy: defaulted,
+    Admission: endOfGate(request, 'mutation'),
+    Check: endOfGate(request, 'validation'),
+    Node: later(bound ?? run.events.at(-1)),
+  };
+}

@@ -1,0 +1,24 @@
+import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { justBefore, later, type StopEvents } from '../../stop-events.ts';
+import { commandsWith } from '../client/commands.ts';
+import { DISCOVERY_PATH } from './facts.ts';
+
+export function findStopEvents(run: Run, command: string): StopEvents {
+  const commands = commandsWith(run, 'request.sent');
+  const index = commands.findIndex(({ subject }) => subject === command);
+  const [first = [], second = []] = commands
+    .slice(Math.max(index - 1, 0), index + 1)
+    .map(({ events }) => events);
+  const sent = ofKind(first, 'request.sent');
+  const replies = ofKind(first, 'response.received');
+  const discovery = sent.findLast(({ data }) => DISCOVERY_PATH.test(data.path));
+  return {
+    Start: justBefore(sent[0]),
+    Discovery: discovery,
+    Cache: replies.find(({ data }) => data.request === discovery?.data.request),
+    Request: sent.at(-1),
+    Reply: later(replies.at(-1)),
+    Again: later(ofKind(second, 'request.sent').at(-1)),
+    Done: later(ofKind(second, 'response.received').at(-1)),
+  };
+}

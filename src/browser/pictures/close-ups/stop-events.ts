@@ -1,0 +1,28 @@
+/** Helpers for a step's `stop-events.ts`, which says where in the trace each of its stops is. */
+import type { TraceEvent } from '#engine';
+import { type GateName, gatesOf } from '../../../explain/questions/requests.ts';
+import type { Run } from '../../../explain/questions/run.ts';
+
+/** The last event that has happened at a stop. An event's ID is also its position in the trace. */
+export interface StopEvent {
+  readonly id: number;
+  /** Set if the stop looks back or ahead from the step's own place in the Pod's life. */
+  readonly when?: 'Earlier' | 'Later';
+}
+
+/** The event of each stop, by the stop's name. A stop without an event stays at the previous stop's. */
+export type StopEvents = Readonly<Record<string, StopEvent | undefined>>;
+
+type Move = (event: StopEvent | undefined) => StopEvent | undefined;
+
+export const earlier: Move = (event) => event && { id: event.id, when: 'Earlier' };
+export const later: Move = (event) => event && { id: event.id, when: 'Later' };
+export const justBefore: Move = (event) => event && { id: event.id - 1 };
+
+/** Returns the last event up to a time on the cluster's clock, in whole milliseconds. */
+export const lastEventBy = ({ events }: Run, millis: number): TraceEvent | undefined =>
+  events.findLast(({ at }) => Math.round(at / 1000) <= millis);
+
+/** Returns the event in which a request passed one of the API server's checks, or was rejected by it. */
+export const endOfGate = (request: readonly TraceEvent[], gate: GateName): TraceEvent | undefined =>
+  gatesOf(request).find(({ name }) => name === gate)?.end;

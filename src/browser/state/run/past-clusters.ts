@@ -1,0 +1,93 @@
+/**
+ * Answers commands at an earlier moment of a run, without changing the run on the screen
+ * (docs/decisions/043-fork.md).
+ */
+import {
+  BOOK_RUN_TIMEOUT_MS,
+  type CellRuntime,
+  type CommandResult,
+  type Pace,
+  type Program,
+  type RunningProgram,
+} from '../../../runtime/protocol.ts';
+import type { Replay, RunCommand } from './live-run.ts';
+
+export type KubectlCommand = Extract<RunCommand, { kind: 'kubectl' }>;
+
+/** A position in a run, with everything that's needed to get there again. */
+export interface PastMoment {
+  readonly program: Program;
+  readonly position: number;
+  readonly replay: Replay;
+}
+
+export class PastClusters {
+  readonly #sandbox: CellRuntime;
+  /** A hidden copy of a run, stopped at a moment. It's reused, as long as the moment stays the same. */
+  #copy: { readonly key: string; readonly realm: RunningProgram } | undefined;
+  #isBusy = false;
+  #login: CommandResult['login'];
+
+  constructor(sandbox: CellRuntime) {
+    this.#sandbox = sandbox;
+  }
+
+  /**
+   * Runs a command at a moment. If it would change the cluster, the result has `forks` set.
+   * @param realm has the run's trace, from which it quickly answers commands that only need stored objects
+   */
+  async command(
+    realm: RunningProgram,
+    moment: PastMoment,
+    request: KubectlCommand,
+    pace?: Pace,
+  ): Promise<CommandResult> {
+    const fromTrace = await realm.command({ ...request, at: moment.position }, pace);
+    if (!fromTrace.needsRunningCluster) return fromTrace;
+    this.#isBusy = true;
+    const previous = this.#copy?.realm;
+    const copy = this.#copyAt(moment);
+    const cd = copy === previous ? undefined : this.takeLoginCommand();
+    if (cd) await copy.command({ ...cd, pausesCluster: true });
+    const result = await copy.command({ ...request, pausesCluster: true }, pace);
+    this.#isBusy = false;
+    this.#login = result.login;
+    const hasDied = result.startedAt === undefined;
+    if (hasDied || result.hasPassedTime || result.hasChangedCluster) this.discard();
+    return { ...result, forks: result.hasChangedCluster === true };
+  }
+
+  /** If the reader is logged in to a node, returns the command that opens the same folder in another cluster. */
+  takeLoginCommand(): KubectlCommand | undefined {
+    const { host, sign = '' } = this.#login ?? {};
+    this.#login = undefined;
+    const folder = /:(.+)#$/.exec(sign)?.[1];
+    return folder ? { kind: 'kubectl', line: `ssh -S login ${host} 'cd ${folder}';` } : undefined;
+  }
+
+  /** Whether a command is running in the hidden copy. */
+  get isBusy(): boolean {
+    return this.#isBusy;
+  }
+
+  /** Ends the hidden copy, along with any command that's running in it. */
+  discard(): void {
+    this.#copy?.realm.kill();
+    this.#copy = undefined;
+  }
+
+  #copyAt(moment: PastMoment): RunningProgram {
+    const key = JSON.stringify(moment);
+    if (this.#copy?.key === key) return this.#copy.realm;
+    this.discard();
+    const { fork, clusters = 1, stretches = [] } = moment.replay;
+    const realm = this.#sandbox.run(moment.program, {
+      timeoutMs: BOOK_RUN_TIMEOUT_MS,
+      ...(fork && { fork }),
+      rewound: { cluster: clusters, stretches },
+      onMessage: () => {},
+    });
+    this.#copy = { key, realm };
+    return realm;
+  }
+}

@@ -1,0 +1,52 @@
+/** Tells the store which moment a step's picture shows, so that the Pod's status and the terminal can follow it. */
+import { computed, effect, signal } from '@preact/signals';
+import type { Playback } from '../../pictures/close-ups/playback.ts';
+import { type Scene, sourceOf, stopAt } from '../../pictures/close-ups/scene.ts';
+import type { PageStore } from '../../state/run/page-store.ts';
+import type { PodMoment } from '../../state/run/run.ts';
+import type { StepRuns } from './step-runs.ts';
+
+export function shareMoment(store: PageStore, runs: StepRuns, playback: Playback, step: number): void {
+  const { clock } = playback;
+  const scene = computed(() => runs.laterPicture.value?.scene ?? playback.scene.value);
+  const shown = signal<{ readonly scene: Scene; readonly moments: readonly PodMoment[] } | undefined>(
+    undefined,
+  );
+  scene.subscribe(async (next) => {
+    const moments = next.moments ?? (await loadMoments(next));
+    if (next === scene.peek()) shown.value = { scene: next, moments };
+  });
+
+  // On the way to a paragraph's stop, skip the stops in between, so that a command answers for that paragraph.
+  const stop = computed(
+    () => (clock.isPlaying.value ? undefined : clock.target.value) ?? stopAt(clock.time.value),
+  );
+  effect(() => {
+    // Keep the old status while a new scene's moments load, so that the bar doesn't flicker.
+    if (shown.value?.scene !== scene.value) return;
+    const { moments } = shown.value;
+    // A later step's picture always shows its last stop.
+    const laterStep = runs.laterPicture.value?.step;
+    const moment = (laterStep ? undefined : moments[stop.value]) ?? moments.at(-1);
+    store.pictureMoment.value = moment && {
+      ...moment,
+      ...(laterStep && { when: 'Later' }),
+      step: laterStep ?? step,
+      run: sourceOf(scene.value)?.run,
+      section: runs.section.value,
+    };
+  });
+}
+
+async function loadMoments(scene: Scene): Promise<PodMoment[]> {
+  const source = sourceOf(scene);
+  if (!source?.closeUp.findStopEvents) return [];
+  try {
+    const { readPodMoments } = await import('../../pictures/close-ups/pod-moments.ts');
+    return readPodMoments(source.closeUp, scene, source.run);
+  } catch (error) {
+    // The reader may be offline, and their program can put anything into its trace.
+    console.warn(error);
+    return [];
+  }
+}

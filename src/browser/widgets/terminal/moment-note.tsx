@@ -1,0 +1,49 @@
+/** The row above the terminal's input, which says at which moment of the run commands answer. */
+import type { ComponentChildren } from 'preact';
+import type { PageStore } from '../../state/run/page-store.ts';
+
+interface Note {
+  readonly text: string;
+  readonly action?: { readonly label: string; press(): void };
+}
+
+export function MomentNote({
+  store,
+  isBusy,
+}: {
+  readonly store: PageStore;
+  readonly isBusy: boolean;
+}): ComponentChildren {
+  const note = describeMoment(store);
+  return (
+    <p class="moment" hidden={!note}>
+      <span role="status">{note?.text}</span>
+      {note?.action && (
+        <button type="button" disabled={isBusy} onClick={note.action.press}>
+          {note.action.label}
+        </button>
+      )}
+    </p>
+  );
+}
+
+function describeMoment(store: PageStore): Note | undefined {
+  const onMap = store.moment.value;
+  if (onMap)
+    return {
+      text: `You're at ${onMap.time}: ${onMap.words}. Commands show that moment. Change something, and a new run starts from here.`,
+      action: { label: 'Back to now', press: () => (store.moment.value = undefined) },
+    };
+  if (store.isAtPicture.value)
+    return {
+      text: 'Commands answer at the picture’s moment.',
+      action: { label: 'Jump to the end', press: () => store.jumpToEnd() },
+    };
+  const section = store.isMapOpen.value ? undefined : store.pictureMoment.value?.section;
+  const text = store.isClusterChanged.value
+    ? 'Commands go to the cluster that you’ve changed.'
+    : 'Commands answer at the end of the run.';
+  if (section === 'lesson')
+    return { text, action: { label: 'Back to the picture', press: () => store.returnToPicture() } };
+  return section === 'ending' ? { text } : undefined;
+}

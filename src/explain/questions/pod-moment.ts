@@ -1,0 +1,78 @@
+/** Finds where a Pod is at one position in a run, from the reader's laptop to its node. */
+import type { KubeObject, Pod, TraceEvent } from '#engine';
+import { columnsOf } from './pod-columns.ts';
+import { podCreationEventsOf } from './requests.ts';
+import { aboutPod, nameOf, ofKind, ofRequest, PODS, type Run } from './run.ts';
+
+/** How far a Pod that isn't in etcd has come. `failed` means that the API server had an error of its own. */
+export type UnstoredStage = 'unsent' | 'sent' | 'received' | 'rejected' | 'failed' | 'dry run' | 'deleted';
+
+export interface StoredPodState {
+  readonly stage: 'stored';
+  /** The STATUS that `kubectl get pods` prints. */
+  readonly status: string;
+  readonly node?: string;
+  /** The containers' real state, if the stored status doesn't have it yet. */
+  readonly unreported?: 'running' | 'exited';
+}
+
+export type PodWhereabouts = StoredPodState | { readonly stage: UnstoredStage };
+
+/** Returns the part of a run up to and including the event at `position`. */
+export const runUpTo = (run: Run, position: number): Run => ({
+  ...run,
+  events: run.events.slice(0, position),
+});
+
+/** Returns where a Pod is at the end of a run. */
+export function locatePod(run: Run, pod: string): PodWhereabouts {
+  const change = ofKind(run.events, 'etcd.put', 'etcd.deleted').findLast(
+    ({ data }) => data.key === PODS + pod,
+  );
+  if (change?.kind === 'etcd.put') {
+    const stored = change.data.value as Pod;
+    const unreported = findUnreportedState(run, pod, stored);
+    return {
+      stage: 'stored',
+      status: columnsOf(stored, change.at).status,
+      ...(stored.spec.nodeName && { node: stored.spec.nodeName }),
+      ...(unreported && { unreported }),
+    };
+  }
+  const request = findCreateRequest(run, pod).filter(({ id }) => id > (change?.id ?? 0));
+  if (request.length === 0) return { stage: change ? 'deleted' : 'unsent' };
+  const status = ofKind(request, 'response.sent')[0]?.data.status;
+  if (status === undefined) return { stage: request.length > 1 ? 'received' : 'sent' };
+  if (status >= 500) return { stage: 'failed' };
+  return { stage: status >= 400 ? 'rejected' : 'dry run' };
+}
+
+/** Returns the events of the last request to create a Pod, even if the API server hasn't decoded it. */
+export function findCreateRequest(run: Run, pod: string): TraceEvent[] {
+  const sent = ofKind(run.events, 'request.sent').findLast(
+    ({ data }) => data.method === 'POST' && isManifestOf(data.body, pod),
+  );
+  return sent ? ofRequest(run, sent.data.request) : podCreationEventsOf(run, pod);
+}
+
+/** Whether an object that a client has built is this Pod. Its name may still have to be generated. */
+export function isManifestOf(object: unknown, pod: string): boolean {
+  const { kind, metadata: { name, generateName } = {} } = (object ?? {}) as Partial<KubeObject>;
+  return (
+    kind === 'Pod' && (!name && generateName ? nameOf(pod).startsWith(generateName) : name === nameOf(pod))
+  );
+}
+
+function findUnreportedState(run: Run, pod: string, { spec, status }: Pod): StoredPodState['unreported'] {
+  const states = ofKind(aboutPod(run, pod), 'container.state');
+  const containers = spec.containers.map(({ name }) => ({
+    real: states.findLast(({ data }) => data.container === name)?.data.state,
+    stored: status?.containerStatuses?.find((each) => each.name === name),
+  }));
+  if (containers.every(({ real }) => real === 'running'))
+    return containers.every(({ stored }) => stored?.state?.running) ? undefined : 'running';
+  const isExitUnreported = containers.some(
+    ({ stored }) => stored?.state?.running ?? !(stored?.state?.terminated ?? stored?.lastState?.terminated),
+  );
+  return containers.every(({ real }) => real === 'exited') && isExitUnreported ? 'exited' : undefined;
+}

@@ -1,0 +1,76 @@
+/** At every stop of steps 1 to 23, the Pod's status agrees with what kubectl prints at that position. */
+
+import { expect, test } from 'vitest';
+import type { Cluster, PromptAnswer } from '#engine';
+import { readPodMoments } from '../../../../src/browser/pictures/close-ups/pod-moments.ts';
+import { buildScene, stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
+import { type Settings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { bookSteps } from '../../../../src/build/book/steps.ts';
+import { closeUpOf } from '../../../../src/build/book/still-close-up.ts';
+import { whatIfsIn } from '../../../../src/build/book/what-ifs.ts';
+import { readPodDocument } from '../../../../src/explain/questions/pod-document.ts';
+import { runText } from '../../../content/run-cell.ts';
+import { programOf } from './play.ts';
+
+async function visitStops(step: string, settings: Settings = {}) {
+  const closeUp = await closeUpOf(step);
+  const run = await runText(withSettings(programOf(closeUp), settings, closeUp.settings));
+  const scene = buildScene(closeUp, run);
+  const stops = stopsOf(closeUp, scene);
+  const moments = readPodMoments(closeUp, scene, run).map((moment, index) => ({
+    ...moment,
+    stop: stops[index]?.name ?? '',
+  }));
+  expect(moments).toHaveLength(stops.length);
+  const events = closeUp.findStopEvents?.(run, scene.subject ?? '', scene.facts) ?? {};
+  return { run, events, moments: moments.filter((_, index) => !stops[index]?.isMissed) };
+}
+
+test.each(bookSteps().filter(({ number }) => number <= 23))(
+  'each stop of $name and of its what-ifs has the STATUS that kubectl prints there',
+  async ({ name, text }) => {
+    for (const settings of [{}, ...whatIfsIn(text).map(({ set }) => set)]) {
+      const { run, events, moments } = await visitStops(name, settings);
+      for (const { stop, pod, position, status, isStored } of moments) {
+        const where = `${stop} with ${JSON.stringify(settings)}`;
+        expect(Object.keys(events), where).toContain(stop);
+        const [namespace, podName] = pod.split('/');
+        const request = {
+          kind: 'kubectl',
+          line: `get pods -n ${namespace} ${podName} --no-headers`,
+          at: position,
+        } as const;
+        const { stdout, stderr } = (await (run.cluster as Cluster).prompt(
+          request,
+          async () => 'go on',
+        )) as PromptAnswer;
+        if (isStored) expect(status.split(/[ ,]/), where).toContain(stdout.split(/ +/)[2]);
+        else expect(stderr, where).toContain('NotFound');
+      }
+    }
+  },
+);
+
+test.each([
+  ['command-line', 'Image', 'nginx is on your laptop', undefined],
+  ['etcd-and-raft', 'Copy', 'nginx is in the API server, but not stored yet', undefined],
+  ['created', 'Start', 'nginx is on your laptop', 'Earlier'],
+  ['created', 'Answer', 'nginx is Pending', undefined],
+  ['created', 'Status', 'nginx is Running on node-1', 'Later'],
+  ['bind', 'Store', 'nginx is Pending, assigned to node-1', undefined],
+  ['runc', 'Start', 'nginx is running, but kubectl says ContainerCreating', undefined],
+])('in %s, the stop %s says "%s"', async (step, name, status, when) => {
+  const moment = (await visitStops(step)).moments.find(({ stop }) => stop === name);
+  expect([moment?.status, moment?.when]).toEqual([status, when]);
+});
+
+test('the document names its file, and gets nodeName from the scheduler once the binding is stored', async () => {
+  const { run, moments } = await visitStops('bind');
+  const [, assumed, stored] = moments.map(({ pod, position }) => readPodDocument(run, pod, position));
+  expect(assumed?.file).toBe('nginx.yaml');
+  expect(new Set(assumed?.lines.map(({ step }) => step))).toEqual(new Set([1, 7, 8, 10]));
+  expect(stored?.lines.find(({ path }) => path === 'spec.nodeName')).toMatchObject({
+    author: { name: 'scheduler' },
+    step: 15,
+  });
+});

@@ -1,0 +1,132 @@
+/** Commands at the moment of a step's picture, or of the map. */
+import { expect, test } from 'vitest';
+import type { TraceEvent } from '#engine';
+import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
+import type { ClusterStorage, SavedCluster } from '../../../../src/browser/state/run/saved-cluster.ts';
+import { runText } from '../../../content/run-cell.ts';
+import { nodeStore } from './node-sandbox.ts';
+
+const PROGRAM = `import { Cluster } from '#engine';
+const cluster = new Cluster();
+await cluster.kubectl('run nginx --image nginx');
+await cluster.sleep('3s');`;
+const firstRun: RunRequest = {
+  program: { files: { 'a.ts': PROGRAM }, entry: 'a.ts' },
+  trigger: 'page',
+  title: 'a.ts',
+};
+
+const { events } = await runText(PROGRAM);
+const lastOf = (kind: TraceEvent['kind']): number => events.findLast((event) => event.kind === kind)?.id ?? 0;
+const at = {
+  built: lastOf('object.built'),
+  scored: lastOf('nodes.scored'),
+  starting: lastOf('runc.called'),
+  started: lastOf('container.state'),
+  end: events.length,
+};
+
+function openLesson(position: number, storage?: ClusterStorage) {
+  const { store } = nodeStore(storage);
+  store.setClusterSource({ firstRun: () => firstRun });
+  const scrollTo = (to: number): void => {
+    store.pictureMoment.value = {
+      pod: 'default/nginx',
+      position: to,
+      status: '',
+      isStored: to > at.built,
+      step: 21,
+      section: 'lesson',
+    };
+  };
+  scrollTo(position);
+  const type = async (line: string): Promise<string> => {
+    const { stdout, stderr } = await store.command({ kind: 'kubectl', line });
+    return stdout + stderr;
+  };
+  return { store, scrollTo, type };
+}
+
+test('reading commands see the node as it was at the moment, however many there are', async () => {
+  const { store, scrollTo, type } = openLesson(at.starting);
+  for (let round = 0; round < 3; round++) {
+    expect(await type('logs nginx')).toContain('is waiting to start: ContainerCreating');
+    expect(await type('ssh node-1 crictl ps -a;')).toMatch(/Created +nginx/);
+  }
+  scrollTo(at.started);
+  expect(await type('ssh node-1 crictl ps;')).toMatch(/Running +nginx/);
+  expect(await type('get pods')).toContain('ContainerCreating');
+  scrollTo(at.end);
+  expect(await type('logs nginx')).toContain('start worker process');
+  expect(await type('exec nginx -- hostname')).toBe('nginx\n');
+  expect(await type('run web --image nginx --dry-run=server')).toContain('(server dry run)');
+  expect([store.latest.value, store.isAtPicture.value]).toEqual([undefined, true]);
+});
+
+test('wait lets time pass, and the next command is back at the moment', async () => {
+  const { store, type } = openLesson(at.scored);
+  expect(await type('wait --for=condition=Ready pod/nginx')).toContain('condition met');
+  expect(store.answer.value?.hasPassedTime).toBe(true);
+  expect(await type('ssh node-1 crictl ps;')).not.toContain('nginx');
+  expect(await type('get pods')).toContain('Pending');
+  store.jumpToEnd();
+  expect(await type('get pods')).toContain('Running');
+});
+
+test('a shell variable lasts from one moment to the next', async () => {
+  const { store, scrollTo, type } = openLesson(at.scored);
+  await type('pod=nginx;');
+  scrollTo(at.end);
+  expect([await type('echo $pod;'), store.isAtPicture.value]).toEqual(['nginx\n', true]);
+});
+
+test('a login on a node keeps its folder at another moment, and when a command changes something', async () => {
+  const { scrollTo, type } = openLesson(at.scored);
+  await type("ssh -S login node-1 'cd /etc';");
+  scrollTo(at.started);
+  expect(await type('ssh -S login node-1 pwd;')).toBe('/etc\n');
+  await type("ssh -S login node-1 'touch note';");
+  expect(await type('ssh node-1 ls /etc/note;')).toBe('/etc/note\n');
+});
+
+test('a changed cluster survives scrolling and a reload, until the reader returns to the picture', async () => {
+  let saved: SavedCluster | undefined;
+  const storage: ClusterStorage = { read: () => saved, write: (cluster) => void (saved = cluster) };
+  const { scrollTo, type } = openLesson(at.scored, storage);
+  expect(await type('label pod nginx a=b -o jsonpath={.status.phase}')).toBe('Pending');
+  scrollTo(at.built);
+  expect(await type('get pods --show-labels')).toContain('a=b');
+
+  const reloaded = openLesson(at.built, storage);
+  expect(await reloaded.type('get pods --show-labels')).toContain('a=b');
+  reloaded.store.returnToPicture();
+  expect([await reloaded.type('get pods -o name'), saved]).toEqual(['', undefined]);
+});
+
+test('before the Pod is stored, a change continues from the end of the run', async () => {
+  expect(await openLesson(at.built).type('label pod nginx a=b -o jsonpath={.status.phase}')).toBe('Running');
+});
+
+test.each([
+  ['ssh node-1 sudo systemctl stop kubelet;', true],
+  ["ssh node-1 'echo hi > /tmp/a';", true],
+  ['exec nginx -- sh -c "rm /etc/nginx/nginx.conf"', true],
+  ['kubectl logs nginx && kubectl label pod nginx a=b', true],
+  ['config set-context --current --namespace kube-system', true],
+  ["ssh node-1 'journalctl -u kubelet 2>/dev/null | grep kill';", false],
+  ['ssh node-1 ip route > routes.txt', false],
+  ['auth can-i create pods', false],
+])('whether `%s` counts as a change: %s', async (line, isChange) => {
+  const { store, type } = openLesson(at.end);
+  await type(line);
+  expect(store.isClusterChanged.value).toBe(isChange);
+});
+
+test('on the map, a node answers at the map’s moment, and the run stays as it is', async () => {
+  const { store, type } = openLesson(at.end);
+  const run = await store.start(firstRun);
+  store.isMapOpen.value = true;
+  store.moment.value = { position: at.starting, time: '1 s', words: '' };
+  expect(await type('ssh node-1 crictl ps -a;')).toMatch(/Created +nginx/);
+  expect(store.run.value).toBe(run);
+});
