@@ -47,9 +47,11 @@ export function followEdit(state: ShowState, { before, textBefore, after }: Agen
   const edited = matches.get(current.key);
   const row = edited?.key ?? DELETED_ROW_KEY;
   const progress = Object.fromEntries(
-    Object.entries(state.progress).flatMap(([oldKey, value]) => {
-      const key = oldKey === current.key ? row : matches.get(oldKey)?.key;
-      return key ? [[key, value]] : [];
+    before.rows.flatMap((old) => {
+      const [value, match] = [state.progress[old.key], matches.get(old.key)];
+      const key = old === current ? row : match?.key;
+      if (!value || !key) return [];
+      return [[key, match && isNewVote(old, match) ? { ...value, lastSlide: '' } : value]];
     }),
   );
 

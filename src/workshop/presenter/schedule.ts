@@ -16,7 +16,10 @@ export const withClockToggled = (state: ShowState, now: number): ShowState => ({
 /** Returns the state after moving to another row. The first such move starts the clock at the planned time. */
 export function enterRow(state: ShowState, { key, start }: AgendaRow, now: number): ShowState {
   const clock = state.clock ?? { elapsedMs: start * MINUTE_MS, since: now };
-  const left = withProgress(state, state.row, { spentMs: spentInRow(state, state.row, now) });
+  const left = withProgress(state, state.row, {
+    spentMs: spentInRow(state, state.row, now),
+    lastSlide: state.slide,
+  });
   return {
     ...withProgress(left, key, { isSkipped: false }),
     row: key,
@@ -50,7 +53,7 @@ export interface Forecast {
   readonly endsAt: number;
   /** How many whole minutes that is after the planned end. It's negative if the class ends early. */
   readonly minutesLate: number;
-  /** The next optional rows, as many as it takes to end on time. */
+  /** The next optional rows, as many as it takes to end on time, and the answers to their tasks. */
   readonly rowsToSkip: readonly AgendaRow[];
   /** The later rows that the instructor has already chosen to skip. */
   readonly skippedRows: readonly AgendaRow[];
@@ -68,10 +71,14 @@ export function forecastEnd(state: ShowState, agenda: Agenda, now: number): Fore
   let msToSave = msLate;
   for (const row of planned.slice(1, -1)) {
     const msSaved = msLeftInRow(state, row, now);
-    if (!row.isOptional || msSaved === 0 || msToSave < MINUTE_MS) continue;
+    const savesTime = row.isOptional && msSaved > 0 && msToSave >= MINUTE_MS;
+    if (!savesTime && !rowsToSkip.some((skipped) => isAnswerTo(row, skipped))) continue;
     rowsToSkip.push(row);
     msToSave -= msSaved;
   }
   // `|| 0` turns -0 into 0.
   return { endsAt: now + msLeft, minutesLate: Math.trunc(msLate / MINUTE_MS) || 0, rowsToSkip, skippedRows };
 }
+
+const isAnswerTo = (answer: AgendaRow, task: AgendaRow): boolean =>
+  answer.kind === 'task-answer' && task.kind === 'task' && answer.task.id === task.task.id;

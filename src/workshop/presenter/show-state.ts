@@ -57,6 +57,8 @@ export interface RowProgress {
   /** The time that the instructor has added to the plan. It's negative if they've shortened the row. */
   readonly extraMs: number;
   readonly hintsShown: number;
+  /** The key of the slide at which the instructor last left the row. Undefined if they never have. */
+  readonly lastSlide?: string;
   /** Whether Next and Back pass over the row. */
   readonly isSkipped: boolean;
 }

@@ -84,8 +84,24 @@ export class Slideshow {
   /** Returns the slide that Next (1) or Back (-1) leads to, passing over skipped rows. */
   neighbor(by: -1 | 1): Slide | undefined {
     const [slides, index] = [this.#slides.value, this.#index.value];
-    const candidates = by === 1 ? slides.slice(index + 1) : slides.slice(0, index).reverse();
-    return candidates.find(({ row }) => !progressOf(this.state, this.agenda.rows[row]?.key ?? '').isSkipped);
+    if (by === 1)
+      return slides
+        .slice(index + 1)
+        .find(({ row }) => !progressOf(this.state, this.agenda.rows[row]?.key ?? '').isSkipped);
+    return slides
+      .slice(0, index)
+      .findLast((slide) => slide.row === this.slide.row || this.#canReturnTo(slide));
+  }
+
+  /**
+   * Whether Back may land on a slide of an earlier row. After a jump, a row's last slide could be an answer
+   * that the room hasn't seen, so Back returns to where the instructor left that row, or else to its start.
+   */
+  #canReturnTo(slide: Slide): boolean {
+    const { key, kind } = this.agenda.rows[slide.row] as AgendaRow;
+    const { isSkipped, lastSlide } = progressOf(this.state, key);
+    if (isSkipped || (kind === 'task-answer' && lastSlide === undefined)) return false;
+    return slide.part === 0 || slideKeysOfRow(this.agenda, key)[slide.part] === lastSlide;
   }
 
   /**

@@ -13,7 +13,11 @@ export function SkipOffer({ teaching: { show, now } }: { readonly teaching: Teac
   const count = formatCount(rows.length, 'optional row');
   return (
     <div class="presenter-notice">
-      <p>{shouldSkip ? `You’re ${formatCount(minutesLate, 'minute')} late.` : `Next skips ${count}.`}</p>
+      <p>
+        {shouldSkip
+          ? `You’re ${formatCount(minutesLate, 'minute')} late. You could skip:`
+          : `Next skips ${count}.`}
+      </p>
       {shouldSkip && (
         <ul>
           {rows.map(({ key, title, minutes }) => (

@@ -12,13 +12,17 @@ const ROWS = [
   'ask: created',
   'task: mysteries/shop',
   'show: score',
+  'ask: Who is on call?, choices: [Ada, Sam], answer: Sam, explanation: It is Tuesday.',
+  'slide: Coffee is **outside**',
+  'ask: Who wants a break?, choices: [Ada, Everyone]',
+  'show: score, stops: [winner]',
   'ask: created',
   'say: Coffee',
   'task: workbench/mutate',
 ];
 
 const MOVES = ['next', 'back', 'jump'] as const;
-const EDITS = ['insert', 'delete', 'reorder', 'reword'] as const;
+const EDITS = ['insert', 'delete', 'reorder', 'reword', 'edit choices'] as const;
 
 const actionArbitrary = fc.record({
   kind: fc.constantFrom(
@@ -48,10 +52,16 @@ const setRows = (show: Slideshow, rows: readonly string[]): void =>
 function editAgenda(show: Slideshow, { kind, pick }: Action, step: number): void {
   const rows = show.state.edited[show.file.id]?.split('\n').slice(3) ?? [];
   const at = (pick ?? Math.max(0, show.slide.row - 1)) % rows.length;
-  if (kind === 'insert') rows.splice(at, 0, formatRow(ROWS[step % ROWS.length], 100 + step));
+  if (kind === 'insert')
+    rows.splice(
+      at,
+      0,
+      formatRow(ROWS[step % ROWS.length]?.replace('Who', `Who in team ${step}`), 100 + step),
+    );
   if (kind === 'delete' && rows.length > 1) rows.splice(at, 1);
   if (kind === 'reorder') rows.splice(step % rows.length, 0, ...rows.splice(at, 1));
   if (kind === 'reword') rows[at] = rows[at]?.replace('Coffee', `Coffee ${step}`) ?? '';
+  if (kind === 'edit choices') rows[at] = rows[at]?.replace('[Ada', `[Ada ${step}`) ?? '';
   setRows(show, rows);
 }
 
@@ -89,6 +99,8 @@ const placeOf = ({ row, slide, hintsShown }: Slideshow) => ({
   hintsShown,
 });
 
+const voteOf = ({ row }: Slideshow): string => (row.kind === 'question' ? row.question.key : '');
+
 const nameOf = (moment: RoomMoment): string => `${moment.kind} ${'id' in moment ? moment.id : ''}`;
 
 /** What a participant's device should show while the room follows this presentation. */
@@ -109,12 +121,14 @@ async function checkSequence(actions: readonly Action[]): Promise<void> {
       ROWS.map((row, index) => formatRow(row, index + 1)),
     );
   }
+  const shownAnswers = new Set<string>();
   let leader = browsers[0];
   let expectedSeat = expectedSeatOf(leader.show);
 
   for (const [step, action] of actions.entries()) {
     const browser = browsers[action.isSecondBrowser ? 1 : 0];
     const [place, { movedAt, deletedRow }] = [placeOf(browser.show), browser.show.state];
+    const vote = voteOf(browser.show);
     const seatCount = server.seats.length;
     await perform(action, step, browser, server);
     for (const each of browsers) await each.sync();
@@ -122,7 +136,17 @@ async function checkSequence(actions: readonly Action[]): Promise<void> {
     const isMove = MOVES.some((move) => move === action.kind);
     // A new row may take the place of a deleted one, as it does after cut and paste.
     const mayReplaceRow = deletedRow && action.kind === 'insert';
-    if (!isMove && !mayReplaceRow && action.kind !== 'hint') expect(placeOf(browser.show)).toEqual(place);
+    const isNewVote = action.kind === 'edit choices' && voteOf(browser.show) !== vote;
+    const expectedPlace = isNewVote ? { ...place, kind: 'question', part: 0 } : place;
+    if (!isMove && !mayReplaceRow && action.kind !== 'hint')
+      expect(placeOf(browser.show)).toEqual(expectedPlace);
+
+    const { row, slide } = browser.show;
+    if (slide.kind === 'answer') {
+      const answer = `${action.isSecondBrowser} ${row.minutes}`;
+      if (action.kind === 'back') expect(shownAnswers).toContain(answer);
+      shownAnswers.add(answer);
+    }
 
     if (isMove && browser.key === server.key && browser.show.state.movedAt > movedAt) leader = browser;
     if (leader.key === server.key) expectedSeat = expectedSeatOf(leader.show);

@@ -86,6 +86,13 @@ test('the code of a what-if’s slide names that what-if', () => {
   });
 });
 
+test('Back after a jump goes to a question, and only to its answer if the room was left there', () => {
+  show.goTo({ row: 3, part: 0 });
+  expect(show.move(-1)?.kind).toBe('question');
+  while (show.row.kind === 'question') show.move(1);
+  expect(show.move(-1)?.kind).toBe('answer');
+});
+
 test('Next ends a blank screen before it moves', () => {
   show.toggleBlank();
   expect([show.move(1), show.state.isBlank]).toEqual([undefined, false]);
