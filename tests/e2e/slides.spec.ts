@@ -49,6 +49,7 @@ test('a step’s slide has controls and code, and neither touches the instructor
   await test.step('the code runs in a frame, which passes the clicker’s keys on', async () => {
     await page.keyboard.press('c');
     const card = page.frameLocator('.slide-code').locator('one-pod-cell[data-projected]');
+    await expect(card).toContainText('Not run yet');
     await expect(card).toContainText('favorite');
     await write(card, "console.log('on the slide');\n");
     await run(card);

@@ -14,11 +14,13 @@ export const WHAT_IF_SUFFIX = /\/(guess|outcome)\/(\d+)$/;
 export async function showSlideProgram(cell: Cell, hash: string): Promise<void> {
   const { original } = cell.source;
   const [, slideKind, whatIf] = WHAT_IF_SUFFIX.exec(hash) ?? [];
+  // Detach the card from the saved draft right away, because applying a what-if has to load code.
+  if (whatIf) cell.draft.show(original, SUBMITTED);
   const text = whatIf ? await applyWhatIf(original, Number(whatIf)) : original;
   // While the room is still guessing, running the program would give away the answer.
   const waitsForRun = slideKind === 'guess';
   const show = (): void => cell.draft.show(text, { ...SUBMITTED, waitsForRun });
-  const isAlreadyShown = cell.text.peek() === text && !cell.store.latest.peek();
+  const isAlreadyShown = !whatIf && cell.text.peek() === text && !cell.store.latest.peek();
   if (isAlreadyShown) show();
   else cell.swapText(show);
   cell.tabs.pickChanged(original, text);
