@@ -93,9 +93,15 @@ test('Page Down takes the room through the default agenda, from joining to the e
     await expect(column()).toContainText('1 asked for help');
     expect(await violations(presenter)).toEqual([]);
     await expect(slide()).not.toContainText(/Ada|Walk around|initContainers/);
+    await projector.keyboard.press('h');
+    await press('Hints (1)');
+    await press('Copy the code');
+    await expect(ada.getByRole('dialog')).toContainText('Copied.');
+    await press('Back to my page');
     await rewrite(card, (text) => text.replace(/metadata.labels = .*/, LIMITS));
     await run(card);
     await expect(slide()).toContainText('1 of 1 are done');
+    await expect(column()).toContainText('Ada (outdated)');
   });
 
   await test.step('a vote, which she changes', async () => {
@@ -126,7 +132,9 @@ test('Page Down takes the room through the default agenda, from joining to the e
 
   await test.step('the finale, and the end', async () => {
     await pageDownTo('Run the finale');
-    await expect(slide()).toContainText(/finale.*Ada/s);
+    await expect(slide().getByRole('rowheader', { name: 'Not revealed yet' })).toBeVisible();
+    await pageDownTo('Reveal 1st place');
+    await expect(slide()).toContainText('1st place: Ada');
     await pageDownTo('Take it home');
     await expect(slide()).toContainText('Ada wins the contest');
     await expect(ada.getByRole('dialog')).toContainText('You came 1st of 1.');
@@ -142,10 +150,13 @@ test('Back and Next don’t restart the finale, and a reload or a crash loses no
   presenter
     .context()
     .on('request', (request) => request.url().endsWith('/finale') && finales.push(request.url()));
-  for (const key of ['PageUp', 'PageUp']) await projector.keyboard.press(key);
+  await presenter.getByRole('button', { name: /\d The finale$/ }).click();
+  await expect(slide()).toContainText('Last call');
   await expect(next()).toContainText('Show the final ranking');
   await projector.keyboard.press('PageDown');
-  await expect(next()).toContainText('Take it home');
+  await expect(next()).toContainText('Reveal 3rd place');
+  await pageDownTo('Reveal 1st place');
+  await expect(slide()).toContainText('1st place: Ada');
   await projector.reload();
   await whenReady(projector);
   await expect(slide()).toContainText(/finale.*Ada/s);
@@ -156,12 +167,12 @@ test('Back and Next don’t restart the finale, and a reload or a crash loses no
     await projector.keyboard.press('.');
     await expect(presenter.getByText('Projector is blank')).toBeVisible();
     await projector.keyboard.press('b');
-    await expect(next()).toContainText('Take it home');
+    await expect(next()).toContainText('The answer to');
   });
 
   await room.crash();
   await expect(presenter.getByRole('alert')).toContainText('Start it again in the same folder');
-  await projector.keyboard.press('PageDown');
+  await pageDownTo('Take it home');
   await expect(slide()).toContainText('Ada wins the contest');
   await presenter.goto((await room.startClass(workshop.folder, address.port)).href);
   await expect(column()).toContainText('1 has joined');
