@@ -77,7 +77,7 @@ export const listSubjects = ({ scenes, steps, questions, tasks }: Catalog): Subj
         verb: 'show',
         id: `answer/${task.id}`,
         subject: { kind: 'task-answer', task },
-        title: `The answer: ${task.title}`,
+        title: `The answer to “${task.title}”`,
         notes: 'Go through the lines that changed, and ask who solved the task in another way.',
       }),
     ),
