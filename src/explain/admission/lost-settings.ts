@@ -58,7 +58,7 @@ function findLostInContainer({ command = [], args = [], ...otherFields }: Contai
   const line = [container.command, container.args].flat().join(' ');
   const lostWords = [...command, ...args].filter((word) => !line.includes(word.replace(/^(-.*?=).*/s, '$1')));
   return [
-    ...(lostWords.length > 0 ? [`${code(lostWords.join(' '))} from its command`] : []),
+    ...(lostWords.length > 0 ? [`${code(lostWords[0]?.split('\n')[0])} in the command`] : []),
     ...findLostEntries(otherFields, container, 'container'),
   ];
 }

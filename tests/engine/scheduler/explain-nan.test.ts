@@ -21,9 +21,9 @@ test.each([
     "pod.metadata.labels['a.io/b'] ?? 0",
   ],
   [
-    'state.podRequests.ephemeralStorage',
-    "Read `state.podRequests.get('ephemeral-storage') ?? 0`",
-    "state.podRequests.get('ephemeral-storage') ?? 0",
+    '1 + state.podRequests.ephemeralStorage',
+    "Read `(state.podRequests.get('ephemeral-storage') ?? 0)`",
+    "1 + (state.podRequests.get('ephemeral-storage') ?? 0)",
   ],
   ['100 / node.pods.length', '`node.pods.length` is 0', '100 / (node.pods.length || 1)'],
   ['node.labels.size', '`node.labels.size` is "', 'parseInt(node.labels.size)'],

@@ -13,7 +13,7 @@ test.for<[string, object, object]>([
   ['the toleration for any taint', { tolerations: [{ operator: 'Exists' }] }, { tolerations: [GPU] }],
   ['the variable `A`', inContainer({ env: [{ name: 'A' }] }), inContainer({ env: [{ name: 'B' }] })],
   ['an entry in `envFrom`', inContainer({ envFrom: [{ secretRef: { name: 'a' } }] }), {}],
-  ['`--tls` from its command', inContainer({ args: ['--tls'] }), inContainer({ args: ['-v'] })],
+  ['`--tls` in the command', inContainer({ args: ['--tls'] }), inContainer({ args: ['-v'] })],
   ['the container `setup`', { initContainers: [{ name: 'setup' }] }, { initContainers: [{ name: 'mesh' }] }],
   ['the pull secret `a`', { imagePullSecrets: [{ name: 'a' }] }, { imagePullSecrets: [{ name: 'b' }] }],
   ['the node selector `disk`', { nodeSelector: { disk: 'ssd' } }, { nodeSelector: { pool: 'a' } }],

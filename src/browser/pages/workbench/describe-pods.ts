@@ -27,18 +27,24 @@ export function describePodProblems(table: TrialTable, startups: Startups): stri
     ({ symptom = '' }) => symptom,
   ).sort((a, b) => b.length - a.length);
   const needy = results.filter(({ kind }) => kind === 'needs').length;
-  const stripped = table.rows.filter(({ lostSettings }) => lostSettings?.length).length;
   const clauses = [
     formatList(failures.map((same) => `${pods(same.length)} ${formatSymptom(same[0].symptom, same.length)}`)),
     describeLostOwners(table),
-    stripped > 0 &&
-      `${count(stripped, 'Pod')} ${stripped === 1 ? 'loses some of its' : 'lose some of their'} own settings`,
+    describeLostSettings(table),
     needy > 0 &&
       `${pods(needy, failures.length > 0 ? 'other Pod' : 'Pod')} ${needy === 1 ? 'needs' : 'need'} something that your cluster may lack`,
   ].filter((clause): clause is string => Boolean(clause));
   return clauses.map((clause, index) =>
     index === 0 ? `With your ${table.outcome.ruleNoun}, ${clause}.` : `${capitalized(clause)}.`,
   );
+}
+
+function describeLostSettings({ rows }: TrialTable): string {
+  const lists = rows.flatMap(({ lostSettings = [] }) => (lostSettings.length > 0 ? [lostSettings] : []));
+  const [first, ...others] = new Set(lists.flat());
+  if (!first) return '';
+  const example = first.replace(/`(.*?)`/g, '“$1”');
+  return `${count(lists.length, 'Pod')} ${lists.length === 1 ? 'loses' : 'lose'} ${others.length > 0 ? 'settings such as ' : ''}${example}`;
 }
 
 function describeLostOwners({ rows }: TrialTable): string {
@@ -72,7 +78,7 @@ export function describeChecks({ rows }: TrialTable, { results }: Startups): str
       ? `We ran ${ran} for ${least < most ? 'at least ' : ''}${spellCount(least, 'minute')}, and saw no new problem.`
       : [],
     unknown > 0 ? `We couldn’t check ${count(unknown, unknown < results.size ? 'other Pod' : 'Pod')}.` : [],
-    endless && !hasJob ? `We tried no Job. One that got ${code(endless)} would never finish.` : [],
+    endless && !hasJob ? `A Job that got ${code(endless)} would never finish.` : [],
     relabeled.length > 0 && relabeled.every(({ length }) => length === 0)
       ? 'No Pod loses its controller or Service.'
       : [],
@@ -84,9 +90,7 @@ export const describeSideEffects = (table: TrialTable): string[] => [
   ...describeTransitions(table, 'QoS class', qosClass),
   ...describeTransitions(table, 'DNS policy', ({ spec }) => spec.dnsPolicy ?? 'ClusterFirst'),
   ...(table.undoneFields.length > 0
-    ? [
-        `The API server undoes a change to ${formatList(table.undoneFields.map(code))}, so we only show what it stores.`,
-      ]
+    ? [`The diff leaves out what the API server restores in ${formatList(table.undoneFields.map(code))}.`]
     : []),
 ];
 

@@ -44,7 +44,7 @@ function describeSuspects(reads: readonly (readonly [path: string, value: unknow
     const [, amounts, within, property, key = property] = AMOUNT.exec(path) ?? [];
     return (amounts && key && misreadOf(amounts, key, within)) || [];
   });
-  if (misread) return `\`${misread.read}\` is always undefined. Read \`${misread.instead} ?? 0\` instead.`;
+  if (misread) return `\`${misread.read}\` is always undefined. Read \`(${misread.instead} ?? 0)\` instead.`;
   const zeros = reads.flatMap(([path, value]) =>
     value === 0 && /allocatable|length$|podRequests/.test(path) ? path : [],
   );
@@ -54,7 +54,7 @@ function describeSuspects(reads: readonly (readonly [path: string, value: unknow
   const suspects = [
     ...missing
       .slice(-SUSPECTS_MAX)
-      .map((path) => `\`${path}\` is undefined, so it needs a default, such as \`?? 0\`.`),
+      .map((path) => `\`${path}\` is undefined, so give it a default: \`(… ?? 0)\`.`),
     ...zeros.slice(-1).map((path) => `\`${path}\` is 0, so check for that if you divide by it.`),
   ];
   // Code often reads text just to compare it, so only mention text if no value is missing.

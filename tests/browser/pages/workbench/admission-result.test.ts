@@ -61,7 +61,7 @@ test.for<[string, string, string[]]>([
   [
     'replaced init containers',
     'spec.initContainers = [];',
-    ['With your hook, 1 Pod loses some of its own settings.', 'Loses the container setup'],
+    ['With your hook, 1 Pod loses the container “setup”.', 'Loses the container setup'],
   ],
   [
     'a new label',
@@ -77,7 +77,9 @@ test('the diff leaves out the default tolerations, which come back in the second
   const words = await wordsFor(
     "if (metadata.name === 'plain') spec.tolerations = [{ key: 'spot', operator: 'Exists' }];",
   );
-  expect(words).toContain('Your hook changes 1 of 11 objects. The API server undoes a change to tolerations');
+  expect(words).toContain(
+    'Your hook changes 1 of 11 objects. The diff leaves out what the API server restores',
+  );
   expect(words).toContain('key: spot');
   expect(words).not.toContain('unreachable');
 });

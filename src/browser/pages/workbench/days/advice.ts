@@ -50,7 +50,7 @@ export function buildAdvice(comparison: Comparison, result: ComparisonResult): s
         : `Your metric couldn’t be counted, because ${lackOf(untested)}.`,
     );
   const timing = outcome === 'failed' ? [] : describeTiming(comparison);
-  advice.push(...timing);
+  advice.unshift(...timing);
   if (outcome === 'unmoved' && mistakes.length + timing.length === 0)
     advice.push(guessWhyUnmoved(comparison));
   if (days.length < plannedDays && !days.at(-1)?.with.error)

@@ -83,7 +83,7 @@ function describeFailure(
 }
 
 function adviceFor({ symptom, limit = '', hiddenProgram }: StartFailure): string | undefined {
-  if (hiddenProgram) return 'A mount hides the image’s files in that folder. Use a folder of its own.';
+  if (hiddenProgram) return 'Mount the volume at a folder that the image doesn’t use.';
   if (/^\d+m$/.test(limit))
     return `${code(limit)} means ${Number.parseInt(limit, 10) / 1_000} bytes. For mebibytes, write ${code(limit.replace('m', 'Mi'))}.`;
   if (/^\d+$/.test(limit)) return 'A number without a unit, such as `Mi`, counts bytes.';
