@@ -71,15 +71,33 @@ function withVersion(html: string): { html: string; hash: string } {
   return { html: page.replace('</head>', `<meta name="version" content="${hash}"></head>`), hash };
 }
 
+const FALLBACK_PAGE = /^offline\/index\.html$/;
+const LESSON_PAGES = /^\d+-.*\.html$/;
+
+/** Lists the pages that match `pattern`, each after the scripts and style sheets that it links to. */
+function listPagesWithAssets(folder: string, names: readonly string[], pattern: RegExp): string[] {
+  const paths = names
+    .filter((name) => pattern.test(name))
+    .flatMap((page) => [...(readFileSync(join(folder, page), 'utf8').match(/_astro\/[\w.-]+/g) ?? []), page]);
+  return [...new Set(paths)].filter((path) => names.includes(path));
+}
+
 export async function writeWorker(folder: string): Promise<{ count: number; bytes: number }> {
   const names = (await readdir(folder, { recursive: true, withFileTypes: true }))
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name).slice(join(folder, '/').length).replaceAll('\\', '/'))
     .filter((name) => !isLeftOut(name))
     .sort();
+  const fallbackFiles = listPagesWithAssets(folder, names, FALLBACK_PAGE);
+  // The connection may drop while the worker is saving, so the most useful files come first.
+  const savingOrder = new Set([
+    ...fallbackFiles,
+    ...listPagesWithAssets(folder, names, LESSON_PAGES),
+    ...names,
+  ]);
   const files: Record<string, string> = {};
   let bytes = 0;
-  for (const name of names) {
+  for (const name of savingOrder) {
     const content = readFileSync(join(folder, name));
     let hash = hashOf(content);
     if (name.endsWith('.html')) {
@@ -94,6 +112,7 @@ export async function writeWorker(folder: string): Promise<{ count: number; byte
     join(folder, 'service-worker.js'),
     readFileSync(worker, 'utf8')
       .replace('__FILES__', () => JSON.stringify(files))
+      .replace('__FALLBACK_FILES__', () => JSON.stringify(fallbackFiles))
       .replace('__BYTES__', String(bytes)),
   );
   return { count: names.length, bytes };

@@ -38,8 +38,9 @@ export async function checkIsolation(): Promise<Isolation> {
  * the browser refuses it.
  */
 export async function isolateByWorker(): Promise<void> {
-  // The browser installs one worker at a time, and the offline worker saves the whole book during its
-  // install. Interrupt it repeatedly, because each open tab may have queued that install.
+  // The browser won't replace the offline worker while it's saving the book. Interrupt it repeatedly,
+  // because each open tab may have queued an install.
+  await interruptSaving();
   const interrupting = setInterval(interruptSaving, INTERRUPT_MS);
   const { installing, waiting, active } = await navigator.serviceWorker
     .register(WORKER)
@@ -54,7 +55,7 @@ export async function isolateByWorker(): Promise<void> {
 
 async function interruptSaving(): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration(WORKER);
-  await stopSaving(registration?.installing ?? null);
+  if (registration) await Promise.all([registration.installing, registration.active].map(stopSaving));
 }
 
 export async function stopIsolating(): Promise<void> {

@@ -9,7 +9,7 @@ export type OfflineState =
   | { readonly kind: 'off' }
   | { readonly kind: 'saving'; readonly saved: number; readonly all: number }
   /**
-   * The book is saved. `bytes` is its compressed size, or 0 if unknown. `missing` lists the files that the
+   * The book is saved. `bytes` is its compressed size. `missing` lists the files that the
    * server refused or altered. Older service workers don't report it.
    */
   | { readonly kind: 'saved'; readonly bytes: number; readonly missing?: readonly string[] }
@@ -85,7 +85,9 @@ export async function saveForOffline(
     if (registration.waiting) show({ kind: 'new edition' });
     else registration.active?.postMessage(again ? 'try again' : 'save');
   } catch {
-    show(existing ? { kind: 'saved', bytes: 0 } : { kind: 'broken off' });
+    // An active worker may have saved only part of the book, so let it report its state.
+    if (existing?.active) existing.active.postMessage('save');
+    else show({ kind: 'broken off' });
   }
 }
 
@@ -135,7 +137,7 @@ export function describeOfflineState(state: OfflineState): string {
     case 'saved':
       if (state.missing?.length)
         return `Saved for offline, except ${state.missing.length} ${state.missing.length === 1 ? 'file' : 'files'}`;
-      return state.bytes ? `Saved for offline, ${(state.bytes / 1e6).toFixed(1)} MB` : 'Saved for offline';
+      return `Saved for offline, ${(state.bytes / 1e6).toFixed(1)} MB`;
     case 'new edition':
       return 'A new version of the book is ready';
     case 'others open':

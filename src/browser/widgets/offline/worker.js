@@ -8,6 +8,8 @@
 
 /** Each file's path and hash, from the build (src/build/integrations/offline.ts). A page contains its own hash, in a `<meta>`. */
 const files = __FILES__;
+/** The page that stands in for pages that aren't saved, with its scripts and style sheets. */
+const fallbackFiles = __FALLBACK_FILES__;
 /** The total compressed size of the files. */
 const bytes = __BYTES__;
 
@@ -33,7 +35,12 @@ const PAUSES = [15 * 60_000, 24 * 3_600_000];
 self.addEventListener('install', (event) => {
   if (hasClass && self.registration.active) event.waitUntil(replaceAtOnce());
   // The Lab is waiting for its headers, so its worker starts at once, without saving anything.
-  else event.waitUntil(isolates ? self.skipWaiting() : save());
+  else if (isolates) event.waitUntil(self.skipWaiting());
+  // An update has to be complete before it replaces a saved book.
+  else if (self.registration.active) event.waitUntil(save());
+  // A worker answers no requests until it's installed, so the first one only waits for the fallback page.
+  // The open page then sends `save` for the rest.
+  else event.waitUntil(save(fallbackFiles));
 });
 self.addEventListener('activate', (event) => event.waitUntil(activate()));
 self.addEventListener('message', (event) => {
@@ -93,11 +100,11 @@ let saving;
 let stop = new AbortController();
 
 /**
- * Caches all files, and returns the paths of those that the server refused or altered. Rejects if saving was
+ * Caches files in order, and returns the paths of those that the server refused or altered. Rejects if saving was
  * interrupted.
  */
-function save() {
-  saving ??= saveFiles(stop.signal).finally(() => {
+function save(paths = Object.keys(files)) {
+  saving ??= saveFiles(paths, stop.signal).finally(() => {
     saving = undefined;
   });
   return saving;
@@ -117,16 +124,16 @@ async function stopSaving() {
   stop = new AbortController();
 }
 
-async function saveFiles(signal) {
+async function saveFiles(paths, signal) {
   const cache = await caches.open(cacheName);
   const cachedKeys = new Set((await cache.keys()).map(({ url }) => url));
-  const waiting = Object.entries(files).filter(([, hash]) => !cachedKeys.has(keyOf(hash)));
+  const waiting = paths.filter((file) => !cachedKeys.has(keyOf(files[file])));
   const all = Object.keys(files).length;
-  let saved = all - waiting.length;
+  let saved = paths.length - waiting.length;
   const missing = [];
   const saveNext = async () => {
-    for (let next = waiting.shift(); next; next = waiting.shift()) {
-      const [file, hash] = next;
+    for (let file = waiting.shift(); file; file = waiting.shift()) {
+      const hash = files[file];
       if (await saveFile(cache, file, hash, signal)) await broadcast({ kind: 'saving', saved: ++saved, all });
       else missing.push(file);
     }

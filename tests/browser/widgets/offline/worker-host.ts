@@ -83,6 +83,8 @@ export class WorkerHost {
     await this.#send('install', {});
     if (staysWaiting) this.#listeners = older;
     else await this.#send('activate', {});
+    // The page asks its first worker to save the rest of the book.
+    if (!this.#hasWorker) await this.message('save');
     this.#hasWorker = true;
   }
 

@@ -108,21 +108,54 @@ test("a saved book of the first release opens offline after an update, which onl
 
 test('an interrupted download continues where it stopped', async () => {
   browser.host = (file, content) => (file.endsWith('.json') ? undefined : asBuilt(file, content));
-  await expect(browser.install(book)).rejects.toThrow('Failed to fetch');
+  await browser.install(book);
+  expect(await browser.message('save')).toEqual({ kind: 'broken off' });
   browser.host = asBuilt;
   browser.asked.length = 0;
-  await browser.install(book);
+  expect(await browser.message('save')).toEqual(saved);
   expect(browser.asked).toEqual(['runtime/first-run.json']);
 });
 
 test("a server's error stops saving, and that file isn't asked for on the next page", async () => {
   browser.host = (file, content) =>
     file.endsWith('.json') ? new Response(null, { status: 503 }) : asBuilt(file, content);
-  await expect(browser.install(book)).rejects.toThrow('503');
-  browser.asked.length = 0;
   await browser.install(book);
-  expect(browser.asked).toEqual([]);
+  browser.asked.length = 0;
   expect(await browser.message('save')).toEqual({ ...saved, missing: ['runtime/first-run.json'] });
+  expect(browser.asked).toEqual([]);
+});
+
+const bookWithFallback = await built({
+  ...book,
+  '3-handoff/score/index.html': text('<link href="../../_astro/step.css">'),
+  'offline/index.html': text('You’re offline <link href="../_astro/offline.css">'),
+  '_astro/offline.css': 'p {}',
+  '_astro/step.css': 'h1 {}',
+});
+
+test('the offline page is saved first, and then the steps, each with its style sheets', async () => {
+  await browser.install(bookWithFallback);
+  expect(browser.asked.slice(0, 4)).toEqual([
+    '_astro/offline.css',
+    'offline/index.html',
+    '_astro/step.css',
+    '3-handoff/score/index.html',
+  ]);
+});
+
+test('if the first download is interrupted, an unsaved step leads to the offline page', async () => {
+  browser.host = (file, content) => (file.includes('offline') ? asBuilt(file, content) : undefined);
+  await browser.install(bookWithFallback);
+  browser.host = offline;
+  const step = await browser.open('3-handoff/score/');
+  expect(step?.headers.get('location')).toBe('https://example.org/book/offline/#3-handoff/score/');
+  expect(await (await browser.open('offline/'))?.text()).toContain('You’re offline');
+});
+
+test('an interrupted update isn’t installed', async () => {
+  await browser.install(book);
+  browser.host = (file, content) => (file.includes('score') ? undefined : asBuilt(file, content));
+  await expect(browser.install(bookWithFallback)).rejects.toThrow('Failed to fetch');
 });
 
 test('a saved file has the policies that the server sends today', async () => {
