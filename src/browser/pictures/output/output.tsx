@@ -4,6 +4,8 @@
  */
 import { Component, type ComponentChildren, type VNode } from 'preact';
 import type { Output as ProgramOutput } from '../../../runtime/protocol.ts';
+import { IndentedText } from '../../base/code/lines.tsx';
+import { previewLoggedObject } from '../../base/code/logged-object.ts';
 import { isLong, LINES_SHOWN } from './folded.tsx';
 import { PrintedText } from './printed-text.tsx';
 import { type ErrorActions, ProgramError } from './program-error.tsx';
@@ -40,7 +42,10 @@ export function Output({ outputs, isWhole, ...actions }: OutputProps): VNode {
   );
 }
 
-const linesIn = (output: ProgramOutput): number => ('text' in output ? output.text.split('\n').length : 0);
+function linesIn(output: ProgramOutput): number {
+  if (output.kind === 'error') return 0;
+  return previewLoggedObject(output) ? 1 : output.text.split('\n').length;
+}
 
 /** How many outputs fit above the fold. */
 function countShown(outputs: readonly ProgramOutput[]): number {
@@ -59,7 +64,7 @@ function OneOutput({
 }: Omit<OutputProps, 'outputs'> & { readonly output: ProgramOutput }): VNode {
   switch (output.kind) {
     case 'log':
-      return <PrintedText text={output.text} class={`log ${output.level}`} />;
+      return <LogMessage output={output} />;
     case 'view':
       return (
         <TextFallback output={output}>
@@ -69,6 +74,19 @@ function OneOutput({
     case 'error':
       return <ProgramError error={output.error} {...actions} />;
   }
+}
+
+function LogMessage({ output }: { readonly output: Extract<ProgramOutput, { kind: 'log' }> }): VNode {
+  const preview = previewLoggedObject(output);
+  if (!preview) return <PrintedText text={output.text} class={`log ${output.level}`} />;
+  return (
+    <details class="logged-object">
+      <summary translate={false}>{preview}</summary>
+      <pre class={`log ${output.level}`}>
+        <IndentedText text={output.text} />
+      </pre>
+    </details>
+  );
 }
 
 interface TextFallbackProps {

@@ -3,6 +3,7 @@ import type { TraceEvent } from '#engine';
 import { toYaml } from '../../../explain/object-text.ts';
 import type { Output } from '../../../runtime/protocol.ts';
 import { type KubectlTable, splitIntoBlocks } from '../../base/code/kubectl-tables.ts';
+import { previewLoggedObject } from '../../base/code/logged-object.ts';
 import { createNameShortener } from './generated-names.ts';
 import { outputText } from './output-text.ts';
 
@@ -53,6 +54,8 @@ export function readOutputLines({ outputs, events }: ComparableRun): OutputLine[
 
   return outputs.flatMap((output) => {
     const [text, view] = [outputText([output]), output.kind === 'view' ? output.view : undefined];
+    // A folded object counts as one line.
+    if (previewLoggedObject(output)) return [{ cells: [text], key: keyOf(text), figure: output }];
     try {
       if (!view || view.kind === 'text')
         return splitIntoBlocks(text).flatMap((block) =>

@@ -6,6 +6,7 @@
  * room.
  */
 import { narrow } from '../../base/dom/narrow.ts';
+import { cursorIn } from './cursor.ts';
 
 /**
  * The maximum and minimum height of the docked result, in px. The maximum fits its summary and a few lines.
@@ -165,15 +166,6 @@ class Dock {
 function stick(part: HTMLElement, bottom: number | undefined): void {
   part.toggleAttribute('data-docked', bottom !== undefined);
   part.style.setProperty('inset-block-end', bottom === undefined ? null : `${bottom}px`);
-}
-
-/** The cursor's line, or another focused element that the dock could cover. */
-function cursorIn(card: HTMLElement): Element | undefined {
-  const focused = card.querySelector(':is(.text, .calls) :focus');
-  if (!focused) return undefined;
-  const node = focused.matches('.cm-content') ? getSelection()?.focusNode : undefined;
-  const line = (node instanceof Element ? node : node?.parentElement)?.closest('.cm-line');
-  return line ?? focused.closest('.monaco-editor')?.querySelector('.cursor') ?? focused;
 }
 
 /**

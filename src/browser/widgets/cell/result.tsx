@@ -7,6 +7,7 @@ import { SideSwitch } from '../../base/dom/side-switch.tsx';
 import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Cell } from './cell.ts';
+import { cursorIn } from './cursor.ts';
 import { editedResult } from './explain.ts';
 import type { CardResultData } from './runs.ts';
 import {
@@ -188,13 +189,32 @@ function isOnScreen(result: HTMLElement): boolean {
   return tops.some((top) => top >= 0 && top < innerHeight);
 }
 
-/** Scrolls the result into view. If it doesn't fit, shows its error, or else its start. */
+/** Scrolls the result into view. If it doesn't fit, shows its error, or else its start and the cursor. */
 function bringIntoView(result: HTMLElement, cell: Cell): void {
   const start = result.querySelector('.sentence');
   const failedCall = result.closest('one-pod-cell')?.querySelector('.call-result[data-failed]');
   const error = failedCall ?? result.querySelector('.error[role="alert"]');
-  for (const part of [result, runButtonOf(result), start, findSuggestedLine(cell), error])
+  for (const part of [
+    result,
+    findCursorNear(result),
+    runButtonOf(result),
+    start,
+    findSuggestedLine(cell),
+    error,
+  ])
     part?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+}
+
+/** The height in px that the page's header, the terminal's bar and the first lines of a result need. */
+const RESERVED_HEIGHT = 200;
+
+/** Finds the editor's cursor, if it fits on one screen with the start of the result. */
+function findCursorNear(result: HTMLElement): Element | undefined {
+  const card = result.closest('one-pod-cell');
+  const cursor = card && cursorIn(card);
+  if (!cursor) return undefined;
+  const distance = result.getBoundingClientRect().top - cursor.getBoundingClientRect().top;
+  return Math.abs(distance) < innerHeight - RESERVED_HEIGHT ? cursor : undefined;
 }
 
 /**

@@ -89,3 +89,18 @@ test('while typing, only the marked lines and their table’s titles are in view
   expect(shown(true)).toBe(' NAME STATUS b Error b Running Show 4 more lines ');
   expect(shown(false)).toBe(' 1 2 3 NAME STATUS a Running b Error b Running ');
 });
+
+test('a large logged object counts as one line, and is drawn folded', () => {
+  const logged = (last: number): OutputLine[] =>
+    linesOf(`{\n  name: 'node-1',\n${'  allocatable: 1000,\n'.repeat(90)}  last: ${last}\n}`);
+  expect(diffLines(logged(1), logged(2)).map(({ change }) => change)).toEqual(['added', 'gone']);
+  const html = renderToString(h(MarkedOutput, { lines: diffLines([], logged(1)), isBrief: true }));
+  expect(html).toMatch(
+    /<details class="logged-object"><summary[^>]*>{ name: 'node-1', allocatable: 1000, … }</,
+  );
+});
+
+test('a small logged object and a long text keep their lines', () => {
+  expect(linesOf('{\n  a: 1\n}')).toHaveLength(3);
+  expect(linesOf('a\n'.repeat(30))).toHaveLength(30);
+});
