@@ -36,7 +36,7 @@ export function GoalRow({
 }: Props): ComponentChildren {
   const isMet = isJudged && meetsGoal(goal, scene);
   const isReached = isMet || wasReached;
-  const hasHint = isJudged && isAttempt && !isMet && scene.facts !== undefined;
+  const hasHint = isJudged && isAttempt && !isReached && scene.facts !== undefined;
   const small = note ?? (hasHint ? goal?.hint?.(scene.facts) : undefined);
   return (
     <div

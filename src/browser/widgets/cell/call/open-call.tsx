@@ -1,7 +1,7 @@
 /**
  * Mounts the panel that inspects a call to the reader's plugin or hook. It covers the picture in a wide
  * window, and goes below the code otherwise. It stays until `playback.closeCall` is called. If it opened
- * automatically after a failure, the next successful run closes it.
+ * automatically after a failure, it closes when a run succeeds or has no call to show.
  */
 import { batch, computed, effect } from '@preact/signals';
 import { mount } from '../../../base/dom/mount.ts';
@@ -55,8 +55,10 @@ function mountPanel(cell: Cell, card: Element, opened: OpenedCall): void {
   openedCalls.set(cell, opened);
   const stopFollowing = opened.startUpdating();
   const stopMarking = effect(() => playback.markOpen(opened.shown.value?.call));
-  const stopWatching = computed(() => lastRunSucceeded(cell)).subscribe((succeeded) => {
-    if (!succeeded || opened.wasOpenedByReader) return;
+  // An endless loop, for example, leaves no calls, because its sandbox is terminated.
+  const isEmpty = (): boolean => opened.shown.value !== undefined && !opened.shown.value.call;
+  const stopWatching = computed(() => lastRunSucceeded(cell) || isEmpty()).subscribe((shouldClose) => {
+    if (!shouldClose || opened.wasOpenedByReader) return;
     if (document.activeElement?.closest('.opened-call')) close();
     else playback.closeCall();
   });
