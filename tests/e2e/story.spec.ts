@@ -343,6 +343,7 @@ for (const [where, options] of Object.entries({
         await page.goto('');
         await scene(page, 'title').getByRole('link', { name }).press('Enter');
         await expect(cell(page, file).locator('.line:visible').first()).toBeInViewport();
+        if (where === 'on a phone') await expect(cell(page, file).locator('.go .run')).toBeInViewport();
       }
     });
   });

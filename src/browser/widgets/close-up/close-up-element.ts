@@ -11,6 +11,7 @@ import { buildBookRunRequest } from './book-request.ts';
 import { wantsAllControls } from './controls-choice.ts';
 import { middleOfText } from './middle-of-text.ts';
 import { revealAnswersAbove, revealAnswersWhenFound } from './reveal-answers.ts';
+import { showLinkedCode } from './scroll-to-code.ts';
 import type { StepRuns } from './step-runs.ts';
 
 export class CloseUpElement extends HTMLElement {
@@ -19,6 +20,8 @@ export class CloseUpElement extends HTMLElement {
 
   connectedCallback(): void {
     this.toggleAttribute('data-all-controls', wantsAllControls());
+    const card = document.getElementById(this.dataset['program'] ?? '');
+    if (card) showLinkedCode(card);
     addEventListener('beforeprint', () => this.#printStill());
     revealAnswersWhenFound();
     // The reading line comes with the picture's code. Until that has loaded, use the middle of the text.

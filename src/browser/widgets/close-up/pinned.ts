@@ -6,6 +6,7 @@
 import { signal } from '@preact/signals';
 import { narrow } from '../../base/dom/narrow.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
+import { PHONE_QUERY, scrollToCode } from './scroll-to-code.ts';
 
 /** How far the page must scroll in one direction, in px, before the header hides or reappears. */
 const HEADER_TOGGLE_PX = 48;
@@ -14,7 +15,10 @@ const root = document.documentElement;
 /** Sets up the pinned picture. Returns a function that shrinks the picture and scrolls to the card's code. */
 export function pinPicture(place: HTMLElement, card: HTMLElement, store: PageStore): () => void {
   const open = place.querySelector('.open-picture') as HTMLElement;
-  const size = signal<'pinned' | 'large' | 'folded' | 'editing'>('pinned');
+  // `showLinkedCode` may have shrunk the picture before this module loaded.
+  const size = signal<'pinned' | 'large' | 'folded' | 'editing'>(
+    root.dataset['picture'] === 'editing' ? 'editing' : 'pinned',
+  );
   const close = (): void => void (size.peek() === 'large' && (size.value = 'pinned'));
 
   open.addEventListener('click', () => (size.value = size.peek() === 'pinned' ? 'large' : 'pinned'));
@@ -30,7 +34,7 @@ export function pinPicture(place: HTMLElement, card: HTMLElement, store: PageSto
   narrow.addEventListener('change', close);
 
   // While the reader edits on a phone, only the caption stays. A tap on it brings the picture back, as does reading on.
-  const phone = matchMedia('(width < 36rem)');
+  const phone = matchMedia(PHONE_QUERY);
   const makeRoom = (): void => void (phone.matches && size.peek() === 'pinned' && (size.value = 'editing'));
   const stopEditing = (): void => void (size.peek() === 'editing' && (size.value = 'pinned'));
   const noteEdit = (): void => void (card.querySelector(':is(.code, .editor) :focus') && makeRoom());
@@ -87,10 +91,7 @@ export function pinPicture(place: HTMLElement, card: HTMLElement, store: PageSto
   return () => {
     close();
     makeRoom();
-    // Scroll to the code itself. The link only goes to the card's top, where the task and the controls fill a
-    // phone's screen.
-    if (narrow.matches)
-      requestAnimationFrame(() => card.querySelector('.text')?.scrollIntoView({ behavior: 'instant' }));
+    scrollToCode(card);
   };
 }
 
