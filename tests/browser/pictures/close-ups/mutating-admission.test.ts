@@ -86,7 +86,7 @@ test.each([
     'two hooks, in their order',
     `mutating: [${hook('b.io', patch("pod.spec.hostname = 'x'"))}, ${hook('a.io', patch("pod.spec.containers[0].image = 'redis'"))}]`,
     ['b.io changed 1,0', 'a.io changed 1,0'],
-    /b\.io set hostname to x\. a\.io set image to redis\. ServiceAccount added/,
+    /b\.io set hostname to x\. a\.io set image to redis\. b\.io set hostname to x\. ServiceAccount added/,
   ],
   [
     'a hook that throws',
@@ -98,7 +98,7 @@ test.each([
     'a hook that may fail',
     `mutating: [${hook('a.io', throws, 'Ignore')}]`,
     ['a.io ignored 0,0'],
-    /Your webhook fails, and is ignored\. ServiceAccount added/,
+    /Your webhook fails, and is ignored\. Your webhook failed, and was ignored\. ServiceAccount added/,
   ],
   [
     'a hook that rejects',
@@ -130,6 +130,20 @@ test('the plugins after one that throws are never reached', async () => {
 });
 
 const adding = (line: string) => play(closeUp, codeSolution({}, ["'web' };", `'web' }; ${line}`]));
+
+test.each([
+  ["{ drop: ['ALL'] }", 'dropped all capabilities'],
+  ["{ drop: ['NET_RAW'] }", 'dropped the capability NET_RAW'],
+  ["{ add: ['NET_ADMIN'] }", 'added the capability NET_ADMIN'],
+])('the caption describes the capabilities %s as “%s”', async (capabilities, clause) => {
+  const { caption } = await adding(`spec.containers[0].securityContext = { capabilities: ${capabilities} };`);
+  expect(caption).toBe(`Your webhook ${clause}, and added the label team=web.`);
+});
+
+test('the caption starts with the reader’s change', async () => {
+  const { caption } = await adding("metadata.labels.team = 'db';");
+  expect(caption).toBe('Your webhook added the label team=db. ServiceAccount added the token’s volume.');
+});
 
 test('an emptyDir in place of the token’s volume meets the goal', async () => {
   const { isGoalMet, caption } = await adding(

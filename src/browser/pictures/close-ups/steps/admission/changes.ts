@@ -4,7 +4,7 @@ import { deepEqual } from '../../../../../engine/api/object.ts';
 import { ofKind } from '../../../../../explain/questions/run.ts';
 
 export interface PodChange {
-  readonly verb: 'added' | 'removed' | 'set' | 'changed';
+  readonly verb: 'added' | 'removed' | 'dropped' | 'set' | 'changed';
   /**
    * The kind of thing that changed, such as `container` or `label`. Empty for a plain field, such as `image`.
    */
@@ -59,12 +59,31 @@ function compare(before: unknown, after: unknown, field: string): PodChange[] {
   return [...new Set([...now.keys(), ...old.keys()])].flatMap((key): PodChange[] => {
     const [from, to, name] = [old.get(key), now.get(key), key.trimEnd()];
     if (name === 'managedFields' || deepEqual(from, to)) return [];
+    if (field === 'securityContext' && name === 'capabilities')
+      return compareCapabilities(from ?? {}, to ?? {});
     if (!noun && (nouns.has(name) || groups.includes(name))) return compare(from, to, name);
     if (from && to && /^(?:initC|c)ontainers$/.test(field)) return compare(from, to, '');
     if (to === undefined) return [{ verb: 'removed', noun, name }];
     if (typeof to === 'object') return [{ verb: from ? 'changed' : 'added', noun, name }];
     return [{ verb: noun && from === undefined ? 'added' : 'set', noun, name, value: String(to) }];
   });
+}
+
+interface Capabilities {
+  readonly add?: readonly string[];
+  readonly drop?: readonly string[];
+}
+
+/** Describes capabilities by their effect, because adding an item to `drop` takes a capability away. */
+function compareCapabilities(before: Capabilities, after: Capabilities): PodChange[] {
+  const newItems = (list: keyof Capabilities, verb: PodChange['verb']): PodChange[] =>
+    (after[list] ?? [])
+      .filter((name) => !before[list]?.includes(name))
+      .map((name) =>
+        name === 'ALL' ? { verb, noun: '', name: 'all capabilities' } : { verb, noun: 'capability', name },
+      );
+  const changes = [...newItems('drop', 'dropped'), ...newItems('add', 'added')];
+  return changes.length > 0 ? changes : [{ verb: 'changed', noun: '', name: 'capabilities' }];
 }
 
 /**

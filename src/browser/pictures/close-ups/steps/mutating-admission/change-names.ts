@@ -5,7 +5,7 @@ import { describeChange, type PodChange } from '../admission/changes.ts';
 import type { Mutator } from './facts.ts';
 
 /** The change that the unedited webhook makes. It's listed after the reader's own changes. */
-const BOOK_CHANGE = 'added the label team=web';
+export const BOOK_CHANGE = 'added the label team=web';
 
 const sortReaderChangesFirst = (changes: readonly PodChange[]): PodChange[] =>
   changes.toSorted(
@@ -44,5 +44,6 @@ export function describeMutation({ name, kind, changes }: Mutator, round: 0 | 1)
   const usual = kind === 'plugin' ? builtIn.get(name) : undefined;
   if (usual && changes[round].some(({ noun }) => noun === 'mount'))
     return { word: 'token', clause: `added a ${round === 0 ? 'volume' : 'mount'} for the token` };
-  return usual ?? { word: `${first.verb === 'removed' ? '− ' : ''}${first.noun || first.name}`, clause };
+  const sign = first.verb === 'removed' || first.verb === 'dropped' ? '− ' : '';
+  return usual ?? { word: `${sign}${first.noun || first.name}`, clause };
 }

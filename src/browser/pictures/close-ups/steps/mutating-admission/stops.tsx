@@ -4,7 +4,7 @@ import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { describeMutation, summarizeChanges } from './change-names.ts';
+import { BOOK_CHANGE, describeMutation, summarizeChanges } from './change-names.ts';
 import { type Facts, FIRST_MUTATOR_STOP, hasEmptyMount, type Mutator } from './facts.ts';
 import { linesAt } from './line-history.ts';
 
@@ -118,10 +118,17 @@ function describeResult(facts: Facts, last: number): ComponentChildren {
   if (isBack && mutator.changes[0].some(({ verb }) => verb === 'removed'))
     return <>{who} removed the token’s mount, but round 2 added one again.</>;
   if (hasEmptyMount(facts)) return <>{who} replaced the token’s volume, so the mount has no token.</>;
+  const token = describeToken(facts, last);
+  // The token answers the step's question, so it comes first until the reader changes what the webhook does.
+  if (effect === BOOK_CHANGE)
+    return (
+      <>
+        {token} {who} {effect}.
+      </>
+    );
   return (
     <>
-      {effect.length <= SHORT_EFFECT && <>{describeToken(facts, last)} </>}
-      {who} {effect}.
+      {who} {effect}.{effect.length <= SHORT_EFFECT && <> {token}</>}
     </>
   );
 }
