@@ -221,7 +221,6 @@ filter:
   how-we-know-the-result-in-this-run: how-we-know
   source-code-how-nodes-are-checked: how-we-know
   use-it-on-your-cluster: workbench-filter
-  the-same-step-in-a-few-lines: how-we-know
 
 score:
   handoff/scores.ts: { subject: nginx }
@@ -238,7 +237,6 @@ score:
   source-code-how-the-scheduler-picks-a-node: how-we-know
   try-a-rule-on-your-own-nodes-and-pods: workbench-score
   use-it-on-your-cluster: workbench-score
-  the-same-step-in-a-few-lines: how-we-know
 
 bind:
   handoff/last-spot.ts: { subject: nginx }

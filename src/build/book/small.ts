@@ -70,7 +70,7 @@ export function extractSmallFunction(file: string, name: string): string {
   const path = `${FOLDER}/${file}`;
   if (isSmallExercise(path))
     throw new Error(`${path} is an exercise's answer, so link to the exercise instead.`);
-  const declaration = new RegExp(`^(?:export (?:async )?function |( {2}))${name}\\(.*?^\\1\\}$`, 'ms');
+  const declaration = new RegExp(`^(?:(?:export )?(?:async )?function |( {2}))${name}\\(.*?^\\1\\}$`, 'ms');
   const [code, indent] = declaration.exec(readText(path)) ?? [];
   if (!code) throw new Error(`${path} has no function or method ${name}.`);
   return indent ? code.replace(/^ {2}/gm, '') : code;

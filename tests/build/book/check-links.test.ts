@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { findBrokenLinks } from '../../../src/build/book/check-links.ts';
+import { readText } from '../../../src/build/book/read-text.ts';
 
 const files = ['src/engine/scheduler', 'content/steps/score.mdx', 'src/build/pages/glossary.astro'];
 const mistakes = (text: string) => findBrokenLinks('a.mdx', text, (path) => files.includes(path));
@@ -43,4 +44,18 @@ test.for([
   expect(findBrokenLinks('content/chapters/a.mdx', text, (path) => all.includes(path))).toEqual(
     mistake ? [`content/chapters/a.mdx:1: ${mistake}`] : [],
   );
+});
+
+test('a link to the engine’s source needs an existing file', () => {
+  const text = '[a](/source/a.ts/#L2) [b](/source/b.ts/)';
+  expect(findBrokenLinks('a.mdx', text, (path) => path === 'src/engine/a.ts')).toEqual([
+    expect.stringContaining('there is no src/engine/b.ts'),
+  ]);
+});
+
+test('step 14 links to the line with the formula behind Room', () => {
+  const file = 'scheduler/plugins/node-resources-fit.ts';
+  const lines = readText(`src/engine/${file}`).split('\n');
+  const line = lines.findIndex((text) => text.startsWith('const leastAllocated')) + 1;
+  expect(readText('content/steps/score.mdx')).toContain(`(/source/${file}/#L${line})`);
 });
