@@ -26,10 +26,13 @@ authorization:
   - cannot list resource
   - "403 Forbidden"
 mutating-admission:
+  - admission hook
+  - mutating hook
   - why is there a token in my pod
 defaulting-and-validation:
   - limit without a request
 validating-admission:
+  - validating hook
   - admission webhook denied the request
 etcd-and-raft:
   - "etcdserver: request timed out"

@@ -28,6 +28,7 @@ const firsts: Readonly<Record<string, string>> = {
   'rolling update': '/7-life/rollout/',
   'graceful shutdown': '/7-life/deleting/',
   'pod stuck in terminating': '/7-life/deleting/',
+  'admission hook': '/2-gate/mutating-admission/',
   rbac: '/2-gate/authorization/',
   'command vs args': '/4-node/create-container/',
   'Why do my replicas share a node?': SCORES_AT_WORK,

@@ -8,6 +8,12 @@ test('/ opens the search, which finds a step by its name and opens it', async ({
   await page.keyboard.press('/');
   const field = page.getByRole('searchbox', { name: 'Search the book' });
   await expect(field).toBeFocused();
+  await test.step('Ctrl+K opens it, too', async () => {
+    await page.getByRole('dialog', { name: 'Search' }).getByRole('button', { name: 'Close' }).click();
+    await expect(field).toBeHidden();
+    await page.keyboard.press('Control+k');
+    await expect(field).toBeFocused();
+  });
   const first = page.getByRole('dialog', { name: 'Search' }).getByRole('listitem').first();
   await field.fill('Score');
   await expect(first.getByRole('link')).toContainText('Step 14, Score: Why node-1?');

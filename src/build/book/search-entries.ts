@@ -35,7 +35,7 @@ export function extractSearchEntries(html: string): SearchEntry[] {
   const until = (at: number) => starts[at]?.index ?? main.length;
   const sections = starts.map(({ index, 0: tag, 1: id = '' }, at) => {
     const text = main.slice(index, until(at + 1));
-    const title = /^<[^>]* data-unlisted/.test(text) ? '' : titleOf(text);
+    const title = / data-(?:unlisted|pagefind-ignore)/.test(tag) ? '' : titleOf(text);
     return {
       anchor: `#${id}`,
       title,

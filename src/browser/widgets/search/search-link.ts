@@ -1,4 +1,7 @@
-/** The `/` key and the link in the header open the search dialog. Without a script, the link goes to the search page. */
+/**
+ * Opens the search dialog for `/`, Ctrl+K, ⌘K and the link in the header. Without a script, the link goes to
+ * the search page.
+ */
 const link = document.querySelector<HTMLAnchorElement>('a.search');
 const writing = 'input, textarea, select, [contenteditable], [role=textbox]';
 
@@ -18,7 +21,9 @@ link?.addEventListener('click', (event) => {
   void open();
 });
 addEventListener('keydown', (event) => {
-  if (event.key !== '/' || event.ctrlKey || event.metaKey || event.altKey) return;
+  const shortcut = event.ctrlKey || event.metaKey ? 'k' : '/';
+  if (event.key !== shortcut || event.altKey) return;
+  // Editors and the terminal have their own use for both keys.
   if ((event.composedPath()[0] as Element).closest?.(writing)) return;
   event.preventDefault();
   void open();
