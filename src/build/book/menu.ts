@@ -19,6 +19,7 @@ export const menu: readonly MenuGroup[] = [
     places: [
       { path: 'workbench/score/', name: 'Scheduler plugin' },
       { path: 'workbench/mutate/', name: 'Admission hook' },
+      { path: 'playground/', name: 'Playground' },
       { path: '8-small/', name: 'Build your own', note: 'A small Kubernetes' },
     ],
   },

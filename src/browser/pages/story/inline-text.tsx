@@ -28,6 +28,22 @@ export const InlineText = ({ text }: { readonly text: string }): ComponentChildr
     .split('`')
     .map((part, index) => (index % 2 ? <Code key={index} text={part} /> : part.replaceAll("'", '’')));
 
+/** Renders a message, and turns its advice to open the Playground into a link. */
+const ProblemMessage = ({ text }: { readonly text: string }): ComponentChildren =>
+  text.split(/(open the Playground)/).map((part, index) =>
+    index % 2 ? (
+      <a key={index} href={playgroundAddress()}>
+        {part}
+      </a>
+    ) : (
+      <InlineText key={index} text={part} />
+    ),
+  );
+
+/** Reads the address from the footer's menu, whose links also work in a book that's opened from a file. */
+const playgroundAddress = (): string =>
+  document.querySelector<HTMLAnchorElement>('footer a[href*="playground/"]')?.href ?? 'playground/';
+
 export const ProblemNote = ({
   problem,
 }: {
@@ -36,7 +52,7 @@ export const ProblemNote = ({
   <div class="problem" data-tone="bad" role="alert">
     {problem && (
       <p>
-        <InlineText text={problem.message} />
+        <ProblemMessage text={problem.message} />
       </p>
     )}
     {problem?.quote && <pre>{problem.quote}</pre>}
