@@ -7,3 +7,6 @@ export function signalGroup({ pid, exitCode, signalCode }: ChildProcess, signal:
   if (process.platform === 'win32') spawnSync('taskkill', ['/pid', String(pid), '/t', '/f']);
   else process.kill(-pid, signal);
 }
+
+/** The exit code of a server that a test has stopped. Windows has no signals, so the server is killed there. */
+export const STOPPED_EXIT_CODE: number | null = process.platform === 'win32' ? null : 0;

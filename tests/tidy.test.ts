@@ -309,8 +309,15 @@ function lintedLines(expressions: readonly string[]): Set<number> {
     const lines = expressions.map((code, index) => `export const a${index} = (f) => (${code});`);
     writeFileSync(join(folder, 'src/engine/example.ts'), lines.join('\n'));
     const { stdout } = spawnSync(
-      join(root, 'node_modules/.bin/biome'),
-      ['lint', '--reporter=github', '--max-diagnostics=none', '--vcs-enabled=false', 'src/engine/example.ts'],
+      process.execPath,
+      [
+        join(root, 'node_modules/@biomejs/biome/bin/biome'),
+        'lint',
+        '--reporter=github',
+        '--max-diagnostics=none',
+        '--vcs-enabled=false',
+        'src/engine/example.ts',
+      ],
       { cwd: folder, encoding: 'utf8' },
     );
     const found = stdout.matchAll(

@@ -43,7 +43,7 @@ for (const file of readdirSync(import.meta.dirname).filter((name) => name.endsWi
   known.push(name);
   if (wanted.length > 0 && !wanted.includes(name)) continue;
   try {
-    const { bench } = (await import(join(import.meta.dirname, file))) as { bench: Bench };
+    const { bench } = (await import(`./${file}`)) as { bench: Bench };
     results[name] = await bench.run(surroundings);
   } catch (error) {
     results[name] = { error: error instanceof Error ? error.message : String(error) };

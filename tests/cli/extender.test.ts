@@ -2,6 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { Cluster } from '#engine';
+import { STOPPED_EXIT_CODE } from '../process-group.ts';
 import { listedCluster, podOn } from './listed-cluster.ts';
 import { sendRandomRequests } from './random-requests.ts';
 import { recorded } from './recorded.ts';
@@ -17,7 +18,7 @@ test("a real scheduler's requests get the same answers, even if each binding arr
     'two.ts': cell('handoff/two-a-node/solution.ts'),
     kubeconfig,
   });
-  onTestFinished(async () => expect(await extender.stop()).toBe(0));
+  onTestFinished(async () => expect(await extender.stop()).toBe(STOPPED_EXIT_CODE));
   let previous: Json;
   for (const { path, request, response } of exchanges) {
     const answer = extender.post(path, request);

@@ -34,7 +34,7 @@ const node = (...args: string[]) =>
 
 function onePod(line: string, program: string | Uint8Array = cell('retired/scores.ts')) {
   write('a.ts', program);
-  return node('node_modules/.bin/one-pod', ...line.split(' '));
+  return node('node_modules/one-pod/lib/one-pod.js', ...line.split(' '));
 }
 
 test('without the book, it packs to less than 2.5 MB, and brings no other packages', () => {

@@ -81,7 +81,7 @@ export async function startService(line: string, files: Files) {
     post: async (path: string, body: unknown): Promise<Json> =>
       JSON.parse((await send(path, JSON.stringify(body))).body),
     /** Resolves with the exit code. */
-    async stop(): Promise<number> {
+    async stop(): Promise<number | null> {
       agent.destroy();
       child.kill();
       return (await ended)[0];

@@ -2,6 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
+import { STOPPED_EXIT_CODE } from '../process-group.ts';
 import { sendRandomRequests } from './random-requests.ts';
 import { recorded } from './recorded.ts';
 import { cell, objectsIn, onePod, type RunningService, startService } from './running-service.ts';
@@ -13,7 +14,7 @@ describe("the book's add-team.ts", () => {
   beforeAll(async () => {
     webhook = await startService('webhook add-team.ts', { 'add-team.ts': cell('gate/add-team.ts') });
   });
-  afterAll(async () => expect(await webhook.stop()).toBe(0));
+  afterAll(async () => expect(await webhook.stop()).toBe(STOPPED_EXIT_CODE));
   const [{ path, request, response }] = exchanges;
 
   test("gives a real API server's requests the answers that it accepted", async () => {

@@ -43,7 +43,9 @@ describe('a reader’s YAML', () => {
     expect(await failures('life/no-endpoints.ts', text)).toEqual([]);
   });
 
-  const exercises = globSync('*/*.ts', { cwd: cells }).filter((file) => readCard(file).yaml);
+  const exercises = globSync('*/*.ts', { cwd: cells })
+    .map((file) => file.replaceAll('\\', '/'))
+    .filter((file) => readCard(file).yaml);
 
   test.for(exercises)(
     'that is empty or broken gets a check’s words in %s',

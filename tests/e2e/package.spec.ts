@@ -35,9 +35,13 @@ test.afterAll(async () => {
 });
 
 const book = (until: RegExp, ...flags: string[]): Promise<string> =>
-  room.start([process.execPath, 'node_modules/.bin/one-pod', 'book', '--port', '0', ...flags], until, {
-    cwd: folder,
-  });
+  room.start(
+    [process.execPath, 'node_modules/one-pod/lib/one-pod.js', 'book', '--port', '0', ...flags],
+    until,
+    {
+      cwd: folder,
+    },
+  );
 
 test('the package is small, and serves the book to this computer only, without the workshop pack', async () => {
   expect(statSync(join(folder, `one-pod-${manifest.version}.tgz`)).size).toBeLessThan(PACKAGE_BYTES_MAX);

@@ -27,8 +27,12 @@ test('the package installs from a Git URL, without a compiler on the PATH', asyn
   const book = readArchive(readFileSync(join(cwd, 'node_modules/one-pod/lib', ARCHIVE)));
   expect(String(await book.read('index.html'))).toContain('One Pod');
   writeFileSync(join(cwd, 'scores.ts'), cell('retired/scores.ts'));
-  const { stdout } = await runToEnd(process.execPath, ['node_modules/.bin/one-pod', 'trace', 'scores.ts'], {
-    cwd,
-  });
+  const { stdout } = await runToEnd(
+    process.execPath,
+    ['node_modules/one-pod/lib/one-pod.js', 'trace', 'scores.ts'],
+    {
+      cwd,
+    },
+  );
   expect(stdout).toContain('kube-scheduler pod.bound');
 });

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { lockFolder } from '../../../src/cli/serve/folder-lock.ts';
 import type { KubeList, KubeObject } from '../../../src/engine/api/object.ts';
 import { startOurApiServer } from '../../interop/our-api-server.ts';
+import { STOPPED_EXIT_CODE } from '../../process-group.ts';
 import { cases } from '../../soak.ts';
 import { Client } from './client.ts';
 import { CONFIG_MAPS, PODS, patiently, temporaryFolder, untilPhase } from './served.ts';
@@ -93,6 +94,6 @@ test('kill -9 loses no acknowledged write, and the cluster continues', async () 
     '/api/v1/events?fieldSelector=involvedObject.name=once,reason=Started',
   );
   expect(starts.items).toHaveLength(1);
-  expect(await server.program.stop('SIGTERM')).toBe(0);
+  expect(await server.program.stop('SIGTERM')).toBe(STOPPED_EXIT_CODE);
   expect(server.program.output()).not.toContain('Error');
 });

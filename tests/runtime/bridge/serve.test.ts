@@ -3,7 +3,7 @@
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { delimiter, dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { promisify } from 'node:util';
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
@@ -12,6 +12,9 @@ import { REPORTS_STATUS, statusLine } from '../../../src/runtime/bridge/server-s
 import { projectFiles } from '../../../src/runtime/webcontainer/project.ts';
 import { SELF_TEST_PRINTS, SELF_TEST_PROGRAM } from '../../../src/runtime/webcontainer/self-test.ts';
 import { linkCommands, writePreloads } from '../webcontainer/standin/machine.ts';
+
+/** The Lab's shell needs shebangs and symlinks, and a clean exit needs signals. Windows lacks them. */
+const isPosix = process.platform !== 'win32';
 
 let folder: string;
 /** The environment of the stand-in's processes. */
@@ -32,7 +35,7 @@ beforeAll(async () => {
   }
   const machine = join(folder, 'node_modules');
   standIn = {
-    PATH: `${folder}/bin:${await linkCommands(machine)}`,
+    ...(isPosix && { PATH: [join(folder, 'bin'), await linkCommands(machine)].join(delimiter) }),
     NODE_OPTIONS: await writePreloads(machine),
   };
 });
@@ -40,7 +43,7 @@ beforeAll(async () => {
 afterEach(() => {
   for (const child of running.splice(0)) child.kill();
 });
-afterAll(() => rm(folder, { recursive: true, force: true }));
+afterAll(() => rm(folder, { recursive: true, force: true, maxRetries: 5 }));
 
 function onePod(...words: string[]) {
   const child = spawn(process.execPath, ['bin/one-pod', ...words], { cwd: folder });
@@ -78,7 +81,7 @@ async function labWith(env: NodeJS.ProcessEnv): Promise<(line: string) => Promis
   return async (line) => (await run('sh', ['-c', line], options)).stdout;
 }
 
-test('the Lab has the tools that a WebContainer lacks, on pipes and on files', async () => {
+test.runIf(isPosix)('the Lab has the tools that a WebContainer lacks, on pipes and on files', async () => {
   const shell = await labWith(standIn);
   await shell('kubectl run nginx --image nginx && sleep 0.1');
   expect(await shell("kubectl get pods | grep nginx | awk '{ print $1 }'")).toBe('nginx\n');
@@ -99,14 +102,15 @@ test.each(['the order of tasks', 'a quick then'])(
     const env = { ...standIn, STAND_IN_LACKS: lack };
     const step = `const { host } = await import('#engine');
 host.clusterCreated = (cluster) => process.once('beforeExit', () => console.log(JSON.stringify(cluster.trace.events)));
-process.argv[1] = process.cwd() + '/content/cells/steps/mutating-admission.ts';
-await import(process.argv[1]);`;
+process.argv[1] = (await import('node:path')).resolve('content/cells/steps/mutating-admission.ts');
+await import('./content/cells/steps/mutating-admission.ts');`;
     const printedWith = async (env: NodeJS.ProcessEnv): Promise<string> =>
       (await run(process.execPath, ['--input-type=module', '--eval', step], { env, maxBuffer: 2 ** 26 }))
         .stdout;
     const [odd, usual] = await Promise.all([printedWith(env), printedWith({})]);
     expect(usual).toContain('"kind":"command.finished"');
     expect(odd).toBe(usual);
+    if (!isPosix) return;
     const shell = await labWith(env);
     expect(
       await shell('kubectl run nginx --image nginx && kubectl wait --for=condition=Ready pod/nginx'),
@@ -160,7 +164,7 @@ await cluster.kubectl('run first --image nginx');
     expect(shown).toMatch(/^first .* blue\nsecond .* blue\n$/);
   });
 
-  test('is interrupted with 0, and its watches end', async () => {
+  test.runIf(isPosix)('is interrupted with 0, and its watches end', async () => {
     await writeFile(join(folder, 'cluster.ts'), "import { Cluster } from '#engine';\nnew Cluster();\n");
     const child = onePod('--port', '0');
     const server = await address(child);

@@ -1,6 +1,6 @@
 /** Each trace event leads to the line and the function in the engine that emitted it. V8's stack traces tell which. */
 import { readFileSync } from 'node:fs';
-import { join, relative, resolve } from 'node:path';
+import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import {
   type AdmissionPlugin,
@@ -55,10 +55,9 @@ function isSample({ kind, source, call }: TraceEvent): boolean {
 
 /** Below this test's own frame, and below functions that only pass the event on: they're called `emit` too. */
 function placeOfCall(stack = ''): string {
-  const frames = stack.split('\n').slice(2);
-  const call = frames.find((frame) => frame.includes(engine) && !/\bemit \(/.test(frame)) ?? '';
-  const [, file = '', line] = /\(?([^\s(]+?):(\d+):\d+\)?$/.exec(call) ?? [];
-  return `${relative(engine, file.replace(/^file:\/\//, ''))}:${line}`;
+  const frames = stack.replaceAll('\\', '/').split('\n').slice(2);
+  const call = frames.find((frame) => frame.includes('/src/engine/') && !/\bemit \(/.test(frame)) ?? '';
+  return /.*\/src\/engine\/(.+:\d+):\d+\)?$/.exec(call)?.[1] ?? '';
 }
 
 const pods = [{ operations: ['CREATE' as const], resources: ['pods'] }];
