@@ -86,7 +86,7 @@ export function showTasks(
         )}
         {index !== WARM_UP && (
           <div role="status">
-            {blocked.value === index && (
+            {blocked.value === index && !done[index] && (
               <div class="notice">
                 <p>{IN_THE_WAY}</p>
               </div>
