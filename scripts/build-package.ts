@@ -10,7 +10,7 @@ import { onlyTypeStripping } from '../src/build/bundles/only-type-stripping.ts';
 
 const root = resolve(import.meta.dirname, '..');
 
-/** Fills the folder, which it empties first. */
+/** Empties `folder` and builds the package there. */
 export async function buildPackage(folder: string): Promise<void> {
   await rm(folder, { recursive: true, force: true });
   const bundle = await rolldown({
@@ -44,7 +44,9 @@ export async function buildPackage(folder: string): Promise<void> {
   }
 }
 
-/** Of @kubernetes/client-node, we only use the kubeconfig reader. These imports are for its API clients, and weigh 700 kB. */
+/**
+ * Matches the imports of API clients (700 kB) in @kubernetes/client-node. We only use its kubeconfig reader.
+ */
 const unusedImports = /^import \{[^}]*\} from '(?:undici|\.\/gen\/index\.js|\.\/middleware\.js)';$/gm;
 
 const onlyKubeconfigReader: Plugin = {

@@ -1,10 +1,13 @@
-/** Where a Chromium is, and how to get one. The tests and the bench ask here. */
+/** Finds or installs Chromium for the browser tests and benchmarks. */
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { chromium } from '@playwright/test';
 
-/** Chromium without a desktop's parts first, as Playwright's own is: a page costs it less than half of the work. */
+/**
+ * The executables to look for, in order. The headless shell is first, because it needs less than half the
+ * work per page.
+ */
 const commands = [
   'chromium-headless-shell',
   'chromium',
@@ -13,7 +16,7 @@ const commands = [
   'google-chrome-stable',
 ];
 
-/** Where Chrome's and Chromium's installers put them on macOS and Windows, which isn't on the path. */
+/** Returns the default install paths of Chrome and Chromium on macOS and Windows, which aren't on PATH. */
 export function installedApps(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): string[] {
   const within = (folders: readonly (string | undefined)[], files: readonly string[]): string[] =>
     files.flatMap((file) => folders.flatMap((folder) => (folder ? [join(folder, file)] : [])));
@@ -31,34 +34,34 @@ export function installedApps(environment: NodeJS.ProcessEnv, platform: NodeJS.P
 }
 
 /**
- * The path of a Chromium: the one in CHROMIUM, one on the path, Playwright's own, or an installed app.
- * A CHROMIUM that names no program is an error, so that nobody tests another browser than they meant.
+ * Returns the path of a Chromium. Tries $CHROMIUM, PATH, Playwright's download and installed apps, in order.
+ * Throws if $CHROMIUM isn't executable, so that nobody tests the wrong browser by accident.
  */
 export function findChromium(environment: NodeJS.ProcessEnv = process.env): string | undefined {
   const named = environment.CHROMIUM;
   if (named) {
-    if (isProgram(named)) return named;
+    if (isExecutable(named)) return named;
     throw new Error(`CHROMIUM names ${named}, which is no program: unset it, or name the browser's own file`);
   }
   const folders = [...(environment.PATH ?? '').split(delimiter), '/usr/bin'];
   const candidates = folders.flatMap((folder) => commands.map((command) => join(folder, command)));
   return [...candidates, chromium.executablePath(), ...installedApps(environment, process.platform)].find(
-    isProgram,
+    isExecutable,
   );
 }
 
-/** Finds a Chromium or installs one: Playwright's download, else Debian's package where that is allowed. */
+/** Finds Chromium, or installs it with Playwright. If that fails and we're root, tries apt-get. */
 export function installedChromium(): string {
-  return findChromium() ?? downloaded() ?? fromDebian() ?? failed();
+  return findChromium() ?? installWithPlaywright() ?? installWithApt() ?? throwNotInstalled();
 }
 
-function downloaded(): string | undefined {
+function installWithPlaywright(): string | undefined {
   console.log("No Chromium found: installing Playwright's own.");
   run('npx', ['playwright', 'install', 'chromium']);
   return findChromium();
 }
 
-function fromDebian(): string | undefined {
+function installWithApt(): string | undefined {
   if (process.getuid?.() !== 0 || !existsSync('/usr/bin/apt-get')) return undefined;
   console.log("Playwright's download failed: installing Debian's package.");
   run('apt-get', ['update']);
@@ -66,7 +69,7 @@ function fromDebian(): string | undefined {
   return findChromium();
 }
 
-function failed(): never {
+function throwNotInstalled(): never {
   throw new Error(
     "The site's tests need a Chromium and none could be installed: install the package chromium or Google Chrome, " +
       'or set CHROMIUM to the path of one.',
@@ -77,12 +80,12 @@ function run(command: string, parameters: readonly string[]): void {
   spawnSync(command, parameters, { stdio: 'inherit', shell: process.platform === 'win32' });
 }
 
-function isProgram(path: string): boolean {
+function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
     return true;
   } catch {
-    return false; // absent, or not ours to run: both mean "look further"
+    return false; // The file is missing or isn't executable.
   }
 }
 

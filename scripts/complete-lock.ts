@@ -1,14 +1,16 @@
 /**
- * Makes package-lock.json the same on every machine: `node scripts/complete-lock.ts`, after an `npm install`.
+ * Makes package-lock.json the same on every machine. Run `node scripts/complete-lock.ts` after `npm install`.
  *
- * - A package with native parts lists one optional package per platform. A registry mirror may have only those for
- *   its own platform. npm then leaves the others out of the lock, and `npm ci` refuses that lock everywhere. An entry
- *   needs only the version, which the listing package fixes, and the platform, which the name ends with.
- * - npm prints a warning for each package whose `engines` exclude the Node that installs it. Here the tools run on the
- *   Node that the packages bring, so the lock leaves `engines` out.
- * - npm skips an optional package whose `engines` exclude the installing Node. With them, the lock has npm download the
- *   `node` package only where the installed Node can't run TypeScript files.
- * - Addresses of packages depend on the registry that wrote the lock.
+ * Adds missing platform packages. A native package has one optional dependency per platform, but a registry
+ * mirror may only carry its own platform's. npm then omits the others, and `npm ci` rejects the lock file.
+ *
+ * Removes `engines`. npm warns about each package whose `engines` exclude the system's Node.js, although our
+ * tools can run on the `node` package instead.
+ *
+ * Sets `engines` on the optional `node` package, so that npm only downloads it if the system's Node.js can't
+ * run TypeScript files.
+ *
+ * Removes download URLs, which depend on the registry.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -35,7 +37,10 @@ const CANNOT_RUN_TYPESCRIPT = '<22.18 || >=23 <23.6';
 const platform =
   /-(?<os>android|darwin|freebsd|linux|openbsd|win32)-(?<cpu>arm64|arm|ia32|x64)(?:-(?<libc>gnu|musl|msvc))?$/;
 
-/** The entries that the lock lacks, by path. */
+/**
+ * Returns the platform packages that the lock file lacks, by path. The platform comes from the name's suffix,
+ * such as `-linux-x64`.
+ */
 export function missingPlatforms({ packages }: Lock): Record<string, LockedPackage> {
   const missing: Record<string, LockedPackage> = {};
   for (const [path, { dev, optionalDependencies = {} }] of Object.entries(packages)) {
@@ -61,7 +66,7 @@ export function missingPlatforms({ packages }: Lock): Record<string, LockedPacka
   return missing;
 }
 
-/** The lock as it should be: complete, without addresses, and with `engines` only where npm should act on them. */
+/** Returns a copy of the lock file with the changes described at the top of this file. */
 export function completeLock(lock: Lock): Lock {
   const { '': project = {}, ...others } = { ...lock.packages, ...missingPlatforms(lock) };
   const packages = Object.entries(others)
@@ -77,7 +82,7 @@ export function completeLock(lock: Lock): Lock {
   return { ...lock, packages: { '': project, ...Object.fromEntries(packages) } };
 }
 
-/** Whether Node's way from a package outwards meets the name. */
+/** Whether the package at `path` can resolve `name`, in its own `node_modules` or in an ancestor's. */
 function isLocked(packages: Lock['packages'], path: string, name: string): boolean {
   for (let at = path; ; at = at.slice(0, Math.max(0, at.lastIndexOf('/node_modules/')))) {
     if (packages[`${at ? `${at}/` : ''}node_modules/${name}`]) return true;

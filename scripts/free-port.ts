@@ -1,13 +1,13 @@
 import { createServer } from 'node:net';
 
-/** A port of this machine that nobody listens on now. */
+/** Returns a TCP port that's currently unused. */
 export function freePort(host = 'localhost'): Promise<number> {
-  return new Promise((free, failed) => {
+  return new Promise((resolve, reject) => {
     const server = createServer();
-    server.once('error', failed);
+    server.once('error', reject);
     server.listen(0, host, () => {
       const address = server.address();
-      server.close(() => free(typeof address === 'object' && address ? address.port : 0));
+      server.close(() => resolve(typeof address === 'object' && address ? address.port : 0));
     });
   });
 }

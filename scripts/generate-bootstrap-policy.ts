@@ -31,17 +31,17 @@ if (!folder) {
   process.exit(2);
 }
 const data = join(folder, 'plugin/pkg/auth/authorizer/rbac/bootstrappolicy/testdata');
-const items = (file: string): Item[] => parse(readFileSync(join(data, `${file}.yaml`), 'utf8')).items;
+const readItems = (file: string): Item[] => parse(readFileSync(join(data, `${file}.yaml`), 'utf8')).items;
 const AGGREGATE = 'rbac.authorization.k8s.io/aggregate-to-';
 
 const lines: string[] = [];
-section('cluster-role');
-section('controller-role');
-section('namespace-role');
+appendRoles('cluster-role');
+appendRoles('controller-role');
+appendRoles('namespace-role');
 write('policy', lines);
 write('core-policy', coreLines());
 
-/** The part that says who the cluster's own components are; a run that has no other users needs no more. */
+/** Returns only the roles of the cluster's own components, which are enough for a run with no other users. */
 function coreLines(): string[] {
   const core = [
     'basic-user',
@@ -72,10 +72,14 @@ export const ${constant} = \`${text.join('\n')}\`;
   );
 }
 
-/** `= role`, with `>aggregates into` and `<aggregates from`; its rules; `+ binding` with its subjects. */
-function section(file: string): void {
-  const bindings = items(`${file}-bindings`);
-  for (const { metadata, aggregationRule, rules } of items(`${file}s`)) {
+/**
+ * Appends the roles in a YAML file to `lines`. Each role has a line `= NAME`, one line per rule, and a line
+ * `+ NAME SUBJECTS` per binding. After a role's name, `>view` means that it aggregates into `view`, and
+ * `<view` that it collects such roles.
+ */
+function appendRoles(file: string): void {
+  const bindings = readItems(`${file}-bindings`);
+  for (const { metadata, aggregationRule, rules } of readItems(`${file}s`)) {
     const into = Object.keys(metadata.labels ?? {}).filter((label) => label.startsWith(AGGREGATE));
     const from = aggregationRule?.clusterRoleSelectors.flatMap(({ matchLabels }) => Object.keys(matchLabels));
     const marks = [
@@ -95,11 +99,11 @@ function section(file: string): void {
     for (const binding of bindings) {
       const sameNamespace = binding.metadata.namespace === metadata.namespace;
       if (binding.roleRef.name === metadata.name && sameNamespace)
-        lines.push(`+ ${[binding.metadata.name, ...(binding.subjects ?? []).map(subject)].join(' ')}`);
+        lines.push(`+ ${[binding.metadata.name, ...(binding.subjects ?? []).map(formatSubject)].join(' ')}`);
     }
   }
 }
 
-function subject({ kind, name, namespace }: Subject): string {
+function formatSubject({ kind, name, namespace }: Subject): string {
   return kind === 'ServiceAccount' ? `${namespace}/${name}` : `${kind[0]}=${name}`;
 }

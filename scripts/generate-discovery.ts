@@ -3,7 +3,8 @@
  *
  *     npm run generate:discovery -- FOLDER
  *
- * FOLDER holds the sources of Kubernetes 1.36.4: api/discovery has what its servers answer with every version enabled.
+ * FOLDER holds the sources of Kubernetes 1.36.4. Its api/discovery folder has the discovery responses of a
+ * server with every API version enabled.
  */
 
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -30,7 +31,7 @@ interface ApiResource {
 }
 
 const everyVerb = 'create,delete,deletecollection,get,list,patch,update,watch';
-const halfVerbs = 'get,patch,update';
+const subresourceVerbs = 'get,patch,update';
 
 const { groups } = read<{
   groups: { name: string; versions: { groupVersion: string; version: string }[] }[];
@@ -38,7 +39,7 @@ const { groups } = read<{
 const lines = ['v1', ...linesOf('api__v1')];
 for (const { versions } of groups) {
   for (const { groupVersion, version } of versions) {
-    // Versions that are no stable ones are off by default.
+    // Alpha and beta versions are disabled by default.
     if (/^v\d+$/.test(version))
       lines.push(groupVersion, ...linesOf(`apis__${groupVersion.replace('/', '__')}`));
   }
@@ -73,7 +74,7 @@ function linesOf(file: string): string[] {
       ...(name.includes('/') ? [] : [singularName]),
       spelledKind,
       namespaced ? 'N' : 'C',
-      list === everyVerb ? '*' : list === halfVerbs ? '=' : list,
+      list === everyVerb ? '*' : list === subresourceVerbs ? '=' : list,
       ...(shortNames ? [`+${shortNames.join(',')}`] : []),
       ...(categories ? [`&${categories.join(',')}`] : []),
       ...(storageVersionHash ? [`#${storageVersionHash}`] : []),

@@ -11,10 +11,10 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { KUBERNETES_VERSION } from '../src/engine/api/kubernetes-version.ts';
 
-/** The modules of k8s.io have the major version 0. */
+/** The version of the k8s.io Go modules: v0.36.4 for Kubernetes 1.36.4. */
 const MODULE_VERSION = KUBERNETES_VERSION.replace('1', 'v0');
 
-/** The file to write, the package in it, and the structs that nobody needs there. */
+/** The Go packages to convert, each with its output file, short name and source path. */
 const packages = [
   { file: 'meta-v1', name: 'meta', path: `apimachinery@${MODULE_VERSION}/pkg/apis/meta/v1/types.go` },
   { file: 'core-v1', name: 'core', path: `api@${MODULE_VERSION}/core/v1/types.go` },
@@ -66,8 +66,13 @@ const packages = [
   { file: 'storage-v1', name: 'storage', path: `api@${MODULE_VERSION}/storage/v1/types.go` },
 ] as const;
 
-/** Parts of a schema that are one thing or another in JSON, such as a schema or a boolean. */
-const ownJson = ['JSON', 'JSONSchemaPropsOrArray', 'JSONSchemaPropsOrBool', 'JSONSchemaPropsOrStringArray'];
+/** Types with a custom JSON encoding, such as "a schema or a boolean". They're treated as raw JSON. */
+const customJsonTypes = [
+  'JSON',
+  'JSONSchemaPropsOrArray',
+  'JSONSchemaPropsOrBool',
+  'JSONSchemaPropsOrStringArray',
+];
 
 const [folder] = process.argv.slice(2);
 if (!folder) {
@@ -75,7 +80,7 @@ if (!folder) {
   process.exit(2);
 }
 
-/** How a package is called where it is imported, and here. */
+/** Maps Go import aliases to the short package names in the generated tables. */
 const imports: Readonly<Record<string, string>> = {
   metav1: 'meta',
   v1: 'core',
@@ -85,11 +90,11 @@ const imports: Readonly<Record<string, string>> = {
 };
 
 for (const { file, name, path } of packages) {
-  const types = typesOf(readFileSync(join(folder, path), 'utf8'));
+  const types = parseTypes(readFileSync(join(folder, path), 'utf8'));
   if (name === 'apiextensions') {
     const schema = readFileSync(join(folder, path.replace('types.go', 'types_jsonschema.go')), 'utf8');
-    for (const [type, line] of typesOf(schema)) types.set(type, line);
-    for (const type of ownJson) types.set(type, `${type}=runtime.RawExtension`);
+    for (const [type, line] of parseTypes(schema)) types.set(type, line);
+    for (const type of customJsonTypes) types.set(type, `${type}=runtime.RawExtension`);
   }
   const lines = [...types.values()].filter((line) => !line.includes(' metadata:meta.ListMeta '));
   const out = new URL(`../src/engine/api/go-types/generated/${file}.ts`, import.meta.url);
@@ -104,14 +109,17 @@ for (const { file, name, path } of packages) {
 
 writeInternal();
 
-/** The server's own structs of a PodSpec: messages quote them. A field whose JSON name is another than usual says so. */
+/**
+ * Writes the API server's internal structs, such as its PodSpec, which error messages quote. A field is
+ * written as `GoName=jsonName` if the two names differ in more than the first letter's case.
+ */
 function writeInternal(): void {
   const internal = readFileSync(
     join(folder as string, `kubernetes@v${KUBERNETES_VERSION}/pkg/apis/core/types.go`),
     'utf8',
   );
   const external = readFileSync(join(folder as string, `api@${MODULE_VERSION}/core/v1/types.go`), 'utf8');
-  const [own, json] = [goFields(internal), goFields(external)];
+  const [internalStructs, externalStructs] = [parseStructs(internal), parseStructs(external)];
   const lines = new Map<string, string>();
   const queue = [
     'PodSpec',
@@ -123,11 +131,11 @@ function writeInternal(): void {
   ];
   for (let name = queue.shift(); name !== undefined; name = queue.shift()) {
     if (lines.has(name)) continue;
-    const jsonNames = new Map(json.get(name)?.map((field) => [field.name, field.json]));
-    const fields = (own.get(name) ?? []).map((field) => {
-      const type = internalType(field.type, own, internal);
+    const jsonNames = new Map(externalStructs.get(name)?.map((field) => [field.name, field.json]));
+    const fields = (internalStructs.get(name) ?? []).map((field) => {
+      const type = internalType(field.type, internalStructs, internal);
       const inner = type.replace(/^(\*|\[\])/, '');
-      if (own.has(inner)) queue.push(inner);
+      if (internalStructs.has(inner)) queue.push(inner);
       if (field.name === '') return `+${type}`;
       const usual = field.name.charAt(0).toLowerCase() + field.name.slice(1);
       const jsonName = jsonNames.get(field.name) ?? usual;
@@ -145,13 +153,13 @@ function writeInternal(): void {
 }
 
 interface GoSourceField {
-  /** Empty for an embedded struct. */
+  /** The field's Go name, or an empty string for an embedded struct. */
   name: string;
   type: string;
   json: string;
 }
 
-function goFields(source: string): Map<string, GoSourceField[]> {
+function parseStructs(source: string): Map<string, GoSourceField[]> {
   const structs = new Map<string, GoSourceField[]>();
   for (const [, name = '', body = ''] of source.matchAll(/^type (\w+) struct \{\n([\s\S]*?)^\}/gm)) {
     const fields: GoSourceField[] = [];
@@ -166,7 +174,10 @@ function goFields(source: string): Map<string, GoSourceField[]> {
   return structs;
 }
 
-/** `*T`, `[]T`, `T` for structs; else what a zero value of it is: empty for a text, `int`, `bool`, `*`, `[]`, `map`. */
+/**
+ * Abbreviates a Go type. Structs keep their name (`T`, `*T`, `[]T`). Other types keep only what determines
+ * their zero value: `int`, `bool`, `Quantity`, `*`, `[]`, `map`, or an empty string for `string`.
+ */
 function internalType(type: string, structs: ReadonlyMap<string, unknown>, source: string): string {
   if (type.startsWith('map[')) return 'map';
   const prefix = /^(\*|\[\])/.exec(type)?.[0] ?? '';
@@ -181,8 +192,8 @@ function internalType(type: string, structs: ReadonlyMap<string, unknown>, sourc
   return named && named !== 'string' ? internalType(named, structs, source) : '';
 }
 
-/** A line for each struct and each named type. */
-function typesOf(source: string): Map<string, string> {
+/** Parses a Go file into one table line per struct or named type, keyed by the type's name. */
+function parseTypes(source: string): Map<string, string> {
   const types = new Map<string, string>();
   const lines = source.split('\n');
   const keys = new Set([...source.matchAll(/\+listMapKey=(\w+)/g)].map(([, key]) => key as string));
@@ -202,7 +213,7 @@ function typesOf(source: string): Map<string, string> {
     for (index++; lines[index] !== '}'; index++) {
       const text = (lines[index] as string).trim();
       if (text.startsWith('// +')) markers.push(text.slice(4));
-      const field = fieldOf(text, markers, keys);
+      const field = encodeField(text, markers, keys);
       if (field) fields.push(field);
       if (!text.startsWith('//')) markers = [];
     }
@@ -220,8 +231,11 @@ function markersBefore(lines: readonly string[], index: number): string[] {
   return markers;
 }
 
-/** `name:type` and its flags; the legend is in go-types.ts. Defaults are named for the fields that are keys of lists. */
-function fieldOf(
+/**
+ * Encodes a struct field as `name:type` plus the flags that go-types.ts explains. Includes the default value
+ * only if the field is a list's key.
+ */
+function encodeField(
   text: string,
   markers: readonly string[],
   listKeys: ReadonlySet<string>,
@@ -230,18 +244,18 @@ function fieldOf(
   const tag = parts ? /json:"([^"]*)"/.exec(parts[3] as string)?.[1] : undefined;
   if (!parts || tag === undefined || tag === '-') return undefined;
   const type = typeName(parts[2] as string);
-  const [json = '', ...options] = tag.split(',');
-  if (options.includes('inline') || json === '') return `+${type}`;
+  const [externalStructs = '', ...options] = tag.split(',');
+  if (options.includes('inline') || externalStructs === '') return `+${type}`;
   const patch = /patchStrategy:"([^"]*)"/.exec(parts[3] as string)?.[1]?.split(',') ?? [];
   const mergeKey = /patchMergeKey:"([^"]*)"/.exec(parts[3] as string)?.[1] ?? '';
   const listType = markerValue(markers, 'listType');
   const keys = markers.filter((marker) => marker.startsWith('listMapKey=')).map((marker) => marker.slice(11));
   const relations = ['mapType', 'structType'].map((name) => markerValue(markers, name));
-  // A list that only patches merge: elsewhere a list without keys is one value anyway.
+  // A list without keys is atomic by default, so only flag one that has a merge patch strategy.
   const atomic = relations.includes('atomic') || (listType === 'atomic' && patch.includes('merge'));
-  const initial = listKeys.has(json) && markerValue(markers, 'default')?.replaceAll('"', '');
+  const initial = listKeys.has(externalStructs) && markerValue(markers, 'default')?.replaceAll('"', '');
   return [
-    json,
+    externalStructs,
     type === 'string' ? '' : `:${type}`,
     options.includes('omitempty') ? '' : '!',
     options.includes('omitzero') ? '0' : '',
@@ -257,7 +271,7 @@ function markerValue(markers: readonly string[], name: string): string | undefin
   return markers.find((marker) => marker.startsWith(`${name}=`))?.slice(name.length + 1);
 }
 
-/** A type as the tables have it: the package by its short name. */
+/** Replaces import aliases in a type: `metav1.Time` becomes `meta.Time`. */
 function typeName(type: string): string {
   return type.replace(/\b(\w+)\./g, (_, alias: string) => `${imports[alias] ?? alias}.`);
 }

@@ -1,11 +1,11 @@
 /**
- * Writes src/engine/apiserver/open-api/generated: the structure of the API's kinds, and what
- * a request may ask for. The descriptions are left out: src/build/bundles/api-descriptions.ts provides them.
+ * Writes src/engine/apiserver/open-api/generated: the schemas of the API's kinds, and the query
+ * parameters. The descriptions are left out: src/build/bundles/api-descriptions.ts provides them.
  *
  *     npm run generate:open-api -- FOLDER
  *
- * FOLDER holds the sources of Kubernetes 1.36.4: api/openapi-spec/v3 has the documents, without the values that a field
- * can have; those are in pkg/generated/openapi. Without FOLDER, only the documents' hashes are written. Do that after you
+ * FOLDER holds the sources of Kubernetes 1.36.4: api/openapi-spec/v3 has the documents, and pkg/generated/openapi
+ * has their enum values. Without FOLDER, only the documents' hashes are written. Do that after you
  * update @kubernetes/client-node.
  */
 
@@ -42,8 +42,8 @@ interface Document {
   readonly components: { readonly schemas?: Readonly<Record<string, Schema>> };
 }
 
-/** In this order a server writes what a schema says. */
-const keys = [
+/** The keys of a schema, in the order in which a real API server writes them. */
+const keyOrder = [
   ...['$ref', 'type', 'nullable', 'format', 'title', 'default', 'maximum', 'minimum'],
   ...[
     'maxLength',
@@ -60,7 +60,7 @@ const keys = [
 ];
 
 const output = new URL('../src/engine/apiserver/open-api/generated/', import.meta.url);
-const values = folder ? valuesOfFields() : new Map<string, readonly unknown[]>();
+const enumValues = folder ? readEnumValues() : new Map<string, readonly unknown[]>();
 if (folder) {
   writeSchemas(readSchemas());
   writeParameters();
@@ -72,15 +72,15 @@ function readSchemas(): ReadonlyMap<string, Schema> {
   for (const name of ['api', 'apis', 'version', ...groupsAndVersions()])
     for (const [title, schema] of Object.entries(read(name).components.schemas ?? {}))
       schemas.set(title, schema);
-  for (const [title, { 'x-kubernetes-group-version-kind': kinds }] of Object.entries(everyVersion())) {
+  for (const [title, { 'x-kubernetes-group-version-kind': kinds }] of Object.entries(readSwaggerSchemas())) {
     const schema = schemas.get(title);
-    // Those of the version documents name only the kinds of one version.
+    // Take the kinds from swagger.json, because each v3 document only lists those of its own API version.
     if (schema && kinds) schemas.set(title, { ...schema, 'x-kubernetes-group-version-kind': kinds });
   }
   return schemas;
 }
 
-function everyVersion(): Readonly<Record<string, Schema>> {
+function readSwaggerSchemas(): Readonly<Record<string, Schema>> {
   return JSON.parse(readFileSync(join(folder as string, 'api/openapi-spec/swagger.json'), 'utf8'))
     .definitions;
 }
@@ -95,14 +95,14 @@ function read(name: string): Document {
   return JSON.parse(readFileSync(join(folder as string, 'api/openapi-spec/v3', file), 'utf8'));
 }
 
-/** One file for each package; a line for each type. */
+/** Writes one file per Go package, with one line per schema. */
 function writeSchemas(schemas: ReadonlyMap<string, Schema>): void {
   const packages = new Map<string, string[]>();
   for (const [title, schema] of [...schemas].sort(([one], [other]) => (one < other ? -1 : 1))) {
     const owner = title.slice(0, title.lastIndexOf('.'));
     const lines = packages.get(owner) ?? [];
     packages.set(owner, lines);
-    lines.push(`${title} ${JSON.stringify(sorted(withValues(title, schema)))}`);
+    lines.push(`${title} ${JSON.stringify(normalizeSchema(withEnums(title, schema)))}`);
   }
   rmSync(new URL('schemas', output), { recursive: true, force: true });
   mkdirSync(new URL('schemas', output));
@@ -121,27 +121,31 @@ function writeSchemas(schemas: ReadonlyMap<string, Schema>): void {
   console.log(`${schemas.size} schemas in ${packages.size} files`);
 }
 
-/** What a request may ask for: by its action, or by the name of a subresource that has parameters of its own. */
+/** Writes the query parameters of each action, such as `list`, and of subresources such as `pods/log`. */
 function writeParameters(): void {
   const { paths } = read('api/v1');
-  const of = (path: string, method: string, general = paths[path]?.parameters): readonly Parameter[] =>
+  const queryParametersOf = (
+    path: string,
+    method: string,
+    general = paths[path]?.parameters,
+  ): readonly Parameter[] =>
     [...(paths[path]?.[method]?.parameters ?? []), ...(general ?? [])].filter(
       (parameter) => !['name', 'namespace', 'pretty'].includes(parameter.name) && parameter.in === 'query',
     );
   const pods = '/api/v1/namespaces/{namespace}/pods';
   const groups = Object.entries({
-    list: of(pods, 'get'),
-    post: of(pods, 'post'),
-    patch: of(`${pods}/{name}`, 'patch'),
-    delete: of(`${pods}/{name}`, 'delete'),
+    list: queryParametersOf(pods, 'get'),
+    post: queryParametersOf(pods, 'post'),
+    patch: queryParametersOf(`${pods}/{name}`, 'patch'),
+    delete: queryParametersOf(`${pods}/{name}`, 'delete'),
     ...Object.fromEntries(
       ['attach', 'exec', 'log', 'portforward', 'proxy'].map((name) => [
         `pods/${name}`,
-        of(`${pods}/{name}/${name}`, 'get'),
+        queryParametersOf(`${pods}/{name}/${name}`, 'get'),
       ]),
     ),
-    'nodes/proxy': of('/api/v1/nodes/{name}/proxy', 'get'),
-    'services/proxy': of('/api/v1/namespaces/{namespace}/services/{name}/proxy', 'get'),
+    'nodes/proxy': queryParametersOf('/api/v1/nodes/{name}/proxy', 'get'),
+    'services/proxy': queryParametersOf('/api/v1/namespaces/{namespace}/services/{name}/proxy', 'get'),
   });
   const lines = groups.flatMap(([group, parameters]) => [
     `=${group}`,
@@ -153,7 +157,7 @@ function writeParameters(): void {
   );
 }
 
-/** The hashes by which clients know whether they have a document. They take too long to compute when one asks. */
+/** Precomputes the hashes that clients use to cache the documents. Hashing on request would be too slow. */
 async function writeHashes(): Promise<void> {
   const { documentNames, Documents } = await import('../src/engine/apiserver/open-api/documents.ts');
   const documents = new Documents(builtIn());
@@ -175,22 +179,26 @@ function write(name: string, text: string): void {
   writeFileSync(new URL(name, output), text);
 }
 
-/** Text between backticks. */
+/** Quotes text as a JavaScript template literal. */
 function literal(text: string): string {
   return `\`${text.replace(/[\\`]|\$\{/g, '\\$&')}\``;
 }
 
-function sorted(value: unknown, names = false): unknown {
-  if (Array.isArray(value)) return value.map((each) => sorted(each));
+/** Sorts a schema's keys recursively, and removes its descriptions. */
+function normalizeSchema(value: unknown, keysAreFieldNames = false): unknown {
+  if (Array.isArray(value)) return value.map((each) => normalizeSchema(each));
   if (typeof value !== 'object' || value === null) return value;
-  const rank = (key: string): number => (names || !keys.includes(key) ? keys.length : keys.indexOf(key));
+  const rank = (key: string): number =>
+    keysAreFieldNames || !keyOrder.includes(key) ? keyOrder.length : keyOrder.indexOf(key);
   return Object.fromEntries(
     Object.entries(value)
-      .filter(([key]) => names || key !== 'description')
+      .filter(([key]) => keysAreFieldNames || key !== 'description')
       .sort(([one], [other]) => rank(one) - rank(other) || (one < other ? -1 : 1))
       .map(([key, each]) => [
         key,
-        !names && isData(key) ? each : sorted(each, key === 'properties' && !names),
+        !keysAreFieldNames && isData(key)
+          ? each
+          : normalizeSchema(each, key === 'properties' && !keysAreFieldNames),
       ]),
   );
 }
@@ -199,9 +207,9 @@ function isData(key: string): boolean {
   return key === 'default' || key === 'enum' || key.startsWith('x-');
 }
 
-/** The values that a field can have, by Go's name of the type and the field. */
-function valuesOfFields(): ReadonlyMap<string, readonly unknown[]> {
-  const found = new Map<string, readonly unknown[]>();
+/** Reads each field's enum values from the Go source, keyed by `TYPE FIELD`. */
+function readEnumValues(): ReadonlyMap<string, readonly unknown[]> {
+  const enums = new Map<string, readonly unknown[]>();
   let [type, field] = ['', ''];
   const source = readFileSync(
     join(folder as string, 'pkg/generated/openapi/zz_generated.openapi.go'),
@@ -214,32 +222,32 @@ function valuesOfFields(): ReadonlyMap<string, readonly unknown[]> {
     else if (depth === 5 && text.startsWith('"')) field = text.slice(1, text.indexOf('"', 1));
     else if (text.startsWith('Enum:')) {
       const list = text.slice(text.indexOf('}{') + 2, text.lastIndexOf('}'));
-      found.set(`${type} ${field}`, JSON.parse(`[${list}]`));
+      enums.set(`${type} ${field}`, JSON.parse(`[${list}]`));
     }
   }
-  return found;
+  return enums;
 }
 
-function withValues(title: string, schema: Schema): Schema {
+function withEnums(title: string, schema: Schema): Schema {
   if (!schema.properties) return schema;
   const type = title
     .replace('io.k8s.api.', 'k8sio_api_')
     .replace(/^io\.k8s\..*pkg\.apis\./, 'pkg_apis_')
     .replaceAll('.', '_');
   const properties = Object.entries(schema.properties).map(([name, property]) => {
-    const known = values.get(`${type} ${name}`);
+    const known = enumValues.get(`${type} ${name}`);
     if (!known) return [name, property];
-    const own = { enum: known };
+    const constraint = { enum: known };
     const { items, additionalProperties } = property;
     return [
       name,
       {
         ...property,
         ...(items
-          ? { items: { ...items, ...own } }
+          ? { items: { ...items, ...constraint } }
           : additionalProperties
-            ? { additionalProperties: { ...additionalProperties, ...own } }
-            : own),
+            ? { additionalProperties: { ...additionalProperties, ...constraint } }
+            : constraint),
       },
     ];
   });

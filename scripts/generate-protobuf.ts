@@ -1,6 +1,6 @@
 /**
- * Writes src/engine/api/protobuf/generated/message-tables.ts: the messages of the API's published protobuf schema, and what of
- * their Go structs decides which fields are written.
+ * Writes src/engine/api/protobuf/generated/message-tables.ts: the messages of the API's published protobuf schema, and the
+ * Go struct tags that decide which fields are written.
  *
  *     npm run generate:protobuf -- FOLDER
  *
@@ -12,10 +12,10 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { KUBERNETES_VERSION } from '../src/engine/api/kubernetes-version.ts';
 
-/** The modules of k8s.io have the major version 0. */
+/** The version of the k8s.io Go modules: v0.36.4 for Kubernetes 1.36.4. */
 const MODULE_VERSION = KUBERNETES_VERSION.replace('1', 'v0');
 
-/** The packages of the kinds that are stored, and of what those are made of, by their names in the tables. */
+/** The source folders of the Go packages to convert, by the short name that the generated tables use. */
 const packages: Readonly<Record<string, string | readonly string[]>> = {
   runtime: `apimachinery@${MODULE_VERSION}/pkg/runtime`,
   intstr: `apimachinery@${MODULE_VERSION}/pkg/util/intstr`,
@@ -46,11 +46,12 @@ const packages: Readonly<Record<string, string | readonly string[]>> = {
 
 const scalars = new Set(['string', 'bytes', 'bool', 'int32', 'int64', 'double']);
 
-/** What the Go struct says of a field. */
+/** A field's properties, read from its Go type and its `json` tag. */
 interface GoField {
   readonly json: string;
   readonly embedded: boolean;
   readonly pointer: boolean;
+  /** Whether the field is written even when it's empty (no `omitempty`). */
   readonly always: boolean;
   readonly omitZero: boolean;
 }
@@ -73,11 +74,11 @@ writeFileSync(
     `export const messageTables: Readonly<Record<string, string>> = {\n${tables.join('\n')}\n};\n`,
 );
 
-/** A line for each message of a package. */
+/** Returns one table line for each protobuf message in a package. */
 function messagesOf(name: string, path: string): string[] {
   const schema = readFileSync(join(path, 'generated.proto'), 'utf8').replace(/^\s*\/\/.*$/gm, '');
-  const sources = goSources(path);
-  const structs = goStructs(sources);
+  const sources = readGoSources(path);
+  const structs = parseGoStructs(sources);
   return [...schema.matchAll(/^message (\w+) \{\n([\s\S]*?)^\}/gm)].map(([, message = '', body = '']) =>
     [message, ...fieldsOf(name, message, body, structs.get(message) ?? listFields(message, sources))].join(
       ' ',
@@ -85,7 +86,7 @@ function messagesOf(name: string, path: string): string[] {
   );
 }
 
-/** `name=number:type` and its marks, in the order of the numbers; the legend is in messages.ts. */
+/** Encodes each field as `name=number:type` plus the flags that messages.ts explains, sorted by number. */
 function fieldsOf(
   from: string,
   message: string,
@@ -108,15 +109,17 @@ function fieldsOf(
       go?.always ? '!' : '',
       go?.omitZero ? '-' : '',
     ].join('');
-    // The schema spells one of them with a capital: `Webhooks`.
-    const own = go?.json || name;
+    // Prefer the JSON name, because the .proto file can differ: it has `Webhooks` for `webhooks`.
+    const fieldName = go?.json || name;
     const typed = type === 'string' ? prefix && `:${prefix}` : `:${prefix}${type}`;
-    return { number, text: `${own}=${number}${typed}${marks}` };
+    return { number, text: `${fieldName}=${number}${typed}${marks}` };
   });
   return rows.sort((a, b) => a.number - b.number).map(({ text }) => text);
 }
 
-/** `Container`, or `meta.ObjectMeta` where it is another package's. */
+/**
+ * Shortens a type's name: `Container` within the package `from`, or `meta.ObjectMeta` for another package.
+ */
 function typeName(from: string, type: string): string {
   if (!type.includes('.')) {
     if (!scalars.has(type) && /^[a-z]/.test(type))
@@ -124,29 +127,29 @@ function typeName(from: string, type: string): string {
     return type;
   }
   const parts = type.split('.');
-  const own = parts.pop() as string;
+  const shortName = parts.pop() as string;
   const path = parts.filter(
     (part) => !['', 'k8s', 'io', 'pkg', 'apis', 'api', 'util', 'apimachinery', 'v1'].includes(part),
   );
   const name = path.at(-1) ?? from;
   if (!packages[name]) throw new Error(`${type}: no package of the tables`);
-  return name === from ? own : `${name}.${own}`;
+  return name === from ? shortName : `${name}.${shortName}`;
 }
 
-function goSources(path: string): string[] {
+function readGoSources(path: string): string[] {
   const files = readdirSync(path).filter((file) => file.endsWith('.go') && !file.includes('generated'));
   return files.map((file) => readFileSync(join(path, file), 'utf8'));
 }
 
-/** A list of its own type (`type Verbs []string`) is a message around it. */
+/** Returns the single field of the message that wraps a named slice, such as `type Verbs []string`. */
 function listFields(message: string, sources: readonly string[]): Map<number, GoField> | undefined {
   const isList = sources.some((source) => new RegExp(`^type ${message} \\[\\]`, 'm').test(source));
   const list = { json: '', embedded: true, pointer: false, always: false, omitZero: false };
   return isList ? new Map([[1, list]]) : undefined;
 }
 
-/** The fields of each struct of a package by their protobuf numbers. */
-function goStructs(sources: readonly string[]): Map<string, Map<number, GoField>> {
+/** Parses Go sources into each struct's fields, keyed by protobuf field number. */
+function parseGoStructs(sources: readonly string[]): Map<string, Map<number, GoField>> {
   const structs = new Map<string, Map<number, GoField>>();
   for (const source of sources) {
     for (const [, name = '', body = ''] of source.matchAll(/^type (\w+) struct \{\n([\s\S]*?)^\}/gm)) {
@@ -154,8 +157,8 @@ function goStructs(sources: readonly string[]): Map<string, Map<number, GoField>
       for (const [, type = '', tag = ''] of body.matchAll(/^\t(?:\w+ +)?(\S+)\s+`(.*)`/gm)) {
         const number = /protobuf:"\w+,(\d+)/.exec(tag)?.[1];
         if (number === undefined) continue;
-        const [given = '', ...options] = (/json:"([^"]*)"/.exec(tag)?.[1] ?? '-').split(',');
-        const json = given === '-' ? '' : given;
+        const [tagName = '', ...options] = (/json:"([^"]*)"/.exec(tag)?.[1] ?? '-').split(',');
+        const json = tagName === '-' ? '' : tagName;
         fields.set(Number(number), {
           json,
           embedded: options.includes('inline'),

@@ -20,7 +20,7 @@ if (!archive) {
 const zones = unzipSync(readFileSync(archive));
 const namesByRules = new Map<string, string[]>();
 for (const name of Object.keys(zones).sort()) {
-  const rules = rulesIn(Buffer.from(zones[name] as Uint8Array));
+  const rules = readRules(Buffer.from(zones[name] as Uint8Array));
   namesByRules.set(rules, [...(namesByRules.get(rules) ?? []), name]);
 }
 const lines = [...namesByRules].map(([rules, names]) => `${names.join(' ')}: ${rules}`);
@@ -30,8 +30,11 @@ writeFileSync(
     `export const timeZoneTable = \`${lines.join('\n')}\`;\n`,
 );
 
-/** The file's TZ string, and then `OFFSET<UNTIL` for each period that comes before that rule holds. */
-function rulesIn(file: Buffer): string {
+/**
+ * Parses a TZif file. Returns its POSIX TZ rule, followed by `OFFSET<UNTIL` (UTC offset and Unix time, in
+ * seconds) for each period before that rule takes effect.
+ */
+function readRules(file: Buffer): string {
   const data = file.subarray(file.indexOf('TZif', HEADER_BYTES));
   const count = data.readUInt32BE(32);
   const typeIndexes = HEADER_BYTES + count * 8;

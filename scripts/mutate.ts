@@ -9,12 +9,12 @@ import { nearestTests } from './testing/mirror.ts';
 import { testFiles } from './testing/suites.ts';
 
 const VERSION = '10.1.1';
-const HOME = `.cache/stryker-${VERSION}`;
-const PACKAGES = resolve(HOME, 'node_modules/@stryker-mutator');
+const STRYKER_FOLDER = `.cache/stryker-${VERSION}`;
+const PACKAGES = resolve(STRYKER_FOLDER, 'node_modules/@stryker-mutator');
 
 const withSlashes = (path: string): string => relative('.', path).replaceAll('\\', '/');
 
-function node(args: readonly string[], variables: Readonly<Record<string, string>> = {}): void {
+function runNode(args: readonly string[], variables: Readonly<Record<string, string>> = {}): void {
   const { status } = spawnSync(process.execPath, args, {
     stdio: 'inherit',
     env: { ...process.env, ...variables },
@@ -30,14 +30,22 @@ if (!path || !existsSync(path) || !npm) {
 }
 
 if (!existsSync(PACKAGES)) {
-  mkdirSync(HOME, { recursive: true });
+  mkdirSync(STRYKER_FOLDER, { recursive: true });
   const packages = ['core', 'vitest-runner'].map((name) => `@stryker-mutator/${name}@${VERSION}`);
-  // Without its peers, Stryker uses the project's Vitest.
-  node([npm, 'install', '--prefix', HOME, '--legacy-peer-deps', '--ignore-scripts', ...packages]);
+  // Skip peer dependencies, so that Stryker uses the project's Vitest.
+  runNode([
+    npm,
+    'install',
+    '--prefix',
+    STRYKER_FOLDER,
+    '--legacy-peer-deps',
+    '--ignore-scripts',
+    ...packages,
+  ]);
 }
 
 const sources = statSync(path).isFile() ? [path] : globSync(`${path}/**/*.{ts,tsx}`).map(withSlashes);
-const name = `${HOME}/${path.replaceAll('/', '-')}`;
+const name = `${STRYKER_FOLDER}/${path.replaceAll('/', '-')}`;
 const options = {
   plugins: [resolve(PACKAGES, 'vitest-runner/dist/src/index.js')],
   testRunner: 'vitest',
@@ -50,20 +58,20 @@ const options = {
   incremental: true,
   incrementalFile: `${name}.results.json`,
   concurrency: 1,
-  // The kept thread grows with each run.
+  // Restart now and then, because the reused worker thread takes more memory with each run.
   maxTestRunnerReuse: 150,
   testRunnerNodeArgs: ['--min-semi-space-size=64'],
-  // A mutant that times out counts as caught, so a busy machine needs room.
+  // Be generous: a timeout counts as a caught mutant, even if the machine was only busy.
   timeoutMS: 30_000,
   timeoutFactor: 4,
-  tempDirName: `${HOME}/sandboxes`,
+  tempDirName: `${STRYKER_FOLDER}/sandboxes`,
   ignorePatterns: ['/.cache', '/dist', '/lib', '/tests/golden/recordings'],
   disableTypeChecks: false,
   reporters: ['progress', 'clear-text'],
   clearTextReporter: { reportTests: false, logTests: false },
 };
 writeFileSync(`${name}.options.json`, JSON.stringify(options));
-node([resolve(PACKAGES, 'core/bin/stryker.js'), 'run', `${name}.options.json`], {
+runNode([resolve(PACKAGES, 'core/bin/stryker.js'), 'run', `${name}.options.json`], {
   MUTATED_SOURCES: JSON.stringify(sources),
   DIRECT_TESTS: JSON.stringify([...nearestTests(path, testFiles()), ...moreTests]),
 });

@@ -1,4 +1,7 @@
-/** The book for the npm package. It comes out of the workshop pack, so it doesn't contain that pack, or offer it. */
+/**
+ * Prepares the copy of the book in the npm package. It's extracted from the workshop pack (a zip file), so
+ * that copy neither contains the pack nor links to it.
+ */
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +16,7 @@ const BOOK = 'one-pod/book/';
 /** Builds the book unless `dist` is up to date, and returns the path of its workshop pack. */
 export function currentPack(): string {
   const { status } = spawnSync(process.execPath, [join(import.meta.dirname, 'astro.ts'), 'build'], {
-    // Scripts read the tarball's name from the standard output of `npm pack`.
+    // Keep stdout clean, because scripts read the tarball's name from the output of `npm pack`.
     stdio: ['ignore', process.stderr, process.stderr],
     env: { ...process.env, ONE_POD_PAGES: undefined, ONE_POD_PACK: undefined },
   });
@@ -28,10 +31,17 @@ export function archiveOfPack(zip: string): Buffer {
       name.startsWith(BOOK) && !name.startsWith(`${BOOK}from-file/`) && name !== BOOK + PACKAGE_FILE,
   });
   return createArchive(
-    new Map(Object.entries(files).map(([name, content]) => [name.slice(BOOK.length), plain(name, content)])),
+    new Map(
+      Object.entries(files).map(([name, content]) => [
+        name.slice(BOOK.length),
+        gunzipSearchFile(name, content),
+      ]),
+    ),
   );
 }
 
-/** Pagefind gzips each of its files, but also reads plain ones. Those have much in common with the pages. */
-const plain = (name: string, content: Uint8Array): Uint8Array =>
+/**
+ * Gunzips Pagefind's search files, which compress better together with the pages. Pagefind reads both forms.
+ */
+const gunzipSearchFile = (name: string, content: Uint8Array): Uint8Array =>
   /\.pf_(?:fragment|index)$/.test(name) ? gunzipSync(content) : content;

@@ -8,14 +8,17 @@ function linkedFrom(root: string, page: string): string[] {
   return [...links].map(([, link = '']) => posix.join(posix.dirname(page), link).replace(/\/$/, ''));
 }
 
-/** Writes the list to `.npmignore`, because `files` in package.json would have to repeat every link. */
+/**
+ * Writes an allowlist to `.npmignore`. With `files` in package.json, we'd have to list each linked file by
+ * hand.
+ */
 export function choosePackageFiles(root: string): void {
   const paths = new Set(['lib', 'README.md', 'docs', 'content/LICENSE.md']);
   for (const path of paths) {
-    const found = statSync(join(root, path), { throwIfNoEntry: false });
-    if (found?.isDirectory())
+    const stats = statSync(join(root, path), { throwIfNoEntry: false });
+    if (stats?.isDirectory())
       for (const page of globSync(`${path}/**/*.md`, { cwd: root })) paths.add(page.replaceAll('\\', '/'));
-    else if (found && path.endsWith('.md')) for (const linked of linkedFrom(root, path)) paths.add(linked);
+    else if (stats && path.endsWith('.md')) for (const linked of linkedFrom(root, path)) paths.add(linked);
   }
   const rules = [...paths].flatMap((path) => [`!/${path}`, `!/${path}/**`]);
   writeFileSync(join(root, '.npmignore'), ['*', ...rules, ''].join('\n'));

@@ -1,6 +1,8 @@
 /**
+ * Builds the npm package into `lib`.
+ *
  * npm runs this before it packs the project or installs it from Git, and also after `npm ci` in a checkout. A checkout
- * runs from its source files, so it doesn't wait for the package to be built.
+ * runs from its source files, so the build is skipped there.
  *
  * npm also runs `prepare` when it packs an installed copy. That copy is already built and doesn't have this file, so the
  * command in package.json looks for the file first.
@@ -15,7 +17,7 @@ const { npm_command: command, npm_config_local_prefix: project, npm_config_globa
 const setsUpCheckout =
   (command === 'ci' || command === 'install') && !isGlobal && project && realpathSync(project) === root;
 
-// With -g, npm doesn't install a Git dependency's tools.
+// With -g, npm doesn't install a Git dependency's devDependencies, which the build needs.
 if (isGlobal && !existsSync(resolve(root, 'node_modules'))) {
   console.error(
     "npm can't install one-pod globally from its source. Run npm pack with the same URL, and then npm install -g with the file that it creates.",
@@ -33,7 +35,7 @@ if (!setsUpCheckout) {
     const { ARCHIVE } = await import('../src/cli/book/archive.ts');
     const { archiveOfPack, currentPack } = await import('./package-book.ts');
     const pack = book ? resolve(process.env.INIT_CWD ?? '.', book) : currentPack();
-    // Scripts read the tarball's name from the standard output of `npm pack`.
+    // Log to stderr, because scripts read the tarball's name from the output of `npm pack`.
     console.error('Compressing the book for the package. This takes about a minute.');
     writeFileSync(resolve(root, 'lib', ARCHIVE), archiveOfPack(pack));
   }

@@ -1,7 +1,6 @@
 /**
- * `npm run prose [-- FILES]`: what a machine can find wrong in the text. In the book: facts without evidence, long
- * sentences, words that aren't in a dictionary. In the book, the docs and the words in the code: habits that make a text
- * hard to read.
+ * Lints the prose: `npm run prose [-- FILES]`. Checks the book for claims without evidence, long sentences
+ * and misspellings. Also checks the book, the docs and the text in the code for hard-to-read phrases.
  */
 import { checkPhrasesInFile, checkProse, proseFiles } from '../src/build/book/prose-mistakes.ts';
 import { listFilesWithText } from '../src/build/book/written-text.ts';

@@ -1,5 +1,5 @@
 /**
- * What readers can link to or import: the exports of `#engine`, the pages and the programs. Each release has a list of
+ * Tracks what readers can link to or import: the exports of `#engine`, the pages and the programs. Each release has a list of
  * what it added in tests/released, and `npm test` fails if anything on a list is gone.
  *
  * `node scripts/released.ts VERSION` writes the list for a new release. It never changes a list that exists.
@@ -30,7 +30,7 @@ export function releasedLists(): Record<string, string> {
 export const releasedEntries = (): string[] =>
   Object.values(releasedLists()).flatMap((text) => text.trim().split(/\r?\n/));
 
-/** What a release would have today. An `export` is a value or a type, and a `value` also exists at run time. */
+/** Lists the current public entries, such as `page /lab/`. `export` includes types, and `value` doesn't. */
 export function currentEntries(): Set<string> {
   const exports = readPublicSurface((file) => readFileSync(join('src/engine', file), 'utf8'));
   return new Set([
@@ -60,7 +60,7 @@ function pages(): string[] {
   ].map((path) => path.replace(/(^|\/)index\/$/, '$1'));
 }
 
-/** Permalinks and saved work name a program by its file, and only open if a page has that program. */
+/** Lists the programs that appear on a page. Permalinks and saved work refer to them by file name. */
 function programs(): string[] {
   const named = ['content', 'components', 'src/build/pages']
     .flatMap((folder) => pathsIn(folder).map((path) => join(folder, path)))

@@ -4,10 +4,11 @@
  *     node scripts/serve.ts [--build] [--port 4321] [--host localhost] [--folder dist] [--base /] [--no-isolation]
  *
  * With --build it builds the book first, and serves the pages that are ready meanwhile. That's `npm start`.
- * Only then, or with --webcontainers, does Run try a WebContainer without a key. --no-webcontainers turns that off.
+ * With --build or --webcontainers, the Run button tries a WebContainer even without an API key.
+ * --no-webcontainers turns that off.
  *
  * Takes the next free port if the port is taken, unless `--strict-port`. The pages get the headers that make a page
- * cross-origin isolated, which WebContainers need; nothing else of the book does. For a room, see `npm run pack`.
+ * cross-origin isolated, which only WebContainers need. To serve a classroom, see `npm run pack`.
  */
 
 import { existsSync } from 'node:fs';

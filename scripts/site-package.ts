@@ -7,7 +7,10 @@ import type { AstroIntegration } from 'astro';
 import { buildTarball, PACKAGE_FILE } from '../src/cli/book/tarball.ts';
 import { buildPackage } from './build-package.ts';
 
-/** It runs after the offline copy is listed, which leaves the package out, and before the workshop pack, which has it. */
+/**
+ * An Astro integration that writes the tarball. It must run after the offline copy's files are listed, and
+ * before the workshop pack is built, because only the pack should include the tarball.
+ */
 export const sitePackage = (): AstroIntegration => ({
   name: 'site-package',
   hooks: {
@@ -19,7 +22,7 @@ export const sitePackage = (): AstroIntegration => ({
   },
 });
 
-/** It doesn't use `npm pack`, because that command may be what's building the book. */
+/** Builds the package's tarball. Avoids `npm pack`, because that command may have started this build. */
 export async function packageTarball(): Promise<Buffer> {
   const folder = await mkdtemp(join(tmpdir(), 'one-pod-'));
   try {

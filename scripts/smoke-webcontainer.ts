@@ -1,8 +1,8 @@
 /**
- * `npm run smoke:webcontainer [-- ADDRESS]`: runs the checks of the book's page /check-webcontainers/ on the real service,
- * which no test can reach. ADDRESS is a published site, or a local server that's running; without it, the book is built
- * and served. The report goes into docs/runtimes.md, and the outcome into smoke-result.json, which the book reads.
- * Exits with 0 only if every check passed.
+ * `npm run smoke:webcontainer [-- ADDRESS]` runs the checks on /check-webcontainers/ against the real
+ * WebContainers service, which the tests can't reach. ADDRESS is the URL of a running site. Without it, the
+ * book is built and served. Writes the report to docs/runtimes.md, and the outcome to smoke-result.json,
+ * which the book reads. Exits with 0 only if every check passed.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -15,10 +15,10 @@ import { installedChromium } from './chromium.ts';
 const root = resolve(import.meta.dirname, '..');
 const BEGIN = '<!-- smoke:webcontainer, written by npm run smoke:webcontainer -->';
 const END = '<!-- end of smoke:webcontainer -->';
-/** Each of the page's checks has a time limit of its own. */
+/** The overall timeout. It's generous, because each check also has its own. */
 const ALL_CHECKS_MS = 20 * 60_000;
 
-/** @param site the address of the title page, with a slash at its end */
+/** Runs the checks in `page`. `site` is the URL of the title page, with a trailing slash. */
 export async function smokeTest(page: Page, site: string): Promise<{ report: string; hasPassed: boolean }> {
   await page.goto(`${site}check-webcontainers/`);
   await page.getByRole('button', { name: 'Run the checks' }).click();
@@ -27,7 +27,7 @@ export async function smokeTest(page: Page, site: string): Promise<{ report: str
   return { report, hasPassed: others === 0 };
 }
 
-/** The docs with this report in place of the last one. */
+/** Replaces the previous report in the text of docs/runtimes.md. */
 export function withSmokeResult(docs: string, report: string): string {
   const [before, rest] = docs.split(BEGIN);
   const after = rest?.split(END)[1];
@@ -36,7 +36,7 @@ export function withSmokeResult(docs: string, report: string): string {
   return `${before}${BEGIN}\n${report}\n${END}${after}`;
 }
 
-/** The title page's address, from what somebody has copied from their browser's address bar. */
+/** Normalizes a pasted URL to the title page's: `example.org/lab` becomes `https://example.org/`. */
 export function siteAt(address: string): string {
   const url = new URL(/^https?:/.test(address) ? address : `https://${address}`);
   const path = url.pathname.replace(/(?:lab|playground|check-webcontainers)\/?$/, '').replace(/\/?$/, '/');
@@ -45,7 +45,7 @@ export function siteAt(address: string): string {
 
 async function main(): Promise<void> {
   const [address] = parseArgs({ allowPositionals: true }).positionals;
-  const server = address === undefined ? await servedBook() : undefined;
+  const server = address === undefined ? await buildAndServe() : undefined;
   const site = siteAt(address ?? server?.url ?? '');
   const browser = await chromium.launch({
     executablePath: installedChromium(),
@@ -62,7 +62,7 @@ async function main(): Promise<void> {
   process.exit(hasPassed ? 0 : 1);
 }
 
-async function servedBook() {
+async function buildAndServe() {
   if ((await buildBook()) !== 0) process.exit(1);
   return serve({
     folder: resolve(root, 'dist'),

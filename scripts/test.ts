@@ -1,4 +1,4 @@
-/** `npm test`, `npm run test:slow` (which passes --slow) and `npm run soak` (--soak). */
+/** The entry point of `npm test`, `npm run test:slow` (--slow) and `npm run soak` (--soak). */
 import { rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { findChromium } from './chromium.ts';
@@ -10,8 +10,8 @@ import { selectionOf } from './testing/selection.ts';
 import { REPORTS } from './testing/stages.ts';
 import { testFiles } from './testing/suites.ts';
 
-const words = process.argv.slice(2);
-const command: Command = words.includes('--soak') ? 'soak' : words.includes('--slow') ? 'test:slow' : 'test';
+const args = process.argv.slice(2);
+const command: Command = args.includes('--soak') ? 'soak' : args.includes('--slow') ? 'test:slow' : 'test';
 
 process.chdir(root);
 if (command === 'soak') process.env.SOAK ||= '5';
@@ -19,7 +19,7 @@ process.env.CI = '1';
 process.env.NODE_COMPILE_CACHE ??= resolve(root, '.cache/compiled');
 
 function planOrExit(): Plan {
-  const others = words.filter((word) => word !== '--soak' && word !== '--slow');
+  const others = args.filter((arg) => arg !== '--soak' && arg !== '--slow');
   try {
     const selection = withNamedBrowserTests(selectionOf(others, testFiles()));
     return planOf(command, selection, findChromium() !== undefined);

@@ -1,27 +1,27 @@
-/** Knows whether `dist` is what a build would make again. */
+/** Checks whether `dist` is up to date, so that a build can be skipped. */
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { guideFile, guides } from '../src/build/book/guides.ts';
 import { packedPages } from '../src/build/workshop-pack/packed-docs.ts';
 
-/** Folders that a build doesn't read. All others count, so a new one does too. */
+/** Folders that a build doesn't read. Every other folder is an input, including any new one. */
 const unread = /^(?:\.astro|\.cache|\.ci|\.git|dist|lib|node_modules|test-results|tests\/(?!golden$)[^/]*)$/;
 /** The docs that are on the site or in the workshop pack. */
 const builtDocs = new Set([...guides.map(({ name }) => guideFile(name)), ...packedPages]);
-/** Files that a build reads beside the folders; a log that's written there changes nothing. */
+/** The files in the project's root that a build reads. Others, such as logs, are ignored. */
 const configuration = /^(?:astro\.config|package|tsconfig|\.env|LICENSE$)/;
-/** Settings that a build takes from its surroundings. */
+/** The environment variables that affect a build. */
 const settings = /^(?:ONE_POD|PUBLIC)_/;
-const record = '.cache/built.json';
+const RECORD_FILE = '.cache/built.json';
 
-interface Built {
+interface BuildRecord {
   readonly inputs: string;
   /** The files of `dist` by their paths, with size and time. */
   readonly files: Readonly<Record<string, string>>;
 }
 
-/** Of the content of all files that a build reads, and of its settings. */
+/** Hashes a build's inputs: the files that it reads, its environment variables and the Node.js version. */
 export function hashOfInputs(root: string, environment: NodeJS.ProcessEnv = process.env): string {
   const hash = createHash('sha256').update(process.version);
   for (const name of Object.keys(environment).sort())
@@ -39,17 +39,17 @@ export function hashOfInputs(root: string, environment: NodeJS.ProcessEnv = proc
   return hash.digest('hex');
 }
 
-/** @param inputs their hash, from before the build began */
+/** Records a finished build. `inputs` is the result of `hashOfInputs` from before the build began. */
 export function rememberBuild(root: string, inputs: string): void {
   mkdirSync(join(root, '.cache'), { recursive: true });
-  const built: Built = { inputs, files: filesOf(join(root, 'dist')) };
-  writeFileSync(join(root, record), JSON.stringify(built));
+  const built: BuildRecord = { inputs, files: filesOf(join(root, 'dist')) };
+  writeFileSync(join(root, RECORD_FILE), JSON.stringify(built));
 }
 
 /** Whether the last build had these inputs, and nobody has changed what it made. */
 export function isUpToDate(root: string, inputs: string): boolean {
   try {
-    const built = JSON.parse(readFileSync(join(root, record), 'utf8')) as Built;
+    const built = JSON.parse(readFileSync(join(root, RECORD_FILE), 'utf8')) as BuildRecord;
     const files = filesOf(join(root, 'dist'));
     return (
       built.inputs === inputs && Object.entries(built.files).every(([name, state]) => files[name] === state)

@@ -1,9 +1,12 @@
-/** Which kinds get a generated type, and where the types differ from the schemas. */
+/**
+ * Lists the Kubernetes kinds that get a generated TypeScript type, and where those types differ from the
+ * OpenAPI schemas.
+ */
 
 export interface Group {
-  /** The file's name, without `.ts`. */
+  /** The name of the generated file, without `.ts`. */
   readonly file: string;
-  /** What the names of the group's schemas start with. */
+  /** The prefix of the group's schema names, such as `io.k8s.api.core.v1`. */
   readonly prefix: string;
   readonly kinds: readonly string[];
 }
@@ -14,7 +17,7 @@ const group = (name: string, version: string, kinds: readonly string[], module =
   kinds,
 });
 
-/** A type that several groups use goes into the first group's file. */
+/** The API groups to generate. A type that several groups use goes into the first group's file. */
 export const groups: readonly Group[] = [
   group('core', 'v1', [
     ...['Binding', 'ConfigMap', 'Event', 'LimitRange', 'Namespace', 'Node', 'PersistentVolume'],

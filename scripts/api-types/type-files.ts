@@ -19,19 +19,23 @@ type Schemas = ReadonlyMap<string, Schema>;
 
 const HEADER = `/** Written by scripts/generate-types.ts from the schemas of Kubernetes ${KUBERNETES_VERSION}; do not edit. */`;
 
-/** The text of each file, by the file's name. */
+/** Returns the source code of each generated file, by file name. */
 export async function typeFiles(): Promise<ReadonlyMap<string, string>> {
   const names = groups.flatMap(({ prefix, kinds }) => kinds.map((kind) => `${prefix}.${kind}`));
   const schemas: Schemas = await withParts(names);
   const owners = new Map<string, Group>();
-  return new Map(groups.map((group) => [`${group.file}.ts`, fileOf(group, schemas, owners)]));
+  return new Map(groups.map((group) => [`${group.file}.ts`, generateFile(group, schemas, owners)]));
 }
 
-/** `owners` says which group's file declares each schema. The schemas that this group declares are added to it. */
-function fileOf(group: Group, schemas: Schemas, owners: Map<string, Group>): string {
+/**
+ * Generates one group's file. `owners` maps each schema to the group whose file declares it, and gains the
+ * schemas that this group declares.
+ */
+function generateFile(group: Group, schemas: Schemas, owners: Map<string, Group>): string {
   const imports = new Map<string, Set<string>>();
   const interfaces = new Map<string, string>();
 
+  /** Returns the TypeScript name for a schema, and imports or declares that type if needed. */
   function refer(fullName: string): string {
     const name = fullName.slice(fullName.lastIndexOf('.') + 1);
     if (anyValue.has(name)) return 'unknown';
@@ -43,7 +47,7 @@ function fileOf(group: Group, schemas: Schemas, owners: Map<string, Group>): str
     if (path) imports.set(path, (imports.get(path) ?? new Set()).add(name));
     else if (!owner) {
       owners.set(fullName, group);
-      interfaces.set(name, interfaceOf(name, schema, refer));
+      interfaces.set(name, generateInterface(name, schema, refer));
     }
     return name;
   }
@@ -56,9 +60,9 @@ function fileOf(group: Group, schemas: Schemas, owners: Map<string, Group>): str
   return `${[[HEADER, ...importLines].join('\n'), ...declarations].join('\n\n')}\n`;
 }
 
-function interfaceOf(name: string, schema: Schema, refer: (fullName: string) => string): string {
+function generateInterface(name: string, schema: Schema, refer: (fullName: string) => string): string {
   const [kind] = schema['x-kubernetes-group-version-kind'] ?? [];
-  const ofEveryKind: Readonly<Record<string, string>> = kind
+  const commonFields: Readonly<Record<string, string>> = kind
     ? {
         apiVersion: `'${kind.group ? `${kind.group}/` : ''}${kind.version}'`,
         kind: `'${kind.kind}'`,
@@ -68,10 +72,10 @@ function interfaceOf(name: string, schema: Schema, refer: (fullName: string) => 
   const fields = Object.entries(schema.properties ?? {}).map(([field, property]) => {
     const path = `${name}.${field}`;
     const key = /^[$\w]+$/.test(field) ? field : `'${field}'`;
-    const isRequired = field in ofEveryKind || schema.required?.includes(field) || alwaysSet.has(path);
+    const isRequired = field in commonFields || schema.required?.includes(field) || alwaysSet.has(path);
     const values = enumerated.has(path) ? property.enum?.map((value) => `'${value}'`).join(' | ') : undefined;
     const type = `${values ?? typeOf(property, refer)}${nullable.has(path) ? ' | null' : ''}`;
-    return `  ${key}${isRequired ? '' : '?'}: ${ofEveryKind[field] ?? type};`;
+    return `  ${key}${isRequired ? '' : '?'}: ${commonFields[field] ?? type};`;
   });
   return [`export interface ${name} {`, ...fields, '}'].join('\n');
 }

@@ -1,4 +1,4 @@
-/** Which folder of src/browser may import which. */
+/** A lint rule that restricts imports between the folders of src/browser. */
 import { importsOf, isCode } from './imports.ts';
 import type { Rule } from './tidy.ts';
 

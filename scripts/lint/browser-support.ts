@@ -1,9 +1,9 @@
 /**
- * Finds what a built script or style sheet uses and one of the oldest browsers lacks, according to MDN's compatibility
- * data. tests/e2e/oldest-browsers.spec.ts runs it on `dist`.
+ * Finds features in built scripts and style sheets that the oldest supported browsers lack, according to
+ * MDN's compatibility data. tests/e2e/oldest-browsers.spec.ts runs it on `dist`.
  *
- * Built scripts have no types, so a method is only reported if nothing older has the same name and no script of the
- * bundle defines it. A name that the script also tests for, as in `'name' in window` or `name?.()`, isn't reported.
+ * Built scripts have no types, so a method is only reported if no older API has the same name and the bundle
+ * doesn't define it. Feature-detected names, as in `'name' in window` or `name?.()`, aren't reported.
  */
 import { createRequire } from 'node:module';
 import type { CompatData, Identifier } from '@mdn/browser-compat-data';
@@ -16,7 +16,7 @@ const { api, css, javascript, webassembly } = createRequire(import.meta.url)(
   '@mdn/browser-compat-data',
 ) as CompatData;
 
-/** What's too new, and why: `AbortSignal.any` → `safari 17.4`. */
+/** Maps each unsupported feature to the versions that it needs: `AbortSignal.any` → `safari 17.4`. */
 export type TooNew = Map<string, string>;
 
 const child = (feature: Identifier | undefined, name: string): Identifier | undefined =>
@@ -25,8 +25,10 @@ const child = (feature: Identifier | undefined, name: string): Identifier | unde
 const children = (feature: Identifier | undefined): [string, Identifier][] =>
   Object.entries(feature ?? {}).filter((entry): entry is [string, Identifier] => entry[0] !== '__compat');
 
-/** The browsers that need a later version for a feature, or an empty string. */
-function needs(feature: Identifier | undefined, { hasPrefixedCopy = false } = {}): string {
+/**
+ * Lists the browser versions that a feature needs, such as `safari 17.4`. Empty if our oldest ones have it.
+ */
+function requiredVersions(feature: Identifier | undefined, { hasPrefixedCopy = false } = {}): string {
   const support = feature?.__compat?.support;
   if (!support) return '';
   return Object.entries(oldestBrowsers)
@@ -39,7 +41,7 @@ function needs(feature: Identifier | undefined, { hasPrefixedCopy = false } = {}
         )
         .map(({ version_added }) => Number.parseFloat(String(version_added).replace('≤', '')))
         .filter((version) => !Number.isNaN(version));
-      // What no iPhone has, such as cursors, doesn't apply to one.
+      // A feature that no version of iOS has, such as mouse cursors, is irrelevant there.
       if (browser === 'safari_ios' && versions.length === 0) return [];
       const first = Math.min(...versions);
       return first <= Number(oldest) ? [] : [`${browser} ${versions.length > 0 ? first : '(none)'}`];
@@ -60,12 +62,19 @@ const members = new Map<string, Identifier[]>();
 for (const [, owner] of [api, javascript['builtins'], webassembly['api']].flatMap(children))
   for (const [name, member] of children(owner)) members.set(name, [...(members.get(name) ?? []), member]);
 
-/** Ignores methods that neither Firefox nor Safari has in any version. Those names belong to something else. */
-function memberNeeds(name: string): string {
+/**
+ * Like `requiredVersions`, for a method known only by name. Ignores APIs that neither Firefox nor Safari has
+ * in any version, because a call with that name must mean something else.
+ */
+function requiredVersionsForMember(name: string): string {
   const all = members.get(name) ?? [];
-  if (all.some((member) => !needs(member))) return '';
-  return needs(
-    all.find((member) => !/safari \(none\)/.test(needs(member)) || !/firefox \(none\)/.test(needs(member))),
+  if (all.some((member) => !requiredVersions(member))) return '';
+  return requiredVersions(
+    all.find(
+      (member) =>
+        !/safari \(none\)/.test(requiredVersions(member)) ||
+        !/firefox \(none\)/.test(requiredVersions(member)),
+    ),
   );
 }
 
@@ -77,16 +86,18 @@ function nameOf(node: AnyNode | null | undefined): string | undefined {
   return node?.type === 'TemplateLiteral' ? node.quasis[0]?.value.raw : undefined;
 }
 
-/** For scripts that import each other. Both the argument and the result are by file name. */
+/** Finds unsupported features in scripts that import each other. Input and result are keyed by file name. */
 export function tooNewInBundle(scripts: Readonly<Record<string, string>>): Map<string, TooNew> {
   const defined = new Set<string | undefined>();
-  const found = new Map(Object.entries(scripts).map(([file, code]) => [file, tooNewInScript(code, defined)]));
-  for (const used of found.values())
+  const featuresByFile = new Map(
+    Object.entries(scripts).map(([file, code]) => [file, tooNewInScript(code, defined)]),
+  );
+  for (const used of featuresByFile.values())
     for (const name of used.keys()) if (name.startsWith('.') && defined.has(name.slice(1))) used.delete(name);
-  return found;
+  return featuresByFile;
 }
 
-/** @param defined gets the names of the methods and properties that the script defines */
+/** Finds unsupported features in one script, and adds the members that it defines to `defined`. */
 function tooNewInScript(code: string, defined: Set<string | undefined>): TooNew {
   let tree: AnyNode;
   try {
@@ -113,13 +124,16 @@ function featureUsedBy(node: AnyNode): [name: string, reason: string] | undefine
     const owner = /^[A-Z]\w\w/.test(node.object.name) ? globalNamed(node.object.name) : undefined;
     const name = nameOf(node.property) ?? '';
     if (owner)
-      return [`${node.object.name}.${name}`, needs(child(owner, `${name}_static`) ?? child(owner, name))];
+      return [
+        `${node.object.name}.${name}`,
+        requiredVersions(child(owner, `${name}_static`) ?? child(owner, name)),
+      ];
   }
   if (node.type !== 'CallExpression' && node.type !== 'NewExpression') return undefined;
   const name = nameOf(node.callee) ?? '';
-  if (node.callee.type === 'Identifier') return [name, needs(globalNamed(name))];
+  if (node.callee.type === 'Identifier') return [name, requiredVersions(globalNamed(name))];
   if (node.callee.type !== 'MemberExpression') return undefined;
-  return [`.${name}`, memberNeeds(name)];
+  return [`.${name}`, requiredVersionsForMember(name)];
 }
 
 function declaredOrTestedBy(node: AnyNode): AnyNode | null | undefined {
@@ -170,13 +184,16 @@ function isInSupports({ parent }: CssNode): boolean {
 }
 
 function featuresOf(node: postcss.ChildNode): [name: string, reason: string][] {
-  if (node.type === 'atrule') return [[`@${node.name}`, needs(child(css['at-rules'], node.name))]];
+  if (node.type === 'atrule') return [[`@${node.name}`, requiredVersions(child(css['at-rules'], node.name))]];
   if (node.type === 'decl') return featuresOfDeclaration(node);
   if (node.type !== 'rule') return [];
   const pseudos = [...node.selector.matchAll(/::?([a-z][\w-]*)/g)];
   return [
-    ['nesting', node.parent?.type === 'rule' ? needs(child(selectors, 'nesting')) : ''],
-    ...pseudos.map(([pseudo, name = '']): [string, string] => [pseudo, needs(child(selectors, name))]),
+    ['nesting', node.parent?.type === 'rule' ? requiredVersions(child(selectors, 'nesting')) : ''],
+    ...pseudos.map(([pseudo, name = '']): [string, string] => [
+      pseudo,
+      requiredVersions(child(selectors, name)),
+    ]),
   ];
 }
 
@@ -185,18 +202,21 @@ function featuresOfDeclaration({ prop, value, parent }: Declaration): [name: str
   const property = child(properties, prop);
   const hasPrefixedCopy =
     parent?.some((other) => other.type === 'decl' && other.prop === `-webkit-${prop}`) ?? false;
-  const lacking = needs(property, { hasPrefixedCopy });
+  const lacking = requiredVersions(property, { hasPrefixedCopy });
   if (lacking) return [[prop, lacking]];
   const bare = value.replace(/url\([^)]*\)|"[^"]*"|'[^']*'|--[\w-]+/g, '');
-  const found: [string, string][] = [];
+  const features: [string, string][] = [];
   for (const [, word = '', bracket] of bare.matchAll(/(?<![\w#-])([a-z][\w-]*)(\()?/g)) {
     const asFunction = functionGroups.map((group) => child(group, word)).find(Boolean);
-    if (bracket) found.push([`${word}()`, needs(asFunction)]);
-    else if (!hasPrefixedCopy) found.push([`${prop}: ${word}`, needs(child(property, word))]);
+    if (bracket) features.push([`${word}()`, requiredVersions(asFunction)]);
+    else if (!hasPrefixedCopy) features.push([`${prop}: ${word}`, requiredVersions(child(property, word))]);
   }
   for (const [, unit = ''] of bare.matchAll(/(?<![\w#])[\d.]+([a-z]+)/g))
-    found.push([`the unit ${unit}`, needs(child(child(types, 'length'), unit))]);
+    features.push([`the unit ${unit}`, requiredVersions(child(child(types, 'length'), unit))]);
   if (prop === 'text-decoration' && /(?:^| )[\d.]/.test(bare))
-    found.push(['a thickness in text-decoration', needs(child(property, 'includes_thickness'))]);
-  return found;
+    features.push([
+      'a thickness in text-decoration',
+      requiredVersions(child(property, 'includes_thickness')),
+    ]);
+  return features;
 }

@@ -1,14 +1,17 @@
-/** Keeps the page from making a link, an embed, a handout or a submission without the question in base/dom/confirm-share.ts. */
+/**
+ * A lint rule: pages must ask for confirmation (base/dom/confirm-share.ts) before they put a reader's text in
+ * a link, an embed, a handout or a submission.
+ */
 import ts from 'typescript';
 import { importsOf } from './imports.ts';
 import { runsInPage } from './source-structure.ts';
 import type { Rule } from './tidy.ts';
 
-/** These ask the reader, and then call the function that they were given. */
-const GATES = ['confirmAndShare', 'shareCard'];
+/** The functions that ask the reader for confirmation, and then run a callback. */
+const CONFIRM_FUNCTIONS = ['confirmAndShare', 'shareCard'];
 
 /** The functions that put a reader's text where others can get it, by file. */
-const EXITS: Readonly<Record<string, string>> = {
+const SHARING_FUNCTIONS: Readonly<Record<string, string>> = {
   'src/browser/widgets/permalink/packing.ts': 'pack',
   'src/browser/widgets/permalink/link.ts': 'encodeLink',
   'src/browser/pictures/close-ups/share/embed-link.ts': 'embedAddress',
@@ -18,20 +21,20 @@ const EXITS: Readonly<Record<string, string>> = {
   'src/extras/mysteries/page/address.ts': 'packFile',
 };
 
-/** An exit may only be used in a gate's callback, or by another exit. */
+/** Reports uses of a sharing function outside a confirmation callback or another sharing function. */
 export const sharingIsConfirmed: Rule = (files) =>
   files.flatMap((file) => {
     const { path, text } = file;
     if (!runsInPage(path) || !/\.tsx?$/.test(path)) return [];
     const paths = [path, ...importsOf(file).map(({ imported }) => imported)];
-    const exits = ['CompressionStream', ...paths.flatMap((each) => EXITS[each] ?? [])];
-    if (![...exits, 'POST'].some((word) => text.includes(word))) return [];
+    const sharingNames = ['CompressionStream', ...paths.flatMap((each) => SHARING_FUNCTIONS[each] ?? [])];
+    if (![...sharingNames, 'POST'].some((word) => text.includes(word))) return [];
     const source = ts.createSourceFile(path, text, ts.ScriptTarget.Latest, true);
     const findings: string[] = [];
     const visit = (node: ts.Node): void => {
-      if (isCallbackOfGate(node) || declares(node, EXITS[path])) return;
+      if (isConfirmCallback(node) || declares(node, SHARING_FUNCTIONS[path])) return;
       if (ts.isImportSpecifier(node) && !node.propertyName) return;
-      if ((ts.isIdentifier(node) && exits.includes(node.text)) || postsCode(node))
+      if ((ts.isIdentifier(node) && sharingNames.includes(node.text)) || postsCode(node))
         findings.push(
           `${path}:${source.getLineAndCharacterOfPosition(node.getStart()).line + 1}: a reader's text may only leave in the callback of confirmAndShare (scripts/lint/confirmed-sharing.ts)`,
         );
@@ -41,10 +44,10 @@ export const sharingIsConfirmed: Rule = (files) =>
     return findings;
   });
 
-const isCallbackOfGate = (node: ts.Node): boolean =>
+const isConfirmCallback = (node: ts.Node): boolean =>
   ts.isArrowFunction(node) &&
   ts.isCallExpression(node.parent) &&
-  GATES.includes(node.parent.expression.getText());
+  CONFIRM_FUNCTIONS.includes(node.parent.expression.getText());
 
 const declares = (node: ts.Node, name: string | undefined): boolean =>
   name !== undefined &&

@@ -1,15 +1,18 @@
-/** Which folder of the engine may import which. The components depend on each other only where the real ones do. */
+/**
+ * A lint rule for imports between the engine's folders. Components may depend on each other only where the
+ * real ones do.
+ */
 import { importsOf } from './imports.ts';
 import type { Rule } from './tidy.ts';
 
 const ENGINE = 'src/engine/';
 
-/** What every component is built on. */
-const ground = ['sim', 'api', 'trace', 'display'];
+/** The shared folders that every component may import. */
+const base = ['sim', 'api', 'trace', 'display'];
 
 /**
- * For each folder, and each file at the top, what it may import. A folder comes after everything that it imports, so two
- * of them can't import each other.
+ * The allowed imports of each folder and top-level file. Each entry must come after everything that it
+ * imports, which rules out cycles.
  */
 const mayImport: Readonly<Record<string, readonly string[]>> = {
   sim: [],
@@ -17,40 +20,40 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   trace: ['sim', 'api'],
   display: ['sim', 'api', 'trace'],
   cel: ['sim', 'api'],
-  'plugin-api': ground,
+  'plugin-api': base,
   'plugin-surface.ts': ['api', 'plugin-api'],
   // A pure state machine.
   raft: [],
-  etcd: [...ground, 'raft'],
+  etcd: [...base, 'raft'],
   // The one component that talks to etcd.
-  apiserver: [...ground, 'cel', 'plugin-api', 'plugin-surface.ts', 'etcd'],
-  // A connection ends at the API server. Every client of the API server is given one and doesn't know where it leads.
-  wire: [...ground, 'apiserver'],
-  scheduler: [...ground, 'plugin-api', 'plugin-surface.ts'],
-  // The DaemonSet controller fits Pods to nodes by the scheduler's rules. Another one checks the expressions of policies.
-  controllers: [...ground, 'cel', 'plugin-api'],
-  kubectl: ground,
-  // The machines below the components: files, processes and signals.
-  linux: ground,
-  'kube-proxy': ground,
-  coredns: ground,
-  // The programs in images.
-  userland: [...ground, 'linux'],
-  // The machine in front of the cluster, with a shell and kubectl.
-  workstation: [...ground, 'linux', 'userland', 'kubectl'],
+  apiserver: [...base, 'cel', 'plugin-api', 'plugin-surface.ts', 'etcd'],
+  // Connections to the API server. Clients receive a connection, so they never import the server.
+  wire: [...base, 'apiserver'],
+  scheduler: [...base, 'plugin-api', 'plugin-surface.ts'],
+  // The DaemonSet controller uses the scheduler's rules, and the policy status controller checks CEL.
+  controllers: [...base, 'cel', 'plugin-api'],
+  kubectl: base,
+  // The simulated operating system: files, processes and signals.
+  linux: base,
+  'kube-proxy': base,
+  coredns: base,
+  // The programs in container images.
+  userland: [...base, 'linux'],
+  // The user's computer, with a shell and kubectl.
+  workstation: [...base, 'linux', 'userland', 'kubectl'],
   // Talks to the container runtime through CRI, which is part of api.
-  kubelet: [...ground, 'plugin-api', 'linux'],
-  cni: [...ground, 'linux'],
-  runc: [...ground, 'linux'],
-  containerd: [...ground, 'linux', 'userland', 'cni', 'runc'],
-  history: ground,
+  kubelet: [...base, 'plugin-api', 'linux'],
+  cni: [...base, 'linux'],
+  runc: [...base, 'linux'],
+  containerd: [...base, 'linux', 'userland', 'cni', 'runc'],
+  history: base,
   // Reads what a reader pasted, such as the output of `kubectl get -o yaml` on a real cluster.
   'workbench/export': ['sim', 'api', 'plugin-api', 'kubectl'],
   // Runs the scheduler without the other components. Its Pods get the API server's defaults.
-  'workbench/comparison': [...ground, 'plugin-api', 'workbench/export', 'scheduler', 'apiserver'],
+  'workbench/comparison': [...base, 'plugin-api', 'workbench/export', 'scheduler', 'apiserver'],
   // Sends a reader's objects through admission.
   'workbench/trial': [
-    ...ground,
+    ...base,
     ...[
       'plugin-api',
       'apiserver',
@@ -64,7 +67,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   ],
   // Puts the components together.
   cluster: [
-    ...ground,
+    ...base,
     ...[
       'plugin-api',
       'etcd',
@@ -88,7 +91,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
     'workbench/trial',
   ],
   'index.ts': [
-    ...ground,
+    ...base,
     ...[
       'plugin-surface.ts',
       'etcd',
@@ -118,7 +121,7 @@ export const foldersImportWhatTheyMay: Rule = (files) =>
     });
   });
 
-/** A folder may import only what stands before it in the table. Findings name those that don't. */
+/** Returns `a -> b` for each folder `a` that may import a folder `b` that isn't earlier in the table. */
 export function outOfOrder(table: Readonly<Record<string, readonly string[]>> = mayImport): string[] {
   const folders = Object.keys(table);
   return Object.entries(table).flatMap(([folder, imported]) =>
@@ -128,7 +131,7 @@ export function outOfOrder(table: Readonly<Record<string, readonly string[]>> = 
   );
 }
 
-/** The workbench's tools aren't one component, so each of their folders counts by itself. */
+/** Returns a path's key in `mayImport`. Each subfolder of `workbench` is a separate component. */
 const folderOf = (path: string): string =>
   path.startsWith(ENGINE)
     ? (/^(?:workbench\/)?[^/]*/.exec(path.slice(ENGINE.length))?.[0] ?? '')

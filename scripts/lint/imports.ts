@@ -1,10 +1,10 @@
-/** The files of the project that a source file imports, including types and what loads on demand. */
+/** Lists the project files that a source file imports, including type-only and dynamic imports. */
 import { posix } from 'node:path';
 import ts from 'typescript';
 import type { SourceFile } from './tidy.ts';
 
 export interface Import {
-  /** From the project's root. */
+  /** The imported file's path, relative to the project's root. */
   readonly imported: string;
   readonly line: number;
 }
@@ -14,20 +14,23 @@ export const isCode = (path: string): boolean => /\.(?:tsx?|astro)$/.test(path);
 export function importsOf({ path, text }: SourceFile): Import[] {
   const code = path.endsWith('.astro') ? withoutMarkup(text) : text;
   return ts.preProcessFile(code).importedFiles.flatMap(({ fileName, pos }) => {
-    const imported = resolved(path, fileName);
+    const imported = resolveImport(path, fileName);
     return imported === undefined ? [] : [{ imported, line: code.slice(0, pos).split('\n').length }];
   });
 }
 
-/** An Astro file's frontmatter and scripts, on their own lines. */
+/** Strips an Astro file down to its frontmatter and scripts, preserving line numbers. */
 const withoutMarkup = (text: string): string =>
   text
     .split(/(^---\r?\n[\s\S]*?\n---|<script\b[^>]*(?<!\/)>[\s\S]*?<\/script>)/)
     .map((part, index) => (index % 2 === 1 ? part : part.replace(/[^\n]/g, '')))
     .join('');
 
-/** Undefined for a package. In the engine itself, `#engine` is the plugins' API. */
-function resolved(importer: string, specifier: string): string | undefined {
+/**
+ * Resolves an import to a project path, or to undefined for an npm package. Inside the engine, `#engine`
+ * means the plugin API.
+ */
+function resolveImport(importer: string, specifier: string): string | undefined {
   if (specifier === '#engine')
     return importer.startsWith('src/engine/') ? 'src/engine/plugin-surface.ts' : 'src/engine/index.ts';
   return specifier.startsWith('.') ? posix.join(posix.dirname(importer), specifier) : undefined;

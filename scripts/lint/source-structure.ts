@@ -1,10 +1,10 @@
-/** Which part of src may import which. engine-structure.ts has the same for the folders of the engine. */
+/** Lint rules for imports between the parts of src. engine-structure.ts covers imports within the engine. */
 import { importsOf, isCode } from './imports.ts';
 import type { Rule, SourceFile } from './tidy.ts';
 
 const CORE = ['src/engine', 'src/runtime', 'src/explain'];
 
-/** The command's entry points, which connect it to the workshop and the extras. */
+/** The allowed imports of the CLI's entry points, which also load the workshop and the extras. */
 const COMMAND_ENTRY = [...CORE, 'src/cli', 'src/workshop', 'src/extras', 'package.json'];
 
 /**
@@ -54,7 +54,7 @@ export const partsImportWhatTheyMay: Rule = (files) =>
       );
   });
 
-/** The command and the servers, which only run in Node.js. */
+/** Matches the files of the CLI and the servers, which only run in Node.js. */
 const NODE_ONLY = /^src\/(?:cli|workshop\/(?:server|pack)|extras\/[\w-]+\/cli)\//;
 
 export const runsInPage = (path: string): boolean =>
@@ -79,7 +79,7 @@ const withoutFrontmatter = ({ path, text }: SourceFile): SourceFile => ({
   text: text.replace(/^---\r?\n[\s\S]*?\n---/, (frontmatter) => frontmatter.replace(/[^\n]/g, '')),
 });
 
-/** The page imports programs from `content`, so those can't import the page. */
+/** Forbids imports of src/browser from `content`, because src/browser imports programs from there. */
 export const contentDoesNotImportThePage: Rule = (files) =>
   files
     .filter(({ path }) => isIn(path, 'content') && (isCode(path) || path.endsWith('.mdx')))
@@ -92,7 +92,7 @@ export const contentDoesNotImportThePage: Rule = (files) =>
         ),
     );
 
-/** No file in src or components imports itself by way of others, even for a type or a part that loads on demand. */
+/** Forbids import cycles in src and components, even through type-only or dynamic imports. */
 export const noImportCycles: Rule = (files) => {
   const imports = new Map(
     files
@@ -101,18 +101,19 @@ export const noImportCycles: Rule = (files) => {
   );
   const done = new Set<string>();
   const findings: string[] = [];
-  const visit = (path: string, way: readonly string[]): void => {
-    const start = way.indexOf(path);
-    if (start >= 0) findings.push(`${path}:1: imports itself: ${[...way.slice(start), path].join(' -> ')}`);
+  const visit = (path: string, importChain: readonly string[]): void => {
+    const start = importChain.indexOf(path);
+    if (start >= 0)
+      findings.push(`${path}:1: imports itself: ${[...importChain.slice(start), path].join(' -> ')}`);
     if (start >= 0 || done.has(path)) return;
-    for (const next of imports.get(path) ?? []) if (next !== path) visit(next, [...way, path]);
+    for (const next of imports.get(path) ?? []) if (next !== path) visit(next, [...importChain, path]);
     done.add(path);
   };
   for (const path of imports.keys()) visit(path, []);
   return findings;
 };
 
-/** Node.js needs the whole name of a file. Biome has a rule for this, which adds ten seconds to each of its runs. */
+/** Requires file extensions in imports, as Node.js does. Biome's rule for this adds ten seconds per run. */
 export const importsNameTheirFiles: Rule = (files) => {
   const paths = new Set(files.map(({ path }) => path));
   return files

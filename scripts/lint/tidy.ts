@@ -1,24 +1,24 @@
 /**
- * The rules of the house that neither the compiler nor the linter can hold. Each is a pure function from the tree to
- * findings; tests/tidy.test.ts runs them all, and each on an example that it must refuse.
+ * Custom lint rules that TypeScript and Biome can't express. Each is a pure function from source files to
+ * findings. tests/tidy.test.ts runs every rule on the project, and on an example that it must reject.
  */
 import { posix } from 'node:path';
 import ts from 'typescript';
 
 export interface SourceFile {
-  /** From the root of the tree, with slashes. */
+  /** The path from the project's root, with forward slashes. */
   path: string;
   text: string;
 }
 
-/** `path:line: what is wrong, and what to do instead`. */
+/** A lint error, formatted as `path:line: what is wrong, and what to do instead`. */
 export type Finding = string;
 
 export type Rule = (files: readonly SourceFile[]) => Finding[];
 
 const unfinishedWork = /\b(?:FIXM[E]|TOD[O]|XX[X])\b/g;
 
-/** What is left to do stands in an issue, where somebody will see it. */
+/** Forbids to-do markers. Unfinished work belongs in an issue. */
 export const noUnfinishedWork: Rule = (files) =>
   files.flatMap(({ path, text }) =>
     [...text.matchAll(unfinishedWork)].map(
@@ -27,16 +27,16 @@ export const noUnfinishedWork: Rule = (files) =>
     ),
   );
 
-const emptyNames = /^(?:utils?|helpers?|common|types|misc|shared|stuff|lib)\.\w+$/;
+const vagueNames = /^(?:utils?|helpers?|common|types|misc|shared|stuff|lib)\.\w+$/;
 
-/** A name says what a file holds. */
+/** Forbids vague file names, such as utils.ts. */
 export const tellingNames: Rule = (files) =>
   files
-    .filter(({ path }) => emptyNames.test(posix.basename(path)))
+    .filter(({ path }) => vagueNames.test(posix.basename(path)))
     .map(({ path }) => `${path}:1: the name says nothing: name the concern (quantities.ts, selectors.ts)`);
 
-/** Common words, and the file that defines each. */
-const homes: Readonly<Record<string, string>> = {
+/** Generic names that may only be declared once in src, and the file that declares each. */
+const declaringFiles: Readonly<Record<string, string>> = {
   Run: 'src/engine/history/history.ts',
   Scene: 'src/browser/pictures/close-ups/scene.ts',
   Moment: 'src/browser/state/run/run.ts',
@@ -46,7 +46,7 @@ const homes: Readonly<Record<string, string>> = {
   nameOf: 'src/explain/questions/run.ts',
 };
 const declaration = new RegExp(
-  `^(?:export )?(?:type|interface|class|function|const) (${Object.keys(homes).join('|')})\\b`,
+  `^(?:export )?(?:type|interface|class|function|const) (${Object.keys(declaringFiles).join('|')})\\b`,
   'gm',
 );
 
@@ -55,17 +55,17 @@ export const oneWordOneMeaning: Rule = (files) =>
     .filter(({ path }) => path.startsWith('src/'))
     .flatMap(({ path, text }) =>
       [...text.matchAll(declaration)].flatMap(({ index, 1: word = '' }) =>
-        homes[word] === path
+        declaringFiles[word] === path
           ? []
-          : `${path}:${lineAt(text, index)}: ${word} is defined in ${homes[word]}: import it, or find a more exact name`,
+          : `${path}:${lineAt(text, index)}: ${word} is defined in ${declaringFiles[word]}: import it, or find a more exact name`,
       ),
     );
 
-/** The code that opens the saved work and the embeds of earlier releases. */
+/** Matches the files that open saved work and embeds from earlier releases. */
 const forOldWork =
   /^src\/browser\/(?:state\/saved-work\/owning-card|pictures\/close-ups\/(?:embed-top|share\/[\w-]+))\.tsx?$/;
 
-/** A workbench has a program of its own, so nothing else has a reason to know this flag. */
+/** Confines the legacy `busyDay` flag to those files. New code uses the workbench's own program instead. */
 export const busyDayIsOnlyForOldWork: Rule = (files) =>
   files
     .filter(
@@ -79,7 +79,7 @@ export const busyDayIsOnlyForOldWork: Rule = (files) =>
       ),
     );
 
-/** The folders whose every file opens in a cell of its own, and what lies there without being a plugin. */
+/** The folders of the built-in plugins. Every file in them is a plugin, except for registry.ts. */
 const pluginFolders = ['src/engine/scheduler/plugins/', 'src/engine/apiserver/admission/plugins/'];
 const notPlugins = /\/registry\.ts$/;
 
@@ -87,7 +87,7 @@ export function isPlugin({ path }: SourceFile): boolean {
   return pluginFolders.some((folder) => path.startsWith(folder)) && !notPlugins.test(path);
 }
 
-/** So that a plugin's file itself opens in a cell, is edited there and swapped in by name. */
+/** A built-in plugin may only import `#engine`, so that readers can edit and run its file in a cell. */
 export const pluginsImportOnlyTheEngine: Rule = (files) =>
   files.filter(isPlugin).flatMap(({ path, text }) =>
     ts
@@ -101,10 +101,12 @@ export const pluginsImportOnlyTheEngine: Rule = (files) =>
 
 const PROGRAM_WIDTH = 64;
 const testedOnly = /\/(?:check|scenario|(?:near-miss-|challenges\/)[\w-]+)\.ts$/;
-/** The path of a built-in's file, and a media type. Neither can be split. */
+/** Matches lines that can't be wrapped: an import of a built-in plugin, or a long media type. */
 const unbreakable = /^import .*\/src\/engine\/|PartialObjectMetadata/;
 
-/** Longer lines wrap on the page. Biome breaks the code, but not strings and comments. */
+/**
+ * Limits line length in the book's programs, so that they don't wrap. Biome won't break strings or comments.
+ */
 export const programsFitThePage: Rule = (files) =>
   files
     .filter(({ path }) => /^content\/cells\/.*\.ts$/.test(path) && !testedOnly.test(path))
@@ -117,14 +119,14 @@ export const programsFitThePage: Rule = (files) =>
       }),
     );
 
-/** What is found by its place: pages, tests and configuration; cells are found by what MDX calls them. */
-const entries = [
+/** Entry points: files that are found by their location, so nothing has to import them. */
+const entryPoints = [
   /^[^/]+$/,
   /^src\/build\/pages\//,
   /^src\/build\/content\.config\.ts$/,
   /\.(?:test|spec|bench|interop)\.ts$/,
   /\.mdx$/,
-  // Each stands on the source page of the built-in that it swaps in.
+  // Each of these is shown on the source page of the built-in plugin that it replaces.
   /^content\/cells\/(?:plugins|admission-plugins|authorizers)\//,
   // src/build/book/small.ts finds these by their folder.
   /^content\/cells\/small\/driver\/(?:driver|check)\.ts$/,
@@ -132,7 +134,7 @@ const entries = [
   /^content\/recipes\/[\w-]+\.ts$/,
   // src/browser/pages/small/programs.ts starts these by their paths.
   /^content\/cells\/small\/(?:driver\/your-cluster|challenges\/check-challenge)\.ts$/,
-  // retired.test.ts checks that the table names each of these.
+  // retired.test.ts checks that each of these is in the list of retired programs.
   /^content\/cells\/retired\//,
   // A close-up and its styles are found by the name of their step or workbench, and so is a workbench's program.
   /^content\/cells\/workbench\//,
@@ -144,7 +146,7 @@ const exerciseFile =
   /^(content\/cells\/[^/]+\/[^/]+)\/(?:solution|other-solution|check|scenario|starter|(?:near-miss|starter)-[\w-]+)\.ts$/;
 const code = /\.(?:tsx?|astro|css|mdx|mjs)$/;
 
-/** What nobody imports is not a part of the book. A test alone keeps nothing of src or components alive. */
+/** Reports files that nothing imports. For src and components, an import from a test doesn't count. */
 export const everyFileIsUsed: Rule = (files) => {
   const uses = files.flatMap(usesOf);
   const isUsed = (path: string): boolean =>
@@ -153,7 +155,7 @@ export const everyFileIsUsed: Rule = (files) => {
     );
   return files
     .map(({ path }) => path)
-    .filter((path) => code.test(path) && !entries.some((entry) => entry.test(path)))
+    .filter((path) => code.test(path) && !entryPoints.some((entry) => entry.test(path)))
     .filter((path) => !isUsed(path.replace(exerciseFile, '$1.ts')))
     .map((path) => `${path}:1: nobody imports this file: use it or delete it`);
 };
@@ -163,7 +165,7 @@ interface Use {
   names(path: string): boolean;
 }
 
-/** What a file imports, and what it names by the end of its path: an entry of a bundle, a cell, a script. */
+/** Lists a file's references to other files: relative imports, and strings that match the end of a path. */
 function usesOf({ path: by, text }: SourceFile): Use[] {
   const imported = [...text.matchAll(/['"`](\.{1,2}\/[^'"`\s?]+)/g)].map(([, specifier = '']) => {
     const target = posix.join(posix.dirname(by), specifier);

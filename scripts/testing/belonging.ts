@@ -1,20 +1,21 @@
-/** Says which tests belong to a source file, a step or a program, for `npm test -- PATH`. */
+/** Finds the tests related to a source file, a step or a program, for `npm test -- PATH`. */
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { escaped, root } from './counts.ts';
 import { namedAfter, nearestTests } from './mirror.ts';
 
 export interface Belonging {
-  /** Files of Node.js tests that are about the path. They run whole. */
+  /** The Node.js test files that are dedicated to the path. All of their tests run. */
   readonly own?: readonly string[];
-  /** Files that are also about other things. Their slow tests are left out. */
+  /** Test files that cover the path among other things. `npm test` skips their slow tests. */
   readonly near?: readonly string[];
-  /** Files with a case for each step or program, and regular expressions for the names of the path's cases. */
+  /** Test files that have one test per step or program. Only the tests that match `cases` run. */
   readonly sweeps?: readonly string[];
+  /** Regular expressions for the names of the tests to run in `sweeps`. */
   readonly cases?: readonly string[];
-  /** Whether it takes a built page to try it. */
+  /** Whether testing the path needs a built page in a browser. */
   readonly needsPage?: boolean;
-  /** The step that it's a part of. */
+  /** The step of the book that the path belongs to. */
   readonly step?: string;
 }
 
@@ -26,7 +27,7 @@ const programSweeps = inFolder('tests/content', 'cells', 'exercises', 'errors', 
 const textSweeps = [...inFolder('tests/build/book', 'prose'), ...programSweeps];
 const closeUpSweeps = inFolder(CLOSE_UPS, 'every-close-up', 'findings', 'answer', 'edited-files');
 
-/** Content whose tests have other names than it has. Both are the starts of paths. */
+/** Maps content to its tests where their names differ. Keys and values are path prefixes. */
 const testsOfContent: Readonly<Record<string, readonly string[]>> = {
   'content/cells/admission-plugins': ['tests/content/built-ins'],
   'content/cells/authorizers': ['tests/content/built-ins'],
@@ -47,15 +48,15 @@ const stepPart =
 const exists = (path: string): boolean => existsSync(join(root, path));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 /** Matches a name, but not a longer one that contains it. */
-const whole = (name: string): string => `(?<![\\w-])${escaped(name)}(?![\\w-])`;
+const wholeNamePattern = (name: string): string => `(?<![\\w-])${escaped(name)}(?![\\w-])`;
 
-/** Both arguments have paths from the project's root. Undefined if no test belongs to the path. */
+/** Returns the tests related to a path, if any. All paths are relative to the project's root. */
 export function belongingTo(path: string, testFiles: readonly string[]): Belonging | undefined {
   if (!exists(path)) return undefined;
   const step = stepPart.exec(path)?.[1];
-  if (step && exists(`content/steps/${step}.mdx`)) return ofStep(step, path, testFiles);
+  if (step && exists(`content/steps/${step}.mdx`)) return findStepTests(step, path, testFiles);
   if (/^components\b|\.(?:astro|css)$/.test(path)) return { needsPage: true };
-  if (/^(?:content|docs)\b|\.md$/.test(path)) return ofContent(path, testFiles);
+  if (/^(?:content|docs)\b|\.md$/.test(path)) return findContentTests(path, testFiles);
   if (!/^(?:src|scripts|tests)\b(?!\/e2e)/.test(path)) return undefined;
   const own = /\.\w+$/.test(path) ? namedAfter(path, testFiles) : [];
   const near = [...testsAround(path, testFiles), ...testsOfImporters(path, testFiles)];
@@ -68,10 +69,13 @@ const testsAround = (path: string, testFiles: readonly string[]): string[] => [
   ...nearestTests(path, testFiles),
 ];
 
-/** With more files than this, a selection is no longer quick. */
+/** The most test files to select through importers, so that the run stays quick. */
 const INDIRECT_TESTS_MAX = 50;
 
-/** Many files are only tested through a file that imports them. The importers with the fewest tests come first. */
+/**
+ * Returns the tests of the files that import `path`, unless it has tests of its own. Prefers the importers
+ * with the fewest tests.
+ */
 function testsOfImporters(path: string, testFiles: readonly string[]): string[] {
   if (namedAfter(path, testFiles).length > 0) return [];
   const groups = globSync('{src,scripts}/**/*.{ts,tsx}', { cwd: root })
@@ -79,17 +83,17 @@ function testsOfImporters(path: string, testFiles: readonly string[]): string[] 
     .filter((file) => imports(file, path))
     .map((importer) => testsAround(importer, testFiles))
     .sort((a, b) => a.length - b.length);
-  let found: string[] = [];
+  let selected: string[] = [];
   for (const group of groups) {
-    const more = [...new Set([...found, ...group])];
-    if (more.length <= INDIRECT_TESTS_MAX) found = more;
+    const more = [...new Set([...selected, ...group])];
+    if (more.length <= INDIRECT_TESTS_MAX) selected = more;
   }
-  return found;
+  return selected;
 }
 
-function ofStep(step: string, path: string, testFiles: readonly string[]): Belonging {
+function findStepTests(step: string, path: string, testFiles: readonly string[]): Belonging {
   const own = namedAfter(`${CLOSE_UPS}/${step}`, testFiles);
-  const cases = [`^(?:steps/)?${whole(step)}`];
+  const cases = [`^(?:steps/)?${wholeNamePattern(step)}`];
   if (path.startsWith('src/')) return { step, own, sweeps: closeUpSweeps, cases };
   return {
     step,
@@ -99,19 +103,22 @@ function ofStep(step: string, path: string, testFiles: readonly string[]): Belon
   };
 }
 
-/** The text itself, and each program in it. */
+/** Returns test-name patterns for an MDX file and for each program that it embeds. */
 const casesOfText = (path: string): string[] =>
-  [path, ...[...read(path).matchAll(/\bfile="([^"]+)\.ts"/g)].map(([, program = '']) => program)].map(whole);
+  [path, ...[...read(path).matchAll(/\bfile="([^"]+)\.ts"/g)].map(([, program = '']) => program)].map(
+    wholeNamePattern,
+  );
 
-function ofContent(path: string, testFiles: readonly string[]): Belonging {
+function findContentTests(path: string, testFiles: readonly string[]): Belonging {
   const below = (...starts: readonly string[]): string[] =>
     testFiles.filter((file) => starts.some((start) => file.startsWith(start)));
   const mystery = /^content\/mysteries\/([\w-]+)/.exec(path)?.[1];
-  if (mystery) return { sweeps: below('tests/extras/mysteries/core/'), cases: [`^${whole(mystery)}`] };
+  if (mystery)
+    return { sweeps: below('tests/extras/mysteries/core/'), cases: [`^${wholeNamePattern(mystery)}`] };
   const named = Object.entries(testsOfContent).find(([start]) => path.startsWith(start))?.[1];
   if (named) return { own: below(...named) };
   const program = /^content\/cells\/([\w-]+(?:\/[\w-]+|$))/.exec(path)?.[1];
-  if (program) return { sweeps: programSweeps, cases: [whole(program)] };
+  if (program) return { sweeps: programSweeps, cases: [wholeNamePattern(program)] };
   const near = below('tests/build/book/');
   if (path.endsWith('.mdx')) return { near, sweeps: textSweeps, cases: casesOfText(path) };
   return {

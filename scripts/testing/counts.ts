@@ -1,4 +1,7 @@
-/** How many tests of a stage passed and failed, as its tool's report says, and how to run those that failed. */
+/**
+ * Reads Vitest's and Playwright's reports, for one stage of a test run. Counts the results, and builds
+ * commands that rerun the failures.
+ */
 import { existsSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
 import { endedTestsIn } from './watchdog.ts';
@@ -15,9 +18,9 @@ export interface Counts {
 export interface Outcome extends Counts {
   /** One command for each failure, which runs it alone. */
   again: readonly string[];
-  /** What the summary should add. */
+  /** Extra lines for the summary. */
   notes: readonly string[];
-  /** The command that repeats a shuffled stage. */
+  /** The command that reruns a shuffled stage in the same order. */
   inOrder?: string | undefined;
   /** How long each test took. */
   times?: readonly (readonly [file: string, ms: number])[];
@@ -27,7 +30,7 @@ export const root = resolve(import.meta.dirname, '../..');
 
 export const none: Outcome = { passed: 0, failed: 0, skipped: 0, left: 0, again: [], notes: [] };
 
-/** Of a stage that is one check. */
+/** Returns the outcome of a stage that counts as a single test, such as lint. */
 export const oneCheck = (succeeded: boolean, again: string): Outcome =>
   succeeded ? { ...none, passed: 1 } : { ...none, failed: 1, again: [again] };
 
@@ -62,7 +65,7 @@ interface VitestTest {
   tags?: string[];
 }
 
-/** The name that `-t` is matched against. The report's `fullName` lacks the separators. */
+/** Returns the name that `-t` is matched against. The report's `fullName` lacks the separators. */
 export const nameOf = ({ ancestorTitles, title }: VitestTest): string =>
   [...ancestorTitles, title].join(' > ');
 
@@ -79,7 +82,7 @@ interface VitestReport {
   }[];
 }
 
-/** @param output what Vitest printed. Its report doesn't name a test that never yielded. */
+/** Summarizes a Vitest report. Also needs Vitest's `output`, because the report omits hung tests. */
 export function vitestOutcome(
   succeeded: boolean,
   report: VitestReport | undefined,
@@ -98,9 +101,9 @@ export function vitestOutcome(
       ...assertionResults.filter((result) => result.status === 'failed').map(nameOf),
       ...ended.filter((test) => test.startsWith(`${name} > `)).map((test) => test.slice(`${name} > `.length)),
     ];
-    // A file can fail by itself. Its status doesn't tell, because a file that the run didn't reach also has "failed".
+    // A file can fail without a failed test. Its status is no help: files that never ran are "failed" too.
     if (failures.length === 0 && (ended.includes(name) || output.includes(`FAIL ${name}`))) return [alone];
-    return failures.map((test) => `${alone} -t ${quoted(test)}`);
+    return failures.map((test) => `${alone} -t ${quoteTestName(test)}`);
   });
   const unfinished = files.filter(
     ({ name, status }) => status === 'failed' && !again.some((command) => command.includes(name)),
@@ -119,7 +122,7 @@ export function vitestOutcome(
     times: files.flatMap(({ name, assertionResults }) =>
       assertionResults.map(({ duration = 0 }) => [name, duration] as const),
     ),
-    ...failures(again, succeeded, 'npm run test:engine'),
+    ...countFailures(again, succeeded, 'npm run test:engine'),
   };
 }
 
@@ -145,7 +148,7 @@ export function playwrightOutcome(succeeded: boolean, report: PlaywrightReport |
   const withStatus = (...wanted: string[]) =>
     specs.filter(({ tests }) => tests.some(({ status }) => wanted.includes(status)));
   const again = withStatus('unexpected', 'flaky').map(
-    ({ file, line, title }) => `npm test -- tests/e2e/${file}:${line} -t ${quoted(title)}`,
+    ({ file, line, title }) => `npm test -- tests/e2e/${file}:${line} -t ${quoteTestName(title)}`,
   );
   return {
     passed: withStatus('expected').length,
@@ -160,17 +163,20 @@ export function playwrightOutcome(succeeded: boolean, report: PlaywrightReport |
       ({ file, line, title }) =>
         `Only passed on a retry, which counts as a failure: ${file}:${line} ${title}`,
     ),
-    ...failures(again, succeeded, all),
+    ...countFailures(again, succeeded, all),
   };
 }
 
-/** A run can fail without a failed test: a file that can't be loaded, a server that doesn't start, a rejection. */
-function failures(again: readonly string[], succeeded: boolean, all: string) {
-  const commands = again.length === 0 && !succeeded ? [all] : again;
+/**
+ * Counts the failures. If a run failed without a failed test (say, a file didn't load), that counts as one
+ * failure, and `rerunAll` is the command to repeat it.
+ */
+function countFailures(again: readonly string[], succeeded: boolean, rerunAll: string) {
+  const commands = again.length === 0 && !succeeded ? [rerunAll] : again;
   return { failed: commands.length, again: commands };
 }
 
-/** A suite is a file or a `describe`; a test is found by the titles of the latter and its own. */
+/** Flattens a suite's tests, and prefixes each title with those of its `describe` blocks. */
 function specsOf(
   { specs, suites = [] }: PlaywrightSuite,
   titles: readonly string[],
@@ -181,11 +187,12 @@ function specsOf(
   ];
 }
 
-/** A regular expression that matches this text. */
+/** Escapes text for use in a regular expression. */
 export const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
 /** A test's name as the regular expression that -t and -g take, quoted for a shell. */
-const quoted = (name: string): string => `'${escaped(name).replaceAll("'", '.').replaceAll('\n', '\\n')}'`;
+const quoteTestName = (name: string): string =>
+  `'${escaped(name).replaceAll("'", '.').replaceAll('\n', '\\n')}'`;
 
 export function readReport<Report>(file: string): Report | undefined {
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Report) : undefined;

@@ -1,6 +1,6 @@
 /**
- * Vitest starts a thread for each run, and Stryker makes a run for each mutant. Loading the engine takes seconds, so this
- * pool keeps one thread for all runs. It answers the later requests to start and stop by itself.
+ * A Vitest pool that reuses one worker thread, for mutation testing. Stryker starts a run per mutant, and a
+ * new thread would take seconds to load the engine. So this pool fakes the replies to later starts and stops.
  */
 import { EventEmitter } from 'node:events';
 import {
@@ -18,29 +18,33 @@ export const keptWorker: PoolRunnerInitializer = {
   name: 'kept',
   createPoolWorker(options): PoolWorker {
     const isFirst = !thread;
-    const kept = (thread ??= new ThreadsPoolWorker(options));
-    const own = (events = new EventEmitter());
+    const worker = (thread ??= new ThreadsPoolWorker(options));
+    const runEvents = (events = new EventEmitter());
     const answer = (type: string): void =>
-      void setImmediate(() => own.emit('message', { __vitest_worker_response__: true, type }));
-    /** It has the names of the run's tests. */
+      void setImmediate(() => runEvents.emit('message', { __vitest_worker_response__: true, type }));
+    /**
+     * This run's configuration, which selects its tests. Sent with `run`, as the thread only gets one
+     * `start`.
+     */
     let config: object | undefined;
     return {
       name: 'kept',
-      on: (event, listener) => void own.on(event, listener),
-      off: (event, listener) => void own.off(event, listener),
+      on: (event, listener) => void runEvents.on(event, listener),
+      off: (event, listener) => void runEvents.off(event, listener),
       deserialize: (data) => data,
       async start() {
         if (!isFirst) return;
-        await kept.start();
-        for (const event of ['message', 'error', 'exit']) kept.on(event, (data) => events.emit(event, data));
+        await worker.start();
+        for (const event of ['message', 'error', 'exit'])
+          worker.on(event, (data) => events.emit(event, data));
       },
       async stop() {},
       send(message) {
         if (message.type === 'start') config = message.context.config;
         if (message.type === 'start' && !isFirst) answer('started');
         else if (message.type === 'stop') answer('stopped');
-        else if (message.type !== 'run') kept.send(message);
-        else kept.send({ ...message, context: { ...message.context, config } } as WorkerRequest);
+        else if (message.type !== 'run') worker.send(message);
+        else worker.send({ ...message, context: { ...message.context, config } } as WorkerRequest);
       },
     };
   },

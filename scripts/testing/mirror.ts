@@ -1,4 +1,4 @@
-/** Finds a source's tests by their place: `tests` mirrors `src`, `content` and `scripts`. */
+/** Finds a source file's tests by path: the layout of `tests` mirrors `src`, `content` and `scripts`. */
 import { posix } from 'node:path';
 
 /** The Node.js tests that are named after a file or folder. */
@@ -7,8 +7,8 @@ export function namedAfter(path: string, testFiles: readonly string[]): string[]
   return testFiles.filter((file) => file.startsWith(mirror) && file.endsWith('.test.ts'));
 }
 
-/** Those tests, or else the tests of the nearest folder that has any. */
+/** Returns the tests named after `path`, or else those of the nearest parent folder that has any. */
 export function nearestTests(path: string, testFiles: readonly string[]): string[] {
-  const found = namedAfter(path, testFiles);
-  return found.length > 0 || !path.includes('/') ? found : nearestTests(posix.dirname(path), testFiles);
+  const tests = namedAfter(path, testFiles);
+  return tests.length > 0 || !path.includes('/') ? tests : nearestTests(posix.dirname(path), testFiles);
 }

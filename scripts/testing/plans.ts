@@ -18,12 +18,14 @@ import { isAllSlow, JOURNEYS, SMALL_BOOK, slowTestFiles } from './suites.ts';
 export type Command = 'test' | 'test:slow' | 'soak';
 
 /** Stages that run one after the other. */
-type Row = readonly Stage[];
+type StageSequence = readonly Stage[];
 
 export interface Plan {
-  /** The parts run one after the other. A part has a row for each of two cores, or one row that uses both. */
-  readonly parts: readonly (readonly Row[])[];
-  /** What the command leaves for the other two. */
+  /**
+   * The phases, which run in order. A phase has two parallel sequences (one per core), or one for both cores.
+   */
+  readonly parts: readonly (readonly StageSequence[])[];
+  /** Lines for the summary that say which tests this command doesn't run. */
   readonly left: readonly string[];
   /** Whether the summary lists the slowest files. */
   readonly listsSlowest?: boolean;
@@ -32,13 +34,10 @@ export interface Plan {
 const LEFT_FOR_SOAK = 'Left for npm run soak: more seeds, widths and browsers.';
 
 const isSlow: TestFilter = ({ tags = [] }) => tags.includes('slow');
-const isOfEngine = (file: string): boolean => file.startsWith('tests/engine/');
+const isEngineTest = (file: string): boolean => file.startsWith('tests/engine/');
 
-/** The arguments for each runner that shard the tests, and that shuffle them in a soak. */
-function runnerWords(
-  command: Command,
-  shard: string | undefined,
-): { vitest: string[]; playwright: string[] } {
+/** Returns each test runner's arguments for sharding, and for shuffling under `npm run soak`. */
+function runnerArgs(command: Command, shard: string | undefined): { vitest: string[]; playwright: string[] } {
   const vitest = shard ? [`--shard=${shard}`, '--passWithNoTests'] : [];
   const playwright = shard ? [`--shard=${shard}`, '--pass-with-no-tests'] : [];
   if (command === 'soak') {
@@ -50,7 +49,7 @@ function runnerWords(
   return { vitest, playwright };
 }
 
-/** The two shards that make up a shard. */
+/** Splits a shard in two: `2/4` becomes `3/8` and `4/8`. */
 function halvesOf(shard = '1/1'): string[] {
   const [part = 1, parts = 1] = shard.split('/').map(Number);
   return [2 * part - 1, 2 * part].map((half) => `${half}/${2 * parts}`);
@@ -66,21 +65,21 @@ export function planOf(command: Command, selection: Selection, hasBrowser: boole
 
 function selectedPlan(command: Command, selection: Selection, hasBrowser: boolean): Plan {
   const { node, sources, name, options, shard } = selection;
-  const { vitest, playwright } = runnerWords(command, shard);
+  const { vitest, playwright } = runnerArgs(command, shard);
   const all = (key: 'own' | 'near' | 'sweeps' | 'cases' | 'step'): string[] => [
     ...new Set(sources.flatMap((source) => source[key] ?? [])),
   ];
   const [row, left]: [Stage[], string[]] = [[], []];
 
   const addNodeTests = (title: string, files: readonly string[], pattern = name, isQuick = false): void => {
-    const words = [...files, ...vitest, ...(pattern === undefined ? [] : ['-t', pattern]), ...options];
-    if (isQuick) words.push('--tagsFilter=!slow');
+    const args = [...files, ...vitest, ...(pattern === undefined ? [] : ['-t', pattern]), ...options];
+    if (isQuick) args.push('--tagsFilter=!slow');
     // If you name a test, you may be debugging it with console.log.
-    if (sources.length === 0 && !options.some((word) => word.startsWith('--silent')))
-      words.push('--silent=false');
+    if (sources.length === 0 && !options.some((arg) => arg.startsWith('--silent')))
+      args.push('--silent=false');
     const isAskedFor: TestFilter = (test) =>
       new RegExp(pattern ?? '').test(nameOf(test)) && !(isQuick && isSlow(test));
-    if (files.length > 0) row.push(nodeTests(title, words, isAskedFor));
+    if (files.length > 0) row.push(nodeTests(title, args, isAskedFor));
   };
   const near = all('near').filter((file) => !all('own').includes(file));
   const isQuick = command === 'test' && name === undefined && !near.every(isAllSlow);
@@ -105,10 +104,10 @@ function selectedPlan(command: Command, selection: Selection, hasBrowser: boolea
   if (needsPage) row.push(astroCheck);
   if (browser.length > 0) {
     const isSmall = command !== 'soak' && browser.every((filter) => filter.includes(JOURNEYS.slice(0, -1)));
-    const words = [...browser, ...playwright, ...(name === undefined ? [] : ['-g', name]), ...options];
+    const args = [...browser, ...playwright, ...(name === undefined ? [] : ['-g', name]), ...options];
     const stages = [
       isSmall ? smallBuild : wholeBuild,
-      browserTests('browser', words, isSmall ? SMALL_BOOK : 'dist'),
+      browserTests('browser', args, isSmall ? SMALL_BOOK : 'dist'),
     ];
     row.push(...(hasBrowser ? stages : [withoutBrowser({ isFailure: true })]));
   }
@@ -116,14 +115,14 @@ function selectedPlan(command: Command, selection: Selection, hasBrowser: boolea
 }
 
 function wholePlan(command: Command, shard: string | undefined, hasBrowser: boolean): Plan {
-  const { vitest, playwright } = runnerWords(command, shard);
-  const inBrowser = (...stages: Row): Row =>
+  const { vitest, playwright } = runnerArgs(command, shard);
+  const inBrowser = (...stages: StageSequence): StageSequence =>
     hasBrowser ? stages : [withoutBrowser({ isFailure: command !== 'test' })];
   const project = (title: string, id: string, folder?: string): Stage =>
     browserTests(title, [`--project=${id}`, ...playwright], folder);
   const otherBrowserTests = project('browser', 'chromium');
-  const slowTests = (title: string, words: readonly string[]): Stage =>
-    nodeTests(title, ['--tagsFilter=slow', ...vitest, ...words], isSlow);
+  const slowTests = (title: string, args: readonly string[]): Stage =>
+    nodeTests(title, ['--tagsFilter=slow', ...vitest, ...args], isSlow);
   switch (command) {
     case 'test':
       return {
@@ -142,14 +141,17 @@ function wholePlan(command: Command, shard: string | undefined, hasBrowser: bool
           // The build only uses one core, and the engine's tests don't need it.
           [
             [wholeBuild, astroCheck],
-            [...golden, slowTests('engine, slow', ['--maxWorkers=1', ...slowTestFiles().filter(isOfEngine)])],
+            [
+              ...golden,
+              slowTests('engine, slow', ['--maxWorkers=1', ...slowTestFiles().filter(isEngineTest)]),
+            ],
           ],
-          // After the build, because some of these use the runs that it keeps.
+          // These run after the build, because some of them use the program results that it caches.
           [
             [
               slowTests(
                 'Node.js, slow',
-                slowTestFiles().filter((file) => !isOfEngine(file)),
+                slowTestFiles().filter((file) => !isEngineTest(file)),
               ),
             ],
           ],
@@ -165,7 +167,7 @@ function wholePlan(command: Command, shard: string | undefined, hasBrowser: bool
             [...checks, ...golden],
             [wholeBuild, astroCheck],
           ],
-          halvesOf(shard).map((half) => [nodeTests(`Node.js, ${half}`, runnerWords(command, half).vitest)]),
+          halvesOf(shard).map((half) => [nodeTests(`Node.js, ${half}`, runnerArgs(command, half).vitest)]),
           [inBrowser(project('journeys', 'journeys'), otherBrowserTests)],
         ],
         left: [],

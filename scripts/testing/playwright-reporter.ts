@@ -4,7 +4,7 @@ import { PROGRESS } from './progress.ts';
 
 export default class ProgressReporter implements Reporter {
   #tests = 0;
-  /** A test that's retried ends twice. */
+  /** The finished tests. It's a set because a retried test ends twice. */
   readonly #ended = new Set<TestCase>();
 
   onBegin(_config: FullConfig, suite: Suite): void {

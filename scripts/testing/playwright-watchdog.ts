@@ -1,14 +1,17 @@
-/** Gives each of Playwright's workers a watchdog. Playwright fails the test of a worker that's ended, and starts another. */
+/** Kills a Playwright worker whose test hangs. Playwright then fails that test and starts a new worker. */
 import { test } from '@playwright/test';
 import { startWatchdog } from './watchdog.ts';
 
-/** Call this from the configuration, which each worker loads. */
+/** Starts the watchdog if this process is a worker. Call it from the config file, which each worker loads. */
 export function watchWorker(usualLimitMs: number): void {
   if (process.env.TEST_WORKER_INDEX === undefined) return;
-  startWatchdog(() => ({ name: 'the next test that fails with SIGKILL', limitMs: ownLimit(usualLimitMs) }));
+  startWatchdog(() => ({
+    name: 'the next test that fails with SIGKILL',
+    limitMs: currentTimeout(usualLimitMs),
+  }));
 }
 
-function ownLimit(usualLimitMs: number): number {
+function currentTimeout(usualLimitMs: number): number {
   try {
     const { timeout } = test.info();
     return timeout && Math.max(timeout, usualLimitMs);

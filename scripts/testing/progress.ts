@@ -1,7 +1,7 @@
-/** Shows how far the running stages are. A terminal has one line that changes, and a log gets a line now and then. */
+/** Shows the progress of a test run: one updating line in a terminal, or an occasional line in a log. */
 import { stripVTControlCharacters } from 'node:util';
 
-/** Starts a line in which a reporter says how far its stage is. */
+/** The prefix that marks a line of a reporter's output as a progress update. */
 export const PROGRESS = '[progress] ';
 
 const CLEAR_LINE = '\r\x1b[K';
@@ -13,7 +13,7 @@ export interface Screen {
 }
 
 export interface Progress {
-  /** How far each running stage is, by its name. */
+  /** The progress of each running stage, such as "3 of 40 files", by the stage's name. */
   readonly stages: Map<string, string>;
   print(line: string): void;
   end(): void;

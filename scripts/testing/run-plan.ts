@@ -5,10 +5,10 @@ import { type Screen, showProgress } from './progress.ts';
 import { shellFor } from './shell.ts';
 import type { Stage } from './stages.ts';
 
-/** A run stops after this many. An environment variable of the same name tells each runner how many are left. */
+/** A run stops after this many failures. Runners get the remaining number in $MAX_FAILURES. */
 const MAX_FAILURES = 10;
 
-/** Resolves with whether the run passed. */
+/** Runs the plan, and returns whether everything passed. */
 export async function runPlan(plan: Plan, screen: Screen): Promise<boolean> {
   const progress = showProgress(screen);
   const outcomes: Outcome[] = [];

@@ -7,13 +7,13 @@ import { root } from './counts.ts';
 export interface Selection {
   /** The files for Vitest, or parts of their paths, as they were typed. */
   readonly node: readonly string[];
-  /** The same for Playwright. */
+  /** The files for Playwright, or parts of their paths. */
   readonly browser: readonly string[];
   /** The tests of each path that isn't a test itself. */
   readonly sources: readonly Belonging[];
   /** A regular expression for the names of tests. */
   readonly name: string | undefined;
-  /** Such as `2/4`, for the second of four parts. */
+  /** The shard to run, such as `2/4` for the second of four. */
   readonly shard: string | undefined;
   /** Options that only the runner understands, such as `-u`. */
   readonly options: readonly string[];
@@ -25,9 +25,11 @@ const options = {
   shard: { type: 'string' },
 } as const;
 
-/** `testFiles` are paths from the project's root. Throws if an argument selects none of them. */
-export function selectionOf(words: readonly string[], testFiles: readonly string[]): Selection {
-  const { values, tokens } = parseArgs({ args: [...words], options, strict: false, tokens: true });
+/**
+ * Parses the command line. `testFiles` are relative to the project's root. Throws if a path selects no test.
+ */
+export function selectionOf(args: readonly string[], testFiles: readonly string[]): Selection {
+  const { values, tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });
   const selection = { node: [] as string[], browser: [] as string[], options: [] as string[] };
   const sources: Belonging[] = [];
   for (const [index, token] of tokens.entries()) {
@@ -48,14 +50,14 @@ export function selectionOf(words: readonly string[], testFiles: readonly string
   }
   const [name, shard] = [values.testNamePattern ?? values.grep, values.shard];
   if (typeof name === 'boolean') throw new Error('-t needs the name of a test.');
-  // Throws a SyntaxError that quotes the name.
+  // Validate the pattern early. This throws a SyntaxError that quotes it.
   new RegExp(name ?? '');
   if (typeof shard === 'boolean' || !isShard(shard ?? '1/1'))
     throw new Error('--shard needs a part and the number of parts, such as 2/4.');
   return { ...selection, sources, name, shard };
 }
 
-/** A filter is a part of the file's path, or its absolute path. */
+/** Whether `filter` is a substring of the file's path, or its absolute path. */
 const matches = (file: string, filter: string): boolean =>
   file.includes(filter) || filter.endsWith(`/${file}`);
 

@@ -1,4 +1,4 @@
-/** Runs a stage's commands, and decides which of their lines are printed. */
+/** Runs the commands of a test stage, such as lint or Vitest, and filters their output. */
 import { spawn } from 'node:child_process';
 import { createInterface } from 'node:readline';
 import { stripVTControlCharacters } from 'node:util';
@@ -19,12 +19,12 @@ export type Shell = (
 const needsShell = process.platform === 'win32';
 
 /** Lines of Vitest and Playwright that add nothing to the summary. */
-const routine =
+const noise =
   /^\s*(?:RUN +v\d|JSON report written|\d+ (?:passed \(|skipped$)|Running tests with seed|WARNING: Some tests are still running)/;
 
 export function shellFor(stage: string, progress: Progress, variables: NodeJS.ProcessEnv): Shell {
-  return async ([command = '', ...words], { environment, isLive } = {}) => {
-    const child = spawn(command, needsShell ? words.map((word) => `"${word}"`) : words, {
+  return async ([command = '', ...args], { environment, isLive } = {}) => {
+    const child = spawn(command, needsShell ? args.map((arg) => `"${arg}"`) : args, {
       stdio: ['ignore', 'pipe', 'pipe'],
       shell: needsShell,
       env: {
@@ -35,15 +35,15 @@ export function shellFor(stage: string, progress: Progress, variables: NodeJS.Pr
       },
     });
     const lines: string[] = [];
-    const hear = (line: string): void => {
+    const handleLine = (line: string): void => {
       if (line.startsWith(PROGRESS)) return void progress.stages.set(stage, line.slice(PROGRESS.length));
       const plain = stripVTControlCharacters(line);
-      if (routine.test(plain) || (plain === '' && !lines.at(-1))) return;
+      if (noise.test(plain) || (plain === '' && !lines.at(-1))) return;
       lines.push(line);
       if (isLive) progress.print(line);
     };
-    for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', hear);
-    child.on('error', ({ message }) => hear(message));
+    for (const input of [child.stdout, child.stderr]) createInterface({ input }).on('line', handleLine);
+    child.on('error', ({ message }) => handleLine(message));
     const succeeded = (await new Promise((resolve) => child.on('close', resolve))) === 0;
     const output = lines.join('\n');
     if (!succeeded && !isLive) progress.print(`\n== ${stage}\n${output}`);

@@ -1,4 +1,4 @@
-/** The stages from which scripts/test.ts puts its commands together. */
+/** The stages of a test run, such as lint, build and browser tests. plans.ts puts them in order. */
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import {
@@ -16,7 +16,7 @@ import { SMALL_BOOK, smallBookPages } from './suites.ts';
 
 export interface Stage {
   readonly name: string;
-  /** A stage that needs the book doesn't run if its build has failed. */
+  /** Whether the stage builds the book or needs it. One that needs it is skipped if the build failed. */
   readonly book?: 'builds' | 'needs';
   run(shell: Shell): Promise<Outcome>;
 }
@@ -25,28 +25,28 @@ export const REPORTS = resolve(root, '.cache/test');
 const RECORDINGS = 'tests/golden/recordings';
 
 /** A stage that runs a script of package.json, and counts as one test. */
-function script(name: string, ...words: readonly string[]): Stage {
+function scriptStage(name: string, ...args: readonly string[]): Stage {
   return {
     name,
     run: async (shell) =>
-      oneCheck((await shell(['npm', 'run', '--silent', ...words])).succeeded, `npm run ${words.join(' ')}`),
+      oneCheck((await shell(['npm', 'run', '--silent', ...args])).succeeded, `npm run ${args.join(' ')}`),
   };
 }
 
 export const checks: readonly Stage[] = [
-  script('format and lint', 'lint'),
-  script('types, engine', 'check:engine'),
-  script('types, site', 'check:site'),
+  scriptStage('format and lint', 'lint'),
+  scriptStage('types, engine', 'check:engine'),
+  scriptStage('types, site', 'check:site'),
 ];
 
-export const astroCheck: Stage = script('types, Astro', 'check:astro');
+export const astroCheck: Stage = scriptStage('types, Astro', 'check:astro');
 
 /** Compares the engine with the recordings of real components. */
 export const golden: readonly Stage[] = existsSync(resolve(root, RECORDINGS))
-  ? [script('golden', 'golden', '--', RECORDINGS, '--check-stamp')]
+  ? [scriptStage('golden', 'golden', '--', RECORDINGS, '--check-stamp')]
   : [];
 
-export const wholeBuild: Stage = { ...script('build', 'build'), book: 'builds' };
+export const wholeBuild: Stage = { ...scriptStage('build', 'build'), book: 'builds' };
 
 export const smallBuild: Stage = {
   name: 'small build',
@@ -63,32 +63,30 @@ export const smallBuild: Stage = {
 const reportOf = (name: string): string =>
   resolve(REPORTS, `${name.toLowerCase().replace(/\W+/g, '-')}.json`);
 
-/** If the arguments shuffle the files, the command that repeats their order. */
-function inOrder(script: string, words: readonly string[]): string | undefined {
-  if (!words.some((word) => /^--(?:sequence\.)?shuffle/.test(word))) return undefined;
-  const typed = words.map((word) =>
-    /^[\w./:=-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`,
-  );
+/** Returns the command that repeats a shuffled run in the same order, or undefined if it isn't shuffled. */
+function buildSameOrderCommand(script: string, args: readonly string[]): string | undefined {
+  if (!args.some((arg) => /^--(?:sequence\.)?shuffle/.test(arg))) return undefined;
+  const typed = args.map((arg) => (/^[\w./:=-]+$/.test(arg) ? arg : `'${arg.replaceAll("'", "'\\''")}'`));
   return `npm run ${script} -- ${typed.join(' ')}`;
 }
 
 /** Runs Vitest with these arguments. `isAskedFor` says which tests they select. */
-export function nodeTests(name: string, words: readonly string[], isAskedFor?: TestFilter): Stage {
+export function nodeTests(name: string, args: readonly string[], isAskedFor?: TestFilter): Stage {
   return {
     name,
     async run(shell) {
       const report = reportOf(name);
-      const own = resolve(root, 'scripts/testing/vitest-reporter.ts');
-      const reporters = [`--reporter=${own}`, '--reporter=json', `--outputFile.json=${report}`];
-      const { succeeded, output } = await shell(['vitest', 'run', ...reporters, ...words], { isLive: true });
+      const reporterPath = resolve(root, 'scripts/testing/vitest-reporter.ts');
+      const reporters = [`--reporter=${reporterPath}`, '--reporter=json', `--outputFile.json=${report}`];
+      const { succeeded, output } = await shell(['vitest', 'run', ...reporters, ...args], { isLive: true });
       const outcome = vitestOutcome(succeeded, readReport(report), isAskedFor, output);
-      return { ...outcome, inOrder: inOrder('test:engine', words) };
+      return { ...outcome, inOrder: buildSameOrderCommand('test:engine', args) };
     },
   };
 }
 
 /** Runs Playwright with these arguments, on the book in `folder`. */
-export function browserTests(name: string, words: readonly string[], folder = 'dist'): Stage {
+export function browserTests(name: string, args: readonly string[], folder = 'dist'): Stage {
   return {
     name,
     book: 'needs',
@@ -96,9 +94,12 @@ export function browserTests(name: string, words: readonly string[], folder = 'd
       const report = reportOf(name);
       const reporters = ['failures', 'json', resolve(root, 'scripts/testing/playwright-reporter.ts')];
       const environment = { SITE_FOLDER: folder, PLAYWRIGHT_JSON_OUTPUT_FILE: report };
-      const command = ['playwright', 'test', `--reporter=${reporters.join()}`, ...words];
+      const command = ['playwright', 'test', `--reporter=${reporters.join()}`, ...args];
       const { succeeded } = await shell(command, { environment, isLive: true });
-      return { ...playwrightOutcome(succeeded, readReport(report)), inOrder: inOrder('test:site', words) };
+      return {
+        ...playwrightOutcome(succeeded, readReport(report)),
+        inOrder: buildSameOrderCommand('test:site', args),
+      };
     },
   };
 }

@@ -3,7 +3,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './counts.ts';
 
-/** The files of both runners, as paths from the project's root. */
+/** Lists all Vitest and Playwright files, relative to the project's root. */
 export const testFiles = (): string[] =>
   globSync('tests/**/*.{test,spec}.ts', { cwd: root })
     .map((file) => file.replaceAll('\\', '/'))
@@ -14,19 +14,21 @@ const textOf = (file: string): string => readFileSync(join(root, file), 'utf8');
 /** The ways to give a Node.js test the tag "slow". */
 export const SLOW_TAG = /'slow'|\b(?:slowUnless|fewThenSlow)\b|@module-tag slow/;
 
-/** The files that may have a test with that tag. Vitest would have to run every file to find them. */
+/**
+ * Lists the files that may have a "slow" test, by searching their text. Vitest would have to run them all.
+ */
 export const slowTestFiles = (): string[] =>
   testFiles().filter((file) => file.endsWith('.test.ts') && SLOW_TAG.test(textOf(file)));
 
 export const isAllSlow = (file: string): boolean => /^\/\/ @module-tag slow/m.test(textOf(file));
 
-/** Short journeys through the main kinds of page. Every other file in tests/e2e is left for `npm run test:slow`. */
+/** The journeys: short browser tests of the main kinds of page. The rest of tests/e2e runs in `test:slow`. */
 export const JOURNEYS = 'tests/e2e/journeys/';
 
 /** Where `npm test` builds the pages that the journeys visit, so that `dist` stays as it is. */
 export const SMALL_BOOK = '.cache/small-book';
 
-/** Those pages. Every build also has the title page. */
+/** The pages in `SMALL_BOOK`, besides the title page, which every build has. */
 export const smallBookPages: readonly string[] = [
   '2-gate/mutating-admission/',
   '3-handoff/',

@@ -22,7 +22,7 @@ export default class ProgressReporter extends MinimalReporter {
 
   override onTestModuleQueued(): void {
     this.#started++;
-    this.#stopIfEnough();
+    this.#stopAtMaxFailures();
   }
 
   override onTestCaseResult(test: TestCase): void {
@@ -49,11 +49,14 @@ export default class ProgressReporter extends MinimalReporter {
     this.error(`\nFAIL ${name}`);
     for (const error of errors) this.ctx.logger.printError(error, { project: this.ctx.getRootProject() });
     this.#failures++;
-    this.#stopIfEnough();
+    this.#stopAtMaxFailures();
   }
 
-  /** Vitest's `bail` only acts after a failed test, so it misses files that don't load and workers that are ended. */
-  #stopIfEnough(): void {
+  /**
+   * Cancels the run after $MAX_FAILURES. Vitest's `bail` would miss files that don't load, and killed
+   * workers.
+   */
+  #stopAtMaxFailures(): void {
     const endedWorkers = Math.max(0, this.#started - this.#ended - this.ctx.config.maxWorkers);
     if (this.#isStopping || this.#failures + endedWorkers < Number(process.env.MAX_FAILURES ?? Infinity))
       return;

@@ -1,4 +1,4 @@
-/** Vitest's own runner, which also tells the watchdog what it's running. */
+/** Extends Vitest's runner to report the current test to the watchdog, which kills a worker that hangs. */
 import { isMainThread } from 'node:worker_threads';
 import { type RunnerTask, type RunnerTestFile, TestRunner } from 'vitest';
 import { startWatchdog, type Watched } from './watchdog.ts';
@@ -16,7 +16,7 @@ function startWatching(): Watch {
   };
 }
 
-/** A worker needs one watchdog, even if `vi.resetModules` has this file loaded again. */
+/** A global key, so that a worker starts only one watchdog even if `vi.resetModules` reloads this file. */
 const WATCH = Symbol.for('one-pod.watch');
 const watch = ((globalThis as { [WATCH]?: Watch })[WATCH] ??= startWatching());
 
@@ -38,7 +38,7 @@ export default class WatchedRunner extends TestRunner {
 
   #watch(task: RunnerTask): void {
     const { hookTimeout, testTimeout } = this.config;
-    const own = task.type === 'test' ? task.timeout : testTimeout;
-    watch({ name: task.fullName, limitMs: own && Math.max(own, hookTimeout) });
+    const timeout = task.type === 'test' ? task.timeout : testTimeout;
+    watch({ name: task.fullName, limitMs: timeout && Math.max(timeout, hookTimeout) });
   }
 }

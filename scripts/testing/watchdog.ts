@@ -1,15 +1,15 @@
 /**
- * Ends a worker whose test never yields. The time limits of Vitest and Playwright are timers in the test's own thread,
- * so they can't fire during a loop or an endless chain of microtasks. This one is in a second thread.
+ * Kills a worker whose test blocks the event loop. The timeouts of Vitest and Playwright are timers in the
+ * test's thread, so they can't fire during an endless loop. This watchdog runs in a second thread.
  */
 import { writeSync } from 'node:fs';
 import { url as debuggerUrl } from 'node:inspector';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 
 export interface Watched {
-  /** For Vitest, the file and then the titles, joined by ` > `. */
+  /** The test's name. For Vitest, that's the file and the titles, joined by ` > `. */
   readonly name: string;
-  /** Zero means that there's no limit. */
+  /** How long the test may block the event loop, or 0 for no limit. */
   readonly limitMs: number;
 }
 
@@ -20,9 +20,9 @@ const WATCHDOG = 'watchdog';
 export const endedTestsIn = (output: string): string[] =>
   [...output.matchAll(/Ended after \d+ s without yielding: (.+)/g)].map(([, name = '']) => name);
 
-/** Watches this process. `current` is asked once a second, and whenever the returned function is called. */
+/** Starts the watchdog. Sends it `current()` as a heartbeat every second, and when the result is called. */
 export function startWatchdog(current: () => Watched): () => void {
-  // A breakpoint doesn't yield either.
+  // Stay off in a debugger, where a breakpoint looks like a hang.
   if (debuggerUrl()) return () => {};
   const thread = new Worker(new URL(import.meta.url), { workerData: WATCHDOG, execArgv: [] });
   thread.unref();
@@ -44,7 +44,7 @@ function watch(): void {
     silentMs += TICK_MS;
     if (!watched?.limitMs || silentMs <= watched.limitMs + TICK_MS) return;
     try {
-      // The console would send this through the blocked thread.
+      // Write directly to stderr, because `console` would go through the blocked main thread.
       writeSync(2, `Ended after ${silentMs / 1_000} s without yielding: ${watched.name}\n`);
     } finally {
       process.kill(process.pid, 'SIGKILL');

@@ -9,7 +9,7 @@ import { type Outcome, runToEnd } from '../interop/real-programs.ts';
 import { signalGroup } from '../process-group.ts';
 import { cell, folderWith, listening, ROOT } from './running-service.ts';
 
-/** What `npm test` tells its scripts about this project doesn't apply to the reader's folder. */
+/** Environment overrides, so that npm treats the reader's folder as separate from this project. */
 const outsideTheProject = { npm_config_local_prefix: undefined, npm_config_audit: 'false' };
 
 /** Linux has many loopback addresses, so the default ports are free even if something uses them on 127.0.0.1. */
@@ -30,7 +30,7 @@ export async function installPackage(
 }
 
 export interface ReadersCluster {
-  /** A path. */
+  /** The path of the kubeconfig file. */
   readonly kubeconfig: string;
   kubectl(line: string): Promise<Outcome>;
 }
@@ -48,7 +48,9 @@ export const promised = {
 
 export type StepName = keyof typeof promised;
 
-/** Without the plugin, the scheduler would prefer the two larger nodes, although each of them has a Pod. */
+/**
+ * The test cluster's nodes. By default, the scheduler prefers the two large ones, although each has a Pod.
+ */
 export const nodes = [
   { name: 'node-1', cpu: '32' },
   { name: 'node-2', cpu: '32' },
@@ -71,25 +73,28 @@ const downloads: Readonly<Record<StepName, string>> = {
 
 export const usesExtender = (step: StepName): boolean => step === 'score' || step === 'filter';
 
-/** @param own the reader's file, and the flags that the page adds to its command for that file */
+/**
+ * Runs a workbench's commands against `cluster`, and checks their output. `download` has the reader's file,
+ * and the flags that the page adds for it.
+ */
 export async function followStep(
   step: StepName,
   folder: string,
   cluster: ReadersCluster,
-  own = { file: downloads[step], flags: '' },
+  download = { file: downloads[step], flags: '' },
 ): Promise<void> {
-  // The workbench “Filter” has the commands of “Score”.
+  // The “Filter” workbench shares its commands with “Score”.
   const { name } = workbenches.find((each) => each.step === (usesExtender(step) ? 'score' : step)) ?? {};
   const section = readFileSync(join(ROOT, `content/workbenches/${name}-workbench.mdx`), 'utf8');
-  // The page's line downloads the package from the site, which tests/e2e/site-package.spec.ts tries.
+  // Use the installed package. tests/e2e/site-package.spec.ts covers downloading it from the site.
   const serve = `npx one-pod ${/<OnePodCommand args="(.*?)"/.exec(section)?.[1]}`.replace(
     'plugin.ts',
-    `$& ${own.flags}`,
+    `$& ${download.flags}`,
   );
   const lines = [...section.matchAll(/```sh\n(.*?)\n```/gs)].flatMap(([, block = '']) =>
     block.replaceAll('\\\n', '').split('\n'),
   );
-  writeFileSync(join(folder, usesExtender(step) ? 'plugin.ts' : 'webhook.ts'), own.file);
+  writeFileSync(join(folder, usesExtender(step) ? 'plugin.ts' : 'webhook.ts'), download.file);
   // Offline, npx can only run the package that's installed.
   const env = {
     ...process.env,

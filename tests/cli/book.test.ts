@@ -1,4 +1,7 @@
-/** The book inside the package, with a small stand-in. tests/e2e/package.spec.ts has the real one. */
+/**
+ * Tests the npm package's copy of the book, with a tiny fake book. tests/e2e/package.spec.ts uses the real
+ * one.
+ */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync, zipSync } from 'fflate';
@@ -11,7 +14,7 @@ import { filesIn } from '../../src/cli/site/book-files.ts';
 import { serve } from '../../src/cli/site/site-server.ts';
 import { folderWith, removeFolder } from './running-service.ts';
 
-test('the package has the pack’s book and the engine’s parts, and nothing else of the pack', async () => {
+test('the book archive has only the pages and the on-demand scripts from the workshop pack', async () => {
   const folder = folderWith({});
   onTestFinished(() => removeFolder(folder));
   const picture = Uint8Array.from({ length: 256 }, (_, byte) => byte);
@@ -39,7 +42,7 @@ test('the package has the pack’s book and the engine’s parts, and nothing el
     expect((await fetch(url + path)).status, path).toBe(404);
 });
 
-test('the installed package serves itself, without its book and its scripts', async () => {
+test('the installed package serves its own tarball, without the book or npm scripts', async () => {
   const folder = folderWith({
     LICENSE: 'license',
     'package.json': '{"name":"one-pod","scripts":{"prepare":"build"}}',

@@ -1,4 +1,7 @@
-/** Our scheduler and kubelet, given what a real API server said in tests/interop/our-components.interop.ts. */
+/**
+ * Replays a real API server's responses, recorded by tests/interop/our-components.interop.ts, to our
+ * scheduler and kubelet.
+ */
 import { expect, test } from 'vitest';
 import { Simulation } from '../../src/engine/sim/simulation.ts';
 import { micros, seconds } from '../../src/engine/sim/time.ts';
@@ -6,7 +9,7 @@ import { startKubelet, startScheduler } from './components.ts';
 import { recorded } from './recorded.ts';
 import { type Entry, recording, replaying } from './recorded-transport.ts';
 
-/** The writes that change where a Pod is, or what state it's in. */
+/** Summarizes the writes that bind a Pod or change its state, such as "nginx node-1" or "nginx Running". */
 function decisionsIn(entries: readonly Entry[]): string[] {
   const decisions = entries.flatMap(({ method, path, sent }) => {
     const unschedulable = sent?.status?.conditions?.find(

@@ -1,4 +1,4 @@
-/** Our scheduler and our kubelet by themselves, as clients of any API server. */
+/** Starts our scheduler or kubelet standalone, as a client of any API server. */
 import { onTestFinished } from 'vitest';
 import { createSystemClock } from '../../src/cli/serve/system-clock.ts';
 import { ApiClient, type Transport } from '../../src/engine/api/client/client.ts';
@@ -17,7 +17,7 @@ export function startScheduler(sim: Simulation, transport: Transport, config?: s
   return sim.call('start', () => scheduler.start());
 }
 
-/** For node-1, with simulated containers. */
+/** Starts a kubelet for node-1, with simulated containers. */
 export function startKubelet(sim: Simulation, transport: Transport): Promise<void> {
   const node = { sim, trace: new Trace(sim), nodeName: 'node-1' };
   const runtime = new Containerd({ ...node, podCidr: podCidrOf(0), registry: new Registry(), images: [] });
@@ -29,12 +29,12 @@ export function startKubelet(sim: Simulation, transport: Transport): Promise<voi
 export async function realTimeSimulation(): Promise<Simulation> {
   const time = createSystemClock();
   const sim = new Simulation();
-  // Inside a simulated process, `Date` may read the simulation's clock.
+  // Read the time out here, because inside a simulated process `Date` may return simulated time.
   const now = time();
   await sim.call('set the clock', () => sim.sleep(now));
   const serving = sim.serve(createRealClock(time));
   let failure: unknown;
-  // A simulation only reads the clock when a timer is due, and not when an answer arrives over HTTP.
+  // Keep a timer running: the simulation reads the clock when a timer is due, not when a response arrives.
   const tick = async (): Promise<never> => {
     for (;;) await sim.sleep('10ms');
   };

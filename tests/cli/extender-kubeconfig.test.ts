@@ -1,4 +1,6 @@
-/** How the extender logs in, against an HTTPS server on this machine that tells what it was sent. */
+/**
+ * Tests how the scheduler extender authenticates, against a local HTTPS server that echoes the credentials.
+ */
 import { mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createServer as createProxy } from 'node:http';
 import { createServer } from 'node:https';
@@ -52,27 +54,27 @@ afterAll(() => {
   rmSync(folder, { recursive: true });
 });
 
-function file(name: string, content: string | object): string {
+function writeTempFile(name: string, content: string | object): string {
   writeFileSync(join(folder, name), typeof content === 'string' ? content : JSON.stringify(content), {
     mode: 0o700,
   });
   return join(folder, name);
 }
-const ca = file('ca.crt', authority.cert);
+const ca = writeTempFile('ca.crt', authority.cert);
 const context = (address = url) => ({
   'current-context': 'a',
   contexts: [{ name: 'a', context: { cluster: 'a', user: 'a' } }],
   clusters: [{ name: 'a', cluster: { server: address, 'certificate-authority': 'ca.crt' } }],
 });
-const as = (user: object, address?: string): Connection =>
-  connect([file('config', { ...context(address), users: [{ name: 'a', user }] })]);
-const sent = async (connection: Connection) => json(await connection.get('/api', {}));
+const connectAs = (user: object, address?: string): Connection =>
+  connect([writeTempFile('config', { ...context(address), users: [{ name: 'a', user }] })]);
+const fetchEcho = async (connection: Connection) => json(await connection.get('/api', {}));
 
 test('a token file is read for each request, and groups are impersonated', async () => {
-  const connection = as({ tokenFile: 'token', as: 'jane', 'as-groups': ['dev', 'ops'] });
+  const connection = connectAs({ tokenFile: 'token', as: 'jane', 'as-groups': ['dev', 'ops'] });
   for (const token of ['one', 'two']) {
-    file('token', `${token}\r\n`);
-    expect(await sent(connection)).toMatchObject({
+    writeTempFile('token', `${token}\r\n`);
+    expect(await fetchEcho(connection)).toMatchObject({
       authorization: [`Bearer ${token}`],
       'impersonate-user': ['jane'],
       'impersonate-group': ['dev', 'ops'],
@@ -83,19 +85,22 @@ test('a token file is read for each request, and groups are impersonated', async
 test.skipIf(process.platform === 'win32')(
   'a credential plugin next to the kubeconfig renews a certificate',
   async () => {
-    file('login', '#!/bin/sh\ncd "$(dirname "$0")"; echo "$KUBERNETES_EXEC_INFO" > info; cat credential');
+    writeTempFile(
+      'login',
+      '#!/bin/sh\ncd "$(dirname "$0")"; echo "$KUBERNETES_EXEC_INFO" > info; cat credential',
+    );
     const apiVersion = 'client.authentication.k8s.io/v1';
-    const connection = as({ exec: { apiVersion, command: './login', interactiveMode: 'Never' } });
+    const connection = connectAs({ exec: { apiVersion, command: './login', interactiveMode: 'Never' } });
     for (const name of ['first', 'second']) {
       const { cert, key } = await issueClientCertificate(authority, name, []);
-      file('credential', {
+      writeTempFile('credential', {
         status: {
           clientCertificateData: cert,
           clientKeyData: key,
           expirationTimestamp: '2020-01-01T00:00:00Z',
         },
       });
-      expect(await sent(connection)).toMatchObject({ name });
+      expect(await fetchEcho(connection)).toMatchObject({ name });
     }
     expect(JSON.parse(readFileSync(join(folder, 'info'), 'utf8'))).toEqual({
       kind: 'ExecCredential',
@@ -113,7 +118,7 @@ test('an expired OIDC token is refreshed and saved', async () => {
     'id-token': idToken(1),
     'refresh-token': 'once',
   };
-  expect(await sent(as({ 'auth-provider': { name: 'oidc', config } }))).toMatchObject({
+  expect(await fetchEcho(connectAs({ 'auth-provider': { name: 'oidc', config } }))).toMatchObject({
     authorization: [`Bearer ${FRESH}`],
   });
   expect(loadCurrentContext([join(folder, 'config')]).user['auth-provider']?.config).toEqual({
@@ -134,7 +139,9 @@ test('requests go through HTTPS_PROXY', async () => {
     'other.test',
   );
   onTestFinished(() => void [vi.unstubAllEnvs(), proxy.close()]);
-  expect(await sent(as({ token: 'a' }, 'https://cluster.test'))).toMatchObject({ host: ['cluster.test'] });
+  expect(await fetchEcho(connectAs({ token: 'a' }, 'https://cluster.test'))).toMatchObject({
+    host: ['cluster.test'],
+  });
 });
 
 test.each([
@@ -143,26 +150,29 @@ test.each([
   ['https://example.org:6443', 'example.org:443', true],
   ['https://10.1.2.3', 'a, 10.0.0.0/8', false],
   ['https://[::1]:6443', '', false],
-])('%s with NO_PROXY=%s', (address, NO_PROXY, isProxied) => {
+])('proxyFor decides whether to proxy %s with NO_PROXY=%s', (address, NO_PROXY, isProxied) => {
   expect(proxyFor(address, { HTTPS_PROXY: 'http://proxy', NO_PROXY })).toBe(
     isProxied ? 'http://proxy' : undefined,
   );
 });
 
-test("kube-scheduler's file keeps a value that YAML 1.1 would read as a boolean", () => {
+test('the merged kubeconfig quotes a string that YAML 1.1 would read as a boolean', () => {
   const user = { exec: { command: 'login', env: [{ name: 'COLOR', value: 'off' }] } };
   const merged =
-    ensureSingleKubeconfig([file('context', context()), file('users', { users: [{ name: 'a', user }] })]) ??
-    '';
+    ensureSingleKubeconfig([
+      writeTempFile('context', context()),
+      writeTempFile('users', { users: [{ name: 'a', user }] }),
+    ]) ?? '';
   onTestFinished(() => rmSync(join(merged, '..'), { recursive: true }));
   expect(parse(readFileSync(merged, 'utf8'), { version: '1.1' }).users[0].user).toEqual(user);
 });
 
-test('kube-scheduler gets one file with the whole context', () => {
+test('ensureSingleKubeconfig merges files only if no single file has the whole context', () => {
   const users = { users: [{ name: 'a', user: { tokenFile: 'token' } }] };
-  const whole = file('whole', { ...context(), ...users });
-  expect(ensureSingleKubeconfig([file('empty', ''), whole])).toBe(whole);
-  const merged = ensureSingleKubeconfig([file('context', context()), file('users', users)]) ?? '';
+  const whole = writeTempFile('whole', { ...context(), ...users });
+  expect(ensureSingleKubeconfig([writeTempFile('empty', ''), whole])).toBe(whole);
+  const merged =
+    ensureSingleKubeconfig([writeTempFile('context', context()), writeTempFile('users', users)]) ?? '';
   onTestFinished(() => rmSync(join(merged, '..'), { recursive: true }));
   expect(loadCurrentContext([merged])).toMatchObject({
     cluster: { 'certificate-authority': ca },

@@ -10,7 +10,7 @@ import { cell, type Json, objectsIn, type RunningService, startService } from '.
 
 const [{ nodes, pods }, ...exchanges] = recorded('extender');
 
-test("a real scheduler's requests get the same answers, even if each binding arrives after the next request", async () => {
+test('the extender gives the recorded responses to a real scheduler, even if each binding arrives late', async () => {
   const waiting = pods.map((pod: Json) => ({ ...pod, spec: { ...pod.spec, nodeName: undefined } }));
   const { kubeconfig, podEvent, close } = await listedCluster({ nodes, pods: waiting });
   onTestFinished(close);
@@ -123,7 +123,7 @@ describe('an extender without a kubeconfig', () => {
   });
   afterAll(() => extender.stop());
 
-  test('prints a configuration for a scheduler, rounds the scores, and says what gets lost', async () => {
+  test("prints a scheduler configuration, rounds the scores, and warns about what's lost", async () => {
     const cluster = new Cluster({ scheduler: { config: extender.printed } });
     await cluster.kubectl('run nginx --image nginx');
     await cluster.until({ pod: 'nginx', condition: 'PodScheduled' });
@@ -148,7 +148,7 @@ describe('an extender without a kubeconfig', () => {
   });
 });
 
-test('--config keeps a configuration’s weights, and gives its weight to the plugin', async () => {
+test('--config preserves the file’s weights, and moves the plugin’s weight to the extender', async () => {
   const fit = { name: 'NodeResourcesFit', weight: 9 };
   const extender = await startService('extender points.ts --config mine.yaml', {
     'points.ts': "export const Points = { name: 'Points', score: () => 1 };",

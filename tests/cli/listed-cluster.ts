@@ -15,7 +15,9 @@ export const podOn = (nodeName: string | undefined, name: string): Json => ({
 });
 
 /**
- * @param lists the objects, by the plural of their resource
+ * Starts the fake API server.
+ *
+ * @param lists the objects to serve, by resource name, such as `pods`
  * @param forbidden the resources that get a 403
  */
 export async function listedCluster(lists: Record<string, Json[]>, forbidden: readonly string[] = []) {

@@ -66,7 +66,7 @@ test('a server and a client trust each other through the CA, over HTTP/2', async
   expect(new X509Certificate(tls.cert).checkIP('::1')).toBe('::1');
 });
 
-test('a folder keeps its CA, and only the owner can read the key', async () => {
+test('loadOrCreateAuthority reuses the saved CA, and only the owner can read its key', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-ca-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   expect(await loadOrCreateAuthority(folder)).toEqual(await loadOrCreateAuthority(folder));

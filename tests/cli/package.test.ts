@@ -1,4 +1,4 @@
-/** The package, installed outside the project with the book's command. */
+/** Tests the npm package, after packing it and installing it in a folder outside the project. */
 // @module-tag slow
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -37,7 +37,7 @@ function onePod(line: string, program: string | Uint8Array = cell('retired/score
   return node('node_modules/one-pod/lib/one-pod.js', ...line.split(' '));
 }
 
-test('without the book, it packs to less than 2.5 MB, and brings no other packages', () => {
+test('the package is under 2.5 MB without the book, and has no dependencies', () => {
   expect(statSync(join(folder, `one-pod-${version}.tgz`)).size).toBeLessThan(2_500_000);
   expect(readdirSync(join(folder, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual([
     'one-pod',
@@ -51,7 +51,7 @@ test('npm can pack the installed copy again, to pass it on', async () => {
   expect(stdout).toContain('"lib/one-pod.js"');
 });
 
-test('the links in its README and docs work', () => {
+test('the links in the package’s README and docs work', () => {
   const installed = join(folder, 'node_modules/one-pod');
   const withoutExamples = (page: string): string =>
     readFileSync(join(installed, page), 'utf8').replace(/^```.*?^```/gms, '');
@@ -79,7 +79,7 @@ test('the links in its README and docs work', () => {
   expect(pages.flatMap(linksIn).filter((link) => !works(link))).toEqual([]);
 });
 
-test('it exports the engine, with types', async () => {
+test('the package exports the engine, with types', async () => {
   write(
     'own.mts',
     `import * as engine from 'one-pod';
@@ -98,29 +98,32 @@ test('it exports the engine, with types', async () => {
   });
 });
 
-test.each(Object.keys(promised) as StepName[])('the commands in %s.mdx work', async (step) => {
-  const cluster = new engine.Cluster({ nodes });
-  for (const line of otherPods) await cluster.kubectl(line);
-  // Only the extender is a client of the cluster. Without one, the cluster doesn't have to run in real time.
-  const server = usesExtender(step) ? await listen(cluster, { port: 0 }) : undefined;
-  onTestFinished(() => server?.close());
-  write('kubeconfig', server ? kubeconfigOf(server.url) : '');
-  await followStep(step, folder, {
-    kubeconfig: 'kubeconfig',
-    async kubectl(line) {
-      const [, file] = /-f (\S+)/.exec(line) ?? [];
-      if (!file) return cluster.kubectl(line);
-      const manifests = readFileSync(join(folder, file), 'utf8');
-      if (server && line.includes('apply')) {
-        // Our scheduler stands in for the Pod with kube-scheduler.
-        const { data } = objectsIn(manifests).find(({ kind }) => kind === 'ConfigMap');
-        const sim = await realTimeSimulation();
-        await startScheduler(sim, new HttpTransport(sim, server.url), data['config.yaml']);
-      }
-      return cluster.kubectl(line, { files: { [file]: manifests } });
-    },
-  });
-});
+test.each(Object.keys(promised) as StepName[])(
+  'the workbench’s commands for %s work with the installed package',
+  async (step) => {
+    const cluster = new engine.Cluster({ nodes });
+    for (const line of otherPods) await cluster.kubectl(line);
+    // Only an extender connects to the cluster. A webhook doesn't need the cluster to be served in real time.
+    const server = usesExtender(step) ? await listen(cluster, { port: 0 }) : undefined;
+    onTestFinished(() => server?.close());
+    write('kubeconfig', server ? kubeconfigOf(server.url) : '');
+    await followStep(step, folder, {
+      kubeconfig: 'kubeconfig',
+      async kubectl(line) {
+        const [, file] = /-f (\S+)/.exec(line) ?? [];
+        if (!file) return cluster.kubectl(line);
+        const manifests = readFileSync(join(folder, file), 'utf8');
+        if (server && line.includes('apply')) {
+          // Our scheduler stands in for the Pod with kube-scheduler.
+          const { data } = objectsIn(manifests).find(({ kind }) => kind === 'ConfigMap');
+          const sim = await realTimeSimulation();
+          await startScheduler(sim, new HttpTransport(sim, server.url), data['config.yaml']);
+        }
+        return cluster.kubectl(line, { files: { [file]: manifests } });
+      },
+    });
+  },
+);
 
 describe('trace', async () => {
   const cluster = new engine.Cluster();
@@ -150,7 +153,7 @@ describe('trace', async () => {
     expect([exitCode, stderr]).toEqual([1, 'done\none-pod trace: a.ts:6:7: Error: oops\n']);
   });
 
-  test('writes a Perfetto trace with a track for each component, and arrows that have two ends', async () => {
+  test('writes a Perfetto trace with a track per component, and matching starts and ends of flows', async () => {
     await onePod('trace a.ts --format perfetto --output trace.json', program);
     const { traceEvents, ...settings } = JSON.parse(readFileSync(join(folder, 'trace.json'), 'utf8'));
     expect(settings).not.toHaveProperty('displayTimeUnit');
@@ -184,7 +187,7 @@ test.each([
     1,
     "export default { name: 'Mine', score() {}, reserve() {}, permit() {} };",
   ],
-])('one-pod %s says: %s', async (line, message, exitCode, program) => {
+])('one-pod %s fails with: %s', async (line, message, exitCode, program) => {
   expect(await onePod(line, program)).toEqual({
     stdout: '',
     stderr: expect.stringContaining(message),

@@ -6,13 +6,17 @@ import type { Json, RunningService } from './running-service.ts';
 const COUNT = cases(500);
 const AT_ONCE = 20;
 
-/** Follows the turns into a value, and replaces what's there. */
-function replaced(value: Json, [turn, ...turns]: readonly number[], replacement: unknown): unknown {
+/** Returns a copy of `value` with one nested part replaced. Each number picks a key at the next level. */
+function replaceNested(
+  value: Json,
+  [keyIndex, ...keyIndexes]: readonly number[],
+  replacement: unknown,
+): unknown {
   const keys = typeof value === 'object' && value !== null ? Object.keys(value) : [];
-  const key = turn === undefined ? undefined : keys[turn % keys.length];
+  const key = keyIndex === undefined ? undefined : keys[keyIndex % keys.length];
   if (key === undefined) return replacement;
   return Object.assign(Array.isArray(value) ? [] : {}, value, {
-    [key]: replaced(value[key], turns, replacement),
+    [key]: replaceNested(value[key], keyIndexes, replacement),
   });
 }
 
@@ -25,7 +29,7 @@ export async function sendRandomRequests(
   const json = JSON.stringify(valid);
   const changed = fc
     .tuple(fc.array(fc.nat(), { maxLength: 7 }), fc.jsonValue({ maxDepth: 2 }))
-    .map(([turns, value]) => JSON.stringify(replaced(valid, turns, value)));
+    .map(([keyIndexes, value]) => JSON.stringify(replaceNested(valid, keyIndexes, value)));
   const nested = fc
     .nat(20_000)
     .map((depth) => json.replace('"spec":{', `$&"a":${'['.repeat(depth)}${']'.repeat(depth)},`));

@@ -6,7 +6,7 @@ import type { Simulation } from '../../src/engine/sim/simulation.ts';
 import { micros } from '../../src/engine/sim/time.ts';
 import type { Json } from './running-service.ts';
 
-/** An answered request, or an event of a watch. */
+/** A recorded request with its response, or a watch event. */
 export interface Entry {
   readonly at: number;
   readonly method: string;
@@ -37,15 +37,18 @@ export const recording = (sim: Simulation, transport: Transport, entries: Entry[
   },
 });
 
-/** Answers and events come no earlier than they did. If a request is repeated more often, it gets the last answer again. */
+/**
+ * Creates a transport that replays `entries`, each no earlier than its recorded time. When a request's
+ * responses run out, the last one is repeated.
+ */
 export function replaying(sim: Simulation, entries: readonly Entry[]): Transport {
-  const left = new Set(entries);
+  const unused = new Set(entries);
   const matching = (method: string, path: string) =>
     entries.filter((entry) => entry.method === method && entry.path === path);
   return {
     async roundTrip({ method, path }) {
       const answers = matching(method, path);
-      const entry = answers.find((each) => left.delete(each)) ?? answers.at(-1);
+      const entry = answers.find((each) => unused.delete(each)) ?? answers.at(-1);
       if (!entry)
         return {
           status: 404,

@@ -1,4 +1,4 @@
-/** Recordings of real programs, with one JSON value per line. `RECORD=1 npm run interop` writes them. */
+/** Loads and saves recorded traffic of real Kubernetes programs. `RECORD=1 npm run interop` updates it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Json } from './running-service.ts';

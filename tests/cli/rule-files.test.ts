@@ -1,5 +1,5 @@
 // @module-tag slow
-/** A reader's plugin.ts and webhook.ts, served as the book downloads them. */
+/** Tests `one-pod extender` and `one-pod webhook` with the files that readers download from a workbench. */
 import { expect, onTestFinished, test } from 'vitest';
 import { listedCluster, podOn } from './listed-cluster.ts';
 import { recorded } from './recorded.ts';
@@ -53,7 +53,7 @@ test.each(['score/plugin.ts', 'score.ts'])(
   },
 );
 
-test('without a weight, a factory has weight 1, and a weight that kube-scheduler would refuse is an error', async () => {
+test('a plugin factory’s weight defaults to 1, and a fractional weight is an error', async () => {
   const factory = "export const plugin = { name: 'Yours', create: () => ({ score: () => 1 }) };";
   const run = (source: string) => onePod('extender plugin.ts --image mine', { 'plugin.ts': source });
   expect((await run(factory)).stdout).toMatch(/prioritizeVerb: prioritize\s+weight: 1\n/);
@@ -69,7 +69,7 @@ test('--weight overrides the file’s weight, also in the scheduler’s Pod', as
   expect((await run('0')).stderr).toContain('--weight must be a whole number from 1');
 });
 
-test('the webhook serves the export `webhook` instead of its draft, and says that it serves others too', async () => {
+test('the export `webhook` wins over another hook of the same name, and other exported hooks are served too', async () => {
   const webhook = await startService('webhook webhook.ts --validating', {
     'webhook.ts': fromWindows(`
       import type { ValidatingHook } from '#engine';

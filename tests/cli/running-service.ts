@@ -1,4 +1,4 @@
-/** `one-pod` in a process of its own, in a folder outside the project. */
+/** Helpers that run `one-pod` as a child process, in a temporary folder outside the project. */
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -31,10 +31,10 @@ export function folderWith(files: Files): string {
 
 export const removeFolder = (folder: string): void => rmSync(folder, { recursive: true, force: true });
 
-/** A file in the test's folder, so a test never finds the developer's own cluster. */
+/** Points KUBECONFIG into the test's folder, so that a test never reaches the developer's own cluster. */
 const env = { ...process.env, KUBECONFIG: 'kubeconfig' };
 
-/** Runs a command that ends by itself. */
+/** Runs `one-pod LINE` to completion, in a temporary folder with `files`. */
 export function onePod(line: string, files: Files = {}): Promise<Outcome> {
   const cwd = folderWith(files);
   return runToEnd(process.execPath, [ONE_POD, ...line.split(' ')], { cwd, env }).finally(() =>
@@ -42,7 +42,9 @@ export function onePod(line: string, files: Files = {}): Promise<Outcome> {
   );
 }
 
-/** Resolves when a webhook or an extender listens, with its URL and the end of its log. */
+/**
+ * Waits until a webhook or extender listens. Returns its URL, and a live list of its last 5,000 log lines.
+ */
 export function listening(child: ChildProcessWithoutNullStreams): Promise<{ url: string; log: Json[] }> {
   const log: Json[] = [];
   return new Promise((resolve, reject) => {

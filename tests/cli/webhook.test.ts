@@ -17,7 +17,7 @@ describe("the book's add-team.ts", () => {
   afterAll(async () => expect(await webhook.stop()).toBe(STOPPED_EXIT_CODE));
   const [{ path, request, response }] = exchanges;
 
-  test("gives a real API server's requests the answers that it accepted", async () => {
+  test("gives the recorded responses to a real API server's requests", async () => {
     for (const each of exchanges) expect(await webhook.post(each.path, each.request)).toEqual(each.response);
     expect(JSON.parse(atob(response.response.patch))).toEqual([
       { op: 'add', path: '/metadata/labels/team', value: 'web' },
@@ -98,7 +98,7 @@ describe('a hook that misbehaves', () => {
     expect(await ask('fail')).toEqual({ uid: 'u', allowed: true, warnings: ['["",[]]'] });
   });
 
-  test('misspells a field: the answer warns about it', async () => {
+  test('gets a warning if it misspells a field of the response', async () => {
     expect(await ask('fail', { name: 'misspells' })).toEqual({
       uid: 'u',
       allowed: true,
@@ -109,7 +109,7 @@ describe('a hook that misbehaves', () => {
   test.each([
     ['throws', 'hooks.ts:3:36: Error: no database'],
     ['returns nothing', 'review returned undefined'],
-  ])('%s: its failure policy decides', async (name, message) => {
+  ])('is handled by its failurePolicy if it %s', async (name, message) => {
     expect(await ask('fail', { name })).toMatchObject(failure(message));
     expect(await ask('ignore', { name })).toMatchObject({
       allowed: true,
@@ -121,12 +121,12 @@ describe('a hook that misbehaves', () => {
     ['never answers', 'quick', 'within 800 ms'],
     ['loops', 'quick', 'within 800 ms'],
     ['exits', 'fail', 'exited with code 3'],
-  ])('%s: that request fails, and the next one works', async (name, hook, message) => {
+  ])('fails only the current request if it %s', async (name, hook, message) => {
     expect(await ask(hook, { name })).toMatchObject(failure(message));
     expect(await ask('fail')).toMatchObject({ allowed: true });
   });
 
-  test("has side effects: it isn't called in a dry run", async () => {
+  test("isn't called in a dry run if it has side effects", async () => {
     expect(await ask('fail', { dryRun: true })).toMatchObject({ allowed: false, status: { code: 400 } });
   });
 });
@@ -156,7 +156,7 @@ test("--image prints manifests with all of the program's files, and a certificat
   });
 });
 
-describe('a hook that looks into the simulated cluster', () => {
+describe('a hook that queries the simulated cluster', () => {
   const program = `import { Cluster } from '#engine';
     const review = async () => {
       try { await cluster.kubectl('get ingress'); } catch {}
@@ -165,13 +165,13 @@ describe('a hook that looks into the simulated cluster', () => {
     const rules = [{ operations: ['CREATE'], resources: ['pods'] }];
     const cluster = new Cluster({ admission: { mutating: [{ name: 'add-team.example.com', rules, review }] } });`;
 
-  test('is refused at the start, if the program calls it', async () => {
+  test('is rejected at startup, if the program itself triggers it', async () => {
     const files = { 'hook.ts': `${program} await cluster.kubectl('run nginx --image nginx');` };
     const { stdout, stderr } = await onePod('webhook hook.ts --image example.com/one-pod', files);
     expect([stdout, stderr]).toEqual(['', expect.stringContaining("calls cluster.kubectl('get ingress')")]);
   });
 
-  test('fails the review otherwise, even if it catches the error', async () => {
+  test('fails when it gets a review, even if it catches the error', async () => {
     const webhook = await startService('webhook hook.ts', { 'hook.ts': program });
     const [{ path, request }] = exchanges;
     const answer = await webhook.post(path, request).finally(() => webhook.stop());

@@ -1,4 +1,7 @@
-/** Every program in the book runs and shows something, and the change that the book suggests does what its sentence says. */
+/**
+ * Checks that every program in the book runs and prints something, and that its suggested edit has the effect
+ * that the book describes.
+ */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -13,33 +16,33 @@ import { outlineOf, runUpFront } from './up-front.ts';
 
 const placed = [...contentIndex().cells.values()];
 
-// Inside the project, because a cell finds '#engine' through the package it lies in.
 const engine = resolve(import.meta.dirname, '../../src/engine');
+// The temporary folder must be inside the project, so that programs can resolve '#engine'.
 const cache = resolve(import.meta.dirname, '../../.cache');
 mkdirSync(cache, { recursive: true });
 const folder = mkdtempSync(join(cache, 'changed-cells-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-/** What each unchanged program did, since both sweeps need that. Whole runs would take too much memory. */
+/** Caches a summary of each unedited program's run for both suites. Whole runs would take too much memory. */
 const originals = new Map<string, Original>();
 type Original = Pick<CellRun, 'error' | 'notes' | 'shown'> & { readonly outline: readonly string[] };
 
 async function originalOf(file: string): Promise<Original> {
-  const known = originals.get(file);
-  if (known) return known;
+  const cached = originals.get(file);
+  if (cached) return cached;
   const { error, notes, shown, events } = await runCell(file);
   const original = { error, notes, shown, outline: outlineOf(events) };
   originals.set(file, original);
   return original;
 }
 
-/** Which of the two outputs have the text. */
+/** Returns `+` if a text is only printed after the edit, `-` if only before, and `=` if both times. */
 function signOf(evidence: string, before: string, after: string): string {
   if (isPrinted(evidence, before)) return isPrinted(evidence, after) ? '=' : '-';
   return isPrinted(evidence, after) ? '+' : '(in neither output)';
 }
 
-test('every program in a text that is not an exercise suggests a change, and says what the change does', () => {
+test('every program, except exercises and retired ones, suggests an edit and describes its effect', () => {
   const without = placed.filter(
     ({ exercise, isRetired, edits, outcome }) =>
       exercise === undefined && !isRetired && (edits.length === 0 || !outcome),
@@ -73,12 +76,14 @@ describe('a program runs, and shows something else after the suggested change', 
       expectSentence(outcome);
       const outputs = `Without the change:\n${before}\n\nWith it:\n${after}\n\n`;
       expect(evidence.join('\n'), `${outputs}evidence of a difference`).toMatch(/^[+-] /m);
-      const found = evidence.map((each) => signOf(each, before, after) + each.slice(1));
-      expect(found, `${outputs}the evidence`).toEqual(evidence);
+      const actual = evidence.map((each) => signOf(each, before, after) + each.slice(1));
+      expect(actual, `${outputs}the evidence`).toEqual(evidence);
     });
 });
 
-describe('a program does the same with everything loaded up front', { tags: ['slow'] }, () => {
+describe('a program behaves the same if the engine’s on-demand modules are preloaded', {
+  tags: ['slow'],
+}, () => {
   test.each(placed)('$file', async ({ file }) => {
     const original = await originalOf(file);
     const upFront = await runUpFront(file);

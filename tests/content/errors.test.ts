@@ -9,7 +9,7 @@ import { runCell } from './run-cell.ts';
 const text = readFileSync(join(resolve(import.meta.dirname, '../..'), 'content/pages/errors.mdx'), 'utf8');
 const errors = parseErrorGroups(text).flatMap((group) => group.errors);
 
-test('the index has every entry', () => {
+test('parseErrorGroups finds every error on the page', () => {
   expect(errors.length).toBeGreaterThan(10);
   expect(errors).toHaveLength(text.split('</ErrorMessage>').length - 1);
 });

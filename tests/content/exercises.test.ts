@@ -1,9 +1,9 @@
 /**
- * Every exercise: its starter fails, its solution and one other right answer pass, and each of its near misses fails
- * with words that no other one of them gets. A near miss is a wrong answer that readers give, kept beside the solution
- * as NAME/near-miss-WHAT.ts or .yaml. The solution also passes with another seed and other node names, so a check can't
- * rely on either. If a check compares nodes, or in a soak, every answer is tried that way. The small control plane's
- * exercises are in small.test.ts.
+ * Checks every exercise: the starter fails, both solutions pass, and each near miss fails with a distinct
+ * message. A near miss is a typical wrong answer, stored as NAME/near-miss-WHAT.ts or .yaml.
+ *
+ * The solution must also pass with another seed and other node names. If a check compares nodes, or under
+ * `npm run soak`, every answer is tried that way. small.test.ts covers the small control plane's exercises.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -23,7 +23,9 @@ const exercises = files
   .filter((name) => name.endsWith('/check.ts') && !name.startsWith('small/'))
   .map((name) => name.replace(/\/check\.ts$/, ''));
 
-/** The order of names is kept: the scheduler asks nodes in it. */
+/**
+ * The seeds and node names to try. Renaming preserves the sort order, in which the scheduler visits nodes.
+ */
 const variations = [
   { seed: 1, rename: (name: string) => name },
   { seed: 20_261_123, rename: (name: string) => `ip-10-${name.split('').reverse().join('')}.example.com` },
@@ -31,14 +33,14 @@ const variations = [
 
 const quickExercises = ['handoff/gather', 'node/soup'];
 
-/** What these checks say about a wrong answer depends on which node a Pod got. */
+/** The exercises whose feedback on a wrong answer depends on which node a Pod got. */
 const comparingNodes = ['handoff/gather', 'handoff/image-first', 'handoff/two-a-node'];
 
 afterEach(() => {
   host.seed = 1;
 });
 
-/** A solved exercise has one sentence, and a node that it names is one that got a Pod in this run. */
+/** Expects exactly one success message, which only names nodes that got a Pod in this run. */
 function expectOutcome(results: readonly CheckResult[], events: readonly TraceEvent[]): void {
   const outcomes = results.flatMap(({ outcome }) => outcome ?? []);
   expect(outcomes, 'results with an outcome').toHaveLength(1);
@@ -53,12 +55,12 @@ const importedNames = (program: string): string[] =>
   );
 
 describe.each(exercises)('%s', (stem) => {
-  const beside = (what: string) => files.filter((name) => name.startsWith(`${stem}/${what}`));
+  const answerFiles = (what: string) => files.filter((name) => name.startsWith(`${stem}/${what}`));
 
   test('has a solution, one other right answer and at least three near misses', () => {
-    expect(beside('solution.')).toHaveLength(1);
-    expect(beside('other-solution.')).toHaveLength(1);
-    expect(beside('near-miss-').length).toBeGreaterThanOrEqual(3);
+    expect(answerFiles('solution.')).toHaveLength(1);
+    expect(answerFiles('other-solution.')).toHaveLength(1);
+    expect(answerFiles('near-miss-').length).toBeGreaterThanOrEqual(3);
   });
 
   test('the starter imports everything that the solution needs', () => {
@@ -69,7 +71,7 @@ describe.each(exercises)('%s', (stem) => {
   for (const { seed, rename } of variations) {
     const triesAll = seed === 1 || isSoak || comparingNodes.includes(stem);
     const title = triesAll
-      ? 'the starter fails, both solutions pass, each near miss is told what it missed'
+      ? 'the starter fails, both solutions pass, each near miss gets a distinct message'
       : 'the solution passes';
     test(`with seed ${seed}: ${title}`, slowUnless(seed === 1 && quickExercises.includes(stem)), async () => {
       const { check } = (await import(join(cells, `${stem}/check.ts`))) as { check: Check };
@@ -87,12 +89,12 @@ describe.each(exercises)('%s', (stem) => {
       if (!triesAll) return;
       expect(await failures(`${stem}.ts`), 'the starter').not.toEqual([]);
       expect(await failures(answerFile(`${stem}.ts`, 'other-solution')), 'the other solution').toEqual([]);
-      const told = new Map<string, string>();
-      for (const name of beside('near-miss-')) {
-        const words = (await failures(name)).join(' ');
-        expect(words, `${name} passes`).not.toBe('');
-        expect(told.get(words), `${name} is told the same`).toBeUndefined();
-        told.set(words, name);
+      const filesByMessage = new Map<string, string>();
+      for (const name of answerFiles('near-miss-')) {
+        const message = (await failures(name)).join(' ');
+        expect(message, `${name} passes`).not.toBe('');
+        expect(filesByMessage.get(message), `${name} is told the same`).toBeUndefined();
+        filesByMessage.set(message, name);
       }
     });
   }

@@ -1,4 +1,4 @@
-/** Typical mistakes in the steps' programs: each is shown on the reader's line, with a hint or with what Kubernetes did. */
+/** Checks that typical mistakes in a plugin or webhook are reported on the right line, with a useful hint. */
 
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '#engine';
@@ -18,8 +18,10 @@ const places = {
   review: ['mutating-admission', 'webhook.ts'],
 } as const;
 
-/** The line is counted from the start of the declaration, which is 0. A mistake without one isn't an error. */
-const mistakes: [name: keyof typeof places, body: string, line: number | undefined, words: RegExp][] = [
+/**
+ * Faulty method bodies. `line` is the error's offset from the method's first line, or undefined for no error.
+ */
+const mistakes: [name: keyof typeof places, body: string, line: number | undefined, message: RegExp][] = [
   ['score', 'return 2000;', 0, /from 0 to 100.*nginx stays Pending/s],
   ['score', 'return 1 / 3;', 0, /whole number.*stays Pending/s],
   ['score', 'node.pods.length;', 0, /returned undefined/],
@@ -64,7 +66,7 @@ const mistakes: [name: keyof typeof places, body: string, line: number | undefin
   ['review', 'patched(object, (pod): void => {\n  [].map((a, b) => {\n  a b;\n  });\n});', 3, /;/],
 ];
 
-/** Runs a step's card with a change in its rule's file. */
+/** Runs a step's program after applying `change` to its plugin.ts or webhook.ts. */
 async function runWith(name: keyof typeof places, change: (rule: string) => string) {
   const [step, file] = places[name];
   const key = `steps/${step}.ts`;
@@ -84,15 +86,15 @@ async function runWith(name: keyof typeof places, change: (rule: string) => stri
   const { outputs, advice } = explainMistakes({ key, original }, code, run, settings);
   const error = outputs.find((output) => output.kind === 'error')?.error;
   if (error) expect(error.file).toContain(file);
-  const said = [error?.message, error?.hint, advice ?? adviceForRun({ ...run, untraced: [] })].join('\n');
-  return { said, line: error?.line, lines: rule.split('\n'), events: run.events };
+  const feedback = [error?.message, error?.hint, advice ?? adviceForRun({ ...run, untraced: [] })].join('\n');
+  return { feedback, line: error?.line, lines: rule.split('\n'), events: run.events };
 }
 
-test.for(mistakes)('%s: %j', { tags: ['slow'] }, async ([name, body, offset, words]) => {
-  const { said, line, lines } = await runWith(name, (rule) =>
+test.for(mistakes)('%s: %j', { tags: ['slow'] }, async ([name, body, offset, message]) => {
+  const { feedback, line, lines } = await runWith(name, (rule) =>
     rule.replace(/^( {4}.*\n)+/m, `${body.replace(/^ */gm, '    ')}\n`),
   );
-  expect(said).toMatch(words);
+  expect(feedback).toMatch(message);
   expect(line && line - lines.findIndex((each) => each.startsWith(`  ${name}(`)) - 1).toBe(offset);
 });
 
@@ -102,14 +104,18 @@ test.for([
   ['filter', ', Status }', ' }', 10, /Status isn't imported/],
   ['score', /'none'([\s\S]*)= 3/, "'a'$1= '3'", 14, /weight/],
   ['score', 'weight = 3', 'weight = 0', undefined, /weight of 0.*uses 1/],
-] as const)('%s: %s becomes %s', { tags: ['slow'] }, async ([name, from, to, line, words]) => {
-  expect(await runWith(name, (rule) => rule.replace(from, to))).toMatchObject({
-    line,
-    said: expect.stringMatching(words),
-  });
-});
+] as const)(
+  '%s: replacing %s with %s is explained',
+  { tags: ['slow'] },
+  async ([name, from, to, line, message]) => {
+    expect(await runWith(name, (rule) => rule.replace(from, to))).toMatchObject({
+      line,
+      feedback: expect.stringMatching(message),
+    });
+  },
+);
 
-test('a rule for SSDs works in step 14, with another export and without a weight', {
+test('step 14 runs a plugin that prefers SSDs, has an extra export and has no weight', {
   tags: ['slow'],
 }, async () => {
   const { events } = await runWith('score', (rule) =>

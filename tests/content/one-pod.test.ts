@@ -1,4 +1,4 @@
-/** Read in order, steps 1 to 23 follow one Pod. */
+/** Checks that steps 1 to 23 all show the same nginx Pod, with the same node and IP address. */
 import { assert, expect, test } from 'vitest';
 import type { ReadonlyPod } from '#engine';
 import { loadCloseUp } from '../../src/browser/pictures/close-ups/load-close-up.ts';
@@ -8,7 +8,7 @@ import { runCell } from './run-cell.ts';
 
 const placeOf = (pod?: ReadonlyPod): unknown[] => [pod?.status.phase, pod?.spec.nodeName, pod?.status.podIP];
 
-test.each(partOneSteps())('step $number opens on nginx getting through', async ({ name }) => {
+test.each(partOneSteps())('step $number shows nginx succeeding by default', async ({ name }) => {
   const run = await runCell(`steps/${name}.ts`);
   const closeUp = await loadCloseUp(name);
   assert(closeUp);

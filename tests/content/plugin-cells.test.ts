@@ -1,4 +1,7 @@
-/** The programs in which the file of a default plugin opens, on its source page: one a plugin. */
+/**
+ * Tests the example program on each default scheduler plugin's source page, where readers can edit the
+ * plugin.
+ */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -8,7 +11,7 @@ import { pluginFile, pluginText } from '../engine/scheduler/plugin-text.ts';
 import { fewThenSlow } from '../soak.ts';
 import { cells, runCell } from './run-cell.ts';
 
-// Inside the project, because a cell finds '#engine' through the package it lies in.
+// The temporary folder must be inside the project, so that programs can resolve '#engine'.
 const cache = resolve(import.meta.dirname, '../../.cache');
 mkdirSync(cache, { recursive: true });
 const folder = mkdtempSync(join(cache, 'plugin-cells-'));
@@ -16,12 +19,12 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const names = defaultPlugins().map(({ plugin }) => plugin.name);
 
-test('every default plugin has its program, and every program its plugin', () => {
+test('the default plugins and their example programs match one to one', () => {
   expect(readdirSync(join(cells, 'plugins')).sort()).toEqual(names.map(pluginFile).sort());
 });
 
 for (const [some, options] of fewThenSlow(names, 3))
-  test.each(some)('%s runs from the file that is shown as it does built in', options, async (name) => {
+  test.each(some)('the editable copy of %s behaves like the built-in one', options, async (name) => {
     const file = pluginFile(name);
     const swaps = new RegExp(`scheduler: \\{\\s+plugins: \\[\\{ plugin: ${name} \\}\\],?\\s+\\}`);
     const imports = `import { ${name} } from '../../../src/engine/scheduler/plugins/${file}';`;

@@ -1,4 +1,7 @@
-/** Readers copy the book's policies and hooks to work, where Pods have no labels, have init containers, and get updated. */
+/**
+ * Tests the book's policies and hooks on what they'd meet in a real cluster: Pods without labels, init
+ * containers and updates.
+ */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import type { Server } from 'node:http';
 import { join, resolve } from 'node:path';
@@ -8,8 +11,8 @@ import { Cluster } from '#engine';
 import { cells, runCell } from './run-cell.ts';
 
 const pods = '/api/v1/namespaces/default/pods';
-/** It has a version, and it's from the allowed registry. */
-const GOOD = 'registry.example.com/nginx:1.29';
+/** An image that every policy accepts: it has a version tag, and it's from the allowed registry. */
+const ALLOWED_IMAGE = 'registry.example.com/nginx:1.29';
 
 async function clusterOf(name: string): Promise<Cluster> {
   const { cluster, error } = await runCell(`gate/${name}${name.endsWith('.yaml') ? '' : '.ts'}`);
@@ -19,7 +22,7 @@ async function clusterOf(name: string): Promise<Cluster> {
 
 /** Creates a Pod without labels, and returns the status code. */
 async function create(cluster: Cluster, name: string, spec: object = {}): Promise<number> {
-  const containers = [{ name: 'app', image: GOOD }];
+  const containers = [{ name: 'app', image: ALLOWED_IMAGE }];
   const body = { apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers, ...spec } };
   return (await cluster.request({ method: 'POST', path: pods, body })).status;
 }
@@ -61,7 +64,7 @@ test.each([
 ])('%s lets you create, label and delete a good Pod', async (name) => {
   const cluster = await clusterOf(name);
   expect(await create(cluster, 'bare')).toBe(201);
-  expect(await create(cluster, 'with-init', init(GOOD))).toBe(201);
+  expect(await create(cluster, 'with-init', init(ALLOWED_IMAGE))).toBe(201);
   expect(await errorOf(cluster, 'label pod with-init tier=front')).toBe('');
   expect(await errorOf(cluster, 'delete pod bare --wait=false')).toBe('');
 });
@@ -74,7 +77,7 @@ test.each(['add-team', 'team-by-policy'])('%s gives a team to a Pod without labe
 
 // Only the server's handler runs, because a real connection has time limits that a busy machine can miss.
 test('webhook-server gives a team to a Pod without labels', async () => {
-  // Inside the project, so that the program finds '#engine'.
+  // The temporary folder must be inside the project, so that the program can resolve '#engine'.
   const cache = resolve(import.meta.dirname, '../../.cache');
   mkdirSync(cache, { recursive: true });
   const folder = mkdtempSync(join(cache, 'policies-'));
@@ -112,16 +115,16 @@ test('mirror/solution changes init containers, and names that only look like the
 
 test("less-patience keeps a Pod's own tolerations", async () => {
   const cluster = await clusterOf('less-patience');
-  const own = { key: 'node.kubernetes.io/not-ready', operator: 'Exists' };
-  await create(cluster, 'patient', { tolerations: [own] });
+  const toleration = { key: 'node.kubernetes.io/not-ready', operator: 'Exists' };
+  await create(cluster, 'patient', { tolerations: [toleration] });
   const { tolerations } = cluster.pod('patient')?.spec ?? {};
   expect(tolerations?.map(({ key, tolerationSeconds }) => [key, tolerationSeconds])).toEqual([
-    [own.key, undefined],
+    [toleration.key, undefined],
     ['node.kubernetes.io/unreachable', 30],
   ]);
 });
 
-describe('the text says what a program leaves out', () => {
+describe('the programs have the gaps that the book warns about', () => {
   test.each(['gates', 'no-latest', 'mirror/solution'])('%s misses updates', async (name) => {
     const cluster = await clusterOf(name);
     await create(cluster, 'good');
@@ -134,7 +137,7 @@ describe('the text says what a program leaves out', () => {
   });
 
   test('sidecar/solution breaks a Pod that already has a logger', async () => {
-    const containers = [{ name: 'logger', image: GOOD }];
+    const containers = [{ name: 'logger', image: ALLOWED_IMAGE }];
     expect(await create(await clusterOf('sidecar/solution'), 'logs', { containers })).toBe(422);
   });
 

@@ -22,7 +22,7 @@ test.each([...lastSteps])(
   },
 );
 
-test('a question quotes its run, and is refused if the run shows something else', {
+test('runQuestion returns the commands’ output, and rejects if it isn’t what the question expects', {
   tags: ['slow'],
 }, async () => {
   const question = loadChapterQuestions('4-node')?.questions[0] as ChapterQuestion;

@@ -1,4 +1,4 @@
-/** A cell's program on nodes of other names, wherever it names one: those that it lists, and those of `nodes: 3`. */
+/** Renames the nodes throughout a program's source. A count such as `nodes: 3` becomes a list of names. */
 
 export function renameNodes(program: string, rename: (name: string) => string): string {
   const list = /\bnodes: \[([\s\S]*?)\n {2}\]/.exec(program)?.[1] ?? '';
@@ -6,10 +6,10 @@ export function renameNodes(program: string, rename: (name: string) => string): 
   const named = new RegExp(`(?<![\\w-])(?:${['node-\\d+', ...listed].join('|')})(?![\\w-])`, 'g');
   return program
     .replace(named, rename)
-    .replace(/\bnodes: (\d+)/, (_found, count) => `nodes: [${equalNodes(Number(count), rename)}]`);
+    .replace(/\bnodes: (\d+)/, (_match, count) => `nodes: [${equalNodes(Number(count), rename)}]`);
 }
 
-/** What `nodes: count` makes: the tainted control-plane, and that many equal ones. */
+/** Spells out `nodes: count` as source code: a tainted control-plane node, and `count` identical workers. */
 function equalNodes(count: number, rename: (name: string) => string): string {
   const taint = "{ key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' }";
   const controlPlane = `{ name: 'control-plane', cpu: '2', memory: '4Gi', taints: [${taint}] }`;

@@ -1,4 +1,4 @@
-/** Who may use the server, and whom the server trusts. */
+/** Tests authentication, authorization and TLS in `one-pod serve`. */
 import 'reflect-metadata';
 import { KeyObject } from 'node:crypto';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -29,7 +29,7 @@ const refusalOf = async (client: Client, token?: string): Promise<string> =>
     )
   ).object.message;
 
-test('listens on loopback with TLS, at system time, and keeps its secrets in private files', async () => {
+test('the server listens on loopback with TLS, uses the system clock, and stores secrets in private files', async () => {
   const { url, folder, admin } = await served([BARE]);
   expect(url).toMatch(/^https:\/\/127\.0\.0\.1:/);
   const before = Date.now();
@@ -41,7 +41,7 @@ test('listens on loopback with TLS, at system time, and keeps its secrets in pri
     expect(statSync(join(folder, file)).mode & 0o077).toBe(0);
 });
 
-test('only its own certificates and tokens count', async () => {
+test('the server only accepts certificates from its own CA, and tokens from its token file', async () => {
   const tokens = join(temporaryFolder(), 'tokens.csv');
   writeFileSync(tokens, '\ufeffsecret,joe,1,"dev,ops"\r\n', 'utf16le');
   const server = await served([BARE, `--token-auth-file=${tokens}`]);
@@ -56,7 +56,7 @@ test('only its own certificates and tokens count', async () => {
   expect(await refusalOf(new Client(server.url, { ...anonymous.tls, ...foreign }))).toBe('Unauthorized');
 });
 
-test('exec needs an upgrade, and permission to create', async () => {
+test('exec needs a connection upgrade, and permission for the verb create', async () => {
   const server = await served([BARE]);
   const { admin } = server;
   const [rbac, metadata] = ['/apis/rbac.authorization.k8s.io/v1', { name: 'a' }];
@@ -116,7 +116,7 @@ test('an approved CertificateSigningRequest gives a certificate that logs in', a
   );
 });
 
-test('calls a webhook on this machine, if its caBundle is right', async () => {
+test('the server calls a local webhook only if the caBundle matches', async () => {
   const { admin } = await served([BARE]);
   const authority = await createAuthority();
   const webhook = await listen(
@@ -150,7 +150,7 @@ test('calls a webhook on this machine, if its caBundle is right', async () => {
   expect(await answerWith(String(admin.tls.ca))).toContain('certificate signed by unknown authority');
 });
 
-test("doesn't overwrite a kubeconfig that has another cluster", () => {
+test("writeKubeconfig doesn't overwrite a file with another cluster or other content", () => {
   const path = join(temporaryFolder(), 'config');
   for (const content of [
     'clusters: [{name: work}]',

@@ -12,7 +12,7 @@ const values = {
   quantity: fc.constantFrom('1', '1Gi'),
 };
 
-/** Without this, a Deployment could ask for a billion Pods. */
+/** A JSON replacer that keeps numbers below 4, so that a Deployment can't ask for a billion Pods. */
 const smallNumbers = (_key: string, value: unknown): unknown =>
   typeof value === 'number' ? value % 4 : value;
 

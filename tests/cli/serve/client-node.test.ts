@@ -1,4 +1,7 @@
-/** The real @kubernetes/client-node. It needs no oracle, so both `npm test` and `npm run interop` run it. */
+/**
+ * Tests our server with the real @kubernetes/client-node. Needs no Kubernetes binaries, so it runs in both
+ * `npm test` and `npm run interop`.
+ */
 import { PassThrough } from 'node:stream';
 import {
   CoreV1Api,
@@ -11,7 +14,7 @@ import {
 import { expect, test } from 'vitest';
 import { PODS, patiently, served } from './served.ts';
 
-function collected() {
+function captureOutput() {
   let text = '';
   const stream = new PassThrough().on('data', (bytes) => {
     text += bytes;
@@ -33,7 +36,7 @@ test('@kubernetes/client-node → our API server', async () => {
   await informer.stop();
   expect(await api.readNamespacedPodLog({ namespace, name })).toContain('ready for start up');
 
-  const [keys, screen] = [new PassThrough(), collected()];
+  const [keys, screen] = [new PassThrough(), captureOutput()];
   const ended = new Promise<V1Status>((resolve) => {
     void new Exec(config).exec(namespace, name, name, 'bash', screen.stream, null, keys, true, resolve);
   });
@@ -43,7 +46,7 @@ test('@kubernetes/client-node → our API server', async () => {
   keys.write('exit 7\r');
   expect((await ended).details?.causes).toEqual([{ reason: 'ExitCode', message: '7' }]);
 
-  const [request, page, errors] = [new PassThrough(), collected(), collected()];
+  const [request, page, errors] = [new PassThrough(), captureOutput(), captureOutput()];
   await new PortForward(config).portForward(namespace, name, [80], page.stream, null, request);
   request.write('GET / HTTP/1.1\r\nHost: nginx\r\n\r\n');
   await page.shows('Welcome to nginx!');

@@ -34,7 +34,7 @@ export function objectIn<T = KubeObject>(bytes: Buffer, type = ''): T {
   return type.startsWith('application/json') ? JSON.parse(String(bytes)) : ({} as T);
 }
 
-/** Node's `buffer` rejects if an HTTP/2 stream has closed before it's read. */
+/** Reads a whole stream. Node's `buffer()` would reject if the stream had already closed. */
 export async function contentOf(stream: ClientHttp2Stream): Promise<Buffer> {
   const parts: Buffer[] = [];
   stream.on('data', (part: Buffer) => parts.push(part));
@@ -47,7 +47,7 @@ export class Client {
   readonly tls: ConnectionOptions;
   #session: ClientHttp2Session | undefined;
 
-  /** An empty name means no certificate. */
+  /** Creates a client with a certificate for `user`, or an anonymous one if `user` is empty. */
   static async of({ url, folder }: Address, user = ADMINISTRATOR): Promise<Client> {
     const authority = await loadOrCreateAuthority(folder);
     const groups = user === ADMINISTRATOR ? ['system:masters'] : [];
@@ -62,9 +62,9 @@ export class Client {
     this.tls = tls;
   }
 
-  /** Resolves when the response's headers are there. */
+  /** Sends a request, and resolves as soon as the response headers arrive. */
   open(method: string, path: string, body?: unknown, headers: OutgoingHttpHeaders = {}): Promise<Opened> {
-    // The session's errors reach its requests, too.
+    // Ignore the session's errors, because each of its requests gets them too.
     if (this.#session?.destroyed !== false)
       this.#session = connect(this.url, { ...this.tls, maxSessionMemory: 256 }).on('error', () => {});
     const content = typeof body === 'string' || body instanceof Uint8Array ? body : JSON.stringify(body);
@@ -96,13 +96,13 @@ export class Client {
     return (await this.send<T>('GET', path)).object;
   }
 
-  /** A new connection for HTTP/1.1. An error closes it. */
+  /** Opens a raw TLS connection, for HTTP/1.1. An error closes it silently. */
   socket(): TLSSocket {
     const port = Number(new URL(this.url).port);
     return connectTls({ host: '127.0.0.1', port, ...this.tls }).on('error', () => {});
   }
 
-  /** Sends the head of a request on a new connection. */
+  /** Sends an HTTP/1.1 upgrade request on a new connection, and returns the socket. */
   upgrade(method: string, path: string, headers: IncomingHttpHeaders): TLSSocket {
     const lines = Object.entries({ host: 'localhost', connection: 'Upgrade', ...headers }).map((pair) =>
       pair.join(': '),

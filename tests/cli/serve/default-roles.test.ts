@@ -1,4 +1,4 @@
-/** What a start of `one-pod serve` does about default roles that were deleted or changed. */
+/** Tests how `one-pod serve` restores deleted or changed default RBAC roles at startup. */
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Journal } from '../../../src/cli/serve/journal.ts';
@@ -24,9 +24,9 @@ const withRules = (rules: ClusterRole['rules'], autoupdate: string) => (write: S
   const annotations = { 'rbac.authorization.kubernetes.io/autoupdate': autoupdate };
   return { ...write, object: { ...role, metadata: { ...role.metadata, annotations }, rules } };
 };
-const own = { verbs: ['get'], apiGroups: [''], resources: ['secrets'] };
+const extraRule = { verbs: ['get'], apiGroups: [''], resources: ['secrets'] };
 
-test('deleted roles and bindings come back', { tags: ['slow'] }, async () => {
+test('deleted default roles and bindings are restored at startup', { tags: ['slow'] }, async () => {
   const admin = await servedWith((write) => (/^.registry.(cluster)?role/.test(write.key) ? [] : write));
   await admin.send('POST', PODS, {
     metadata: { name: 'a' },
@@ -35,13 +35,13 @@ test('deleted roles and bindings come back', { tags: ['slow'] }, async () => {
   await untilPhase(admin, 'a', 'Running');
 });
 
-test('missing rules come back, and added ones stay', async () => {
-  const { rules } = await (await servedWith(withRules([own], 'true'))).get<ClusterRole>(SCHEDULER);
-  expect(rules).toContainEqual(own);
+test('a default role regains its missing rules, and keeps added ones', async () => {
+  const { rules } = await (await servedWith(withRules([extraRule], 'true'))).get<ClusterRole>(SCHEDULER);
+  expect(rules).toContainEqual(extraRule);
   expect(rules?.flatMap(({ resources }) => resources)).toContain('pods/binding');
 });
 
 test('with autoupdate off, the role stays as it is, and the server still starts', async () => {
-  const { rules } = await (await servedWith(withRules([own], 'false'))).get<ClusterRole>(SCHEDULER);
-  expect(rules).toEqual([own]);
+  const { rules } = await (await servedWith(withRules([extraRule], 'false'))).get<ClusterRole>(SCHEDULER);
+  expect(rules).toEqual([extraRule]);
 });

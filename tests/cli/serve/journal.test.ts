@@ -21,7 +21,7 @@ function newJournal() {
   };
 }
 
-test('a write that was cut off at any byte is dropped, and the others stay', async () => {
+test('readJournal drops a last write that was truncated at any byte, and keeps the others', async () => {
   const { path, journal } = newJournal();
   const before = statSync(path).size;
   journal.append(put('b', 3));
@@ -37,7 +37,7 @@ test('a write that was cut off at any byte is dropped, and the others stay', asy
 test.each([
   ['within a line', 10],
   ['between two lines', 0],
-])('a file that was cut %s gets a warning, and a copy of it is kept', async (_, more) => {
+])('a journal that was truncated %s causes a warning, and is backed up', async (_, more) => {
   const path = join(temporaryFolder(), 'cluster.journal');
   const writes = [put('a', 2), put('b', 3), put('c', 4)];
   await new Journal(path, { revision: 4, kubelets: [], writes }, vi.fn()).close();
@@ -53,7 +53,7 @@ test.each([
   expect(readFileSync(/kept as (.*)\.$/.exec(warnings.join())?.[1] ?? '', 'utf8')).toBe(cut);
 });
 
-test('old records are removed, and the revision of a deletion is kept', async () => {
+test('compaction removes old records, and preserves the revision of a deletion', async () => {
   const { path, journal } = newJournal();
   for (let revision = 3; revision < 13; revision++) journal.append(put('b', revision, 'x'.repeat(1 << 20)));
   journal.append({ key: put('b', 0).key, revision: 13 });
@@ -86,13 +86,13 @@ function read(text: string) {
   return readJournal(path);
 }
 
-test('reads version 1 of the format', () => {
+test('readJournal reads version 1 of the format', () => {
   const text =
     header(1) + line(JSON.stringify(put('a', 5))) + line('{"key":"/registry/pods/default/a","revision":8}');
   expect(read(text)).toEqual({ revision: 8, kubelets: ['node-1'], writes: [put('a', 5)] });
 });
 
-test('rejects a file that is damaged, empty, or from a newer version', () => {
+test('readJournal rejects a file that is damaged, empty, or from a newer version', () => {
   expect(() => read(header(1) + line('{"revision":8}').replace(':8', ':9'))).toThrow(
     /Line 2 of .* is damaged/,
   );

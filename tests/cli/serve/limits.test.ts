@@ -1,4 +1,4 @@
-/** Bodies that are too large, slow clients, and random requests. */
+/** Tests `one-pod serve` with oversized bodies, slow clients and random requests. */
 // @module-tag slow
 import { once } from 'node:events';
 import type { Duplex } from 'node:stream';
@@ -52,7 +52,7 @@ test('slow clients are disconnected, but a quiet watch stays open', async () => 
 test('a watcher that stops reading is disconnected', async () => {
   const { admin } = await served([BARE], { headersMs: 1_000, requestMs: 1_000 });
   const { stream } = await admin.open('GET', `${CONFIG_MAPS}?watch=true`);
-  // It has been quiet for longer than the limit before the events begin.
+  // Let the watch idle past the time limit before the events begin.
   await sleep(1_100);
   const large = { metadata: { generateName: 'a' }, data: { a: 'x'.repeat(100_000) } };
   const isClosedAfterWrite = async (): Promise<boolean> => {
@@ -62,18 +62,18 @@ test('a watcher that stops reading is disconnected', async () => {
   await expect.poll(isClosedAfterWrite, { ...patiently, interval: 200 }).toBe(true);
 });
 
-test('a warning can quote any text', async () => {
+test('a Warning header can contain non-Latin text', async () => {
   const { admin } = await served([BARE]);
   const { headers } = await admin.send('POST', CONFIG_MAPS, { metadata: { name: 'a' }, 名前: 1 });
   expect(Buffer.from(headers.warning ?? '', 'latin1').toString()).toContain('名前');
 });
 
-/** Without the default roles, the controllers couldn't act on the other requests. */
+/** Filters out requests that delete all roles or bindings, which would lock the controllers out. */
 const keepsRoles = ({ method, path }: ApiRequest): boolean =>
   method !== 'DELETE' || !/role(?:binding)?s\/*$/.test(path);
 
-/** What's wrong with the response, if anything. */
-async function faultOf(
+/** Sends a request. Reports it if the server panics, or returns an error that isn't a Status. */
+async function checkResponse(
   client: Client,
   { method, path, query, headers, ...content }: ApiRequest,
 ): Promise<string[]> {
@@ -84,7 +84,7 @@ async function faultOf(
   return isWrong ? [`${method} ${url} ${JSON.stringify([headers, body])}: ${status} ${bytes}`] : [];
 }
 
-test(`answers ${REQUESTS} random requests`, { timeout: 3_600_000 }, async () => {
+test(`the server answers ${REQUESTS} random requests without a panic`, { timeout: 3_600_000 }, async () => {
   const { admin } = await served();
   const faults: string[] = [];
   for (let seed = 0; seed < REQUESTS / AT_ONCE; seed++) {
@@ -93,7 +93,7 @@ test(`answers ${REQUESTS} random requests`, { timeout: 3_600_000 }, async () => 
       seed,
       numRuns: AT_ONCE,
     });
-    faults.push(...(await Promise.all(requests.map((request) => faultOf(admin, request)))).flat());
+    faults.push(...(await Promise.all(requests.map((request) => checkResponse(admin, request)))).flat());
   }
   expect(faults).toEqual([]);
   expect((await admin.send('POST', '/api/v1/namespaces', { metadata: { name: 'afterward' } })).status).toBe(
@@ -101,7 +101,7 @@ test(`answers ${REQUESTS} random requests`, { timeout: 3_600_000 }, async () => 
   );
 });
 
-test('survives random bytes, also on upgraded connections', async () => {
+test('the server survives random bytes, also on upgraded connections', async () => {
   const { admin } = await served();
   await admin.send('POST', PODS, nginx);
   await untilPhase(admin, 'nginx', 'Running');

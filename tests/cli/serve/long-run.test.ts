@@ -3,7 +3,7 @@ import type { KubeObject } from '#engine';
 import { fastForwardCluster } from './fast-forward.ts';
 import { CONFIG_MAPS } from './served.ts';
 
-test('old versions and old requests are forgotten', async () => {
+test('a long-running server discards old object versions and finished requests', async () => {
   const { clients, errors, send, skip } = await fastForwardCluster();
   onTestFinished(() => clients.close());
   const { body } = await send({ method: 'POST', path: CONFIG_MAPS, body: { metadata: { name: 'a' } } });

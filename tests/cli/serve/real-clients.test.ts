@@ -1,4 +1,4 @@
-/** The flows of `npm run interop`, from the requests that the real clients sent. `RECORD=1 npm run interop` records them. */
+/** Replays real clients' requests against our server. `RECORD=1 npm run interop` records them. */
 // @module-tag slow
 import { expect, test } from 'vitest';
 import type { Pod } from '#engine';

@@ -7,9 +7,9 @@ export interface RecordedRequest {
   readonly method: string;
   readonly path: string;
   readonly headers: IncomingHttpHeaders;
-  /** As base64. For an upgrade, it's what the client sent on the connection until it had its result. */
+  /** The body, in base64. For an upgrade, it's everything that the client sent until it had its result. */
   body?: string;
-  /** The response that the client was satisfied with. */
+  /** A summary of the response that the real client accepted. */
   readonly response: {
     readonly status: number;
     readonly type?: string | undefined;

@@ -9,10 +9,13 @@ import { ADMINISTRATOR, type Address, Client, type Opened, objectIn, PROTOBUF } 
 import { isEndless, type RecordedRequest, recordingPath, STREAM_RESULT } from './recording.ts';
 import { patiently } from './served.ts';
 
-/** Each request must get the recorded kind of response. Returns all output of logs, exec, attach and port-forward. */
+/**
+ * Replays a recording, and checks each response's status, content type and kind. Returns all output of logs,
+ * exec, attach and port-forward.
+ */
 export async function replay(name: string, server: Address): Promise<string> {
   const player = new Player(server);
-  // The real client may have waited for something first, such as a container.
+  // Retry each request, because the real client may have waited first, such as for a container to start.
   for (const line of readFileSync(recordingPath(name), 'utf8').trim().split('\n'))
     await vi.waitFor(() => player.play(JSON.parse(line)), patiently);
   return player.output;
@@ -22,7 +25,10 @@ class Player {
   output = '';
   readonly #server: Address;
   readonly #clients = new Map<string, Client>();
-  /** Recorded names and UIDs, with this server's. They have the same length, so they can be replaced in protobuf. */
+  /**
+   * Maps recorded names and UIDs to this server's. Their lengths match, so replacing them in protobuf is
+   * safe.
+   */
   readonly #renamed = new Map<string, string>();
 
   constructor(server: Address) {
@@ -40,7 +46,7 @@ class Player {
       object,
       bytes,
       headers: received,
-    } = await client.send(method, path, await this.#body(path, recorded), headers);
+    } = await client.send(method, path, await this.#adaptBody(path, recorded), headers);
     expect(
       [status, received['content-type'], object.kind],
       `${method} ${path}: ${bytes.subarray(0, 400)}`,
@@ -52,8 +58,13 @@ class Player {
     }
   }
 
-  /** A successful update was based on the newest version of its object. Other writes don't have to name a version. */
-  async #body(path: string, { method, body = '', headers, response }: RecordedRequest): Promise<unknown> {
+  /**
+   * Adapts a recorded body to this server: a PUT gets the current resourceVersion, and others lose theirs.
+   */
+  async #adaptBody(
+    path: string,
+    { method, body = '', headers, response }: RecordedRequest,
+  ): Promise<unknown> {
     const bytes = Buffer.from(this.#rename(atob(body)), 'latin1');
     if (method === 'PATCH')
       return String(bytes).replace(/"resourceVersion":"\d+"|(?<=resourceVersion","value":)"\d+"/g, (text) =>
@@ -101,7 +112,9 @@ class Player {
   }
 }
 
-/** An informer isn't ready until it has read a bookmark of the type that it watches. */
+/**
+ * Checks a streaming response. With `sendInitialEvents`, an informer needs a bookmark of the watched type.
+ */
 async function checkStream(opened: Opened, { path, headers, response }: RecordedRequest): Promise<void> {
   expect([opened.status, opened.headers['content-type']], path).toEqual([response.status, response.type]);
   if (path.includes('sendInitialEvents=true')) {

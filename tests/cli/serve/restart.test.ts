@@ -1,4 +1,4 @@
-/** The command itself, in a process that's killed while clients write. */
+/** Runs `one-pod serve` as a child process, kills it while clients write, and restarts it. */
 // @module-tag slow
 import { expect, onTestFinished, test } from 'vitest';
 import { lockFolder } from '../../../src/cli/serve/folder-lock.ts';
@@ -13,7 +13,7 @@ const KILLS = cases(1);
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const VIEW = '/apis/rbac.authorization.k8s.io/v1/clusterroles/view';
 
-async function started(folder: string) {
+async function startServer(folder: string) {
   const server = await startOurApiServer([], folder);
   onTestFinished(async () => void (await server.program.stop()));
   return { ...server, admin: await Client.of(server) };
@@ -33,8 +33,8 @@ async function createCustom(admin: Client, kind: string): Promise<string> {
   return `${path}/a`;
 }
 
-/** Returns what the server has acknowledged. */
-async function writeUntilKilled({ admin, program }: Awaited<ReturnType<typeof started>>, count: number) {
+/** Creates ConfigMaps in parallel, and kills the server after `count`. Returns the acknowledged ones. */
+async function writeUntilKilled({ admin, program }: Awaited<ReturnType<typeof startServer>>, count: number) {
   const acknowledged: KubeObject['metadata'][] = [];
   const write = async (): Promise<never> => {
     for (;;) {
@@ -54,7 +54,7 @@ async function writeUntilKilled({ admin, program }: Awaited<ReturnType<typeof st
 
 test('kill -9 loses no acknowledged write, and the cluster continues', async () => {
   const folder = temporaryFolder();
-  let server = await started(folder);
+  let server = await startServer(folder);
   expect(() => lockFolder(folder)).toThrow(`Process ${server.program.pid} is already using`);
   const { admin: first } = server;
   const pod = (name: string, image: string) => ({
@@ -75,7 +75,7 @@ test('kill -9 loses no acknowledged write, and the cluster continues', async () 
 
   for (let kill = 0; kill < KILLS; kill++) {
     const acknowledged = await writeUntilKilled(server, 50 + 7 * kill);
-    server = await started(folder);
+    server = await startServer(folder);
     const { items } = await server.admin.get<KubeList>(CONFIG_MAPS);
     expect(items.map(({ metadata }) => metadata)).toEqual(expect.arrayContaining(acknowledged));
   }

@@ -1,4 +1,4 @@
-/** `one-pod serve` in the test's own process. */
+/** Helpers that run `one-pod serve` in the test's own process. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -20,7 +20,7 @@ export function temporaryFolder(): string {
   return folder;
 }
 
-/** The server stops when the test ends. The test fails if the server has reported an error. */
+/** Starts a server that stops when the test ends. Fails the test if the server reports an error. */
 export async function served(
   flags: readonly string[] = [],
   limits: Partial<ServerLimits> = {},

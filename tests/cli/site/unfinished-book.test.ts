@@ -1,4 +1,4 @@
-/** What `npm start` answers while the book is being built. */
+/** Tests the responses of `npm start` while the book is being built. */
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -36,8 +36,8 @@ function write(file: string): void {
 const open = (path: string): Promise<Response> =>
   fetch(server.url + path, { headers: { accept: 'text/html' } });
 
-test('a page that is not ready says so and asks again, until it is ready', async () => {
-  write('0-prologue/index.html'); // As the build before this one has left it.
+test('an unbuilt page gets a 503 placeholder that reloads until the page is ready', async () => {
+  write('0-prologue/index.html'); // Left over from the previous build.
   for (const path of ['', '0-prologue/', '0-prologue']) {
     const answer = await open(path);
     expect(answer.status).toBe(503);
@@ -56,7 +56,7 @@ test('a page that is not ready says so and asks again, until it is ready', async
   expect((await open('0-prologue/')).status).toBe(503);
 });
 
-test('a script or data that a page asks for is answered when it is there', async () => {
+test('a request for a script or data waits until the file is built', async () => {
   const script = fetch(`${server.url}_astro/page.js`);
   const data = fetch(`${server.url}cells.json`);
   const editor = fetch(`${server.url}editor/monaco.js`);

@@ -32,7 +32,7 @@ describe.skipIf(process.platform === 'win32')('one-pod why', () => {
     ]);
   });
 
-  test("asks for less if the user isn't allowed to list", async () => {
+  test("falls back to narrower queries if the user isn't allowed to list", async () => {
     const refuse =
       'for r in nodes pods; do echo "Error from server (Forbidden): $r is forbidden" >&2; done; exit 1';
     const { stdout } = await why(`[ "$2" = pods/web-1 ] && exec cat pod.json\n${refuse}`, 'web-1 -n shop');

@@ -3,7 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { type Outcome, runToEnd } from '../../interop/real-programs.ts';
 
-/** The script and the command both run in `folder`. */
+/** Writes `script` to `folder` as kubectl, and runs the command there. */
 export function whyWithKubectl(folder: string, script: string, args: readonly string[]): Promise<Outcome> {
   writeFileSync(join(folder, 'kubectl'), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   const env = { PATH: [folder, process.env['PATH']].join(delimiter) };
