@@ -1,4 +1,7 @@
-/** The option `kubeSystem`. docs/evidence.md says which real programs the messages come from. */
+/**
+ * Tests the cluster option `kubeSystem`, which runs the control plane and the add-ons in Pods.
+ * docs/evidence.md says which real programs the expected messages come from.
+ */
 import { describe, expect, test, vi } from 'vitest';
 import { Cluster, type ClusterOptions, host } from '#engine';
 
@@ -10,9 +13,9 @@ function newCluster(options: ClusterOptions = {}) {
   const cluster = new Cluster({ nodes: 1, kubeSystem: true, ...options });
   const notes: string[] = [];
   vi.spyOn(host, 'note').mockImplementation((note) => void notes.push(note));
-  const both = ({ stdout, stderr }: { stdout: string; stderr: string }): string => stdout + stderr;
-  const kubectl = async (line: string): Promise<string> => both(await cluster.kubectl(line));
-  const on = async (node: string, line: string): Promise<string> => both(await cluster.ssh(node, line));
+  const outputOf = ({ stdout, stderr }: { stdout: string; stderr: string }): string => stdout + stderr;
+  const kubectl = async (line: string): Promise<string> => outputOf(await cluster.kubectl(line));
+  const on = async (node: string, line: string): Promise<string> => outputOf(await cluster.ssh(node, line));
   return {
     cluster,
     notes,
@@ -26,7 +29,7 @@ function newCluster(options: ClusterOptions = {}) {
   };
 }
 
-test('kube-system has what kubeadm puts there, and the trace starts after that', async () => {
+test('kube-system has the objects that kubeadm creates, and the trace omits their creation', async () => {
   const { cluster, kubectl, on, notes } = newCluster();
   await cluster.sleep('0s');
   expect(cluster.trace.ofKind('etcd.put')).toEqual([]);
@@ -84,13 +87,13 @@ test.each([
   ['get cm coredns -n kube-system', true],
   ['get pods', false],
   ['get configmaps -A', false],
-])('without the option, the prompt explains “%s”: %s', async (line, explains) => {
+])('without kubeSystem, “%s” explains that the components have no Pods: %s', async (line, explains) => {
   const answer = await new Cluster().prompt({ kind: 'kubectl', line }, async () => 'go on');
   expect('stderr' in answer && answer.stderr.includes('run without Pods')).toBe(explains);
 });
 
 describe('the control plane', slow, () => {
-  test('Pods stay Pending while the scheduler’s file is away', async () => {
+  test('Pods stay Pending while the scheduler’s manifest is missing', async () => {
     const { cluster, kubectl, change } = newCluster();
     await change('control-plane', `mv ${MANIFESTS}/kube-scheduler.yaml /tmp`);
     await kubectl('run web --image nginx');
@@ -106,19 +109,22 @@ describe('the control plane', slow, () => {
     ['s/:2379/:2397/', 'dial tcp 127.0.0.1:2397: connect: connection refused'],
     ['s,etcd/ca.crt,ca.crt,', 'x509: certificate signed by unknown authority'],
     ['s/apiserver.crt/api.crt/', 'open /etc/kubernetes/pki/api.crt: no such file or directory'],
-  ])('after %s, kubectl is refused until the file is restored', async (script, logged) => {
-    const { kubectl, change, logOf, notes } = newCluster();
-    const file = `${MANIFESTS}/kube-apiserver.yaml`;
-    await change('control-plane', `cp ${file} /root/good && sed -i ${script} ${file}`, '30s');
-    expect(await kubectl('get pods --request-timeout 5s')).toContain('was refused');
-    expect(await logOf('kube-apiserver')).toContain(logged);
-    // A kubelet that starts without an API server still runs its static Pods.
-    await change('control-plane', `systemctl restart kubelet && cp /root/good ${file}`, '2m');
-    expect(await kubectl('get pods -n kube-system -l tier=control-plane')).toMatch(/(1\/1 +Running.*){4}/s);
-    expect(notes).toEqual([]);
-  });
+  ])(
+    'after sed %s on the API server’s manifest, kubectl is refused until it’s restored',
+    async (script, logged) => {
+      const { kubectl, change, logOf, notes } = newCluster();
+      const file = `${MANIFESTS}/kube-apiserver.yaml`;
+      await change('control-plane', `cp ${file} /root/good && sed -i ${script} ${file}`, '30s');
+      expect(await kubectl('get pods --request-timeout 5s')).toContain('was refused');
+      expect(await logOf('kube-apiserver')).toContain(logged);
+      // A kubelet that starts without an API server still runs its static Pods.
+      await change('control-plane', `systemctl restart kubelet && cp /root/good ${file}`, '2m');
+      expect(await kubectl('get pods -n kube-system -l tier=control-plane')).toMatch(/(1\/1 +Running.*){4}/s);
+      expect(notes).toEqual([]);
+    },
+  );
 
-  test('it comes back by itself after its node restarts, with its objects', async () => {
+  test('recovers with its objects intact after its node restarts', async () => {
     const { cluster, kubectl } = newCluster();
     await kubectl('create deployment web --image nginx');
     await cluster.stop('control-plane');
@@ -131,7 +137,7 @@ describe('the control plane', slow, () => {
     expect(await kubectl('get pods -n kube-system')).not.toContain('0/1');
   });
 
-  test('a change that isn’t simulated gets a note', async () => {
+  test('a configuration change that isn’t simulated gets a note', async () => {
     const { change, kubectl, notes } = newCluster();
     await change('control-plane', `sed -i s/Node,RBAC/AlwaysAllow/ ${MANIFESTS}/kube-apiserver.yaml`);
     await change('node-1', `echo 'maxPods: 5' >> ${CONFIG} && systemctl restart kubelet`);
@@ -166,7 +172,7 @@ describe('the control plane', slow, () => {
       '/peer-cert-file/d; /peer-key-file/d',
       'discovery failed","error":"cannot listen on TLS for 172.18.0.2:2380',
     ],
-  ])('etcd exits after %s', async (script, logged) => {
+  ])('etcd exits after sed %s on its manifest', async (script, logged) => {
     const { change, logOf } = newCluster();
     await change('control-plane', `sed -i '${script}' ${MANIFESTS}/etcd.yaml`);
     expect(await logOf('etcd')).toContain(logged);
@@ -184,7 +190,7 @@ describe('the control plane', slow, () => {
     );
   });
 
-  test('a scheduler in an ordinary Pod is a stand-in, with a note', async () => {
+  test('kube-scheduler in an ordinary Pod runs, with a note that it isn’t simulated', async () => {
     const { cluster, kubectl, notes } = newCluster();
     await kubectl('run mine --image registry.k8s.io/kube-scheduler:v1.36.4');
     await cluster.sleep('30s');
@@ -192,7 +198,7 @@ describe('the control plane', slow, () => {
     expect(notes).toEqual([expect.stringContaining('a second kube-scheduler')]);
   });
 
-  test('with members of its own, etcd has no Pod', async () => {
+  test('etcd has no Pod if the option etcd.members is set', async () => {
     const { kubectl, on } = newCluster({ etcd: { members: 3 } });
     expect(await kubectl('get pods -n kube-system')).not.toContain('etcd');
     expect(await on('control-plane', `grep -r etcd-servers ${MANIFESTS}`)).toBe(
@@ -202,13 +208,13 @@ describe('the control plane', slow, () => {
 });
 
 describe('a static Pod', slow, () => {
-  const write = (spec: string, metadata = 'name: web'): string =>
+  const writeManifest = (spec: string, metadata = 'name: web'): string =>
     `echo '{apiVersion: v1, kind: Pod, metadata: {${metadata}}, spec: {${spec}}}' > ${MANIFESTS}/web.yaml`;
   const nginx = 'containers: [{name: a, image: nginx}]';
 
-  test('outlives its mirror Pod and its kubelet, and ends with its file', async () => {
+  test('outlives its mirror Pod and its kubelet, and stops when its manifest is removed', async () => {
     const { cluster, kubectl, on, change } = newCluster();
-    await change('node-1', write(nginx));
+    await change('node-1', writeManifest(nginx));
     const container = await on('node-1', 'crictl ps -q --name "^a$"');
     const { uid } = cluster.pod('web-node-1')?.metadata ?? {};
     await kubectl('delete pod web-node-1');
@@ -222,10 +228,10 @@ describe('a static Pod', slow, () => {
   });
 
   test.each([
-    [write('containers: [{name: a}]'), 'spec.containers[0].image: Required value'],
-    [write('containers: a'), "couldn't parse as pod(json: cannot unmarshal string"],
-    [write(`${nginx}, serviceAccountName: a`), 'static pods may not reference serviceaccounts'],
-    [write(nginx, 'name: web, namespace: none'), 'Failed creating a mirror pod'],
+    [writeManifest('containers: [{name: a}]'), 'spec.containers[0].image: Required value'],
+    [writeManifest('containers: a'), "couldn't parse as pod(json: cannot unmarshal string"],
+    [writeManifest(`${nginx}, serviceAccountName: a`), 'static pods may not reference serviceaccounts'],
+    [writeManifest(nginx, 'name: web, namespace: none'), 'Failed creating a mirror pod'],
     [`touch ${MANIFESTS}/empty`, "Object 'Kind' is missing"],
   ])('the journal says what’s wrong after %s', async (line, logged) => {
     const { on, change } = newCluster();
@@ -248,7 +254,7 @@ describe('the kubelet', slow, () => {
       'failed to parse kubelet flag: unknown flag: --nope',
     ],
     ['rm /etc/kubernetes/kubelet.conf', 'unable to load bootstrap kubeconfig'],
-  ])('only notices “%s” when it starts', async (line, logged) => {
+  ])('keeps running after “%s”, but fails at its next restart', async (line, logged) => {
     const { kubectl, on, change } = newCluster();
     await change('node-1', line, '1m');
     expect(await kubectl('get node node-1')).toContain(' Ready');
@@ -292,24 +298,24 @@ describe('the kubelet', slow, () => {
   });
 });
 
-test('names resolve while CoreDNS has a Pod, and a broken Corefile shows at its restart', slow, async () => {
+test('DNS needs a CoreDNS Pod, and a broken Corefile stops CoreDNS from starting', slow, async () => {
   const { cluster, kubectl } = newCluster();
-  const after = async (line: string): Promise<string> => {
+  const lookUpAfter = async (line: string): Promise<string> => {
     expect(await cluster.kubectl(`-n kube-system ${line}`)).toMatchObject({ exitCode: 0 });
     await cluster.sleep('15s');
     return kubectl('exec client -- nslookup kubernetes.default.svc.cluster.local');
   };
   await kubectl('run client --image busybox -- sleep 3600');
-  expect(await after('rollout restart deployment coredns')).toContain('10.96.0.1\n');
-  expect(await after('scale deployment coredns --replicas 0')).toContain('no servers could be reached');
-  await after(`patch cm coredns -p '{"data":{"Corefile":".:53 {\\n  kubernets\\n}\\n"}}'`);
-  expect(await after('scale deployment coredns --replicas 1')).toContain('no servers could be reached');
+  expect(await lookUpAfter('rollout restart deployment coredns')).toContain('10.96.0.1\n');
+  expect(await lookUpAfter('scale deployment coredns --replicas 0')).toContain('no servers could be reached');
+  await lookUpAfter(`patch cm coredns -p '{"data":{"Corefile":".:53 {\\n  kubernets\\n}\\n"}}'`);
+  expect(await lookUpAfter('scale deployment coredns --replicas 1')).toContain('no servers could be reached');
   expect(await kubectl('-n kube-system logs -l k8s-app=kube-dns')).toBe(
     "/etc/coredns/Corefile:2 - Error during parsing: Unknown directive 'kubernets'\n",
   );
 });
 
-test('health ports only answer at their own address, and a probe without a host still passes', async () => {
+test('health ports only answer at their bind address, and a probe without a host still passes', async () => {
   const { cluster, change, kubectl, on, notes } = newCluster();
   const answersAt = async (node: string, address: string): Promise<string> => {
     const urls = [`http://${address}:2381`, `https://${address}:10257`, `https://${address}:10259`];

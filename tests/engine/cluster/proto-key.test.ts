@@ -13,7 +13,7 @@ const files = {
 const WITH = '{"__proto__":"x","b":"c"}';
 const WITHOUT = '{"b":"c"}';
 
-test('each way to write a ConfigMap can add and remove the key', async () => {
+test('each way to write a ConfigMap can add and remove the key __proto__', async () => {
   const pods = new Pods({ nodes: 1 });
   for (const [line, data] of [
     ['create configmap a --from-literal=__proto__=x --from-literal=b=c', WITH],
@@ -41,7 +41,7 @@ test('each way to write a ConfigMap can add and remove the key', async () => {
     expect(await pods.kubectl(`${verb} configmap a __proto__=x`)).toContain('Invalid value: "__proto__"');
 });
 
-test('a Secret’s key reaches a container as a variable and as a file', async () => {
+test('a Secret’s key __proto__ reaches a container as a variable and as a file', async () => {
   const pods = new Pods({ nodes: 1 });
   const stdin = 'apiVersion: v1\nkind: Secret\nmetadata: {name: a}\nstringData: {__proto__: x}';
   await pods.cluster.kubectl('create -f -', { stdin });

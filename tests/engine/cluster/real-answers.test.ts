@@ -1,5 +1,8 @@
 // @module-tag slow
-/** A reader's configuration, plugin, policy or patch gets the real answer, or a note. `npm run interop` has more cases. */
+/**
+ * Tests that unusual configurations, plugins, policies and patches behave as in real Kubernetes, or else get
+ * a note that they aren't simulated. `npm run interop` has more cases.
+ */
 import { expect, test } from 'vitest';
 import { Cluster, host, type PatchOperation, Status } from '#engine';
 import { Pods } from '../containerd/pods.ts';
@@ -27,14 +30,14 @@ test.for([
   ['preFilter', 'VolumeBinding', 'running "VolumeBinding" filter plugin: not found'],
   ['preFilter', 'VolumeZone', undefined],
   ['preScore', 'NodeResourcesBalancedAllocation', undefined],
-] as const)('a profile without the %s of %s', async ([point, name, error]) => {
+] as const)('disabling the %s of %s gives the real scheduler’s result', async ([point, name, error]) => {
   const config = { profiles: [{ plugins: { [point]: { disabled: [{ name }] } } }] };
   expect(await schedulingMessage(new Cluster({ scheduler: { config } }))).toEqual(
     error && expect.stringContaining(error),
   );
 });
 
-test('the weights so far may add up to 0, but not to less', async () => {
+test('the running total of score weights may be 0, but not negative', async () => {
   const start = (weight: number): Promise<void> => {
     const plugins = { multiPoint: { enabled: [{ name: 'NodeAffinity', weight }] } };
     return new Cluster({ scheduler: { config: { profiles: [{ plugins }] } } }).sleep('1s');
@@ -46,7 +49,7 @@ test('the weights so far may add up to 0, but not to less', async () => {
 test.for([
   [undefined, 'expected at least one victim pod on node "node-1"'],
   [Status.error('broken'), 'running "Moody" filter plugin: broken'],
-] as const)('a filter that changes its answer during preemption (%#)', async ([second, error]) => {
+] as const)('preemption fails if a filter changes its answer (%#)', async ([second, error]) => {
   const answers = [Status.unschedulable('cold'), second];
   const plugin = { name: 'Moody', filter: () => answers.shift() };
   const { cluster } = await new Pods({
@@ -64,7 +67,7 @@ test.for([
   ["timestamp('2020-01-01T12:00:00Z').getHours('Europe/Berlin') == 13", /^This.* past rules[^:]*$/],
   ["timestamp(0).getHours('Europe/Berln') == 1", /unknown time zone/],
   ['has(object.metadata.managedFields)', /doesn't simulate managedFields/],
-] as const)('the policy %s', async ([expression, said]) => {
+] as const)('the policy expression %s gets the real result or a note', async ([expression, expected]) => {
   const [notes, cluster] = [collectNotes(), new Cluster()];
   const common = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: 'rule' } };
   await cluster.create({
@@ -78,7 +81,7 @@ test.for([
     spec: { policyName: 'rule', validationActions: ['Deny'] },
   });
   await cluster.sleep('2s');
-  expect((await cluster.kubectl('run web --image nginx')).stderr + notes.join()).toMatch(said);
+  expect((await cluster.kubectl('run web --image nginx')).stderr + notes.join()).toMatch(expected);
 });
 
 test.for<[PatchOperation, string]>([
@@ -86,7 +89,7 @@ test.for<[PatchOperation, string]>([
   [{ op: 'remove', path: '/metadata/annotations/a' }, 'doc is missing path'],
   [{ op: 'add', path: '/spec/containers/2', value: {} }, 'Unable to access invalid index: 2'],
   [{ op: 'move', from: '/metadata/labels/run', path: '/a/b' }, 'doc is missing destination path: /a/b'],
-])('the patch %j', async ([operation, error]) => {
+])('a hook’s invalid patch %j gets the real error', async ([operation, error]) => {
   const hook = { name: 'tidy.example.com', rules, review: () => ({ allowed: true, patch: [operation] }) };
   expect(await new Pods({ admission: { mutating: [hook] } }).kubectl('run web --image nginx')).toContain(
     error,
@@ -132,7 +135,7 @@ test('without the ServiceAccount plugin, a Pod with no account can get a debug c
   expect(stdout).toBe('helper');
 });
 
-test('without its Reserve, VolumeBinding fails in PreBindPreFlight', async () => {
+test('VolumeBinding fails in PreBindPreFlight if its Reserve is disabled', async () => {
   const plugins = { reserve: { disabled: [{ name: 'VolumeBinding' }] } };
   const cluster = new Cluster({ nodes: 1, scheduler: { config: { profiles: [{ plugins }] } } });
   await cluster.kubectl('run nginx --image nginx');

@@ -1,4 +1,4 @@
-/** Mistakes from public bug reports, which need a whole cluster to show. */
+/** Reproduces users' mistakes from public bug reports. Each one needs a whole cluster. */
 import { describe, expect, test } from 'vitest';
 import { Cluster, type Container, host, type PromptAnswer } from '#engine';
 import { Pods } from '../containerd/pods.ts';
@@ -63,15 +63,17 @@ test.for([
   ['nginx', 80, 'http: server gave HTTP response to HTTPS client', false],
   ['nginx', 8443, ':443: connect: connection refused', false],
   ['ghcr.io/acme/hook:1.0', 8443, ': EOF', true],
-] as const)('a webhook in a Pod of %s, on port %i', async ([image, port, error, hasNote]) => {
-  const notes: string[] = [];
-  host.note = (note) => void notes.push(note);
-  const pods = await new Pods().run('hook', { image });
-  await pods.kubectl('label pod hook app=hook');
-  await pods.kubectl(`expose pod hook --port 443 --target-port ${port}`);
-  await apply(
-    pods,
-    `apiVersion: admissionregistration.k8s.io/v1
+] as const)(
+  'calling a webhook served by %s on port %i fails with the expected error',
+  async ([image, port, error, hasNote]) => {
+    const notes: string[] = [];
+    host.note = (note) => void notes.push(note);
+    const pods = await new Pods().run('hook', { image });
+    await pods.kubectl('label pod hook app=hook');
+    await pods.kubectl(`expose pod hook --port 443 --target-port ${port}`);
+    await apply(
+      pods,
+      `apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingWebhookConfiguration
 metadata: {name: hook}
 webhooks:
@@ -80,17 +82,18 @@ webhooks:
   sideEffects: None
   clientConfig: {service: {name: hook, namespace: default}}
   rules: [{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [secrets]}]`,
-  );
-  await pods.cluster.sleep('2s');
-  expect(await pods.kubectl('create secret generic one')).toContain(error);
-  expect(notes.some((note) => note.includes('the server of the webhook check.example.com'))).toBe(hasNote);
-});
+    );
+    await pods.cluster.sleep('2s');
+    expect(await pods.kubectl('create secret generic one')).toContain(error);
+    expect(notes.some((note) => note.includes('the server of the webhook check.example.com'))).toBe(hasNote);
+  },
+);
 
 test.for([
   ['https://$host$request_uri', 'Get "https://10.244.1.2/healthz": dial tcp 10.244.1.2:443:'],
   ['https://$host:443/a', 'Get "https://10.244.1.2:443/a": dial tcp 10.244.1.2:443:'],
   ['http://$host:81/a', 'Get "http://10.244.1.2:81/a": dial tcp 10.244.1.2:81:'],
-])('a probe that is sent on to %s quotes that URL', async ([location, error]) => {
+])('the error of a probe that is redirected to %s quotes that URL', async ([location, error]) => {
   const pods = new Pods();
   await pods.kubectl(
     `create configmap site --from-literal 'a.conf=server { listen 80; return 301 ${location}; }'`,
@@ -108,7 +111,7 @@ test.for([
 });
 
 /** Types a line at the prompt, and returns what it says on stderr, including notes. */
-const typed = async (cluster: Cluster, line: string): Promise<string> =>
+const typeAtPrompt = async (cluster: Cluster, line: string): Promise<string> =>
   ((await cluster.prompt({ kind: 'kubectl', line }, async () => 'go on')) as PromptAnswer).stderr;
 
 test.for<[string, string[], string | undefined]>([
@@ -118,22 +121,25 @@ test.for<[string, string[], string | undefined]>([
   ['mysql:8.4', ['/tmp'], '/var/run/mysqld'],
   ['mariadb', [], '/var/run/mysqld and /tmp'],
   ['redis', [], undefined],
-])('%s with a read-only root and emptyDirs at %j lacks %s', async ([image, paths, lacking]) => {
-  const pods = new Pods();
-  await typed(pods.cluster, 'get pods');
-  const container = {
-    image,
-    env: ['POSTGRES_PASSWORD', 'MYSQL_ROOT_PASSWORD'].map((name) => ({ name, value: 'a' })),
-    securityContext: { readOnlyRootFilesystem: true },
-    volumeMounts: paths.map((mountPath) => ({ name: 'scratch', mountPath })),
-  };
-  await pods.run('db', container, { volumes: [{ name: 'scratch', emptyDir: {} }] });
-  await pods.cluster.sleep('30s');
-  const said = await typed(pods.cluster, 'get pods');
-  expect(/read-only root file system.* Mount an emptyDir at (.*)\./.exec(said)?.[1]).toBe(lacking);
-});
+])(
+  'for %s with a read-only root and emptyDirs at %j, a note suggests mounting %s',
+  async ([image, paths, lacking]) => {
+    const pods = new Pods();
+    await typeAtPrompt(pods.cluster, 'get pods');
+    const container = {
+      image,
+      env: ['POSTGRES_PASSWORD', 'MYSQL_ROOT_PASSWORD'].map((name) => ({ name, value: 'a' })),
+      securityContext: { readOnlyRootFilesystem: true },
+      volumeMounts: paths.map((mountPath) => ({ name: 'scratch', mountPath })),
+    };
+    await pods.run('db', container, { volumes: [{ name: 'scratch', emptyDir: {} }] });
+    await pods.cluster.sleep('30s');
+    const stderr = await typeAtPrompt(pods.cluster, 'get pods');
+    expect(/read-only root file system.* Mount an emptyDir at (.*)\./.exec(stderr)?.[1]).toBe(lacking);
+  },
+);
 
-test('a list that continues late gets a note, and a 410 once etcd is compacted', async () => {
+test('an old continue token gets a note, and a 410 once etcd is compacted', async () => {
   const cluster = new Cluster({ nodes: 1, etcd: { members: 1 } });
   await cluster.kubectl('create configmap a');
   const url = '/api/v1/namespaces/default/configmaps?limit=1';
@@ -141,11 +147,13 @@ test('a list that continues late gets a note, and a 410 once etcd is compacted',
   const next = `get --raw '${url}&continue=${metadata.continue}'`;
   await cluster.kubectl('create configmap b');
   await cluster.sleep('4m');
-  expect(await typed(cluster, next)).toBe('');
+  expect(await typeAtPrompt(cluster, next)).toBe('');
   await cluster.sleep('2m');
-  expect(await typed(cluster, next)).toContain("doesn't simulate etcd's regular compaction");
+  expect(await typeAtPrompt(cluster, next)).toContain("doesn't simulate etcd's regular compaction");
   await cluster.etcd.compact();
-  expect(await typed(cluster, next)).toContain('(Expired): The provided continue parameter is too old');
+  expect(await typeAtPrompt(cluster, next)).toContain(
+    '(Expired): The provided continue parameter is too old',
+  );
 });
 
 test('port-forward finds a sidecar’s named port, also through a Service', async () => {

@@ -28,6 +28,6 @@ test('cluster.requests says who asked for what, and how the API server answered'
   ]);
 });
 
-test('a misspelled filter is an error', () => {
+test('cluster.requests throws on a misspelled filter', () => {
   expect(() => new Cluster().requests({ usr: 'jane' } as never)).toThrow(/usr/);
 });

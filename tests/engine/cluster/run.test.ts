@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Cluster, display, host } from '#engine';
 
-test('cluster.run sends kubectl run with the container and the spec, whatever characters they have', async () => {
+test('cluster.run passes the container and the spec to kubectl run, with special characters intact', async () => {
   const cluster = new Cluster();
   const command = ['sh', '-c', `echo 'a b' "$HOME" | cat`];
   const result = await cluster.run(
@@ -17,7 +17,7 @@ test('cluster.run sends kubectl run with the container and the spec, whatever ch
   });
 });
 
-test('with only an image, it’s the plain command', async () => {
+test('cluster.run with only an image runs kubectl run without --overrides', async () => {
   const cluster = new Cluster();
   await cluster.run('nginx', { image: 'nginx' });
   expect(cluster.trace.ofKind('command.started')[0]?.data.line).toBe('kubectl run nginx --image nginx');

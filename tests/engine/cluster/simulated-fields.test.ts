@@ -1,4 +1,7 @@
-/** The table of fields is complete, and what isn't simulated gets one note. */
+/**
+ * Tests that the table `specFields` says for every spec field whether it's simulated, and that using an
+ * unsimulated field or flag prints one note.
+ */
 import { afterEach, expect, test } from 'vitest';
 import { Cluster, host, type PromptAnswer } from '#engine';
 import '../../../src/engine/api/go-types/other-tables.ts';
@@ -11,7 +14,10 @@ const entriesOf = ({ simulated, noEffect = {}, notSimulated = {}, parts = {} }: 
   ...[noEffect, notSimulated, parts].flatMap(Object.keys),
 ];
 
-/** Walks the kinds' schemas. Returns the fields without an entry, and each group's entries that a schema has. */
+/**
+ * Compares each kind's schema with `specFields`. Returns the schema fields that have no entry (`missing`),
+ * and each group's entries that match a schema field (`used`).
+ */
 function walkSchemas(): { missing: string[]; used: Map<FieldGroup, Set<string>> } {
   const missing: string[] = [];
   const used = new Map<FieldGroup, Set<string>>();
@@ -35,16 +41,16 @@ function walkSchemas(): { missing: string[]; used: Map<FieldGroup, Set<string>> 
   return { missing, used };
 }
 
-test('every field has an entry, and every entry is one field', () => {
+test('specFields has exactly one entry for each schema field', () => {
   const { missing, used } = walkSchemas();
   expect(missing).toEqual([]);
-  for (const [group, found] of used) {
-    expect(entriesOf(group).sort()).toEqual([...found].sort());
+  for (const [group, usedEntries] of used) {
+    expect(entriesOf(group).sort()).toEqual([...usedEntries].sort());
     expect(group.simulated.split(' ')).toEqual(expect.arrayContaining(Object.keys(group.remarks ?? {})));
   }
 });
 
-test("every field that isn't simulated makes the table load", () => {
+test('every unsimulated field matches RARE_FIELDS, which triggers loading specFields', () => {
   const paths = [...walkSchemas().used.keys()].flatMap(({ notSimulated = {} }) => Object.keys(notSimulated));
   expect(paths.filter((path) => !path.split('.').some((name) => RARE_FIELDS.test(`"${name}":`)))).toEqual([]);
 });
@@ -52,13 +58,13 @@ test("every field that isn't simulated makes the table load", () => {
 const { note } = host;
 afterEach(() => void Object.assign(host, { note }));
 
-function printedNotes(): string[] {
+function collectNotes(): string[] {
   const notes: string[] = [];
   host.note = (text) => void notes.push(text);
   return notes;
 }
 
-async function type(cluster: Cluster, line: string, stdin = ''): Promise<string> {
+async function typeAtPrompt(cluster: Cluster, line: string, stdin = ''): Promise<string> {
   return ((await cluster.prompt({ kind: 'kubectl', line, stdin }, async () => 'go on')) as PromptAnswer)
     .stderr;
 }
@@ -70,20 +76,20 @@ const pod = (name: string, propagation: string): string =>
 const PROPAGATION =
   "This cluster doesn't simulate volumeMounts.mountPropagation in a container. Later mounts aren't shared between the node and the container.";
 
-test('the prompt says it once, and not for a value that is simulated', async () => {
-  const [cluster, printed] = [new Cluster(), printedNotes()];
-  expect(await type(cluster, 'create -f -', pod('a', 'None'))).toBe('');
-  expect(await type(cluster, 'create -f -', pod('b', 'HostToContainer'))).toBe(`${PROPAGATION}\n`);
-  expect(await type(cluster, 'create -f -', pod('c', 'HostToContainer'))).toBe('');
+test('the prompt shows a field’s note once, and not for a simulated value', async () => {
+  const [cluster, printed] = [new Cluster(), collectNotes()];
+  expect(await typeAtPrompt(cluster, 'create -f -', pod('a', 'None'))).toBe('');
+  expect(await typeAtPrompt(cluster, 'create -f -', pod('b', 'HostToContainer'))).toBe(`${PROPAGATION}\n`);
+  expect(await typeAtPrompt(cluster, 'create -f -', pod('c', 'HostToContainer'))).toBe('');
   expect(printed).toEqual([]);
 });
 
 test('the prompt also shows a note from between two of its commands', async () => {
-  const [cluster, printed] = [new Cluster(), printedNotes()];
-  await type(cluster, 'run cache --image redis -- --maxmemory 1mb');
+  const [cluster, printed] = [new Cluster(), collectNotes()];
+  await typeAtPrompt(cluster, 'run cache --image redis -- --maxmemory 1mb');
   await cluster.sleep('20s');
   expect(printed).toEqual([expect.stringContaining('the flag --maxmemory of redis-server')]);
-  expect(await type(cluster, 'get pods')).toBe(`${printed[0]}\n`);
+  expect(await typeAtPrompt(cluster, 'get pods')).toBe(`${printed[0]}\n`);
 });
 
 test.each([
@@ -99,10 +105,10 @@ test.each([
     '{apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteMany], nfs: {server: a, path: /}}}',
     'nfs in a PersistentVolume',
   ],
-])("a program's output has the note for %s", async (stdin, words) => {
-  const printed = printedNotes();
+])("a program's output has the note for %s", async (stdin, expectedNote) => {
+  const printed = collectNotes();
   expect(await new Cluster().kubectl('create -f -', { stdin })).toMatchObject({ exitCode: 0, stderr: '' });
-  expect(printed).toEqual([expect.stringContaining(words)]);
+  expect(printed).toEqual([expect.stringContaining(expectedNote)]);
 });
 
 test.each([
@@ -113,12 +119,12 @@ test.each([
     'sh -c \'echo "server { rewrite ^ /a; }" > /etc/nginx/conf.d/a.conf; nginx -t 2>&-\'',
     'the directive rewrite in nginx',
   ],
-])('%s gets one note', async (command, words) => {
-  const [cluster, printed] = [new Cluster(), printedNotes()];
+])('%s gets only one note when it runs twice', async (command, expectedNote) => {
+  const [cluster, printed] = [new Cluster(), collectNotes()];
   await cluster.kubectl('run nginx --image nginx');
   await cluster.until({ pod: 'nginx', phase: 'Running' });
   await cluster.kubectl('exec nginx -- curl -fsSLo /dev/null -H Host:a localhost');
   expect(printed).toEqual([]);
   for (const _ of [1, 2]) await cluster.kubectl(`exec nginx -- ${command}`);
-  expect(printed).toEqual([expect.stringContaining(words)]);
+  expect(printed).toEqual([expect.stringContaining(expectedNote)]);
 });

@@ -1,15 +1,15 @@
-/** The components' first requests skip most of the API server's handler chain. */
+/** Tests the start-up shortcut, in which components' first requests skip most API server handlers. */
 import { expect, test } from 'vitest';
 import { Cluster, type ClusterOptions, noOpinion } from '#engine';
 
-async function headline(options: ClusterOptions): Promise<string> {
+async function traceHeadlineRun(options: ClusterOptions): Promise<string> {
   const cluster = new Cluster(options);
   await cluster.kubectl('run nginx --image nginx');
   await cluster.until({ pod: 'nginx', phase: 'Running' });
   return JSON.stringify(cluster.trace.events);
 }
 
-test("a reader's authorizer is asked about them, and the run is the same", async () => {
+test("a custom authorizer sees start-up requests, and the shortcut doesn't change the trace", async () => {
   const asked: string[] = [];
   const authorizers: ClusterOptions['authorizers'] = [
     {
@@ -22,10 +22,10 @@ test("a reader's authorizer is asked about them, and the run is the same", async
   ];
   await expect(new Cluster({ authorizers }).sleep('1s')).rejects.toThrow('is forbidden');
   expect(asked).toContain('system:kube-scheduler watch nodes');
-  expect(await headline({ authorizers: [] })).toBe(await headline({}));
+  expect(await traceHeadlineRun({ authorizers: [] })).toBe(await traceHeadlineRun({}));
 });
 
-test('the first request of a program passes the whole chain', async () => {
+test('a program’s first request doesn’t skip authorization', async () => {
   const answer = await new Cluster().request({ method: 'GET', path: '/api/v1/pods' }, {});
   expect(answer.status).toBe(403);
 });

@@ -1,4 +1,7 @@
-/** A note must not deny something that the engine does. These tests compare the notes' tables with the code. */
+/**
+ * Notes tell the reader that something isn't simulated. These tests search the engine's source, to catch a
+ * note about something that the engine does simulate.
+ */
 import { globSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
@@ -20,25 +23,25 @@ const components = codeIn(
   'apiserver/admission/on-demand/*.ts',
 );
 
-test('the note for a kind that a component reads says what it does', () => {
+test('every kind in idleKinds that a component reads is listed in partialUses', () => {
   const resources = [...builtIn().values()].flat().filter(({ name }) => !name.includes('/'));
   const read = Object.keys(idleKinds)
     .map((name) => name.replace(/\..*/, ''))
     .filter((kind) =>
       new RegExp(`['/]${resources.find((each) => each.kind === kind)?.name}['/\`]`).test(components),
     );
-  // The note for an APIService names its one exception, metrics-server.
+  // APIService needs no entry, because its note already names the exception, metrics-server.
   expect(read.sort()).toEqual([...Object.keys(partialUses), 'APIService'].sort());
 });
 
-test("of the fields that aren't simulated, components only read those that we've checked", () => {
-  const gaps = ({ notSimulated = {}, parts = {} }: FieldGroup): string[] => [
+test('components only read the unsimulated fields on an allowlist', () => {
+  const unsimulatedPaths = ({ notSimulated = {}, parts = {} }: FieldGroup): string[] => [
     ...Object.keys(notSimulated),
-    ...Object.values(parts).flatMap(gaps),
+    ...Object.values(parts).flatMap(unsimulatedPaths),
   ];
   // A name of one word, such as `host`, is too common to search for.
   const names = Object.values(specFields)
-    .flatMap(gaps)
+    .flatMap(unsimulatedPaths)
     .flatMap((path) => /[a-z]+[A-Z]\w*$/.exec(path) ?? []);
   const checked = {
     flexVolume: 'to fail its mount, as its note says',
@@ -54,8 +57,8 @@ test("of the fields that aren't simulated, components only read those that we've
   expect(read.sort()).toEqual(Object.keys(checked));
 });
 
-test('a flag that a program reads gets no note', () => {
-  const denied = codeIn('userland/{commands,servers}/*.ts')
+test('every flag that a program reads is listed in simulatedFlags', () => {
+  const unlisted = codeIn('userland/{commands,servers}/*.ts')
     .split(/^export const /m)
     .flatMap((code) => {
       const [, program = '', body = ''] = /^(\w+): Program(.*?)^\};/ms.exec(code) ?? [];
@@ -68,10 +71,10 @@ test('a flag that a program reads gets no note', () => {
       );
     });
   // These two notes are true: nginx -V leaves out the build's options, and stress only prints its --io.
-  expect(denied.sort()).toEqual(['nginx V', 'stress io']);
+  expect(unlisted.sort()).toEqual(['nginx V', 'stress io']);
 });
 
-test('a directive that nginx reads gets no note', () => {
+test('every directive that nginx reads is listed in simulatedDirectives', () => {
   const read = [...codeIn('userland/servers/nginx*.ts').matchAll(/\b(?:valuesOf|named)\([^()]*, '(\w+)'\)/g)];
   expect(read.length).toBeGreaterThan(10);
   expect(read.map(([, name = '']) => name).filter((name) => !simulatedDirectives.includes(name))).toEqual([]);

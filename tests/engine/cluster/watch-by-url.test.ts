@@ -1,4 +1,4 @@
-/** A path with `?watch=true` is a watch, whichever client asks for it. */
+/** Tests that a URL with `?watch=true` opens a watch, from kubectl, curl, wget and `cluster.request`. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
@@ -11,7 +11,7 @@ async function withConfigMap(): Promise<Cluster> {
   return cluster;
 }
 
-/** Each line's type and name, such as `ADDED w`. */
+/** Returns the type and object name of each watch event in the text, such as `ADDED w`. */
 const eventsIn = (text: string): string[] =>
   text
     .split('\n')
@@ -68,7 +68,7 @@ test('cluster.request returns the lines when the watch has ended', async () => {
   expect(await cluster.request({ method: 'GET', path: PATH, query }, {})).toMatchObject({ status: 403 });
 });
 
-test('a watch that nothing would end says how to end it', async () => {
+test('a watch that would never end fails and suggests timeoutSeconds', async () => {
   const cluster = await withConfigMap();
   expect((await cluster.kubectl(`get --raw '${PATH}?watch=true'`)).stderr).toContain('timeoutSeconds');
   await expect(cluster.request({ method: 'GET', path: PATH, query: { watch: 'true' } })).rejects.toThrow(
@@ -86,7 +86,7 @@ test.each([
   expect(JSON.parse(stdout).kind).toBe(kind);
 });
 
-test('a Pod can watch with its token, once it has the right', async () => {
+test('a Pod can watch with its token once RBAC allows it', async () => {
   const cluster = await withConfigMap();
   await cluster.kubectl('run client --image busybox --command -- sleep 1000');
   await cluster.until({ pod: 'client', phase: 'Running' });
@@ -98,7 +98,7 @@ test('a Pod can watch with its token, once it has the right', async () => {
   expect(eventsIn((await cluster.kubectl(watch)).stdout)).toEqual(['ADDED w']);
 });
 
-test('curl follows a log, too', async () => {
+test('curl streams a Pod’s log with follow=true', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await cluster.kubectl(`run a --image busybox --restart Never -- sh -c 'echo one; sleep 9; echo two'`);
   await cluster.until({ pod: 'a', phase: 'Running' });

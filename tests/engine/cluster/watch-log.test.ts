@@ -1,10 +1,10 @@
-/** The watches that a program opens itself. */
+/** Tests `cluster.watch`, with which a reader's program opens a watch. */
 import { expect, test } from 'vitest';
 import { Cluster, printView } from '#engine';
 
 const PODS = '/api/v1/pods';
 
-test('it is sent what its selection lets pass, and shows it as a table', async () => {
+test('a watch receives the events that match its selector, and shows them as a table', async () => {
   const cluster = new Cluster();
   const watch = await cluster.watch(PODS, { fieldSelector: 'spec.nodeName=' });
   await cluster.kubectl('run nginx --image nginx');
@@ -22,7 +22,7 @@ test('it is sent what its selection lets pass, and shows it as a table', async (
   `);
 });
 
-test('it ends when it is stopped, and when the server closes it', async () => {
+test('a watch ends when it is stopped, and when the server closes it', async () => {
   const cluster = new Cluster();
   const stopped = await cluster.watch(PODS);
   const short = await cluster.watch(PODS, { timeoutSeconds: '1' });
@@ -40,7 +40,7 @@ test('a watch that the server refuses rejects with its Status', async () => {
   );
 });
 
-test('events without an object are told in words', async () => {
+test('a watch’s table explains a BOOKMARK event', async () => {
   const cluster = new Cluster();
   const streaming = await cluster.watch('/api/v1/namespaces/default/configmaps', {
     sendInitialEvents: 'true',

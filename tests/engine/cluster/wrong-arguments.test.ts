@@ -1,4 +1,4 @@
-/** Programs run without a type check, so the engine names a wrong argument or a misspelled option itself. */
+/** Tests the errors for wrong arguments and misspelled options. Readers' programs run without type checks. */
 import { expect, test } from 'vitest';
 import { Cluster, type ClusterOptions } from '#engine';
 
@@ -29,15 +29,15 @@ test.each<[unknown, string]>([
   [{ admission: { validating: [{ ...hook, rules: [{ operation: [] }] }] } }, 'Did you mean operations?'],
   [{ audit: { rules: [{ level: 'None', verb: ['get'] }] } }, 'Did you mean verbs?'],
   [{ etcd: { member: 3 } }, 'Did you mean members?'],
-])('new Cluster(%j)', (options, message) => {
+])('new Cluster(%j) throws an error that names the mistake', (options, message) => {
   expect(() => new Cluster(options as ClusterOptions)).toThrow(message);
 });
 
-test('a plugin or a hook can have fields of its own', () => {
-  const own = { scores: [], store() {}, filters: [], preserve: true, calls: 0 };
+test('a plugin or a hook may have extra fields', () => {
+  const extraFields = { scores: [], store() {}, filters: [], preserve: true, calls: 0 };
   const options = {
-    scheduler: { plugins: [{ plugin: { name: 'Mine', filter() {}, ...own } }] },
-    admission: { mutating: [{ ...hook, ...own }] },
+    scheduler: { plugins: [{ plugin: { name: 'Mine', filter() {}, ...extraFields } }] },
+    admission: { mutating: [{ ...hook, ...extraFields }] },
     etcd: undefined,
   };
   expect(() => new Cluster(options as unknown as ClusterOptions)).not.toThrow();
@@ -56,10 +56,10 @@ test('the error names the argument, and gives an example', async () => {
   await expect(call(cluster, 'pod', Promise.resolve('nginx'))).rejects.toThrow('is an await missing?');
 });
 
-/** For the page and the bridge, or checked where they're used. */
-const others = ['constructor', 'prompt', 'serve', 'useReaderCode', 'proxy'];
+/** Methods that this test skips. Only the page or the bridge calls them, or they validate elsewhere. */
+const skippedMethods = ['constructor', 'prompt', 'serve', 'useReaderCode', 'proxy'];
 const methods = Object.entries(Object.getOwnPropertyDescriptors(Cluster.prototype)).flatMap(
-  ([name, { value }]) => (value?.length > 0 && !others.includes(name) ? [name] : []),
+  ([name, { value }]) => (value?.length > 0 && !skippedMethods.includes(name) ? [name] : []),
 );
 
 test.each(methods)('cluster.%s refuses true and null', async (method) => {

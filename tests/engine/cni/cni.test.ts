@@ -1,4 +1,4 @@
-/** CNI ADD as recorded in golden/story/nginx.json: plugins in order, environment, configuration and results. */
+/** Compares CNI ADD with golden/story/nginx.json: the plugins' order, environment, input and results. */
 import { expect, test } from 'vitest';
 import { Cni } from '../../../src/engine/cni/cni.ts';
 import { removeNetwork } from '../../../src/engine/cni/remove.ts';
@@ -7,7 +7,7 @@ import { Trace } from '../../../src/engine/trace/trace.ts';
 import { boundPod, TestNode } from '../kubelet/node.ts';
 import { steady, story } from '../kubelet/recording.ts';
 
-test('the plugins of the headline run', async () => {
+test('the CNI calls for the nginx Pod match the recording', async () => {
   const node = new TestNode();
   await node.run(async () => {
     node.server.put(boundPod('nginx'));
@@ -16,7 +16,7 @@ test('the plugins of the headline run', async () => {
   const called = node.trace.ofKind('cni.called');
   const answered = node.trace.ofKind('cni.answered');
   // CNI_ARGS comes from a Go map: its keys have no order.
-  const plain = (env: Readonly<Record<string, string>> = {}) => ({
+  const withSortedArgs = (env: Readonly<Record<string, string>> = {}) => ({
     ...env,
     CNI_ARGS: (env.CNI_ARGS ?? '').split(';').sort(),
   });
@@ -27,11 +27,18 @@ test('the plugins of the headline run', async () => {
         plugin: data.plugin,
         command: data.command,
         stdin: data.stdin,
-        env: plain(data.env),
+        env: withSortedArgs(data.env),
       })),
     ),
   ).toEqual(
-    steady(recorded.map(({ plugin, command, stdin, env }) => ({ plugin, command, stdin, env: plain(env) }))),
+    steady(
+      recorded.map(({ plugin, command, stdin, env }) => ({
+        plugin,
+        command,
+        stdin,
+        env: withSortedArgs(env),
+      })),
+    ),
   );
   for (const { plugin, stdout } of recorded) {
     expect(steady(answered.find(({ data }) => data.plugin === plugin)?.data.stdout)).toEqual(steady(stdout));

@@ -1,4 +1,4 @@
-/** Which connections NetworkPolicies let through, by the rules and in a cluster. */
+/** Tests which connections NetworkPolicies allow, both with `isAllowed` alone and in a whole cluster. */
 import { expect, test } from 'vitest';
 import type { Namespace, Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import type { NetworkPolicySpec } from '../../../src/engine/api/generated/networking-v1.ts';
@@ -27,7 +27,10 @@ const ingress = (...rules: NonNullable<NetworkPolicySpec['ingress']>): Partial<N
   ingress: rules,
 });
 
-/** Whether web gets requests from `api` here, from `api` in `shop`, and from another node; and whether it reaches `api`. */
+/**
+ * In the expected string, `+` is allowed and `-` is denied. The first three signs are for connections to
+ * `web`, from `default/api`, `shop/api` and another node. The last is for `web` to `default/api`.
+ */
 test.each<[string, Partial<NetworkPolicySpec>, string]>([
   ['nothing comes in', { policyTypes: ['Ingress'] }, '--- +'],
   ['nothing goes out', { policyTypes: ['Egress'] }, '+++ -'],
@@ -59,7 +62,7 @@ test.each<[string, Partial<NetworkPolicySpec>, string]>([
   expect(`${toWeb.join('')} ${sign('10.244.1.2', '10.244.1.3')}`).toBe(expected);
 });
 
-test('a policy holds for running Pods, until it is deleted', async () => {
+test('a NetworkPolicy applies to Pods that are already running, until it is deleted', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run web --image nginx --port 80 --expose');
   await cluster.kubectl('run friend --image busybox -- sleep 10000');
@@ -96,7 +99,7 @@ test('a policy holds for running Pods, until it is deleted', async () => {
   expect(await sh('friend', get)).toBe('1\n');
 });
 
-test("only a Pod's own node is exempt, and a new Pod counts from its first connection", async () => {
+test("a NetworkPolicy exempts only the Pod's node, and applies to a new Pod's first connection", async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run web --image nginx');
   await cluster.until({ pod: 'web', phase: 'Running' });
@@ -111,12 +114,13 @@ test("only a Pod's own node is exempt, and a new Pod counts from its first conne
     },
   });
   await cluster.sleep('3s');
-  const type = async (line: string): Promise<number> => (await cluster.kubectl(`true && ${line}`)).exitCode;
+  const exitCodeOf = async (line: string): Promise<number> =>
+    (await cluster.kubectl(`true && ${line}`)).exitCode;
   const curl = `curl -m 2 ${cluster.pod('web')?.status.podIP}`;
   expect(cluster.pod('web')?.spec.nodeName).toBe('node-1');
-  expect([await type(`ssh node-1 ${curl}`), await type(`ssh node-2 ${curl}`)]).toEqual([0, 28]);
+  expect([await exitCodeOf(`ssh node-1 ${curl}`), await exitCodeOf(`ssh node-2 ${curl}`)]).toEqual([0, 28]);
   const { stdout: port } = await cluster.kubectl('get service web -o jsonpath={.spec.ports[0].nodePort}');
-  expect(await type(`curl -m 2 node-2:${port}`)).toBe(28);
+  expect(await exitCodeOf(`curl -m 2 node-2:${port}`)).toBe(28);
   for (const name of ['friend', 'stranger'])
     await cluster.kubectl(`run ${name} --image busybox --restart Never -- wget -T 2 -qO- web`);
   await cluster.sleep('30s');

@@ -1,4 +1,4 @@
-/** A request from one Pod to another follows veth pairs and routes. Messages are those of the CNI plugins 1.9.1. */
+/** Tests that Pod-to-Pod traffic follows veth pairs and routes. Errors are from the CNI plugins 1.9.1. */
 import { expect, test } from 'vitest';
 import { Pods } from '../containerd/pods.ts';
 
@@ -14,7 +14,7 @@ async function twoPods(): Promise<Pods> {
   return pods.run('client', { image: 'nginx' }, { nodeName: 'node-2' });
 }
 
-test('a Pod on another node gets a reply, and the routes show why', async () => {
+test('a Pod is reachable from another node, and deleting it removes its veth and routes', async () => {
   const pods = await twoPods();
   expect(await pods.sh('client', CURL)).toContain('Welcome to nginx!');
   expect(await pods.kubectl('logs web --tail 1')).toMatch(/^10\.244\.2\.2 /);
@@ -33,7 +33,7 @@ test.each([
   ['node-1', 'sysctl -w net.ipv4.ip_forward=0', 'sysctl -w net.ipv4.ip_forward=1', '(28)'],
   ['node-2', 'ip route del 10.244.1.0/24', 'ip route add 10.244.1.0/24 via 172.18.0.3', '(28)'],
   ['node-1', 'ip route del 10.244.2.0/24', 'ip route add 10.244.2.0/24 via 172.18.0.4', '(28)'],
-])('%s: %s', async (node, breaking, repairing, error) => {
+])('on %s, “%s” breaks Pod-to-Pod traffic until it’s undone', async (node, breaking, repairing, error) => {
   const pods = await twoPods();
   await pods.ssh(breaking, node);
   expect(await pods.sh('client', CURL)).toContain(error);
@@ -50,7 +50,7 @@ test.each([
     'ip route del default',
     'Expected Route {Dst:{IP:0.0.0.0 Mask:00000000} GW:<nil> MTU:0 AdvMSS:0 Priority:0 Table:<nil> Scope:<nil>} not found in routing table',
   ],
-])('CHECK notices %s', async (script, error) => {
+])('CNI CHECK fails after %s', async (script, error) => {
   const pods = await new Pods().run('a', { securityContext: { capabilities: { add: ['NET_ADMIN'] } } });
   expect(await pods.sh('a', 'ip route')).toBe(
     'default via 10.244.1.1 dev eth0 \n10.244.1.0/24 via 10.244.1.1 dev eth0 src 10.244.1.2 \n10.244.1.1 dev eth0 scope link src 10.244.1.2',
@@ -60,7 +60,7 @@ test.each([
   expect(pods.cluster.trace.ofKind('cni.answered').at(-1)?.data).toMatchObject({ command: 'CHECK', error });
 });
 
-test("CHECK notices that an address isn't reserved", async () => {
+test("CNI CHECK fails if the Pod's address isn't reserved", async () => {
   const pods = await new Pods().run('a');
   await pods.ssh('rm /run/cni-ipam-state/kindnet/10.244.1.2');
   expect(await pods.cluster.checkNetwork('a')).toMatch(
@@ -97,7 +97,7 @@ test("a Pod with hostNetwork has the node's name, address and ports", async () =
   expect(await pods.ssh('curl 172.18.0.3', 'node-2')).toContain('Welcome to nginx!');
 });
 
-test('ssh names the nodes, and stops a command that never ends', async () => {
+test('ssh lists the nodes after an unknown name, and stops a command that never ends', async () => {
   const pods = new Pods();
   await expect(pods.ssh('true', 'node-9')).rejects.toThrow(
     "There's no node node-9. Use a name such as control-plane, node-1",

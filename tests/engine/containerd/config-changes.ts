@@ -1,7 +1,10 @@
-/** What a field of a Pod changes in config.json, compared with a plain Pod. What belongs to the machine cancels out. */
+/**
+ * Diffs a container's OCI config.json against a plain Pod's, to show what a Pod field changes. Values that
+ * depend on the machine are the same on both sides, so the diff omits them.
+ */
 import type { OciSpec } from '#engine';
 
-/** One line for each value that's new (`+`) or gone (`-`). */
+/** Returns one line for each value that `spec` adds (`+`) or removes (`-`), compared with `plain`. */
 export function changesIn(plain: OciSpec, spec: OciSpec): string[] {
   const [before, after] = [linesOf(plain), linesOf(spec)];
   return [
@@ -15,7 +18,7 @@ function linesOf({ linux: { seccomp, devices, namespaces, ...linux }, mounts, ..
     ...spec,
     ...linux,
     seccomp: seccomp?.defaultAction,
-    // Each machine has other devices.
+    // The devices vary by machine, so compare only one.
     devices: devices?.filter(({ path }) => path === '/dev/kmsg'),
     // Only cgroup v2 has a namespace for cgroups, and the recorded machine had v1.
     namespaces: namespaces.filter(({ type }) => type !== 'cgroup'),
@@ -24,7 +27,7 @@ function linesOf({ linux: { seccomp, devices, namespaces, ...linux }, mounts, ..
         `${destination} ${source} ${options}${uidMappings ? ' mapped' : ''}`,
     ),
   };
-  return flattened(comparable, '').map((line) =>
+  return flatten(comparable, '').map((line) =>
     line
       .replace(/[0-9a-f]{64}|[0-9a-f]{8}-[0-9a-f-]{27}|(?<=\/c\/)[0-9a-f]{8}|(?<=access-)\w{5}/g, 'ID')
       .replace(/(?<=\/proc\/|hostID":)\d+/g, 'N')
@@ -34,7 +37,7 @@ function linesOf({ linux: { seccomp, devices, namespaces, ...linux }, mounts, ..
   );
 }
 
-function flattened(value: unknown, path: string): string[] {
+function flatten(value: unknown, path: string): string[] {
   if (value === undefined) return [];
   if (Array.isArray(value))
     return /(args|Gids|bounding|effective|permitted|Paths)$/.test(path)
@@ -46,5 +49,5 @@ function flattened(value: unknown, path: string): string[] {
             `${path} ${typeof item === 'string' ? item : JSON.stringify(item, Object.keys(item).sort())}`,
         );
   if (typeof value !== 'object' || value === null) return [`${path} ${value}`];
-  return Object.entries(value).flatMap(([key, item]) => flattened(item, path ? `${path}.${key}` : key));
+  return Object.entries(value).flatMap(([key, item]) => flatten(item, path ? `${path}.${key}` : key));
 }

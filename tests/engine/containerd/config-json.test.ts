@@ -1,4 +1,7 @@
-/** Every field of config.json is as in golden/story/runc.json, except for what its `artefacts` say about that machine. */
+/**
+ * Compares containers' OCI config.json with the recording golden/story/runc.json, except for the
+ * machine-specific values that its `artefacts` field lists.
+ */
 import { expect, test } from 'vitest';
 import type { Container, OciSpec, Pod } from '#engine';
 import { runcStory, steady } from '../kubelet/recording.ts';
@@ -10,7 +13,7 @@ const recorded = runcStory().containers as unknown as Record<string, { 'config.j
 const specOf = (name: string): OciSpec => recorded[name]?.['config.json'] as OciSpec;
 const seccompProfile = { type: 'RuntimeDefault' };
 
-/** The kubelet keeps variables in a map, so they have no order. */
+/** Normalizes a spec for comparison. Sorts `env`, because the real kubelet's order is random. */
 const comparable = (spec: OciSpec): OciSpec =>
   steady({ ...spec, process: { ...spec.process, env: spec.process.env.toSorted() } });
 
@@ -37,12 +40,12 @@ test.each<[string, string, Partial<Container>, Partial<Pod['spec']>]>([
     },
     { securityContext: { runAsUser: 101, runAsGroup: 101, seccompProfile } },
   ],
-])('%s and %s', async (key, pauseKey, container, spec) => {
-  const about = (field: string): string => specOf(key).annotations[`io.kubernetes.cri.${field}`] ?? '';
-  const pod = about('sandbox-name');
+])('config.json matches the recording for %s and %s', async (key, pauseKey, container, spec) => {
+  const annotationOf = (field: string): string => specOf(key).annotations[`io.kubernetes.cri.${field}`] ?? '';
+  const pod = annotationOf('sandbox-name');
   const { cluster } = await new Pods().run(
     pod,
-    { name: about('container-name'), image: about('image-name'), ...container },
+    { name: annotationOf('container-name'), image: annotationOf('image-name'), ...container },
     spec,
   );
   expect(comparable(await cluster.containerSpec(pod))).toEqual(comparable(onCgroupV2(specOf(key))));
@@ -61,14 +64,17 @@ async function specsOf(container: object, spec: object): Promise<[OciSpec, OciSp
   return [await cluster.containerSpec('oci-pod', 'c'), await cluster.containerSpec('oci-pod', 'pause')];
 }
 
-/** The recorded containerd wasn't allowed to lower this score. */
-const isAllowed = (line: string): boolean => !line.includes('oomScoreAdj -');
+/** Filters out a negative `oomScoreAdj`, which the recorded containerd wasn't permitted to set. */
+const isComparable = (line: string): boolean => !line.includes('oomScoreAdj -');
 
 let plain: ReturnType<typeof specsOf> | undefined;
 
-test.each(recordedChanges.pods)('what $name changes', async ({ container, spec, changes, pauseChanges }) => {
-  const [before, pauseBefore] = await (plain ??= specsOf({}, {}));
-  const [after, pauseAfter] = await specsOf(container, spec);
-  expect(changesIn(before, after).filter(isAllowed)).toEqual(changes);
-  expect(changesIn(pauseBefore, pauseAfter)).toEqual(pauseChanges);
-});
+test.each(recordedChanges.pods)(
+  '$name changes config.json as recorded',
+  async ({ container, spec, changes, pauseChanges }) => {
+    const [before, pauseBefore] = await (plain ??= specsOf({}, {}));
+    const [after, pauseAfter] = await specsOf(container, spec);
+    expect(changesIn(before, after).filter(isComparable)).toEqual(changes);
+    expect(changesIn(pauseBefore, pauseAfter)).toEqual(pauseChanges);
+  },
+);

@@ -1,4 +1,4 @@
-/** The last stretch before a container's process runs: mounts, the environment, execve, and the token's file. */
+/** Tests the last steps of a container's start: mounts, environment, execve and the service account token. */
 import { describe, expect, test } from 'vitest';
 import { type Container, host, type Pod, type PromptAnswer } from '#engine';
 import { Pods } from './pods.ts';
@@ -21,11 +21,11 @@ async function runOnce(
   return pods.run('a', container, { restartPolicy: 'Never', volumes });
 }
 
-const endOf = (pods: Pods) => pods.status('a')?.state?.terminated;
+const terminatedStateOf = (pods: Pods) => pods.status('a')?.state?.terminated;
 const files = (mountPath: string) => ({ name: 'files', mountPath });
 const nested = { name: 'two', mountPath: '/a/b/c' };
 
-const type = async ({ cluster }: Pods, line: string, files = {}) =>
+const typeAtPrompt = async ({ cluster }: Pods, line: string, files = {}) =>
   (await cluster.prompt({ kind: 'kubectl', line, files }, async () => 'go on')) as PromptAnswer;
 
 function collectNotes(): string[] {
@@ -48,7 +48,7 @@ describe('a mount inside a read-only mount', () => {
     [{ volumeMounts: [files('/a')], workingDir: '/a/b' }, /mkdir \/a\/b: read-only file system$/],
     [{ volumeMounts: [files('/a'), { ...files('/a/b'), subPath: 'key' }] }, /not a directory$/],
   ])('fails: %j', async (container, message) => {
-    expect(endOf(await runOnce(container))).toMatchObject({
+    expect(terminatedStateOf(await runOnce(container))).toMatchObject({
       reason: 'StartError',
       message: expect.stringMatching(message),
     });
@@ -64,7 +64,7 @@ describe('a mount inside a read-only mount', () => {
     expect((await runOnce(container)).status('a')?.ready).toBe(true);
   });
 
-  test('stays when the outer ConfigMap changes', async () => {
+  test('survives a change to the outer ConfigMap', async () => {
     const pods = await runOnce({ volumeMounts: [files('/a'), nested] });
     await pods.sh('a', 'echo kept > /a/b/c/file');
     await pods.kubectl(`patch configmap files -p '{"data":{"key":"new"}}'`);
@@ -81,10 +81,10 @@ test.each([
   ['alpine', 'timeout 5 nope', 127, "timeout: can't execute 'nope': No such file or directory"],
 ])('in %s, `%s` names the program that it can’t run', async (image, line, exitCode, log) => {
   const pods = await runOnce({ image, command: line.split(' ') }, {});
-  expect([endOf(pods)?.exitCode, await pods.kubectl('logs a')]).toEqual([exitCode, log]);
+  expect([terminatedStateOf(pods)?.exitCode, await pods.kubectl('logs a')]).toEqual([exitCode, log]);
 });
 
-describe("a script's first line", () => {
+describe("a script's shebang line", () => {
   const runScript = (image: string, script: string, command = ['/s/run']) =>
     runOnce({ image, command, volumeMounts: [files('/s')] }, { run: script });
   const missing = 'exec /s/run: no such file or directory';
@@ -103,32 +103,34 @@ describe("a script's first line", () => {
     ['debian', '#!/bin/cat\nhi', 0, '#!/bin/cat\nhi'],
   ])('%s runs %j', async (image, script, exitCode, log) => {
     const pods = await runScript(image, script);
-    expect([endOf(pods)?.exitCode, await pods.kubectl('logs a')]).toEqual([exitCode, log]);
+    expect([terminatedStateOf(pods)?.exitCode, await pods.kubectl('logs a')]).toEqual([exitCode, log]);
   });
 
   test.each([
     ['#!/bin/bash\necho hi', ['sh', '-c', '/s/run'], 'sh: /s/run: not found'],
     ['#!/bin/bash\necho hi', ['sh', '/s/run'], 'hi'],
     ['echo hi', ['sh', '-c', '/s/run'], 'hi'],
-  ])('%j from a shell: %j', async (script, command, log) => {
+  ])('the script %j, run as %j, logs %j', async (script, command, log) => {
     expect(await (await runScript('alpine', script, command)).kubectl('logs a')).toBe(log);
   });
 
-  test("gets a note if we don't know the image's programs", async () => {
+  test("gets a note if it's unknown whether the image has the interpreter", async () => {
     const notes = collectNotes();
     await (await runScript('node:alpine', '#!/bin/bash\necho hi')).cluster.sleep('1m');
     expect(notes.join()).toContain('whether node has /bin/bash');
   });
 });
 
-describe('the environment', () => {
+describe('a container’s environment', () => {
   const withValue = (value: string) => runOnce({ image: 'nginx', env: [{ name: 'A', value }] });
 
   test("can't hold a nul byte", async () => {
-    expect(endOf(await withValue('a\0b'))?.message).toContain('variable "A": contains nul byte (\\x00)');
+    expect(terminatedStateOf(await withValue('a\0b'))?.message).toContain(
+      'variable "A": contains nul byte (\\x00)',
+    );
   });
 
-  test('holds 128 KiB in one variable, with its name', async () => {
+  test('allows 128 KiB per variable, including its name', async () => {
     expect((await withValue('a'.repeat(131_069))).status('a')?.ready).toBe(true);
     const pods = await withValue('a'.repeat(131_070));
     expect(await pods.kubectl('logs a')).toBe('exec /docker-entrypoint.sh: argument list too long');
@@ -148,12 +150,12 @@ test.each<[Partial<Pod['spec']>, RegExp]>([
     },
     /^-rw-r--r-- +1 root +root /,
   ],
-])("the token's file with %j", async (spec, line) => {
+])("the token file's mode and owner follow the Pod spec %j", async (spec, line) => {
   expect(await (await new Pods().run('a', {}, spec)).sh('a', `ls -l ${TOKEN}`)).toMatch(line);
 });
 
 test.each(['pod a', 'serviceaccount default'])(
-  'a token ends a minute after %s is deleted',
+  'a token becomes invalid a minute after %s is deleted',
   async (object) => {
     const pods = await new Pods().run('a', { image: 'nginx' });
     const token = await pods.sh('a', `cat ${TOKEN}`);
@@ -183,7 +185,7 @@ test('nginx without workers accepts connections, and never answers', async () =>
   });
   expect(await pods.sh('a', 'curl -sS -m 3 localhost')).toMatch(/^curl: \(28\) Operation timed out/);
   expect(await pods.kubectl('events')).toContain('context deadline exceeded');
-  const forwarded = await type(
+  const forwarded = await typeAtPrompt(
     pods,
     'kubectl port-forward a 8080:80 & sleep 1; curl -sS -m 3 localhost:8080',
   );
@@ -193,7 +195,7 @@ test('nginx without workers accepts connections, and never answers', async () =>
 test.each(['/bin/sh', '/bin/bash', '/usr/bin/env bash'])(
   'a script for %s runs in the terminal',
   async (line) => {
-    const { stdout } = await type(new Pods(), './a.sh;', { 'a.sh': `#!${line}\necho hi` });
+    const { stdout } = await typeAtPrompt(new Pods(), './a.sh;', { 'a.sh': `#!${line}\necho hi` });
     expect(stdout).toBe('hi\n');
   },
 );

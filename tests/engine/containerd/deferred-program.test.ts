@@ -1,4 +1,7 @@
-/** Putting off nginx's program mustn't change what becomes of its Pod. */
+/**
+ * The engine defers running nginx's program when `canDefer` allows it. These tests check that the Pod's
+ * status is the same with and without that optimization.
+ */
 import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster } from '#engine';
@@ -72,9 +75,11 @@ async function expectSameStatus(chosen: readonly Edit[]): Promise<void> {
   expect(usual).toEqual(upFront);
 }
 
-test.each(edits)('%j', { tags: ['slow'] }, (edit) => expectSameStatus([edit]));
+test.each(edits)('deferring nginx doesn’t change the Pod’s status with %j', { tags: ['slow'] }, (edit) =>
+  expectSameStatus([edit]),
+);
 
-test('several edits at once', { tags: ['slow'] }, () => {
+test('deferring nginx doesn’t change the Pod’s status with several random edits', { tags: ['slow'] }, () => {
   const others = edits.filter(({ container, spec }) => !(container && spec));
   const chosen = fc.shuffledSubarray(others, { minLength: 2, maxLength: 3 });
   return fc.assert(fc.asyncProperty(chosen, expectSameStatus), { numRuns: cases(12) });

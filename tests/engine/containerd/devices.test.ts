@@ -1,4 +1,4 @@
-/** What's in /dev, and who may open it. */
+/** Tests which devices a container has in /dev, and which it may open. */
 import { expect, test } from 'vitest';
 import { Pods } from './pods.ts';
 
@@ -14,7 +14,7 @@ test("a privileged container has the node's devices, and can mount its disk", as
   expect(await pods.ssh('cat /tmp/note')).toBe('hi');
 });
 
-test("another container can make a device's file, but its cgroup doesn't let it open the device", async () => {
+test('an unprivileged container can create a device file, but its cgroup blocks opening it', async () => {
   const pods = await new Pods().run('plain');
   expect(await pods.sh('plain', 'ls /dev/vda1')).toContain('No such file');
   expect(await pods.sh('plain', 'mknod /tmp/disk b 254 1; cat /tmp/disk')).toContain(
@@ -39,7 +39,7 @@ test.each([
   ['/etc', 'File', '/etc is not a file'],
   ['/etc/hostname', 'DirectoryOrCreate', '/etc/hostname is not a directory'],
   ['/dev/kmsg', 'BlockDevice', '/dev/kmsg is not a block device'],
-])('a hostPath volume at %s of type %s', async (path, type, why) => {
+])('a hostPath volume at %s is checked against its type %s', async (path, type, why) => {
   const pods = await new Pods().run(
     'host',
     { volumeMounts: [{ name: 'v', mountPath: '/v' }] },

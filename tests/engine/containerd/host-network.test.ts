@@ -41,7 +41,7 @@ const PAGE = /Welcome to nginx/;
 
 const cluster = new Cluster({ nodes: 1 });
 
-async function said(line: string): Promise<string> {
+async function outputOf(line: string): Promise<string> {
   const { stdout, stderr } = await cluster.kubectl(line);
   return stdout + stderr;
 }
@@ -66,12 +66,12 @@ test.each([
   ['port-forward web 9000:80; curl -sS localhost:9000', PAGE],
   ['port-forward web 9000:82; curl -sS localhost:9000', /network namespace \\"host\\"/],
 ])('%s', async (line, expected) => {
-  expect(await said(line)).toMatch(expected);
+  expect(await outputOf(line)).toMatch(expected);
 });
 
 test('a NetworkPolicy applies behind a hostPort, but not to hostNetwork', async () => {
   await cluster.kubectl('apply -f -', { stdin: DENY_ALL });
   await cluster.sleep('1s');
-  expect(await said('curl -sS -m 1 node-1:8080;')).toContain('(28)');
-  expect(await said('curl -sS node-1;')).toMatch(PAGE);
+  expect(await outputOf('curl -sS -m 1 node-1:8080;')).toContain('(28)');
+  expect(await outputOf('curl -sS node-1;')).toMatch(PAGE);
 });

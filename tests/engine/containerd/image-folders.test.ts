@@ -1,4 +1,4 @@
-/** An image's VOLUME and WORKDIR. */
+/** Tests how an image's VOLUME and WORKDIR instructions affect its containers. */
 import { expect, test } from 'vitest';
 import { Pods } from './pods.ts';
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Pods } from './pods.ts';
 
-test('the journal says when containerd stopped, and what the kubelet made of that', async () => {
+test('the journal shows containerd stopping, and the kubelet’s resulting errors', async () => {
   const pods = await new Pods().run('box');
   await pods.ssh('systemctl stop containerd; sleep 2');
   expect((await pods.ssh('journalctl -u containerd --no-pager')).split('\n')).toEqual([
@@ -14,7 +14,7 @@ test('the journal says when containerd stopped, and what the kubelet made of tha
   expect(await pods.ssh('journalctl -u containerd | wc -l', 'node-2')).toBe('1');
 });
 
-test("a Pod's errors are in the journal of its node, with the id of the kubelet that's running", async () => {
+test("a Pod's errors are in its node's journal, with the running kubelet's PID", async () => {
   const pods = new Pods();
   await pods.ssh('systemctl restart kubelet');
   await pods.run('typo', { image: 'ngnix' });
@@ -48,7 +48,7 @@ test.each([
   expect(await new Pods().ssh(`journalctl ${options}`)).toBe(answer);
 });
 
-test('-f prints new lines as they come', async () => {
+test('journalctl -f prints new lines as they arrive', async () => {
   const line = '(sleep 2; systemctl stop kubelet) & timeout 5 journalctl -n 0 -fu kubelet -o cat';
   expect(await new Pods().ssh(line)).toBe('Stopped kubelet.service - kubelet: The Kubernetes Node Agent.');
 });

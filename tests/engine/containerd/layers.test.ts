@@ -61,18 +61,21 @@ test.each([
   [0o755, { mountPath: '/scripts' }, 'Completed'],
   [0o644, { mountPath: '/scripts' }, 'exec: "/scripts/run": permission denied'],
   [0o755, { mountPath: '/etc/passwd' }, 'MS_RDONLY|MS_BIND|MS_REC: not a directory'],
-])('a script from a volume with mode %i at %j', async (defaultMode, mount, outcome) => {
-  const pods = new Pods();
-  await pods.cluster.create({
-    apiVersion: 'v1',
-    kind: 'ConfigMap',
-    metadata: { name: 'v' },
-    data: { run: '#!/bin/sh\nexit $1' },
-  });
-  await pods.run(
-    'a',
-    { command: ['/scripts/run', '0'], volumeMounts: [{ name: 'v', ...mount }] },
-    { restartPolicy: 'Never', volumes: [{ name: 'v', configMap: { name: 'v', defaultMode } }] },
-  );
-  expect(await pods.kubectl('describe pod a')).toContain(outcome);
-});
+])(
+  'a script in a volume runs only with a suitable mode and mount path: %i, %j',
+  async (defaultMode, mount, outcome) => {
+    const pods = new Pods();
+    await pods.cluster.create({
+      apiVersion: 'v1',
+      kind: 'ConfigMap',
+      metadata: { name: 'v' },
+      data: { run: '#!/bin/sh\nexit $1' },
+    });
+    await pods.run(
+      'a',
+      { command: ['/scripts/run', '0'], volumeMounts: [{ name: 'v', ...mount }] },
+      { restartPolicy: 'Never', volumes: [{ name: 'v', configMap: { name: 'v', defaultMode } }] },
+    );
+    expect(await pods.kubectl('describe pod a')).toContain(outcome);
+  },
+);

@@ -1,8 +1,10 @@
-/** A Pod whose program isn't in its image: what kubectl shows, as containerd 2.1 and runc 1.3 word it. */
+/**
+ * Tests Pods whose command isn't in their image. The expected errors are from containerd 2.1 and runc 1.3.
+ */
 import { expect, test } from 'vitest';
 import { Cluster, type Pod } from '../../../src/engine/index.ts';
 
-async function started(command: string): Promise<{ cluster: Cluster; status: Pod['status'] }> {
+async function runPod(command: string): Promise<{ cluster: Cluster; status: Pod['status'] }> {
   const cluster = new Cluster();
   await cluster.kubectl(`run web --restart Never ${command}`);
   await cluster.sleep('30s');
@@ -27,8 +29,8 @@ test.each([
   ['--image hello-world --command -- sh', '"sh": executable file not found in $PATH'],
   ['--image registry.k8s.io/pause:3.10 --command -- sh', '"sh": executable file not found in $PATH'],
   ['--image redis:8-alpine --command -- bash', '"bash": executable file not found in $PATH'],
-])('%s', async (command, why) => {
-  const { cluster, status } = await started(command);
+])('%s fails with StartError', async (command, why) => {
+  const { cluster, status } = await runPod(command);
   expect(status.phase).toBe('Failed');
   const ended = status.containerStatuses?.[0]?.state?.terminated;
   expect(ended).toMatchObject({ exitCode: 128, reason: 'StartError', startedAt: '1970-01-01T00:00:00Z' });
@@ -48,5 +50,5 @@ test.each([
   '--image example.com/shop --command -- /app/slep',
   '--image registry.example.com/shop:1 --command -- anything',
 ])('%s runs', async (command) => {
-  expect((await started(command)).status.phase).toBe('Running');
+  expect((await runPod(command)).status.phase).toBe('Running');
 });

@@ -1,10 +1,10 @@
-/** The processes that `ps` shows on a node. */
+/** Tests the processes that `ps` shows on a node, and what happens when they're killed. */
 import { expect, test } from 'vitest';
 import { leftovers } from '../../../src/engine/containerd/tasks/container-faults.ts';
 import { runtimeOf } from '../kubelet/pods.ts';
 import { Pods } from './pods.ts';
 
-async function processes(pods: Pods) {
+async function snapshotProcesses(pods: Pods) {
   const rows = (await pods.ssh('ps -ef')).split('\n').map((line) => line.split(/\s+/));
   return (name: string) => {
     const row = rows.find((words) => words[7]?.endsWith(name));
@@ -14,7 +14,7 @@ async function processes(pods: Pods) {
 
 test("a Pod's shim is the parent of its containers, and ends with them", async () => {
   const pods = await new Pods().run('box');
-  const find = await processes(pods);
+  const find = await snapshotProcesses(pods);
   const shim = find('containerd-shim-runc-v2');
   expect([find('init'), shim?.parent, find('kubelet')?.parent]).toEqual([
     { pid: '1', parent: '0' },
@@ -54,11 +54,14 @@ test('systemd starts a killed kubelet again, but not a stopped one', async () =>
 test.each([
   ['false', 1],
   ['true', 0],
-])('with singleProcessOOMKill: %s, a greedy process causes %i restarts', async (value, restartCount) => {
-  const pods = new Pods();
-  await pods.ssh(`sed -i 's/Kill: false/Kill: ${value}/' /var/lib/kubelet/config.yaml`);
-  await pods.run('box', { resources: { limits: { memory: '32Mi' } } });
-  await pods.sh('box', 'tail /dev/zero');
-  await pods.cluster.sleep('5s');
-  expect(pods.status('box')).toMatchObject({ ready: true, restartCount });
-});
+])(
+  'with singleProcessOOMKill: %s, an OOM-killed child process causes %i restarts',
+  async (value, restartCount) => {
+    const pods = new Pods();
+    await pods.ssh(`sed -i 's/Kill: false/Kill: ${value}/' /var/lib/kubelet/config.yaml`);
+    await pods.run('box', { resources: { limits: { memory: '32Mi' } } });
+    await pods.sh('box', 'tail /dev/zero');
+    await pods.cluster.sleep('5s');
+    expect(pods.status('box')).toMatchObject({ ready: true, restartCount });
+  },
+);

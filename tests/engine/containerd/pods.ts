@@ -1,7 +1,7 @@
-/** A cluster with Pods in it, and short ways to run commands in them and on their nodes. */
+/** A test helper that wraps a cluster, with shortcuts to create Pods and run commands in them or on nodes. */
 import { Cluster, type ClusterOptions, type Container, type Pod } from '#engine';
 
-const printed = ({ stdout, stderr }: { stdout: string; stderr: string }): string =>
+const outputOf = ({ stdout, stderr }: { stdout: string; stderr: string }): string =>
   (stdout + stderr).replace(/command terminated.*/, '').trimEnd();
 
 export class Pods {
@@ -11,7 +11,7 @@ export class Pods {
     this.cluster = new Cluster(options);
   }
 
-  /** Without an image, the container is a busybox that sleeps. It's on node-1 unless `spec` says otherwise. */
+  /** Creates a Pod, and waits 6 simulated seconds. By default, it's a sleeping busybox on node-1. */
   async run(
     name: string,
     container: Partial<Container> = {},
@@ -31,7 +31,7 @@ export class Pods {
   }
 
   async kubectl(line: string): Promise<string> {
-    return printed(await this.cluster.kubectl(line));
+    return outputOf(await this.cluster.kubectl(line));
   }
 
   sh(pod: string, script: string): Promise<string> {
@@ -39,7 +39,7 @@ export class Pods {
   }
 
   async ssh(line: string, node = 'node-1'): Promise<string> {
-    return printed(await this.cluster.ssh(node, line));
+    return outputOf(await this.cluster.ssh(node, line));
   }
 
   status(pod: string) {

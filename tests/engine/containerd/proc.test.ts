@@ -1,4 +1,4 @@
-/** What /proc/PID shows of another container. */
+/** Tests what a container can see in /proc/PID of another container's process. */
 import { beforeAll, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
@@ -53,12 +53,12 @@ test.each([
   expect(stdout + stderr).toMatch(expected);
 });
 
-test('a node sees the files of its containers', async () => {
+test('a node can read its containers’ files through /proc/PID/root', async () => {
   expect((await cluster.ssh('node-1', 'cat /proc/*/root/data/note')).stdout).toContain('hi\n');
 });
 
 test.each(['/proc/self/exe', '/proc/1/limits', '/proc/net/tcp', '/proc/self/fd/1'])(
-  'a note says that %s differs',
+  'a note says that %s isn’t simulated',
   async (path) => {
     const line = `exec app -c root -- readlink ${path}`;
     expect(await cluster.prompt({ kind: 'kubectl', line }, async () => 'go on')).toMatchObject({

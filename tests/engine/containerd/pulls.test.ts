@@ -1,16 +1,23 @@
-/** The requests to the registry as a table: as in golden/story/nginx.json, nginx-cached.json and image-not-found.json. */
+/**
+ * Tests `cluster.pulls`, which lists the requests to the registry. The expected requests are from nginx.json,
+ * nginx-cached.json and image-not-found.json in golden/story.
+ */
 import { expect, test } from 'vitest';
 import { Cluster, type RegistryRequest } from '../../../src/engine/index.ts';
 
-async function requests(image: string, asked = image, images = {}): Promise<readonly RegistryRequest[]> {
+async function registryRequestsFor(
+  image: string,
+  asked = image,
+  images = {},
+): Promise<readonly RegistryRequest[]> {
   const cluster = new Cluster({ images });
   await cluster.kubectl(`run a --image ${image}`);
   await cluster.sleep('2s');
   return (await cluster.pulls(asked)).requests;
 }
 
-test('a pull begins with a HEAD; index, manifest and config come one after the other, layers three at a time', async () => {
-  const all = await requests('nginx');
+test('a pull fetches the tag, index, manifest and config in order, then three layers at a time', async () => {
+  const all = await registryRequestsFor('nginx');
   expect(all.map(({ method, what }) => `${method} ${what}`)).toEqual([
     'HEAD latest',
     'GET index',
@@ -31,11 +38,13 @@ test('a pull begins with a HEAD; index, manifest and config come one after the o
 });
 
 test('a node that has the image asks only for the tag', async () => {
-  const all = await requests('nginx', 'docker.io/library/nginx', { 'node-1': ['nginx'] });
+  const all = await registryRequestsFor('nginx', 'docker.io/library/nginx', { 'node-1': ['nginx'] });
   expect(all).toMatchObject([{ node: 'node-1', method: 'HEAD', what: 'latest', status: 200 }]);
 });
 
-test('what is not found has its status; an image that nobody wanted has no requests', async () => {
-  expect(await requests('nginx:no-such-tag', 'nginx')).toMatchObject([{ what: 'no-such-tag', status: 404 }]);
-  expect(await requests('nginx', 'redis')).toEqual([]);
+test('a missing tag gets a 404, and an image that wasn’t pulled has no requests', async () => {
+  expect(await registryRequestsFor('nginx:no-such-tag', 'nginx')).toMatchObject([
+    { what: 'no-such-tag', status: 404 },
+  ]);
+  expect(await registryRequestsFor('nginx', 'redis')).toEqual([]);
 });

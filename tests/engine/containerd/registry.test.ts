@@ -12,11 +12,11 @@ test.each([
   ['docker.io/redis:6.0.5', 'docker.io/library/redis:6.0.5'],
   ['index.docker.io/nginx', 'docker.io/library/nginx:latest'],
   ['localhost:5000/app', 'localhost:5000/app:latest'],
-])('%s is %s', (name, normalized) => {
+])('%s is normalized to %s', (name, normalized) => {
   expect(formatReference(parseReference(name))).toBe(normalized);
 });
 
-describe('what resolves', () => {
+describe('resolving an image name', () => {
   const registry = new Registry();
   test.each([
     'nginx',
@@ -35,7 +35,7 @@ describe('what resolves', () => {
     'someone/app:blue',
     'someone/app:RELEASE.2024-05-01T01-11-10Z',
     'someone/redis:9.9-custom',
-  ])('%s does', (name) => {
+  ])('%s is found', (name) => {
     expect(resolve(registry, name)).toBeDefined();
   });
   test.each([
@@ -52,10 +52,10 @@ describe('what resolves', () => {
     'btinami/nginx',
     'registry.k8s.io/puase:3.10',
     'someone/app:1.0-alpnie',
-  ])('%s does not', (name) => {
+  ])('%s isn’t found', (name) => {
     expect(resolve(registry, name)).toBeUndefined();
   });
-  test('a name has the same digests in every registry, two tags have different ones', () => {
+  test('digests are deterministic, and differ between tags', () => {
     const digest = (name: string) => resolve(new Registry(), name)?.config.digest;
     expect(digest('nginx')).toBe(digest('docker.io/library/nginx:latest'));
     expect(digest('nginx')).not.toBe(digest('nginx:1.27'));

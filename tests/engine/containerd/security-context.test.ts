@@ -1,14 +1,17 @@
-/** A Pod's securityContext, as it reaches runc: the hardened container of golden/story/runc.json. */
+/** Tests how a securityContext becomes runc's config.json. See "hardened" in golden/story/runc.json. */
 import { expect, test } from 'vitest';
 import { Cluster, type OciSpec, type SecurityContext } from '../../../src/engine/index.ts';
 
-async function specWith(securityContext: SecurityContext, ofPod = {}): Promise<OciSpec> {
+async function specWith(securityContext: SecurityContext, podSecurityContext = {}): Promise<OciSpec> {
   const cluster = new Cluster();
   await cluster.create({
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name: 'a' },
-    spec: { securityContext: ofPod, containers: [{ name: 'c', image: 'nginx', securityContext }] },
+    spec: {
+      securityContext: podSecurityContext,
+      containers: [{ name: 'c', image: 'nginx', securityContext }],
+    },
   });
   await cluster.until({ pod: 'a', phase: 'Running' });
   return cluster.containerSpec('a', 'c');
@@ -48,7 +51,7 @@ test.each<[string, SecurityContext, number, string[]]>([
   expect(bounding).toEqual(expect.arrayContaining(some));
 });
 
-test('the container’s own word counts for more than its Pod’s, and groups are the Pod’s', async () => {
+test('a container’s runAsUser overrides its Pod’s, and the groups come from the Pod', async () => {
   const { process } = await specWith(
     { runAsUser: 7 },
     { runAsUser: 101, fsGroup: 2000, supplementalGroups: [3000] },
@@ -56,7 +59,7 @@ test('the container’s own word counts for more than its Pod’s, and groups ar
   expect(process.user).toEqual({ uid: 7, gid: 0, additionalGids: [0, 2000, 3000] });
 });
 
-test('who asks for a container that was not made is told what to wait for', async () => {
+test('containerSpec says what to wait for if the container doesn’t exist yet', async () => {
   await expect(new Cluster().containerSpec('a')).rejects.toThrow(
     "a doesn't have a container yet. Wait for it with await cluster.until({ pod: 'a', phase: 'Running' }).",
   );

@@ -1,4 +1,4 @@
-/** Images that the engine knows under another name, or not at all. */
+/** Tests aliases of known images, and unknown images, for which the engine runs a generic stand-in. */
 import { beforeAll, expect, test } from 'vitest';
 import { TestPrompt } from '../workstation/paste.ts';
 
@@ -39,7 +39,7 @@ beforeAll(async () => {
   );
 });
 
-test.each(pods)('%s', async (name, _container, status) => {
+test.each(pods)('the Pod %s has the expected status', async (name, _container, status) => {
   expect(await prompt.paste(`kubectl get pod ${name}`)).toMatch(status);
 });
 

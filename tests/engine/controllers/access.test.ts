@@ -1,4 +1,4 @@
-/** Roles that are put together from others, and tokens in Secrets. */
+/** Tests the controllers for aggregated ClusterRoles and for service account token Secrets. */
 import { expect, test } from 'vitest';
 import { Cluster, type Secret } from '#engine';
 import { apply, controllerWrites, get } from './deployed.ts';
@@ -8,7 +8,7 @@ apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata: {name: ${name}${rest}`;
 
-test('a ClusterRole gets the rules of those that it selects, also later', async () => {
+test('an aggregated ClusterRole gets the rules of the roles it selects, including new ones', async () => {
   const cluster = new Cluster();
   await apply(
     cluster,
@@ -40,7 +40,7 @@ test('a ClusterRole gets the rules of those that it selects, also later', async 
   ]);
 });
 
-test("a Secret for a service account's token is filled in, and goes with the account", async () => {
+test("a service account's token Secret is filled in, and deleted with the account", async () => {
   const cluster = new Cluster();
   await cluster.kubectl('create serviceaccount build-robot');
   await apply(

@@ -1,4 +1,4 @@
-/** Metrics, and the number of Pods that follows from them. */
+/** Tests the HorizontalPodAutoscaler, metrics-server and `kubectl top`. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import type { HorizontalPodAutoscaler } from '../../../src/engine/api/generated/autoscaling-v2.ts';
@@ -7,7 +7,7 @@ import type { PromptAnswer } from '../../../src/engine/cluster/prompt.ts';
 import { replayCommand } from '../../../src/runtime/replay/rewind.ts';
 import { apply, eventsAbout, get } from './deployed.ts';
 
-/** Each Pod keeps so many cores busy. */
+/** Returns the YAML of a Deployment in which each Pod keeps `cpu` cores busy. */
 const deployment = ({ cpu = 1, requests = 'requests: {cpu: 500m}', replicas = 1 } = {}): string => `
 apiVersion: apps/v1
 kind: Deployment
@@ -49,7 +49,7 @@ test('CPU use above the target adds Pods, up to the maximum', async () => {
   );
 });
 
-test('when there is less to do, Pods go after five minutes', async () => {
+test('CPU use below the target removes Pods after five minutes', async () => {
   const cluster = new Cluster();
   await apply(cluster, deployment({ cpu: 0, replicas: 3 }));
   await cluster.kubectl('autoscale deployment work --cpu=50% --min=1 --max=5');
@@ -63,7 +63,7 @@ test('when there is less to do, Pods go after five minutes', async () => {
   );
 });
 
-test('without a CPU request, there is no percentage', async () => {
+test('the autoscaler reports FailedGetResourceMetric for Pods without a CPU request', async () => {
   const cluster = new Cluster();
   await apply(cluster, deployment({ requests: '' }));
   await cluster.kubectl('autoscale deployment work --cpu=50% --max=5');
@@ -78,7 +78,7 @@ test('without a CPU request, there is no percentage', async () => {
   );
 });
 
-test('the walkthrough of the documentation: requests make php-apache busy', { tags: ['slow'] }, async () => {
+test('load scales up php-apache, as in the Kubernetes docs', { tags: ['slow'] }, async () => {
   const cluster = new Cluster();
   await apply(
     cluster,
@@ -112,7 +112,7 @@ spec: {ports: [{port: 80}], selector: {run: php-apache}}`,
   expect(await replicas()).toBeGreaterThan(1);
 });
 
-test('kubectl top works once metrics-server is there', async () => {
+test('kubectl top works once metrics-server is installed', async () => {
   const cluster = new Cluster();
   await apply(cluster, deployment({ cpu: 1 }));
   expect((await cluster.kubectl('top pods')).stderr).toBe('error: Metrics API not available\n');
@@ -135,12 +135,12 @@ spec:
   expect((await cluster.kubectl('top nodes --no-headers')).stdout.trim().split('\n')).toHaveLength(4);
 });
 
-test('the prompt installs metrics-server for the first kubectl top, in a way that can be repeated', async () => {
+test('the prompt installs metrics-server for the first kubectl top, with replayable commands', async () => {
   const [cluster, again] = [new Cluster(), new Cluster()];
-  const typed = async (line: string) =>
+  const typeAtPrompt = async (line: string) =>
     (await cluster.prompt({ kind: 'kubectl', line }, async () => 'go on')) as PromptAnswer;
   for (const each of [cluster, again]) await each.kubectl('run nginx --image nginx');
-  const { stdout, stderr, earlier = [] } = await typed('top pods');
+  const { stdout, stderr, earlier = [] } = await typeAtPrompt('top pods');
   expect(stdout).toMatch(/^NAME +CPU\(cores\) +MEMORY\(bytes\) *\nnginx +\d+m +\d+Mi/);
   expect(stderr).toMatch(/^kubectl top needs metrics-server, so the prompt installed it/);
 
@@ -148,9 +148,9 @@ test('the prompt installs metrics-server for the first kubectl top, in a way tha
   expect((await again.kubectl('top pods')).stdout).toBe(stdout);
   expect(again.now).toBe(cluster.now);
 
-  const nodes = await typed('kubectl top nodes | wc -l');
+  const nodes = await typeAtPrompt('kubectl top nodes | wc -l');
   expect([nodes.stdout, nodes.stderr, nodes.earlier]).toEqual(['5\n', '', undefined]);
-  expect((await typed('top pods --help')).earlier).toBeUndefined();
+  expect((await typeAtPrompt('top pods --help')).earlier).toBeUndefined();
 });
 
 test.each([

@@ -1,11 +1,11 @@
-/** Requests for certificates: who decides on them, and the certificates that come of it. */
+/** Tests how CertificateSigningRequests (CSRs) are approved, denied and signed. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import type { CertificateSigningRequest } from '../../../src/engine/api/generated/certificates-v1.ts';
 import { parseCertificate } from '../../../src/engine/kubectl/clientcmd/certificate-text.ts';
 import { apply, controllerWrites, get } from './deployed.ts';
 
-/** Made by `openssl req -new` with an Ed25519 key. */
+/** CSRs in base64 DER, by subject. Generated with `openssl req -new` and an Ed25519 key. */
 const requests = {
   '/CN=jane/O=dev':
     'MIGcMFACAQAwHTENMAsGA1UEAwwEamFuZTEMMAoGA1UECgwDZGV2MCowBQYDK2VwAyEAOO9C70iWXhCZh/RjxNb95EFfWwkY6m1dw8T842h9o52gADAFBgMrZXADQQC3Bv29H+7dZU8whUkvxmOJgjPoeZYv/VjWmygW4IjDDVDjOQTsjesOJhtET3BTuTcwQIsW7Z8qnHPuFeKThUsE',
@@ -72,7 +72,7 @@ test('an approved request gets a certificate, and its owner can use it', async (
   expect(body).toMatchObject({ message: expect.stringContaining('User "jane" cannot list resource "pods"') });
 });
 
-test("a user with an issued certificate, by the documentation's commands", async () => {
+test('the commands in the Kubernetes docs set up a user with a client certificate', async () => {
   const cluster = new Cluster();
   await apply(cluster, request('jane', {}));
   const files = { 'jane.key': 'key' };
@@ -92,7 +92,7 @@ test("a user with an issued certificate, by the documentation's commands", async
   expect((await cluster.kubectl('--context jane get nodes')).stderr).toContain('User "jane" cannot list');
 });
 
-test('nothing is signed that was denied or has wrong usages', async () => {
+test('a request isn’t signed if it was denied or has the wrong usages', async () => {
   const cluster = new Cluster();
   await apply(
     cluster,
@@ -118,7 +118,7 @@ test('nothing is signed that was denied or has wrong usages', async () => {
     message: 'invalid usage for client certificate: server auth',
   });
   await cluster.sleep('2h');
-  // The one that waits for another signer stays.
+  // Cleanup deletes the denied request. The failed one and the one for another signer stay.
   expect((await cluster.kubectl('get csr -o name')).stdout).toBe(
     ['for-a-server', 'other', '']
       .map((name) => name && `certificatesigningrequest.certificates.k8s.io/${name}`)
@@ -129,7 +129,7 @@ test('nothing is signed that was denied or has wrong usages', async () => {
 test("a kubelet's request for a client certificate is approved at once", async () => {
   const cluster = new Cluster();
   const usages = ['digital signature', 'client auth'];
-  // The names of a server aren't for a client, so this one waits for a decision.
+  // A client certificate must not have subjectAltNames, so this request isn't auto-approved.
   const der = requests['/O=system:nodes/CN=system:node:node-9, subjectAltName=DNS:node-9,IP:172.18.0.9'];
   await apply(
     cluster,
@@ -150,7 +150,7 @@ test("a kubelet's request for a client certificate is approved at once", async (
   expect((await cluster.kubectl('get csr')).stdout).toMatch(/node-9 .*Approved,Issued\nwrong .*Pending\n/);
 });
 
-test("a kubelet's certificate has the names of its node", async () => {
+test("a kubelet's serving certificate has its node's DNS name and IP address", async () => {
   const cluster = new Cluster();
   const der = requests['/O=system:nodes/CN=system:node:node-9, subjectAltName=DNS:node-9,IP:172.18.0.9'];
   const usages = ['digital signature', 'server auth'];

@@ -1,4 +1,4 @@
-/** One Pod on each node that fits. */
+/** Tests the DaemonSet controller, which runs one Pod on each eligible node. */
 import { expect, test } from 'vitest';
 import type { Cluster, Pod } from '#engine';
 import type { DaemonSet } from '../../../src/engine/api/types/daemonsets-v1.ts';
@@ -59,7 +59,7 @@ test('a cordoned node gets a Pod, too', async () => {
 test.each([
   ['maxUnavailable', '', 2],
   ['maxSurge', '  updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}', 3],
-])('with %s, an update leaves enough Pods', async (_, spec, availableMin) => {
+])('a rolling update with %s keeps enough Pods available', async (_, spec, availableMin) => {
   const cluster = await applied(daemonSet({ spec }));
   await cluster.sleep('5s');
   const from = cluster.trace.length;

@@ -1,4 +1,4 @@
-/** A cluster for tests of controllers, and short ways to ask about it. */
+/** Helpers for controller tests, which apply manifests and inspect the cluster. */
 import { Cluster, type KubeList, type KubeObject } from '#engine';
 
 export async function applied(...manifests: readonly string[]): Promise<Cluster> {
@@ -17,7 +17,7 @@ export async function apply(cluster: Cluster, ...manifests: readonly string[]): 
 export const get = async <T>(cluster: Cluster, path: string): Promise<T> =>
   (await cluster.request({ method: 'GET', path })).body as T;
 
-/** Changes an object by a merge patch. */
+/** Applies a JSON merge patch to the object at `path`. */
 export async function patch(cluster: Cluster, path: string, body: unknown): Promise<void> {
   const headers = { 'content-type': 'application/merge-patch+json' };
   const { status, body: answer } = await cluster.request({ method: 'PATCH', path, headers, body });
@@ -27,7 +27,7 @@ export async function patch(cluster: Cluster, path: string, body: unknown): Prom
 export const list = async <T extends KubeObject>(cluster: Cluster, path: string): Promise<readonly T[]> =>
   (await get<KubeList<T>>(cluster, path)).items;
 
-/** Reason and message of the Events about objects of a kind, in the order in which they happened. */
+/** Returns the Events about objects of a kind as `reason: message`, oldest first. */
 export function eventsAbout(cluster: Cluster, kind: string): string[] {
   const messages = new Map<string, string>();
   for (const { data } of cluster.trace.ofKind('etcd.put')) {
@@ -38,7 +38,7 @@ export function eventsAbout(cluster: Cluster, kind: string): string[] {
   return [...messages.values()];
 }
 
-/** What the controllers have written, without Events: method, path and status code. */
+/** Returns the controller manager's write requests, such as `POST pods 201`. Omits new Events. */
 export function controllerWrites(cluster: Cluster): string[] {
   const codes = new Map(
     cluster.trace.ofKind('response.received').map(({ data }) => [data.request, data.status]),

@@ -1,4 +1,4 @@
-/** Deployments and their ReplicaSets. */
+/** Tests the controllers for Deployments, ReplicaSets and ReplicationControllers. */
 import { expect, test } from 'vitest';
 import { Cluster, type Deployment, type Pod, type ReplicaSet } from '#engine';
 import { applied, apply, controllerWrites, eventsAbout, get, list } from './deployed.ts';
@@ -39,15 +39,15 @@ test('a Deployment creates a ReplicaSet, which creates the Pods: one, then two a
     'deployment.kubernetes.io/max-replicas': '4',
     'deployment.kubernetes.io/revision': '1',
   });
-  const made = await pods(cluster);
-  expect(made.map(({ metadata }) => metadata.generateName)).toEqual(Array(3).fill(`${name}-`));
+  const createdPods = await pods(cluster);
+  expect(createdPods.map(({ metadata }) => metadata.generateName)).toEqual(Array(3).fill(`${name}-`));
   expect(eventsAbout(cluster, 'Deployment')).toEqual([
     `ScalingReplicaSet: Scaled up replica set ${name} from 0 to 3`,
   ]);
   expect(eventsAbout(cluster, 'ReplicaSet').sort()).toEqual(
-    made.map(({ metadata }) => `SuccessfulCreate: Created pod: ${metadata.name}`).sort(),
+    createdPods.map(({ metadata }) => `SuccessfulCreate: Created pod: ${metadata.name}`).sort(),
   );
-  // The second status write of a sync is always rejected: it still has the version from before the first one.
+  // A sync's second status write always conflicts, because the first made its resourceVersion stale.
   expect(controllerWrites(cluster).slice(0, 6)).toEqual([
     'POST replicasets 201',
     'POST pods 201',
@@ -93,7 +93,7 @@ test('a rolling update stays within maxSurge and maxUnavailable', async () => {
   expect((await web(cluster)).metadata.annotations?.['deployment.kubernetes.io/revision']).toBe('2');
 });
 
-test('an update that never gets ready keeps the old Pods, and is late after its deadline', async () => {
+test('an update that never gets ready keeps the old Pods, and exceeds its progress deadline', async () => {
   const cluster = await applied(deployment());
   await cluster.sleep('10s');
   await apply(cluster, deployment({ image: 'nginx:no-such-tag', spec: '  progressDeadlineSeconds: 60' }));
@@ -107,7 +107,7 @@ test('an update that never gets ready keeps the old Pods, and is late after its 
   ]);
 });
 
-test('kubectl rollout status waits for the deadline that a Deployment has by default', async () => {
+test('kubectl rollout status fails at the default progress deadline', async () => {
   const cluster = await applied(deployment({ image: 'nginx:no-such-tag' }));
   const { exitCode, stderr } = await cluster.kubectl('rollout status deployment web');
   expect({ exitCode, stderr }).toEqual({
@@ -153,7 +153,7 @@ test('Recreate waits until the last old Pod is gone', async () => {
   expect(runningAtCreation).toEqual([0, 0, 0, 0, 0, 0]);
 });
 
-test('scaling in the middle of a rollout gives each ReplicaSet its share', async () => {
+test('scaling during a rollout resizes the ReplicaSets proportionally', async () => {
   const strategy = '  strategy: {rollingUpdate: {maxSurge: 3, maxUnavailable: 2}}';
   const cluster = await applied(deployment({ replicas: 10, spec: strategy }));
   await cluster.sleep('10s');
@@ -163,11 +163,11 @@ test('scaling in the middle of a rollout gives each ReplicaSet its share', async
   expect((await sets(cluster)).map(({ spec }) => spec?.replicas)).toEqual([8, 5]);
   await apply(cluster, deployment({ ...broken, replicas: 15 }));
   await cluster.sleep('10s');
-  // The example of the Kubernetes docs: of five new Pods, three are old ones and two are new ones.
+  // As in the Kubernetes docs: of the five added Pods, the old ReplicaSet gets three and the new one two.
   expect((await sets(cluster)).map(({ spec }) => spec?.replicas)).toEqual([11, 7]);
 });
 
-test('a paused Deployment scales, but leaves its template for later', async () => {
+test('a paused Deployment scales, but doesn’t roll out a new template', async () => {
   const cluster = await applied(deployment({ replicas: 1 }));
   await cluster.sleep('5s');
   await apply(cluster, deployment({ replicas: 2, image: 'nginx:1.27', spec: '  paused: true' }));
@@ -179,7 +179,7 @@ test('a paused Deployment scales, but leaves its template for later', async () =
   expect((await sets(cluster)).map(({ spec }) => spec?.replicas)).toEqual([0, 2]);
 });
 
-test('old ReplicaSets go when there are more than revisionHistoryLimit', async () => {
+test('old ReplicaSets beyond revisionHistoryLimit are deleted', async () => {
   const spec = '  revisionHistoryLimit: 1';
   const cluster = await applied(deployment({ replicas: 1, spec }));
   for (const image of ['nginx:1.25', 'nginx:1.26', 'nginx:1.27']) {
@@ -190,7 +190,7 @@ test('old ReplicaSets go when there are more than revisionHistoryLimit', async (
   expect((await sets(cluster)).map(revision)).toEqual([3, 4]);
 });
 
-test('when Pods are rejected, the Deployment says why, and the ReplicaSet tries less and less often', async () => {
+test('when Pods are rejected, the Deployment says why, and the ReplicaSet backs off', async () => {
   const limit = `
 apiVersion: v1
 kind: LimitRange
@@ -212,7 +212,7 @@ spec: {limits: [{type: Container, max: {cpu: 100m}}]}`;
   expect(eventsAbout(cluster, 'ReplicaSet').at(-1)).toContain(why);
 });
 
-test('a ReplicaSet adopts a Pod that matches, and lets go of one whose label changes', async () => {
+test('a ReplicaSet adopts a Pod that matches, and releases it when its label changes', async () => {
   const set = `
 apiVersion: apps/v1
 kind: ReplicaSet
@@ -228,8 +228,8 @@ spec:
   await apply(cluster, set);
   await cluster.sleep('5s');
   expect(await pods(cluster)).toHaveLength(2);
-  const own = cluster.pod('own');
-  expect(own?.metadata.ownerReferences).toEqual([
+  const adopted = cluster.pod('own');
+  expect(adopted?.metadata.ownerReferences).toEqual([
     expect.objectContaining({ kind: 'ReplicaSet', name: 'web', controller: true }),
   ]);
   await cluster.kubectl('label pod own app=debug --overwrite');
@@ -238,7 +238,7 @@ spec:
   expect(cluster.pod('own')?.metadata.ownerReferences).toBeUndefined();
 });
 
-test('a ReplicationController keeps up its number of Pods', async () => {
+test('a ReplicationController replaces a deleted Pod', async () => {
   const cluster = await applied(`
 apiVersion: v1
 kind: ReplicationController

@@ -1,4 +1,4 @@
-/** Attaching and detaching disks, their zones, and what a dead node's Pod still holds. */
+/** Tests attaching and detaching disks, their zones, and the disks and quota that a dead node's Pod holds. */
 import { expect, test } from 'vitest';
 import { Cluster, type Pod } from '#engine';
 import { apply, eventsAbout, list } from './deployed.ts';
@@ -9,8 +9,8 @@ interface Settings {
   readonly more?: string;
 }
 
-/** A Deployment with one Pod and one claim, on two nodes in two zones. */
-async function wiki({
+/** Creates a cluster with two nodes in two zones, and deploys one Pod with a PersistentVolumeClaim. */
+async function deployWiki({
   provisioner = 'rbd.csi.example.com',
   mode = 'ReadWriteOnce',
   more = '',
@@ -42,8 +42,8 @@ async function statuses(cluster: Cluster): Promise<string> {
 const attachedTo = async (cluster: Cluster): Promise<string> =>
   (await cluster.kubectl('get volumeattachments -o jsonpath={.items[*].spec.nodeName}')).stdout;
 
-test('a rollout to another node hangs until the old Pod lets go of the disk', async () => {
-  const { cluster, pod, node, other } = await wiki();
+test('a rollout to another node hangs until the old Pod releases the disk', async () => {
+  const { cluster, pod, node, other } = await deployWiki();
   await cluster.kubectl(`cordon ${node}`);
   await cluster.kubectl('rollout restart deployment wiki');
   await cluster.sleep('3m');
@@ -66,7 +66,7 @@ test('a rollout to another node hangs until the old Pod lets go of the disk', as
 test.each<Settings>([{ mode: 'ReadWriteMany' }, { provisioner: 'efs.csi.aws.com' }])(
   'two nodes can share a volume with %o',
   async (settings) => {
-    const { cluster, node } = await wiki(settings);
+    const { cluster, node } = await deployWiki(settings);
     await cluster.kubectl(`cordon ${node}`);
     await cluster.kubectl('scale deployment wiki --replicas 2');
     await cluster.sleep('30s');
@@ -86,7 +86,7 @@ test.each<[Settings, string]>([
     'Pending',
   ],
 ])('after a drain of its zone, a Pod with %o is %s', async (settings, status) => {
-  const { cluster, node } = await wiki(settings);
+  const { cluster, node } = await deployWiki(settings);
   expect(await statuses(cluster)).toBe('Running');
   await cluster.kubectl(`drain ${node}`);
   await cluster.sleep('40s');
@@ -94,7 +94,7 @@ test.each<[Settings, string]>([
 });
 
 test('a dead node keeps its disk until six minutes after its Pod is gone', async () => {
-  const { cluster, pod, node } = await wiki();
+  const { cluster, pod, node } = await deployWiki();
   await cluster.stop(node);
   await cluster.sleep('14m');
   expect(await statuses(cluster)).toBe('ContainerCreating Terminating');
@@ -106,7 +106,7 @@ test('a dead node keeps its disk until six minutes after its Pod is gone', async
 });
 
 test('the taint out-of-service frees the disk at once', async () => {
-  const { cluster, node } = await wiki();
+  const { cluster, node } = await deployWiki();
   await cluster.stop(node);
   await cluster.sleep('1m');
   await cluster.kubectl(`taint node ${node} node.kubernetes.io/out-of-service:NoExecute`);
@@ -114,8 +114,8 @@ test('the taint out-of-service frees the disk at once', async () => {
   expect(await statuses(cluster)).toBe('Running');
 });
 
-test('a node that comes back lets go of the disk', async () => {
-  const { cluster, node, other } = await wiki();
+test('a dead node releases its disk when it restarts', async () => {
+  const { cluster, node, other } = await deployWiki();
   await cluster.stop(node);
   await cluster.sleep('7m');
   await cluster.start(node);

@@ -1,4 +1,4 @@
-/** How many Pods may be evicted at a time. */
+/** Tests PodDisruptionBudgets, which limit how many Pods may be evicted at a time. */
 import { expect, test } from 'vitest';
 import { Cluster, type PodDisruptionBudget } from '#engine';
 import { apply, eventsAbout, get } from './deployed.ts';
@@ -13,7 +13,7 @@ const status = async (cluster: Cluster): Promise<PodDisruptionBudget['status']> 
   (await get<PodDisruptionBudget>(cluster, '/apis/policy/v1/namespaces/default/poddisruptionbudgets/web'))
     .status;
 
-async function deployed(replicas: number, spec: string): Promise<Cluster> {
+async function deployWithBudget(replicas: number, spec: string): Promise<Cluster> {
   const cluster = new Cluster({ nodes: 2 });
   await cluster.kubectl(`create deployment web --image nginx --replicas ${replicas}`);
   await apply(cluster, budget(spec));
@@ -26,8 +26,8 @@ test.each([
   ['minAvailable: 50%', { desiredHealthy: 2, disruptionsAllowed: 1 }],
   ['maxUnavailable: 1', { desiredHealthy: 2, disruptionsAllowed: 1 }],
   ['maxUnavailable: 0', { desiredHealthy: 3, disruptionsAllowed: 0 }],
-])('with %s and three Pods', async (spec, expected) => {
-  const counted = await status(await deployed(3, spec));
+])('a budget with %s counts the allowed disruptions of three Pods', async (spec, expected) => {
+  const counted = await status(await deployWithBudget(3, spec));
   expect(counted).toMatchObject({ ...expected, currentHealthy: 3, expectedPods: 3, observedGeneration: 1 });
   const isAllowed = expected.disruptionsAllowed > 0;
   expect(counted?.conditions).toMatchObject([
@@ -40,7 +40,7 @@ test.each([
 });
 
 test('kubectl drain evicts one Pod after the other, and waits until each has been replaced', async () => {
-  const cluster = await deployed(4, 'minAvailable: 3');
+  const cluster = await deployWithBudget(4, 'minAvailable: 3');
   await cluster.kubectl('drain node-1 --ignore-daemonsets');
   const healthy = cluster.trace
     .ofKind('etcd.put')
@@ -58,7 +58,7 @@ test('kubectl drain evicts one Pod after the other, and waits until each has bee
   expect(await status(cluster)).toMatchObject({ currentHealthy: 4, disruptionsAllowed: 1 });
 });
 
-test("a budget doesn't know how many Pods there should be if nothing owns them", async () => {
+test('maxUnavailable allows no disruptions of Pods that have no controller', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run web --image nginx --labels app=web');
   await apply(cluster, budget('maxUnavailable: 1'));

@@ -1,4 +1,4 @@
-/** The addresses behind a Service, as EndpointSlices and as Endpoints. */
+/** Tests the controllers that list a Service's addresses in EndpointSlices and Endpoints. */
 import { expect, test } from 'vitest';
 import type { Cluster } from '#engine';
 import type { EndpointSlice } from '../../../src/engine/api/generated/discovery-v1.ts';
@@ -23,7 +23,7 @@ const slices = async (cluster: Cluster): Promise<readonly EndpointSlice[]> =>
   );
 const endpoints = (cluster: Cluster): Promise<Endpoints> =>
   get(cluster, '/api/v1/namespaces/default/endpoints/web');
-/** `web ready` for each Pod of all slices. */
+/** Returns each endpoint's Pod name and true conditions, such as `web ready serving`. */
 const conditions = async (cluster: Cluster): Promise<string[]> =>
   (await slices(cluster))
     .flatMap((slice) => slice.endpoints ?? [])
@@ -63,8 +63,11 @@ test('a Service without Pods has an empty slice, which is used for the first Pod
     },
   ]);
   expect(slice?.ports).toEqual([{ name: 'http', port: 80, protocol: 'TCP' }]);
-  const { subsets, metadata: own } = await endpoints(cluster);
-  expect(own.labels).toEqual({ app: 'web', 'endpoints.kubernetes.io/managed-by': 'endpoint-controller' });
+  const { subsets, metadata: endpointsMetadata } = await endpoints(cluster);
+  expect(endpointsMetadata.labels).toEqual({
+    app: 'web',
+    'endpoints.kubernetes.io/managed-by': 'endpoint-controller',
+  });
   expect(subsets).toEqual([
     {
       addresses: [{ ip: status?.podIP, nodeName: spec?.nodeName, targetRef }],
@@ -87,7 +90,7 @@ test("a Pod that isn't ready is listed, but not as ready", async () => {
   expect((await endpoints(cluster)).subsets?.[0]?.addresses).toHaveLength(1);
 });
 
-test('Pods with other ports have a slice of their own', async () => {
+test('Pods with different port numbers get separate slices', async () => {
   const cluster = await applied(service(), pod(), pod({ name: 'other', port: 8080 }));
   await cluster.sleep('10s');
   const ports = (await slices(cluster)).map((slice) => slice.ports?.map(({ port }) => port));
@@ -95,7 +98,7 @@ test('Pods with other ports have a slice of their own', async () => {
   expect((await endpoints(cluster)).subsets).toHaveLength(2);
 });
 
-test('the endpoints follow the selector, and go with the Service', async () => {
+test('the endpoints follow the selector, and are deleted with the Service', async () => {
   const cluster = await applied(service(), pod(), pod({ name: 'other' }));
   await cluster.sleep('10s');
   expect(await conditions(cluster)).toEqual(['other ready serving', 'web ready serving']);
@@ -112,7 +115,7 @@ test('the endpoints follow the selector, and go with the Service', async () => {
   expect((await endpoints(cluster)).kind).toBe('Status');
 });
 
-test('a Service without a selector has no endpoints but those that a user writes', async () => {
+test('the controllers create no endpoints for a Service without a selector', async () => {
   const cluster = await applied(
     `
 apiVersion: v1
@@ -125,7 +128,7 @@ spec: {ports: [{port: 80}]}`,
 });
 
 test('Endpoints that a user writes are copied into a slice', async () => {
-  const written = (ip: string): string => `
+  const endpointsYaml = (ip: string): string => `
 apiVersion: v1
 kind: Endpoints
 metadata: {name: web}
@@ -135,7 +138,8 @@ apiVersion: v1
 kind: Service
 metadata: {name: web}
 spec: {ports: [{port: 5432}]}`);
-  const write = (ip: string) => cluster.kubectl('apply -f a.yaml', { files: { 'a.yaml': written(ip) } });
+  const write = (ip: string) =>
+    cluster.kubectl('apply -f a.yaml', { files: { 'a.yaml': endpointsYaml(ip) } });
   await write('192.0.2.42');
   await cluster.sleep('1s');
   const [slice, ...others] = await slices(cluster);
@@ -156,7 +160,7 @@ spec: {ports: [{port: 5432}]}`);
   expect(await slices(cluster)).toEqual([]);
 });
 
-test('the Service kubernetes comes back with its address and endpoints', async () => {
+test('the deleted Service kubernetes is recreated with its address and endpoints', async () => {
   const cluster = await applied();
   const paths = [
     '/api/v1/namespaces/default/services/kubernetes',

@@ -1,4 +1,4 @@
-/** The claims of generic ephemeral volumes. */
+/** Tests the controller that creates PersistentVolumeClaims for generic ephemeral volumes. */
 import { expect, test } from 'vitest';
 import type { PersistentVolumeClaim } from '#engine';
 import { applied, apply, eventsAbout, list } from './deployed.ts';
@@ -16,7 +16,7 @@ spec:
         metadata: {labels: {app: web}}
         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}`;
 
-test('an ephemeral volume gets a claim, which goes with its Pod', async () => {
+test('an ephemeral volume gets a claim, which is deleted with its Pod', async () => {
   const cluster = await applied(pod);
   expect((await cluster.kubectl('wait pod/web --for=condition=Ready --timeout=30s')).exitCode).toBe(0);
   const path = '/api/v1/namespaces/default/persistentvolumeclaims';
@@ -31,7 +31,7 @@ test('an ephemeral volume gets a claim, which goes with its Pod', async () => {
   expect(await list(cluster, path)).toEqual([]);
 });
 
-test("a claim that isn't the Pod's own is left alone", async () => {
+test("an ephemeral volume fails to bind if the Pod doesn't own the claim with its name", async () => {
   const cluster = await applied(`
 apiVersion: v1
 kind: PersistentVolumeClaim

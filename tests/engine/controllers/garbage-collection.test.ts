@@ -1,4 +1,4 @@
-/** What happens to objects whose owner is deleted. */
+/** Tests the garbage collector, which handles objects whose owner is deleted. */
 import { expect, test } from 'vitest';
 import { Cluster, type ConfigMap, type KubeObject } from '#engine';
 import { applied, controllerWrites, get } from './deployed.ts';
@@ -14,14 +14,14 @@ spec:
     metadata: {labels: {app: web}}
     spec: {containers: [{name: c, image: nginx}]}`;
 
-/** Which kinds left etcd, in order. */
+/** Returns the resource of each object deleted from etcd, such as `pods`, in order. Omits Events. */
 const deletions = (cluster: Cluster): string[] =>
   cluster.trace
     .ofKind('etcd.deleted')
     .map(({ data }) => data.key.split('/')[2] ?? '')
     .filter((folder) => folder !== 'events');
 
-test('in the background, a Deployment goes first, then its ReplicaSet, then the Pods', async () => {
+test('background deletion removes a Deployment, then its ReplicaSet, then the Pods', async () => {
   const cluster = await applied(deployment);
   await cluster.sleep('5s');
   const before = controllerWrites(cluster).length;
@@ -35,14 +35,14 @@ test('in the background, a Deployment goes first, then its ReplicaSet, then the 
   ).toEqual(['DELETE replicasets/… 200', 'DELETE pods/… 200', 'DELETE pods/… 200']);
 });
 
-test('in the foreground, the order is the opposite, and kubectl waits', async () => {
+test('foreground deletion removes the Pods first, and kubectl waits for it', async () => {
   const cluster = await applied(deployment);
   await cluster.sleep('5s');
   await cluster.kubectl('delete deployment web --cascade=foreground');
   expect(deletions(cluster)).toEqual(['pods', 'pods', 'replicasets', 'deployments']);
 });
 
-test('orphans stay, and forget their owner', async () => {
+test('--cascade=orphan keeps the dependents, and removes their owner references', async () => {
   const cluster = await applied(deployment);
   await cluster.sleep('5s');
   await cluster.kubectl('delete deployment web --cascade=orphan');
@@ -87,7 +87,7 @@ test('an object with two owners stays until both are gone', async () => {
   expect(deletions(cluster)).toHaveLength(3);
 });
 
-test("a Pod that's deleted in the foreground is gone, even if it owns nothing", async () => {
+test('foreground deletion removes a Pod that has no dependents', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run web --image nginx');
   await cluster.until({ pod: 'web', phase: 'Running' });
@@ -96,7 +96,7 @@ test("a Pod that's deleted in the foreground is gone, even if it owns nothing", 
 });
 
 test.each(['before', 'after'])(
-  'a reference to another namespace, %s a valid one, only costs its own object',
+  'a cross-namespace owner reference, created %s a valid one, gets only its own object deleted',
   async (order) => {
     const cluster = new Cluster();
     await cluster.kubectl('create namespace other');
@@ -107,7 +107,7 @@ test.each(['before', 'after'])(
       await cluster.create({ ...kind, metadata: { name: 'child', namespace, ownerReferences } });
       await cluster.sleep('5s');
     }
-    // An object without a namespace can't be collected at all.
+    // A cluster-scoped object with a namespaced owner is never garbage-collected.
     await cluster.create({
       apiVersion: 'v1',
       kind: 'Namespace',
@@ -115,7 +115,7 @@ test.each(['before', 'after'])(
     });
     await cluster.kubectl('annotate configmap child seen=again');
     await cluster.sleep('5s');
-    const exists = async (words: string) => (await cluster.kubectl(`get ${words}`)).exitCode === 0;
+    const exists = async (args: string) => (await cluster.kubectl(`get ${args}`)).exitCode === 0;
     expect([await exists('cm child'), await exists('cm child -n other'), await exists('ns child')]).toEqual([
       true,
       false,

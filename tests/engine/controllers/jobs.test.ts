@@ -1,11 +1,11 @@
-/** Jobs and CronJobs. */
+/** Tests the Job and CronJob controllers. */
 import { expect, test } from 'vitest';
 import type { Cluster, Pod } from '#engine';
 import type { CronJob, Job } from '../../../src/engine/api/generated/batch-v1.ts';
 import { formatIndexes, parseIndexes } from '../../../src/engine/controllers/job/job-indexes.ts';
 import { applied, controllerWrites, eventsAbout, get, list, patch } from './deployed.ts';
 
-/** @param spec lines with the Job's own fields */
+/** Returns a Job's YAML. `spec` has extra lines for the Job's spec, indented by two spaces. */
 const job = (command: string, spec = '', restartPolicy = 'Never'): string => `
 apiVersion: batch/v1
 kind: Job
@@ -28,7 +28,7 @@ const creationSeconds = (cluster: Cluster): number[] =>
     .filter(({ data }) => data.key.startsWith('/registry/pods/') && data.version === 1)
     .map(({ at }) => Math.round(at / 1_000_000));
 
-test('a Job runs a Pod, counts it, and lets go of its finalizer', async () => {
+test('a Job runs a Pod, counts it, and removes its finalizer', async () => {
   const cluster = await applied(job('sleep 1'));
   await cluster.sleep('10s');
   const { status } = await task(cluster);
@@ -71,23 +71,23 @@ test('after a failure, the next Pod waits 10 seconds, then 20, and then the Job 
   );
 });
 
-test('with restartPolicy OnFailure, the restarts of the container count', async () => {
+test('with restartPolicy OnFailure, container restarts count toward backoffLimit', async () => {
   const cluster = await applied(job('exit 1', '  backoffLimit: 2', 'OnFailure'));
   await cluster.sleep('2m');
   expect(creationSeconds(cluster)).toHaveLength(1);
   expect(conditions(await task(cluster))).toContain('Failed=True BackoffLimitExceeded');
 });
 
-test('an Indexed Job has a Pod for each index, which knows its own', async () => {
+test('an Indexed Job runs a Pod for each index, and passes the index to it', async () => {
   const spec = '  completions: 5\n  parallelism: 2\n  completionMode: Indexed';
   const cluster = await applied(job('sleep 1', spec));
   await cluster.sleep('30s');
   expect((await task(cluster)).status).toMatchObject({ succeeded: 5, completedIndexes: '0-4' });
-  const made = await pods(cluster);
-  expect(made.map(({ metadata }) => metadata.generateName).sort()).toEqual(
+  const createdPods = await pods(cluster);
+  expect(createdPods.map(({ metadata }) => metadata.generateName).sort()).toEqual(
     [0, 1, 2, 3, 4].map((index) => `task-${index}-`),
   );
-  const third = made.find(({ metadata }) => metadata.generateName === 'task-3-');
+  const third = createdPods.find(({ metadata }) => metadata.generateName === 'task-3-');
   expect(third?.spec.hostname).toBe('task-3');
   expect(third?.spec.containers[0]?.env?.[0]).toEqual({
     name: 'JOB_COMPLETION_INDEX',
@@ -138,7 +138,7 @@ test('a Job that takes longer than activeDeadlineSeconds fails, and its Pod is d
   expect(await pods(cluster)).toEqual([]);
 });
 
-test('a suspended Job has no Pods until it goes on', async () => {
+test('a suspended Job has no Pods until it’s resumed', async () => {
   const cluster = await applied(job('sleep 1', '  suspend: true'));
   await cluster.sleep('5s');
   expect(await pods(cluster)).toEqual([]);
@@ -152,7 +152,7 @@ test('a suspended Job has no Pods until it goes on', async () => {
   ]);
 });
 
-test('a Job goes with its Pods, if someone deletes it or its time is up', async () => {
+test('a Job’s Pods are removed when it’s deleted or its TTL expires', async () => {
   const cluster = await applied(job('sleep 3600'));
   await cluster.sleep('5s');
   await cluster.kubectl('delete job task');
@@ -197,7 +197,7 @@ test('a CronJob starts a Job each minute, and names it after the minute', async 
   expect(status?.active).toHaveLength(2);
 });
 
-test('with Forbid, a Job that still runs keeps the next one from starting; with Replace, it goes', async () => {
+test('concurrencyPolicy Forbid skips the next Job, and Replace deletes the running one', async () => {
   const forbid = await applied(cronJob('  concurrencyPolicy: Forbid'));
   await forbid.sleep('100s');
   expect(await jobs(forbid)).toHaveLength(1);
@@ -214,7 +214,7 @@ test('with Forbid, a Job that still runs keeps the next one from starting; with 
   ]);
 });
 
-test('a CronJob keeps as many old Jobs as it wants', async () => {
+test('a CronJob deletes old Jobs beyond successfulJobsHistoryLimit', async () => {
   const cluster = await applied(cronJob('  successfulJobsHistoryLimit: 1').replace('sleep 90', 'sleep 1'));
   await cluster.sleep('4m');
   expect(await jobs(cluster)).toHaveLength(1);

@@ -1,4 +1,4 @@
-/** What the controllers do for a namespace, from the first to the last moment of its life. */
+/** Tests what the controllers do when a namespace is created or deleted. */
 import { expect, test, vi } from 'vitest';
 import { Cluster, type ConfigMap, type Namespace } from '#engine';
 import { Simulation } from '../../../src/engine/sim/simulation.ts';
@@ -28,7 +28,7 @@ test('a new namespace gets a service account and the root certificate, each by i
   await cluster.until({ pod: 'web', namespace: 'team', phase: 'Running' });
 });
 
-test('what a controller keeps in a namespace comes back when someone deletes or changes it', async () => {
+test('the default service account and root certificate are restored after a deletion or change', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('delete serviceaccount default');
   await cluster.kubectl('delete configmap kube-root-ca.crt');
@@ -68,7 +68,7 @@ test('everything else in a namespace stays until its last Pod is gone', async ()
   expect((await cluster.request({ method: 'GET', path: '/api/v1/namespaces/team' })).status).toBe(404);
 });
 
-test('a namespace says what keeps it', async () => {
+test('a terminating namespace’s conditions say what blocks its deletion', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('create namespace team');
   const metadata = { name: 'kept', namespace: 'team', finalizers: ['example.com/backup'] };
@@ -101,7 +101,7 @@ test('a namespace says what keeps it', async () => {
   expect((await cluster.request({ method: 'GET', path: '/api/v1/namespaces/team' })).status).toBe(404);
 });
 
-test('controllers load for the first write that concerns them, and starting them leaves no trace', async () => {
+test('controllers load on the first relevant write, and the trace omits their initial reads', async () => {
   const load = vi.spyOn(Simulation.prototype, 'load');
   const loaded = (): string[] =>
     load.mock.calls.map(([part]) => String(part)).filter((part) => part.includes('controller'));

@@ -1,4 +1,7 @@
-/** What happens to a node that goes silent, and to its Pods. Times and writes as in golden/story/scenarios/kubelet-down*.json. */
+/**
+ * Tests what happens to a node that stops sending heartbeats, and to its Pods. The expected times and writes
+ * are from golden/story/scenarios/kubelet-down*.json.
+ */
 import { expect, test } from 'vitest';
 import { Cluster, type Node } from '#engine';
 import { apply, controllerWrites, eventsAbout } from './deployed.ts';
@@ -13,15 +16,15 @@ const ready = (node: string, cluster: Cluster): string | undefined =>
   cluster.node(node)?.status.conditions?.find(({ type }) => type === 'Ready')?.status;
 const taints = (node: string, cluster: Cluster): string[] =>
   (cluster.node(node)?.spec.taints ?? []).map(({ key, effect }) => `${key}:${effect}`);
-/** When a node's Ready condition changed, in seconds. */
-const changes = (cluster: Cluster, node: string): [number, string][] =>
+/** Returns the time in seconds and the Ready status for each write of the Node object. */
+const readyHistory = (cluster: Cluster, node: string): [number, string][] =>
   cluster.trace.ofKind('etcd.put').flatMap(({ at, data }) => {
     if (data.key !== `/registry/minions/${node}`) return [];
     const condition = (data.value as Node).status.conditions?.find(({ type }) => type === 'Ready');
     return [[Math.round(at / 1e6), condition?.status ?? '']];
   });
 
-test('a silent node is NotReady after 50 seconds, and loses its Pods when their tolerations run out', async () => {
+test('an unreachable node is NotReady after 50 seconds, and loses its Pods as their tolerations expire', async () => {
   const cluster = new Cluster({ nodes: 2 });
   const tolerationSeconds = `, tolerations: [{key: node.kubernetes.io/unreachable, operator: Exists, effect: NoExecute, tolerationSeconds: 15}]`;
   await apply(cluster, pod('stays'), pod('moves', tolerationSeconds));
@@ -37,7 +40,7 @@ test('a silent node is NotReady after 50 seconds, and loses its Pods when their 
     'node.kubernetes.io/unreachable:NoSchedule',
     'node.kubernetes.io/unreachable:NoExecute',
   ]);
-  const [[first = 0] = []] = changes(cluster, 'node-1');
+  const [[first = 0] = []] = readyHistory(cluster, 'node-1');
   expect(first - from).toBeGreaterThanOrEqual(50);
   expect(first - from).toBeLessThanOrEqual(56);
   expect(cluster.pod('stays')?.status.conditions?.find(({ type }) => type === 'Ready')?.status).toBe('False');
@@ -72,14 +75,16 @@ test('a silent node is NotReady after 50 seconds, and loses its Pods when their 
     'NodeNotReady: Node node-1 status is now: NodeNotReady',
     'NodeReady: Node node-1 status is now: NodeReady',
   ]);
-  const about = eventsAbout(cluster, 'Pod').filter((event) => event.startsWith('TaintManagerEviction'));
-  expect(about).toEqual([
+  const evictionEvents = eventsAbout(cluster, 'Pod').filter((event) =>
+    event.startsWith('TaintManagerEviction'),
+  );
+  expect(evictionEvents).toEqual([
     'TaintManagerEviction: Marking for deletion Pod default/moves',
     'TaintManagerEviction: Cancelling deletion of Pod default/stays',
   ]);
 });
 
-test("a Deployment's Pods move to another node after five more minutes", async () => {
+test("a Deployment's Pods are replaced five minutes after their node becomes unreachable", async () => {
   const cluster = new Cluster({ nodes: 2 });
   await cluster.kubectl('create deployment web --image nginx --replicas 2');
   await cluster.sleep('5s');
@@ -94,7 +99,7 @@ test("a Deployment's Pods move to another node after five more minutes", async (
   expect(running.every((line) => line.includes('node-2'))).toBe(true);
 });
 
-test('a taint of a user evicts the Pods that do not tolerate it', async () => {
+test('a user’s NoExecute taint evicts the Pods that do not tolerate it', async () => {
   const cluster = new Cluster({ nodes: 2 });
   await apply(
     cluster,
@@ -139,7 +144,7 @@ test('when a node is deleted, its Pods are, too', async () => {
   ]);
 });
 
-test('if all nodes are silent, no Pod is deleted', async () => {
+test('if all nodes are unreachable, no Pod is deleted', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await apply(cluster, pod('stays'));
   await cluster.until({ pod: 'stays', phase: 'Running' });

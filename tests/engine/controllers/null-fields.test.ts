@@ -1,4 +1,7 @@
-/** A stored template has `null` for some fields that were left out. Controllers send those back to the API server. */
+/**
+ * A stored template has `null` for some omitted fields. Tests that the API server accepts these nulls when a
+ * controller creates objects from the template.
+ */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 

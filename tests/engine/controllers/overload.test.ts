@@ -1,4 +1,6 @@
-/** A typo in a number or a deleted role slows the controllers down, but the cluster goes on. */
+/**
+ * Tests that the cluster keeps working after a huge replica count, or when a controller's role is deleted.
+ */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { apply } from './deployed.ts';
@@ -18,7 +20,7 @@ test.each([
     'Job',
     `{apiVersion: batch/v1, kind: Job, metadata: {name: web}, spec: {parallelism: ${many}, template: ${template.replace('POLICY', 'Never')}}}`,
   ],
-])('a huge %s gets a burst of 30 requests, and then 20 a second', async (_, manifest) => {
+])('the controller of a huge %s sends a burst of 30 requests, and then 20 a second', async (_, manifest) => {
   const cluster = new Cluster();
   await apply(cluster, manifest);
   await cluster.sleep('5s');
@@ -27,7 +29,7 @@ test.each([
   expect(await podCount(cluster)).toBeLessThanOrEqual(130);
 });
 
-test('a huge StatefulSet that starts its Pods in order has one', async () => {
+test('a huge OrderedReady StatefulSet creates only one Pod while that Pod is pending', async () => {
   const cluster = new Cluster();
   await apply(cluster, replicated('StatefulSet'));
   await cluster.sleep('5s');

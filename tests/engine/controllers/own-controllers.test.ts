@@ -1,14 +1,18 @@
-/** A reader's own controller: what wakes it, what it can do, and what the reader is told when it goes wrong. */
+/**
+ * Tests controllers that readers write: what triggers `reconcile`, what it can do, and its error messages.
+ */
 import { spawnSync } from 'node:child_process';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Cluster, type ConfigMap, type Controller, type ControllerApi, host } from '#engine';
 import { newIdleKinds } from '../../../src/engine/cluster/idle-kinds.ts';
 import { runCell } from '../../content/run-cell.ts';
 
-const told: (Error & { hint?: string })[] = [];
+const reportedErrors: (Error & { hint?: string })[] = [];
 beforeEach(() => {
-  told.length = 0;
-  vi.spyOn(host, 'readerError').mockImplementation((_name, error) => void told.push(error as Error));
+  reportedErrors.length = 0;
+  vi.spyOn(host, 'readerError').mockImplementation(
+    (_name, error) => void reportedErrors.push(error as Error),
+  );
 });
 afterEach(() => void vi.restoreAllMocks());
 
@@ -23,10 +27,10 @@ const keeper = (reconcile: Reconcile, more: Partial<Controller<ConfigMap>> = {})
   ...more,
 });
 
-/** The newest one. */
+/** The cluster from the latest call to `startCluster`. */
 let cluster: Cluster;
 
-async function started(...controllers: Controller[]): Promise<Cluster> {
+async function startCluster(...controllers: Controller[]): Promise<Cluster> {
   cluster = new Cluster({ nodes: 1, controllers });
   const metadata = { name: 'blog', labels: { kept: 'yes' } };
   await cluster.create({ apiVersion: 'v1', kind: 'ConfigMap', metadata });
@@ -34,7 +38,7 @@ async function started(...controllers: Controller[]): Promise<Cluster> {
 }
 
 const secret = (name: string) => ({ apiVersion: 'v1', kind: 'Secret', metadata: { name } });
-const keepSecret: Reconcile = async (map, api) => {
+const ensureSecret: Reconcile = async (map, api) => {
   if (!api.get('Secret', 'key')) await api.create(secret('key'), { owner: map });
 };
 const secrets = async (): Promise<string[]> => {
@@ -42,9 +46,9 @@ const secrets = async (): Promise<string[]> => {
   return (await cluster.kubectl('get secrets -o name')).stdout.match(/(?<=secret\/).+/g) ?? [];
 };
 
-describe('a controller', () => {
-  test('is woken by what it owns, which goes with its owner', async () => {
-    await started(keeper(keepSecret));
+describe('a reader’s controller', () => {
+  test('reconciles when an owned object changes, and that object is deleted with its owner', async () => {
+    await startCluster(keeper(ensureSecret));
     await secrets();
     await cluster.kubectl('delete secret key');
     expect(await secrets()).toEqual(['key']);
@@ -55,11 +59,11 @@ describe('a controller', () => {
     });
     await cluster.kubectl('delete configmap blog');
     expect(await secrets()).toEqual([]);
-    expect(told).toEqual([]);
+    expect(reportedErrors).toEqual([]);
   });
 
   test('catches up after it has been stopped', async () => {
-    await started(keeper(keepSecret));
+    await startCluster(keeper(ensureSecret));
     await secrets();
     await cluster.stop('controller/keeper');
     await cluster.kubectl('delete secret key');
@@ -68,12 +72,12 @@ describe('a controller', () => {
     expect(await secrets()).toEqual(['key']);
   });
 
-  test('reconciles what is there from the start, and is woken by alsoWatch', async () => {
+  test('reconciles existing objects at startup, and again when an alsoWatch kind changes', async () => {
     const reconcile: Controller['reconcile'] = (node, api) => {
       const labels = { secrets: String(api.list('Secret').length) };
       return api.patch(node, { metadata: { labels } }).then(() => {});
     };
-    await started({ name: 'counter', watch: 'Node', alsoWatch: ['Secret'], reconcile });
+    await startCluster({ name: 'counter', watch: 'Node', alsoWatch: ['Secret'], reconcile });
     await cluster.sleep('1s');
     expect(cluster.node('node-1')?.metadata.labels?.secrets).toBe('0');
     await cluster.create(secret('key'));
@@ -81,15 +85,15 @@ describe('a controller', () => {
     expect(cluster.node('node-1')?.metadata.labels?.secrets).toBe('1');
   });
 
-  test('works for a custom resource that is defined later, and the prompt knows that', async () => {
+  test('can watch a custom resource that is defined later, which then isn’t reported as unused', async () => {
     const { shown, events } = await runCell('life/greeter.ts');
     expect(shown).toEqual(['Hello, world!']);
     expect(newIdleKinds({ events }, 0)).toEqual([]);
-    expect(told).toEqual([]);
+    expect(reportedErrors).toEqual([]);
   });
 
-  test('can update and delete, write in parallel, and forget an await', async () => {
-    await started(
+  test('can update, delete, write in parallel, and write without await', async () => {
+    await startCluster(
       keeper(async (map, api) => {
         if (map.data) return;
         await api.update({ ...map, data: { done: 'yes' } });
@@ -100,11 +104,11 @@ describe('a controller', () => {
       }),
     );
     expect(await secrets()).toEqual(['b', 'c']);
-    expect(told).toEqual([]);
+    expect(reportedErrors).toEqual([]);
   });
 
-  test('is called again when it asks for that', async () => {
-    await started(keeper(() => ({ requeueAfter: '1s' })));
+  test('reconciles again after requeueAfter', async () => {
+    await startCluster(keeper(() => ({ requeueAfter: '1s' })));
     await cluster.sleep('99500ms');
     expect(cluster.trace.ofKind('reconcile.finished')).toHaveLength(100);
   });
@@ -117,7 +121,7 @@ describe('a controller', () => {
 
 describe('an error', () => {
   test('is shown once, and retried with a back-off that doubles', async () => {
-    await started(
+    await startCluster(
       keeper(() => {
         throw new Error('no luck');
       }),
@@ -125,7 +129,9 @@ describe('an error', () => {
     await cluster.sleep('200ms');
     const waits = cluster.trace.ofKind('reconcile.failed').map(({ data }) => (data.retryAfter ?? 0) / 1000);
     expect(waits).toEqual([5, 10, 20, 40, 80, 160]);
-    expect(told).toMatchObject([{ message: 'no luck', hint: expect.stringContaining('again in 5ms') }]);
+    expect(reportedErrors).toMatchObject([
+      { message: 'no luck', hint: expect.stringContaining('again in 5ms') },
+    ]);
   });
 
   test.each<[string, (api: ControllerApi, map: ConfigMap) => unknown]>([
@@ -136,22 +142,25 @@ describe('an error', () => {
     ['is apps/v1, not v1', (api) => api.create({ ...secret('a'), kind: 'Deployment' })],
     ['api.delete: object must be an object', (api) => api.delete('key' as never)],
     ['Did you mean owner?', (api, map) => api.create(secret('a'), { owners: map } as never)],
-  ])('of the api points to the call: %s', async (message, act) => {
-    await (await started(keeper(async (map, api) => void (await act(api, map))))).sleep('1s');
-    expect(told).toHaveLength(1);
-    expect(told[0]?.message).toContain(message);
-    expect(told[0]?.stack).toContain('own-controllers.test.ts');
+  ])('from the controller API has the caller in its stack: %s', async (message, act) => {
+    await (await startCluster(keeper(async (map, api) => void (await act(api, map))))).sleep('1s');
+    expect(reportedErrors).toHaveLength(1);
+    expect(reportedErrors[0]?.message).toContain(message);
+    expect(reportedErrors[0]?.stack).toContain('own-controllers.test.ts');
   });
 
-  test.each([{ requeue: true }, { requeueAfter: '0s' }])('is what a result of %j gets', async (result) => {
-    await (await started(keeper(() => result as never))).sleep('1s');
-    expect(told[0]?.message).toContain('requeueAfter');
-  });
+  test.each([{ requeue: true }, { requeueAfter: '0s' }])(
+    'is reported if reconcile returns %j',
+    async (result) => {
+      await (await startCluster(keeper(() => result as never))).sleep('1s');
+      expect(reportedErrors[0]?.message).toContain('requeueAfter');
+    },
+  );
 });
 
 test("Date reads the cluster's clock in reconcile, and the computer's outside", async () => {
   const ages: number[] = [];
-  await started(
+  await startCluster(
     keeper(async (map, api) => {
       await api.patch(map, {});
       expect(new Date()).toEqual(new Date(Date.now()));
@@ -164,7 +173,7 @@ test("Date reads the cluster's clock in reconcile, and the computer's outside", 
   expect(Math.abs(Date.now() - performance.timeOrigin - performance.now())).toBeLessThan(60_000);
 });
 
-describe('a controller that never comes to rest is stopped', () => {
+describe('the guard against runaway controllers', () => {
   const count = (map: ConfigMap) => ({ data: { count: String(Number(map.data?.count ?? 0) + 1) } });
 
   test.each<[string, Reconcile]>([
@@ -206,25 +215,25 @@ describe('a controller that never comes to rest is stopped', () => {
         await api.create(copy);
       },
     ],
-  ])('%s', async (cause, reconcile) => {
+  ])('stops a controller with the message “%s”', async (cause, reconcile) => {
     const run = async (): Promise<void> => {
-      await started(keeper(reconcile));
+      await startCluster(keeper(reconcile));
       await cluster.sleep('1m');
     };
     await expect(run()).rejects.toThrow(new RegExp(`^Stopped the controller keeper: .*${cause}`));
   });
 
-  test('two that undo each other, after which the cluster still works', async () => {
+  test('stops two controllers that undo each other, and the cluster still works', async () => {
     const setTo = (name: string) =>
       keeper(async (map, api) => void (await api.patch(map, { data: { name } })), { name });
-    await started(setTo('one'), setTo('other'));
+    await startCluster(setTo('one'), setTo('other'));
     await expect(cluster.sleep('1m')).rejects.toThrow('hot loop');
     await cluster.sleep('1s').catch(() => {});
     expect((await cluster.kubectl('get configmap blog')).exitCode).toBe(0);
   });
 
-  test.each([1, 120])('but not one that works toward its goal, %i objects at a time', async (batch) => {
-    await started(
+  test.each([1, 120])('allows a controller that converges, %i objects at a time', async (batch) => {
+    await startCluster(
       keeper(async (map, api) => {
         const { length } = api.owned('Secret');
         for (let number = length; number < Math.min(length + batch, 120); number++)
@@ -238,15 +247,15 @@ describe('a controller that never comes to rest is stopped', () => {
     expect((await cluster.kubectl('get secrets -o name')).stdout.trim().split('\n')).toHaveLength(120);
   });
 
-  test('but not one that answers many changes from outside', async () => {
+  test('allows a controller that reacts to many external changes', async () => {
     const copy: Reconcile = async (map, api) =>
       void (await api.patch(map, { data: { round: map.metadata.labels?.round ?? '' } }));
-    await started(keeper(copy));
+    await startCluster(keeper(copy));
     for (let round = 0; round < 60; round++)
       expect((await cluster.kubectl(`label configmap blog round=${round} --overwrite`)).exitCode).toBe(0);
   });
 
-  test('in Node.js, even if it keeps the thread busy', { tags: ['slow'] }, () => {
+  test('stops a synchronous infinite loop in Node.js', { tags: ['slow'] }, () => {
     const program = `import { Cluster } from '#engine';
       async function reconcile(node, api) { await api.patch(node, {}); while (true); }
       await new Cluster({ controllers: [{ name: 'spinner', watch: 'Node', reconcile }] }).sleep('1s');`;
@@ -259,25 +268,25 @@ describe('a controller that never comes to rest is stopped', () => {
   });
 });
 
-describe('wrong options', () => {
-  const right = keeper(() => {});
+describe('a controller’s options are checked', () => {
+  const valid = keeper(() => {});
 
   test.each([
-    [{ ...right, reconcile: undefined }, 'controllers[0].reconcile must be a function'],
-    [{ ...right, own: [] }, 'Did you mean owns?'],
-    [{ ...right, owns: 'Pod' }, 'owns must be a list'],
-    [{ ...right, watch: 'pods' }, "can't watch 'pods'. Write the kind as it is in an object: 'Pod'."],
-    [{ ...right, name: '' }, "can't be called ''"],
-  ])('%#', async (wrong, message) => {
-    await expect(started(wrong as Controller)).rejects.toThrow(message);
+    [{ ...valid, reconcile: undefined }, 'controllers[0].reconcile must be a function'],
+    [{ ...valid, own: [] }, 'Did you mean owns?'],
+    [{ ...valid, owns: 'Pod' }, 'owns must be a list'],
+    [{ ...valid, watch: 'pods' }, "can't watch 'pods'. Write the kind as it is in an object: 'Pod'."],
+    [{ ...valid, name: '' }, "can't be called ''"],
+  ])('an invalid option is rejected (%#)', async (wrong, message) => {
+    await expect(startCluster(wrong as Controller)).rejects.toThrow(message);
   });
 
-  test('the same name twice', async () => {
-    await expect(started(right, right)).rejects.toThrow('Two controllers are called keeper');
+  test('two controllers with the same name are rejected', async () => {
+    await expect(startCluster(valid, valid)).rejects.toThrow('Two controllers are called keeper');
   });
 
-  test('a kind that never appears', async () => {
-    await (await started({ ...right, owns: ['Deploymnet'] })).sleep('2s');
-    expect(told[0]?.message).toBe('The cluster has no kind Deploymnet. Did you mean Deployment?');
+  test('a misspelled kind gets a suggestion', async () => {
+    await (await startCluster({ ...valid, owns: ['Deploymnet'] })).sleep('2s');
+    expect(reportedErrors[0]?.message).toBe('The cluster has no kind Deploymnet. Did you mean Deployment?');
   });
 });

@@ -10,12 +10,12 @@ test.each(hashes)('a template has the hash $hash, as on a real cluster', ({ hash
   expect(podTemplateHash(template as never, undefined)).toBe(hash);
 });
 
-test('a collision gives another hash', () => {
+test('a collision count changes the hash', () => {
   const [first] = hashes;
   expect(podTemplateHash(first?.template as never, 1)).not.toBe(first?.hash);
 });
 
-// Go: rand.SafeEncodeString(fmt.Sprint(fnv.New32().Sum32())) of the same text.
-test('the hash of a ControllerRevision is another one', () => {
+// The expected value is Go's rand.SafeEncodeString(fmt.Sprint(fnv.New32().Sum32())) for the same input.
+test('revisionHash matches Go’s hash for a ControllerRevision', () => {
   expect(revisionHash('{"spec":{}}', 0)).toBe('59c9b4d596');
 });

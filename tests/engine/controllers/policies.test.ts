@@ -1,4 +1,4 @@
-/** What the status of a ValidatingAdmissionPolicy says of its expressions. */
+/** Tests the type-checking warnings in a ValidatingAdmissionPolicy's status. */
 import { expect, test } from 'vitest';
 import { Cluster, type KubeObject } from '#engine';
 import { apply, controllerWrites, get } from './deployed.ts';
@@ -19,7 +19,7 @@ async function statusOf(cluster: Cluster): Promise<unknown> {
   return (await get<KubeObject & { status: unknown }>(cluster, path)).status;
 }
 
-test('a field that a kind does not have is warned of, as the documentation shows', async () => {
+test('an undefined field in an expression gets the warning that the Kubernetes docs show', async () => {
   const cluster = new Cluster();
   await apply(
     cluster,
@@ -63,7 +63,7 @@ test.each([
   ['object.spec.containers[0].ports[0].containerPort == "80"', "applied to '(int, string)'"],
   ['params.dat.a == "b"', "undefined field 'dat'"],
   ['variables.names == [1]', "applied to '(list(string), list(int))'"],
-])('of a Pod, %s has the warning "%s"', async (expression, warning) => {
+])('in a policy for Pods, %s gets the warning "%s"', async (expression, warning) => {
   const cluster = new Cluster();
   await apply(
     cluster,
@@ -78,7 +78,7 @@ test.each([
   expect(status).toContain(warning);
 });
 
-test('kinds that a rule does not name one by one are not checked', async () => {
+test('a rule with a wildcard resource isn’t type-checked', async () => {
   const cluster = new Cluster();
   await apply(
     cluster,

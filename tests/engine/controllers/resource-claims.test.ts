@@ -1,4 +1,4 @@
-/** Pods that ask for devices: their claims are made from templates, and wait. */
+/** Tests Pods that request devices with ResourceClaims. The cluster has no devices, so they stay Pending. */
 import { expect, test } from 'vitest';
 import { Cluster, type Pod } from '#engine';
 import { apply, controllerWrites, eventsAbout, get } from './deployed.ts';
@@ -16,7 +16,7 @@ spec:
 const noDevices =
   'FailedScheduling: 0/4 nodes are available: 1 node(s) had untolerated taint(s), 3 cannot allocate all claims. no new claims to deallocate, preemption: 0/4 nodes are available: 4 Preemption is not helpful for scheduling.';
 
-test('a Pod gets a claim from its template, which goes with it', async () => {
+test('a Pod gets a ResourceClaim from its template, and the claim is deleted with the Pod', async () => {
   const cluster = new Cluster();
   await apply(
     cluster,
@@ -41,7 +41,7 @@ spec: {metadata: {labels: {team: ml}}, spec: ${request}}`,
   expect((await cluster.kubectl('get resourceclaims')).stderr).toContain('No resources found');
 });
 
-test('a template that is missing is told of, and waited for', async () => {
+test('a missing ResourceClaimTemplate is reported in an Event', async () => {
   const cluster = new Cluster();
   await apply(
     cluster,

@@ -1,4 +1,4 @@
-/** The order in which a StatefulSet creates, replaces and deletes its Pods, and their claims. */
+/** Tests the order in which a StatefulSet creates, replaces and deletes Pods and PersistentVolumeClaims. */
 import { expect, test } from 'vitest';
 import type { Cluster, PersistentVolumeClaim, Pod, StatefulSet } from '#engine';
 import { applied, apply, eventsAbout, get, list } from './deployed.ts';
@@ -20,8 +20,8 @@ const claims = `  volumeClaimTemplates:
   - metadata: {name: www}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}`;
 
-/** `+web-0` when a Pod is created, `web-0 ready`, `-web-0` when it's gone. */
-function story(cluster: Cluster): string[] {
+/** Lists the Pods' changes in order, such as `+web-0` (created), `web-0 ready` and `-web-0` (deleted). */
+function podHistory(cluster: Cluster): string[] {
   const ready = new Set<string>();
   return cluster.trace.ofKind('etcd.put', 'etcd.deleted').flatMap((event) => {
     const [, , folder, , name = ''] = event.data.key.split('/');
@@ -41,12 +41,12 @@ function story(cluster: Cluster): string[] {
 const web = (cluster: Cluster): Promise<StatefulSet> =>
   get<StatefulSet>(cluster, '/apis/apps/v1/namespaces/default/statefulsets/web');
 
-test('each Pod waits until the one before it is ready, and the last one goes first', async () => {
+test('each Pod waits until the one before it is ready, and scaling down deletes the last one first', async () => {
   const cluster = await applied(statefulSet());
   await cluster.sleep('10s');
   await apply(cluster, statefulSet({ replicas: 1 }));
   await cluster.sleep('10s');
-  expect(story(cluster)).toEqual([
+  expect(podHistory(cluster)).toEqual([
     ...['+web-0', 'web-0 ready', '+web-1', 'web-1 ready', '+web-2', 'web-2 ready'],
     ...['-web-2', '-web-1'],
   ]);
@@ -59,17 +59,17 @@ test('each Pod waits until the one before it is ready, and the last one goes fir
 test('with Parallel, no Pod waits for another one', async () => {
   const cluster = await applied(statefulSet({ spec: '  podManagementPolicy: Parallel' }));
   await cluster.sleep('10s');
-  expect(story(cluster).slice(0, 3)).toEqual(['+web-0', '+web-1', '+web-2']);
+  expect(podHistory(cluster).slice(0, 3)).toEqual(['+web-0', '+web-1', '+web-2']);
 });
 
 test('an update replaces the Pods from the last to the first, and stops at the partition', async () => {
   const cluster = await applied(statefulSet());
   await cluster.sleep('10s');
-  const before = story(cluster).length;
+  const before = podHistory(cluster).length;
   const spec = '  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 1}}';
   await apply(cluster, statefulSet({ image: 'nginx:1.27', spec }));
   await cluster.sleep('20s');
-  expect(story(cluster).slice(before)).toEqual([
+  expect(podHistory(cluster).slice(before)).toEqual([
     ...['-web-2', '+web-2', 'web-2 ready'],
     ...['-web-1', '+web-1', 'web-1 ready'],
   ]);
@@ -81,7 +81,7 @@ test('an update replaces the Pods from the last to the first, and stops at the p
   expect(cluster.pod('web-0')?.spec.containers[0]?.image).toBe('nginx');
 });
 
-test('a Pod that comes back has the same name, host name and revision', async () => {
+test('a recreated Pod has the same name, host name and revision', async () => {
   const cluster = await applied(statefulSet({ replicas: 1 }));
   await cluster.sleep('5s');
   const before = cluster.pod('web-0');
@@ -98,7 +98,7 @@ test('a Pod that comes back has the same name, host name and revision', async ()
   });
 });
 
-test('a claim is there before its Pod, and stays when the StatefulSet goes', async () => {
+test('a claim is created before its Pod, and outlives the StatefulSet', async () => {
   const cluster = await applied(statefulSet({ spec: claims }));
   await cluster.sleep('5s');
   const [claim] = await list<PersistentVolumeClaim>(cluster, '/api/v1/persistentvolumeclaims');
@@ -117,7 +117,7 @@ test('a claim is there before its Pod, and stays when the StatefulSet goes', asy
   expect(await list(cluster, '/api/v1/persistentvolumeclaims')).not.toEqual([]);
 });
 
-test('with whenDeleted: Delete, the claims go with the StatefulSet', async () => {
+test('with whenDeleted: Delete, the claims are deleted with the StatefulSet', async () => {
   const policy = '  persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}';
   const parallel = '  podManagementPolicy: Parallel';
   const cluster = await applied(statefulSet({ replicas: 2, spec: `${claims}\n${policy}\n${parallel}` }));
@@ -129,7 +129,7 @@ test('with whenDeleted: Delete, the claims go with the StatefulSet', async () =>
   expect(await list(cluster, '/api/v1/persistentvolumeclaims')).toEqual([]);
 });
 
-test('kubectl rollout status says so when a StatefulSet takes too long', async () => {
+test('kubectl rollout status gives up on a stuck StatefulSet after 11 minutes', async () => {
   const cluster = await applied(statefulSet({ image: 'nginx:no-such-tag' }));
   const { exitCode, stderr } = await cluster.kubectl('rollout status statefulset web');
   expect({ exitCode, stderr }).toEqual({

@@ -1,4 +1,4 @@
-/** How claims get their volumes, and what becomes of a volume when its claim goes. */
+/** Tests how PersistentVolumes are provisioned, bound to PersistentVolumeClaims, and reclaimed. */
 import { expect, test } from 'vitest';
 import type { Cluster, PersistentVolume, PersistentVolumeClaim } from '#engine';
 import { applied, apply, controllerWrites, eventsAbout, get, patch } from './deployed.ts';
@@ -50,7 +50,7 @@ test('a claim is bound in four writes: the volume first, and each status after i
   expect((await volumeOf(cluster)).spec?.claimRef).toMatchObject({ name: 'claim', uid: metadata.uid });
 });
 
-test('a claim takes the smallest volume that fits, and rather one that can do less', async () => {
+test('a claim binds the smallest volume that fits, among those with the fewest access modes', async () => {
   const cluster = await applied(
     volume('tiny', { size: '500Mi' }),
     volume('shared', { modes: 'ReadWriteOnce, ReadWriteMany' }),
@@ -91,21 +91,24 @@ test.each([
     'Failed',
     ['VolumeFailedDelete: host_path deleter only supports /tmp/.+ but received provided /data'],
   ],
-])('with %s, a volume that has lost its claim is %s', async (policy, phase, events) => {
-  const cluster = await applied(volume('disk'), claim());
-  await cluster.kubectl(`patch pv disk -p '{"spec":{"persistentVolumeReclaimPolicy":"${policy}"}}'`);
-  await cluster.sleep('15s');
-  await cluster.kubectl('delete pvc claim');
-  await cluster.sleep('1s');
-  expect((await volumeOf(cluster)).status?.phase).toBe(phase);
-  expect(eventsAbout(cluster, 'PersistentVolume')).toEqual(events);
-});
+])(
+  'with the reclaim policy %s, a volume whose claim is deleted becomes %s',
+  async (policy, phase, events) => {
+    const cluster = await applied(volume('disk'), claim());
+    await cluster.kubectl(`patch pv disk -p '{"spec":{"persistentVolumeReclaimPolicy":"${policy}"}}'`);
+    await cluster.sleep('15s');
+    await cluster.kubectl('delete pvc claim');
+    await cluster.sleep('1s');
+    expect((await volumeOf(cluster)).status?.phase).toBe(phase);
+    expect(eventsAbout(cluster, 'PersistentVolume')).toEqual(events);
+  },
+);
 
 test('a claim whose volume is deleted is lost', async () => {
   const cluster = await applied(volume('disk'), claim());
   await cluster.sleep('15s');
   await cluster.kubectl('delete pv disk --wait=false');
-  // The finalizer would keep it until the claim is gone.
+  // Remove the finalizer, which would keep the volume until its claim is deleted.
   await patch(cluster, '/api/v1/persistentvolumes/disk', { metadata: { finalizers: null } });
   await cluster.sleep('1s');
   expect((await claimOf(cluster)).status).toEqual({ phase: 'Lost' });
@@ -114,7 +117,7 @@ test('a claim whose volume is deleted is lost', async () => {
   );
 });
 
-test('a StorageClass has a volume created at once, and deleted with its claim', async () => {
+test('an Immediate StorageClass provisions a volume at once, and deletes it with its claim', async () => {
   const cluster = await applied(storageClass('ebs.csi.aws.com'), claim({ storageClass: 'fast' }));
   await cluster.sleep('1s');
   const { metadata, spec, status } = await claimOf(cluster);
@@ -127,7 +130,7 @@ test('a StorageClass has a volume created at once, and deleted with its claim', 
   expect((await cluster.kubectl('get pv')).stderr).toBe('No resources found\n');
 });
 
-test('a class without a provisioner has no volume created', async () => {
+test('a claim stays Pending if its StorageClass has no provisioner', async () => {
   const cluster = await applied(
     storageClass('kubernetes.io/no-provisioner'),
     claim({ storageClass: 'fast' }),
@@ -166,7 +169,7 @@ spec:
   ]);
 });
 
-test("the claims of a StatefulSet don't need a StorageClass", async () => {
+test("a StatefulSet's claims get the default StorageClass", async () => {
   const cluster = await applied(`
 apiVersion: apps/v1
 kind: StatefulSet
@@ -200,7 +203,7 @@ test('a claim can grow if its class allows that', async () => {
   expect((await volumeOf(cluster, spec?.volumeName)).spec?.capacity).toEqual({ storage: '5Gi' });
 });
 
-test('a claim that a Pod uses goes with the Pod, and a bound volume goes with its claim', async () => {
+test('a deleted claim stays while a Pod uses it, and a deleted volume while it’s bound', async () => {
   const cluster = await applied(
     volume('disk'),
     claim({ name: 'data' }),

@@ -15,7 +15,7 @@ import { throughApiServer } from './checker/through-api-server.ts';
 const { SEED } = process.env;
 const sample = (count: number): number[] => (SEED ? [Number(SEED)] : seeds(1, cases(count)));
 
-function scheduleFor(seed: number): Nemesis {
+function runNemesis(seed: number): Nemesis {
   const nemesis = new Nemesis(implementation, seed);
   nemesis.run();
   return nemesis;
@@ -26,10 +26,10 @@ test("random schedules of faults break none of Raft's guarantees", async () => {
   if (failure) expect.fail(await report(await shrunk(implementation, failure)));
 });
 
-test("with the same faults, the API server's answers are linearizable, and its watches have no gaps", async () => {
+test('under random etcd faults, the API server is linearizable, and its watches have no gaps', async () => {
   let [requests, answered] = [0, 0];
   for (const seed of sample(10)) {
-    const { schedule } = scheduleFor(seed);
+    const { schedule } = runNemesis(seed);
     const { history, violation } = await throughApiServer(schedule);
     if (violation) {
       const short = await shrink(
@@ -41,7 +41,7 @@ test("with the same faults, the API server's answers are linearizable, and its w
     requests += history.length;
     answered += history.filter(({ end }) => end < Infinity).length;
   }
-  // A cluster that never answers would be linearizable, too.
+  // Require that most requests succeed, because a cluster that never answers is also linearizable.
   expect(answered).toBeGreaterThan(SEED ? 0 : requests / 2);
 });
 
@@ -49,10 +49,10 @@ describe('the checker catches a version that', () => {
   test.for(brokenVersions.map((version) => [version.mistake, version] as const))(
     '%s',
     async ([, version]) => {
-      let found: Failure | undefined;
-      for (found of failures(await build(version), seeds(version.seed, 10_000)))
-        if (found.violation.property === version.violates) break;
-      expect(found?.violation.property).toBe(version.violates);
+      let failure: Failure | undefined;
+      for (failure of failures(await build(version), seeds(version.seed, 10_000)))
+        if (failure.violation.property === version.violates) break;
+      expect(failure?.violation.property).toBe(version.violates);
     },
   );
 });
@@ -69,20 +69,23 @@ test('a failure shrinks to a few steps, and its report has the seed and a link t
   expect((await decodeLink(text.slice(text.lastIndexOf('#')))).code).toBe(programOf(short.schedule));
 });
 
-test.each(seeds(1, 4))('as a program, schedule %i reads the same values at the same times', async (seed) => {
-  const { schedule, trial } = scheduleFor(seed);
-  const { code } = transform(programOf(schedule).replace(/^import .*/, ''), { transforms: ['typescript'] });
-  const printed: string[] = [];
-  await new Function(
-    'Cluster',
-    'print',
-    `return (async () => { const display = (line) => print(line + ' at ' + cluster.now); ${code} })()`,
-  )(Cluster, (line: string) => printed.push(line));
-  const reads = trial.history.filter(({ type, end }) => type === 'get' && end < Infinity);
-  expect(reads.length).toBeGreaterThan(1);
-  for (const { start, end, value } of reads)
-    expect(printed).toContain(`${start / 1_000}ms get: ${value ?? '-'} at ${end}`);
-});
+test.each(seeds(1, 4))(
+  'the program generated from schedule %i reads the same values at the same times',
+  async (seed) => {
+    const { schedule, trial } = runNemesis(seed);
+    const { code } = transform(programOf(schedule).replace(/^import .*/, ''), { transforms: ['typescript'] });
+    const printed: string[] = [];
+    await new Function(
+      'Cluster',
+      'print',
+      `return (async () => { const display = (line) => print(line + ' at ' + cluster.now); ${code} })()`,
+    )(Cluster, (line: string) => printed.push(line));
+    const reads = trial.history.filter(({ type, end }) => type === 'get' && end < Infinity);
+    expect(reads.length).toBeGreaterThan(1);
+    for (const { start, end, value } of reads)
+      expect(printed).toContain(`${start / 1_000}ms get: ${value ?? '-'} at ${end}`);
+  },
+);
 
 test.each([
   ['a read during a write may see either value', 'put a 0 1, put b 2 9, get a 3 4, get b 5 6', true],

@@ -15,7 +15,7 @@ function setup(): { sim: Simulation; trace: Trace; etcd: Etcd } {
   return { sim, trace, etcd: new Etcd(sim, trace) };
 }
 
-/** The store as a list of all states, one a revision: slow, and too simple to be wrong. */
+/** A reference model of etcd's store, which keeps a full copy for each revision. It's slow but simple. */
 class Model {
   readonly states: Map<string, { value: unknown; create: number; mod: number; version: number }>[] = [
     new Map(),
@@ -30,8 +30,8 @@ class Model {
   apply({ compare = [], success, failure = [] }: Transaction): boolean {
     const state = new Map(this.states.at(-1));
     const succeeded = compare.every(({ key, target, value }) => {
-      const found = state.get(key);
-      return (target === 'value' ? found?.value : (found?.[target] ?? 0)) === value;
+      const entry = state.get(key);
+      return (target === 'value' ? entry?.value : (entry?.[target] ?? 0)) === value;
     });
     const revision = this.states.length;
     let wrote = false;
@@ -121,7 +121,7 @@ test('transactions, ranges at every revision and watches agree with a model that
         );
       });
 
-      // The visible state is a fold over the trace.
+      // Replaying the trace's writes must reproduce the final state.
       const folded = new Map<string, unknown>();
       for (const event of trace.ofKind('etcd.put', 'etcd.deleted')) {
         if (event.kind === 'etcd.put') {
@@ -135,7 +135,7 @@ test('transactions, ranges at every revision and watches agree with a model that
   );
 });
 
-test('compaction forgets the past and nothing else', async () => {
+test('compaction removes older revisions, and keeps the rest', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.array(transaction, { minLength: 1, maxLength: 20 }),
@@ -193,7 +193,7 @@ test('a lease that nobody keeps alive deletes its keys at one revision', async (
   expect(new Set(trace.ofKind('etcd.deleted').map(({ data }) => data.revision)).size).toBe(1);
 });
 
-test('of two writers that compared the same revision one succeeds', async () => {
+test('only one of two concurrent compare-and-swap transactions succeeds', async () => {
   const { sim, etcd } = setup();
   const outcomes: boolean[] = [];
   await sim.call('test', async () => {

@@ -1,4 +1,4 @@
-/** Runs the commands of the files in interactions/, and prints what the members do. */
+/** Runs the commands in interactions/*.txt against an etcd cluster, and prints what its members do. */
 import type { RangeResponse, TransactionResponse } from '../../../src/engine/etcd/key-value-store.ts';
 import { EtcdClient } from '../../../src/engine/etcd/members/client.ts';
 import type { EtcdFaults } from '../../../src/engine/etcd/members/controls.ts';
@@ -13,19 +13,19 @@ import type { Entry, EntryId } from '../../../src/engine/raft/messages.ts';
 import { parseDuration, seconds } from '../../../src/engine/sim/time.ts';
 import { ManualClock } from './manual-clock.ts';
 
-/** The words of a command that have the form `name=value`. */
+/** A command's `name=value` arguments. */
 type Options = { member?: string; lease?: number; revision?: number; serializable?: boolean; seed?: number };
 
 export class Interaction {
   readonly #clock = new ManualClock();
   readonly #lines: string[] = [];
-  /** The last line about each member and topic. */
-  readonly #last = new Map<string, string>();
-  #shown: readonly string[] = [];
+  /** The latest message for each member and topic, so that only changes are printed. */
+  readonly #lastMessages = new Map<string, string>();
+  #shownTopics: readonly string[] = [];
   #cluster!: EtcdCluster;
   #client!: EtcdClient;
 
-  /** Returns the lines that the command prints. */
+  /** Runs one command, and returns the lines that it prints. */
   run(line: string): string[] {
     const [command = '', ...words] = line.split(' ');
     const args = words.filter((word) => !word.includes('='));
@@ -45,7 +45,7 @@ export class Interaction {
       case 'start':
         return this.#start(options);
       case 'show':
-        this.#shown = args;
+        this.#shownTopics = args;
         return;
       case 'run':
         return this.#clock.runUntil(this.#clock.now + parseDuration(first));
@@ -84,8 +84,10 @@ export class Interaction {
       changed: (member) => this.#changed(member),
       sent: (message, span) => {
         const { from, to, type, term } = message;
-        if (this.#shown.includes(type.replace(/Resp$/, '')))
-          this.#print(`${from} -> ${to} ${type} term=${term}${details(message)}${span ? '' : ' (lost)'}`);
+        if (this.#shownTopics.includes(type.replace(/Resp$/, '')))
+          this.#print(
+            `${from} -> ${to} ${type} term=${term}${formatDetails(message)}${span ? '' : ' (lost)'}`,
+          );
       },
     };
   }
@@ -103,8 +105,9 @@ export class Interaction {
   #changed({ name, server }: Member): void {
     const note = (topic: string, text: string, about = ''): void => {
       const key = `${name} ${topic} ${about}`;
-      if (this.#last.get(key) !== text && this.#shown.includes(topic)) this.#print(`${name} ${text}`);
-      this.#last.set(key, text);
+      if (this.#lastMessages.get(key) !== text && this.#shownTopics.includes(topic))
+        this.#print(`${name} ${text}`);
+      this.#lastMessages.set(key, text);
     };
     if (!server) return note('roles', 'stopped');
     const { role, term, synced, committed } = statusOf(server.node);
@@ -159,7 +162,7 @@ function entryText(entry: Entry<Command>): string {
   return idOf(entry) + (write?.type === 'txn' ? `:${write.transaction.success[0]?.key}` : '');
 }
 
-function details(message: PeerMessage): string {
+function formatDetails(message: PeerMessage): string {
   if ('prev' in message)
     return ` prev=${idOf(message.prev)} commit=${message.commit} [${message.entries.map(entryText).join(' ')}]`;
   if ('index' in message)

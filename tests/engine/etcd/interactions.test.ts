@@ -1,4 +1,4 @@
-/** Plays the files in interactions/. Its README explains them. */
+/** Runs the etcd scripts in interactions/, and checks their output. See that folder's README. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';

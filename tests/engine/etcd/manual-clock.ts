@@ -1,10 +1,10 @@
 import type { Clock } from '../../../src/engine/etcd/members/clock.ts';
 import { type Micros, micros } from '../../../src/engine/sim/time.ts';
 
-/** A clock that a test moves. Timers fire in the same order as in a Simulation. */
+/** A clock that a test advances by hand. Timers fire in the same order as in a Simulation. */
 export class ManualClock implements Clock {
   now = micros(0);
-  /** The next one is last. */
+  /** The pending timers in reverse order, so that the next to fire is last. */
   readonly #timers: { readonly at: Micros; readonly fire: () => void }[] = [];
 
   after(span: Micros, fire: () => void): () => void {
@@ -17,7 +17,7 @@ export class ManualClock implements Clock {
     };
   }
 
-  /** Moves to `time`, or to the end of the first instant in which `isDone` holds. */
+  /** Fires timers up to `time`. If `isDone` becomes true, stops after the timers due at that instant. */
   runUntil(time: number, isDone?: () => boolean): void {
     let end = micros(time);
     for (let next = this.#timers.at(-1); next && next.at <= end; next = this.#timers.at(-1)) {

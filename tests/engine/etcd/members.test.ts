@@ -1,13 +1,14 @@
-/** A whole cluster on several etcd members. */
+/** Tests a whole Kubernetes cluster whose etcd has several members. */
 import { expect, test } from 'vitest';
 import { Cluster, type EtcdOptions } from '#engine';
 
 const RUN = 'run nginx --image nginx';
-const three = (etcd: EtcdOptions = {}): Cluster => new Cluster({ etcd: { members: 3, ...etcd } });
+const threeMemberCluster = (etcd: EtcdOptions = {}): Cluster =>
+  new Cluster({ etcd: { members: 3, ...etcd } });
 const roles = async (cluster: Cluster): Promise<string[]> =>
   (await cluster.etcd.status()).map(({ role }) => role);
 
-async function timed(cluster: Cluster, line: string): Promise<[output: string, seconds: number]> {
+async function timeKubectl(cluster: Cluster, line: string): Promise<[output: string, seconds: number]> {
   const start = cluster.now;
   const { stdout, stderr } = await cluster.kubectl(line);
   return [(stdout + stderr).trim(), Math.floor((cluster.now - start) / 1e6)];
@@ -23,26 +24,26 @@ test.each([1, 3, 5])(
       return puts.map(({ id, step, data }) => [step, data.version, cluster.trace.causes(id)[0]?.kind]);
     };
     const plain = new Cluster();
-    expect(await versions(three({ members }))).toEqual(await versions(plain));
+    expect(await versions(threeMemberCluster({ members }))).toEqual(await versions(plain));
     expect(plain.trace.ofKind('raft.state')).toEqual([]);
   },
 );
 
-test('a leader that is stopped hands over first, and one that crashes costs an election', async () => {
-  const [stopped, crashed] = [three(), three()];
+test('a stopped leader transfers leadership first, but a crash forces an election', async () => {
+  const [stopped, crashed] = [threeMemberCluster(), threeMemberCluster()];
   await stopped.stop('etcd-1');
   expect(await roles(stopped)).toEqual(['stopped', 'leader', 'follower']);
   await crashed.etcd.crash('etcd-1');
-  expect(await timed(stopped, RUN)).toEqual(['pod/nginx created', 0]);
-  expect(await timed(crashed, RUN)).toEqual(['pod/nginx created', 1]);
+  expect(await timeKubectl(stopped, RUN)).toEqual(['pod/nginx created', 0]);
+  expect(await timeKubectl(crashed, RUN)).toEqual(['pod/nginx created', 1]);
 });
 
 test('without a quorum, a write fails after 7 seconds, and may be stored later anyway', async () => {
-  const cluster = three();
+  const cluster = threeMemberCluster();
   await cluster.kubectl('run web --image nginx');
   await cluster.stop('etcd-2');
   await cluster.stop('etcd-3');
-  expect(await timed(cluster, RUN)).toEqual(['Error from server: etcdserver: request timed out', 7]);
+  expect(await timeKubectl(cluster, RUN)).toEqual(['Error from server: etcdserver: request timed out', 7]);
   expect(cluster.pod('nginx')).toBeUndefined();
   await cluster.start('etcd-3');
   await cluster.until({ pod: 'nginx', phase: 'Running' });
@@ -53,14 +54,14 @@ test.each([
   ['no Pod in the last 30 seconds', '31s', 'default'],
   ['no Pod, though another one had', '1s', 'kube-public'],
 ])('without a quorum, a Pod is never stored if its namespace had %s', async (_what, pause, namespace) => {
-  const cluster = three();
+  const cluster = threeMemberCluster();
   if (pause) {
     await cluster.kubectl(`run web --image nginx -n ${namespace}`);
     await cluster.sleep(pause);
   }
   await cluster.stop('etcd-2');
   await cluster.stop('etcd-3');
-  expect(await timed(cluster, RUN)).toEqual([
+  expect(await timeKubectl(cluster, RUN)).toEqual([
     'Error from server (Timeout): Timeout: request did not complete within requested timeout - context deadline exceeded',
     34,
   ]);
@@ -70,7 +71,7 @@ test.each([
 });
 
 test("without a leader, a write fails after 34 seconds, and the API server isn't ready", async () => {
-  const cluster = three();
+  const cluster = threeMemberCluster();
   const ready = () => cluster.request({ method: 'GET', path: '/readyz' });
   await cluster.stop('etcd-2');
   expect(await ready()).toMatchObject({ status: 200, body: 'ok' });
@@ -79,17 +80,17 @@ test("without a leader, a write fails after 34 seconds, and the API server isn't
     status: 500,
     body: expect.stringContaining('[-]etcd failed: reason withheld'),
   });
-  expect(await timed(cluster, RUN)).toEqual([
+  expect(await timeKubectl(cluster, RUN)).toEqual([
     'Error from server (Timeout): Timeout: request did not complete within requested timeout - context deadline exceeded',
     34,
   ]);
 });
 
 test('a waiting request succeeds once there is a leader again', async () => {
-  const cluster = three();
+  const cluster = threeMemberCluster();
   await cluster.etcd.partition(['etcd-1'], ['etcd-2'], ['etcd-3']);
   await cluster.sleep('3s');
-  const answer = timed(cluster, RUN);
+  const answer = timeKubectl(cluster, RUN);
   await cluster.sleep('3s');
   await cluster.etcd.heal('etcd-2', 'etcd-3');
   expect(await answer).toEqual(['pod/nginx created', expect.toBeOneOf([3, 4])]);
@@ -99,8 +100,8 @@ test('the single member of a plain cluster can be stopped in the middle of a run
   const cluster = new Cluster();
   await cluster.kubectl(RUN);
   await cluster.stop('etcd-1');
-  expect(await timed(cluster, 'create namespace a')).toEqual([expect.stringContaining('Timeout'), 34]);
-  expect(await timed(cluster, 'get pods')).toEqual([
+  expect(await timeKubectl(cluster, 'create namespace a')).toEqual([expect.stringContaining('Timeout'), 34]);
+  expect(await timeKubectl(cluster, 'get pods')).toEqual([
     'Error from server (Timeout): the server was unable to return a response in the time allotted, but may still be processing the request (get pods)',
     60,
   ]);
@@ -117,7 +118,7 @@ test('the single member of a plain cluster can be stopped in the middle of a run
 test.each(['0s', '10ms', '30ms', '700ms'])(
   'a Deployment survives an outage that begins after %s',
   async (span) => {
-    const cluster = three();
+    const cluster = threeMemberCluster();
     await cluster.kubectl('create deployment web --image nginx --replicas 2');
     await cluster.sleep(span);
     await cluster.etcd.crash('etcd-1');
@@ -133,7 +134,7 @@ test.each(['0s', '10ms', '30ms', '700ms'])(
 test.each([{}, { snapshotCount: 2, snapshotCatchUpEntries: 1 }])(
   'objects are the same after all members restart: %j',
   async (options) => {
-    const cluster = three(options);
+    const cluster = threeMemberCluster(options);
     await cluster.stop('etcd-3');
     await cluster.kubectl(RUN);
     await cluster.kubectl('get clusterroles');
@@ -150,7 +151,7 @@ test.each([{}, { snapshotCount: 2, snapshotCatchUpEntries: 1 }])(
 );
 
 test('a CustomResourceDefinition is established after an outage', async () => {
-  const cluster = three();
+  const cluster = threeMemberCluster();
   await cluster.create({
     apiVersion: 'apiextensions.k8s.io/v1',
     kind: 'CustomResourceDefinition',
@@ -168,11 +169,11 @@ test('a CustomResourceDefinition is established after an outage', async () => {
   await cluster.sleep('50s');
   await cluster.etcd.heal();
   await cluster.sleep('5s');
-  expect(await timed(cluster, 'get teams')).toEqual(['No resources found', 0]);
+  expect(await timeKubectl(cluster, 'get teams')).toEqual(['No resources found', 0]);
 });
 
 test('a member can be replaced', async () => {
-  const cluster = three();
+  const cluster = threeMemberCluster();
   await cluster.etcd.put('color', 'blue');
   await cluster.stop('etcd-3');
   await expect(cluster.etcd.addMember('etcd-4')).rejects.toThrow('etcdserver: unhealthy cluster');
@@ -185,12 +186,12 @@ test('a member can be replaced', async () => {
   await cluster.stop('etcd-1');
   await cluster.etcd.put('size', 'small');
   expect(await cluster.etcd.get('color', { member: 'etcd-4' })).toBe('blue');
-  expect(await timed(cluster, RUN)).toEqual(['pod/nginx created', 0]);
+  expect(await timeKubectl(cluster, RUN)).toEqual(['pod/nginx created', 0]);
 });
 
 test('the same seed gives the same trace', async () => {
   const run = async (): Promise<string> => {
-    const cluster = three();
+    const cluster = threeMemberCluster();
     await cluster.etcd.flakyNetwork({ drop: 0.2, duplicate: 0.2, jitter: '30ms' });
     await cluster.etcd.crash('etcd-1', { tornWrite: true });
     await cluster.kubectl(RUN);
@@ -200,7 +201,7 @@ test('the same seed gives the same trace', async () => {
 });
 
 test.each<[string, (cluster: Cluster) => Promise<unknown>]>([
-  ['etcd.members must be a whole number from 1 to 7', () => three({ members: 1e9 }).sleep('1s')],
+  ['etcd.members must be a whole number from 1 to 7', () => threeMemberCluster({ members: 1e9 }).sleep('1s')],
   [
     "There's no etcd member etcd-4. This cluster has etcd-1, etcd-2, etcd-3.",
     ({ etcd }) => etcd.crash('etcd-4'),
@@ -212,5 +213,5 @@ test.each<[string, (cluster: Cluster) => Promise<unknown>]>([
   ['belong to the API server', ({ etcd }) => etcd.put('/registry/pods/default/a', '')],
   ['such as etcd-4', ({ etcd }) => etcd.addMember('<b>')],
 ])('a mistake gets a clear error: %s', async (message, call) => {
-  await expect(call(three())).rejects.toThrow(message);
+  await expect(call(threeMemberCluster())).rejects.toThrow(message);
 });

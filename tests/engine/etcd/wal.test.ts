@@ -23,13 +23,13 @@ test('the checksum is CRC-32C', () => {
   expect(crc32c('6789', crc32c('12345'))).toBe(0xe3069283);
 });
 
-test('wherever a write is torn, what comes before it makes sense on its own', () => {
+test('the write-ahead log recovers the records before a torn write at any offset', () => {
   expect(open(log)).toMatchObject({ entries, hardState: { term: 4, vote: 'a', commit: 3 }, repaired: false });
   for (let at = 0; at < log.length; at++) {
     for (const rest of ['', `\0${log.slice(at + 1)}`]) {
-      const { entries: found, hardState } = open(log.slice(0, at) + rest);
+      const { entries: recovered, hardState } = open(log.slice(0, at) + rest);
       const records = log.slice(0, at).split('\n').length - 1;
-      expect(found).toEqual(entries.slice(0, Math.max(0, records - 1)));
+      expect(recovered).toEqual(entries.slice(0, Math.max(0, records - 1)));
       expect(hardState).toMatchObject({ term: records > 0 ? 4 : 0, commit: 0 });
     }
   }

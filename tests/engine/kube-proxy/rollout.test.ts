@@ -1,4 +1,4 @@
-/** A rollout loses requests in the same settings as on a real cluster, and for the same reason. */
+/** Tests that a rollout drops requests unless its Pods have a preStop sleep, as on a real cluster. */
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';
 import { fewUnlessSoak } from '../../soak.ts';
@@ -35,7 +35,7 @@ const requestsOf = ({ trace }: Cluster) => trace.ofKind('traffic.sent').map(({ d
 const lostBy = (cluster: Cluster) => requestsOf(cluster).filter(({ outcome }) => outcome !== 'answered');
 
 for (const seed of fewUnlessSoak([1, 2, 3, 4, 5], 1))
-  describe(`with seed ${seed}`, () => {
+  describe(`a rollout with seed ${seed}`, () => {
     test.each([
       ['no settings', {}],
       ['a readiness probe', { readinessProbe }],
@@ -54,7 +54,7 @@ for (const seed of fewUnlessSoak([1, 2, 3, 4, 5], 1))
       }
     });
 
-    test('with a preStop sleep as well, every request is answered', async () => {
+    test('with a readiness probe and a preStop sleep, every request is answered', async () => {
       const cluster = await restartUnderTraffic(seed, { readinessProbe, lifecycle });
       expect(cluster.trace.ofKind('port.closed')).toHaveLength(2);
       expect(requestsOf(cluster).length).toBeGreaterThan(280);

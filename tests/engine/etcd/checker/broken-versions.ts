@@ -1,4 +1,4 @@
-/** Well-known mistakes that the checker has to find. Each is one edit, made in a copy of the real code. */
+/** Well-known Raft and etcd bugs that checker.ts must detect. Each is one edit to a copy of the source. */
 import { join } from 'node:path';
 import { rolldown } from 'rolldown';
 import type { Property } from './invariants.ts';
@@ -6,11 +6,11 @@ import type { Implementation } from './trial.ts';
 
 export interface BrokenVersion {
   readonly mistake: string;
-  /** Below src/engine. */
+  /** The file to edit, relative to src/engine. */
   readonly file: string;
   readonly edit: readonly [right: string, wrong: string];
   readonly violates: Property;
-  /** Where the test starts to search, to save time. */
+  /** The first random seed that the test tries, chosen so that it finds the bug quickly. */
   readonly seed: number;
 }
 
@@ -127,10 +127,10 @@ export const brokenVersions: readonly BrokenVersion[] = [
 
 /** Bundles the implementation with the mistake in it, in memory. */
 export async function build({ file, edit: [right, wrong] }: BrokenVersion): Promise<Implementation> {
-  let places = 0;
+  let matchCount = 0;
   const transform = (code: string, id: string): string | undefined => {
     if (!id.replaceAll('\\', '/').endsWith(`src/engine/${file}`)) return undefined;
-    places = code.split(right).length - 1;
+    matchCount = code.split(right).length - 1;
     return code.replace(right, wrong);
   };
   const bundle = await rolldown({
@@ -139,6 +139,7 @@ export async function build({ file, edit: [right, wrong] }: BrokenVersion): Prom
   });
   const { output } = await bundle.generate({ format: 'iife', name: 'implementation' });
   await bundle.close();
-  if (places !== 1) throw new Error(`Expected \`${right}\` once in ${file}, but it's there ${places} times.`);
+  if (matchCount !== 1)
+    throw new Error(`Expected \`${right}\` once in ${file}, but it's there ${matchCount} times.`);
   return new Function(`${output[0].code}; return implementation;`)();
 }

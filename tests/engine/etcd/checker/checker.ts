@@ -1,4 +1,7 @@
-/** Runs random schedules, and turns the first that fails into a short program. docs/etcd.md explains how to use it. */
+/**
+ * Runs random schedules (timed lists of faults and requests) against etcd, and turns a failing one into a
+ * short program that reproduces it. See docs/etcd.md.
+ */
 import { encodeLink } from '../../../../src/browser/widgets/permalink/link.ts';
 import type { Violation } from './invariants.ts';
 import { Nemesis } from './nemesis.ts';
@@ -24,7 +27,7 @@ export function* failures(
   }
 }
 
-/** A failure of the same property, with no step that could be left out. */
+/** Minimizes a failure's schedule, by removing steps for as long as it violates the same property. */
 export async function shrunk(implementation: Implementation, failure: Failure): Promise<Failure> {
   const { property } = failure.violation;
   const violationOf = (schedule: Schedule): Violation | undefined =>

@@ -1,4 +1,4 @@
-/** The guarantees in figure 3 of the Raft paper. They're checked after every change of every member. */
+/** Checks the guarantees in figure 3 of the Raft paper whenever an etcd member's state changes. */
 import type { Member, Observer } from '../../../../src/engine/etcd/members/etcd-cluster.ts';
 import type { Command } from '../../../../src/engine/etcd/members/state-machine.ts';
 import type { RaftLog } from '../../../../src/engine/raft/log.ts';
@@ -12,7 +12,7 @@ export type Property =
   | 'linearizability'
   | 'watch without gaps'
   | 'recovery'
-  /** One of the implementation's own assertions has failed. */
+  /** Violated when the implementation throws, such as from a failed assertion. */
   | 'no panic';
 
 export class Violation extends Error {
@@ -24,7 +24,7 @@ export class Violation extends Error {
   }
 }
 
-/** Whoever reports a value first is right, and all others have to agree. */
+/** Stores the first value reported for each key, and throws a Violation if a later report differs. */
 class Agreement<Key> extends Map<Key, string> {
   expect(key: Key, value: string, property: Property, subject: string): void {
     const known = this.get(key) ?? value;
@@ -38,7 +38,7 @@ export class Invariants implements Observer {
   readonly #entries = new Agreement<string>();
   readonly #applied = new Agreement<number>();
   readonly #stores = new Agreement<number>();
-  /** By index: the entry's term, and the term in which it was committed. */
+  /** Maps each committed log index to its entry's term, and the term in which it was committed. */
   readonly #committed = new Map<number, { readonly term: number; readonly inTerm: number }>();
   readonly #checked = new Map<string, string>();
   readonly #logs = new Map<string, RaftLog<Command>>();

@@ -4,13 +4,13 @@ export interface Operation {
   readonly key: string;
   readonly start: number;
   value: unknown;
-  /** Infinity if it has failed. Such a write may happen at any later time, or never. */
+  /** When the response arrived, or Infinity on failure. A failed write may apply later, or never. */
   end: number;
 }
 
 /**
- * A key whose operations can't be explained, if there is one. Each operation must seem to happen at one instant between
- * its start and its end. Source: Wing and Gong's search, with Lowe's cache.
+ * Returns a key whose history isn't linearizable, if any. Each operation must seem to happen at one instant
+ * between its start and its end. Uses Wing and Gong's search, with Lowe's cache.
  */
 export function nonLinearizableKey(history: readonly Operation[]): string | undefined {
   const answered = ({ end }: Operation): boolean => end < Infinity;
@@ -31,7 +31,7 @@ function isLinearizable(operations: readonly Operation[]): boolean {
     tried.add(state);
     const firstEnd = Math.min(...left.map(({ end }) => end));
     const begun = left.filter(({ start }) => start <= firstEnd);
-    // A value never comes back, so all its reads have to come before the next write.
+    // No value is written twice, so all reads of the current value must come before the next write.
     const reads = left.filter((each) => each.type === 'get' && each.value === value);
     const options =
       reads.length > 0

@@ -1,6 +1,7 @@
 /**
- * Makes up a schedule while it runs. Faults at random times rarely hit the few milliseconds that matter, so it also
- * waits for an election or a commit, and strikes right then.
+ * Injects random faults and requests into an etcd cluster, and records them as a replayable schedule. Random
+ * times rarely hit the few milliseconds that matter, so it also injects faults right after elections and
+ * commits.
  */
 import type { EtcdOptions } from '#engine';
 import { RandomStream } from '../../../../src/engine/sim/random.ts';
@@ -28,7 +29,7 @@ export class Nemesis {
     this.trial = new Trial(implementation, this.schedule);
   }
 
-  /** Throws if the implementation breaks a promise. */
+  /** Generates and runs the schedule. Throws if the implementation violates a guarantee. */
   run(): void {
     // Each schedule uses only a few kinds of faults, so that they repeat and pile up.
     const faults = this.#faults();
@@ -39,9 +40,9 @@ export class Nemesis {
       this.#pick(chosen)();
       this.#wait();
     }
-    for (const call of this.trial.repairs()) this.#make(call);
+    for (const call of this.trial.repairs()) this.#perform(call);
     this.trial.awaitRecovery();
-    for (const key of KEYS) this.#make(['get', key]);
+    for (const key of KEYS) this.#perform(['get', key]);
     this.trial.finish();
   }
 
@@ -49,30 +50,31 @@ export class Nemesis {
     const { cluster } = this.trial;
     const crash = (name: string): void => {
       const stopped = this.#names().filter((other) => !cluster.serverOf(other));
-      this.#make(['crash', name, { tornWrite: this.#pick([true, false]) }]);
-      for (const other of stopped) if (this.#random.below(5) > 0) this.#make(['restart', other]);
+      this.#perform(['crash', name, { tornWrite: this.#pick([true, false]) }]);
+      for (const other of stopped) if (this.#random.below(5) > 0) this.#perform(['restart', other]);
     };
     const isolate = (names: string[]): void => {
-      if (cluster.network.cuts.size > 0) this.#make(['heal']);
-      this.#make(['partition', [...new Set(names)]]);
+      if (cluster.network.cuts.size > 0) this.#perform(['heal']);
+      this.#perform(['partition', [...new Set(names)]]);
     };
     return [
       () => crash(this.#member()),
       () => crash(this.#leader()),
-      () => this.#make(['restart', this.#member()]),
+      () => this.#perform(['restart', this.#member()]),
       () => {
-        for (const name of this.#names()) this.#make(['restart', name]);
+        for (const name of this.#names()) this.#perform(['restart', name]);
       },
       () => isolate([this.#leader()]),
       () => isolate([this.#leader(), this.#member()]),
       () => {
         const [from, to] = [this.#member(), this.#member()];
-        this.#make(from === to ? ['heal'] : ['cut', from, to, { oneWay: this.#pick([true, false]) }]);
+        this.#perform(from === to ? ['heal'] : ['cut', from, to, { oneWay: this.#pick([true, false]) }]);
       },
-      () => this.#make(['slowDisk', this.#member(), this.#pick(['2ms', '2ms', '40ms', '300ms', '1500ms'])]),
+      () =>
+        this.#perform(['slowDisk', this.#member(), this.#pick(['2ms', '2ms', '40ms', '300ms', '1500ms'])]),
       () => {
         const [drop, duplicate] = [this.#pick([0, 0.1, 0.3]), this.#pick([0, 0.3])];
-        this.#make([
+        this.#perform([
           'flakyNetwork',
           {
             drop,
@@ -82,24 +84,24 @@ export class Nemesis {
           },
         ]);
       },
-      () => this.#make(['moveLeader', this.#member()]),
+      () => this.#perform(['moveLeader', this.#member()]),
       () => this.#changeMembers(),
-      () => this.#make(this.#pick<Call>([['compact'], ['heal']])),
+      () => this.#perform(this.#pick<Call>([['compact'], ['heal']])),
     ];
   }
 
   #changeMembers(): void {
     const { voters, learners } = this.trial.cluster.conf;
-    if (learners[0]) this.#make(['promoteMember', learners[0]]);
-    else if (voters.length > 1 + this.#random.below(4)) this.#make(['removeMember', this.#member()]);
-    else this.#make(['addMember', `etcd-${6 + this.#added++}`]);
+    if (learners[0]) this.#perform(['promoteMember', learners[0]]);
+    else if (voters.length > 1 + this.#random.below(4)) this.#perform(['removeMember', this.#member()]);
+    else this.#perform(['addMember', `etcd-${6 + this.#added++}`]);
   }
 
   #request(): void {
     const key = this.#pick(KEYS);
     const options = this.#pick([{}, { member: this.#leader() }, { member: this.#member() }]);
     const value = `v${this.#steps.length}`;
-    this.#make(
+    this.#perform(
       this.#pick<Call>([
         ['get', key, options],
         ['put', key, value, options],
@@ -130,7 +132,7 @@ export class Nemesis {
     this.trial.clock.runUntil(this.trial.clock.now + this.#random.below(atMost));
   }
 
-  #make(call: Call): void {
+  #perform(call: Call): void {
     const { clock } = this.trial;
     clock.runUntil(clock.now + 1);
     this.#steps.push({ at: clock.now, call });

@@ -1,4 +1,4 @@
-/** A schedule is a list of calls to `cluster.etcd`, each at its time. */
+/** Defines, prints and shrinks schedules. A schedule is a list of timed calls to `cluster.etcd`. */
 import { inspect } from 'node:util';
 import type { EtcdControls, EtcdOptions } from '#engine';
 
@@ -7,7 +7,7 @@ type Method = Exclude<keyof EtcdControls, 'status'>;
 export type Call = { [M in Method]: [method: M, ...args: Parameters<EtcdControls[M]>] }[Method];
 
 export interface Step {
-  /** In microseconds. */
+  /** The time of the call, in microseconds. */
   readonly at: number;
   readonly call: Call;
 }
@@ -18,16 +18,19 @@ export interface Schedule {
   readonly steps: readonly Step[];
 }
 
-/** After the last step, the cluster runs for this long. By then, every request has an answer. */
+/** How long to keep running after the last step, in microseconds, so that every request completes. */
 export const AFTERMATH = 6_000_000;
 
-const code = (value: unknown): string => inspect(value, { breakLength: Infinity });
+const formatValue = (value: unknown): string => inspect(value, { breakLength: Infinity });
 
-/** The schedule as a program for the book. Its cluster has no nodes, so etcd gets no other requests, and does the same. */
+/**
+ * Returns a program that replays the schedule in the book. Its cluster has no nodes, so etcd gets no other
+ * requests, and behaves exactly as in the original run.
+ */
 export function programOf({ seed, etcd, steps }: Schedule): string {
   const lines = steps.map(
     ({ at, call: [method, ...args] }) =>
-      `await at('${at / 1_000}ms', '${method}', () => etcd.${method}(${args.map(code).join(', ')}));`,
+      `await at('${at / 1_000}ms', '${method}', () => etcd.${method}(${args.map(formatValue).join(', ')}));`,
   );
   return `import { Cluster, display } from '#engine';
 
@@ -47,24 +50,28 @@ display(await etcd.status());
 `;
 }
 
-/** Leaves out steps for as long as the schedule still fails. */
+/** Removes steps from a schedule for as long as it still fails. */
 export async function shrink(
   schedule: Schedule,
   fails: (schedule: Schedule) => boolean | Promise<boolean>,
 ): Promise<Schedule> {
-  for (const steps of shorter(schedule.steps))
+  for (const steps of shrinkCandidates(schedule.steps))
     if (await fails({ ...schedule, steps })) return shrink({ ...schedule, steps }, fails);
   return schedule;
 }
 
-/** Without a stretch of steps, long ones first. Then without any two, such as a crash and its restart. */
-function* shorter(steps: readonly Step[]): Generator<Step[]> {
+/**
+ * Yields shorter versions of `steps`. It first removes ranges, longest first, and then any two steps, such as
+ * a crash and its restart.
+ */
+function* shrinkCandidates(steps: readonly Step[]): Generator<Step[]> {
   for (let size = steps.length >> 1; size > 0; size >>= 1)
     for (let start = steps.length - size; start >= 0; start -= size) yield steps.toSpliced(start, size);
   for (let first = 0; first < steps.length; first++)
     for (let second = first + 1; second < steps.length; second++) {
       yield steps.toSpliced(second, 1).toSpliced(first, 1);
-      // The later steps may only work if they move up.
+      // Also try removing the range and moving the later steps earlier, since the failure may depend on
+      // timing.
       const gap = (steps[second] as Step).at - (steps[first] as Step).at;
       yield [
         ...steps.slice(0, first),

@@ -1,4 +1,7 @@
-/** Runs a schedule on a whole cluster. Each key is a ConfigMap, and its reads and writes are requests to the API server. */
+/**
+ * Replays a schedule (a timed list of etcd faults, reads and writes) on a whole cluster. Each key is a
+ * ConfigMap, which is read and written through the API server.
+ */
 import { Cluster, type ConfigMap } from '#engine';
 import { Violation } from './invariants.ts';
 import { nonLinearizableKey, type Operation } from './linearizability.ts';
@@ -25,7 +28,7 @@ export async function throughApiServer({
   const calls: Promise<void>[] = [];
   for (const { at, call } of steps) {
     await cluster.until({ time: `${start + at}us` });
-    calls.push(make(cluster, call, history));
+    calls.push(perform(cluster, call, history));
   }
   await cluster.etcd.heal();
   for (const { name } of await cluster.etcd.status()) {
@@ -34,7 +37,7 @@ export async function throughApiServer({
   }
   await Promise.all(calls);
   await cluster.sleep('6s');
-  for (const key of KEYS) await make(cluster, ['get', key], history);
+  for (const key of KEYS) await perform(cluster, ['get', key], history);
 
   const failed = (...violation: ConstructorParameters<typeof Violation>) => ({
     history,
@@ -53,9 +56,9 @@ export async function throughApiServer({
     : failed('watch without gaps', `got ${seen} instead of ${stored}`);
 }
 
-async function make(cluster: Cluster, call: Call, history: Operation[]): Promise<void> {
+async function perform(cluster: Cluster, call: Call, history: Operation[]): Promise<void> {
   if (call[0] !== 'get' && call[0] !== 'put') {
-    // The timing isn't the same as when the schedule was made up, so it may name a member that this cluster doesn't have.
+    // The timing differs from the run that generated the schedule, so a call may name a missing member.
     return Reflect.apply(cluster.etcd[call[0]], undefined, call.slice(1)).catch((error: Error) => {
       if (error.name !== 'EtcdError' && !/no etcd member|has been removed|at most 7/.test(error.message))
         throw error;

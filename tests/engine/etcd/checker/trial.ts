@@ -1,4 +1,4 @@
-/** Runs a schedule against etcd's members and their client, and checks everything that they promise. */
+/** Runs a schedule (a timed list of faults and requests) against etcd, and checks etcd's guarantees. */
 
 import type { RangeResponse } from '../../../../src/engine/etcd/key-value-store.ts';
 import type { ApplyResult } from '../../../../src/engine/etcd/members/errors.ts';
@@ -29,7 +29,7 @@ export class Trial {
   readonly cluster: implementation.EtcdCluster;
   readonly #client: implementation.EtcdClient;
   readonly #faults: ReturnType<Implementation['faultsOf']>;
-  #watched = 1;
+  #watchedRevision = 1;
 
   constructor(
     { EtcdCluster, EtcdClient, faultsOf }: Implementation,
@@ -45,11 +45,11 @@ export class Trial {
     this.#faults = faultsOf(this.cluster);
     this.#client = new EtcdClient(this.cluster);
     const expectNext = (revision: number): void => {
-      if (revision !== ++this.#watched)
-        throw new Violation('watch without gaps', `revision ${this.#watched} is missing`);
+      if (revision !== ++this.#watchedRevision)
+        throw new Violation('watch without gaps', `revision ${this.#watchedRevision} is missing`);
     };
     this.#client.watch({
-      revision: this.#watched,
+      revision: this.#watchedRevision,
       receive(events) {
         for (const { kv } of events) expectNext(kv.modRevision);
       },
@@ -58,7 +58,7 @@ export class Trial {
   }
 
   make(call: Call): void {
-    // In a shrunk schedule, a member may never have been added.
+    // Skip calls that name a missing member. Shrinking the schedule may have removed its `addMember` step.
     const names = JSON.stringify(call).match(/etcd-\d+/g) ?? [];
     if (call[0] !== 'addMember' && names.some((name) => this.cluster.members.get(name)?.removed !== false))
       return;
@@ -68,7 +68,7 @@ export class Trial {
       case 'put':
         return this.#access('put', call[1], call[2], call[3]?.member);
       case 'compact':
-        return this.#send({ type: 'compact', revision: this.#watched });
+        return this.#send({ type: 'compact', revision: this.#watchedRevision });
       case 'moveLeader':
       case 'addMember':
       case 'promoteMember':
@@ -79,7 +79,7 @@ export class Trial {
     }
   }
 
-  /** The calls that repair everything. */
+  /** Returns the calls that undo all faults: they heal the network, reset disk speeds and restart members. */
   repairs(): Call[] {
     const members = [...this.cluster.members.values()].filter(({ removed }) => !removed);
     return [
@@ -89,19 +89,19 @@ export class Trial {
     ];
   }
 
-  /** Waits for the last answers, and checks the history. */
+  /** Waits for the outstanding responses, and checks that the history is linearizable. */
   finish(): void {
     this.clock.runUntil(this.clock.now + AFTERMATH);
     const key = nonLinearizableKey(this.history);
     if (key) throw new Violation('linearizability', `no order explains the reads and writes of ${key}`);
   }
 
-  /** Once everything is repaired, there must be a leader, and every member and the watch must catch up with it. */
+  /** Waits until there's a leader, and all members and the watch have caught up. Throws after a minute. */
   awaitRecovery(): void {
     const { clock, cluster } = this;
     const hasRecovered = (): boolean => {
       const leader = cluster.leader?.server?.node;
-      if (leader?.state.store.revision !== this.#watched) return false;
+      if (leader?.state.store.revision !== this.#watchedRevision) return false;
       return [...cluster.members.values()].every(
         ({ server, removed }) =>
           removed ||
