@@ -1,4 +1,4 @@
-/** A server on this machine that a cluster calls, and what it was asked. */
+/** A local HTTP server for tests, which records the requests that a simulated cluster sends to it. */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -11,7 +11,10 @@ export interface Asked {
   readonly body: any;
 }
 
-/** Runs `body` with the server's address. What `answer` returns is sent as JSON, unless it has written the response. */
+/**
+ * Starts a server, runs `body` with its URL, and stops it. The result of `answer` is sent as JSON. To write
+ * the response itself, `answer` returns undefined.
+ */
 export async function withServer(
   answer: (asked: Asked, response: ServerResponse) => unknown,
   body: (url: string, asked: readonly Asked[]) => Promise<void>,

@@ -1,4 +1,4 @@
-/** managedFields of a whole run, as kubectl shows them. */
+/** Tests the managedFields that kubectl shows in a whole cluster. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { ManagedFieldsEntry } from '../../src/engine/api/object.ts';
@@ -8,36 +8,36 @@ const recorded = JSON.parse(
   readFileSync(new URL('../golden/recordings/story/nginx.json', import.meta.url), 'utf8'),
 ) as { setup: { managedFields: ManagedFieldsEntry[] } };
 
-async function ofPod(cluster: Cluster, format: string): Promise<string> {
+async function getPod(cluster: Cluster, format: string): Promise<string> {
   return (await cluster.kubectl(`get pod nginx ${format}`)).stdout;
 }
 
-test('the Pod of the headline command is owned as the recorded one', async () => {
+test('the nginx Pod’s managedFields match the recording', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run nginx --image nginx');
   await cluster.until({ pod: 'nginx', condition: 'Ready' });
-  const shown = JSON.parse(await ofPod(cluster, '-o json --show-managed-fields'));
+  const shown = JSON.parse(await getPod(cluster, '-o json --show-managed-fields'));
   expect(shown.metadata.managedFields).toEqual(recorded.setup.managedFields);
-  expect(JSON.parse(await ofPod(cluster, '-o jsonpath={.metadata.managedFields}'))).toEqual(
+  expect(JSON.parse(await getPod(cluster, '-o jsonpath={.metadata.managedFields}'))).toEqual(
     recorded.setup.managedFields,
   );
-  expect(await ofPod(cluster, '-o yaml')).not.toContain('managedFields');
-  expect(await ofPod(cluster, '-o yaml --show-managed-fields')).toContain('    manager: kubectl-run\n');
+  expect(await getPod(cluster, '-o yaml')).not.toContain('managedFields');
+  expect(await getPod(cluster, '-o yaml --show-managed-fields')).toContain('    manager: kubectl-run\n');
 });
 
-test('it is the same whoever looked before, and however often', async () => {
-  const text = async (looks: boolean): Promise<string> => {
+test('managedFields don’t depend on whether they were read earlier', async () => {
+  const text = async (readsEarlier: boolean): Promise<string> => {
     const cluster = new Cluster();
     await cluster.kubectl('run nginx --image nginx');
-    if (looks) await ofPod(cluster, '-o json --show-managed-fields');
+    if (readsEarlier) await getPod(cluster, '-o json --show-managed-fields');
     await cluster.until({ pod: 'nginx', condition: 'Ready' });
     await cluster.kubectl('delete pod nginx --wait=false');
-    return ofPod(cluster, '-o jsonpath={.metadata.managedFields}');
+    return getPod(cluster, '-o jsonpath={.metadata.managedFields}');
   };
   expect(await text(true)).toBe(await text(false));
 });
 
-test('what was there before time began has owners, too', async () => {
+test('the cluster’s initial objects have managedFields', async () => {
   const cluster = new Cluster();
   const { stdout } = await cluster.kubectl('get node node-1 -o json --show-managed-fields');
   const { managedFields } = JSON.parse(stdout).metadata as { managedFields: ManagedFieldsEntry[] };

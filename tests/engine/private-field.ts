@@ -1,6 +1,6 @@
 /**
- * What a class keeps to itself, read by the debugger: so a test compares a component's real state, and the component
- * needs no method that only tests would call.
+ * Reads `#private` fields through Node's inspector, so that tests can check a component's internal state
+ * without test-only methods.
  */
 import { Session } from 'node:inspector';
 
@@ -15,14 +15,14 @@ interface PrivateProperty {
 const objectGroup = 'examined';
 const exchange = globalThis as { examined?: unknown };
 
-/** The value of `#name` in the object. Throws when it has none of that name. */
+/** Returns the value of an object's private field, such as `#sim`. Throws if there's no such field. */
 export function privateField<T>(object: object, name: `#${string}`): T {
   exchange.examined = object;
   try {
     return examine<T>(object, name);
   } finally {
     exchange.examined = undefined;
-    // Otherwise, the debugger keeps the object in memory.
+    // Release the inspector's references, so that the object can be garbage-collected.
     post('Runtime.releaseObjectGroup', { objectGroup });
   }
 }
@@ -36,17 +36,17 @@ function examine<T>(object: object, name: string): T {
     'Runtime.getProperties',
     { objectId, ownProperties: true },
   );
-  const found = privateProperties.find((property) => property.name === name)?.value;
-  if (!found) throw new Error(`there is no ${name} in ${object.constructor.name}`);
-  if (found.objectId === undefined) return found.value as T;
+  const field = privateProperties.find((property) => property.name === name)?.value;
+  if (!field) throw new Error(`there is no ${name} in ${object.constructor.name}`);
+  if (field.objectId === undefined) return field.value as T;
   post('Runtime.callFunctionOn', {
-    objectId: found.objectId,
+    objectId: field.objectId,
     functionDeclaration: 'function () { globalThis.examined = this; }',
   });
   return exchange.examined as T;
 }
 
-/** In one thread the session answers at once. */
+/** Sends an inspector command and returns its result. A session on the same thread responds synchronously. */
 function post<T>(method: string, parameters: object): T {
   let answer: { error: Error | null; result: T } | undefined;
   session.post(method, parameters, (error: Error | null, result: unknown) => {

@@ -1,4 +1,4 @@
-/** What `#engine` exports, as a committed report: a change of the surface is a diff that somebody reads. */
+/** Snapshots the exports of `#engine` in public-surface.txt, so that API changes show up in code review. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readPublicSurface, withoutComments } from '../../src/build/book/public-surface.ts';
@@ -6,7 +6,7 @@ import { groupExports } from '../../src/build/book/reference.ts';
 
 const surface = readPublicSurface((file) => readFileSync(`src/engine/${file}`, 'utf8'));
 
-test('the surface is the one that public-surface.txt reports; `vitest run -u` writes it anew', async () => {
+test('the exports of #engine match public-surface.txt (update it with `vitest run -u`)', async () => {
   const files = [...new Set(surface.map(({ file }) => file))];
   const report = files.map((file) => {
     const declared = surface.filter((each) => each.file === file);
@@ -15,7 +15,7 @@ test('the surface is the one that public-surface.txt reports; `vitest run -u` wr
   await expect(`${report.join('\n\n')}\n`).toMatchFileSnapshot('public-surface.txt');
 });
 
-test('every name has its place in the reference, and what Kubernetes does not explain has a docstring', () => {
+test('every export is on the reference page, with a doc comment unless it’s only listed', () => {
   const groups = groupExports(surface);
   expect(groups.flatMap(({ names }) => names)).toHaveLength(surface.length);
   const unexplained = groups.flatMap(({ listed, names }) =>

@@ -1,4 +1,4 @@
-/** When a node gets its rules, what's in them, and what the trace says about connections. */
+/** Tests when kube-proxy syncs a node's iptables rules, what they contain, and how connections are traced. */
 import { expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';
 
@@ -25,16 +25,16 @@ async function request(cluster: Cluster, url = 'web') {
 const syncsOn = ({ trace }: Cluster, node: string) =>
   trace.ofKind('proxy.synced').filter(({ data }) => data.node === node);
 
-const saved = async (cluster: Cluster, rest: string): Promise<string> =>
+const iptablesSave = async (cluster: Cluster, rest: string): Promise<string> =>
   (await cluster.ssh('node-1', `iptables-save ${rest}`)).stdout;
 
-test('without a Service, kube-proxy leaves no trace', async () => {
+test('kube-proxy emits no trace events until a Service is created', async () => {
   const cluster = await withPods();
-  expect(await saved(cluster, '-t nat')).toContain('-j KUBE-SVC-NPX46M4PTMTKRN6Y');
+  expect(await iptablesSave(cluster, '-t nat')).toContain('-j KUBE-SVC-NPX46M4PTMTKRN6Y');
   expect(cluster.trace.ofActor('kube-proxy')).toEqual([]);
 });
 
-test('the rules lag, even for the first connection in the cluster', async () => {
+test('a new Service’s rules lag behind its endpoints, even for the cluster’s first connection', async () => {
   const cluster = await withPods();
   await cluster.kubectl('expose pod web --port 80');
   await cluster.sleep('300ms');
@@ -48,7 +48,7 @@ test('the rules lag, even for the first connection in the cluster', async () => 
   }
 });
 
-test('changes during the pause share one sync, and a change that no rule depends on gets none', async () => {
+test('kube-proxy batches rapid changes into one sync, and ignores irrelevant ones', async () => {
   const cluster = await withService();
   const before = syncsOn(cluster, 'node-1').length;
   await cluster.kubectl('annotate service web note=hello');
@@ -71,7 +71,7 @@ test('a terminating Pod gets connections only while no Pod is ready', async () =
   expect(endpoints?.map(({ pod }) => pod)).toEqual(['default/other']);
 });
 
-test('a node that is cut off keeps its old rules until it is back', async () => {
+test('a disconnected node keeps its old rules until it reconnects', async () => {
   const cluster = await withService();
   const services = (node: string) => syncsOn(cluster, node).at(-1)?.data.rules.length;
   await cluster.setFaults([{ node: 'node-2' }]);
@@ -83,7 +83,7 @@ test('a node that is cut off keeps its old rules until it is back', async () => 
   expect(services('node-2')).toBe(1);
 });
 
-test('the trace has the names, the ports, and how each connection ended', async () => {
+test('the trace records DNS lookups, ports, and each connection’s outcome', async () => {
   const cluster = await withService();
   await cluster.kubectl('expose pod web --name wrong --port 80 --target-port 81');
   await cluster.sleep('2s');
@@ -106,15 +106,15 @@ test('the trace has the names, the ports, and how each connection ended', async 
   ]);
 });
 
-test('iptables-save has a chain for the Service, or a rule that rejects', async () => {
+test('iptables-save shows a chain for a Service, or a REJECT rule if it has no endpoints', async () => {
   const cluster = await withService();
-  expect(await saved(cluster, '-t nat | grep "web cluster IP" | head -1')).toBe(
+  expect(await iptablesSave(cluster, '-t nat | grep "web cluster IP" | head -1')).toBe(
     '-A KUBE-SERVICES -d 10.96.0.50/32 -p tcp -m comment --comment "default/web cluster IP" -m tcp --dport 80 -j KUBE-SVC-LOLE4ISW44XBNF3G\n',
   );
   await cluster.kubectl('delete pod web');
   await cluster.sleep('3s');
-  expect(await saved(cluster, '-t nat | grep default/web')).toBe('');
-  expect(await saved(cluster, '| grep default/web')).toBe(
+  expect(await iptablesSave(cluster, '-t nat | grep default/web')).toBe('');
+  expect(await iptablesSave(cluster, '| grep default/web')).toBe(
     '-A KUBE-SERVICES -d 10.96.0.50/32 -p tcp -m comment --comment "default/web has no endpoints" -m tcp --dport 80 -j REJECT --reject-with icmp-port-unreachable\n',
   );
   expect(await cluster.ssh('node-1', 'iptables-save -t nope')).toMatchObject({ exitCode: 1 });
@@ -123,12 +123,12 @@ test('iptables-save has a chain for the Service, or a rule that rejects', async 
 
 test('the prompt waits for the rules before it connects to a new Service', async () => {
   const cluster = await withPods();
-  const typed = (line: string) => cluster.prompt({ kind: 'kubectl', line }, async () => 'go on');
-  await typed('expose pod web --port 80');
-  expect(await typed('get services')).not.toHaveProperty('earlier');
-  expect(await typed('exec client -- wget -qO- web')).toMatchObject({
+  const typeAtPrompt = (line: string) => cluster.prompt({ kind: 'kubectl', line }, async () => 'go on');
+  await typeAtPrompt('expose pod web --port 80');
+  expect(await typeAtPrompt('get services')).not.toHaveProperty('earlier');
+  expect(await typeAtPrompt('exec client -- wget -qO- web')).toMatchObject({
     exitCode: 0,
     earlier: [{ kind: 'sleep', line: '2s' }],
   });
-  expect(await typed('exec client -- wget -qO- web')).not.toHaveProperty('earlier');
+  expect(await typeAtPrompt('exec client -- wget -qO- web')).not.toHaveProperty('earlier');
 });

@@ -1,8 +1,11 @@
-/** The fields of a Service that decide where a connection goes, and the names that CoreDNS has for it. */
+/** Tests the Service fields that decide where a connection goes, and CoreDNS's records for a Service. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
-/** Three nodes, with the Pods `a` and `b` behind the Service `web` on the first two, and a client on each. */
+/**
+ * Creates three nodes with a client Pod on each. The Service `web` selects the Pods `a` on node-1 and `b` on
+ * node-2.
+ */
 async function withService(spec: string) {
   const zone = (name: string) => ({ 'topology.kubernetes.io/zone': name });
   const cluster = new Cluster({
@@ -22,7 +25,10 @@ async function withService(spec: string) {
   await cluster.sleep('10s');
   const sh = async (script: string, node = 1): Promise<string> =>
     (await cluster.kubectl(`exec client-${node} -- sh -c '${script}'`)).stdout;
-  /** The Pods that answer, or curl's exit code: 7 if it's refused, and 28 after a timeout. */
+  /**
+   * Sends 16 requests from a node, and returns the distinct results, such as `a b`. A result is the Pod that
+   * answered, or curl's exit code (7 for refused, 28 for a timeout).
+   */
   const answers = async (node: number, url = 'web', pause = 0): Promise<string> =>
     (await sh(`for i in $(seq 16); do curl -s -m 1 ${url} || echo $?; sleep ${pause}; done | sort -u`, node))
       .trim()
@@ -32,7 +38,7 @@ async function withService(spec: string) {
 
 const PORT = 'ports: [{name: http, port: 80, targetPort: 5678}]';
 
-test('a rule only takes its own protocol', async () => {
+test('a Service port only matches its own protocol', async () => {
   const { answers } = await withService(
     'ports: [{name: u, port: 80, protocol: UDP}, {name: t, port: 80, targetPort: 5678}, {name: v, port: 5678, protocol: UDP}]',
   );
@@ -55,7 +61,7 @@ test.each([
   ['trafficDistribution: PreferSameZone', ['a', 'b', 'b']],
   ['trafficDistribution: PreferSameNode', ['a', 'b', 'b']],
   ['type: NodePort, externalTrafficPolicy: Local', ['a b', 'a b', 'a b']],
-])('%s, from each node', async (field, expected) => {
+])('with %s, each node’s client reaches the expected Pods', async (field, expected) => {
   const { answers } = await withService(`${PORT}, ${field}`);
   expect([await answers(1), await answers(2), await answers(3)]).toEqual(expected);
 });
@@ -74,11 +80,11 @@ test('with externalTrafficPolicy: Local, a node only sends outside clients to it
 
 const DOMAIN = 'default.svc.cluster.local';
 
-test('CoreDNS knows ports, endpoints, Pods and addresses', async () => {
+test('CoreDNS serves A, SRV and PTR records for Services, and A records for Pods', async () => {
   const { cluster, sh } = await withService(`${PORT}, clusterIP: 10.96.0.50`);
   const address = cluster.pod('a')?.status.podIP ?? '';
   const dashed = address.replaceAll('.', '-');
-  const dig = (words: string): Promise<string> => sh(`dig +short ${words}`);
+  const dig = (args: string): Promise<string> => sh(`dig +short ${args}`);
   expect(await dig(`WEB.${DOMAIN}`)).toBe('10.96.0.50\n');
   expect(await dig(`srv _http._tcp.web.${DOMAIN}`)).toBe(`0 100 80 web.${DOMAIN}.\n`);
   expect(await dig(`${dashed}.web.${DOMAIN}`)).toBe(`${address}\n`);

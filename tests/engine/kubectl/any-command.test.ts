@@ -1,4 +1,4 @@
-/** Whatever a reader types ends with an exit code and a message. */
+/** Fuzzes kubectl with random command lines, and checks that its help matches its commands and flags. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
@@ -16,12 +16,12 @@ const LINES = cases(500);
 const SEED = Number(process.env.SEED ?? 19);
 const LINES_PER_CLUSTER = 250;
 
-const below = (command: string): string[] =>
+const allSubcommands = (command: string): string[] =>
   subcommands(command)
     .map(({ name }) => `${command} ${name}`.trim())
-    .flatMap((name) => [name, ...below(name)]);
+    .flatMap((name) => [name, ...allSubcommands(name)]);
 
-const commands = below('');
+const commands = allSubcommands('');
 
 const files = {
   'pod.yaml':
@@ -72,8 +72,12 @@ function linesOf(command: string): fc.Arbitrary<string> {
     fc
       .tuple(fc.constantFrom(...flagsOf(name)), value)
       .map(([{ long, initial }, text]) => (initial === 'false' ? long : `${long}=${text}`));
-  const own = flagsOf(command).length > 0 ? flagOf(command) : value;
-  const word = fc.oneof({ arbitrary: own, weight: 6 }, { arbitrary: value, weight: 2 }, flagOf('options'));
+  const commandFlag = flagsOf(command).length > 0 ? flagOf(command) : value;
+  const word = fc.oneof(
+    { arbitrary: commandFlag, weight: 6 },
+    { arbitrary: value, weight: 2 },
+    flagOf('options'),
+  );
   const end = fc.oneof(
     { arbitrary: fc.constant(''), weight: 12 },
     fc.constantFrom(
@@ -131,12 +135,12 @@ test(`${LINES} random command lines end with an exit code, and with a message if
   expect(errors).toEqual([]);
 });
 
-test("every command in kubectl's help is there", () => {
+test("every command in kubectl's help is implemented, except completion and plugin list", () => {
   const missing = commands.filter((name) => !hasVerb(name) && subcommands(name).length === 0);
   expect(missing).toEqual(['completion', 'plugin list']);
 });
 
-test('a flag’s declaration is all that its help needs', () => {
+test('describeFlags builds a flag’s help from its declaration', () => {
   const specs = {
     patience: { kind: 'duration', short: 'p', initial: '5s', note: 'How long to wait' },
     tag: { kind: 'strings', note: 'A tag' },
@@ -157,14 +161,14 @@ test.each([
   expect(stderr).toContain(`unknown flag: ${line.split(' ').at(-1)}`);
 });
 
-test('explain knows every kind that the server has', async () => {
+test('explain works for every resource that the server has', async () => {
   const cluster = new Cluster({ nodes: 1 });
   const names = (await cluster.kubectl('api-resources -o name')).stdout.trim().split('\n');
   for (const name of names.filter((_, at) => isSoak || at % 12 === 0))
     expect((await cluster.kubectl(`explain ${name}`)).stdout, name).toMatch(/^KIND: .*^FIELDS:/ms);
 });
 
-test('every flag has its line in the help', () => {
+test('every flag has a description in the help', () => {
   expect(['options', ...commands].flatMap((command) => flagsOf(command).filter(({ note }) => !note))).toEqual(
     [],
   );

@@ -1,4 +1,4 @@
-/** Verbs that change objects, in the words and with the effects of the real kubectl. */
+/** Tests that kubectl commands that modify objects have the real kubectl's output and effects. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
@@ -13,7 +13,7 @@ spec:
     spec: {containers: [{name: nginx, image: nginx, ports: [{containerPort: 80}]}]}
 `;
 
-/** What a line prints, and what a path finds in the object afterwards. */
+/** A command line, its expected output, and optionally a JSONPath with its expected value afterward. */
 type Case = readonly [line: string, printed: string, path?: string, value?: string];
 
 const cases: readonly Case[] = [
@@ -58,7 +58,7 @@ const cases: readonly Case[] = [
   ['label deploy web a=b pod', 'error: all resources must be specified before label changes: pod\n'],
 ];
 
-test('what kubectl changes in a Deployment', async () => {
+test('set, rollout, patch, label and annotate modify a Deployment', async () => {
   const cluster = new Cluster({ nodes: 1 });
   const run = (line: string) =>
     cluster.kubectl(line.replace(/ (\{.*)$/, " '$1'"), { files: { 'web.yaml': manifest } });
@@ -87,27 +87,27 @@ test('expose makes a Service with the labels and the port of the Deployment', as
   expect(stdout).toBe('{"app":"web"} 80 NodePort');
 });
 
-test('nodes are closed, tainted and emptied', async () => {
+test('cordon, uncordon, taint and drain work on a node', async () => {
   const cluster = new Cluster({ nodes: 1 });
-  const said = async (line: string) => {
+  const outputOf = async (line: string) => {
     const { stdout, stderr } = await cluster.kubectl(line);
     return stdout + stderr;
   };
-  expect(await said('cordon node-1')).toBe('node/node-1 cordoned\n');
-  expect(await said('cordon node-1')).toBe('node/node-1 already cordoned\n');
-  expect(await said('uncordon node-1')).toBe('node/node-1 uncordoned\n');
-  expect(await said('taint nodes node-1 a=b:NoSchedule')).toBe('node/node-1 tainted\n');
-  expect(await said('taint nodes node-1 a=b:NoSchedule')).toBe(
+  expect(await outputOf('cordon node-1')).toBe('node/node-1 cordoned\n');
+  expect(await outputOf('cordon node-1')).toBe('node/node-1 already cordoned\n');
+  expect(await outputOf('uncordon node-1')).toBe('node/node-1 uncordoned\n');
+  expect(await outputOf('taint nodes node-1 a=b:NoSchedule')).toBe('node/node-1 tainted\n');
+  expect(await outputOf('taint nodes node-1 a=b:NoSchedule')).toBe(
     'error: node node-1 already has a taint(s) with same effect(s) and --overwrite is false\n',
   );
-  expect(await said('taint nodes node-1 a-')).toBe('node/node-1 untainted\n');
-  expect(await said('taint nodes node-1 a-')).toBe('error: taint "a" not found\n');
+  expect(await outputOf('taint nodes node-1 a-')).toBe('node/node-1 untainted\n');
+  expect(await outputOf('taint nodes node-1 a-')).toBe('error: taint "a" not found\n');
   await cluster.kubectl('run nginx --image nginx');
   await cluster.until({ pod: 'nginx', phase: 'Running' });
-  expect(await said('drain node-1')).toContain(
+  expect(await outputOf('drain node-1')).toContain(
     'cannot delete Pods that declare no controller (use --force to override): default/nginx',
   );
-  expect(await said('drain node-1 --force')).toBe(
+  expect(await outputOf('drain node-1 --force')).toBe(
     'node/node-1 already cordoned\nevicting pod default/nginx\npod/nginx evicted\nnode/node-1 drained\nWarning: deleting Pods that declare no controller: default/nginx\n',
   );
   expect(cluster.pod('nginx')).toBeUndefined();
@@ -164,7 +164,7 @@ test('a table with a misspelled sort-by field is printed as the real kubectl doe
   });
 });
 
-test('names that kubectl checks itself', async () => {
+test('kubectl rejects invalid variable names and label values on the client', async () => {
   const cluster = new Cluster({ nodes: 1 });
   const refusal = async (line: string) => (await cluster.kubectl(line)).stderr;
   for (const name of ['1A', '..a', 'a b', 'ä'])

@@ -1,18 +1,18 @@
-/** Completion, compared with what `kubectl __complete` of 1.36.4 answers to the same words. */
+/** Tests tab completion. The expected candidates are from `kubectl __complete` in version 1.36.4. */
 import { expect, test } from 'vitest';
 import { Cluster, type Completions } from '#engine';
 
 const cluster = new Cluster();
 
 async function candidates(line: string): Promise<string[]> {
-  const { candidates: found } = (await cluster.prompt(
+  const { candidates: completions } = (await cluster.prompt(
     { kind: 'complete', line, files: ['pod.yaml'] },
     async () => 'go on',
   )) as Completions;
-  return found.map(({ text }) => text);
+  return completions.map(({ text }) => text);
 }
 
-test('names come from the live cluster, of the namespace that the line names, without those that it has', async () => {
+test('completion offers the names of objects in the namespace, except those already typed', async () => {
   expect(await candidates('get pods ')).toEqual([]);
   await cluster.kubectl('run web --image nginx');
   await cluster.kubectl('run api --image nginx');
@@ -26,7 +26,7 @@ test('names come from the live cluster, of the namespace that the line names, wi
   expect(await candidates('logs api -c ')).toEqual(['api']);
   expect(await candidates('get pods -n kube-system ')).toEqual([]);
   expect(await candidates('cordon node-1')).toEqual(['node-1']);
-  // Asking leaves no trace.
+  // Completion must not add events to the trace.
   expect(cluster.trace.events).toHaveLength(events);
 });
 
@@ -49,16 +49,16 @@ test.each([
   ['auth ', ['can-i', 'reconcile', 'whoami']],
   ['run a --image ', []],
   ['nonsense ', []],
-])('%j', async (line, expected) => {
+])('completes %j', async (line, expected) => {
   expect((await candidates(line)).sort()).toEqual([...expected].sort());
 });
 
-test('flags and commands say what they are, in the words of the help', async () => {
-  const { candidates: found } = (await cluster.prompt(
+test('a completed flag comes with its description from the help', async () => {
+  const { candidates: completions } = (await cluster.prompt(
     { kind: 'complete', line: 'taint --over' },
     async () => 'go on',
   )) as Completions;
-  expect(found).toEqual([
+  expect(completions).toEqual([
     {
       text: '--overwrite',
       note: "Allow replacing a value that's already there",

@@ -1,4 +1,4 @@
-/** The messages are those of kubectl 1.32.4. */
+/** Tests `kubectl config set` with impersonation fields. The expected messages are from kubectl 1.32.4. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 

@@ -1,9 +1,12 @@
-/** Verbs that talk to a container's processes, and how a Deployment looks while they run. */
+/** Tests `kubectl logs`, `exec`, `debug` and `describe deployment`. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
-/** What each line prints in one cluster, one after the other: stdout, then stderr, then the exit code if it isn't 0. */
-async function printed(lines: readonly string[]): Promise<string[]> {
+/**
+ * Runs the lines in order in a new cluster. Returns each one's stdout and stderr, followed by a nonzero exit
+ * code, such as `[1]`.
+ */
+async function runAll(lines: readonly string[]): Promise<string[]> {
   const cluster = new Cluster();
   const results: string[] = [];
   for (const line of lines) {
@@ -14,7 +17,7 @@ async function printed(lines: readonly string[]): Promise<string[]> {
 }
 
 test('logs shows what a container has written', async () => {
-  const [, , both, last, timed, , previous, wrong] = await printed([
+  const [, , both, last, timed, , previous, wrong] = await runAll([
     "run box --image=busybox --restart=Never -- sh -c 'echo one; echo two >&2'",
     'wait --for=jsonpath={.status.phase}=Succeeded pod/box',
     'logs box',
@@ -34,7 +37,7 @@ test('logs shows what a container has written', async () => {
 });
 
 test('exec runs a command in a container and passes on its exit code', async () => {
-  const [, , output, failed, noCommand, , attached] = await printed([
+  const [, , output, failed, noCommand, , attached] = await runAll([
     'run nginx --image nginx',
     'wait --for=condition=Ready pod/nginx',
     "exec nginx -- sh -c 'echo $HOSTNAME; cat /etc/hostname'",
@@ -50,7 +53,7 @@ test('exec runs a command in a container and passes on its exit code', async () 
 });
 
 test('describe shows a Deployment with its ReplicaSet and events', async () => {
-  const [, , text = ''] = await printed([
+  const [, , text = ''] = await runAll([
     'create deployment web --image=nginx --replicas=2 --port=80',
     'rollout status deployment web',
     'describe deployment web',
@@ -78,7 +81,7 @@ Pod Template:
 });
 
 test('debug adds a container to a Pod, a copy or a node', async () => {
-  const [, , inPod, , described = '', , onNode, copied] = await printed([
+  const [, , inPod, , described = '', , onNode, copied] = await runAll([
     'run nginx --image nginx',
     'wait --for=condition=Ready pod/nginx',
     'debug nginx -i -q --image=busybox -- echo hello',

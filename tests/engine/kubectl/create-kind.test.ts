@@ -1,4 +1,4 @@
-/** `kubectl create KIND`: the objects that the real kubectl makes of the same flags, as `-o yaml` prints them. */
+/** Tests that `kubectl create KIND` builds the same objects from its flags as the real kubectl. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
@@ -9,7 +9,7 @@ const files = {
   'folder/b.txt': 'B\n',
 };
 
-const said = async (line: string): Promise<string> => {
+const outputOf = async (line: string): Promise<string> => {
   const { stdout, stderr } = await new Cluster({ nodes: 1 }).kubectl(line, { files });
   return stdout + stderr;
 };
@@ -55,7 +55,7 @@ test.each<[line: string, path: string, value: string]>([
 ])('create %s', async (line, path, value) => {
   const [before = '', command] = line.split(' -- ');
   const rest = command === undefined ? '' : ` -- ${command}`;
-  expect(await said(`create ${before} --dry-run=client -o jsonpath='${path}'${rest}`)).toBe(value);
+  expect(await outputOf(`create ${before} --dry-run=client -o jsonpath='${path}'${rest}`)).toBe(value);
 });
 
 test.each<[line: string, message: string]>([
@@ -78,10 +78,10 @@ test.each<[line: string, message: string]>([
   ['secret foo', 'unknown command "foo"\nSee \'kubectl create secret -h\' for help and examples'],
   ['foo', "Unexpected args: [foo]\nSee 'kubectl create -h' for help and examples"],
 ])('create %s is refused', async (line, message) => {
-  expect(await said(`create ${line}`)).toBe(`error: ${message}\n`);
+  expect(await outputOf(`create ${line}`)).toBe(`error: ${message}\n`);
 });
 
-test('a name that is taken', async () => {
+test('create fails if the name already exists', async () => {
   const cluster = new Cluster({ nodes: 1 });
   expect((await cluster.kubectl('create configmap shop')).stdout).toBe('configmap/shop created\n');
   expect((await cluster.kubectl('create cm shop')).stderr).toBe(

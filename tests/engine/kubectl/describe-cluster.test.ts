@@ -1,8 +1,8 @@
-/** `describe` of a Pod on the engine's own API server, which answers in protobuf as the real one does. */
+/** Tests `kubectl describe pod` against the engine's API server, which answers in protobuf. */
 import { expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';
 
-test('a Pod that was asked for in protobuf is described with its state and Events', async () => {
+test('describe shows the state and Events of a Pod that it fetched as protobuf', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run nope --image nginx:no-such-tag');
   await cluster.sleep('5s');

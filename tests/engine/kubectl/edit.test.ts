@@ -1,9 +1,9 @@
-/** `kubectl edit`, with an editor that's a command and with one that a terminal has. */
+/** Tests `kubectl edit`, both with an editor command such as `sed`, and with the terminal's editor. */
 import { expect, test } from 'vitest';
 import { Cluster, type PromptAnswer, type Terminal } from '#engine';
 import { replayCommand } from '../../../src/runtime/replay/rewind.ts';
 
-const created = async (): Promise<Cluster> => {
+const clusterWithDeployment = async (): Promise<Cluster> => {
   const cluster = new Cluster({ nodes: 1 });
   await cluster.kubectl('create deployment web --image nginx:1.28');
   return cluster;
@@ -12,8 +12,8 @@ const created = async (): Promise<Cluster> => {
 const fieldOf = async (cluster: Cluster, path: string): Promise<string> =>
   (await cluster.kubectl(`get deployment web -o jsonpath=${path}`)).stdout;
 
-/** Types a line at the prompt. Each text that opens is changed by the next of `changes`. */
-async function typed(cluster: Cluster, line: string, ...changes: ((text: string) => string)[]) {
+/** Types a line at the prompt. Each time the editor opens, applies the next of `changes` and saves. */
+async function typeAtPrompt(cluster: Cluster, line: string, ...changes: ((text: string) => string)[]) {
   const opened: string[] = [];
   const pace: Terminal['pace'] = async ({ opens }) => {
     if (!opens) return 'go on';
@@ -31,7 +31,7 @@ const header = `# Please edit the object below. Lines beginning with a '#' will 
 `;
 
 test('KUBE_EDITOR and EDITOR name a command, in a program and in a shell line', async () => {
-  const cluster = await created();
+  const cluster = await clusterWithDeployment();
   const env = { KUBE_EDITOR: 'sed -i s/nginx:1.28/nginx:1.29/' };
   expect(await cluster.kubectl('edit deployment web', { env })).toEqual({
     stdout: 'deployment.apps/web edited\n',
@@ -49,8 +49,8 @@ test('KUBE_EDITOR and EDITOR name a command, in a program and in a shell line', 
   });
 });
 
-test('what ends an edit without a change', async () => {
-  const cluster = await created();
+test('edit explains an unchanged file, an empty file, a changed apiVersion and editor errors', async () => {
+  const cluster = await clusterWithDeployment();
   const edit = (KUBE_EDITOR: string, line = 'edit deploy web') =>
     cluster.kubectl(line, { env: { KUBE_EDITOR } });
   expect((await edit('true')).stderr).toBe('Edit cancelled, no changes made.\n');
@@ -68,11 +68,11 @@ test('what ends an edit without a change', async () => {
   });
 });
 
-test('a rejected change opens again with the reason at its top, and the run can be repeated', async () => {
-  const cluster = await created();
+test('a rejected edit reopens with the reason at the top, and the session can be replayed', async () => {
+  const cluster = await clusterWithDeployment();
   const before = cluster.trace.length;
   const line = 'edit deployment web';
-  const answer = await typed(
+  const answer = await typeAtPrompt(
     cluster,
     line,
     (text) => text.replace('replicas: 1', 'replicas: -1'),
@@ -97,7 +97,7 @@ apiVersion: apps/v1
   });
   expect(await fieldOf(cluster, '{.spec.replicas}')).toBe('3');
 
-  const again = await created();
+  const again = await clusterWithDeployment();
   expect(again.trace.length).toBe(before);
   await replayCommand(again, { kind: 'kubectl', line, ...answer, ...answer.saved });
   expect(await fieldOf(again, '{.spec.replicas}')).toBe('3');
@@ -105,8 +105,8 @@ apiVersion: apps/v1
 });
 
 test('a change that is still rejected is kept in a file', async () => {
-  const cluster = await created();
-  const answer = await typed(cluster, 'edit deploy web', (text) =>
+  const cluster = await clusterWithDeployment();
+  const answer = await typeAtPrompt(cluster, 'edit deploy web', (text) =>
     text.replace('replicas: 1', 'replicas: -1'),
   );
   const [name = ''] = Object.keys(answer.files ?? {});
@@ -116,8 +116,8 @@ test('a change that is still rejected is kept in a file', async () => {
   );
 });
 
-test('at an earlier moment, an edit asks for a new run', async () => {
-  const cluster = await created();
+test('an edit at an earlier moment fails, and asks to fork the run', async () => {
+  const cluster = await clusterWithDeployment();
   const at = cluster.trace.length;
   const answer = await cluster.prompt({ kind: 'kubectl', line: 'edit deploy web', at }, async () => 'go on');
   expect(answer).toMatchObject({ forks: true, exitCode: 1 });

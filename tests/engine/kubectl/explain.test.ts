@@ -1,11 +1,13 @@
-/** `kubectl explain`. The layout is the real kubectl's, and the descriptions come from @kubernetes/client-node. */
+/**
+ * Tests `kubectl explain`. The layout is kubectl's, and the descriptions are from @kubernetes/client-node.
+ */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { descriptions } from '../../../src/build/bundles/api-descriptions.ts';
 
 const cluster = new Cluster();
 const explain = async (line: string): Promise<string> => (await cluster.kubectl(`explain ${line}`)).stdout;
-const words = (text = ''): string => text.replace(/\s+/g, ' ').trim();
+const collapseSpaces = (text = ''): string => text.replace(/\s+/g, ' ').trim();
 
 test('--output=plaintext-openapiv2 describes a field', async () => {
   const lines = (await explain('pod.spec.restartPolicy --output=plaintext-openapiv2')).split('\n');
@@ -17,7 +19,9 @@ test('--output=plaintext-openapiv2 describes a field', async () => {
     '',
     'DESCRIPTION:',
   ]);
-  expect(words(lines.slice(6, -6).join(' '))).toBe(words(descriptions['V1PodSpec']?.['restartpolicy']));
+  expect(collapseSpaces(lines.slice(6, -6).join(' '))).toBe(
+    collapseSpaces(descriptions['V1PodSpec']?.['restartpolicy']),
+  );
   expect(lines.slice(-6)).toEqual([
     '',
     '     Possible enum values:',
@@ -37,6 +41,8 @@ test.each(['pod.spec', 'pod.spec.containers', 'pod.metadata', 'event', 'deployme
   },
 );
 
-test("a field that borrows its type's description shows it once", async () => {
-  expect(words(await explain('pod.spec')).split(words(descriptions['V1PodSpec']?.['']))).toHaveLength(2);
+test("a field that inherits its type's description shows it once", async () => {
+  expect(
+    collapseSpaces(await explain('pod.spec')).split(collapseSpaces(descriptions['V1PodSpec']?.[''])),
+  ).toHaveLength(2);
 });

@@ -1,4 +1,4 @@
-/** A file that was saved or copied in an unusual way works like the clean file, or kubectl names the cause. */
+/** Tests files with odd encodings or copy-and-paste damage. kubectl must read them, or name the problem. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
@@ -42,7 +42,7 @@ test('a note says that documents are skipped if lines end with CR alone', async 
   expect(stderr).toContain('its lines end with CR alone');
 });
 
-test('a note says that a kubeconfig only has one document', async () => {
+test('a note says that only a kubeconfig’s first YAML document is read', async () => {
   const notes = async (text: string) => (await run('config view --kubeconfig a', text)).stderr;
   expect(await notes(`---\n---\n${config}`)).toBe(
     'Note: kubectl only reads the first YAML document in a, and skips the rest.\n',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseTemplate } from '../../../src/engine/kubectl/printers/go-template.ts';
 
-/** What the template prints, followed by its error. */
+/** Runs a Go template, and returns its output followed by any error message. */
 function run(template: string): string {
   let printed = '';
   try {

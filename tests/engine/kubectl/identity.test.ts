@@ -1,32 +1,32 @@
-/** kubectl as somebody else, what it says of rights, and what it makes to give them. */
+/** Tests impersonation (`--as`), `kubectl auth`, and creating roles, bindings and tokens. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
-async function said(cluster: Cluster, line: string): Promise<string> {
+async function outputOf(cluster: Cluster, line: string): Promise<string> {
   const { stdout, stderr } = await cluster.kubectl(line);
   return stdout + stderr;
 }
 
-test('--as and --as-group act as somebody else, and the server says who that is', async () => {
+test('--as and --as-group impersonate a user, as auth whoami confirms', async () => {
   const cluster = new Cluster();
-  expect(await said(cluster, 'auth whoami --as jane --as-group dev --as-group ops')).toBe(
+  expect(await outputOf(cluster, 'auth whoami --as jane --as-group dev --as-group ops')).toBe(
     'ATTRIBUTE   VALUE\nUsername    jane\nGroups      [dev ops system:authenticated]\n',
   );
-  expect(await said(cluster, 'get pods --as jane')).toBe(
+  expect(await outputOf(cluster, 'get pods --as jane')).toBe(
     'Error from server (Forbidden): pods is forbidden: User "jane" cannot list resource "pods" in API group "" in the namespace "default"\n',
   );
 });
 
-test('a role and its binding give a service account of another namespace what they say and no more', async () => {
+test('a RoleBinding grants exactly its Role to a service account from another namespace', async () => {
   const cluster = new Cluster();
   const bot = '--as system:serviceaccount:ci:bot';
-  expect(await said(cluster, 'create namespace ci')).toBe('namespace/ci created\n');
-  expect(await said(cluster, 'create sa bot -n ci')).toBe('serviceaccount/bot created\n');
-  expect(await said(cluster, 'create role deployer --verb=create,get --resource=pods,roles')).toBe(
+  expect(await outputOf(cluster, 'create namespace ci')).toBe('namespace/ci created\n');
+  expect(await outputOf(cluster, 'create sa bot -n ci')).toBe('serviceaccount/bot created\n');
+  expect(await outputOf(cluster, 'create role deployer --verb=create,get --resource=pods,roles')).toBe(
     'role.rbac.authorization.k8s.io/deployer created\n',
   );
-  expect(await said(cluster, `auth can-i create pods ${bot}`)).toBe('no\n');
-  expect(await said(cluster, 'create rolebinding deploys --role=deployer --serviceaccount=ci:bot')).toBe(
+  expect(await outputOf(cluster, `auth can-i create pods ${bot}`)).toBe('no\n');
+  expect(await outputOf(cluster, 'create rolebinding deploys --role=deployer --serviceaccount=ci:bot')).toBe(
     'rolebinding.rbac.authorization.k8s.io/deploys created\n',
   );
   expect(await cluster.kubectl(`auth can-i create pods ${bot}`)).toMatchObject({
@@ -37,8 +37,8 @@ test('a role and its binding give a service account of another namespace what th
     stdout: 'no\n',
     exitCode: 1,
   });
-  expect(await said(cluster, `auth can-i create pods -n ci ${bot}`)).toBe('no\n');
-  expect(await said(cluster, 'get rolebindings -o wide')).toContain('Role/deployer');
+  expect(await outputOf(cluster, `auth can-i create pods -n ci ${bot}`)).toBe('no\n');
+  expect(await outputOf(cluster, 'get rolebindings -o wide')).toContain('Role/deployer');
   expect(
     (
       await cluster.request({
@@ -69,13 +69,13 @@ test.each([
     '--bound-object-name can only be set if --bound-object-kind is provided',
   ],
   ['create token nobody', 'failed to create token: serviceaccounts "nobody" not found'],
-])('%s is refused in words', async (line, words) => {
+])('%s fails with an explanation', async (line, message) => {
   const { stderr, exitCode } = await new Cluster().kubectl(line);
-  expect(stderr).toBe(`error: ${words}\n`);
+  expect(stderr).toBe(`error: ${message}\n`);
   expect(exitCode).toBe(1);
 });
 
-test("a slash in a service account's name doesn't lead to another path", async () => {
+test("create token escapes a slash in the service account's name", async () => {
   const cluster = new Cluster();
   await cluster.kubectl('create token a/b');
   expect(cluster.trace.ofKind('request.sent').at(-1)?.data.path).toBe(
@@ -83,7 +83,7 @@ test("a slash in a service account's name doesn't lead to another path", async (
   );
 });
 
-test('a token of kubectl create token says who its bearer is, until the Pod that it is bound to is gone', async () => {
+test('a token that is bound to a Pod authenticates until the Pod is deleted', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run web --image nginx');
   const { stdout: token } = await cluster.kubectl(

@@ -1,8 +1,8 @@
-/** Every JavaScript object has a `constructor`, but to kubectl it's a word like any other. */
+/** Tests that names on `Object.prototype`, such as `constructor`, behave like any other word in kubectl. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
-async function said(line: string, word: string): Promise<string> {
+async function outputWithWord(line: string, word: string): Promise<string> {
   const cluster = new Cluster({ nodes: 1 });
   const { stdout, stderr } = await cluster.kubectl(line.replaceAll('WORD', word));
   return (stdout + stderr).replaceAll(word, 'WORD');
@@ -31,8 +31,8 @@ test.each([
   'create quota a --hard pods=1 --scopes WORD',
   'apply -f WORD',
   'command -v WORD; test a WORD b; echo $?',
-])('%s', async (line) => {
-  expect(await said(line, 'constructor')).toBe(await said(line, 'constrictor'));
+])('"constructor" is an ordinary word in %s', async (line) => {
+  expect(await outputWithWord(line, 'constructor')).toBe(await outputWithWord(line, 'constrictor'));
 });
 
 const pod = (spec: string, container = ''): string => `kubectl apply -f - <<END
@@ -72,8 +72,8 @@ test.each(
       'run WORD --image nginx --port 80 --expose --env WORD=a; kubectl create pdb a --selector run=WORD --min-available 1; sleep 5; kubectl get pdb -o jsonpath={..currentHealthy}; kubectl exec WORD -- curl -s WORD',
     'an image': 'run a --image quay.io/WORD; sleep 9; kubectl get pods; kubectl logs a',
   }),
-)('%s', async (_what, line) => {
-  expect(await said(line, 'constructor')).toBe(await said(line, 'constrictor'));
+)('"constructor" is an ordinary word in %s', async (_what, line) => {
+  expect(await outputWithWord(line, 'constructor')).toBe(await outputWithWord(line, 'constrictor'));
 });
 
 test.each([
@@ -82,7 +82,7 @@ test.each([
   'create configmap a --from-literal WORD=b --dry-run=client -o json | kubectl apply --server-side -f -',
   'create configmap a; kubectl patch configmap a -p \'{"data":{"WORD":"b"}}\'',
   'create configmap a; kubectl patch configmap a --type merge -p \'{"data":{"WORD":"b"}}\'',
-])('a ConfigMap keeps its key: %s', async (line) => {
+])('a ConfigMap keeps the keys toString and toJSON: %s', async (line) => {
   for (const word of ['toString', 'toJSON'])
-    expect(await said(`${line}; kubectl get configmap a -o yaml`, word), word).toContain('WORD: b');
+    expect(await outputWithWord(`${line}; kubectl get configmap a -o yaml`, word), word).toContain('WORD: b');
 });

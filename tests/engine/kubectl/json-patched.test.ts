@@ -1,4 +1,4 @@
-/** JSON patches that kubectl applies itself. */
+/** Tests JSON patches that kubectl applies on the client. */
 import { expect, test } from 'vitest';
 import { jsonPatched } from '../../../src/engine/kubectl/resource/json-patched.ts';
 

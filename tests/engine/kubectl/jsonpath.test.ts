@@ -16,7 +16,7 @@ const list = {
 const print = (template: string): string => new JsonPath(template, { allowMissingKeys: true }).print(list);
 
 describe('JsonPath', () => {
-  test('a template that stops after two brackets is an error', () => {
+  test('an unclosed second subscript is an error', () => {
     expect(() => print('{.items[0][')).toThrow('unterminated array');
   });
 
@@ -72,13 +72,13 @@ describe('JsonPath', () => {
     expect(() => print(template)).toThrow(message);
   });
 
-  test('a key that is missing is an error where keys may not be missing', () => {
+  test('a missing key is an error without allowMissingKeys', () => {
     expect(() => new JsonPath('{.nope}', { allowMissingKeys: false }).find(list)).toThrow(
       'nope is not found',
     );
   });
 
-  test('relaxed paths', () => {
+  test('a relaxed path may omit its braces and leading dot', () => {
     for (const text of ['a.b', '.a.b', '{a.b}', '{.a.b}']) expect(relaxed(text)).toBe('{.a.b}');
     expect(() => relaxed('{.a')).toThrow("unexpected path string, expected a 'name1.name2'");
   });

@@ -11,7 +11,10 @@ import { Trace } from '../../../src/engine/trace/trace.ts';
 
 type Answer = (request: ApiRequest) => unknown;
 
-/** A server of functions by `METHOD path`; a watch sends what its path has in `watches`, after a second each. */
+/**
+ * A fake API server. `answers` maps `METHOD path` to a handler. Every watch, whatever its path, receives the
+ * events in `watches`, one per second.
+ */
 class FakeServer implements Transport {
   readonly sim = new Simulation();
   readonly trace = new Trace(this.sim);
@@ -70,7 +73,7 @@ const nginx = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'nginx', namesp
 const echo: Answer = ({ body }) => body;
 const pods = '/api/v1/namespaces/default/pods';
 
-/** Follows the objects that exist when a watch begins. */
+/** The bookmark that ends a watch's initial list of existing objects. */
 const listEnd = {
   type: 'BOOKMARK',
   object: { apiVersion: 'v1', kind: 'Pod', metadata: { resourceVersion: '9' } } as KubeObject,
@@ -79,22 +82,22 @@ const listEnd = {
 const podWith = (phase: string, ready: string): KubeObject =>
   ({ ...nginx, status: { phase, conditions: [{ type: 'Ready', status: ready }] } }) as KubeObject;
 
-/** Runs a line against a server that has nothing. */
-const alone = (line: string) => new FakeServer({}).run(line);
+/** Runs a kubectl line against an empty fake server. */
+const runOnEmptyServer = (line: string) => new FakeServer({}).run(line);
 
 describe('kubectl run', () => {
-  test('a namespace that a flag names stands in what a client dry run prints', async () => {
+  test('a client dry run prints the namespace only if -n is given', async () => {
     const line = 'run nginx --image nginx --dry-run=client -o jsonpath={.metadata}';
-    expect((await alone(`${line} -n team`)).stdout).toBe(
+    expect((await runOnEmptyServer(`${line} -n team`)).stdout).toBe(
       '{"labels":{"run":"nginx"},"name":"nginx","namespace":"team"}',
     );
-    expect((await alone(line)).stdout).toBe('{"labels":{"run":"nginx"},"name":"nginx"}');
+    expect((await runOnEmptyServer(line)).stdout).toBe('{"labels":{"run":"nginx"},"name":"nginx"}');
   });
 
-  test('--overrides merges whole lists, and drops fields that no Pod has without a word', async () => {
+  test('--overrides replaces whole lists, and silently drops unknown fields', async () => {
     const overrides = { spec: { containers: [{ name: 'x', image: 'busybox' }], nope: 1 } };
     const line = `run nginx --image nginx --dry-run=client -o jsonpath={.spec} --overrides='${JSON.stringify(overrides)}'`;
-    expect(await alone(line)).toEqual({
+    expect(await runOnEmptyServer(line)).toEqual({
       stdout:
         '{"containers":[{"image":"busybox","name":"x","resources":{}}],"dnsPolicy":"ClusterFirst","restartPolicy":"Always"}',
       stderr: '',
@@ -102,7 +105,7 @@ describe('kubectl run', () => {
     });
   });
 
-  test('sends the Pod of golden/kubectl run: run-headline-warm and prints its line', async () => {
+  test('sends the Pod recorded as run-headline-warm in golden/kubectl, and prints "created"', async () => {
     const server = new FakeServer({ [`POST ${pods}`]: echo });
     const result = await server.run('kubectl run nginx --image nginx');
     expect(result).toEqual({ stdout: 'pod/nginx created\n', stderr: '', exitCode: 0 });
@@ -116,7 +119,7 @@ describe('kubectl run', () => {
     );
   });
 
-  test('traces steps 1, 2, 1 and 11, each caused by the one before', async () => {
+  test('emits events for the book’s steps 1, 2, 1 and 11, each caused by the previous one', async () => {
     const server = new FakeServer({ [`POST ${pods}`]: echo });
     await server.run('run nginx --image nginx');
     const events = server.trace.events.map(({ kind, step, cause }) => [kind, step, cause]);
@@ -129,7 +132,7 @@ describe('kubectl run', () => {
     expect(server.trace.events[0]?.data).toEqual({ line: 'kubectl run nginx --image nginx' });
   });
 
-  test('prints what the server warns of', async () => {
+  test('prints the server’s warnings', async () => {
     const server = new FakeServer({ [`POST ${pods}`]: echo });
     server.warning = '299 - "would violate \\"restricted\\""';
     expect(await server.run('run nginx --image nginx')).toMatchObject({
@@ -142,7 +145,7 @@ describe('kubectl run', () => {
     });
   });
 
-  // stderr of the cases of the same line in golden/kubectl, groups run, run-flags, run-names and run-dryrun
+  // The expected errors are recorded in golden/kubectl (groups run, run-flags, run-names and run-dryrun).
   test.each<[line: string, stderr: string]>([
     ['run nginx', 'error: required flag(s) "image" not set\n'],
     ['run nginx --image', "error: flag needs an argument: --image\nSee 'kubectl run --help' for usage.\n"],
@@ -174,11 +177,11 @@ describe('kubectl run', () => {
     ['rum nginx', 'error: unknown command "rum" for "kubectl"\n\nDid you mean this?\n\trun\n'],
     ['frobnicate', 'error: unknown command "frobnicate" for "kubectl"\n'],
   ])('%s', async (line, stderr) => {
-    expect(await alone(line)).toEqual({ stdout: '', stderr, exitCode: 1 });
+    expect(await runOnEmptyServer(line)).toEqual({ stdout: '', stderr, exitCode: 1 });
   });
 
-  test('a command that makes no sense in a page says so', async () => {
-    expect(await alone('plugin list')).toEqual({
+  test('kubectl plugin explains that it can’t work in a web page', async () => {
+    expect(await runOnEmptyServer('plugin list')).toEqual({
       stdout: '',
       stderr: 'error: kubectl plugin looks for programs on your own machine, and this page has none.\n',
       exitCode: 1,
@@ -297,7 +300,7 @@ describe('kubectl wait', () => {
     expect(await server.run(line)).toEqual({ stdout: 'pod/nginx condition met\n', stderr: '', exitCode: 0 });
   });
 
-  test('gives up on the virtual clock', async () => {
+  test('times out after 30 simulated seconds', async () => {
     const server = new FakeServer(
       { [`GET ${pods}/nginx`]: () => podWith('Pending', 'False') },
       becomesReady.slice(0, 2),
@@ -310,7 +313,7 @@ describe('kubectl wait', () => {
     expect(server.sim.now).toBe(30_088_000);
   });
 
-  test('adds why, where the cluster can tell', async () => {
+  test('adds the cluster’s explanation to a timeout', async () => {
     const server = new FakeServer({ [`GET ${pods}/nginx`]: () => podWith('Pending', 'False') });
     const why = async () => 'nginx is still Pending: 0/4 nodes are available';
     expect((await server.run('wait --for=condition=Ready pod/nginx --timeout=1s', why)).stderr).toBe(
@@ -320,7 +323,7 @@ describe('kubectl wait', () => {
 });
 
 describe('kubectl delete', () => {
-  test('is done when the pod went before the watch began', async () => {
+  test('finishes if the Pod is gone before the watch starts', async () => {
     const server = new FakeServer(
       { [`DELETE ${pods}/nginx`]: () => nginx, [`GET ${pods}/nginx`]: () => nginx },
       [listEnd],
@@ -348,14 +351,14 @@ describe('kubectl delete', () => {
   });
 });
 
-test('help names what there is', async () => {
+test('help lists the commands and flags', async () => {
   for (const line of ['', 'kubectl', 'help', '--help']) {
-    const { stdout, exitCode } = await alone(line);
+    const { stdout, exitCode } = await runOnEmptyServer(line);
     expect(exitCode).toBe(0);
     expect(stdout).toContain('  run     Start one Pod from an image');
   }
-  expect((await alone('run --help')).stdout).toBe((await alone('help run')).stdout);
-  expect((await alone('get -h')).stdout).toContain('  -A, --all-namespaces=false');
+  expect((await runOnEmptyServer('run --help')).stdout).toBe((await runOnEmptyServer('help run')).stdout);
+  expect((await runOnEmptyServer('get -h')).stdout).toContain('  -A, --all-namespaces=false');
 });
 
 test('-v logs requests: from 7 with headers, from 8 with bodies', async () => {

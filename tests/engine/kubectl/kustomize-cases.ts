@@ -1,4 +1,7 @@
-/** Folders for `kubectl kustomize .`, each with the values that Kustomize 5.6 gives at some JSONPaths. */
+/**
+ * Input folders for `kubectl kustomize .`, each with the JSONPaths to check. Kustomize 5.6's results are in
+ * kustomize-expected.json.
+ */
 const object = (apiVersion: string, kind: string, name: string, rest = ''): string =>
   `---\n{apiVersion: ${apiVersion}, kind: ${kind}, metadata: {name: ${name}}, ${rest}}\n`;
 

@@ -5,7 +5,7 @@ import expected from './kustomize-expected.json' with { type: 'json' };
 
 const cluster = new Cluster();
 
-test.each(cases)('$name', async ({ name, files, paths }) => {
+test.each(cases)('kustomize matches the real output for $name', async ({ name, files, paths }) => {
   const line = `kustomize . | kubectl label --local -f - x- -o jsonpath='${paths}{"\\n"}'`;
   const { stdout } = await cluster.kubectl(line, { files });
   expect(stdout.split('\n')).toEqual(expected[name as keyof typeof expected]);
@@ -24,7 +24,7 @@ test.each([
   ['patches: [{path: a.yaml}]', 'no resource matches strategic merge patch'],
   ['replacements: []', "Kustomization.replacements isn't simulated"],
   ['commonLabels: {a: b}', "# Warning: 'commonLabels' is deprecated. Please use 'labels' instead."],
-])('%s', async (text, message) => {
+])('kustomize prints an error or warning for %s', async (text, message) => {
   const files = { 'k/kustomization.yaml': text, 'k/a.yaml': MAP, 'b.yaml': MAP };
   expect((await cluster.kubectl('kustomize k', { files })).stderr).toContain(message);
 });

@@ -1,11 +1,11 @@
-/** What `-f` makes of a file: its documents, and what kubectl and the server find wrong with them. */
+/** Tests how `kubectl -f` parses manifest files, and the errors from kubectl and the server. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
 const map = (name: string, data = 'a: b'): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\ndata:\n  ${data}\n`;
 
-async function said(file: string, line = 'apply -f a.yaml'): Promise<string> {
+async function runWithFile(file: string, line = 'apply -f a.yaml'): Promise<string> {
   const { stdout, stderr } = await new Cluster().kubectl(line, { files: { 'a.yaml': file } });
   return stdout + stderr;
 }
@@ -42,17 +42,17 @@ test.each([
     }),
   ],
 ])('a file may hold %s', async (_, file) => {
-  expect(await said(file)).toBe(both);
+  expect(await runWithFile(file)).toBe(both);
 });
 
 test('a file in UTF-16 keeps its characters, in both byte orders', async () => {
   const bytes = Buffer.from(`\ufeff${map('one', 'a: łЖ中')}`, 'utf16le');
   const line = 'create -f a.yaml -o jsonpath={.data.a}';
   for (const file of [bytes.toString(), bytes.toString('latin1'), bytes.swap16().toString()])
-    expect(await said(file, line)).toBe('łЖ中');
+    expect(await runWithFile(file, line)).toBe('łЖ中');
 });
 
-test('templates and variables may have a byte order mark and CRLF, too', async () => {
+test('a JSONPath file and variables on stdin may have a byte order mark and CRLF', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('create deployment web --image nginx');
   const { stdout } = await cluster.kubectl('set env deployment/web -e - -o jsonpath-file=values', {
@@ -68,7 +68,7 @@ test('describe prints a line with 100,000 tabs', async () => {
   expect((await cluster.kubectl('describe configmap one')).stdout).toContain(`x${' '.repeat(200_000)}y`);
 });
 
-test.each<[file: string, said: string]>([
+test.each<[file: string, expected: string]>([
   ['', 'error: no objects passed to apply\n'],
   [
     map('c', 'greeting: hello: world'),
@@ -103,40 +103,40 @@ test.each<[file: string, said: string]>([
     `${map('c')}dta: {}\n`,
     'Error from server (BadRequest): error when creating "a.yaml": ConfigMap in version "v1" cannot be handled as a ConfigMap: strict decoding error: unknown field "dta"\n',
   ],
-])('%j', async (file, expected) => {
-  expect(await said(file)).toBe(expected);
+])('apply reports the error in %j', async (file, expected) => {
+  expect(await runWithFile(file)).toBe(expected);
 });
 
 test('deep nesting has a limit, in JSON as in YAML', async () => {
-  expect(await said('{"a":'.repeat(100_000))).toContain('exceeded max depth');
-  expect(await said('[\n'.repeat(100_000))).toContain('exceeded max depth');
+  expect(await runWithFile('{"a":'.repeat(100_000))).toContain('exceeded max depth');
+  expect(await runWithFile('[\n'.repeat(100_000))).toContain('exceeded max depth');
 });
 
 test.each([
   ['null', "Object 'Kind' is missing in '"],
   ['5', 'json: cannot unmarshal number into Go value of type resource.metadataOnlyObject'],
-])('an item of a list that is %s is refused, and without validation the others count', async (item, why) => {
+])('the List item %s is rejected, and --validate=false still applies the other items', async (item, why) => {
   const file = `{"apiVersion": "v1", "kind": "List", "items": [${item}, {"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": "one"}}]}`;
-  expect(await said(file)).toContain('error validating data: invalid object to validate');
-  const text = await said(file, 'apply -f a.yaml --validate=false');
+  expect(await runWithFile(file)).toContain('error validating data: invalid object to validate');
+  const text = await runWithFile(file, 'apply -f a.yaml --validate=false');
   expect(text).toContain('configmap/one created\n');
   expect(text).toContain(`error: unable to decode "a.yaml": ${why}`);
 });
 
-test('a name that stands beside metadata is refused by the server', async () => {
+test('the server rejects a name that isn’t indented under metadata', async () => {
   const file = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\nname: settings\n';
-  expect(await said(file, 'create -f a.yaml')).toBe(
+  expect(await runWithFile(file, 'create -f a.yaml')).toBe(
     'Error from server (BadRequest): error when creating "a.yaml": ConfigMap in version "v1" cannot be handled as a ConfigMap: strict decoding error: unknown field "name"\n',
   );
 });
 
-test('with --validate=false only the kind has to be there', async () => {
-  expect(await said('a: 1', 'apply -f a.yaml --validate=false')).toBe(
+test('--validate=false still requires a kind', async () => {
+  expect(await runWithFile('a: 1', 'apply -f a.yaml --validate=false')).toBe(
     `error: unable to decode "a.yaml": Object 'Kind' is missing in '{"a":1}'\n`,
   );
 });
 
-test('what was applied is kept as Go writes JSON', async () => {
+test('the last-applied annotation escapes & and > as Go does', async () => {
   const cluster = new Cluster();
   const files = { 'a.yaml': map('s', 'run: x && y > z') };
   await cluster.kubectl('apply -f a.yaml', { files });
@@ -144,7 +144,7 @@ test('what was applied is kept as Go writes JSON', async () => {
   expect(stdout).toContain(String.raw`"run":"x \u0026\u0026 y \u003e z"`);
 });
 
-test('a folder stands for its manifests, and get -f shows what they name', async () => {
+test('apply -f and get -f read a folder’s manifests, but not its subfolders', async () => {
   const cluster = new Cluster();
   const files = { 'k8s/a.yaml': map('one'), 'k8s/b.yaml': map('two'), 'k8s/more/c.yaml': map('three') };
   expect((await cluster.kubectl('apply -f k8s/', { files })).stdout).toBe(both);
@@ -183,11 +183,11 @@ test.each([
     String.raw`unknown field "\u00a0\u00a0c"`,
   ],
   ['a key that every JavaScript object has', map('one', 'constructor: a'), 'configmap/one created'],
-])('%s', async (_, file, expected) => {
-  expect(await said(file)).toContain(expected);
+])('apply handles %s', async (_, file, expected) => {
+  expect(await runWithFile(file)).toContain(expected);
 });
 
-test('an annotation without a value is applied as an empty text', async () => {
+test('an annotation without a value is applied as an empty string', async () => {
   const file = '{apiVersion: v1, kind: ConfigMap, metadata: {name: one, annotations: {a: null}}}';
-  expect(await said(file, 'apply -f a.yaml -o jsonpath={.metadata.annotations}')).toContain('"a":""');
+  expect(await runWithFile(file, 'apply -f a.yaml -o jsonpath={.metadata.annotations}')).toContain('"a":""');
 });

@@ -1,4 +1,4 @@
-/** Commands that keep a cluster in step with a set of files. */
+/** Tests the commands that sync a cluster with a set of files: apply, diff, kustomize and auth reconcile. */
 import { beforeEach, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
@@ -8,7 +8,7 @@ beforeEach(() => {
   cluster = new Cluster({ nodes: 1 });
 });
 
-async function said(line: string, files: Record<string, string> = {}): Promise<string> {
+async function run(line: string, files: Record<string, string> = {}): Promise<string> {
   const { stdout, stderr } = await cluster.kubectl(line, { files });
   return stdout + stderr;
 }
@@ -17,27 +17,27 @@ const configMap = (name: string, more = ''): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata: {name: ${name}, labels: {app: web}}\n${more}\n---\n`;
 
 test('--prune deletes only what was applied before and is no longer in the files', async () => {
-  await said('apply -f all', { all: configMap('kept') + configMap('old') });
-  await said('create -f other', { other: configMap('created') });
+  await run('apply -f all', { all: configMap('kept') + configMap('old') });
+  await run('create -f other', { other: configMap('created') });
   const files = { all: configMap('kept') };
-  expect(await said('diff -f all --prune -l app=web', files)).toContain('\n-  name: old\n');
-  expect(await said('apply -f all --prune -l app=web', files)).toMatch(
+  expect(await run('diff -f all --prune -l app=web', files)).toContain('\n-  name: old\n');
+  expect(await run('apply -f all --prune -l app=web', files)).toMatch(
     /^configmap\/kept unchanged\nconfigmap\/old pruned\n/,
   );
-  expect(await said('get cm -l app=web -o name')).toBe('configmap/created\nconfigmap/kept\n');
+  expect(await run('get cm -l app=web -o name')).toBe('configmap/created\nconfigmap/kept\n');
 });
 
 test("--force replaces an object that can't be patched", async () => {
-  await said('apply -f a', { a: configMap('a', 'immutable: true') });
+  await run('apply -f a', { a: configMap('a', 'immutable: true') });
   const a = configMap('a', 'immutable: true\ndata: {k: v}');
-  expect(await said('apply -f a', { a })).toContain('is invalid');
-  expect(await said('apply -f a --force -o jsonpath={.data.k}', { a })).toBe('v');
+  expect(await run('apply -f a', { a })).toContain('is invalid');
+  expect(await run('apply -f a --force -o jsonpath={.data.k}', { a })).toBe('v');
 });
 
 test('the first server-side apply removes what client-side apply had set', async () => {
-  await said('apply -f a', { a: configMap('a', 'data: {k: v, old: v}') });
+  await run('apply -f a', { a: configMap('a', 'data: {k: v, old: v}') });
   expect(
-    await said('apply -f a --server-side -o jsonpath={.data}', { a: configMap('a', 'data: {k: v}') }),
+    await run('apply -f a --server-side -o jsonpath={.data}', { a: configMap('a', 'data: {k: v}') }),
   ).toBe('{"k":"v"}');
 });
 
@@ -50,11 +50,11 @@ test('an overlay patches and renames its base, and references follow', async () 
     'dev/env.yaml':
       'kind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: c, envFrom: [{configMapRef: {name: cfg}}]}]}',
   };
-  expect(await said('apply -k dev', files)).toMatch(
+  expect(await run('apply -k dev', files)).toMatch(
     /^configmap\/dev-cfg-\w{10} created\npod\/dev-web created\n$/,
   );
   await cluster.until({ pod: 'dev-web', condition: 'Ready' });
-  expect(await said('exec dev-web -- printenv A')).toBe('1\n');
+  expect(await run('exec dev-web -- printenv A')).toBe('1\n');
 });
 
 test.each([
@@ -62,16 +62,16 @@ test.each([
   ['resources: pod.yaml', 'must be of type array'],
   ['helmCharts: []', "Kustomization.helmCharts isn't simulated"],
 ])('kustomize says what is wrong with %s', async (text, why) => {
-  expect(await said('kustomize', { 'kustomization.yaml': text })).toContain(why);
+  expect(await run('kustomize', { 'kustomization.yaml': text })).toContain(why);
 });
 
 test('auth reconcile adds rules, and only removes others if asked to', async () => {
-  await said('create role r --verb list --resource pods');
+  await run('create role r --verb list --resource pods');
   const r =
     'apiVersion: rbac.authorization.k8s.io/v1\nkind: Role\nmetadata: {name: r, namespace: default}\nrules: [{apiGroups: [""], resources: [pods], verbs: [get]}]';
-  const verbs = () => said('get role r -o jsonpath={.rules[*].verbs[*]}');
-  await said('auth reconcile -f r', { r });
+  const verbs = () => run('get role r -o jsonpath={.rules[*].verbs[*]}');
+  await run('auth reconcile -f r', { r });
   expect(await verbs()).toBe('list get');
-  await said('auth reconcile -f r --remove-extra-permissions', { r });
+  await run('auth reconcile -f r --remove-extra-permissions', { r });
   expect(await verbs()).toBe('get');
 });

@@ -1,4 +1,7 @@
-/** Two ports with one number share their merge key, so kubectl's patches mix them up, here as in Kubernetes. */
+/**
+ * A Service's ports are merged by number, so client-side apply confuses TCP and UDP ports with the same
+ * number. Tests that the engine reproduces this Kubernetes bug.
+ */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
@@ -7,7 +10,11 @@ const UDP = '{name: udp, port: 53, protocol: UDP}';
 const WEB = '{name: web, port: 80, protocol: TCP}';
 
 /** Applies a Service with each list of ports in turn. Returns the last command's error, and the ports' `field`. */
-async function applied(lists: readonly string[][], flags = '', field = 'name'): Promise<[string, string[]]> {
+async function applyInTurn(
+  lists: readonly string[][],
+  flags = '',
+  field = 'name',
+): Promise<[string, string[]]> {
   const cluster = new Cluster({ nodes: 1 });
   let error = '';
   for (const ports of lists) {
@@ -26,19 +33,19 @@ test.each([
   ['removing one removes both', [TCP, UDP, WEB], [TCP, WEB], /^$/, ['web']],
   ['a port between the two', ['{name: a, port: 1}'], [TCP, WEB, UDP], /The order in patch list/, ['a']],
 ])('apply: %s', async (_, before, after, error, names) => {
-  expect(await applied([before, after])).toEqual([expect.stringMatching(error), names]);
+  expect(await applyInTurn([before, after])).toEqual([expect.stringMatching(error), names]);
 });
 
 test('TCP and UDP only share a node port if the Service is created with both', async () => {
-  const [, together] = await applied([[TCP, UDP]], '--server-side', 'nodePort');
-  const [, inTurn] = await applied([[TCP], [TCP, UDP]], '--server-side', 'nodePort');
+  const [, together] = await applyInTurn([[TCP, UDP]], '--server-side', 'nodePort');
+  const [, inTurn] = await applyInTurn([[TCP], [TCP, UDP]], '--server-side', 'nodePort');
   expect([together.length, new Set(together).size]).toEqual([2, 1]);
   expect(new Set(inTurn).size).toBe(2);
 });
 
 test('an update may ask for the same node port again, but only for another protocol', async () => {
   const at = (port: string): string => port.replace('}', ', nodePort: 30053}');
-  const after = (port: string) => applied([[at(TCP)], [at(TCP), at(port)]], '--server-side', 'nodePort');
+  const after = (port: string) => applyInTurn([[at(TCP)], [at(TCP), at(port)]], '--server-side', 'nodePort');
   expect(await after(UDP)).toEqual(['', ['30053', '30053']]);
   expect((await after(WEB))[0]).toContain('duplicate nodePort: {TCP 30053}');
 });

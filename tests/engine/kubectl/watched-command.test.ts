@@ -1,10 +1,10 @@
-/** Commands that somebody watches: what they show meanwhile, and Ctrl-C. */
+/** Tests long-running commands at a terminal: their streamed output, and Ctrl-C. */
 import { expect, test } from 'vitest';
 import { Cluster, type CommandProgress, formatEvent } from '#engine';
 
 const RUN = 'run nginx --image nginx';
 
-test('a watch shows each change when it comes, in columns that only grow, until it is interrupted', async () => {
+test('get -w prints each change as it happens, until it is interrupted', async () => {
   const cluster = new Cluster();
   await cluster.kubectl(RUN);
   const seen: CommandProgress[] = [];
@@ -23,7 +23,7 @@ test('a watch shows each change when it comes, in columns that only grow, until 
   expect([stderr, exitCode]).toEqual(['', 1]);
 });
 
-test('the server is told that nobody watches any more', async () => {
+test('interrupting get -w closes the watch on the server', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('get pods -w', { interruptAfter: '2s' });
   const opened = cluster.trace
@@ -34,7 +34,7 @@ test('the server is told that nobody watches any more', async () => {
   );
 });
 
-test('a run is the same whoever watches a command, and how long it takes them', async () => {
+test('a slow terminal doesn’t change the trace', async () => {
   const run = async (options: Parameters<Cluster['kubectl']>[1]) => {
     const cluster = new Cluster();
     for (const line of [RUN, 'wait --for=condition=Ready pod/nginx', 'delete pod nginx'])
@@ -45,7 +45,7 @@ test('a run is the same whoever watches a command, and how long it takes them', 
   expect(await run({ terminal: slow })).toEqual(await run({}));
 });
 
-test('what waits is interrupted too: a watch ends with 1, and anything else as a shell says it', async () => {
+test('an interrupted kubectl wait exits with 1 during a watch, and with 130 otherwise', async () => {
   const cluster = new Cluster();
   await cluster.kubectl(RUN);
   for (const [line, exitCode] of [
@@ -62,7 +62,7 @@ test('what waits is interrupted too: a watch ends with 1, and anything else as a
   }
 });
 
-test('a program waits for a time of the cluster, not for one that has passed', async () => {
+test('cluster.until waits for a simulated time, and rejects one in the past', async () => {
   const cluster = new Cluster();
   await cluster.until({ time: '12.5s' });
   expect(cluster.now).toBe(12_500_000);

@@ -1,4 +1,4 @@
-/** The kubelet against the engine's own API server: what it writes is taken, and the stored pod ends as recorded. */
+/** Runs the kubelet against the engine's API server, and compares the Pod's status with a recording. */
 import { expect, test } from 'vitest';
 import { ApiClient } from '../../../src/engine/api/client/client.ts';
 import type { Pod } from '../../../src/engine/api/generated/core-v1.ts';

@@ -1,10 +1,13 @@
-/** What a program in a Pod reaches: other Pods, Services by name and address, and the API server. */
+/** Tests connections from a Pod to other Pods, to Services by name and address, and to the API server. */
 import { expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';
 import { createPod, nginx, output, shell } from './pods.ts';
 
-/** A cluster with the Service `web` in front of a Pod, a headless one, and a Pod `tools`. */
-async function shop(): Promise<{ cluster: Cluster; sh(script: string): Promise<string> }> {
+/**
+ * Creates a cluster with the Services `web`, `db` (headless) and `empty` (no endpoints). The returned `sh`
+ * runs a script in a client Pod.
+ */
+async function clusterWithServices(): Promise<{ cluster: Cluster; sh(script: string): Promise<string> }> {
   const cluster = new Cluster();
   await cluster.kubectl('run web --image nginx --port 80');
   await cluster.kubectl('run tools --image nginx --command -- sleep 10000');
@@ -44,7 +47,7 @@ async function shop(): Promise<{ cluster: Cluster; sh(script: string): Promise<s
 }
 
 test('a program reaches a Service by its names and its address', async () => {
-  const { sh } = await shop();
+  const { sh } = await clusterWithServices();
   for (const host of ['web', 'web.default', 'web.default.svc.cluster.local', '10.96.0.50'])
     expect(await sh(`curl -s ${host}:8080 | grep title`)).toBe('<title>Welcome to nginx!</title>\n');
   expect(await sh('curl -s db:80 | grep -c title')).toBe('1\n');
@@ -56,13 +59,13 @@ test.each([
   ['curl empty:8080', /^curl: \(7\) Failed to connect to empty port 8080/],
   ['curl nobody', /^curl: \(6\) Could not resolve host: nobody/],
   ['curl -m 2 10.96.7.7', /^curl: \(28\) Connection timed out after 200\d milliseconds/],
-])('%s', async (command, words) => {
-  const { sh } = await shop();
-  expect(await sh(command)).toMatch(words);
+])('%s fails with curl’s error', async (command, expected) => {
+  const { sh } = await clusterWithServices();
+  expect(await sh(command)).toMatch(expected);
 });
 
-test('tools of an image for networks look names and addresses up', async () => {
-  const { cluster } = await shop();
+test('dig, host and ifconfig work in the netshoot image', async () => {
+  const { cluster } = await clusterWithServices();
   await cluster.kubectl('run shoot --image nicolaka/netshoot -- sleep 10000');
   await cluster.until({ pod: 'shoot', phase: 'Running' });
   const run = async (command: string): Promise<string> =>
@@ -71,7 +74,7 @@ test('tools of an image for networks look names and addresses up', async () => {
   expect(await run('dig web.default.svc.cluster.local')).toContain(
     ';; ANSWER SECTION:\nweb.default.svc.cluster.local.\t30\tIN\tA\t10.96.0.50\n',
   );
-  // dig doesn't go through the domains to search.
+  // Without +search, dig ignores the search domains.
   expect(await run('dig web')).toContain('status: NXDOMAIN');
   expect(await run('dig +search +short web')).toBe('10.96.0.50\n');
   expect(await run('host web')).toBe('web.default.svc.cluster.local has address 10.96.0.50\n');
@@ -79,8 +82,8 @@ test('tools of an image for networks look names and addresses up', async () => {
   expect(await run('ifconfig')).toContain(`inet addr:${cluster.pod('shoot')?.status.podIP} `);
 });
 
-test('a program asks the API server with the token of its Pod', async () => {
-  const { sh } = await shop();
+test('a program authenticates to the API server with its Pod’s token', async () => {
+  const { sh } = await clusterWithServices();
   const folder = '/var/run/secrets/kubernetes.io/serviceaccount';
   expect(await sh('curl https://kubernetes')).toContain('curl: (60) SSL certificate problem');
   const url = 'https://kubernetes.default.svc/api/v1/namespaces/default/pods';
@@ -92,7 +95,7 @@ test('a program asks the API server with the token of its Pod', async () => {
   );
 });
 
-test('/etc/hosts has the Pod and what its spec adds', async () => {
+test('/etc/hosts has the Pod’s address and its hostAliases', async () => {
   const cluster = new Cluster();
   await cluster.create({
     apiVersion: 'v1',
@@ -109,7 +112,7 @@ test('/etc/hosts has the Pod and what its spec adds', async () => {
   expect(stdout).toContain('# Entries added by HostAliases.\n10.1.2.3\tdb.local\n');
 });
 
-test('curl -v shows the exchange, and ping counts the nodes on the way', async () => {
+test('curl -v shows the headers, and ping’s TTL drops with each hop', async () => {
   const cluster = new Cluster({ nodes: 2 });
   for (const [name, nodeName] of Object.entries({ near: 'node-1', far: 'node-2' }))
     await createPod(cluster, name, { nodeName, containers: [nginx] });

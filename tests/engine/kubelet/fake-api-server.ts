@@ -1,6 +1,4 @@
-/**
- * As much of an API server as a kubelet needs: one node, pods that are bound already, and a record of what was asked.
- */
+/** A minimal fake API server for kubelet tests. It serves one node and its Pods, and records requests. */
 import type { ApiRequest, ApiResponse, Transport, Watch } from '../../../src/engine/api/client/client.ts';
 import type { Pod, Service } from '../../../src/engine/api/generated/core-v1.ts';
 import { deepCopy, deepFreeze, type KubeObject, type WatchEvent } from '../../../src/engine/api/object.ts';
@@ -32,7 +30,7 @@ export class FakeApiServer implements Transport {
     this.#sim = sim;
   }
 
-  /** Everything but reads and lease renewals, as `verb resource` with an Event's reason. */
+  /** The write requests except for Leases, such as `patch pods/status` or `create events Pulled`. */
   get writes(): string[] {
     return this.requests
       .filter(({ method, path }) => method !== 'GET' && !path.includes('/leases'))
@@ -62,7 +60,7 @@ export class FakeApiServer implements Transport {
     for (const watcher of this.#watchers) watcher.send({ type, object: stored });
   }
 
-  /** What the API server does first when a pod is deleted with a grace period. */
+  /** Sets a Pod's deletionTimestamp, as the API server does for a graceful deletion. */
   markDeleted(name: string, graceSeconds: number): void {
     const pod = deepCopy<Pod>(this.pods.get(name) as Pod);
     pod.metadata = {

@@ -1,4 +1,4 @@
-/** The kubelet's check of host ports, for Pods that skip the scheduler. */
+/** Tests the kubelet's check for hostPort conflicts, with Pods that bypass the scheduler. */
 import { expect, test } from 'vitest';
 import { applied, apply } from '../controllers/deployed.ts';
 

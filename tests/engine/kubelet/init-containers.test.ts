@@ -1,4 +1,4 @@
-/** Init containers where no recording has them: those that fail, sidecars, and users that may be root. */
+/** Tests failing init containers, sidecars and runAsNonRoot. No recording of a real cluster covers these. */
 import { describe, expect, test } from 'vitest';
 import type { Container, Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import { rootObjection } from '../../../src/engine/kubelet/containers/run-as-non-root.ts';
@@ -21,7 +21,7 @@ async function runFor(seconds: number, change: (pod: Pod) => void): Promise<Test
   return node;
 }
 
-const created = (node: TestNode): string[] =>
+const createdContainers = (node: TestNode): string[] =>
   node.trace
     .ofKind('cri.called')
     .flatMap(({ data }) =>
@@ -30,22 +30,22 @@ const created = (node: TestNode): string[] =>
         : [],
     );
 
-test('an init container that fails for good makes the pod Failed; the others never start', async () => {
+test('with restartPolicy Never, a failed init container fails the Pod, and nothing else starts', async () => {
   const node = await runFor(5, (pod) => {
     pod.spec.restartPolicy = 'Never';
     pod.spec.initContainers = [shell('first', 'exit 3'), shell('second', 'exit 0')];
   });
-  expect(created(node)).toEqual(['first']);
+  expect(createdContainers(node)).toEqual(['first']);
   expect(node.server.pods.get('nginx')?.status.phase).toBe('Failed');
 });
 
-test('one that fails is tried again after a growing wait, and the pod stays Pending', async () => {
+test('a failed init container is retried with back-off, and the Pod stays Pending', async () => {
   const node = await runFor(40, (pod) => {
     pod.spec.initContainers = [shell('first', 'exit 3')];
   });
   const { status } = node.server.pods.get('nginx') ?? {};
-  expect(created(node).length).toBeGreaterThanOrEqual(3);
-  expect(new Set(created(node))).toEqual(new Set(['first']));
+  expect(createdContainers(node).length).toBeGreaterThanOrEqual(3);
+  expect(new Set(createdContainers(node))).toEqual(new Set(['first']));
   expect(status).toMatchObject({
     phase: 'Pending',
     initContainerStatuses: [{ name: 'first', ready: false, restartCount: expect.any(Number) }],
@@ -53,14 +53,14 @@ test('one that fails is tried again after a growing wait, and the pod stays Pend
   });
 });
 
-test('a sidecar has done its part when it runs', async () => {
+test('the next init container starts as soon as a sidecar is running', async () => {
   const node = await runFor(5, (pod) => {
     pod.spec.initContainers = [
       shell('logger', 'while true; do sleep 1; done', { restartPolicy: 'Always' }),
       shell('setup', 'exit 0'),
     ];
   });
-  expect(created(node)).toEqual(['logger', 'setup', 'nginx']);
+  expect(createdContainers(node)).toEqual(['logger', 'setup', 'nginx']);
   expect(node.server.pods.get('nginx')?.status).toMatchObject({
     phase: 'Running',
     initContainerStatuses: [
@@ -70,7 +70,7 @@ test('a sidecar has done its part when it runs', async () => {
   });
 });
 
-test('sidecars stop after the others, the last one first', async () => {
+test('sidecars stop after the regular containers, in reverse order', async () => {
   const node = new TestNode(['busybox', 'nginx']);
   const sidecar = (name: string): Container =>
     shell(name, "trap 'exit 0' TERM; while true; do sleep 1; done", { restartPolicy: 'Always' });
@@ -115,9 +115,9 @@ describe('runAsNonRoot', () => {
       {},
       'non-numeric user (app), cannot verify user is non-root',
     ],
-    ['a user of its own', {}, { runAsUser: 7 }, undefined],
-    ['root as its own user', {}, { runAsUser: 0 }, "container's runAsUser breaks non-root policy"],
-    ['a container that takes it back', {}, { runAsNonRoot: false }, undefined],
+    ['a container with a non-root runAsUser', {}, { runAsUser: 7 }, undefined],
+    ['a container with runAsUser 0', {}, { runAsUser: 0 }, "container's runAsUser breaks non-root policy"],
+    ['a container that overrides it with false', {}, { runAsNonRoot: false }, undefined],
   ])('%s', (_name, user, securityContext, message) => {
     pod.spec.securityContext = { runAsNonRoot: true };
     const objection = rootObjection(pod, { ...container, securityContext }, { ...image, ...user });

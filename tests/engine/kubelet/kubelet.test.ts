@@ -1,6 +1,6 @@
 /**
- * A node is given the pods of the recordings as they were when they had been bound, and has to ask its runtime and
- * write to the API what the real one did. Compared is everything that does not change from run to run.
+ * Compares the kubelet with recordings of a real one. It gets each recorded Pod just after binding, and must
+ * make the same CRI calls and API writes. Values that vary between runs are ignored.
  */
 import { describe, expect, test } from 'vitest';
 import { boundPod, TestNode } from './node.ts';
@@ -15,7 +15,7 @@ const requests = ({ timeline }: Recording, verb: string, resource: string): Reco
       entry.resource === resource,
   );
 
-/** cgroup v1 reads "no memory limit" back as a limit (README: what is special to this machine). */
+/** Removes the huge memory limit that the recorded machine's cgroup v1 reported for "no limit". */
 const withoutArtefact = (patch: unknown): unknown => {
   const copy = structuredClone(patch) as { status: { resources?: { limits?: { memory?: string } } } };
   if (copy.status.resources?.limits?.memory === '9007199254740988Ki') delete copy.status.resources;
@@ -23,11 +23,11 @@ const withoutArtefact = (patch: unknown): unknown => {
 };
 const recordedPatches = (recording: Recording): unknown[] =>
   steady(requests(recording, 'patch', 'pods/status').map(({ request }) => withoutArtefact(request)));
-/** Whether a transition falls into the same second as the one before it differs from run to run. */
+/** Removes `lastTransitionTime`, because whether a patch includes it depends on sub-second timing. */
 const withoutTransitions = (patches: unknown[]): unknown[] =>
   JSON.parse(JSON.stringify(patches, (key, value) => (key === 'lastTransitionTime' ? undefined : value)));
 
-describe('kubectl run nginx --image nginx, on the node', () => {
+describe('the kubelet, after kubectl run nginx --image nginx,', () => {
   const recording = story('nginx');
   const node = new TestNode();
   const ran = node.run(async () => {
@@ -35,7 +35,7 @@ describe('kubectl run nginx --image nginx, on the node', () => {
     await node.sim.sleep('2s');
   });
 
-  test('writes to the API what was recorded, in that order', async () => {
+  test('makes the recorded API writes in order', async () => {
     await ran;
     const writes = recording.writes
       .filter(({ user }) => user === 'system:node:node-1')
@@ -46,7 +46,7 @@ describe('kubectl run nginx --image nginx, on the node', () => {
     expect(node.server.writes).toEqual(writes);
   });
 
-  test('calls the runtime as was recorded, polling left out', async () => {
+  test('makes the recorded CRI calls, apart from polling', async () => {
     await ran;
     const calls = recording.timeline.filter(({ kind, at }) => kind === 'cri-call' && at < 1300);
     expect(node.criMethods).toEqual(calls.map(({ method }) => method));
@@ -104,18 +104,18 @@ describe('kubectl run nginx --image nginx, on the node', () => {
     const posted = node.server.requests
       .filter(({ path, method }) => method === 'POST' && path.endsWith('/events'))
       .map(({ body }) => body);
-    const plain = (event: unknown): unknown =>
+    const normalize = (event: unknown): unknown =>
       JSON.parse(
         JSON.stringify(steady(event))
           .replace(/nginx\.[0-9a-f]{16}/g, 'NAME')
           .replace(/in \d+ms \(\d+ms/, 'in N (N'),
       );
-    expect(posted.map(plain)).toEqual(
-      requests(recording, 'create', 'events').map(({ request }) => plain(request)),
+    expect(posted.map(normalize)).toEqual(
+      requests(recording, 'create', 'events').map(({ request }) => normalize(request)),
     );
   });
 
-  test('takes the time that p50 of timings.json gives', async () => {
+  test('takes the median times from timings.json for its CRI calls', async () => {
     await ran;
     const micros = (method: string): number =>
       node.trace.ofKind('cri.answered').find(({ data }) => data.method === method)?.data.micros ?? 0;
@@ -124,7 +124,7 @@ describe('kubectl run nginx --image nginx, on the node', () => {
     expect(micros('StartContainer') / 1_000).toBeCloseTo(90.6, -1);
   });
 
-  test('keeps the trace small and has only PLEG’s checks while nothing happens', async () => {
+  test('keeps the trace small, and emits only PLEG checks while idle', async () => {
     await ran;
     expect(node.trace.length).toBeLessThan(190);
     const last = node.trace.events.findLast(({ kind }) => kind !== 'pleg.checked')?.at ?? 0;
@@ -142,7 +142,7 @@ describe('kubectl run nginx --image nginx, on the node', () => {
   });
 });
 
-test('an image that is there is not pulled again: Always resolves the tag, IfNotPresent does not even that', async () => {
+test('for a cached image, Always only resolves the tag, and IfNotPresent skips the registry', async () => {
   const node = new TestNode();
   const named = (name: string, policy: string) =>
     boundPod('nginx', (pod) => {
@@ -171,7 +171,7 @@ test('an image that is there is not pulled again: Always resolves the tag, IfNot
   );
 });
 
-test('a small image waits for a big one: a node pulls one after the other', async () => {
+test('a node pulls images one at a time, so a small one waits for a big one', async () => {
   const node = new TestNode();
   const running = (name: string, image: string) =>
     boundPod('nginx', (pod) => {
@@ -194,7 +194,7 @@ test('a small image waits for a big one: a node pulls one after the other', asyn
   expect(Number(small?.[3])).toBeGreaterThan(5);
 });
 
-test('a pod that fails is looked at every 10 to 15 s, as was recorded, however many syncs have failed', async () => {
+test('a failing Pod is synced every 10 to 15 seconds, however many syncs have failed', async () => {
   const node = new TestNode();
   await node.run(async () => {
     node.server.put(
@@ -204,14 +204,14 @@ test('a pod that fails is looked at every 10 to 15 s, as was recorded, however m
     );
     await node.sim.sleep('2m');
   });
-  const looks = node.trace.ofKind('sync.started').map(({ at }) => at / 1_000_000);
-  const waits = looks.slice(2).map((at, index) => at - (looks[index + 1] ?? 0));
+  const syncTimes = node.trace.ofKind('sync.started').map(({ at }) => at / 1_000_000);
+  const waits = syncTimes.slice(2).map((at, index) => at - (syncTimes[index + 1] ?? 0));
   expect(waits.length).toBeGreaterThan(7);
   expect(Math.min(...waits)).toBeGreaterThan(10);
   expect(Math.max(...waits)).toBeLessThan(16.1);
 });
 
-test('an image that the node holds from the start is not asked of the registry, whatever its name', async () => {
+test('a preloaded image runs without a request to the registry', async () => {
   const node = new TestNode(['my-own-image']);
   await node.run(async () => {
     node.server.put(
@@ -229,7 +229,7 @@ test('an image that the node holds from the start is not asked of the registry, 
   expect(asked).toEqual([]);
 });
 
-test('a deleted pod is stopped as was recorded, then it goes from the API', async () => {
+test('a deleted Pod is stopped as recorded, and then removed from the API', async () => {
   const recording = story('scenarios/delete-grace');
   const node = new TestNode();
   await node.run(async () => {
@@ -264,7 +264,7 @@ test('a deleted pod is stopped as was recorded, then it goes from the API', asyn
   expect(cni).toEqual(recordedDel);
 });
 
-test('an image that is not there: ErrImagePull, ImagePullBackOff, and the same after deletion', async () => {
+test('a Pod with a missing image gets the recorded statuses and Events, through to its deletion', async () => {
   const recording = story('scenarios/image-not-found');
   const node = new TestNode();
   await node.run(async () => {
@@ -278,18 +278,18 @@ test('an image that is not there: ErrImagePull, ImagePullBackOff, and the same a
   expect(patches.slice(0, 4)).toEqual(recorded.slice(0, 4));
   expect(patches.slice(-3)).toEqual(recorded.slice(-3));
   expect(node.server.pods.size).toBe(0);
-  const reasons = (entries: readonly unknown[]): unknown[] => [
+  const distinctMessages = (entries: readonly unknown[]): unknown[] => [
     ...new Set(entries.map((body) => (body as { reason: string; message: string }).message)),
   ];
   const posted = node.server.requests
     .filter(({ path, method }) => method === 'POST' && path.endsWith('/events'))
     .map(({ body }) => body);
-  expect(reasons(posted)).toEqual(
-    reasons(requests(recording, 'create', 'events').map(({ request }) => request)),
+  expect(distinctMessages(posted)).toEqual(
+    distinctMessages(requests(recording, 'create', 'events').map(({ request }) => request)),
   );
 });
 
-test('a program that fails is started again at once, then after a growing wait', async () => {
+test('a crashing container is restarted at once, and then with back-off', async () => {
   const recording = story('scenarios/crash-exit1');
   const node = new TestNode();
   await node.run(async () => {
@@ -313,7 +313,7 @@ test('a program that fails is started again at once, then after a growing wait',
   );
 });
 
-test('a pod that has done its work ends as Succeeded when its sandbox is gone', async () => {
+test('a Pod that exits with 0 reaches Succeeded with the recorded status patches', async () => {
   const recording = story('scenarios/exit0-never');
   const node = new TestNode();
   await node.run(async () => {
@@ -326,7 +326,7 @@ test('a pod that has done its work ends as Succeeded when its sandbox is gone', 
   expect(node.server.pods.get('job-ok')?.status.phase).toBe('Succeeded');
 });
 
-test('two containers start one after the other and stop side by side', async () => {
+test('two containers start in sequence and stop in parallel', async () => {
   const recording = story('scenarios/two-containers');
   const node = new TestNode();
   await node.run(async () => {

@@ -1,4 +1,4 @@
-/** After any sequence of creations, crashes, outages and deletions, a node settles and keeps nothing. */
+/** Tests that a node recovers and leaks no state after random creations, crashes, outages and deletions. */
 import { expect, test } from 'vitest';
 import { killProcess, leftovers } from '../../../src/engine/containerd/tasks/container-faults.ts';
 import { Cluster } from '../../../src/engine/index.ts';
@@ -73,16 +73,16 @@ const parts = ['kubelet/node-1', 'containerd/node-1', 'node-1'];
 const seeds = Array.from({ length: cases(3) }, (_, index) => index + 1);
 
 for (const [some, options] of fewThenSlow(seeds, 2))
-  test.each(some)('sequence %i', options, async (seed) => {
+  test.each(some)('a node leaks nothing after random sequence %i', options, async (seed) => {
     const cluster = new Cluster({ nodes: 1, seed });
     const runtime = runtimeOf(cluster);
     const random = new RandomStream(seed, 'sequence');
-    const any = <T>(items: readonly T[]): T => items[random.below(items.length)] as T;
+    const pick = <T>(items: readonly T[]): T => items[random.below(items.length)] as T;
     const podName = (): string => `pod-${random.below(6)}`;
-    const create = (name = podName()) => cluster.pod(name) ?? createPod(cluster, name, any(specs));
+    const create = (name = podName()) => cluster.pod(name) ?? createPod(cluster, name, pick(specs));
     const crash = (ids: Iterable<string>) =>
       runtime.sim.call('crash', () =>
-        runtime.sim.inStep(21, async () => killProcess(runtime, any([...ids, '']))),
+        runtime.sim.inStep(21, async () => killProcess(runtime, pick([...ids, '']))),
       );
     const actions = [
       create,
@@ -92,21 +92,21 @@ for (const [some, options] of fewThenSlow(seeds, 2))
       () => cluster.kubectl(`delete pod ${podName()} --force`),
       () => crash(runtime.tasks.keys()),
       () => crash(runtime.sandboxes.keys()),
-      () => cluster.stop(any(parts)),
-      () => cluster.start(any(parts)),
-      () => cluster.setFaults(any([[], [], [], [{ node: 'node-1' }]])),
+      () => cluster.stop(pick(parts)),
+      () => cluster.start(pick(parts)),
+      () => cluster.setFaults(pick([[], [], [], [{ node: 'node-1' }]])),
       async () => {
-        const name = any([...parts, 'kube-apiserver', 'etcd-1']);
+        const name = pick([...parts, 'kube-apiserver', 'etcd-1']);
         await cluster.stop(name);
-        await cluster.sleep(`${random.below(any([300, 15_000]))}ms`);
+        await cluster.sleep(`${random.below(pick([300, 15_000]))}ms`);
         await cluster.start(name);
         if (name === 'etcd-1') await cluster.sleep('5s');
       },
     ];
     await createPod(cluster, 'steady', specs[0] as object);
     for (let step = 0; step < 30; step++) {
-      await any(actions)();
-      await cluster.sleep(`${random.below(any([100, 1_000, 6_000]))}ms`);
+      await pick(actions)();
+      await cluster.sleep(`${random.below(pick([100, 1_000, 6_000]))}ms`);
     }
     await cluster.setFaults([]);
     await cluster.sleep('2m');

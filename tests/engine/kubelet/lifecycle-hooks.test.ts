@@ -1,10 +1,10 @@
-/** postStart and preStop where no recording has them. */
+/** Tests cases of postStart and preStop hooks that no recording of a real cluster covers. */
 import { expect, test } from 'vitest';
 import type { Lifecycle, Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import { Cluster } from '../../../src/engine/index.ts';
 import { boundPod, TestNode } from './node.ts';
 
-async function deleted(lifecycle: Lifecycle, graceSeconds: number): Promise<TestNode> {
+async function runAndDelete(lifecycle: Lifecycle, graceSeconds: number): Promise<TestNode> {
   const node = new TestNode(['nginx']);
   await node.run(async () => {
     node.server.put(
@@ -31,31 +31,31 @@ const reasons = (node: TestNode): string[] =>
     method === 'POST' && path.endsWith('/events') ? [(body as { reason: string }).reason] : [],
   );
 
-test('what a preStop hook takes is taken from the grace period', async () => {
-  const node = await deleted({ preStop: { exec: { command: ['sleep', '3'] } } }, 30);
+test('a preStop hook’s duration counts against the grace period', async () => {
+  const node = await runAndDelete({ preStop: { exec: { command: ['sleep', '3'] } } }, 30);
   expect(timeouts(node)).toEqual(['27']);
   expect(node.server.pods.size).toBe(0);
 });
 
 test('a hook that sleeps needs no command in the container', async () => {
-  const node = await deleted({ preStop: { sleep: { seconds: 4 } } }, 30);
+  const node = await runAndDelete({ preStop: { sleep: { seconds: 4 } } }, 30);
   expect(timeouts(node)).toEqual(['26']);
   expect(node.criMethods).not.toContain('ExecSync');
 });
 
-test('a preStop hook has no longer than the grace period; the stop signal still has two seconds', async () => {
-  const node = await deleted({ preStop: { exec: { command: ['sleep', '600'] } } }, 5);
+test('a preStop hook is cut off at the grace period, and SIGTERM still gets two seconds', async () => {
+  const node = await runAndDelete({ preStop: { exec: { command: ['sleep', '600'] } } }, 5);
   expect(timeouts(node)).toEqual(['2']);
   expect(node.server.pods.size).toBe(0);
 });
 
-test('a preStop hook that fails is told, and the container stopped all the same', async () => {
-  const node = await deleted({ preStop: { exec: { command: ['false'] } } }, 30);
+test('a failed preStop hook gets an Event, and the container still stops', async () => {
+  const node = await runAndDelete({ preStop: { exec: { command: ['false'] } } }, 30);
   expect(reasons(node)).toContain('FailedPreStopHook');
   expect(timeouts(node)).toEqual(['30']);
 });
 
-test('a hook can be a request, which is in the log of the program that answers it', async () => {
+test('an httpGet hook’s request appears in the container’s log', async () => {
   const cluster = new Cluster();
   const lifecycle = { postStart: { httpGet: { path: '/started', port: 80 } } };
   const containers = [{ name: 'web', image: 'nginx', lifecycle }];
@@ -71,7 +71,7 @@ test('a hook can be a request, which is in the log of the program that answers i
   );
 });
 
-test("a container's rules say which exit codes start it again", async () => {
+test('restartPolicyRules restart a container only for the listed exit codes', async () => {
   const cluster = new Cluster();
   const restartPolicyRules = [{ action: 'Restart', exitCodes: { operator: 'In', values: [42] } }];
   const container = (name: string, code: number) => ({

@@ -44,7 +44,7 @@ test.each([
     "doesn't simulate DRA drivers",
     [pod('nodeName: node-1, resourceClaims: [{name: a, resourceClaimName: a}]')],
   ],
-])('%s', async (message, manifests) => {
+])('a Pod stays in ContainerCreating with the Event: %s', async (message, manifests) => {
   const cluster = await applied(...manifests);
   expect(await statusAfter(cluster, '20s')).toBe('ContainerCreating');
   expect(eventsAbout(cluster, 'Pod').join('\n')).toContain(message);

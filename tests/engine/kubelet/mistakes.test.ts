@@ -1,4 +1,4 @@
-/** What `describe` says about a mistake in a Pod, and when. */
+/** Tests how the kubelet reports mistakes in a Pod's spec, and at which stage it notices them. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { containerOf, createPod, nginx, output } from './pods.ts';
@@ -31,7 +31,7 @@ test.each([
     undefined,
     'failed for volume "data" : configmap "setings" not found',
   ],
-])('a typo in %s', async (_, spec, lastCall, message) => {
+])('describe shows the error for a typo in %s', async (_, spec, lastCall, message) => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'web', spec);
   expect(await output(cluster, 'describe pod web')).not.toContain(message);
@@ -82,7 +82,7 @@ test.each([
   expect(cluster.trace.ofKind('runc.called')).toEqual([]);
 });
 
-test('a private image on the node is only for Pods with credentials, also after a restart of the kubelet', async () => {
+test('a cached private image still needs credentials, even after a kubelet restart', async () => {
   const cluster = new Cluster({ nodes: 1 });
   for (const [name, password] of [
     ['right', 'open-sesame'],

@@ -1,4 +1,4 @@
-/** One node with a real kubelet and a real containerd, and the fake API server in front of them. */
+/** A test node that runs the engine's kubelet and containerd against a fake API server. */
 import { ApiClient } from '../../../src/engine/api/client/client.ts';
 import type { Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import { Containerd } from '../../../src/engine/containerd/containerd.ts';
@@ -16,7 +16,7 @@ export class TestNode {
   readonly runtime: Containerd;
   readonly kubelet: Kubelet;
 
-  /** @param images that the node holds already */
+  /** @param images The images that are already on the node. */
   constructor(images: readonly string[] = []) {
     const { sim, trace, server } = this;
     const nodeName = 'node-1';
@@ -32,7 +32,7 @@ export class TestNode {
     this.kubelet = new Kubelet({ sim, trace, client, nodeName, runtime: this.runtime });
   }
 
-  /** Runs the program as the reader's: with the kubelet started 80 ms before. */
+  /** Starts the kubelet, waits 80 simulated milliseconds, and then runs `program` in the simulation. */
   run(program: () => Promise<void>): Promise<void> {
     return this.sim.call('test', async () => {
       await this.kubelet.start();
@@ -51,7 +51,9 @@ export class TestNode {
   }
 }
 
-/** The pod of a recording as it was right after it was bound. */
+/**
+ * Returns the Pod from a recording of a real cluster, as it was just after binding, with `change` applied.
+ */
 export function boundPod(recording: string, change: (pod: Pod) => void = () => {}): Pod {
   const entries = story(recording).timeline.filter(({ kind }) => kind === 'watch-event');
   const whole = entries.find(({ object }) => (object as Pod | undefined)?.spec)?.object as Pod;

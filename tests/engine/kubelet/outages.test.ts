@@ -1,4 +1,4 @@
-/** A node without its kubelet, its runtime, or power. */
+/** Tests what happens when a node's kubelet, its containerd or the whole node stops and restarts. */
 import { expect, test } from 'vitest';
 import { type Authorizer, Cluster, noOpinion, type Pod } from '#engine';
 import { Node } from '../../../src/engine/apiserver/authorizers/node.ts';
@@ -46,27 +46,30 @@ test.each([
     restartCount: 1,
     podIP: '10.244.1.3',
   },
-])('$name is stopped and started', async ({ name, quiet, status, taint, restartCount, podIP }) => {
-  const cluster = await withWeb();
-  await cluster.stop(name);
-  await cluster.sleep(quiet);
-  expect(ready(cluster)?.status).toBe('True');
-  await cluster.sleep('17s');
-  expect(ready(cluster)?.status).toBe(status);
-  expect(taints(cluster)).toEqual(
-    ['NoSchedule', 'NoExecute'].map((effect) => `node.kubernetes.io/${taint}:${effect}`),
-  );
-  expect(await output(cluster, 'get pod web')).toMatch(/1\/1 +Running/);
-  expect((await cluster.kubectl('exec web -- true')).exitCode).toBe(1);
-  await cluster.start(name);
-  await cluster.sleep('20s');
-  expect(taints(cluster)).toEqual([]);
-  expect(containerOf(cluster, 'web')).toMatchObject({ ready: true, restartCount });
-  expect(cluster.pod('web')?.status.podIP).toBe(podIP);
-  expect(await output(cluster, 'exec web -- ls /data')).toBe('kept\n');
-});
+])(
+  'stopping $name taints the node, and its Pod recovers after a restart',
+  async ({ name, quiet, status, taint, restartCount, podIP }) => {
+    const cluster = await withWeb();
+    await cluster.stop(name);
+    await cluster.sleep(quiet);
+    expect(ready(cluster)?.status).toBe('True');
+    await cluster.sleep('17s');
+    expect(ready(cluster)?.status).toBe(status);
+    expect(taints(cluster)).toEqual(
+      ['NoSchedule', 'NoExecute'].map((effect) => `node.kubernetes.io/${taint}:${effect}`),
+    );
+    expect(await output(cluster, 'get pod web')).toMatch(/1\/1 +Running/);
+    expect((await cluster.kubectl('exec web -- true')).exitCode).toBe(1);
+    await cluster.start(name);
+    await cluster.sleep('20s');
+    expect(taints(cluster)).toEqual([]);
+    expect(containerOf(cluster, 'web')).toMatchObject({ ready: true, restartCount });
+    expect(cluster.pod('web')?.status.podIP).toBe(podIP);
+    expect(await output(cluster, 'exec web -- ls /data')).toBe('kept\n');
+  },
+);
 
-test('without containerd, PLEG is unhealthy, and an evicted Pod is Terminating until it is back', async () => {
+test('without containerd, PLEG is unhealthy, and an evicted Pod stays Terminating', async () => {
   const cluster = await withWeb();
   await cluster.stop('containerd/node-1');
   await cluster.sleep('7m');
@@ -78,7 +81,7 @@ test('without containerd, PLEG is unhealthy, and an evicted Pod is Terminating u
   await cluster.until({ pod: 'web', deleted: true }, { deadline: '5s' });
 });
 
-test('a check that PLEG can’t make reports the error, and no change', async () => {
+test('a failed PLEG check reports its error and no changes', async () => {
   const cluster = await withWeb();
   await cluster.stop('containerd/node-1');
   await cluster.sleep('3s');
@@ -200,19 +203,22 @@ test('if containerd is stopped during a grace period, the period starts over', a
 test.each([
   ['1s', true],
   ['20s', false],
-])('a kubelet that restarts %s after a container reports it as not ready: %s', async (age, isUnready) => {
-  const cluster = new Cluster({ nodes: 1 });
-  await createPod(cluster, 'web', {
-    containers: [{ ...nginx, readinessProbe: { tcpSocket: { port: 80 } } }],
-  });
-  await cluster.until({ pod: 'web', condition: 'Ready' });
-  await cluster.sleep(age);
-  const since = cluster.now;
-  await cluster.ssh('node-1', 'systemctl restart kubelet');
-  await cluster.sleep('30s');
-  const reported = cluster.trace.ofKind('status.generated').filter(({ at }) => at > since);
-  expect(reported.some(({ data }) => !(data.status as Pod['status']).containerStatuses?.[0]?.ready)).toBe(
-    isUnready,
-  );
-  expect(containerOf(cluster, 'web')?.ready).toBe(true);
-});
+])(
+  'a kubelet that restarts %s after a container got ready reports it as not ready: %s',
+  async (age, isUnready) => {
+    const cluster = new Cluster({ nodes: 1 });
+    await createPod(cluster, 'web', {
+      containers: [{ ...nginx, readinessProbe: { tcpSocket: { port: 80 } } }],
+    });
+    await cluster.until({ pod: 'web', condition: 'Ready' });
+    await cluster.sleep(age);
+    const since = cluster.now;
+    await cluster.ssh('node-1', 'systemctl restart kubelet');
+    await cluster.sleep('30s');
+    const reported = cluster.trace.ofKind('status.generated').filter(({ at }) => at > since);
+    expect(reported.some(({ data }) => !(data.status as Pod['status']).containerStatuses?.[0]?.ready)).toBe(
+      isUnready,
+    );
+    expect(containerOf(cluster, 'web')?.ready).toBe(true);
+  },
+);

@@ -1,15 +1,19 @@
-/** Variables from ConfigMaps and Secrets, and what happens without them: pkg/kubelet/kubelet_pods.go, 1.36.4. */
+/** Tests variables from ConfigMaps, Secrets and files. See pkg/kubelet/kubelet_pods.go in 1.36.4. */
 import { expect, test } from 'vitest';
 import { Cluster, type Container } from '../../../src/engine/index.ts';
 import { valueIn } from '../../../src/engine/kubelet/containers/environment-file.ts';
 import { createPod, output, shell } from './pods.ts';
 
-const own = async (cluster: Cluster, name: string, container: Partial<Container>): Promise<void> => {
+const createNginxPod = async (
+  cluster: Cluster,
+  name: string,
+  container: Partial<Container>,
+): Promise<void> => {
   const containers = [{ name, image: 'nginx', ...container }];
   await cluster.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers } });
 };
 
-test('a variable has the value of a ConfigMap or a Secret, and its own word counts last', async () => {
+test('variables come from ConfigMaps and Secrets, and env overrides envFrom', async () => {
   const cluster = new Cluster();
   const metadata = { name: 'shop' };
   await cluster.create({
@@ -19,7 +23,7 @@ test('a variable has the value of a ConfigMap or a Secret, and its own word coun
     data: { color: 'blue', size: 'xl' },
   });
   await cluster.create({ apiVersion: 'v1', kind: 'Secret', metadata, data: { word: 'w6k=' } });
-  await own(cluster, 'web', {
+  await createNginxPod(cluster, 'web', {
     envFrom: [
       { prefix: 'SHOP_', configMapRef: { name: 'shop' } },
       { secretRef: { name: 'none', optional: true } },
@@ -39,10 +43,10 @@ test('a variable has the value of a ConfigMap or a Secret, and its own word coun
   ]);
 });
 
-test('without its ConfigMap a container waits, and is made soon after the ConfigMap', async () => {
+test('a container waits for a missing ConfigMap key, and starts soon after it exists', async () => {
   const cluster = new Cluster();
   const valueFrom = { configMapKeyRef: { name: 'shop', key: 'color' } };
-  await own(cluster, 'web', { env: [{ name: 'COLOR', valueFrom }] });
+  await createNginxPod(cluster, 'web', { env: [{ name: 'COLOR', valueFrom }] });
   const waiting = () => cluster.pod('web')?.status.containerStatuses?.[0]?.state?.waiting;
   await cluster.sleep('5s');
   expect(waiting()).toEqual({ reason: 'CreateContainerConfigError', message: 'configmap "shop" not found' });

@@ -38,7 +38,7 @@ describe('/etc/hosts on the host’s network', () => {
     );
   });
 
-  test('has a line that another Pod added through its own mount at /etc/hosts', async () => {
+  test('includes a line that another Pod added to the node’s /etc/hosts', async () => {
     const cluster = new Cluster({ nodes: 1 });
     const volumes = [{ name: 'hosts', hostPath: { path: '/etc/hosts', type: 'File' } }];
     const volumeMounts = [{ name: 'hosts', mountPath: '/etc/hosts' }];
@@ -62,7 +62,7 @@ describe('a long termination message', () => {
     expect(await messageOf({ containers: [container(script)] })).toBe(message);
   });
 
-  test('loses its end if four containers share the Pod’s 12 KiB', async () => {
+  test('is truncated if four containers share the Pod’s 12 KiB', async () => {
     const initContainers = ['b', 'c', 'd'].map((name) => container('true', { name }));
     expect(await messageOf({ initContainers, containers: [container(COUNT)] })).toBe(
       numbers.slice(-4_096, -1_024),

@@ -1,4 +1,4 @@
-/** What fields of a pod's spec change on its node: run on a whole cluster. */
+/** Tests how a Pod's namespace options and volumes affect its start, in a whole cluster. */
 import { expect, test } from 'vitest';
 import { Cluster, type Pod } from '#engine';
 import type { OciSpec } from '../../../src/engine/runc/oci-spec.ts';
@@ -11,27 +11,33 @@ const pod = (spec: Partial<Pod['spec']>): Pod => ({
   status: {},
 });
 
-/** The namespaces of the pause process and of the container: `type` is a new one, `type=path` one that is joined. */
+/**
+ * Returns the Linux namespaces of the pause process and of the container. For example, `pid
+ * ipc=/proc/PID/ns/ipc` means a new PID namespace and a joined IPC namespace.
+ */
 async function namespaces(spec: Partial<Pod['spec']>): Promise<string[]> {
   const cluster = new Cluster({ images: { 'node-1': ['nginx'] } });
   await cluster.create(pod(spec));
   await cluster.until({ pod: 'web', phase: 'Running' });
   return cluster.trace.ofKind('runc.called').flatMap(({ data }) => {
-    const made = (data.spec as OciSpec | undefined)?.linux.namespaces;
-    return made
-      ? made.map(({ type, path }) => (path ? `${type}=${path.replace(/\d+/, 'PID')}` : type)).join(' ')
+    const linuxNamespaces = (data.spec as OciSpec | undefined)?.linux.namespaces;
+    return linuxNamespaces
+      ? linuxNamespaces
+          .map(({ type, path }) => (path ? `${type}=${path.replace(/\d+/, 'PID')}` : type))
+          .join(' ')
       : [];
   });
 }
 
-// internal/cri/opts/spec_opts.go (WithPodNamespaces) and podsandbox/sandbox_run_linux.go of containerd 2.1.9.
+// Based on containerd 2.1.9: internal/cri/opts/spec_opts.go (WithPodNamespaces) and
+// podsandbox/sandbox_run_linux.go.
 test.each([
   [{ shareProcessNamespace: true }, /^pid ipc/, /^pid=\/proc\/PID\/ns\/pid ipc=/],
   [{ hostPID: true }, /^ipc uts/, /^pid=\/proc\/PID\/ns\/pid ipc=/],
   [{ hostIPC: true }, /^pid uts/, /^pid ipc=\/proc\/PID\/ns\/ipc/],
-])('whose namespaces processes are in: %o', async (spec, pause, container) => {
-  const made = await namespaces(spec);
-  expect(made).toEqual([expect.stringMatching(pause), expect.stringMatching(container)]);
+])('%o decides which Linux namespaces are created or joined', async (spec, pause, container) => {
+  const linuxNamespaces = await namespaces(spec);
+  expect(linuxNamespaces).toEqual([expect.stringMatching(pause), expect.stringMatching(container)]);
 });
 
 /** The kubelet only mounts what a container uses. */
@@ -40,7 +46,7 @@ const volumeMounts = [{ name: 'key', mountPath: '/key' }];
 test.each([
   [{ name: 'key', secret: { secretName: 'key' } }, 'secret "key" not found'],
   [{ name: 'key', configMap: { name: 'key' } }, 'configmap "key" not found'],
-])('a pod waits for what its volume is made of: %o', async (volume, why) => {
+])('a Pod waits for its volume’s missing source: %o', async (volume, why) => {
   const cluster = new Cluster();
   await cluster.create(
     pod({ volumes: [volume], containers: [{ name: 'web', image: 'nginx', volumeMounts }] }),
@@ -51,7 +57,7 @@ test.each([
   expect(cluster.trace.ofKind('cri.called')).toEqual([]);
 });
 
-test('a pod that waits for a volume need not be waited for when it is deleted', async () => {
+test('a Pod that is waiting for a volume is deleted without delay', async () => {
   const cluster = new Cluster();
   const volumes = [{ name: 'key', secret: { secretName: 'key' } }];
   await cluster.create(pod({ volumes, containers: [{ name: 'web', image: 'nginx', volumeMounts }] }));

@@ -1,9 +1,9 @@
-/** Logs and exec, from the API server over the kubelet to the programs in containers. */
+/** Tests logs and exec requests, from the API server through the kubelet to the container. */
 import { expect, test } from 'vitest';
 import type { ProcessStream } from '../../../src/engine/api/client/pod-streams.ts';
 import { type ApiResponse, Cluster } from '../../../src/engine/index.ts';
 
-async function running(...commands: readonly string[]): Promise<Cluster> {
+async function clusterAfter(...commands: readonly string[]): Promise<Cluster> {
   const cluster = new Cluster();
   for (const command of commands) await cluster.kubectl(command);
   await cluster.sleep('6s');
@@ -24,8 +24,8 @@ async function exec(cluster: Cluster, pod: string, ...command: readonly string[]
   return stream.error ?? [text, stream.exitCode];
 }
 
-test('nginx writes its start, and each request', async () => {
-  const cluster = await running('run web --image nginx', 'run tools --image busybox -- sleep 1000');
+test('nginx logs its startup and each request', async () => {
+  const cluster = await clusterAfter('run web --image nginx', 'run tools --image busybox -- sleep 1000');
   const first = String((await logs(cluster, 'web')).body).split('\n');
   expect(first[0]).toBe(
     '/docker-entrypoint.sh: /docker-entrypoint.d/ is not empty, will attempt to perform configuration',
@@ -43,8 +43,8 @@ test('nginx writes its start, and each request', async () => {
   );
 });
 
-test('the events of logs and exec are in a step, because pages refuse others', async () => {
-  const cluster = await running('run web --image nginx');
+test('every trace event from logs and exec has a step number, which the pages require', async () => {
+  const cluster = await clusterAfter('run web --image nginx');
   await logs(cluster, 'web');
   await exec(cluster, 'web', 'curl', '-s', 'localhost');
   await cluster.kubectl('exec web -- nginx -s stop');
@@ -54,8 +54,8 @@ test('the events of logs and exec are in a step, because pages refuse others', a
   expect(events.filter(({ step }) => step === undefined)).toEqual([]);
 });
 
-test('the options of a log choose its lines', async () => {
-  const cluster = await running(
+test('logs honors tailLines, limitBytes, sinceSeconds and timestamps', async () => {
+  const cluster = await clusterAfter(
     "run loop --image busybox -- sh -c 'for i in 1 2 3; do echo $i; sleep 1; done; sleep 99'",
   );
   expect((await logs(cluster, 'loop')).body).toBe('1\n2\n3\n');
@@ -67,8 +67,8 @@ test('the options of a log choose its lines', async () => {
   );
 });
 
-test('the log of a container that has ended, and of the one before', async () => {
-  const cluster = await running(
+test('logs works for a terminated container, and for the previous container', async () => {
+  const cluster = await clusterAfter(
     'run once --image busybox --restart Never -- echo done',
     "run fails --image busybox -- sh -c 'echo attempt; sleep 3; exit 1'",
   );
@@ -80,14 +80,14 @@ test('the log of a container that has ended, and of the one before', async () =>
   });
 });
 
-test('exec has an exit code, and says what it cannot start', async () => {
-  const cluster = await running('run web --image nginx');
+test('exec returns the exit code, or an error for a missing program', async () => {
+  const cluster = await clusterAfter('run web --image nginx');
   expect(await exec(cluster, 'web', 'sh', '-c', 'echo $NGINX_VERSION; exit 7')).toEqual(['1.30.6\n', 7]);
   expect(await exec(cluster, 'web', 'vim')).toMatch(/exec: "vim": executable file not found in \$PATH/);
 });
 
-test('an ephemeral container sees the processes of its target, and ends for good', async () => {
-  const cluster = await running('run web --image nginx');
+test('an ephemeral container sees its target’s processes, and isn’t restarted', async () => {
+  const cluster = await clusterAfter('run web --image nginx');
   const ephemeralContainers = [
     { name: 'debug', image: 'busybox', command: ['sh', '-c', 'ps; sleep 2'], targetContainerName: 'web' },
   ];
@@ -129,7 +129,7 @@ test('containers can share their processes', async () => {
   expect(stdout).toMatch(/ 1 .* \/pause\n[\s\S]* sleep 3000\n[\s\S]* sleep 5000\n/);
 });
 
-test('a container that ends can leave a message', async () => {
+test('a termination message comes from /dev/termination-log, or falls back to the log', async () => {
   const cluster = new Cluster();
   const container = (name: string, script: string) => ({
     name,
@@ -153,8 +153,8 @@ test('a container that ends can leave a message', async () => {
   expect(messages).toEqual(['no luck\n', 'Sleep expired\n']);
 });
 
-test('the kubelet of a node that is cut off does not answer', async () => {
-  const cluster = await running('run web --image nginx');
+test('logs and exec time out for a Pod on a disconnected node', async () => {
+  const cluster = await clusterAfter('run web --image nginx');
   const node = cluster.pod('web')?.spec.nodeName as string;
   await cluster.setFaults([{ node }]);
   const began = cluster.now;
@@ -165,12 +165,12 @@ test('the kubelet of a node that is cut off does not answer', async () => {
   expect((await cluster.kubectl('exec web -- ls /etc')).stderr).toMatch(
     /^error: unable to upgrade connection: error dialing backend: dial tcp 172[\d.]+:10250: i\/o timeout\n$/,
   );
-  // kubectl tries a WebSocket, and then SPDY.
+  // exec times out twice, because kubectl tries a WebSocket and then SPDY.
   expect(Math.round((cluster.now - began) / 1_000_000)).toBe(90);
 });
 
-test('a request has to name one of several containers', async () => {
-  const cluster = await running('run web --image nginx');
+test('a log request for a Pod with several containers must name one', async () => {
+  const cluster = await clusterAfter('run web --image nginx');
   await cluster.create({
     apiVersion: 'v1',
     kind: 'Pod',
@@ -188,8 +188,8 @@ test('a request has to name one of several containers', async () => {
   });
 });
 
-test('df tells the mount that a file is on', async () => {
-  const cluster = await running('run tools --image busybox -- sleep 1000');
+test('df shows the mount that a file is on', async () => {
+  const cluster = await clusterAfter('run tools --image busybox -- sleep 1000');
   expect(await exec(cluster, 'tools', 'df', '-h', '/tmp', '/etc/hosts')).toEqual([
     `Filesystem                Size      Used Available Use% Mounted on
 overlay                  96.7G     11.9G     84.8G  12% /
@@ -213,8 +213,8 @@ test('the log of a Pod that has ended stays until the Pod is deleted', async () 
   expect(removed()).toBeGreaterThan(0);
 });
 
-test('the kubelet does not ask for a Pod for ever that was deleted by force', async () => {
-  const cluster = await running('run web --image nginx');
+test('the kubelet stops requesting a Pod that was force-deleted', async () => {
+  const cluster = await clusterAfter('run web --image nginx');
   await cluster.kubectl('delete pod web --force');
   await cluster.sleep('60s');
   const refused = cluster.trace.events.filter(
@@ -223,7 +223,7 @@ test('the kubelet does not ask for a Pod for ever that was deleted by force', as
   expect(refused.filter(({ at }) => at > cluster.now - 45_000_000)).toEqual([]);
 });
 
-test('a second debug container comes after the first', async () => {
+test('a second debug container is appended after the first', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await cluster.kubectl('run web --image nginx');
   await cluster.until({ pod: 'web', phase: 'Running' });

@@ -1,4 +1,4 @@
-/** Short ways to make Pods and ask about them. */
+/** Test helpers that create Pods and inspect their containers. */
 import type { Cluster } from '#engine';
 import type { Node } from '../../../src/engine/containerd/tasks/task.ts';
 import { runtimes } from '../../../src/engine/containerd/tasks/task.ts';
@@ -24,7 +24,7 @@ export async function output(cluster: Cluster, line: string): Promise<string> {
 
 export const containerOf = (cluster: Cluster, pod: string) => cluster.pod(pod)?.status.containerStatuses?.[0];
 
-/** The containers that have reached a state, with the time in seconds. */
+/** Returns each time that a container entered `state`, with the simulated time in `seconds`. */
 export const reached = (cluster: Cluster, state: 'running' | 'exited') =>
   cluster.trace
     .ofKind('container.state')

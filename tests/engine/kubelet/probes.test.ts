@@ -1,4 +1,7 @@
-/** Probes, with the times and words of golden/story/scenarios/readiness.json and Kubernetes' own liveness example. */
+/**
+ * Tests container probes. The expected times and messages are from golden/story/scenarios/readiness.json and
+ * the liveness example in the Kubernetes docs.
+ */
 import { expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';
 import { formatUrl, probeUrl, requestPath } from '../../../src/engine/kubelet/prober/probe-url.ts';
@@ -12,7 +15,7 @@ const pod = (container: object, spec: object = {}): string =>
     spec: { ...spec, containers: [{ name: 'web', image: 'nginx', ...container }] },
   });
 
-async function created(manifest: string): Promise<Cluster> {
+async function clusterWith(manifest: string): Promise<Cluster> {
   const cluster = new Cluster({ images: { 'node-1': ['nginx', 'busybox'], 'node-2': ['nginx', 'busybox'] } });
   await cluster.kubectl('create -f web.json', { files: { 'web.json': manifest } });
   return cluster;
@@ -33,9 +36,9 @@ async function events(cluster: Cluster): Promise<string[]> {
 
 const status = (cluster: Cluster) => cluster.pod('web')?.status.containerStatuses?.[0];
 
-test('a Pod is ready when its readiness probe says so, and no longer when it fails twice', async () => {
+test('a Pod becomes ready when its readiness probe passes, and unready after two failures', async () => {
   const readinessProbe = { httpGet: { path: '/ready', port: 80 }, periodSeconds: 3, failureThreshold: 2 };
-  const cluster = await created(pod({ readinessProbe }));
+  const cluster = await clusterWith(pod({ readinessProbe }));
   await cluster.sleep('8s');
   expect(status(cluster)).toMatchObject({ ready: false, started: true, restartCount: 0 });
   expect(await events(cluster)).toContainEqual(
@@ -52,7 +55,7 @@ test('a Pod is ready when its readiness probe says so, and no longer when it fai
 });
 
 test('a container that fails its liveness probe starts again', async () => {
-  const cluster = await created(
+  const cluster = await clusterWith(
     pod({
       image: 'busybox',
       imagePullPolicy: 'IfNotPresent',
@@ -78,7 +81,7 @@ test('a container that fails its liveness probe starts again', async () => {
 });
 
 test('the other probes wait until the startup probe has succeeded', async () => {
-  const cluster = await created(
+  const cluster = await clusterWith(
     pod({
       startupProbe: {
         exec: { command: ['test', '-f', '/tmp/started'] },
@@ -126,20 +129,20 @@ test.each([
     false,
     /probe failed: timeout: failed to connect service "10[.\d]+:9" within 1s: context deadline exceeded/,
   ],
-])('%j', async (readinessProbe, ready, why) => {
+])('the readiness probe %j passes: %s', async (readinessProbe, ready, why) => {
   const env = [
     { name: 'A', value: 'a' },
     { name: 'B', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
     { name: 'C', value: '$(A)' },
   ];
-  const cluster = await created(pod({ readinessProbe, env }));
+  const cluster = await clusterWith(pod({ readinessProbe, env }));
   await cluster.sleep('8s');
   expect(status(cluster)?.ready).toBe(ready);
   const unhealthy = (await events(cluster)).filter((event) => event.includes('Unhealthy'));
   expect(unhealthy).toEqual(why ? [expect.stringMatching(why)] : []);
 });
 
-// Go's net/url gave these.
+// The expected values are from Go's net/url.
 test.each([
   ['?a=b', 'http://h:80?a=b', '/?a=b'],
   ['/#/health', 'http://h:80/#/health', '/'],
@@ -148,7 +151,7 @@ test.each([
   ['/50%?x#y', 'http://h:80/50%25%3Fx%23y', '/50%25%3Fx%23y'],
   ['http://example.com', 'http://h:80', '/'],
   ['//x/y', 'http://h:80/y', '/y'],
-])('the path %s is the URL %s', (path, shown, sent) => {
+])('the probe path %s becomes the URL %s', (path, shown, sent) => {
   const url = probeUrl('HTTP', 'h', 80, path);
   expect([formatUrl(url), requestPath(url)]).toEqual([shown, sent]);
 });
@@ -160,19 +163,19 @@ test.each([
   ['/', false, /Unhealthy: .*stopped after 10 redirects$/],
   ['https://$host/', false, /Unhealthy: .*:443: connect: connection refused$/],
   ['https://example.com/', true, /ProbeWarning: Readiness probe warning: Probe terminated redirects/],
-])('a probe that is redirected to %s', async (location, ready, warning) => {
+])('a probe that is redirected to %s passes: %s', async (location, ready, warning) => {
   const site = `server { root /usr/share/nginx/html; location = / { return 302 ${location}; } }`;
   const script = `echo '${site}' > /etc/nginx/conf.d/default.conf; exec nginx -g 'daemon off;'`;
   const readinessProbe = { httpGet: { port: 80 }, periodSeconds: 2 };
-  const cluster = await created(pod({ command: ['sh', '-c', script], readinessProbe }));
+  const cluster = await clusterWith(pod({ command: ['sh', '-c', script], readinessProbe }));
   await cluster.sleep('8s');
   expect(status(cluster)?.ready).toBe(ready);
   const warnings = (await events(cluster)).filter((event) => event.includes('Readiness probe'));
   expect(warnings).toEqual(warning ? [expect.stringMatching(warning)] : []);
 });
 
-test('a Pod that runs longer than it may fails', async () => {
-  const cluster = await created(pod({}, { activeDeadlineSeconds: 10 }));
+test('a Pod fails when it exceeds activeDeadlineSeconds', async () => {
+  const cluster = await clusterWith(pod({}, { activeDeadlineSeconds: 10 }));
   await cluster.sleep('9s');
   expect(cluster.pod('web')?.status.phase).toBe('Running');
   await cluster.sleep('6s');
@@ -186,8 +189,8 @@ test('a Pod that runs longer than it may fails', async () => {
 test.each([
   ['Team/App:1', 'invalid reference format: repository name (App) must be lowercase'],
   ['https://reg.example/app:1', 'invalid reference format'],
-])('the image name %s is not one', async (image, why) => {
-  const cluster = await created(pod({ image }));
+])('the image %s is rejected with InvalidImageName', async (image, why) => {
+  const cluster = await clusterWith(pod({ image }));
   await cluster.sleep('3s');
   const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${why}`;
   expect(status(cluster)?.state?.waiting).toEqual({ reason: 'InvalidImageName', message });
@@ -196,8 +199,8 @@ test.each([
   );
 });
 
-test('a container with another image starts again', async () => {
-  const cluster = await created(pod({}));
+test('changing a container’s image restarts it', async () => {
+  const cluster = await clusterWith(pod({}));
   await cluster.sleep('5s');
   await cluster.kubectl('set image pod/web web=nginx:1.27');
   await cluster.sleep('5s');
@@ -209,9 +212,9 @@ test('a container with another image starts again', async () => {
   expect(await events(cluster)).toContain('1 Killing: Container web definition changed, will be restarted');
 });
 
-test('a container gets other resources without a restart, and its program sees them', async () => {
+test('a resize updates a container’s cgroup without a restart', async () => {
   const resources = { requests: { cpu: '100m' }, limits: { cpu: '200m' } };
-  const cluster = await created(pod({ resources }));
+  const cluster = await clusterWith(pod({ resources }));
   await cluster.sleep('5s');
   const resize = (cpu: string) =>
     cluster.kubectl(
@@ -226,21 +229,21 @@ test('a container gets other resources without a restart, and its program sees t
   );
 });
 
-test("an image that the book doesn't know passes its probes, and pause doesn't", async () => {
+test("an unknown image passes its probes, but the pause image doesn't", async () => {
   const probes = {
     startupProbe: { grpc: { port: 9000 } },
     readinessProbe: { httpGet: { path: '/healthz', port: 3000 } },
     livenessProbe: { tcpSocket: { port: 3000 } },
   };
-  const own = await created(pod({ image: 'example.com/shop:1.2', ...probes }));
-  await own.sleep('1m');
-  expect(status(own)).toMatchObject({ ready: true, restartCount: 0 });
-  const pause = await created(pod({ image: 'registry.k8s.io/pause:3.10', ...probes }));
+  const unknownImage = await clusterWith(pod({ image: 'example.com/shop:1.2', ...probes }));
+  await unknownImage.sleep('1m');
+  expect(status(unknownImage)).toMatchObject({ ready: true, restartCount: 0 });
+  const pause = await clusterWith(pod({ image: 'registry.k8s.io/pause:3.10', ...probes }));
   await pause.sleep('20s');
   expect(status(pause)).toMatchObject({ ready: false, started: false });
 });
 
-test("while a Pod ends, only a sidecar's liveness probe goes on", async () => {
+test("while a Pod terminates, only a sidecar's liveness probe keeps running", async () => {
   const cluster = new Cluster({ nodes: 1 });
   const livenessProbe = { exec: { command: ['true'] }, periodSeconds: 3 };
   await createPod(cluster, 'app', {
@@ -271,8 +274,8 @@ test("a probe that goes to the address of a Pod's earlier sandbox times out", as
 
 const rareProbe = { httpGet: { path: '/', port: 80 }, initialDelaySeconds: 15, periodSeconds: 600 };
 
-test('a regular sync probes a container before its period is over, until the container is ready', async () => {
-  const cluster = await created(pod({ readinessProbe: rareProbe }));
+test('periodic syncs trigger an early readiness probe, and stop once the container is ready', async () => {
+  const cluster = await clusterWith(pod({ readinessProbe: rareProbe }));
   await cluster.sleep('60s');
   expect(status(cluster)?.ready).toBe(false);
   await cluster.sleep('35s');
@@ -282,10 +285,10 @@ test('a regular sync probes a container before its period is over, until the con
   expect(cluster.trace.ofKind('sync.started')).toHaveLength(syncs);
 });
 
-test('regular syncs go on while a sidecar isn’t ready', async () => {
+test('periodic syncs continue while a sidecar isn’t ready', async () => {
   const readinessProbe = { ...rareProbe, initialDelaySeconds: 100 };
   const initContainers = [{ name: 'proxy', image: 'nginx', restartPolicy: 'Always', readinessProbe }];
-  const cluster = await created(pod({ image: 'busybox', command: ['sleep', '1d'] }, { initContainers }));
+  const cluster = await clusterWith(pod({ image: 'busybox', command: ['sleep', '1d'] }, { initContainers }));
   const isReady = () => cluster.pod('web')?.status.initContainerStatuses?.[0]?.ready;
   await cluster.sleep('120s');
   expect(isReady()).toBe(false);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { createPod, nginx, output } from './pods.ts';
 
-test('tokens have their audience and are replaced in time, and labels reach their file', async () => {
+test('a projected volume rotates its token, honors the audience, and follows label changes', async () => {
   const cluster = new Cluster({ nodes: [{ name: 'only' }] });
   const sources = [
     { serviceAccountToken: { path: 'token', audience: 'vault', expirationSeconds: 600 } },
@@ -15,13 +15,13 @@ test('tokens have their audience and are replaced in time, and labels reach thei
   await cluster.until({ pod: 'web', condition: 'Ready' });
   const read = (path: string) => output(cluster, `exec web -- cat ${path}`);
   const usualPath = '/var/run/secrets/kubernetes.io/serviceaccount/token';
-  const [own, usual] = [await read('/own/token'), await read(usualPath)];
-  expect(Buffer.from(own.split('.')[1] ?? '', 'base64url').toString()).toContain('"aud":["vault"]');
+  const [vaultToken, defaultToken] = [await read('/own/token'), await read(usualPath)];
+  expect(Buffer.from(vaultToken.split('.')[1] ?? '', 'base64url').toString()).toContain('"aud":["vault"]');
   await cluster.kubectl('label pod web color=blue');
   await cluster.sleep('590s');
   expect(await read('/own/labels')).toContain('color="blue"');
-  expect(await read('/own/token')).not.toBe(own);
-  expect(await read(usualPath)).toBe(usual);
+  expect(await read('/own/token')).not.toBe(vaultToken);
+  expect(await read(usualPath)).toBe(defaultToken);
   await cluster.sleep('40m');
-  expect(await read(usualPath)).not.toBe(usual);
+  expect(await read(usualPath)).not.toBe(defaultToken);
 });

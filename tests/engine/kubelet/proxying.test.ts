@@ -1,4 +1,4 @@
-/** Requests that the API server passes on to Pods, Services and kubelets. */
+/** Tests requests that the API server proxies to Pods, Services and kubelets. */
 import { expect, test } from 'vitest';
 import { Cluster, type ValidatingHook } from '../../../src/engine/index.ts';
 
@@ -16,7 +16,7 @@ async function withWeb(): Promise<Cluster> {
   return cluster;
 }
 
-test('a program answers through the API server', async () => {
+test('the API server proxies requests to a Pod or Service', async () => {
   const cluster = await withWeb();
   for (const path of [
     `${pods}/other/proxy/`,
@@ -45,10 +45,10 @@ test.each([
   [`${services}/web:http/proxy/`, 503, /no endpoints available for service "web:http"/],
   [`${pods}/a:b:c:d/proxy/`, 400, /invalid pod request "a:b:c:d"/],
   ['/api/v1/nodes/nobody/proxy/metrics', 404, /nodes "nobody" not found/],
-])('%s: %i', async (path, code, words) => {
+])('%s fails with %i', async (path, code, expected) => {
   const cluster = await withWeb();
   const { status, body } = await cluster.request({ method: 'GET', path });
-  expect((body as { message: string }).message).toMatch(words);
+  expect((body as { message: string }).message).toMatch(expected);
   expect(status).toBe(code);
 });
 

@@ -1,10 +1,10 @@
-/** A Pod with a readiness gate is Ready when somebody else has written the gate's condition. */
+/** Tests that a Pod with a readiness gate is only Ready once a client sets the gate's condition to True. */
 import { expect, test } from 'vitest';
 import { Cluster, type Pod } from '#engine';
 
 const type = 'example.com/warm';
 
-test('Ready waits for the condition and goes when it goes; another uid writes nothing', async () => {
+test('Ready follows the gate’s condition, and a patch with the wrong UID is rejected', async () => {
   const cluster = new Cluster();
   const containers = [{ name: 'web', image: 'nginx' }];
   await cluster.create<Pod>({

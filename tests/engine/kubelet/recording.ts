@@ -1,4 +1,4 @@
-/** The recordings of the real 1.36.4 that the node is held to: the copies that the golden runner reads too. */
+/** Loads the recordings of a real Kubernetes 1.36.4 node from tests/golden/recordings/story. */
 
 import { readFileSync } from 'node:fs';
 import { onCgroupV2 } from '../../golden/adapters/cgroup-v2.ts';
@@ -63,7 +63,7 @@ export function runcStory(): RuncRecording {
   } as RuncRecording;
 }
 
-/** Times, ids, addresses and digests differ from run to run: each becomes one word. */
+/** Replaces values that vary between runs (times, IDs, addresses) with placeholders such as `TIME`. */
 export function steady<T>(value: T): T {
   const text = JSON.stringify(value)
     .replace(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g, 'TIME')

@@ -1,4 +1,4 @@
-/** Which request or limit a `resourceFieldRef` gives, in a variable and in a volume. */
+/** Tests which limit a `resourceFieldRef` resolves to, in a variable and in a downward API volume. */
 import { expect, test } from 'vitest';
 import type { Cluster } from '#engine';
 import { quantityValue } from '../../../src/engine/api/quantities.ts';
@@ -15,8 +15,11 @@ const reference = (containerName: string) => ({
   resourceFieldRef: { containerName, resource: 'limits.memory', divisor: '1Mi' },
 });
 
-/** A Pod with a limit of 500Mi. Its first container has a variable and a file for each name in the lists. */
-async function started(variables: readonly string[], files: readonly string[]): Promise<Cluster> {
+/**
+ * Starts a Pod with a Pod-level limit of 500Mi. For each container name in `variables` or `files`, the
+ * container `main` gets a variable or a file with that container's memory limit.
+ */
+async function startPod(variables: readonly string[], files: readonly string[]): Promise<Cluster> {
   const env = variables.map((name, index) => ({ name: `V${index}`, valueFrom: reference(name) }));
   const spec = {
     ...limited('500Mi'),
@@ -43,13 +46,13 @@ test.each([
   ['init', '64'],
   ['bare-init', '0'],
 ])('a variable with the containerName "%s" is %s', async (name, value) => {
-  const cluster = await started([name], []);
+  const cluster = await startPod([name], []);
   expect((await cluster.kubectl('exec web -- printenv V0')).stdout).toBe(`${value}\n`);
 });
 
 test("a file has the named container's limit, or else the node's, and ignores the Pod's", async () => {
   const names = ['other', 'init', 'main', 'zero', 'bare-init'];
-  const cluster = await started([], names);
+  const cluster = await startPod([], names);
   const node = await cluster.kubectl('get node node-1 -o jsonpath={.status.allocatable.memory}');
   const ofNode = Math.ceil(quantityValue(node.stdout) / 2 ** 20);
   const { stdout } = await cluster.kubectl(
@@ -59,7 +62,7 @@ test("a file has the named container's limit, or else the node's, and ignores th
 });
 
 test('an unknown containerName in a variable keeps the container from being created', async () => {
-  const cluster = await started(['old'], []);
+  const cluster = await startPod(['old'], []);
   expect(cluster.pod('web')?.status.containerStatuses?.[0]?.state?.waiting).toEqual({
     reason: 'CreateContainerConfigError',
     message: 'container old not found',
@@ -70,7 +73,7 @@ test.each([
   [['a'], 'container a not found'],
   [['a', 'b'], '[container a not found, container b not found]'],
 ])('a volume for the unknown containers %j fails to mount', async (names, message) => {
-  expect(eventsAbout(await started([], names), 'Pod')).toContain(
+  expect(eventsAbout(await startPod([], names), 'Pod')).toContain(
     `FailedMount: MountVolume.SetUp failed for volume "info" : ${message}`,
   );
 });

@@ -1,4 +1,4 @@
-/** Eviction, and resizing a running Pod. */
+/** Tests resource limits, eviction, and resizing a running Pod. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { containerOf, createPod, nginx, output, shell } from './pods.ts';

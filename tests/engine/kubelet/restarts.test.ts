@@ -1,17 +1,18 @@
-/** The order in which containers start and stop, and how long they wait. */
+/** Tests the order in which containers start and stop, restart back-off, and grace periods. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { containerOf, createPod, nginx, output, reached, shell } from './pods.ts';
 
-const polite = 'trap "echo got TERM; sleep 3; exit 0" TERM; while true; do sleep 1; done';
+const gracefulScript = 'trap "echo got TERM; sleep 3; exit 0" TERM; while true; do sleep 1; done';
 const rule = (action: string) => ({
   restartPolicy: 'Never',
   restartPolicyRules: [{ action, exitCodes: { operator: 'In', values: [42] } }],
 });
 const data = { volumeMounts: [{ name: 'data', mountPath: '/data' }] };
 const volumes = [{ name: 'data', emptyDir: {} }];
-const started = (cluster: Cluster): string[] => reached(cluster, 'running').map(({ container }) => container);
-const waits = (cluster: Cluster): number[] => {
+const startOrder = (cluster: Cluster): string[] =>
+  reached(cluster, 'running').map(({ container }) => container);
+const restartDelays = (cluster: Cluster): number[] => {
   const ends = reached(cluster, 'exited');
   return reached(cluster, 'running')
     .slice(2)
@@ -23,8 +24,8 @@ test('CrashLoopBackOff waits 10, 20, … 300 seconds, and old containers are rem
   await createPod(cluster, 'crash', { containers: [shell('app', 'echo oops; exit 1')] });
   await cluster.sleep('20m');
   for (const [index, least] of [0, 10, 20, 40, 80, 160, 300, 300].entries()) {
-    expect(waits(cluster)[index]).toBeGreaterThanOrEqual(least);
-    expect(waits(cluster)[index]).toBeLessThan(least + Math.min(least, 60) / 2 + 2);
+    expect(restartDelays(cluster)[index]).toBeGreaterThanOrEqual(least);
+    expect(restartDelays(cluster)[index]).toBeLessThan(least + Math.min(least, 60) / 2 + 2);
   }
   expect(await output(cluster, 'logs crash')).toBe('oops\n');
   expect(
@@ -36,13 +37,13 @@ test('a container that has run for ten minutes is restarted right away', async (
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'slow', { containers: [shell('app', 'sleep 610; exit 1')] });
   await cluster.sleep('21m');
-  expect(waits(cluster).map((seconds) => seconds < 2)).toEqual([true, true]);
+  expect(restartDelays(cluster).map((seconds) => seconds < 2)).toEqual([true, true]);
 });
 
 test.each([
   ['Restart', ['pause', 'setup', 'app', 'other', 'app']],
   ['RestartAllContainers', ['pause', 'setup', 'app', 'other', 'setup', 'app', 'other']],
-])('a rule with %s', async (action, order) => {
+])('a restart rule with the action %s starts the containers in the expected order', async (action, order) => {
   const cluster = new Cluster({ nodes: 1 });
   const failsOnce = 'sleep 2; test -f /data/ran && exit 0; touch /data/ran; exit 42';
   await createPod(cluster, 'job', {
@@ -52,7 +53,7 @@ test.each([
     volumes,
   });
   await cluster.until({ pod: 'job', phase: 'Succeeded' });
-  expect(started(cluster)).toEqual(order);
+  expect(startOrder(cluster)).toEqual(order);
   expect(containerOf(cluster, 'job')?.restartCount).toBe(1);
 });
 
@@ -63,7 +64,7 @@ test('a sidecar that keeps crashing does not hold up the restart of a container'
     containers: [shell('app', 'sleep 8'), nginx],
   });
   await cluster.sleep('13s');
-  expect(started(cluster)).toEqual(['pause', 'side', 'app', 'web', 'side', 'app']);
+  expect(startOrder(cluster)).toEqual(['pause', 'side', 'app', 'web', 'side', 'app']);
 });
 
 test('when pause dies, the Pod gets a new sandbox and address, and its init containers run again', async () => {
@@ -72,33 +73,36 @@ test('when pause dies, the Pod gets a new sandbox and address, and its init cont
   await cluster.until({ pod: 'web', condition: 'Ready' });
   await cluster.ssh('node-1', 'kill -9 $(pidof pause)');
   await cluster.sleep('8s');
-  expect(started(cluster)).toEqual(['pause', 'setup', 'web', 'pause', 'setup', 'web']);
+  expect(startOrder(cluster)).toEqual(['pause', 'setup', 'web', 'pause', 'setup', 'web']);
   expect(await output(cluster, 'get pod web -o wide')).toMatch(/1\/1 +Running +1 .*10.244.1.3/);
   expect(await output(cluster, 'get events')).toContain('SandboxChanged');
 });
 
 test.each([
-  ['ends after SIGTERM', polite, '', { exitCode: 0, endsAfter: 4, goneAfter: 5 }],
+  ['ends after SIGTERM', gracefulScript, '', { exitCode: 0, endsAfter: 4, goneAfter: 5 }],
   ['ignores SIGTERM', 'sleep 600', '', { exitCode: 137, endsAfter: 30, goneAfter: 31 }],
   ['gets less time', 'sleep 600', '--grace-period=5', { exitCode: 137, endsAfter: 5, goneAfter: 6 }],
   ['is deleted by force', 'sleep 600', '--force', { exitCode: 137, endsAfter: 2, goneAfter: 0 }],
-])('a deleted Pod whose program %s', async (_, script, flags, { exitCode, endsAfter, goneAfter }) => {
-  const cluster = new Cluster({ nodes: 1 });
-  await createPod(cluster, 'app', { containers: [shell('app', script)] });
-  await cluster.until({ pod: 'app', condition: 'Ready' });
-  const from = cluster.now / 1e6;
-  await cluster.kubectl(`delete pod app ${flags}`);
-  expect(Math.abs(cluster.now / 1e6 - from - goneAfter)).toBeLessThan(1);
-  await cluster.sleep('3s');
-  const [end] = reached(cluster, 'exited');
-  expect(end?.exitCode).toBe(exitCode);
-  expect((end?.seconds ?? 0) - from).toBeCloseTo(endsAfter, 0);
-});
+])(
+  'a deleted Pod whose program %s ends at the expected time',
+  async (_, script, flags, { exitCode, endsAfter, goneAfter }) => {
+    const cluster = new Cluster({ nodes: 1 });
+    await createPod(cluster, 'app', { containers: [shell('app', script)] });
+    await cluster.until({ pod: 'app', condition: 'Ready' });
+    const from = cluster.now / 1e6;
+    await cluster.kubectl(`delete pod app ${flags}`);
+    expect(Math.abs(cluster.now / 1e6 - from - goneAfter)).toBeLessThan(1);
+    await cluster.sleep('3s');
+    const [end] = reached(cluster, 'exited');
+    expect(end?.exitCode).toBe(exitCode);
+    expect((end?.seconds ?? 0) - from).toBeCloseTo(endsAfter, 0);
+  },
+);
 
 test('a sidecar gets what is left of the grace period, and logs -f shows its signal', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'pair', {
-    initContainers: [shell('side', polite, { restartPolicy: 'Always' })],
+    initContainers: [shell('side', gracefulScript, { restartPolicy: 'Always' })],
     containers: [{ ...nginx, lifecycle: { preStop: { sleep: { seconds: 10 } } } }],
   });
   await cluster.until({ pod: 'pair', condition: 'Ready' });

@@ -1,9 +1,9 @@
-/** The variables of Services, in the names of pkg/kubelet/envvars/envvars_test.go, 1.36.4. */
+/** Tests the environment variables for Services. Based on pkg/kubelet/envvars/envvars_test.go in 1.36.4. */
 import { expect, test } from 'vitest';
 import { Cluster, type PodSpec } from '../../../src/engine/index.ts';
 import { serviceEnvironment } from '../../../src/engine/kubelet/containers/service-environment.ts';
 
-test('a Service with two ports, one of them named', () => {
+test('a Service gets variables for each port, and an extra one for a named port', () => {
   const variables = serviceEnvironment([
     {
       apiVersion: 'v1',
@@ -34,7 +34,7 @@ test('a Service with two ports, one of them named', () => {
   ]);
 });
 
-test('a container knows the Services of its namespace that were there before it, unless it wants none', async () => {
+test('a container gets variables for its namespace’s Services, unless enableServiceLinks is false', async () => {
   const cluster = new Cluster();
   const service = (name: string, spec: object, namespace = 'default') =>
     cluster.create({

@@ -1,5 +1,7 @@
 // @module-tag slow
-/** Values that the API server accepts, and that the kubelet, runc or the kernel then refuses or cuts. */
+/**
+ * Tests values that the API server accepts, but that the kubelet, runc or the kernel rejects or truncates.
+ */
 import { expect, test } from 'vitest';
 import { Pods } from '../containerd/pods.ts';
 
@@ -25,7 +27,7 @@ test.for([
   ['', 'missing value for PART'],
   ['/a', 'error SubPath `/a` must not be an absolute path'],
   ['a/..', "unable to provision SubPath `a/..`: must not contain '..'"],
-] as const)('a subPathExpr that becomes "%s"', async ([value, message]) => {
+] as const)('a subPathExpr is validated after it expands to "%s"', async ([value, message]) => {
   const volumeMounts = [{ name: 'logs', mountPath: '/logs', subPathExpr: '$(PART)' }];
   const pods = await new Pods().run(
     'web',
@@ -42,7 +44,7 @@ test('runc refuses a relative workingDir', async () => {
   expect(await warnings(pods)).toContain('runc create failed: Cwd must be an absolute path');
 });
 
-test('the hostname, the name servers and the search domains are cut', async () => {
+test('the hostname, name servers and search domains are truncated to their limits', async () => {
   const short = 'a'.repeat(62);
   const searches = Array.from({ length: 30 }, (_, index) => `s${index}.example`);
   const dnsConfig = { nameservers: ['192.0.2.1', '192.0.2.2', '192.0.2.3'], searches };

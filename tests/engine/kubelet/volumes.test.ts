@@ -1,10 +1,10 @@
-/** What a container's program sees of volumes, variables and its own Pod. */
+/** Tests volumes, environment variables and the downward API from inside a container. */
 import { expect, test } from 'vitest';
 import type { ProcessStream } from '../../../src/engine/api/client/pod-streams.ts';
 import { Cluster, type Pod } from '../../../src/engine/index.ts';
 
-/** A cluster with a ConfigMap, a Secret and a Pod that sleeps. Returns what a script in the Pod prints. */
-async function printed(script: string, spec: object, container: object = {}): Promise<string> {
+/** Runs `script` in a new Pod, and returns its output. The cluster has a ConfigMap and a Secret `shop`. */
+async function runInPod(script: string, spec: object, container: object = {}): Promise<string> {
   const cluster = new Cluster();
   const metadata = { name: 'shop' };
   await cluster.create({
@@ -76,8 +76,8 @@ test.each<[string, string, object, object, string]>([
     { volumeMounts: [{ name: 'data', mountPath: '/data', readOnly: true }] },
     'touch: /data/f: Read-only file system\n',
   ],
-])('%s', async (_, script, source, container, output) => {
-  expect(await printed(script, { volumes: [{ name: 'data', ...source }] }, container)).toBe(output);
+])('a container can mount %s', async (_, script, source, container, output) => {
+  expect(await runInPod(script, { volumes: [{ name: 'data', ...source }] }, container)).toBe(output);
 });
 
 test('two containers share a volume', async () => {
@@ -88,10 +88,10 @@ test('two containers share a volume', async () => {
     ...mount,
   };
   const spec = { volumes: [{ name: 'data', emptyDir: {} }], initContainers: [writer] };
-  expect(await printed('cat /data/f', spec, mount)).toBe('from init\n');
+  expect(await runInPod('cat /data/f', spec, mount)).toBe('from init\n');
 });
 
-test('variables know the Pod, the container and each other', async () => {
+test('variables can refer to Pod fields, container limits and other variables', async () => {
   const field = (name: string, fieldPath: string) => ({ name, valueFrom: { fieldRef: { fieldPath } } });
   const env = [
     field('NAME', 'metadata.name'),
@@ -105,14 +105,14 @@ test('variables know the Pod, the container and each other', async () => {
     resources: { limits: { cpu: '500m' } },
     command: ['sh', '-c', 'sleep 1000; echo $(APP)'],
   };
-  expect(await printed('echo $NAME $APP $NODE $CPU; echo "$GREETING"', {}, container)).toBe(
+  expect(await runInPod('echo $NAME $APP $NODE $CPU; echo "$GREETING"', {}, container)).toBe(
     'web web node-1 500\nhello web, $(NAME) and $(NOBODY)\n',
   );
 });
 
-test('a program finds the token with which it can use the API', async () => {
+test('the service account’s token, CA certificate and namespace are mounted', async () => {
   expect(
-    await printed(
+    await runInPod(
       'cd /var/run/secrets/kubernetes.io/serviceaccount; ls; cut -c 1-2 token; cat namespace',
       {},
     ),

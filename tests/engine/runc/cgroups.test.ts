@@ -1,4 +1,4 @@
-/** Limits end up in the files of cgroup v2, and the kernel enforces what's in them. */
+/** Tests that resource limits are written to cgroup v2 files, and that the simulated kernel enforces them. */
 import { expect, test } from 'vitest';
 import { cpuWeight } from '../../../src/engine/runc/cgroup-settings.ts';
 import { Pods } from '../containerd/pods.ts';
@@ -42,7 +42,7 @@ test('memory is free again when its process ends', async () => {
   expect([after, peak]).toEqual([before, before + 40 * 2 ** 20]);
 });
 
-test('a limit that is written on the node counts', async () => {
+test('a memory.max that is written on the node is enforced', async () => {
   const pods = await new Pods().run('a', { image: 'nginx', resources }, { restartPolicy: 'Never' });
   const folder = `cd ${POD}/$(crictl ps -q)`;
   expect(await pods.ssh(`${folder}; echo lots > memory.max`)).toContain('Invalid argument');
@@ -64,7 +64,7 @@ test.each([
   expect(events).toMatch(/FailedCreatePodSandBox .* failed to start sandbox/);
   expect(events).toContain(TOO_LOW);
   expect(pods.status('a')?.state?.waiting?.reason).toBe('ContainerCreating');
-  // The failed sandbox has given its address back.
+  // Check that the failed sandbox has released its IP address.
   await pods.run('b');
   const reserved = await pods.ssh('ls /run/cni-ipam-state/kindnet');
   expect(reserved.match(/10\.244\.[\d.]+/g)).toEqual([pods.cluster.pod('b')?.status.podIP]);
@@ -80,12 +80,15 @@ test('next to a container without a limit, only the container with a tiny limit 
   expect(await pods.kubectl('get pod a')).toContain('1/2');
 });
 
-test.each(['cat /dev/zero | sort', 'sort /dev/zero'])('%s ends with a message', async (script) => {
-  const pods = await new Pods().run('a');
-  expect(await pods.sh('a', script)).toContain("can't hold more than 32 MiB");
-});
+test.each(['cat /dev/zero | sort', 'sort /dev/zero'])(
+  '%s stops at the 32 MiB limit with a message',
+  async (script) => {
+    const pods = await new Pods().run('a');
+    expect(await pods.sh('a', script)).toContain("can't hold more than 32 MiB");
+  },
+);
 
-test('a line without an end is an error', async () => {
+test('reading an endless line fails with an out-of-memory error', async () => {
   const pods = await new Pods().run('a');
   expect(await pods.sh('a', 'read line < /dev/zero')).toBe('sh: Cannot allocate memory');
 });

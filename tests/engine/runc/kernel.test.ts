@@ -1,4 +1,4 @@
-/** What a program can do with each security context, and the kernel's error for what it can't. */
+/** Tests which operations each security context allows, and the kernel's errors for the others. */
 import { describe, expect, test } from 'vitest';
 import type { SecurityContext } from '#engine';
 import { Pods } from '../containerd/pods.ts';
@@ -43,7 +43,7 @@ test.each<[script: string, allowing: SecurityContext, refusing: SecurityContext,
     "sysctl: error setting key 'net.core.somaxconn': Read-only file system",
   ],
   ['grep timer /proc/interrupts', { privileged: true }, {}, ''],
-])('%s', async (script, allowing, refusing, error) => {
+])('the security context decides whether `%s` works', async (script, allowing, refusing, error) => {
   const pods = await new Pods().run('may', { securityContext: allowing });
   await pods.run('not', { securityContext: refusing });
   expect(await pods.sh('may', `${script} > /dev/null && echo ok`)).toBe('ok');
@@ -58,7 +58,7 @@ describe('a seccomp profile on the node', () => {
     return pods.run('a', { securityContext });
   };
 
-  test('makes calls fail, or kills the process', async () => {
+  test('makes system calls fail, or kills the process', async () => {
     const syscalls = [
       { names: ['mkdir'], action: 'SCMP_ACT_ERRNO', errnoRet: 38 },
       { names: ['chmod'], action: 'SCMP_ACT_KILL' },
@@ -70,7 +70,7 @@ describe('a seccomp profile on the node', () => {
     expect(await pods.sh('a', 'touch /a && chmod 600 /a; echo $?')).toBe('159');
   });
 
-  test('has to be there', async () => {
+  test('causes CreateContainerError if it’s missing', async () => {
     const pods = await new Pods().run('a', { securityContext });
     expect(await pods.kubectl('get events')).toContain(
       'cannot load seccomp profile "/var/lib/kubelet/seccomp/own.json"',
@@ -108,7 +108,7 @@ describe('nginx', () => {
     ],
   };
 
-  test('gets port 80 without NET_BIND_SERVICE', async () => {
+  test('binds port 80 without NET_BIND_SERVICE', async () => {
     const pods = await new Pods().run('web', unprivileged, { volumes });
     expect(await pods.sh('web', 'cat /proc/sys/net/ipv4/ip_unprivileged_port_start; curl localhost')).toMatch(
       /^0\n.*Welcome/s,
@@ -118,7 +118,7 @@ describe('nginx', () => {
   test.each([
     { hostNetwork: true },
     { securityContext: { sysctls: [{ name: 'net.ipv4.ip_unprivileged_port_start', value: '1024' }] } },
-  ])("doesn't get it with %j", async (spec) => {
+  ])("can't bind port 80 with %j", async (spec) => {
     const pods = await new Pods().run('web', unprivileged, { volumes, ...spec });
     expect(await pods.kubectl('logs web')).toContain('bind() to 0.0.0.0:80 failed (13: Permission denied)');
   });
@@ -155,7 +155,7 @@ test('a container sees its own processes, those of its Pod, or all on the node',
   expect(await pods.ssh('lsns -t net | grep -c " 2 .*/pause"')).toBe('3');
 });
 
-test('without pause, a Pod gets a new sandbox and a new address', async () => {
+test('killing pause gives a Pod a new sandbox and a new address', async () => {
   const pods = await new Pods().run('web', { image: 'nginx' });
   await pods.ssh('pkill pause');
   await pods.cluster.sleep('20s');

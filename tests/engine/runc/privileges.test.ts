@@ -1,4 +1,4 @@
-/** What a security context asks for is in config.json and in the order of the system calls, as recorded. */
+/** Compares a security context's effect on config.json and on runc's system calls with a recording. */
 import { expect, test } from 'vitest';
 import type { Container, Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import { systemCallsOf } from '../../../src/engine/runc/container-system-calls.ts';
@@ -21,7 +21,7 @@ const hardened: Partial<Container> = {
 
 type Recorded = RuncRecording['containers']['nginx'] & { readonly 'config.json': OciSpec };
 
-/** The parts that a security context decides. */
+/** Extracts the fields of config.json that a security context controls. */
 const privileges = ({ process, root, linux }: OciSpec) => ({
   user: process.user,
   capabilities: process.capabilities,
@@ -36,7 +36,7 @@ const privileges = ({ process, root, linux }: OciSpec) => ({
 test.each([
   ['hardened', hardened],
   ['seccomp-only', { securityContext: { seccompProfile } }],
-] as const)('%s', async (name, container) => {
+] as const)('the %s container has the recorded privileges and system calls', async (name, container) => {
   const containers = runcStory().containers as unknown as Readonly<Record<string, Recorded>>;
   const recorded = containers[name] as Recorded;
   const node = new TestNode();
@@ -49,13 +49,13 @@ test.each([
   const { uid, gid } = recorded['config.json'].process.user;
   const status = node.statusPatches.at(-1) as { status: Pod['status'] };
   expect(status.status.containerStatuses?.[0]?.user?.linux).toMatchObject({ uid, gid });
-  const made = systemCallsOf(node.trace, 'default/nginx')?.calls ?? [];
+  const calls = systemCallsOf(node.trace, 'default/nginx')?.calls ?? [];
   let at = 0;
   for (const { step, process, call } of recorded.order) {
-    const found = made.findIndex(
+    const position = calls.findIndex(
       (each, index) => index >= at && each.process === process && each.call.startsWith(`${call}(`),
     );
-    expect(found, step).toBeGreaterThanOrEqual(at);
-    at = found + 1;
+    expect(position, step).toBeGreaterThanOrEqual(at);
+    at = position + 1;
   }
 });
