@@ -24,7 +24,7 @@ const exercises = files
   .map((name) => name.replace(/\/check\.ts$/, ''));
 
 /**
- * The seeds and node names to try. Renaming preserves the sort order, in which the scheduler visits nodes.
+ * The seeds and node names to try. Renaming keeps node-1, node-2, … in order, as the scheduler sorts by name.
  */
 const variations = [
   { seed: 1, rename: (name: string) => name },

@@ -1,4 +1,6 @@
-/** Runs a cell in this process, on the real engine: what it showed, and the trace of its last Cluster. */
+/**
+ * Helpers that run one of the book's programs in a test, and capture its output and its last cluster's trace.
+ */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { type Cluster, host, type TraceEvent, type UntracedWrite } from '#engine';
@@ -16,27 +18,27 @@ import { validateRunMessage } from '../../src/runtime/run/received-message.ts';
 export const cells = resolve(import.meta.dirname, '../../content/cells');
 
 export interface CellRun {
-  /** What `display` and `console.log` were given, as text. */
+  /** The output of `display` and `console.log`, as text. */
   readonly shown: readonly string[];
-  /** What the engine said that it doesn't simulate. */
+  /** The engine's warnings about features that it doesn't simulate. */
   readonly notes: readonly string[];
   readonly events: readonly TraceEvent[];
   readonly untraced: readonly UntracedWrite[];
-  /** Its last Cluster, unless it ran in a process of its own. */
+  /** The last Cluster that the program created, unless the program ran in a separate process. */
   readonly cluster?: Cluster | undefined;
-  /** What its plugins and hooks threw, or got wrong. */
+  /** Exceptions and invalid results from the program's plugins and hooks. */
   readonly readerErrors?: readonly Error[];
-  /** What the cell threw; a reader sees it beside the line. */
+  /** The error that ended the program, if any. */
   readonly error: Error | undefined;
 }
 
 let runs = 0;
 
-/** What runs if a reader's card for the program `key` has this text. */
+/** Returns the whole program that runs when the card `key` contains `text`, which may be only YAML. */
 export const programFor = (key: string, text: string): string =>
   textOf(buildCardProgram(readCard(key), text));
 
-/** A program and the files next to it as one text, for `runText`. */
+/** Joins a program's entry file and its sibling files into one string, for `runText`. */
 export const textOf = ({ files, entry }: Program): string =>
   joinFiles({
     first: files[entry] ?? '',
@@ -45,13 +47,13 @@ export const textOf = ({ files, entry }: Program): string =>
     ),
   });
 
-/** A file below content/cells as a program. For an answer in YAML, that's its exercise's program with that YAML. */
+/** Reads a program from content/cells. For a YAML answer, returns its exercise's program with that YAML. */
 export function programOf(file: string): string {
   const text = readCardText(file);
   return file.endsWith('.yaml') ? programFor(`${dirname(file)}.ts`, text) : text;
 }
 
-/** `file` is below content/cells, or absolute. */
+/** Runs the program in `file`, which is absolute or relative to content/cells. */
 export async function runCell(
   file: string,
   yaml: Files = splitFiles(readCardText(file)).others,
@@ -83,7 +85,7 @@ export async function runCell(
   };
   let error: Error | undefined;
   try {
-    // It is a module, and one of the same name would not run again.
+    // A unique query bypasses the module cache, so that the program runs again.
     const load = () => import(`${path}?run=${++runs}`);
     await (rewound ? rewind(host, load, rewound) : load());
   } catch (thrown) {
@@ -99,7 +101,7 @@ export async function runCell(
 }
 
 export async function runText(text: string, rewound?: RewindRequest): Promise<CellRun> {
-  // A program finds '#engine' through the package that it's in.
+  // The temporary folder must be inside the project, so that the program can resolve '#engine'.
   const cache = resolve(import.meta.dirname, '../../.cache');
   mkdirSync(cache, { recursive: true });
   const folder = mkdtempSync(join(cache, 'program-'));
@@ -113,7 +115,7 @@ export async function runText(text: string, rewound?: RewindRequest): Promise<Ce
   }
 }
 
-/** For a program whose servers need a process of their own, or a file that a driver runs. */
+/** Runs a program as the build does. Needed if it starts servers, or is part of the small control plane. */
 export async function runAsBuilt(path: string, text?: string): Promise<CellRun> {
   try {
     const { outputs, trace, untraced } = await runAtBuild(path, { text });

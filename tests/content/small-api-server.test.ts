@@ -1,4 +1,4 @@
-/** The small control plane's API server, request by request. */
+/** Tests the API server of the small control plane, which readers build in content/cells/small. */
 import { expect, test } from 'vitest';
 import { apiServer } from '../../content/cells/small/api-server.ts';
 import { Store } from '../../content/cells/small/store.ts';
@@ -22,7 +22,7 @@ const set = (spec: object) => ({
   },
 });
 
-/** A server with the Pod `a`. */
+/** Creates a server that holds one Pod, named `a`. */
 async function start(container = {}) {
   const store = new Store();
   const server = apiServer(store);
@@ -64,14 +64,14 @@ test.each<[string, string, unknown, number, string]>([
   ['POST', SETS, set({ template: {} }), 400, 'needs a template'],
   ['POST', SETS, set({ replicas: -1 }), 400, 'from 0 to 100'],
   ['POST', SETS, set({ replicas: 101 }), 400, 'from 0 to 100'],
-])('%s %s %j gets a Status, and writes nothing', async (method, path, body, code, words) => {
+])('%s %s %j is rejected with a Status, and writes nothing', async (method, path, body, code, message) => {
   const { store, send } = await start();
   const response = await send(method, path, body);
   expect(response.status).toBe(code);
   expect(await response.json()).toMatchObject({
     kind: 'Status',
     code,
-    message: expect.stringContaining(words),
+    message: expect.stringContaining(message),
   });
   expect(store.revision).toBe(1);
 });
@@ -96,12 +96,12 @@ test.each(['true', '1', 'True', ''])(
   },
 );
 
-test.each(['0', 'false', 'False'])('watch=%s is a list', async (no) => {
+test.each(['0', 'false', 'False'])('watch=%s returns a list instead of watching', async (no) => {
   const { send } = await start();
   expect(await (await send('GET', `${PODS}?watch=${no}`)).json()).toMatchObject({ kind: 'PodList' });
 });
 
-test('a replaced Pod keeps its node and its status, and a status leaves the rest alone', async () => {
+test('a PUT preserves the Pod’s node and status, and a status update changes only the status', async () => {
   const { store, send } = await start();
   await send('POST', `${PODS}/a/binding`, { target: { name: 'n' } });
   await send('PUT', `${PODS}/a/status`, { ...pod('a', { image: 'other' }), status: { phase: 'Running' } });
@@ -113,7 +113,7 @@ test('a replaced Pod keeps its node and its status, and a status leaves the rest
   });
 });
 
-test('a status skips admission, and a Pod gets its namespace without it', async () => {
+test('a new Pod gets its namespace, and a status update skips admission', async () => {
   const { store, send } = await start();
   expect(store.get('pods/a')?.metadata.namespace).toBe('default');
   store.put('pods/b', pod('b'));
@@ -121,13 +121,13 @@ test('a status skips admission, and a Pod gets its namespace without it', async 
   expect(store.get('pods/b')?.metadata).toEqual({ name: 'b', resourceVersion: '3' });
 });
 
-test('a server-side apply is told what to do', async () => {
+test('server-side apply is rejected with a hint to turn it off', async () => {
   const { send } = await start();
   const response = await send('PATCH', `${PODS}/a`, pod('a'), 'application/apply-patch+yaml');
   expect((await response.json()).message).toContain('Add --server-side=false');
 });
 
-test('a strategic patch merges containers by name, or is refused', async () => {
+test('a strategic patch merges containers by name, and is rejected if it needs unsupported features', async () => {
   const { store, send } = await start({ ports: [{ containerPort: 80 }], args: ['a', 'b'], volumeMounts: [] });
   const patch = (container: object) =>
     send(

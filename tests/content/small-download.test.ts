@@ -1,5 +1,8 @@
 // @module-tag slow
-/** The small control plane's download, with plain Node.js, our kubectl, and a fake `docker` on the PATH. */
+/**
+ * Tests the downloadable small control plane, with plain Node.js, our kubectl, and a fake `docker` on the
+ * PATH.
+ */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join, resolve } from 'node:path';
@@ -14,14 +17,14 @@ import { followLastPage, lastPage, soon } from './small-last-page.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 
-/** What our kubectl prints, with single spaces. */
+/** Runs our kubectl, and returns its output with runs of spaces collapsed. */
 async function kubectl(url: string, line: string, cwd = '.'): Promise<string> {
-  const words = [resolve('src/runtime/bridge/kubectl.ts'), `--server=${url}`, ...line.split(' ')];
-  const { stdout, stderr } = await runToEnd(process.execPath, words, { cwd });
+  const args = [resolve('src/runtime/bridge/kubectl.ts'), `--server=${url}`, ...line.split(' ')];
+  const { stdout, stderr } = await runToEnd(process.execPath, args, { cwd });
   return (stdout + stderr).replace(/ +/g, ' ').trim();
 }
 
-/** The rows of `kubectl get pods`, without the time that it takes to start kubectl. */
+/** Fetches the rows of `kubectl get pods` directly, which is faster than starting kubectl. */
 async function rowsAt(url: string): Promise<string[]> {
   const table = await (await fetch(url + PODS, { headers: { Accept: 'application/json;as=Table' } })).json();
   return table.rows.map(({ cells }: { cells: unknown[] }) => cells.join(' '));
@@ -76,7 +79,7 @@ const createSet = (url: string, set: object) =>
     body: JSON.stringify(set),
   });
 
-test('the server prints writes, exceptions and rejected promises, and goes on', async () => {
+test('the server logs writes, exceptions and rejected promises, and keeps running', async () => {
   const folder = unzipDownload({
     ...edited('reconcile.ts', 'await api.create', 'api.create'),
     ...edited('custom.ts', '// After', 'pod.no.such; //'),
@@ -93,7 +96,7 @@ test('the server prints writes, exceptions and rejected promises, and goes on', 
   expect(await (await fetch(url)).text()).toContain('kubectl --context small run nginx');
 });
 
-test('a part that never rests is paused until the next write, and one that is refused says so', async () => {
+test('a runaway controller is paused until the next write, and its rejected writes are logged', async () => {
   const { url, server } = await serveDownload();
   await createSet(url, replicaSet('web', 1));
   await createSet(url, replicaSet('shop', 2, { app: 'web' }));
@@ -104,7 +107,7 @@ test('a part that never rests is paused until the next write, and one that is re
   await soon(async () => expect(await rowsAt(url)).toEqual([expect.stringContaining('Running')]));
 });
 
-test('its test and its types pass, and both notice a mistake', async () => {
+test('the download’s tests and type check pass, and both catch a mistake', async () => {
   const tsc = [
     resolve('node_modules/@typescript/native/bin/tsc'),
     '--typeRoots',
@@ -122,7 +125,7 @@ test('its test and its types pass, and both notice a mistake', async () => {
   ]);
 });
 
-test('its test fails on a Node.js that can’t run TypeScript', async () => {
+test('the download’s tests ask for a newer Node.js if it can’t run TypeScript', async () => {
   const args = ['--no-experimental-strip-types', '--test'];
   expect(await runToEnd(process.execPath, args, { cwd: unzipDownload() })).toMatchObject({
     exitCode: 1,
@@ -130,7 +133,7 @@ test('its test fails on a Node.js that can’t run TypeScript', async () => {
   });
 });
 
-test('its README names each file, and no command can reach another cluster', () => {
+test('the README names each file, and every kubectl command has --context small', () => {
   const folder = unzipDownload();
   const readme = readText(join(folder, 'README.md'));
   const names = readdirSync(folder).filter((name) => name.endsWith('.ts'));
@@ -139,7 +142,7 @@ test('its README names each file, and no command can reach another cluster', () 
     expect(text.match(/(?:^ *|`)kubectl (?!--context small ).*/gm)).toBeNull();
 });
 
-test('a web page is refused', async () => {
+test('a request with an Origin header or a foreign Host gets 403', async () => {
   const { url } = await serveDownload();
   const { port } = new URL(url);
   const statusWith = (headers: Record<string, string>) =>
@@ -156,10 +159,10 @@ test('a web page is refused', async () => {
   expect(await statusWith({ Host: `localhost:${port}` })).toBe(200);
 });
 
-/** Windows can't run a script as `docker`. */
+/** Skipped on Windows, which can't run the shell script that fakes `docker`. */
 describe.runIf(process.platform !== 'win32')('with --docker', () => {
-  function withFakeDocker(own = {}) {
-    const folder = unzipDownload(own);
+  function withFakeDocker(overrides = {}) {
+    const folder = unzipDownload(overrides);
     const docker = new FakeDocker(join(folder, 'bin'));
     mkdirSync(docker.folder);
     const script = `#!/bin/sh\nexec '${process.execPath}' '${resolve('tests/content/fake-docker.ts')}' "$@"\n`;
@@ -168,7 +171,7 @@ describe.runIf(process.platform !== 'win32')('with --docker', () => {
     return { docker, options: { folder, flags: ['--docker'], env } };
   }
 
-  test('the last page’s commands work in their order', async () => {
+  test('the commands on the course’s last page work in order', async () => {
     const { docker, options } = withFakeDocker();
     const { url, folder } = await serveDownload(options);
     await followLastPage({
@@ -189,7 +192,7 @@ describe.runIf(process.platform !== 'win32')('with --docker', () => {
     expect(docker.calls()).toContainEqual(['create', name, label, '--publish=127.0.0.1::8080', '--', 'late']);
   });
 
-  test('a bad image or an exit gets a reason, and a back-off', async () => {
+  test('a bad image, a bad port or an exit shows in the Pod’s status, such as CrashLoopBackOff', async () => {
     const { docker, options } = withFakeDocker();
     const { url } = await serveDownload(options);
     await create(url, 'flag', '--help; true');
@@ -215,7 +218,7 @@ describe.runIf(process.platform !== 'win32')('with --docker', () => {
     expect(docker.calls().join()).not.toContain('0.0.0.0');
   });
 
-  test('ten containers are the most, and only its own are removed', async () => {
+  test('the server runs at most ten containers, and only removes its own', async () => {
     const everywhere = 'export const schedule = (api, pod, [{ node }]) => api.bind(pod, node);';
     const { docker, options } = withFakeDocker({ 'schedule.ts': everywhere });
     const others = { id: 'other', label: 'one-pod.server=1', image: 'nginx' };
@@ -244,7 +247,7 @@ describe.runIf(process.platform !== 'win32')('with --docker', () => {
     expect(docker.containers()).toEqual([others]);
   });
 
-  test('without Docker, it says what to do', async () => {
+  test('the server exits with a hint if Docker isn’t installed', async () => {
     const folder = unzipDownload();
     const env = { PATH: folder, PORT: '0' };
     const { exitCode, stderr } = await runToEnd(process.execPath, [join(folder, 'serve.ts'), '--docker'], {

@@ -1,4 +1,6 @@
-/** Unzips the small control plane's download outside the project, and starts it. Both end with the test. */
+/**
+ * Unzips the small control plane's download into a temporary folder and starts it. Cleans up after the test.
+ */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -8,11 +10,11 @@ import { createClusterZip } from '../../src/browser/pages/small/zip.ts';
 import type { Files } from '../../src/runtime/card-text.ts';
 import { type RunningProgram, start } from '../interop/real-programs.ts';
 
-/** Returns the folder `control-plane`. `own` takes the place of the book's files. */
-export function unzipDownload(own: Files = {}): string {
+/** Unzips the download, and returns its `control-plane` folder. `overrides` replace the book's files. */
+export function unzipDownload(overrides: Files = {}): string {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-small-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
-  for (const [name, bytes] of Object.entries(unzipSync(createClusterZip(own)))) {
+  for (const [name, bytes] of Object.entries(unzipSync(createClusterZip(overrides)))) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), bytes);
   }
@@ -29,7 +31,7 @@ export interface ServedDownload {
   readonly server: RunningProgram;
   readonly folder: string;
   readonly url: string;
-  /** The path of the download's kubeconfig, with the port that it got. */
+  /** The path of the download's kubeconfig, updated with the server's actual port. */
   readonly kubeconfig: string;
 }
 

@@ -1,4 +1,6 @@
-/** What the log says when the reader's parts run together, and when one of them has a bug. */
+/**
+ * Tests the driver, which runs the small control plane's components together and logs their writes and bugs.
+ */
 import { expect, test } from 'vitest';
 import { check, storeLogIn } from '../../content/cells/small/driver/check.ts';
 import { replicaSet } from '../../content/cells/small/driver/manifests.ts';
@@ -8,7 +10,7 @@ import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 
 const RUN = 'kubectl run nginx --image nginx';
 
-test('admission leaves its marks, and the cluster goes on after a refusal', async () => {
+test('the log shows what admission changed or rejected, and the cluster continues after a rejection', async () => {
   const cluster = await startCluster({
     files: { 'miner.yaml': [replicaSet('miner', 1, { team: 'crypto' })] },
   });
@@ -25,7 +27,7 @@ test('admission leaves its marks, and the cluster goes on after a refusal', asyn
   });
 });
 
-test('a finished Pod takes no room', async () => {
+test('a finished Pod doesn’t count toward a node’s capacity', async () => {
   const cluster = await startCluster({ nodes: ['node-1'] });
   for (const name of 'abc') await cluster.type(`kubectl run ${name} --image nginx`);
   for (const [at, pod] of cluster.objects('Pod').entries())
@@ -38,7 +40,7 @@ test('a finished Pod takes no room', async () => {
   expect(printed.join().match(/(?<=default +)\w/g)).toEqual(['d', 'e', 'f']);
 });
 
-test('two ReplicaSets with one selector stop the controller, and no other part', async () => {
+test('two ReplicaSets with the same selector stop only the controller', async () => {
   const sets = [replicaSet('web', 1), replicaSet('shop', 2, { app: 'web' })];
   const cluster = await startCluster({ files: { 'sets.yaml': sets } });
   await cluster.type('kubectl create -f sets.yaml');
@@ -47,7 +49,7 @@ test('two ReplicaSets with one selector stop the controller, and no other part',
   expect(cluster.store.get('pods/nginx')?.status?.phase).toBe('Running');
 });
 
-async function edited(name: string, from: string, to: string) {
+async function runEdited(name: string, from: string, to: string) {
   const part = `content/cells/small/${name}.ts`;
   const text = readText(part);
   const { outputs } = await runAtBuild(part, { text: text.replace(from, to) });
@@ -69,15 +71,19 @@ test.each([
   ],
   ['schedule', 'best.node', 'best', 'got a candidate. Pass its node'],
   ['update', 'stored.metadata.', 'stored.meta.', 'resourceVersion'],
-])('in %s.ts, %s → %s is the verdict, on its line', { tags: ['slow'] }, async (name, from, to, words) => {
-  const { outputs, file, line } = await edited(name, from, to);
-  expect(outputs).toMatchObject([{ kind: 'error', error: { file, line } }, { kind: 'view' }]);
-  expect(outputs[0]).not.toHaveProperty('error.kind');
-  expect(check([], outputs).find(({ passed }) => !passed)?.words).toContain(words);
-});
+])(
+  'in %s.ts, changing %s to %s is reported on its line',
+  { tags: ['slow'] },
+  async (name, from, to, message) => {
+    const { outputs, file, line } = await runEdited(name, from, to);
+    expect(outputs).toMatchObject([{ kind: 'error', error: { file, line } }, { kind: 'view' }]);
+    expect(outputs[0]).not.toHaveProperty('error.kind');
+    expect(check([], outputs).find(({ passed }) => !passed)?.words).toContain(message);
+  },
+);
 
-test('an update may skip a copy that changes nothing', { tags: ['slow'] }, async () => {
-  const { outputs } = await edited(
+test('the check accepts an update that skips writing an unchanged object', { tags: ['slow'] }, async () => {
+  const { outputs } = await runEdited(
     'update',
     'store.put',
     'if (JSON.stringify(stored) !== JSON.stringify(sent)) $&',
@@ -85,8 +91,8 @@ test('an update may skip a copy that changes nothing', { tags: ['slow'] }, async
   expect(check([], outputs).filter(({ passed }) => !passed)).toEqual([]);
 });
 
-test('console.log is a row between the writes', { tags: ['slow'] }, async () => {
-  const { outputs, line } = await edited(
+test('console.log output appears in the log, in order with the writes', { tags: ['slow'] }, async () => {
+  const { outputs, line } = await runEdited(
     'schedule',
     'if (best)',
     "console.log('best', { room: best?.room }); $&",
@@ -99,8 +105,8 @@ test('console.log is a row between the writes', { tags: ['slow'] }, async () => 
   ]);
 });
 
-test('a random run that fails is cut down to a few commands', { tags: ['slow'] }, async () => {
-  const { outputs } = await edited('reconcile', 'if (extra)', 'if (extra && replicas > 0)');
+test('a failing random run is shrunk to a few commands', { tags: ['slow'] }, async () => {
+  const { outputs } = await runEdited('reconcile', 'if (extra)', 'if (extra && replicas > 0)');
   const log = outputs.map(storeLogIn)[0];
   expect(log?.problem).toMatch(/asks for 0 Pods/);
   expect(log?.commands.slice(log.folded).length).toBeLessThanOrEqual(3);

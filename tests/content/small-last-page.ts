@@ -1,8 +1,8 @@
-/** Follows the commands on the course's last page in their order, and checks what the page says about each block. */
+/** Runs the shell commands on the last page of the small control plane's course, and checks their output. */
 import { expect, vi } from 'vitest';
 import { readText } from '../../src/build/book/read-text.ts';
 
-/** Each function takes what follows the program's name, and returns the output. */
+/** The reader's tools. `kubectl` and `docker` take their arguments as one string, and return the output. */
 export interface ReadersMachine {
   kubectl(line: string): Promise<string>;
   docker(line: string): Promise<string>;
@@ -12,7 +12,7 @@ export interface ReadersMachine {
 
 export const lastPage = readText('content/course/small-machine.mdx');
 
-/** What each command that only reads comes to print. */
+/** The expected output of each `get` and `describe` command on the page, in order. */
 const PRINTED = [
   /^NAME +STATUS +NODE +RESTARTS +URL\nnginx +Running +node-1 +0 +(http:\S+)/,
   /nginx +Running +node-1 +1 +(http:\S+)/,
@@ -23,7 +23,7 @@ const PRINTED = [
 
 export const soon = (assertion: () => unknown) => vi.waitFor(assertion, { timeout: 90_000, interval: 200 });
 
-/** The caller has started the server, and pointed kubectl at it. */
+/** Runs the page's commands. The caller must have started the server, and pointed kubectl at it. */
 export async function followLastPage({ kubectl, docker, open }: ReadersMachine): Promise<void> {
   const lines = [...lastPage.matchAll(/```sh\n(.*?)\n```/gs)].flatMap(([, block = '']) => block.split('\n'));
   expect(lines.splice(0, 3)).toEqual([

@@ -1,5 +1,8 @@
 // @module-tag slow
-/** The loop's check accepts any correct design, and gives each wrong one its own reason. */
+/**
+ * Tests the grading of the control loop exercise: any correct design passes, and each wrong one gets a
+ * specific reason.
+ */
 import { expect, test } from 'vitest';
 import { check } from '../../content/cells/small/driver/check.ts';
 import { type Edit, withEdits } from '../../src/build/book/mdx-cells.ts';
@@ -93,7 +96,7 @@ test.each([
     /db-3 still waits.*a whole round/,
   ],
   ['a watch without its parameter', edited(['own}?watch=true', 'own}']), /Add \?watch=true/],
-])('%s', async (_, text, verdict) => {
+])('a loop with %s gets the expected verdict', async (_, text, verdict) => {
   const { outputs } = await runAtBuild(PART, { text });
   const failed = check([], outputs).filter(({ passed, isUntried }) => !passed && !isUntried);
   expect(failed[0]?.words ?? 'solved').toMatch(verdict);

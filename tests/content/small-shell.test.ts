@@ -1,10 +1,13 @@
-/** The prompt of "Your cluster" takes what readers type, and explains where this cluster differs. */
+/**
+ * Tests the shell on the page "Your cluster", and its notes on how the small control plane differs from
+ * Kubernetes.
+ */
 import { expect, test } from 'vitest';
 import { replicaSet } from '../../content/cells/small/driver/manifests.ts';
 import { shell } from '../../content/cells/small/driver/shell.ts';
 import { startCluster, type Terminal } from '../../content/cells/small/driver/terminal.ts';
 
-async function after(lines: string[]): Promise<Terminal> {
+async function clusterAfter(lines: string[]): Promise<Terminal> {
   const cluster = await startCluster({ shell, files: { 'web.yaml': [replicaSet('web', 2)] } });
   for (const line of ['kubectl apply -f web.yaml', ...lines]) await cluster.type(line);
   return cluster;
@@ -26,21 +29,21 @@ test.each([
   ['scale rs web --replicas 0; delete rs web', false, /deleted from default namespace$/],
   ['apply -f web.yaml', false, /unchanged.*set image/],
   ['taint node node-1 a=b:NoSchedule; taint node node-1 c=d:NoSchedule', false, /tainted/],
-])('%s', async (lines, hasFailed, words) => {
-  const { printed = [], note, failed } = (await after(lines.split('; '))).typed.at(-1) ?? {};
-  expect([...printed, note?.words].join('')).toMatch(words);
+])('%s', async (lines, hasFailed, expected) => {
+  const { printed = [], note, failed } = (await clusterAfter(lines.split('; '))).typed.at(-1) ?? {};
+  expect([...printed, note?.words].join('')).toMatch(expected);
   expect(failed).toBe(hasFailed);
 });
 
-test('a kubelet adds a node, or brings a deleted one back', async () => {
-  const cluster = await after(['delete node node-1', 'start kubelet node-1', 'start kubelet node-3']);
+test('starting a kubelet adds its node, or restores a deleted one', async () => {
+  const cluster = await clusterAfter(['delete node node-1', 'start kubelet node-1', 'start kubelet node-3']);
   const { entries } = await cluster.type('scale rs web --replicas 9');
   expect(entries.filter(({ kind }) => kind !== 'write')).toEqual([]);
   expect(cluster.objects('Pod').filter(({ status }) => status?.phase === 'Running')).toHaveLength(9);
 });
 
-test('a part can update each kind, and a stale copy changes nothing', async () => {
-  const cluster = await after([]);
+test('a custom controller can update each kind, and a stale update changes nothing', async () => {
+  const cluster = await clusterAfter([]);
   const api = cluster.start('custom', async () => {});
   for (const object of cluster.store.list())
     for (const by of ['Ana', 'Ben'])

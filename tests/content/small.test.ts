@@ -1,4 +1,7 @@
-/** The small control plane in the page: what the course says about it, its exercises, and what our kubectl gets from it. */
+/**
+ * Tests the course in which readers build a small control plane: its text, its exercises, and kubectl's
+ * output.
+ */
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -27,7 +30,7 @@ const onYourMachine = [
   'pod-worker.ts',
 ];
 
-test('the course has the number of lines', () => {
+test('the course states the right number of lines of code', () => {
   const lines = Object.values(files).join('\n').split('\n').length;
   expect(course).toContain(`about ${(Math.round(lines / 100) * 100).toLocaleString('en')} short lines`);
 });
@@ -37,7 +40,7 @@ test('the course shows each file', () => {
   expect([...new Set(shown.map(([, name]) => name))].sort()).toEqual(Object.keys(files));
 });
 
-test('the parts only import each other, and use no timers', () => {
+test('the files that run in the page only import each other, and use no timers', () => {
   const parts = Object.entries(files).filter(([name]) => !onYourMachine.includes(name));
   const code = parts.map(([, text]) => text).join('\n');
   expect(code.match(/from '(?!\.\/[\w-]+\.ts').*/g)).toBeNull();
@@ -46,7 +49,7 @@ test('the parts only import each other, and use no timers', () => {
     expect(files[name]).not.toMatch(/from '\.\/(?:store|registry|api-server)/);
 });
 
-test('a step can quote a function or a method, but no answer', () => {
+test('extractSmallFunction extracts a function or a method, but not an exercise’s answer', () => {
   expect(extractSmallFunction('admission.ts', 'mutate')).toMatch(/^export function mutate.*\n.*\n\}$/);
   expect(extractSmallFunction('store.ts', '#commit')).toMatch(/^#commit.*(\n {2}.*){5}\n\}$/);
   expect(() => extractSmallFunction('store.ts', 'compact')).toThrow('has no function');
@@ -56,7 +59,7 @@ test('a step can quote a function or a method, but no answer', () => {
 const ALL = ['start scheduler', 'start kubelet node-1', 'start kubelet node-2'];
 const RUN = 'kubectl run nginx --image nginx';
 
-/** What a card prints for these commands, with single spaces. */
+/** Runs commands in a card, and returns the output with runs of spaces collapsed. */
 async function printed(
   commands: readonly string[],
   part = 'kubelet',
@@ -100,7 +103,7 @@ describe('our kubectl', () => {
   });
 });
 
-describe('a mistake names its line', { tags: ['slow'] }, () => {
+describe('a mistake is reported with its line', { tags: ['slow'] }, () => {
   test.each([
     ['store', 'this.#log.push(change);'],
     ['registry', 'mutate(sent);'],
@@ -121,7 +124,7 @@ describe('a mistake names its line', { tags: ['slow'] }, () => {
     await expect(printed([RUN, 'start etcd'])).rejects.toThrow(/^commands.yaml:2:1 .*start scheduler/);
   });
 
-  test('a kubelet that answers its own writes is stopped', async () => {
+  test('a kubelet that reacts to its own writes is stopped', async () => {
     const edit: [string, string] = ["if (pod.status?.phase !== 'Pending') return;", ''];
     await expect(printed([...ALL, RUN], 'kubelet', edit)).rejects.toThrow(/Stopped after 100 writes/);
   });
@@ -143,16 +146,18 @@ describe.each([...courseExercises, LOOP_EXERCISE])('the exercise %s', (key) => {
     }
   });
 
-  test('the starter fails, and each near miss is told what it missed', { tags: ['slow'] }, async () => {
-    const told: string[] = [];
+  test('the starter and each typical wrong answer fail with the recorded message', {
+    tags: ['slow'],
+  }, async () => {
+    const messages: string[] = [];
     for (const which of ['starter', ...nearMisses]) {
       const outputs = await outputsOf(readPartVariant(part, which));
-      const words = check([], outputs).find(({ passed }) => !passed)?.words ?? '';
-      expect(words, which).toContain(outputs.map(storeLogIn).at(-1)?.problem ?? 'a problem in the log');
-      told.push(`${which}: ${words}`);
+      const message = check([], outputs).find(({ passed }) => !passed)?.words ?? '';
+      expect(message, which).toContain(outputs.map(storeLogIn).at(-1)?.problem ?? 'a problem in the log');
+      messages.push(`${which}: ${message}`);
     }
     expect(nearMisses.length).toBeGreaterThanOrEqual(3);
-    await expect(`${told.join('\n')}\n`).toMatchFileSnapshot(`small-told/${basename(key, '.ts')}.txt`);
+    await expect(`${messages.join('\n')}\n`).toMatchFileSnapshot(`small-told/${basename(key, '.ts')}.txt`);
   });
 
   test('the starter has the solution’s imports and signature', () => {
@@ -161,10 +166,10 @@ describe.each([...courseExercises, LOOP_EXERCISE])('the exercise %s', (key) => {
   });
 });
 
-test('a controller that runs away gets a few rows, and the number of the rest', async () => {
+test('the log of a runaway controller is truncated, with a count of the remaining rows', async () => {
   const part = 'content/cells/small/reconcile.ts';
   const { outputs } = await runAtBuild(part, { text: readPartVariant(part, 'near-miss-always-creates') });
   const last = outputs.map(storeLogIn).at(-1)?.commands.at(-1);
-  // One set, 100 Pods, and six of them bound and started. The 13th row is the error.
+  // The writes are one ReplicaSet, 100 Pods, and six Pods bound and started. 12 are shown, plus the error.
   expect(last).toMatchObject({ rows: { length: 13 }, more: 1 + 100 + 2 * 6 - 12 });
 });

@@ -1,4 +1,7 @@
-/** A starter replaces the whole rule, and keeps what the reader tries it on. */
+/**
+ * Tests the workbenches' starters (example plugins, hooks and policies). Choosing one replaces the reader's
+ * code, but preserves their test data.
+ */
 import { describe, expect, test } from 'vitest';
 import { withStarter } from '../../src/browser/pages/workbench/files/with-rule.ts';
 import { withProfile } from '../../src/browser/pages/workbench/profiles.ts';
@@ -13,7 +16,9 @@ import { closeUpOf, recordedProgram, releases } from '../released/recordings.ts'
 import { fewThenSlow } from '../soak.ts';
 import { programOf, runText } from './run-cell.ts';
 
-/** Today's card with a recorded text's policy.yaml, whose comments differ. Old work keeps its YAML. */
+/**
+ * Copies policy.yaml from an earlier release's program into `card`, because saved work keeps its own YAML.
+ */
 function withPolicyOf(recorded: string, card: string): string {
   const policy = fileIn(recorded, 'policy.yaml');
   return policy === undefined ? card : withFile(card, 'policy.yaml', policy);
@@ -34,7 +39,7 @@ describe.each(workbenches.map(workbenchKey))('%s', async (key) => {
   const { original, starters, choose } = await open(key);
 
   for (const [some, options] of fewThenSlow(starters, 1))
-    test.each(some)('$title runs, and leaves nothing of the starter before it', options, async (starter) => {
+    test.each(some)('$title runs, and fully replaces the previous starter', options, async (starter) => {
       const text = choose(original, starter);
       expect(splitFiles(text).others).toMatchObject(starter.files);
       for (const other of starters) expect(choose(choose(original, other), starter)).toBe(text);
@@ -52,22 +57,22 @@ describe('on the Score workbench', async () => {
     ['a weight', (text: string) => text.replace('weight = 3;', 'weight = 9;')],
     ['a configuration', (text: string) => withFile(text, 'scheduler.yaml', 'a: b')],
     ['a profile', (text: string) => withProfile(text, 'a')],
-  ])('%s goes', (_, edit) => {
+  ])('choosing a starter resets %s', (_, edit) => {
     expect(choose(edit(original), 'Pack tightly')).toBe(choose(original, 'Pack tightly'));
   });
 
-  test('a pasted cluster stays, and so does the contest’s cluster in view', () => {
+  test('choosing a starter preserves a pasted cluster and the selected contest cluster', () => {
     const edit = (text: string): string => withClusterInView(text.replace('cpu: 8', 'cpu: 16'), 1, 'a: b');
     expect(choose(edit(original), 'MostAllocated')).toBe(edit(choose(original, 'MostAllocated')));
   });
 
-  test('the reader’s figures and program stay, even if the starter has a figure', () => {
+  test('choosing a starter preserves the reader’s figures.ts and program, even if it has its own figure', () => {
     const edit = (text: string): string =>
       withFile(`// Mine\n${text}`, 'figures.ts', 'export const figures = {');
     expect(choose(edit(original), 'Save SSDs for db')).toBe(edit(choose(original, 'Save SSDs for db')));
   });
 
-  test('a program in one file gives way to the whole card, and its YAML stays', () => {
+  test('choosing a starter upgrades an old single-file program, and preserves its YAML', () => {
     const older = recordedProgram('workbench/score.ts', releases[4]);
     const edit = (text: string): string =>
       withFile(text.replace('cpu: 8', 'cpu: 16'), 'scheduler.yaml', 'a: b');
@@ -77,7 +82,7 @@ describe('on the Score workbench', async () => {
   });
 });
 
-test('objects, the request and its user stay', async () => {
+test('choosing a webhook starter preserves the objects, the request and the user', async () => {
   const { original, choose } = await open('workbench/mutate.ts');
   const edit = (text: string): string =>
     withSettings(

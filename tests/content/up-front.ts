@@ -1,4 +1,4 @@
-/** Turns off loading on demand, so that a program can be compared with itself. */
+/** Runs a program with the engine's lazy loading turned off, to check that lazy loading changes nothing. */
 import { vi } from 'vitest';
 import type { TraceEvent } from '#engine';
 import { rareFields } from '../../src/engine/apiserver/validation/pods/rare-fields.ts';
@@ -7,7 +7,9 @@ import { controllers } from '../../src/engine/controllers/registry.ts';
 import { complete } from '../../src/engine/sim/on-demand.ts';
 import { type CellRun, runCell } from './run-cell.ts';
 
-/** Programs that can tell when the controllers started, and how. They run with only the controllers they need. */
+/**
+ * Programs whose output depends on when the controllers start, and why. Their controllers still start lazily.
+ */
 const seeControllersStart: Readonly<Record<string, string>> = {
   'client/connections.ts': 'it prints the numbers of connections, and each controller opens one',
   'handoff/binding.ts': "it prints the numbers of events, and the controllers' watches add some",
@@ -35,9 +37,9 @@ export async function runUpFront(file: string): Promise<CellRun> {
 }
 
 /**
- * Each event's time, actor and kind. A controller watches from its start, so the events of its watches are left out,
- * along with the requests that renew them.
- * If a controller acts, its start has taken a moment and moved later events a little, so times and order are left out too.
+ * Summarizes each event as its time, actor and kind, for comparing two runs. Omits the controllers' watch
+ * events and watch renewals, which depend on when they started. If a controller acts, also ignores times and
+ * order, because its startup delays later events slightly.
  */
 export function outlineOf(events: readonly TraceEvent[]): string[] {
   const renewals = new Set(
@@ -50,12 +52,12 @@ export function outlineOf(events: readonly TraceEvent[]): string[] {
         : [],
     ),
   );
-  const kept = events.filter(
+  const comparable = events.filter(
     ({ data }) =>
       !('watcher' in data && data.watcher === 'system:kube-controller-manager') &&
       !('request' in data && renewals.has(data.request as number)),
   );
-  return kept.some(({ actor }) => actor === 'kube-controller-manager')
-    ? kept.map(({ actor, kind }) => `${actor} ${kind}`).sort()
-    : kept.map(({ at, actor, kind }) => `${at} ${actor} ${kind}`);
+  return comparable.some(({ actor }) => actor === 'kube-controller-manager')
+    ? comparable.map(({ actor, kind }) => `${actor} ${kind}`).sort()
+    : comparable.map(({ at, actor, kind }) => `${at} ${actor} ${kind}`);
 }

@@ -1,4 +1,6 @@
-/** Exercises in YAML: ordinary files work, and so does work that was saved as TypeScript. */
+/**
+ * Tests the exercises that are answered in YAML, including answers that earlier releases saved as TypeScript.
+ */
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
@@ -10,7 +12,7 @@ import { cells, programFor, runText } from './run-cell.ts';
 
 const read = (file: string): string => readFileSync(join(cells, file), 'utf8');
 
-/** What the checks complain about if the exercise's card has this text. */
+/** Runs the exercise `key` with the answer `text`, and returns the messages of the failed checks. */
 async function failures(key: string, text: string): Promise<string[]> {
   const { check } = (await import(join(cells, key.replace(/\.ts$/, '/check.ts')))) as { check: Check };
   const { events, error } = await runText(programFor(key, text));
@@ -27,7 +29,7 @@ describe('an answer that was saved as TypeScript', () => {
     expect(programFor(cell, text)).toBe(text);
   });
 
-  test.for(saved.revisions)('still solves it: $cell', { tags: ['slow'] }, async ({ cell, text }) => {
+  test.for(saved.revisions)('still solves the exercise $cell', { tags: ['slow'] }, async ({ cell, text }) => {
     expect(await failures(cell, text)).toEqual([]);
   });
 });
@@ -48,7 +50,7 @@ describe('a reader’s YAML', () => {
     .filter((file) => readCard(file).yaml);
 
   test.for(exercises)(
-    'that is empty or broken gets a check’s words in %s',
+    'fails a check without crashing if it’s empty or broken, in %s',
     { tags: ['slow'] },
     async (key) => {
       const other = 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: other\n';

@@ -17,7 +17,7 @@ test.each(
     'UTF-16LE without a mark': Buffer.from(text, 'utf16le'),
     'UTF-16BE without a mark': Buffer.from(text, 'utf16le').swap16(),
   }),
-)('a file in %s has the same text, next to a program and in chunks', (_, bytes) => {
+)('a file in %s is decoded correctly, from disk and in chunks', (_, bytes) => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(join(folder, 'objects.yaml'), bytes);

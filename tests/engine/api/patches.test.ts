@@ -25,7 +25,7 @@ test.each([
     { metadata: { labels: { a: null } } },
     { metadata: { labels: {} } },
   ],
-  ['null removes nothing that is new', {}, { status: { reason: null } }, { status: {} }],
+  ['null in a new object is dropped', {}, { status: { reason: null } }, { status: {} }],
   [
     'containers merge by name',
     {
@@ -47,13 +47,13 @@ test.each([
     },
   ],
   [
-    '$patch: delete takes one element',
+    '$patch: delete removes one element',
     { spec: { containers: [{ name: 'a' }, { name: 'b' }] } },
     { spec: { containers: [{ name: 'a', $patch: 'delete' }] } },
     { spec: { containers: [{ name: 'b' }] } },
   ],
   [
-    '$patch: replace takes the list as it stands',
+    '$patch: replace replaces the whole list',
     { spec: { containers: [{ name: 'a' }, { name: 'b' }] } },
     { spec: { containers: [{ $patch: 'replace' }, { name: 'c' }] } },
     { spec: { containers: [{ name: 'c' }] } },
@@ -77,13 +77,13 @@ test.each([
     { metadata: { finalizers: ['b', 'a'] } },
   ],
   [
-    '$deleteFromPrimitiveList takes from a set',
+    '$deleteFromPrimitiveList removes from a set',
     { metadata: { finalizers: ['a', 'b'] } },
     { metadata: { '$deleteFromPrimitiveList/finalizers': ['a'] } },
     { metadata: { finalizers: ['b'] } },
   ],
   [
-    '$setElementOrder orders what is there and what comes',
+    '$setElementOrder orders existing and new elements',
     { status: { conditions: [{ type: 'PodScheduled', status: 'True' }] } },
     {
       status: {
@@ -115,7 +115,7 @@ test.each([
   expect(original).toEqual(before);
 });
 
-test('strategic merge refuses what contradicts itself', () => {
+test('a strategic merge patch with a conflicting order or a missing merge key is rejected', () => {
   const order = {
     '$setElementOrder/conditions': [{ type: 'A' }, { type: 'B' }],
     conditions: [{ type: 'B', status: 'x' }, { type: 'A' }],
@@ -178,7 +178,7 @@ const json = fc.letrec((tie) => ({
   object: fc.dictionary(fc.constantFrom('a', 'b', 'c'), tie('value'), { maxKeys: 3 }),
 }));
 
-/** RFC 7386 in the other direction. */
+/** Computes the JSON merge patch (RFC 7386) that turns `from` into `to`. */
 function mergeDiff(from: unknown, to: unknown): unknown {
   const isMap = (value: unknown): value is Record<string, unknown> =>
     typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -190,7 +190,7 @@ function mergeDiff(from: unknown, to: unknown): unknown {
   return patch;
 }
 
-test('a merge patch made of two objects leads from one to the other, and strategic merge agrees outside its lists', () => {
+test('applying the diff of two objects gives the second, as a merge patch and as a strategic one', () => {
   fc.assert(
     fc.property(json.object, json.object, (from, to) => {
       const patch = mergeDiff(from, to);
@@ -201,7 +201,7 @@ test('a merge patch made of two objects leads from one to the other, and strateg
   );
 });
 
-test('the short table of what merges in a status is that of the Go types', () => {
+test('the merge keys in statusSchema match those of the Go types', () => {
   for (const name of ['PodStatus', 'NodeStatus']) {
     const type = goType(`core.${name}`);
     if (type.kind !== 'struct') throw new Error(`${name} is no struct`);
@@ -210,7 +210,7 @@ test('the short table of what merges in a status is that of the Go types', () =>
   }
 });
 
-test('what merges is said by the kind: Services by port, webhooks by name, and what has no table not at all', () => {
+test('merge keys depend on the kind: port for Services, name for webhooks, and none for unknown kinds', () => {
   const ports = (...numbers: number[]) => ({ spec: { ports: numbers.map((port) => ({ port })) } });
   expect(applyStrategicMergePatch(ports(80), ports(443), patchSchema('', 'Service'))).toEqual(ports(443, 80));
   const hooks = (...names: string[]) => ({ webhooks: names.map((name) => ({ name })) });
@@ -221,7 +221,9 @@ test('what merges is said by the kind: Services by port, webhooks by name, and w
   );
 });
 
-/** A strategic merge patch that leads from one Pod to the other: lists with a key item by item, in an order that is named. */
+/**
+ * Computes the strategic merge patch that turns `from` into `to`, with `$setElementOrder` for keyed lists.
+ */
 function strategicDiff(from: unknown, to: unknown, schema: PatchSchema): unknown {
   const isMap = (value: unknown): value is Record<string, unknown> =>
     typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -272,7 +274,7 @@ const pods = fc.record(
   { requiredKeys: [] },
 );
 
-test('a strategic merge patch made of two Pods leads from one to the other', () => {
+test('applying the strategic diff of two Pods gives the second', () => {
   fc.assert(
     fc.property(pods, pods, (from, to) => {
       expect(applyStrategicMergePatch(from, strategicDiff(from, to, pod), pod)).toEqual(to);
@@ -281,7 +283,7 @@ test('a strategic merge patch made of two Pods leads from one to the other', () 
   );
 });
 
-/** A JSON patch that leads from one value to the other: what is gone goes, what is new comes, the rest in turn. */
+/** Computes the JSON patch (RFC 6902) that turns `from` into `to`. */
 function jsonDiff(from: unknown, to: unknown, path = ''): PatchOperation[] {
   const isMap = (value: unknown): value is Record<string, unknown> =>
     typeof value === 'object' && value !== null && !Array.isArray(value);
@@ -299,7 +301,7 @@ function jsonDiff(from: unknown, to: unknown, path = ''): PatchOperation[] {
   ];
 }
 
-test('a JSON patch made of two values leads from one to the other, and fails on what it was not made for', () => {
+test('applying the JSON patch between two values gives the second, and a test operation guards it', () => {
   fc.assert(
     fc.property(json.object, json.object, (from, to) => {
       const patch = jsonDiff(from, to);

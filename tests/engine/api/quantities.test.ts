@@ -1,4 +1,4 @@
-/** Quantities as numbers, and their order. */
+/** Tests parsing, canonicalizing and comparing resource quantities, such as `500m` and `2Gi`. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canonicalQuantity } from '../../../src/engine/api/canonical-quantities.ts';
@@ -13,7 +13,7 @@ const quantity = fc
   )
   .map(([number, fraction, suffix]) => `${number}${fraction}${suffix}`);
 
-test('the stored form is worth as much, rounded up to thousandths, and is its own stored form', () => {
+test('canonicalQuantity preserves the value and is stable, and compareQuantities orders by value', () => {
   fc.assert(
     fc.property(quantity, quantity, (a, b) => {
       const stored = canonicalQuantity(a);
@@ -33,12 +33,12 @@ test('the stored form is worth as much, rounded up to thousandths, and is its ow
 });
 
 test.each(['1e999999999', '1e-999999999', '-1E+2147483647'])(
-  '%s is beyond all measure, and no fault',
+  'the extreme exponent in %s does not throw',
   (text) => {
     expect(() => [quantityValue(text), quantityMillis(text), canonicalQuantity(text)]).not.toThrow();
   },
 );
 
-test('what is no quantity is named', () => {
+test('an invalid quantity throws an error that quotes it', () => {
   expect(() => quantityValue('1x')).toThrow("'1x' is no quantity");
 });

@@ -1,4 +1,4 @@
-/** YAML as Kubernetes reads it. go-yaml.json has what sigs.k8s.io/yaml 1.6.0 makes of each text. */
+/** Checks that we parse YAML as Kubernetes does. go-yaml.json has the results of sigs.k8s.io/yaml 1.6.0. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readYaml } from '../../../src/engine/api/go-yaml/read-yaml.ts';
@@ -25,7 +25,7 @@ test.each(cases)('$text', ({ text, ...expected }) => {
   expect(read(text)).toEqual(expected);
 });
 
-test('a key of Object.prototype is a key like any other', () => {
+test('__proto__ and constructor are parsed as ordinary keys', () => {
   const { value } = readYaml('__proto__: 1\nconstructor: 2\n');
   expect(Object.entries(value as object)).toEqual([
     ['__proto__', 1],
@@ -41,12 +41,12 @@ test.each([
   expect(() => readYaml(text)).toThrow('exceeded max depth of 500');
 });
 
-test('500 levels are read', () => {
+test('500 levels of nesting are accepted', () => {
   expect(JSON.stringify(readYaml('['.repeat(500) + ']'.repeat(500)).value)).toHaveLength(1000);
   expect(JSON.stringify(readYaml(`${'- '.repeat(499)}a`).value)).toHaveLength(1001);
 });
 
-test('aliases that add up to great depth are refused', () => {
+test('aliases that together exceed the depth limit are rejected', () => {
   const lines = Array.from(
     { length: 9 },
     (_, index) =>
@@ -77,7 +77,7 @@ data:
 - - a
 `;
 
-// With the square of the length, one of these would take longer than a test may.
+// Guards against quadratic parsing time, which would make this test time out.
 test.each([' ', '\t', '\n', '#', '- ', '[', 'a: ', '&a '])(
   'a text with 100,000 of %j anywhere in it is read or refused',
   (filler) => {
@@ -86,7 +86,7 @@ test.each([' ', '\t', '\n', '#', '- ', '[', 'a: ', '&a '])(
   },
 );
 
-test('a document has a greatest length', () => {
+test('a document over 3 MiB is rejected', () => {
   expect(() => readYaml(`a: ${'b'.repeat(3_145_728)}`)).toThrow(
     'yaml: a document can have at most 3145728 characters',
   );

@@ -1,4 +1,4 @@
-/** The texts are those of golden/api, reads: label-bad-*, field-bad-*. */
+/** The expected errors are from a real API server: golden/api, topic reads, label-bad-* and field-bad-*. */
 import { expect, test } from 'vitest';
 import { parseLabelSelector } from '../../../src/engine/api/parse-label-selector.ts';
 import { parseFieldSelector } from '../../../src/engine/api/selectors.ts';
@@ -18,7 +18,7 @@ test.each([
   ['x>1', { x: '2' }, true],
   ['x<1', { x: 'two' }, false],
   ['', { any: 'thing' }, true],
-] as const)('label selector %j of %j: %s', (text, labels, matches) => {
+] as const)('label selector %j matches %j: %s', (text, labels, matches) => {
   expect(parseLabelSelector(text).matches(labels)).toBe(matches);
 });
 
@@ -43,7 +43,7 @@ test.each([
   expect(() => parseLabelSelector(text)).toThrow(message);
 });
 
-test('field selectors', () => {
+test('parseFieldSelector parses operators and escapes', () => {
   expect(parseFieldSelector('metadata.name==a,spec.nodeName!=')).toEqual([
     { field: 'metadata.name', operator: '=', value: 'a' },
     { field: 'spec.nodeName', operator: '!=', value: '' },
@@ -56,7 +56,7 @@ test.each([
   ['metadata.name=a=b', 'invalid field selector: unescaped character in value: 61'],
   ['metadata.name=a\\b', 'invalid field selector: invalid escape sequence: \\b'],
   ['metadata.name=a\\', 'invalid field selector: invalid escape sequence: \\'],
-])('%j is no field selector', (text, error) => {
+])('field selector %j is rejected', (text, error) => {
   expect(() => parseFieldSelector(text)).toThrow();
   expect(fieldSelectorError(text)).toBe(error);
 });

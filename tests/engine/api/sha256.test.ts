@@ -1,11 +1,11 @@
-/** FIPS 180-4 and RFC 4231, against Node's own. */
+/** Compares our SHA-256 and HMAC with those of node:crypto. */
 import { createHash, createHmac } from 'node:crypto';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hexadecimal, hmacSha256, sha256 } from '../../../src/engine/api/encoding/sha256.ts';
 import { utf8 } from '../../../src/engine/api/encoding/utf8.ts';
 
-test('SHA-256 of bytes', () => {
+test('sha256 matches node:crypto on random bytes', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), (bytes) => {
       expect(hexadecimal(sha256([...bytes]))).toBe(createHash('sha256').update(bytes).digest('hex'));
@@ -13,7 +13,7 @@ test('SHA-256 of bytes', () => {
   );
 });
 
-test('HMAC with keys shorter and longer than a block', () => {
+test('hmacSha256 matches node:crypto, with keys shorter and longer than a block', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 150 }), fc.string({ unit: 'grapheme' }), (key, text) => {
       const expected = createHmac('sha256', key)

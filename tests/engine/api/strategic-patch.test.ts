@@ -16,7 +16,7 @@ test('equal statuses make an empty patch', () => {
   ).toEqual({});
 });
 
-test('a merged list has its changed items only, and the whole order', () => {
+test('the patch for a keyed list has only the changed items, plus $setElementOrder', () => {
   const before = {
     conditions: [condition('Initialized', 'True'), condition('Ready', 'False', 'ContainersNotReady')],
   };

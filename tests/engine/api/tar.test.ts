@@ -8,13 +8,13 @@ const entries: TarEntry[] = [
   { name: 'link', kind: 'link', mode: 0o777, text: 'x'.repeat(120) },
 ];
 
-test('an archive has whole blocks of bytes, and gives its entries back', () => {
+test('packTar writes whole 512-byte blocks, and unpackTar restores the entries', () => {
   const archive = packTar(entries);
   expect(Buffer.byteLength(archive) % 512).toBe(0);
   expect(unpackTar(archive)).toEqual(entries);
 });
 
-test("other text, or half an archive, isn't one", () => {
+test('unpackTar returns undefined for plain text or a truncated archive', () => {
   expect(unpackTar('hello')).toBeUndefined();
   expect(unpackTar(packTar(entries).slice(0, 2_000))).toBeUndefined();
 });

@@ -3,7 +3,7 @@ import { parse } from 'yaml';
 import { toYaml } from '../../../src/engine/api/encoding/yaml.ts';
 
 describe('toYaml', () => {
-  test('prints golden/kubectl run-dryrun: dry-client-yaml-full', () => {
+  test('prints a Pod as real kubectl does (golden/kubectl run-dryrun: dry-client-yaml-full)', () => {
     const pod = {
       kind: 'Pod',
       apiVersion: 'v1',
@@ -67,13 +67,13 @@ describe('toYaml', () => {
     expect(toYaml({ k: value })).toBe(`k: ${text}\n`);
   });
 
-  test('lines that break stay lines', () => {
+  test('multi-line strings become literal blocks', () => {
     expect(toYaml({ a: 'x\ny\n', b: 'x\n\ny', c: 'x\n\n', d: { e: '  x\ny' } })).toBe(
       'a: |\n  x\n  y\nb: |-\n  x\n\n  y\nc: |+\n  x\n\nd:\n  e: |2-\n      x\n    y\n',
     );
   });
 
-  test('long strings are folded behind column 80, keys are not', () => {
+  test('long strings are folded after column 80', () => {
     const message =
       '0/1 nodes are available: 1 node(s) had untolerated taint {node.kubernetes.io/not-ready: }. preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.';
     expect(toYaml({ status: { conditions: [{ message }] } })).toBe(
@@ -81,13 +81,13 @@ describe('toYaml', () => {
     );
   });
 
-  test('keys are sorted with numbers by value', () => {
+  test('keys are sorted naturally, so a9 comes before a10', () => {
     expect(toYaml({ b: 1, a10: 1, a9: 1, B: 1, 'a.b': 1, a: 1 })).toBe(
       'B: 1\na: 1\na.b: 1\na9: 1\na10: 1\nb: 1\n',
     );
   });
 
-  test('what was printed reads as what it was', () => {
+  test('its output parses back to the same value', () => {
     const value = {
       a: [[], {}, [1, [true, null]], { x: [{ y: 'no' }] }],
       'k: 1': ['# x', '%', '@a', '', 'x: ', ': x', '---', 'a\n', '0b1', '.5', '+1', '=', '?x', '? x'],

@@ -1,4 +1,4 @@
-/** A server's surroundings, as far as admission and the Pod's declaration need them. */
+/** Runs the admission chain in tests, with a minimal fake of the API server. */
 
 import type { Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import { type DeepReadonly, deepCopy, deepFreeze, type KubeObject } from '../../../src/engine/api/object.ts';
@@ -57,7 +57,9 @@ const plurals: Readonly<Record<string, string>> = {
   PriorityClass: 'priorityclasses',
 };
 
-/** Takes an object through decoding's defaults, the chain, preparation, validation and the chain again. */
+/**
+ * Runs an object through defaulting, mutating admission, preparation, validation and validating admission.
+ */
 export async function admitted(
   body: unknown,
   options: AdmissionOptions = {},
@@ -89,12 +91,12 @@ export async function admitted(
     warnings,
     auditAnnotations: {},
     step: 5,
-    emit(kind, ...said) {
-      emit(kind, context.step, { request: 1, ...(said.at(-1) as object) } as never);
+    emit(kind, ...args) {
+      emit(kind, context.step, { request: 1, ...(args.at(-1) as object) } as never);
     },
   };
   const chain = createAdmissionChain(options);
-  const heard = host.readerError;
+  const originalHandler = host.readerError;
   host.readerError = (_name, error) => readerErrors.push(error);
   let pod: Pod | undefined;
   let status: ApiStatus | undefined;
@@ -133,7 +135,7 @@ export async function admitted(
     if (!(error instanceof StatusError)) throw error;
     status = error.status;
   } finally {
-    host.readerError = heard;
+    host.readerError = originalHandler;
   }
   return { pod, status, trace, warnings, readerErrors, milliseconds: sim.now / 1_000 };
 }
@@ -151,7 +153,7 @@ export const nginx = {
   status: {},
 };
 
-/** The same with another spec. */
+/** Returns the nginx Pod with extra fields in its spec and metadata. */
 export const nginxWith = (spec: object, metadata: object = {}): typeof nginx => ({
   ...nginx,
   metadata: { ...nginx.metadata, ...metadata },

@@ -1,4 +1,4 @@
-/** Plugins and hooks; what the real server answers stands in golden/api/{admission,auth,webhooks}.json. */
+/** Tests admission plugins and hooks. Expected values are from golden/api/{admission,auth,webhooks}.json. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import {
@@ -33,27 +33,27 @@ const AddTeam: MutatingHook = {
 };
 
 describe('the plugins', () => {
-  test('the Pod of the headline run is stored as recorded', async () => {
+  test('the nginx Pod comes out of admission as it does on a real API server', async () => {
     const file = new URL('../../golden/recordings/story/nginx.json', import.meta.url);
     const { timeline } = JSON.parse(readFileSync(file, 'utf8'));
     const { response } = timeline.find((entry: { id: string }) => entry.id === 'e0002');
     const { pod } = await admitted(nginx);
     const { uid, resourceVersion, creationTimestamp, ...metadata } = response.metadata;
-    const steady = (value: unknown) =>
+    const withoutRandomSuffix = (value: unknown) =>
       JSON.parse(JSON.stringify(value).replace(/kube-api-access-\w{5}/g, 'kube-api-access-x'));
-    expect(steady(pod)).toEqual(steady({ ...response, metadata }));
+    expect(withoutRandomSuffix(pod)).toEqual(withoutRandomSuffix({ ...response, metadata }));
   });
 
-  test('the order names every plugin that is simulated, and only those', () => {
+  test('pluginOrder marks exactly the implemented plugins as simulated', () => {
     const simulated = pluginOrder.filter((entry) => entry.modelled).map((entry) => entry.name);
-    const asked = [
+    const implemented = [
       ...plugins.map(({ name }) => name),
       'MutatingAdmissionWebhook',
       'ValidatingAdmissionWebhook',
       'MutatingAdmissionPolicy',
       'ValidatingAdmissionPolicy',
     ];
-    expect([...asked].sort()).toEqual([...simulated].sort());
+    expect([...implemented].sort()).toEqual([...simulated].sort());
   });
 
   test.each([
@@ -98,7 +98,7 @@ describe('the plugins', () => {
     expect({ code: status?.code, message: status?.message }).toEqual({ code, message });
   });
 
-  test('a namespace that ends takes nothing in, and says why', async () => {
+  test('a terminating namespace rejects new Pods with NamespaceTerminating', async () => {
     const ending = {
       apiVersion: 'v1',
       kind: 'Namespace',
@@ -138,26 +138,26 @@ describe('the plugins', () => {
     expect((await admitted(nginx, { mutating: [Meddles] })).status?.message).toBe(message);
   });
 
-  test('a class of the system has its number', async () => {
+  test('the system-node-critical class sets the Pod’s priority', async () => {
     const { pod } = await admitted(nginxWith({ priorityClassName: 'system-node-critical' }));
     expect(pod?.spec.priority).toBe(2_000_001_000);
   });
 
-  test('a toleration of its own keeps the default one away', async () => {
-    const own = {
+  test('a Pod’s own not-ready toleration replaces the default one', async () => {
+    const toleration = {
       key: 'node.kubernetes.io/not-ready',
       operator: 'Exists',
       effect: 'NoExecute',
       tolerationSeconds: 5,
     };
-    const { pod } = await admitted(nginxWith({ tolerations: [own] }));
+    const { pod } = await admitted(nginxWith({ tolerations: [toleration] }));
     expect(pod?.spec.tolerations?.map(({ key }) => key)).toEqual([
       'node.kubernetes.io/not-ready',
       'node.kubernetes.io/unreachable',
     ]);
   });
 
-  test('no token for who wants none', async () => {
+  test('automountServiceAccountToken: false prevents the token volume', async () => {
     const { pod } = await admitted(nginxWith({ automountServiceAccountToken: false }));
     expect(pod?.spec.volumes).toBeUndefined();
   });
@@ -188,13 +188,13 @@ describe('the plugins', () => {
       { labels: { 'node-role.kubernetes.io/master': '', 'foo.kubernetes.io/x': '', free: '' } },
       'nodes "node-1" is forbidden: node "node-1" is not allowed to set the following labels: foo.kubernetes.io/x, node-role.kubernetes.io/master',
     ],
-  ])('a kubelet registers %s', async (_case, name, metadata, message) => {
+  ])('a kubelet may not register %s', async (_case, name, metadata, message) => {
     const node = { apiVersion: 'v1', kind: 'Node', metadata: { name, ...metadata }, spec: {} };
     const write = { resource: nodes as never, namespace: '', user: kubelet };
     expect((await admitted(node, {}, write)).status?.message).toBe(message);
   });
 
-  test("a reader's plugin replaces the one of its name", async () => {
+  test("a reader's plugin replaces the built-in one of the same name", async () => {
     const Priority: AdmissionPlugin = {
       name: 'Priority',
       handles: ({ resource }) => resource.resource === 'pods',
@@ -207,15 +207,15 @@ describe('the plugins', () => {
     expect(pod?.spec.preemptionPolicy).toBeUndefined();
   });
 
-  test('a plugin that throws is a panic of the server', async () => {
-    const Errory: AdmissionPlugin = {
+  test('a plugin that throws causes a 500, and the trace only records the error’s name', async () => {
+    const Faulty: AdmissionPlugin = {
       name: 'Faulty',
       handles: () => true,
       admit: () => {
         throw new TypeError('differs between engines');
       },
     };
-    const { status, readerErrors, trace } = await admitted(nginx, { plugins: [Errory] });
+    const { status, readerErrors, trace } = await admitted(nginx, { plugins: [Faulty] });
     expect(status?.code).toBe(500);
     expect(readerErrors).toHaveLength(1);
     expect(trace.ofKind('admission.failed')[0]?.data.message).toBe('Faulty threw TypeError');
@@ -224,7 +224,7 @@ describe('the plugins', () => {
 });
 
 describe('hooks', () => {
-  test('a patch adds a label; the trace has before, after and patch', async () => {
+  test('a hook’s patch is applied, and recorded in the trace', async () => {
     const { pod, trace } = await admitted(nginx, { mutating: [AddTeam] });
     expect(pod?.metadata.labels).toEqual({ run: 'nginx', team: 'web' });
     const mutated = trace.ofKind('admission.mutated').find((event) => event.data.hook);
@@ -277,23 +277,26 @@ describe('hooks', () => {
   test.each([
     ['Never', ['a', 'b']],
     ['IfNeeded', ['a', 'b', 'a']],
-  ] as const)('reinvocationPolicy %s', async (reinvocationPolicy, expected) => {
-    const asked: string[] = [];
-    const hook = (name: string, more: Partial<MutatingHook> = {}): MutatingHook => ({
-      ...onPods,
-      ...more,
-      name: `${name}.example.com`,
-      review: ({ object }) => {
-        asked.push(name);
-        return {
-          allowed: true,
-          patch: patched(object, (pod) => void ((pod.metadata.labels ??= {})[name] = 'x')),
-        };
-      },
-    });
-    await admitted(nginx, { mutating: [hook('a', { reinvocationPolicy }), hook('b')] });
-    expect(asked).toEqual(expected);
-  });
+  ] as const)(
+    'with reinvocationPolicy %s, the hooks are called in the order %j',
+    async (reinvocationPolicy, expected) => {
+      const calls: string[] = [];
+      const hook = (name: string, more: Partial<MutatingHook> = {}): MutatingHook => ({
+        ...onPods,
+        ...more,
+        name: `${name}.example.com`,
+        review: ({ object }) => {
+          calls.push(name);
+          return {
+            allowed: true,
+            patch: patched(object, (pod) => void ((pod.metadata.labels ??= {})[name] = 'x')),
+          };
+        },
+      });
+      await admitted(nginx, { mutating: [hook('a', { reinvocationPolicy }), hook('b')] });
+      expect(calls).toEqual(expected);
+    },
+  );
 
   const deny = (status?: object): ValidatingHook => ({
     ...onPods,
@@ -310,11 +313,11 @@ describe('hooks', () => {
     ['with a reason', { reason: 'Expired' }, { code: 400, message: `${denied}: Expired`, reason: 'Expired' }],
   ])('a denial %s', async (_case, status, expected) => {
     const outcome = await admitted(nginx, { validating: [deny(status)] });
-    const { metadata, apiVersion, kind, status: failure, ...told } = outcome.status ?? { metadata: {} };
-    expect(told).toEqual(expected);
+    const { metadata, apiVersion, kind, status: failure, ...actual } = outcome.status ?? { metadata: {} };
+    expect(actual).toEqual(expected);
   });
 
-  test('one that a mutating hook denies ends it: later ones are not called', async () => {
+  test('a denial by a mutating hook skips the later hooks', async () => {
     const { status, trace } = await admitted(nginx, {
       mutating: [deny({ message: 'no' }) as MutatingHook, AddTeam],
     });
@@ -367,21 +370,24 @@ describe('hooks', () => {
     ],
   ];
 
-  test.each(failing)('a hook that %s', async (_case, review, message) => {
-    const hook: MutatingHook = { ...onPods, name: 'a.example.com', review };
-    const failed = await admitted(nginx, { mutating: [hook] });
-    expect([failed.status?.code, failed.status?.reason, failed.status?.message]).toEqual([
-      500,
-      'InternalError',
-      message,
-    ]);
-    expect(failed.readerErrors).toHaveLength(1);
-    const ignored = await admitted(nginx, { mutating: [{ ...hook, failurePolicy: 'Ignore' }, AddTeam] });
-    expect(ignored.pod?.metadata.labels?.team).toBe('web');
-    expect(ignored.trace.ofKind('admission.failed')[0]?.data.ignored).toBe(true);
-  });
+  test.each(failing)(
+    'a hook that %s causes a 500, unless its failurePolicy is Ignore',
+    async (_case, review, message) => {
+      const hook: MutatingHook = { ...onPods, name: 'a.example.com', review };
+      const failed = await admitted(nginx, { mutating: [hook] });
+      expect([failed.status?.code, failed.status?.reason, failed.status?.message]).toEqual([
+        500,
+        'InternalError',
+        message,
+      ]);
+      expect(failed.readerErrors).toHaveLength(1);
+      const ignored = await admitted(nginx, { mutating: [{ ...hook, failurePolicy: 'Ignore' }, AddTeam] });
+      expect(ignored.pod?.metadata.labels?.team).toBe('web');
+      expect(ignored.trace.ofKind('admission.failed')[0]?.data.ignored).toBe(true);
+    },
+  );
 
-  test('who never answers is waited for as long as the hook says', async () => {
+  test('a hook that never answers times out after its timeoutSeconds', async () => {
     const hook: MutatingHook = {
       ...onPods,
       name: 'a.example.com',
@@ -404,18 +410,21 @@ describe('hooks', () => {
       'add operation does not apply: doc is missing path: "/metadata/annotations/a": missing value',
     ],
   ];
-  test.each(operations)('a patch with %s fails whatever the policy', async (_case, patch, message) => {
-    const hook: MutatingHook = {
-      ...onPods,
-      name: 'a.example.com',
-      failurePolicy: 'Ignore',
-      review: () => ({ allowed: true, patch }),
-    };
-    const { status } = await admitted(nginx, { mutating: [hook] });
-    expect([status?.code, status?.message]).toEqual([500, internal(message)]);
-  });
+  test.each(operations)(
+    'a patch with %s fails even with failurePolicy Ignore',
+    async (_case, patch, message) => {
+      const hook: MutatingHook = {
+        ...onPods,
+        name: 'a.example.com',
+        failurePolicy: 'Ignore',
+        review: () => ({ allowed: true, patch }),
+      };
+      const { status } = await admitted(nginx, { mutating: [hook] });
+      expect([status?.code, status?.message]).toEqual([500, internal(message)]);
+    },
+  );
 
-  test('an async hook is awaited, and its warnings are told', async () => {
+  test('an async hook is awaited, and its warnings are returned', async () => {
     const hook: ValidatingHook = {
       ...onPods,
       name: 'a.example.com',
@@ -436,7 +445,7 @@ describe('hooks', () => {
     ['everything', { rules: [{ operations: ['*'], apiGroups: ['*'], resources: ['*/*'] }] }, true],
     ['a subresource', { rules: [{ operations: ['CREATE'], resources: ['pods/status'] }] }, false],
     ['cluster scope', { rules: [{ operations: ['*'], resources: ['*'], scope: 'Cluster' }] }, false],
-  ] as const)('who is asked: %s', async (_case, more, expected) => {
+  ] as const)('a hook is only called if it matches: %s', async (_case, more, expected) => {
     const hook = {
       ...onPods,
       ...more,
@@ -447,7 +456,7 @@ describe('hooks', () => {
     expect(trace.ofKind('hook.called').length > 0).toBe(expected);
   });
 
-  test('a dry run does not ask a hook with side effects', async () => {
+  test('a dry run is rejected if a hook has side effects', async () => {
     const hook: ValidatingHook = {
       ...onPods,
       name: 'a.example.com',
@@ -459,7 +468,7 @@ describe('hooks', () => {
   });
 });
 
-describe('the record', () => {
+describe('admissionRecordOf', () => {
   test('lists the chain in order, with who changed what', async () => {
     const check: ValidatingHook = { ...onPods, name: 'check.example.com', review: () => ({ allowed: true }) };
     const { trace } = await admitted(nginx, { mutating: [AddTeam], validating: [check] });
@@ -494,7 +503,7 @@ describe('the record', () => {
     });
   });
 
-  test('says who was asked again: of those who may change the object', async () => {
+  test('marks the mutating plugins that were reinvoked', async () => {
     const sidecar: MutatingHook = {
       ...onPods,
       name: 'sidecar.example.com',
@@ -510,7 +519,7 @@ describe('the record', () => {
     expect(again?.map(({ phase, name }) => `${phase} ${name}`)).toEqual(['mutating ServiceAccount']);
   });
 
-  test('of a Pod that nobody made there is none', async () => {
+  test('is undefined for a Pod that was never created', async () => {
     const { trace } = await admitted(nginx);
     expect(admissionRecordOf(trace, 'other')).toBeUndefined();
   });
@@ -560,12 +569,12 @@ describe('deletes', () => {
       { operation: 'DELETE', resource: namespaces, namespace: '', name },
     );
 
-  test('three namespaces stay for good', async () => {
+  test('the kube-system namespace can’t be deleted', async () => {
     const { status } = await remove('kube-system');
     expect(status?.message).toBe('namespaces "kube-system" is forbidden: this namespace may not be deleted');
   });
 
-  test('a hook is asked with the object null', async () => {
+  test('a hook gets a null object for a delete', async () => {
     const hook: ValidatingHook = {
       name: 'a.example.com',
       rules: [{ operations: ['DELETE'], resources: ['namespaces'] }],
@@ -601,6 +610,6 @@ test.each<[string, object, string]>([
     { plugins: [{ name: 'Mine' }] },
     'The admission plugin Mine needs a handles function',
   ],
-])('%s is refused where the cluster is made', (_name, admission, message) => {
+])('new Cluster() rejects %s', (_name, admission, message) => {
   expect(() => new Cluster({ admission } as ClusterOptions)).toThrow(message);
 });

@@ -1,4 +1,6 @@
-/** Whatever comes in is answered: with what was asked for, or with a Status that says why not, and never by a throw. */
+/**
+ * Fuzzes the API server. Every request must get a result or an error Status, and never cause an exception.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ApiRequest } from '../../../src/engine/api/client/client.ts';
@@ -6,11 +8,13 @@ import { cases } from '../../soak.ts';
 import { anyRequest } from './any-request.ts';
 import { admin, pod, testServer } from './server.ts';
 
-/** Requests of one property run, on one server, the one upon what the others left. */
+/** The number of requests per run. They go to the same server, so each sees the effects of earlier ones. */
 const REQUESTS = 20;
 const RUNS = cases(20);
 
-test('whatever is sent is answered, a refusal with a Status', { tags: ['slow'] }, async () => {
+test('every random request gets a response, and every JSON error is a Status', {
+  tags: ['slow'],
+}, async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(anyRequest, { minLength: REQUESTS, maxLength: REQUESTS }), async (requests) => {
       const { sim, server, send } = testServer();
@@ -18,15 +22,15 @@ test('whatever is sent is answered, a refusal with a Status', { tags: ['slow'] }
         await send('POST', '/api/v1/namespaces/default/pods', pod('nginx'));
         for (const sent of requests) {
           const answer = await server.handle(sent, admin);
-          const told = `${JSON.stringify(sent)} is answered by ${answer.status} ${JSON.stringify(answer.body)}`;
-          expect(answer.body, told).toBeDefined();
+          const description = `${JSON.stringify(sent)} is answered by ${answer.status} ${JSON.stringify(answer.body)}`;
+          expect(answer.body, description).toBeDefined();
           if (answer.status >= 400 && answer.headers['content-type'] === 'application/json')
-            expect(answer.body, told).toMatchObject({
+            expect(answer.body, description).toMatchObject({
               kind: 'Status',
               status: 'Failure',
               code: answer.status,
             });
-          expect(JSON.stringify(answer.body), told).not.toContain('panic');
+          expect(JSON.stringify(answer.body), description).not.toContain('panic');
         }
       });
     }),
@@ -34,12 +38,12 @@ test('whatever is sent is answered, a refusal with a Status', { tags: ['slow'] }
   );
 });
 
-/** What random requests have found. */
+/** Regression tests for bugs that the fuzzing found. */
 test.each<[what: string, ApiRequest, status: number]>([
   ['a JSON patch that is null has no operations', patchOf('null'), 200],
-  ['an operation that is null is of no known kind', patchOf('[null]'), 422],
+  ['a null operation in a JSON patch gets 422', patchOf('[null]'), 422],
   [
-    'a selector with an operator that there is not',
+    'a StatefulSet selector without an operator gets 422',
     {
       method: 'POST',
       path: '/apis/apps/v1/namespaces/default/statefulsets',
@@ -49,7 +53,7 @@ test.each<[what: string, ApiRequest, status: number]>([
   ],
   ...['apps/v1/namespaces/default/daemonsets', 'batch/v1/namespaces/default/jobs'].map(
     (path): [string, ApiRequest, number] => [
-      `the same selector in ${path}`,
+      `a selector without an operator gets 422 in ${path}`,
       {
         method: 'POST',
         path: `/apis/${path}`,

@@ -1,4 +1,4 @@
-/** Random requests, most of which are close enough to right that they get past the first checks. */
+/** Generates random API requests. Most are nearly valid, so that they get past the first checks. */
 import fc from 'fast-check';
 import type { ApiRequest } from '../../../src/engine/api/client/client.ts';
 import { encodeObject } from '../../../src/engine/api/protobuf/envelope.ts';
@@ -19,7 +19,7 @@ const names = fc.constantFrom(
   'ü',
   'x'.repeat(300),
 );
-const tame = {
+const wellTyped = {
   string: fc.oneof(
     { weight: 4, arbitrary: names },
     fc.constantFrom(
@@ -38,11 +38,11 @@ const tame = {
   ),
   quantity: fc.constantFrom('1', '100m', '1Gi', '-1', '1e999999999', 'k', '', 'x', 5, null),
 };
-const wild = { ...tame, wild: fc.oneof(fc.constant(null), fc.jsonValue({ maxDepth: 2 })) };
+const wild = { ...wellTyped, wild: fc.oneof(fc.constant(null), fc.jsonValue({ maxDepth: 2 })) };
 
 type Json = Record<string, unknown>;
 
-/** An object with at most three fields of another one in place of its own. */
+/** Generates copies of `object` with up to three fields overridden from `other`. */
 const withSomeOf = (object: Json, other: fc.Arbitrary<unknown>): fc.Arbitrary<Json> =>
   other.chain((value) =>
     fc
@@ -50,21 +50,21 @@ const withSomeOf = (object: Json, other: fc.Arbitrary<unknown>): fc.Arbitrary<Js
       .map((fields) => ({ ...object, ...Object.fromEntries(fields) })),
   );
 
-/** Objects of a kind: anything, of the right types or not. */
+/** Generates objects of a kind. One in four may have fields of the wrong type. */
 const anyObject = (group: string, kind: string): fc.Arbitrary<unknown> => {
   const name = `${packageOfGroup(group)}.${kind}`;
   return fc.oneof(
-    { weight: 3, arbitrary: anyMessage(name, DEPTH, tame) },
+    { weight: 3, arbitrary: anyMessage(name, DEPTH, wellTyped) },
     { weight: 1, arbitrary: anyMessage(name, DEPTH, wild) },
   );
 };
 
-/** Pods that are right but for a few fields: the others are looked at, too. */
+/** Pods that are valid except for a few random fields, so that they reach the later checks. */
 const almostRightPod = fc
   .record({
-    container: withSomeOf({ name: 'nginx', image: 'nginx' }, anyMessage('core.Container', DEPTH, tame)),
-    spec: withSomeOf({}, anyMessage('core.PodSpec', DEPTH, tame)),
-    metadata: withSomeOf({ name: 'nginx' }, anyMessage('meta.ObjectMeta', DEPTH, tame)),
+    container: withSomeOf({ name: 'nginx', image: 'nginx' }, anyMessage('core.Container', DEPTH, wellTyped)),
+    spec: withSomeOf({}, anyMessage('core.PodSpec', DEPTH, wellTyped)),
+    metadata: withSomeOf({ name: 'nginx' }, anyMessage('meta.ObjectMeta', DEPTH, wellTyped)),
   })
   .map(({ container, spec, metadata }) => ({ metadata, spec: { containers: [container], ...spec } }));
 
@@ -121,7 +121,7 @@ const queryValues = [
   '5s',
 ];
 
-interface Sent {
+interface RandomRequest {
   readonly method: ApiRequest['method'];
   readonly path: string;
   readonly contentType: string;
@@ -130,8 +130,8 @@ interface Sent {
 
 const resources = await Promise.all(known.map((resource) => resource.loadWhole?.() ?? resource));
 
-/** Requests to a resource that mostly find what they name. */
-const targets = resources.map((resource): fc.Arbitrary<Sent> => {
+/** For each resource, a generator of requests that mostly use the names of existing objects. */
+const targets = resources.map((resource): fc.Arbitrary<RandomRequest> => {
   const { group, version, resource: plural, kind, namespaced, subresources = {} } = resource;
   const apiVersion = group === '' ? version : `${group}/${version}`;
   const object = (
@@ -159,7 +159,7 @@ const targets = resources.map((resource): fc.Arbitrary<Sent> => {
     path: fc.Arbitrary<string>,
     contentType: fc.Arbitrary<string>,
     body: fc.Arbitrary<unknown>,
-  ): fc.Arbitrary<Sent> => fc.record({ method: fc.constant(method), path, contentType, body });
+  ): fc.Arbitrary<RandomRequest> => fc.record({ method: fc.constant(method), path, contentType, body });
   return fc.oneof(
     { weight: 4, arbitrary: to('POST', collection, json, object) },
     { weight: 2, arbitrary: to('PUT', below, json, object) },
@@ -178,7 +178,7 @@ const targets = resources.map((resource): fc.Arbitrary<Sent> => {
     to('GET', fc.oneof(collection, below), json, fc.constant(undefined)),
   );
 });
-const anything: fc.Arbitrary<Sent> = fc.record({
+const anything: fc.Arbitrary<RandomRequest> = fc.record({
   method: fc.constantFrom<ApiRequest['method']>('POST', 'PUT', 'PATCH', 'DELETE', 'GET', 'HEAD'),
   path: fc.oneof(
     fc.webPath(),
@@ -221,7 +221,7 @@ function protobufOf(object: unknown): Uint8Array | undefined {
   try {
     return encodeObject(object as { apiVersion: string; kind: string });
   } catch {
-    // A value of another type than the schema's cannot be written.
+    // Protobuf can't encode a value of the wrong type.
     return undefined;
   }
 }

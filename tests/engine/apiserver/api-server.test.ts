@@ -6,7 +6,7 @@ import { admin, jsonPatch, merge, pod, received, strategic, testServer } from '.
 
 const PODS = '/api/v1/namespaces/default/pods';
 
-test('create: the events of the chain in their order, the object as it is stored', async () => {
+test('creating a Pod stores it, and emits the handler chain’s events in order', async () => {
   const { sim, trace, send } = testServer();
   await sim.call('test', async () => {
     const { status, body } = await send('POST', PODS, pod('nginx'));
@@ -45,7 +45,7 @@ test('create: the events of the chain in their order, the object as it is stored
   });
 });
 
-test('optimistic concurrency: a stale resourceVersion is a conflict, none is none', async () => {
+test('a PUT with a stale resourceVersion conflicts, and one without a resourceVersion succeeds', async () => {
   const { sim, send } = testServer();
   await sim.call('test', async () => {
     const { body } = await send('POST', PODS, pod('nginx'));
@@ -80,7 +80,7 @@ test('an update that changes nothing is not written', async () => {
   expect(trace.ofKind('etcd.put')).toHaveLength(1);
 });
 
-test('two who patch at once both succeed, one in a second round', async () => {
+test('two concurrent patches both take effect', async () => {
   const { sim, send } = testServer();
   await sim.call('test', async () => {
     await send('POST', PODS, pod('nginx'));
@@ -128,7 +128,7 @@ test('a watcher sees objects enter and leave its selection', async () => {
   });
 });
 
-test('a bookmark ends what was there before, and to the outside it is an object that says nothing', async () => {
+test('the initial events end with a bookmark, which has an empty spec unless the client is typed', async () => {
   const { sim, server, watch } = testServer();
   await sim.call('test', async () => {
     const query = {
@@ -149,7 +149,7 @@ test('a bookmark ends what was there before, and to the outside it is an object 
   });
 });
 
-test('a list and a watch from its resourceVersion always give what is stored', async () => {
+test('a list plus a watch from its resourceVersion always matches the stored state', async () => {
   const step = fc.record({
     action: fc.constantFrom('create', 'label', 'delete'),
     name: fc.constantFrom('a', 'b', 'c'),

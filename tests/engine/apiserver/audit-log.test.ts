@@ -1,9 +1,9 @@
-/** The audit log, as a policy asks for it. Form: audit.k8s.io/v1. */
+/** Tests the audit events (audit.k8s.io/v1) that each audit policy produces. */
 import { expect, test } from 'vitest';
 import type { AuditEvent, AuditPolicy } from '../../../src/engine/api/types/audit-v1.ts';
 import { connection, pod, type TestServer, testServer } from './server.ts';
 
-async function logged(
+async function collectAuditEvents(
   auditPolicy: AuditPolicy,
   body: (server: TestServer) => Promise<unknown>,
 ): Promise<readonly AuditEvent[]> {
@@ -16,8 +16,8 @@ async function logged(
 
 const path = '/api/v1/namespaces/default/pods';
 
-test('Metadata: who did what, at two stages, and why it was allowed', async () => {
-  const events = await logged({ rules: [{ level: 'Metadata' }] }, ({ send }) =>
+test('the Metadata level logs the user, action and decision at two stages, without the body', async () => {
+  const events = await collectAuditEvents({ rules: [{ level: 'Metadata' }] }, ({ send }) =>
     send('POST', path, pod('p'), { query: { fieldManager: 'test' }, headers: { 'user-agent': 'curl' } }),
   );
   expect(events.map(({ stage }) => stage)).toEqual(['RequestReceived', 'ResponseComplete']);
@@ -38,12 +38,12 @@ test('Metadata: who did what, at two stages, and why it was allowed', async () =
   expect(complete).not.toHaveProperty('requestObject');
 });
 
-test('Request has what was sent, with its defaults; RequestResponse the answer, too', async () => {
+test('the RequestResponse level logs the defaulted request and the response', async () => {
   const rules = [
     { level: 'RequestResponse', verbs: ['create'], omitStages: ['RequestReceived'] },
     { level: 'Request', verbs: ['update'] },
   ] as const;
-  const [created] = await logged({ rules }, ({ send }) => send('POST', path, pod('p')));
+  const [created] = await collectAuditEvents({ rules }, ({ send }) => send('POST', path, pod('p')));
   expect(created).toMatchObject({
     stage: 'ResponseComplete',
     requestObject: { metadata: { name: 'p' }, spec: { restartPolicy: 'Always' } },
@@ -57,7 +57,7 @@ test('the first rule that matches decides; without one nothing is logged', async
     { level: 'Metadata', resources: [{ resources: ['pods'] }], namespaces: ['default'] },
     { level: 'Metadata', nonResourceURLs: ['/health*'] },
   ] as const;
-  const events = await logged({ rules }, async ({ send, server }) => {
+  const events = await collectAuditEvents({ rules }, async ({ send, server }) => {
     await send('GET', path);
     await server.handle({ method: 'GET', path }, connection('ada'));
     await send('GET', '/api/v1/nodes');
@@ -68,7 +68,7 @@ test('the first rule that matches decides; without one nothing is logged', async
 });
 
 test('a refusal is logged with its Status, an impersonation with both users', async () => {
-  const events = await logged({ rules: [{ level: 'Metadata' }] }, ({ send }) =>
+  const events = await collectAuditEvents({ rules: [{ level: 'Metadata' }] }, ({ send }) =>
     send('GET', path, undefined, { headers: { 'impersonate-user': 'ada' } }),
   );
   expect(events.at(-1)).toMatchObject({
@@ -78,16 +78,16 @@ test('a refusal is logged with its Status, an impersonation with both users', as
   });
 });
 
-test('every request has an ID of its own', async () => {
-  const events = await logged({ rules: [{ level: 'Metadata' }] }, async ({ send }) => {
+test('every request gets a unique auditID', async () => {
+  const events = await collectAuditEvents({ rules: [{ level: 'Metadata' }] }, async ({ send }) => {
     await send('GET', path);
     await send('GET', path);
   });
   expect(new Set(events.map(({ auditID }) => auditID)).size).toBe(2);
 });
 
-test('stages are left out for all rules, and for one', async () => {
-  const events = await logged(
+test('omitStages works for the whole policy and for a single rule', async () => {
+  const events = await collectAuditEvents(
     {
       omitStages: ['RequestReceived'],
       rules: [

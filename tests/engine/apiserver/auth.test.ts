@@ -1,4 +1,7 @@
-/** Who asks, and what they may: users, reasons and refusals of golden/story/nginx.json and golden/api/auth.json. */
+/**
+ * Tests authentication and authorization against the recordings golden/story/nginx.json and
+ * golden/api/auth.json.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { ApiRequest } from '../../../src/engine/api/client/client.ts';
@@ -13,7 +16,7 @@ import type { UserInfo } from '../../../src/engine/plugin-api/authorization/user
 import { connection, testServer } from './server.ts';
 
 const { server } = testServer();
-/** The Pod of the story, bound to its node. */
+/** The recorded nginx Pod, bound to its node. */
 const nginx = {
   apiVersion: 'v1',
   kind: 'Pod',
@@ -36,10 +39,10 @@ const certificate = (commonName: string, ...organizations: string[]) => ({
   certificate: { commonName, organizations },
 });
 const nobody = { id: 1, certificate: undefined };
-const authenticate = async (...given: Parameters<typeof authenticateNow>) =>
-  given[2].sim.complete(() => authenticateNow(...given));
+const authenticate = async (...args: Parameters<typeof authenticateNow>) =>
+  args[2].sim.complete(() => authenticateNow(...args));
 
-test('a certificate of a stranger, or one that has expired, is no good, and does not make its owner anonymous', async () => {
+test('an expired certificate, or one from an unknown CA, is rejected instead of treated as anonymous', async () => {
   const { certificate: jane } = certificate('jane');
   const shown = (more: object) =>
     authenticate(get('/'), { id: 1, certificate: { ...jane, ...more } }, server);
@@ -59,7 +62,7 @@ test('a client certificate names its user and groups', async () => {
   });
 });
 
-test('without credentials one is anonymous', async () => {
+test('a request without supported credentials is anonymous', async () => {
   const anonymous = { name: 'system:anonymous', groups: ['system:unauthenticated'] };
   expect(await authenticate(get('/'), nobody, server)).toEqual(anonymous);
   expect(
@@ -67,7 +70,7 @@ test('without credentials one is anonymous', async () => {
   ).toEqual(anonymous);
 });
 
-test('a token that nobody knows is refused', async () => {
+test('an unknown bearer token gets 401', async () => {
   const request = { ...get('/'), headers: { authorization: 'Bearer x' } };
   const { sim, server } = testServer();
   await sim.call('test', async () => {
@@ -77,7 +80,7 @@ test('a token that nobody knows is refused', async () => {
   });
 });
 
-/** The users of the story with their groups. */
+/** Returns the groups of a user in the recording. */
 const groupsOf = (user: string): string[] => [
   ...(user === 'kubernetes-admin'
     ? ['system:masters']
@@ -108,7 +111,7 @@ const methods: Record<string, ApiRequest['method']> = {
 };
 
 test.each(requests.map((entry) => [`${entry.id} ${entry.user} ${entry.verb} ${entry.uri}`, entry] as const))(
-  'the story: %s',
+  'a request is authorized and classified as recorded: %s',
   (_case, { user: name, uri, verb, apf, annotations }) => {
     const [path = '', query = ''] = uri.split('?');
     const info = requestInfo({
@@ -167,7 +170,7 @@ test.each([
     get('/apis/apps/v1/deployments'),
     'deployments.apps is forbidden: User "system:node:node-1" cannot list resource "deployments" in API group "apps" at the cluster scope',
   ],
-] as const)('refused: %o %o', (user, request, message) => {
+] as const)('the user %o gets 403 for %o', (user, request, message) => {
   const attributes = attributesOf(user, requestInfo(request));
   const { decision, reason } = server.authorize(attributes);
   expect(decision).toBe('NoOpinion');
@@ -175,20 +178,20 @@ test.each([
   expect(status).toMatchObject({ code: 403, reason: 'Forbidden', message });
 });
 
-test('a path of general interest is open to all', () => {
+test('anonymous users may read /version', () => {
   const role = '"system:public-info-viewer"';
   expect(authorize(anonymous, requestInfo(get('/version'))).reason).toBe(
     `RBAC: allowed by ClusterRoleBinding ${role} of ClusterRole ${role} to Group "system:unauthenticated"`,
   );
 });
 
-test('a controller acts by its own role', async () => {
+test('a controller is authorized by its own ClusterRole', async () => {
   const user = {
     name: 'system:serviceaccount:kube-system:node-controller',
     groups: ['system:authenticated'],
   };
-  const asked = attributesOf(user, requestInfo({ method: 'PATCH', path: '/api/v1/nodes/n' }));
-  const { reason } = await server.sim.call('test', async () => server.decide(asked));
+  const attributes = attributesOf(user, requestInfo({ method: 'PATCH', path: '/api/v1/nodes/n' }));
+  const { reason } = await server.sim.call('test', async () => server.decide(attributes));
   expect(reason).toBe(
     'RBAC: allowed by ClusterRoleBinding "system:controller:node-controller" of ClusterRole "system:controller:node-controller" to ServiceAccount "node-controller/kube-system"',
   );
@@ -198,7 +201,7 @@ const rbac = '/apis/rbac.authorization.k8s.io/v1';
 const rules = [{ verbs: ['get'], apiGroups: [''], resources: ['pods'] }];
 const ada = connection('ada');
 
-test('a role opens its namespace for whom it is bound to, and nothing else', async () => {
+test('a RoleBinding grants access only in its namespace, and only while it exists', async () => {
   const { sim, server, send } = testServer();
   const read = (path: string) => server.handle(get(path), ada);
   await sim.call('test', async () => {
@@ -219,7 +222,7 @@ test('a role opens its namespace for whom it is bound to, and nothing else', asy
   });
 });
 
-test('a token of a service account is good for as long as the account is there', async () => {
+test('a service account token is rejected if it’s forged or its account is deleted', async () => {
   const { sim, server, send } = testServer();
   const account = '/api/v1/namespaces/default/serviceaccounts/default';
   await sim.call('test', async () => {
@@ -258,7 +261,7 @@ test('a token expires', async () => {
   });
 });
 
-test('whoever may make roles cannot give away what they do not have', async () => {
+test('a user can’t create a role with permissions that they don’t hold', async () => {
   const { sim, server, send } = testServer();
   const makers = [{ verbs: ['create'], apiGroups: ['rbac.authorization.k8s.io'], resources: ['roles'] }];
   await sim.call('test', async () => {
@@ -269,12 +272,12 @@ test('whoever may make roles cannot give away what they do not have', async () =
       subjects: [{ kind: 'User', name: 'ada' }],
     });
     await sim.sleep('1s');
-    const make = (name: string, given: unknown) =>
+    const make = (name: string, roleRules: unknown) =>
       server.handle(
         {
           method: 'POST',
           path: `${rbac}/namespaces/default/roles`,
-          body: { metadata: { name }, rules: given },
+          body: { metadata: { name }, rules: roleRules },
         },
         ada,
       );
@@ -287,7 +290,7 @@ test('whoever may make roles cannot give away what they do not have', async () =
   });
 });
 
-test('the administrator may act as somebody else, and is then no more than they are', async () => {
+test('an administrator who impersonates a user only has that user’s permissions', async () => {
   const asAda = { headers: { 'impersonate-user': 'ada' } };
   const { sim, send } = testServer();
   await sim.call('test', async () => {
@@ -319,7 +322,7 @@ test('the mode of impersonation that worked last is tried first (golden/api, imp
   });
 });
 
-test('an authorizer of a program is asked before RBAC; it may forbid what RBAC allows', async () => {
+test('a custom authorizer runs before RBAC, and can deny what RBAC allows', async () => {
   const NoSecretsForRobots: Authorizer = {
     name: 'NoSecretsForRobots',
     authorize: ({ user, verb }) =>
@@ -349,7 +352,7 @@ test('an authorizer that throws is an internal error', async () => {
   });
 });
 
-test('requests are counted by their labels', async () => {
+test('/metrics counts requests in apiserver_request_total', async () => {
   const { sim, send } = testServer();
   await sim.call('test', async () => {
     await send('GET', '/api/v1/namespaces/default/pods');

@@ -32,20 +32,22 @@ const thing = {
   spec: { host: 'a', port: '1' },
 };
 
-function converted({ spec, ...rest }: Thing, apiVersion: string): Thing {
+function convert({ spec, ...rest }: Thing, apiVersion: string): Thing {
   const [name = '', port = ''] = spec['hostPort']?.split(':') ?? [];
-  const own = apiVersion.endsWith('v1')
+  const fields = apiVersion.endsWith('v1')
     ? { hostPort: `${spec['host']}:${spec['port']}` }
     : { host: name, port };
-  return { ...rest, apiVersion, spec: { ...own, unknown: 'pruned' } };
+  return { ...rest, apiVersion, spec: { ...fields, unknown: 'pruned' } };
 }
 
-/** `spoil` replaces parts of the webhook's response. */
-function withWebhook(body: (bench: TestServer) => Promise<void>, spoil: object = {}): Promise<void> {
-  host.send = async (asked) => {
-    const { request, ...review } = JSON.parse(asked.body);
-    const convertedObjects = request.objects.map((each: Thing) => converted(each, request.desiredAPIVersion));
-    const response = { uid: request.uid, result: { status: 'Success' }, convertedObjects, ...spoil };
+/**
+ * Runs a test with a CRD and a fake conversion webhook. `overrides` replaces parts of the webhook's response.
+ */
+function withWebhook(body: (bench: TestServer) => Promise<void>, overrides: object = {}): Promise<void> {
+  host.send = async (call) => {
+    const { request, ...review } = JSON.parse(call.body);
+    const convertedObjects = request.objects.map((each: Thing) => convert(each, request.desiredAPIVersion));
+    const response = { uid: request.uid, result: { status: 'Success' }, convertedObjects, ...overrides };
     return { status: 200, body: JSON.stringify({ ...review, response }) };
   };
   const bench = testServer();
@@ -81,9 +83,9 @@ test.each([
     { convertedObjects: [thing] },
     'returned invalid object at index 0: invalid groupVersion (expected example.com/v1, received example.com/v2)',
   ],
-])('a write fails if the webhook answers %j', (spoil, why) =>
+])('a write fails if the webhook answers %j', (overrides, why) =>
   withWebhook(async ({ send }) => {
     const message = `conversion webhook for example.com/v2, Kind=Thing ${why}`;
     expect(await send('POST', v2, thing)).toMatchObject({ status: 500, body: { message } });
-  }, spoil),
+  }, overrides),
 );

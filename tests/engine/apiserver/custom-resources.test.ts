@@ -89,18 +89,18 @@ const cronTab = (spec: object, name = 'my'): KubeObject & { spec: object } => ({
 
 const messageOf = (body: unknown): string => (body as ApiStatus).message ?? '';
 
-/** Runs a test on a server that has the definition. */
-const defined = <T>(body: (bench: TestServer) => Promise<T>, given = definition()): Promise<T> => {
+/** Runs a test on a server that has the CustomResourceDefinition (CRD) installed. */
+const withCrd = <T>(body: (bench: TestServer) => Promise<T>, crd = definition()): Promise<T> => {
   const bench = testServer();
   return bench.sim.call('test', async () => {
-    const created = await bench.send('POST', definitions, given);
+    const created = await bench.send('POST', definitions, crd);
     expect(messageOf(created.body)).toBe('');
     await bench.sim.sleep('1s');
     return body(bench);
   });
 };
 
-test('a definition is accepted, and its resources are served from then on', async () => {
+test('a CRD becomes established, and its resources are then served', async () => {
   const { sim, send } = testServer();
   await sim.call('test', async () => {
     expect((await send('GET', cronTabs)).status).toBe(404);
@@ -136,31 +136,31 @@ test('a definition is accepted, and its resources are served from then on', asyn
 });
 
 test('objects are pruned and get their defaults', () =>
-  defined(async ({ send }) => {
-    const given = cronTab({
+  withCrd(async ({ send }) => {
+    const object = cronTab({
       cronSpec: '*',
       typo: 1,
       free: { any: { thing: true } },
       ports: [{ name: 'a', x: 1 }],
     });
-    const { body } = await send('POST', cronTabs, { ...given, status: { replicas: 3 } });
+    const { body } = await send('POST', cronTabs, { ...object, status: { replicas: 3 } });
     expect(body).toMatchObject({ metadata: { generation: 1, namespace: 'default' } });
     expect(body).not.toHaveProperty('status');
-    expect((body as typeof given).spec).toEqual({
+    expect((body as typeof object).spec).toEqual({
       cronSpec: '*',
       image: 'nginx',
       replicas: 1,
       free: { any: { thing: true } },
       ports: [{ name: 'a' }],
     });
-    const strict = await send('POST', cronTabs, given, { query: { fieldValidation: 'Strict' } });
+    const strict = await send('POST', cronTabs, object, { query: { fieldValidation: 'Strict' } });
     expect(messageOf(strict.body)).toBe(
       'CronTab in version "v1" cannot be handled as a CronTab: strict decoding error: unknown field "spec.ports[0].x", unknown field "spec.typo"',
     );
     const warned = await send(
       'POST',
       cronTabs,
-      { ...given, metadata: { name: 'two' } },
+      { ...object, metadata: { name: 'two' } },
       {
         query: { fieldValidation: 'Warn' },
       },
@@ -171,7 +171,7 @@ test('objects are pruned and get their defaults', () =>
     ]);
   }));
 
-/** Some errors keep the schema's rules from running. */
+/** Appends the error that says that the CEL rules were skipped because of `errors`. */
 const withoutRules = (errors: string): string =>
   `[${errors}, <nil>: Invalid value: null: some validation rules were not checked because the object was invalid; correct the existing errors to complete validation]`;
 
@@ -207,16 +207,16 @@ test.each<[object, string]>([
   ],
   [{ cronSpec: '*', ports: [{ name: 'a' }, { name: 'a' }] }, 'spec.ports[1]: Duplicate value: {"name":"a"}'],
   [{ cronSpec: '*', mode: 'slow', replicas: 3 }, 'spec: Invalid value: slow ones are few'],
-])('%j is refused', (spec, message) =>
-  defined(async ({ send }) => {
+])('the spec %j fails schema validation', (spec, message) =>
+  withCrd(async ({ send }) => {
     const { status, body } = await send('POST', cronTabs, cronTab(spec));
     expect(messageOf(body)).toBe(`CronTab.stable.example.com "my" is invalid: ${message}`);
     expect(status).toBe(422);
   }),
 );
 
-test('tables have the columns of the definition', () =>
-  defined(async ({ send }) => {
+test('tables have the CRD’s additionalPrinterColumns', () =>
+  withCrd(async ({ send }) => {
     await send('POST', cronTabs, cronTab({ cronSpec: '*', ports: [{ name: 'web', port: 80 }] }));
     const headers = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io' };
     const { columnDefinitions, rows } = (await send('GET', cronTabs, undefined, { headers })).body as Table;
@@ -232,8 +232,8 @@ test('tables have the columns of the definition', () =>
     expect(rows[0]?.cells).toEqual(['my', '*', 1, '80', '0s']);
   }));
 
-test('status and scale are written by themselves', () =>
-  defined(async ({ send }) => {
+test('the status and scale subresources only write their own fields', () =>
+  withCrd(async ({ send }) => {
     await send('POST', cronTabs, cronTab({ cronSpec: '*' }));
     const status = { replicas: 2, selector: 'a=b' };
     const patched = await send('PATCH', `${cronTabs}/my/status`, { spec: { replicas: 9 }, status }, merge);
@@ -261,8 +261,8 @@ test('each version shows the same objects, and the preferred one comes first', (
     ...{ name, storage, served: true },
     schema: { openAPIV3Schema: schema },
   });
-  const given = definition({ versions: [version('v1beta1', true), version('v1', false)] });
-  return defined(async ({ send }) => {
+  const crd = definition({ versions: [version('v1beta1', true), version('v1', false)] });
+  return withCrd(async ({ send }) => {
     await send('POST', cronTabs, cronTab({ cronSpec: '*' }));
     const old = await send('GET', cronTabs.replace('/v1/', '/v1beta1/'));
     expect(old.body).toMatchObject({
@@ -272,11 +272,11 @@ test('each version shows the same objects, and the preferred one comes first', (
     expect((await send('GET', '/apis/stable.example.com')).body).toMatchObject({
       preferredVersion: { version: 'v1' },
     });
-  }, given);
+  }, crd);
 });
 
-test('watchers see custom resources, and server-side apply knows their lists', () =>
-  defined(async ({ send, watch }) => {
+test('custom resources can be watched, and server-side apply merges their lists by key', () =>
+  withCrd(async ({ send, watch }) => {
     const watched = await watch(cronTabs);
     const apply = (manager: string, ports: object[]) =>
       send('PATCH', `${cronTabs}/my`, undefined, {
@@ -298,15 +298,15 @@ test('watchers see custom resources, and server-side apply knows their lists', (
   }));
 
 test('unknown fields of the metadata are refused, or dropped', () =>
-  defined(async ({ send }) => {
-    const given = { ...cronTab({ cronSpec: '*' }), metadata: { name: 'my', replicas: 2 } };
-    const strict = await send('POST', cronTabs, given, { query: { fieldValidation: 'Strict' } });
+  withCrd(async ({ send }) => {
+    const object = { ...cronTab({ cronSpec: '*' }), metadata: { name: 'my', replicas: 2 } };
+    const strict = await send('POST', cronTabs, object, { query: { fieldValidation: 'Strict' } });
     expect(messageOf(strict.body)).toMatch(/strict decoding error: unknown field "metadata.replicas"$/);
-    const { body } = await send('POST', cronTabs, given);
+    const { body } = await send('POST', cronTabs, object);
     expect((body as KubeObject).metadata).not.toHaveProperty('replicas');
   }));
 
-test('values are checked by patterns as Go writes them, and by combinations of schemas', () => {
+test('validation supports Go’s regular expressions, oneOf, anyOf and not', () => {
   const address = {
     type: 'object',
     properties: { type: { type: 'string' }, value: { type: 'string' } },
@@ -316,8 +316,8 @@ test('values are checked by patterns as Go writes them, and by combinations of s
     ],
   };
   const properties = { day: { type: 'string', pattern: '^((?i)sun|mon)day$' }, address };
-  const own = { type: 'object', properties: { spec: { type: 'object', properties } } };
-  return defined(
+  const customSchema = { type: 'object', properties: { spec: { type: 'object', properties } } };
+  return withCrd(
     async ({ send }) => {
       const create = async (spec: object) => messageOf((await send('POST', cronTabs, cronTab(spec))).body);
       expect(await create({ day: 'tuesday' })).toContain(
@@ -328,20 +328,20 @@ test('values are checked by patterns as Go writes them, and by combinations of s
       );
       expect(await create({ day: 'SUNday', address: { type: 'IP', value: '::1' } })).toBe('');
     },
-    definition({}, { schema: { openAPIV3Schema: own }, additionalPrinterColumns: [] }),
+    definition({}, { schema: { openAPIV3Schema: customSchema }, additionalPrinterColumns: [] }),
   );
 });
 
-test('field selectors may name what the definition allows', () =>
-  defined(
+test('field selectors only accept the CRD’s selectableFields', () =>
+  withCrd(
     async ({ send }) => {
       for (const [name, image] of [
         ['one', 'a'],
         ['two', 'b'],
       ])
         await send('POST', cronTabs, cronTab({ cronSpec: '*', image }, name));
-      const found = await send('GET', cronTabs, undefined, { query: { fieldSelector: 'spec.image=b' } });
-      expect(found.body).toMatchObject({ items: [{ metadata: { name: 'two' } }] });
+      const selected = await send('GET', cronTabs, undefined, { query: { fieldSelector: 'spec.image=b' } });
+      expect(selected.body).toMatchObject({ items: [{ metadata: { name: 'two' } }] });
       const other = await send('GET', cronTabs, undefined, { query: { fieldSelector: 'spec.mode=fast' } });
       expect(messageOf(other.body)).toContain('field label not supported: spec.mode');
     },
@@ -349,7 +349,7 @@ test('field selectors may name what the definition allows', () =>
   ));
 
 test('policies take their parameters from custom resources', () =>
-  defined(async ({ sim, send }) => {
+  withCrd(async ({ sim, send }) => {
     const api = '/apis/admissionregistration.k8s.io/v1';
     await send('POST', cronTabs, cronTab({ cronSpec: '*', image: 'web' }));
     await send('POST', `${api}/validatingadmissionpolicies`, {
@@ -379,8 +379,8 @@ test('policies take their parameters from custom resources', () =>
     expect((await create('web')).status).toBe(201);
   }));
 
-test('names that another definition has are refused', () =>
-  defined(async ({ sim, send }) => {
+test('a CRD whose names are already in use isn’t established', () =>
+  withCrd(async ({ sim, send }) => {
     const other = {
       ...definition({ names: { plural: 'crons', kind: 'CronTab' } }),
       metadata: { name: 'crons.stable.example.com' },
@@ -397,8 +397,8 @@ test('names that another definition has are refused', () =>
     });
   }));
 
-test('the objects of a definition go with it', () =>
-  defined(async ({ sim, send, etcd }) => {
+test('deleting a CRD deletes its objects', () =>
+  withCrd(async ({ sim, send, etcd }) => {
     await send('POST', cronTabs, cronTab({ cronSpec: '*' }));
     expect(etcd.peekRange({ key: '/registry/stable.example.com/crontabs/default/my' })).toHaveLength(1);
     const { body } = await send('DELETE', `${definitions}/crontabs.stable.example.com`);
@@ -429,7 +429,7 @@ test.each<[object, object, string]>([
     { additionalPrinterColumns: [{ name: 'A', type: 'text', jsonPath: 'spec' }] },
     'spec.additionalPrinterColumns[0].type: Invalid value: "text": must be one of boolean,date,integer,number,string',
   ],
-])('a definition with %j and %j is refused', async (spec, version, message) => {
+])('a CRD with %j and %j is rejected', async (spec, version, message) => {
   const { sim, send } = testServer();
   await sim.call('test', async () => {
     const { status, body } = await send('POST', definitions, definition(spec, version));

@@ -1,4 +1,4 @@
-/** Bodies as Go decodes them, in the words of golden/api/decoding.json: a case a row. */
+/** Checks that request bodies are decoded as in Go. The expected errors are from golden/api/decoding.json. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeAs } from '../../../src/engine/api/go-json/go-decoder.ts';
@@ -24,11 +24,11 @@ test.each([
   ['1.x', "invalid character 'x' after decimal point in numeric literal"],
   ['nul!', "invalid character '!' in literal null (expecting 'l')"],
   ['\ufeff{}', "invalid character 'ï' looking for beginning of value"],
-])('%j is no JSON: %s', (text, error) => {
+])('parseJson rejects %j with: %s', (text, error) => {
   expect(() => parseJson(text)).toThrow(error);
 });
 
-test('what is JSON reads as it does everywhere', () => {
+test('parseJson agrees with JSON.parse on valid JSON', () => {
   const canonical = (value: unknown): boolean => !/e[+-]?\d/.test(JSON.stringify(value));
   fc.assert(
     fc.property(fc.jsonValue().filter(canonical), (value) => {
@@ -56,7 +56,7 @@ test.each([
   expect(() => decodeAs(pod, parseJson(text))).toThrow(`json: cannot unmarshal ${error}`);
 });
 
-test('unknown and duplicate fields, in the order of the text', () => {
+test('unknown and duplicate fields are reported in source order', () => {
   const text =
     '{"metadata":{"name":"a","name":"b"},"spec":{"containers":[{"imag":"x"}],"RestartPolicy":"Never"},"extra":{}}';
   const { value, strictErrors } = decodeAs(pod, parseJson(text));
@@ -79,12 +79,12 @@ test.each([
   ],
   ['2026-13-01T00:00:00Z', 'parsing time "2026-13-01T00:00:00Z": month out of range', ''],
   ['2026-02-29T00:00:00Z', 'parsing time "2026-02-29T00:00:00Z": day out of range', ''],
-])('%s as a time', (text, error, utc) => {
+])('the time %s is parsed or rejected as in Go', (text, error, utc) => {
   expect(goTimeError(text)).toBe(error);
   if (error === undefined) expect(utcTime(text, 0)).toBe(utc);
 });
 
-test('whatever the body is, the answer is a Status or the object', async () => {
+test('a random body gets a Status or a Pod, and never a panic', async () => {
   const text = fc.oneof(fc.json(), fc.string(), fc.constant('{"spec":{"containers":[{}]}}'));
   await fc.assert(
     fc.asyncProperty(text, fc.constantFrom('POST', 'PUT', 'PATCH', 'DELETE'), async (bodyText, method) => {

@@ -1,4 +1,4 @@
-/** Defaults of a Pod, as golden/api/pod-create-valid.json has them: a case a row. */
+/** Tests a Pod's default values. The expected ones are from golden/api/pod-create-valid.json. */
 import { describe, expect, test } from 'vitest';
 import {
   addQuantities,
@@ -12,13 +12,13 @@ import { defaultPod } from '../../../src/engine/apiserver/defaults/pod.ts';
 import { pods } from '../../../src/engine/apiserver/resources/pods/pods.ts';
 
 function defaulted(spec: object): Pod {
-  const given = {
+  const input = {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name: 'nginx' },
     spec: { containers: [{ name: 'nginx', image: 'nginx' }], ...spec },
   };
-  const pod = draftOf(given, pods) as Pod;
+  const pod = draftOf(input, pods) as Pod;
   defaultPod(pod);
   return pod;
 }
@@ -26,7 +26,7 @@ function defaulted(spec: object): Pod {
 const container = (fields: object, spec: object = {}): Container | undefined =>
   defaulted({ ...spec, containers: [{ name: 'nginx', image: 'nginx', ...fields }] }).spec.containers[0];
 
-test('a Pod with nothing but a container', () => {
+test('a minimal Pod gets all the defaults', () => {
   expect(defaulted({})).toEqual({
     apiVersion: 'v1',
     kind: 'Pod',
@@ -53,7 +53,7 @@ test('a Pod with nothing but a container', () => {
   });
 });
 
-test('defaulting twice is defaulting once', () => {
+test('defaulting is idempotent', () => {
   const once = defaulted({
     hostNetwork: true,
     containers: [{ name: 'a', image: 'b', ports: [{ containerPort: 1 }] }],
@@ -117,12 +117,12 @@ test.each([
     { env: [{ name: 'A', valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.name' } } }] },
   ],
   [
-    'what says nothing goes',
+    'zero values are dropped',
     { stdin: false, env: [{ name: 'A', value: '' }], volumeMounts: [] },
     {},
     { env: [{ name: 'A' }] },
   ],
-])('a container: %s', (_case, fields, spec, expected) => {
+])('a container gets its defaults: %s', (_case, fields, spec, expected) => {
   expect(container(fields, spec)).toMatchObject(expected);
 });
 
@@ -133,7 +133,7 @@ test.each<[string, Partial<Volume>, Partial<Volume>]>([
   ['configMap', { configMap: { name: 'c' } }, { configMap: { name: 'c', defaultMode: 420 } }],
   ['hostPath', { hostPath: { path: '/x' } }, { hostPath: { path: '/x', type: '' } }],
   ['image', { image: { reference: 'a:1' } }, { image: { reference: 'a:1', pullPolicy: 'IfNotPresent' } }],
-])('a volume: %s', (_case, source, expected) => {
+])('a volume gets its defaults: %s', (_case, source, expected) => {
   expect(defaulted({ volumes: [{ name: 'v', ...source }] }).spec.volumes).toEqual([
     { name: 'v', ...expected },
   ]);
@@ -142,8 +142,12 @@ test.each<[string, Partial<Volume>, Partial<Volume>]>([
 test.each([
   ['a negative grace period', { terminationGracePeriodSeconds: -5 }, { terminationGracePeriodSeconds: 1 }],
   ['no grace period at all', { terminationGracePeriodSeconds: 0 }, { terminationGracePeriodSeconds: 0 }],
-  ['an older name', { serviceAccount: 'bot' }, { serviceAccount: 'bot', serviceAccountName: 'bot' }],
-  ['false that counts', { enableServiceLinks: false }, { enableServiceLinks: false }],
+  [
+    'the deprecated serviceAccount',
+    { serviceAccount: 'bot' },
+    { serviceAccount: 'bot', serviceAccountName: 'bot' },
+  ],
+  ['an explicit false', { enableServiceLinks: false }, { enableServiceLinks: false }],
   [
     'resources of the Pod',
     {
@@ -152,11 +156,11 @@ test.each([
     },
     { resources: { limits: { cpu: '2', memory: '2Gi' }, requests: { cpu: '250m', memory: '2Gi' } } },
   ],
-])('a spec: %s', (_case, fields, expected) => {
+])('a Pod spec gets its defaults: %s', (_case, fields, expected) => {
   expect(defaulted(fields).spec).toMatchObject(expected);
 });
 
-test('matchLabelKeys become requirements', () => {
+test('matchLabelKeys are merged into the label selector', () => {
   const constraint = {
     maxSkew: 1,
     topologyKey: 'zone',
@@ -214,11 +218,11 @@ describe('quantities', () => {
     [true, format],
     ['--1', "unable to parse quantity's suffix"],
     ['1m1', "unable to parse quantity's suffix"],
-  ])('%s: %s', (value, error) => {
+  ])('quantityError(%j) returns %s', (value, error) => {
     expect(quantityError(value)).toBe(error);
   });
 
-  test('what is none ends the decoding', () => {
+  test('an invalid quantity makes decoding fail', () => {
     expect(() => container({ resources: { limits: { cpu: '1GB' } } })).toThrow(format);
   });
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
-test('an object that changes while it is being deleted goes, too', async () => {
+test('a delete succeeds despite concurrent patches', async () => {
   const cluster = new Cluster();
   const path = '/api/v1/namespaces/default/configmaps';
   const metadata = { name: 'busy' };

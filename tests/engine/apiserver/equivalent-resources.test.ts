@@ -6,10 +6,13 @@ import type { AdmissionAttributes } from '../../../src/engine/plugin-api/admissi
 
 const converted = [...resources, ...builtInKinds].filter(({ storedAs }) => storedAs);
 
-test.each(converted)('a rule for $resource in $group/$version gets writes in the other version', (kind) => {
-  const write = { resource: kind.storedAs?.resource, subresource: '' } as unknown as AdmissionAttributes;
-  const isNamed = ({ resource }: AdmissionAttributes): boolean =>
-    resource.group === kind.group && resource.version === kind.version;
-  expect(matchedAs(write, 'Equivalent', isNamed)?.resource).toBe(kind);
-  expect(matchedAs(write, 'Exact', isNamed)).toBeUndefined();
-});
+test.each(converted)(
+  'with matchPolicy Equivalent, a rule for $resource in $group/$version matches the storage version',
+  (kind) => {
+    const write = { resource: kind.storedAs?.resource, subresource: '' } as unknown as AdmissionAttributes;
+    const isNamed = ({ resource }: AdmissionAttributes): boolean =>
+      resource.group === kind.group && resource.version === kind.version;
+    expect(matchedAs(write, 'Equivalent', isNamed)?.resource).toBe(kind);
+    expect(matchedAs(write, 'Exact', isNamed)).toBeUndefined();
+  },
+);

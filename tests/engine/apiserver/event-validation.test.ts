@@ -1,10 +1,12 @@
-/** Events of both groups, which are held to different rules: pkg/apis/core/validation/events.go. */
+/**
+ * Tests the different validation of core/v1 and events.k8s.io Events (pkg/apis/core/validation/events.go).
+ */
 import { expect, test } from 'vitest';
 import type { ApiStatus } from '../../../src/engine/api/status.ts';
 import { testServer } from './server.ts';
 
-const old = '/api/v1/namespaces/default/events';
-const young = '/apis/events.k8s.io/v1/namespaces/default/events';
+const coreEvents = '/api/v1/namespaces/default/events';
+const eventsV1 = '/apis/events.k8s.io/v1/namespaces/default/events';
 const event = {
   metadata: { name: 'a', namespace: 'default' },
   eventTime: '2026-01-01T00:00:00.000000Z',
@@ -16,6 +18,7 @@ const event = {
   regarding: { kind: 'Pod', name: 'p', namespace: 'default' },
 };
 
+/** Creates an Event, and optionally updates it. Returns the invalid fields, or `true` if it's accepted. */
 const errorsOf = (path: string, body: object, change?: object): Promise<unknown> => {
   const { sim, send } = testServer();
   return sim.call('test', async () => {
@@ -26,10 +29,10 @@ const errorsOf = (path: string, body: object, change?: object): Promise<unknown>
 };
 
 test.each([
-  [old, { involvedObject: {} }, true],
-  [old, { involvedObject: { namespace: 'other' } }, ['involvedObject.namespace']],
+  [coreEvents, { involvedObject: {} }, true],
+  [coreEvents, { involvedObject: { namespace: 'other' } }, ['involvedObject.namespace']],
   [
-    old,
+    coreEvents,
     { involvedObject: {}, eventTime: event.eventTime },
     [
       'reportingComponent',
@@ -40,19 +43,19 @@ test.each([
       'reason',
     ],
   ],
-  [young, {}, true],
-  [young, { eventTime: null }, ['eventTime']],
-  [young, { type: 'Odd', deprecatedCount: 1 }, ['type', 'count']],
-  [young, { series: { count: 1, lastObservedTime: event.eventTime } }, ['series.count']],
-  [young, { reportingController: 'default-scheduler' }, true],
-])('POST %s %j', async (path, part, errors) => {
-  const body = path === old ? { metadata: event.metadata, ...part } : { ...event, ...part };
+  [eventsV1, {}, true],
+  [eventsV1, { eventTime: null }, ['eventTime']],
+  [eventsV1, { type: 'Odd', deprecatedCount: 1 }, ['type', 'count']],
+  [eventsV1, { series: { count: 1, lastObservedTime: event.eventTime } }, ['series.count']],
+  [eventsV1, { reportingController: 'default-scheduler' }, true],
+])('POST %s validates an Event with %j', async (path, part, errors) => {
+  const body = path === coreEvents ? { metadata: event.metadata, ...part } : { ...event, ...part };
   expect(await errorsOf(path, body)).toEqual(errors);
 });
 
-test('only the series of an Event of events.k8s.io changes', async () => {
-  expect(await errorsOf(young, event, { series: { count: 2, lastObservedTime: event.eventTime } })).toBe(
+test('an update of an events.k8s.io Event may only change its series', async () => {
+  expect(await errorsOf(eventsV1, event, { series: { count: 2, lastObservedTime: event.eventTime } })).toBe(
     true,
   );
-  expect(await errorsOf(young, event, { note: 'Other' })).toEqual(['message']);
+  expect(await errorsOf(eventsV1, event, { note: 'Other' })).toEqual(['message']);
 });

@@ -1,4 +1,7 @@
-/** Sets of fields, and how values are compared, merged and pruned: k8s.io structured-merge-diff, fieldpath and typed. */
+/**
+ * Tests the field sets behind server-side apply, and how values are compared, merged and pruned. Upstream,
+ * that's the packages `fieldpath` and `typed` of structured-merge-diff.
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { kindType } from '../../../src/engine/api/go-types/go-types.ts';
@@ -31,7 +34,7 @@ describe('sets', () => {
     .map((paths) => FieldSet.of(paths));
   const same = (one: FieldSet, other: FieldSet): void => expect(one.toFieldsV1()).toEqual(other.toFieldsV1());
 
-  test('union, intersection and difference are those of sets', () => {
+  test('union, intersection and difference obey the laws of sets', () => {
     fc.assert(
       fc.property(set, set, set, (a, b, c) => {
         same(a.union(b), b.union(a));
@@ -61,7 +64,7 @@ describe('sets', () => {
     );
   });
 
-  test('a recursive difference takes what lies below, a filter keeps what lies below', () => {
+  test('recursiveDifference removes a subtree, and filter keeps one', () => {
     const whole = FieldSet.of([
       ['f:spec', 'f:containers', 'k:{"name":"a"}', 'f:image'],
       ['f:spec', 'f:containers', 'k:{"name":"a"}', 'f:resources'],
@@ -75,7 +78,7 @@ describe('sets', () => {
     expect(texts(whole.filter({ include }))).toEqual(['.spec.containers[name="a"].resources']);
   });
 
-  test('elements are written in the order of the real ones: fields, keys by their values, values', () => {
+  test('toFieldsV1 sorts as Kubernetes does: fields, then keys, then values', () => {
     const port = (number: number) => keyElement({ protocol: 'TCP', containerPort: number });
     const unsorted = FieldSet.of([['v:"b"'], [port(443)], ['f:z'], ['v:2'], ['f:a'], [port(80)], ['v:10']]);
     expect(Object.keys(unsorted.toFieldsV1())).toEqual([
@@ -89,7 +92,7 @@ describe('sets', () => {
     ]);
   });
 
-  test('what is no set is refused, what is from another time is left out', () => {
+  test('fromFieldsV1 rejects a malformed key, and skips an unknown prefix', () => {
     expect(() => FieldSet.fromFieldsV1({ nonsense: {} })).toThrow('missing colon: nonsense');
     expect(texts(FieldSet.fromFieldsV1({ 'f:a': {}, 'q:new': {} } as FieldsV1))).toEqual(['.a']);
   });
@@ -100,7 +103,7 @@ describe('compare', () => {
     ['a leaf', spec({ nodeName: 'a' }), spec({ nodeName: 'b' }), [], ['.spec.nodeName'], []],
     ['a new struct is a member, too', {}, spec({ nodeName: 'a' }), [], [], ['.spec', '.spec.nodeName']],
     [
-      'null is there already',
+      'a list that was null is not itself added',
       spec({ containers: null }),
       spec({ containers: [container('a')] }),
       [],
@@ -132,7 +135,7 @@ describe('compare', () => {
       [],
     ],
     [
-      'a map is not',
+      'a regular map is compared by key',
       { metadata: { labels: { a: '1' } } },
       { metadata: { labels: { b: '1' } } },
       ['.metadata.labels.a'],
@@ -148,7 +151,7 @@ describe('compare', () => {
       ['.metadata.finalizers[="b/b"]'],
     ],
     [
-      'the default of a key is one with it',
+      'an omitted key field matches its default',
       spec({ containers: [container('a', { ports: [{ containerPort: 80 }] })] }),
       spec({ containers: [container('a', { ports: [{ containerPort: 80, protocol: 'TCP' }] })] }),
       [],
@@ -156,7 +159,7 @@ describe('compare', () => {
       ['.spec.containers[name="a"].ports[containerPort=80,protocol="TCP"].protocol'],
     ],
     [
-      'items that are alike are compared together',
+      'items with the same key are compared together',
       spec({
         containers: [
           container('a', {
@@ -182,9 +185,9 @@ describe('compare', () => {
       [],
     ],
   ])('%s', (_name, before, after, removed, modified, added) => {
-    const found = compare(pod, before, after);
+    const changes = compare(pod, before, after);
     expect(
-      [texts(found.removed), texts(found.modified), texts(found.added)].map((all) => all.sort()),
+      [texts(changes.removed), texts(changes.modified), texts(changes.added)].map((all) => all.sort()),
     ).toEqual([removed, modified, added]);
   });
 });
@@ -192,10 +195,10 @@ describe('compare', () => {
 describe('merge', () => {
   const list = (...names: string[]): unknown => spec({ containers: names.map((name) => container(name)) });
   test.each([
-    ['what is there keeps its order', list('a', 'b', 'c'), list('b'), list('a', 'b', 'c')],
-    ['what comes follows', list('a', 'b'), list('c'), list('a', 'b', 'c')],
-    ['an order that is asked for is taken', list('a', 'b', 'c'), list('c', 'a'), list('b', 'c', 'a')],
-    ['others stay between', list('a', 'x', 'b'), list('a', 'b'), list('a', 'x', 'b')],
+    ['existing items keep their order', list('a', 'b', 'c'), list('b'), list('a', 'b', 'c')],
+    ['new items are appended', list('a', 'b'), list('c'), list('a', 'b', 'c')],
+    ['the applied order wins', list('a', 'b', 'c'), list('c', 'a'), list('b', 'c', 'a')],
+    ['unmentioned items keep their place', list('a', 'x', 'b'), list('a', 'b'), list('a', 'x', 'b')],
     [
       'nothing is removed',
       spec({ nodeName: 'a' }),
@@ -213,31 +216,31 @@ describe('merge', () => {
   });
 
   const names = fc.uniqueArray(fc.constantFrom<string[]>('a', 'b', 'c', 'd', 'e'), { maxLength: 5 });
-  test('every item is there once, those of the configuration in its order, and a second time changes nothing', () => {
+  test('merging lists keeps each item once, follows the applied order, and is idempotent', () => {
     fc.assert(
-      fc.property(names, names, (own, given) => {
-        const once = merged(pod, list(...own), list(...given));
+      fc.property(names, names, (live, applied) => {
+        const once = merged(pod, list(...live), list(...applied));
         const order = (value: unknown): string[] =>
           ((value as { spec?: { containers?: { name: string }[] } })?.spec?.containers ?? []).map(
             ({ name }) => name,
           );
-        expect([...order(once)].sort()).toEqual([...new Set([...own, ...given])].sort());
-        expect(order(once).filter((name) => given.includes(name))).toEqual(given);
-        expect(order(merged(pod, once, list(...given)))).toEqual(order(once));
+        expect([...order(once)].sort()).toEqual([...new Set([...live, ...applied])].sort());
+        expect(order(once).filter((name) => applied.includes(name))).toEqual(applied);
+        expect(order(merged(pod, once, list(...applied)))).toEqual(order(once));
       }),
       { seed: 73, numRuns: runs },
     );
   });
 
-  test('what is taken out is gone, and only that', () => {
+  test('without() removes exactly the items in the set', () => {
     fc.assert(
-      fc.property(names, names, (own, gone) => {
+      fc.property(names, names, (live, gone) => {
         const value = spec({
           nodeName: 'n',
-          containers: own.map((name) => container(name, { image: name })),
+          containers: live.map((name) => container(name, { image: name })),
         });
         const set = FieldSet.of(gone.map((name) => ['f:spec', 'f:containers', keyElement({ name })]));
-        const left = own
+        const left = live
           .filter((name) => !gone.includes(name))
           .map((name) => container(name, { image: name }));
         const expected = gone.length > 0 && left.length === 0 ? null : left;
@@ -248,7 +251,7 @@ describe('merge', () => {
   });
 });
 
-test('the fields of a configuration: leaves, items and entries of maps', () => {
+test('fieldsOf lists a configuration’s leaves, list items and map entries', () => {
   const configuration = {
     metadata: { labels: { a: '1' } },
     spec: {
@@ -294,11 +297,11 @@ test.each([
     '.spec.nodeName: expected string, got &value.valueUnstructured{Value:1}',
   ],
   [
-    'several',
+    'several errors',
     { spec: { hostNetwork: 'x', hostPID: 'y' } },
     'errors:\n  .spec.hostNetwork: expected boolean, got &{x}\n  .spec.hostPID: expected boolean, got &{y}',
   ],
-  ['nothing', spec({ containers: [container('a', { ports: [{ containerPort: 80 }] })] }), undefined],
-])('a configuration with %s', (_name, configuration, error) => {
+  ['no errors', spec({ containers: [container('a', { ports: [{ containerPort: 80 }] })] }), undefined],
+])('errorsOfConfiguration checks a configuration with %s', (_name, configuration, error) => {
   expect(errorsOfConfiguration(pod, configuration)).toBe(error);
 });

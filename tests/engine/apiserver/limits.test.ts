@@ -1,4 +1,4 @@
-/** Objects that are too large, and too many objects. */
+/** Tests the API server's limits on the size and number of objects. */
 import { expect, test, vi } from 'vitest';
 import { Cluster } from '#engine';
 import { WatchCache } from '../../../src/engine/apiserver/watch-cache.ts';
@@ -17,12 +17,16 @@ test.each([
   ['etcdserver: request is too large', '€', 550_000],
   ['trying to send message larger than max', 'x', 2_500_000],
   ['Request entity too large: limit is 3145728', 'x', 3_300_000],
-])('%s: %s, %i times', { tags: ['slow'] }, async (message, character, count) => {
-  const { stderr } = await new Cluster().kubectl('create -f -', { stdin: pod(character.repeat(count)) });
-  expect(stderr).toContain(message);
-});
+])(
+  'a Pod is rejected with "%s" if it repeats %s %i times',
+  { tags: ['slow'] },
+  async (message, character, count) => {
+    const { stderr } = await new Cluster().kubectl('create -f -', { stdin: pod(character.repeat(count)) });
+    expect(stderr).toContain(message);
+  },
+);
 
-test("escapes don't count, because etcd gets protobuf", async () => {
+test("JSON escapes don't count toward the size limit, because etcd gets protobuf", async () => {
   const { stdout } = await new Cluster().kubectl('create -f -', { stdin: pod('"'.repeat(900_000)) });
   expect(stdout).toBe('pod/big created\n');
 });

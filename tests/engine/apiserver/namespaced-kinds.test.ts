@@ -1,4 +1,7 @@
-/** Secrets, LimitRanges, ResourceQuotas and workloads, in the words of golden/api/objects.json. */
+/**
+ * Tests defaults and validation of Secrets, LimitRanges, ResourceQuotas and workloads. The expected messages
+ * are from golden/api/objects.json.
+ */
 import { expect, test } from 'vitest';
 import type { ApiResponse } from '../../../src/engine/api/client/client.ts';
 import { base64 } from '../../../src/engine/api/encoding/base64.ts';
@@ -29,12 +32,12 @@ async function create(kind: keyof typeof plurals, fields: object): Promise<ApiRe
   return answer as ApiResponse;
 }
 
-test.each(['', 'h', 'hello', 'hello!', 'é'])('%j in base64 and back', (text) => {
+test.each(['', 'h', 'hello', 'hello!', 'é'])('%j survives a base64 round trip', (text) => {
   expect(base64(text)).toBe(Buffer.from(text).toString('base64'));
   expect(Buffer.from(fromBase64(base64(text)), 'latin1').toString()).toBe(text);
 });
 
-test('the texts of a Secret become data', async () => {
+test('a Secret’s stringData is merged into its data', async () => {
   const { body } = await create('Secret', { stringData: { a: 'new' }, data: { a: 'b2xk', b: 'd29ybGQ=' } });
   expect(body).toMatchObject({ data: { a: 'bmV3', b: 'd29ybGQ=' }, type: 'Opaque' });
   expect(body).not.toHaveProperty('stringData');
@@ -52,7 +55,7 @@ test.each([
   expect({ status, ...(body as object) }).toMatchObject({ status: 'Failure', message });
 });
 
-test('a certificate that is none is warned of', async () => {
+test('a TLS Secret with an invalid certificate gets a warning', async () => {
   const { headers } = await create('Secret', {
     type: 'kubernetes.io/tls',
     stringData: { 'tls.crt': 'x', 'tls.key': 'y' },
@@ -66,8 +69,8 @@ test.each([
     { default: { cpu: '2', memory: '64Mi' }, defaultRequest: { cpu: '2', memory: '64Mi' } },
   ],
   [{ min: { cpu: '1' } }, { min: { cpu: '1' }, defaultRequest: { cpu: '1' } }],
-])('limits %j of containers imply others', async (given, implied) => {
-  const { body } = await create('LimitRange', { spec: { limits: [{ type: 'Container', ...given }] } });
+])('a LimitRange derives container defaults from %j', async (limits, implied) => {
+  const { body } = await create('LimitRange', { spec: { limits: [{ type: 'Container', ...limits }] } });
   expect(body).toMatchObject({ spec: { limits: [implied] } });
 });
 
@@ -104,7 +107,7 @@ const template = {
   },
 };
 
-test('what only a Pod gets, a template does not', async () => {
+test('a Pod template doesn’t get Pod-only defaults, such as enableServiceLinks and hostPort', async () => {
   const { body } = await create('PodTemplate', { template });
   const { spec } = (body as { template: { spec: Record<string, unknown> } }).template;
   expect(spec).not.toHaveProperty('enableServiceLinks');
@@ -114,7 +117,7 @@ test('what only a Pod gets, a template does not', async () => {
   ]);
 });
 
-test('a Deployment rolls a quarter at a time', async () => {
+test('a Deployment defaults to one replica, and 25% for maxSurge and maxUnavailable', async () => {
   const { body } = await create('Deployment', {
     spec: { selector: { matchLabels: { app: 'web' } }, template },
   });

@@ -1,4 +1,4 @@
-/** The documents that describe the API. The hashes are of a kube-apiserver 1.36.4's documents, without their prose. */
+/** Tests the OpenAPI documents. The expected hashes are of kube-apiserver 1.36.4's, without descriptions. */
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
@@ -16,9 +16,9 @@ interface Document {
   readonly components: { readonly schemas: Readonly<Record<string, Json>> };
 }
 
-/** JSON as Go writes it. */
+/** Serializes JSON as Go does, with `<`, `>` and `&` escaped. */
 const goText = (value: unknown): string =>
-  JSON.stringify(value).replace(/[<>&]/g, (own) => `\\u00${own.charCodeAt(0).toString(16)}`);
+  JSON.stringify(value).replace(/[<>&]/g, (character) => `\\u00${character.charCodeAt(0).toString(16)}`);
 
 const sha256 = (bytes: unknown): string =>
   createHash('sha256')
@@ -35,7 +35,7 @@ const get = (path: string, accept = '*/*'): Promise<{ status: number; body: unkn
 
 const documents = new Documents(builtIn());
 
-test('the documents are those of a real server', async () => {
+test('the OpenAPI v3 documents match a real server’s', async () => {
   const all = await Promise.all(
     documentNames()
       .toSorted()
@@ -46,13 +46,13 @@ test('the documents are those of a real server', async () => {
   );
 });
 
-test('clusters share a built-in document, and none can change it for the next', async () => {
+test('a built-in document is shared between clusters, and frozen', async () => {
   const document = (await documents.version3('apis/apps/v1')) as unknown as Document;
   expect(await new Documents(builtIn()).version3('apis/apps/v1')).toBe(document);
   expect(() => Object.assign(document.components.schemas, { Mine: {} })).toThrow(TypeError);
 });
 
-test('each document that it lists has the hash that it says', async () => {
+test('each hash in the /openapi/v3 index matches its document', async () => {
   const { sim, send } = testServer();
   await sim.call('test', async () => {
     const { body } = await send('GET', '/openapi/v3');
@@ -61,13 +61,13 @@ test('each document that it lists has the hash that it says', async () => {
     for (const [name, { serverRelativeURL }] of entries) {
       const [path = '', hash] = serverRelativeURL.split('?hash=');
       const document = await send('GET', path, undefined, { query: { hash: hash as string } });
-      const own = createHash('sha512').update(goText(document.body)).digest('hex').toUpperCase();
-      expect(own, name).toBe(hash);
+      const actual = createHash('sha512').update(goText(document.body)).digest('hex').toUpperCase();
+      expect(actual, name).toBe(hash);
     }
   });
 });
 
-test('the document of everything is that of a real server, as protobuf too', async () => {
+test('the OpenAPI v2 document matches a real server’s in protobuf, and is also served as JSON', async () => {
   const accept = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf';
   const { type } = await get('/openapi/v2', accept);
   expect(type).toBe('application/com.github.proto-openapi.spec.v2.v1.0+protobuf');
@@ -79,7 +79,7 @@ test('the document of everything is that of a real server, as protobuf too', asy
   expect(json.body).toMatchObject({ swagger: '2.0', info: { title: 'Kubernetes', version: '1.36' } });
 });
 
-test('so are those of a version', async () => {
+test('the OpenAPI v3 document for apps/v1 matches a real server’s in protobuf', async () => {
   const accept = 'application/com.github.proto-openapi.spec.v3@v1.0+protobuf';
   const { type } = await get('/openapi/v3/apis/apps/v1', accept);
   expect(type).toBe('application/com.github.proto-openapi.spec.v3.v1.0+protobuf');
@@ -97,7 +97,7 @@ test.each([
   ['/openapi/v2', 'application/yaml', 406],
   ['/openapi/v3/api/v1', 'text/html', 406],
   ['/openapi/v3/api/v1', 'text/html, application/json;q=0.9', 200],
-])('%s for %s: %i', async (path, accept, status) => {
+])('GET %s with Accept: %s returns %i', async (path, accept, status) => {
   expect((await get(path, accept)).status).toBe(status);
 });
 

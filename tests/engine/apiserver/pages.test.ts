@@ -1,4 +1,4 @@
-/** A list in pages is the list, however it was cut, with the revision of its first page. */
+/** Tests paginated lists (`limit` and `continue`). */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { KubeList } from '../../../src/engine/api/object.ts';
@@ -7,7 +7,7 @@ import { pod, testServer } from './server.ts';
 
 const path = '/api/v1/namespaces/default/pods';
 
-test('pages of any size, with and without a selector, while others write', async () => {
+test('pages of any size add up to the list at the first page’s revision, despite later writes', async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.uniqueArray(fc.stringMatching(/^[a-z]{1,3}$/), { minLength: 1, maxLength: 8 }),

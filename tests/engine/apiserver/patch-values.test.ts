@@ -1,4 +1,4 @@
-/** The values that a policy's JSONPatch adds: typed objects and unknown fields. */
+/** Tests the values that a MutatingAdmissionPolicy's JSONPatch can add: typed objects and unknown fields. */
 import { expect, test } from 'vitest';
 import { applied } from '../controllers/deployed.ts';
 
@@ -27,7 +27,7 @@ test.each([
   expect(await runWith(path, value)).toBe('1000');
 });
 
-test('an object inside it must be named after its field', async () => {
+test('a nested object’s type name must match its field path', async () => {
   expect(await runWith('/spec/containers/-', container('containers', 'Object.other'))).toContain(
     'unexpected type name "Object.other", expected "Object.spec.containers.securityContext"',
   );

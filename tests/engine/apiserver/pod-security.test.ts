@@ -1,4 +1,4 @@
-/** PodSecurity beside what golden/api/pod-security.json says: versions, exemptions, who is warned. */
+/** Tests what the recording golden/api/pod-security.json doesn't cover: versions, exemptions and warnings. */
 import { expect, test } from 'vitest';
 import { createAdmissionChain } from '../../../src/engine/apiserver/admission/chain.ts';
 import { podSecurity } from '../../../src/engine/apiserver/admission/plugins/pod-security.ts';
@@ -6,7 +6,7 @@ import { merge, pod, type TestServer, testServer } from './server.ts';
 
 const label = 'pod-security.kubernetes.io';
 
-/** A server with a namespace `n` that has these labels, and its service account. */
+/** Runs a test on a server with a namespace `n`, which has these labels and a default service account. */
 async function withNamespace(
   labels: Record<string, string>,
   body: (server: TestServer) => Promise<void>,
@@ -31,14 +31,14 @@ test.each([
   ['v1.32', 201],
   ['v1.99', 201],
   ['latest', 201],
-])('at %s the sysctl tcp_rmem gets %i', async (version, status) => {
+])('under baseline %s, a Pod with the sysctl tcp_rmem gets %i', async (version, status) => {
   const labels = { [`${label}/enforce`]: 'baseline', [`${label}/enforce-version`]: version };
   await withNamespace(labels, async (server) => {
     expect((await create(server, withSysctl)).status).toBe(status);
   });
 });
 
-test('restricted asks for more than baseline does, and says so of what both forbid', async () => {
+test('under restricted, a hostPath volume is only reported by the stricter check', async () => {
   await withNamespace({ [`${label}/enforce`]: 'restricted' }, async (server) => {
     const { body } = await create(server, { volumes: [{ name: 'v', hostPath: { path: '/' } }] });
     const { message } = body as { message: string };
@@ -47,7 +47,7 @@ test('restricted asks for more than baseline does, and says so of what both forb
   });
 });
 
-test('who enforces a level is warned at that level, too', async () => {
+test('enforcing a level on a namespace warns about existing Pods that violate it', async () => {
   await withNamespace({}, async (server) => {
     await create(server, { hostNetwork: true });
     await server.sim.sleep('1s');
@@ -64,7 +64,7 @@ test.each([
   [{ namespaces: ['n'] }, 'namespace'],
   [{ usernames: ['kubernetes-admin'] }, 'user'],
   [{ runtimeClasses: ['sandboxed'] }, 'runtimeClass'],
-])('exempt: %o', async (exemptions, why) => {
+])('the exemption %o admits the Pod, with an audit annotation', async (exemptions, why) => {
   const check = async (server: TestServer): Promise<void> => {
     if (why === 'runtimeClass') {
       const runtime = { metadata: { name: 'sandboxed' }, handler: 'sandboxed' };
@@ -92,7 +92,7 @@ test.each([
   await withNamespace({ [`${label}/enforce`]: 'baseline' }, check, { exemptions });
 });
 
-test('what holds where a namespace says nothing can be configured', async () => {
+test('the configured default level applies to a namespace without labels', async () => {
   const defaults = { enforce: { level: 'baseline', version: 'latest' } } as const;
   await withNamespace(
     {},

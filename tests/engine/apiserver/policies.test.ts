@@ -1,4 +1,4 @@
-/** Policies, beside what golden/api/policies.json says of them. */
+/** Tests admission policies, in the cases that the recording golden/api/policies.json doesn't cover. */
 import { describe, expect, test } from 'vitest';
 import { createAdmissionChain } from '../../../src/engine/apiserver/admission/chain.ts';
 import { admissionRecordOf } from '../../../src/engine/apiserver/admission/record.ts';
@@ -42,12 +42,12 @@ const create = ({ send }: TestServer, name = 'p', more: Record<string, unknown> 
   send('POST', '/api/v1/namespaces/default/pods', pod(name, more));
 
 describe('a validating policy', () => {
-  test('asks the authorizer for the user of the request and for service accounts', () =>
+  test('can query the authorizer about the requesting user and about service accounts', () =>
     inServer(async (server) => {
-      const asked = "authorizer.group('apps').resource('deployments').namespace('default')";
+      const resourceCheck = "authorizer.group('apps').resource('deployments').namespace('default')";
       await makePolicy(server, 'Validating', 'p', {
         validations: [
-          { expression: `${asked}.check('create').allowed()`, message: 'not for you' },
+          { expression: `${resourceCheck}.check('create').allowed()`, message: 'not for you' },
           {
             expression:
               "!authorizer.serviceAccount('default', 'default').path('/metrics').check('get').allowed()",
@@ -58,7 +58,7 @@ describe('a validating policy', () => {
       expect((await create(server)).status).toBe(201);
     }));
 
-  test('stops when its budget is used up', () =>
+  test('fails when it exceeds the CEL cost limit', () =>
     inServer(async (server) => {
       const numbers = `[${Array.from({ length: 40 }, (_, index) => index)}]`;
       const loops = `${numbers}.all(a, ${numbers}.all(b, ${numbers}.all(c, ${numbers}.all(d, a + b + c + d >= 0))))`;
@@ -70,7 +70,7 @@ describe('a validating policy', () => {
       );
     }));
 
-  test('evaluates a variable once, and only if it is asked for', () =>
+  test('only evaluates a variable when it’s used', () =>
     inServer(async (server) => {
       await makePolicy(server, 'Validating', 'p', {
         variables: [
@@ -87,7 +87,7 @@ describe('a validating policy', () => {
       });
     }));
 
-  test('is asked once for each parameter that its binding selects', () =>
+  test('is evaluated for each parameter object that its binding selects', () =>
     inServer(async (server) => {
       for (const name of ['one', 'two'])
         await server.send('POST', '/api/v1/namespaces/default/configmaps', {
@@ -115,7 +115,7 @@ describe('a validating policy', () => {
       expect((await create(server, 'three')).status).toBe(201);
     }));
 
-  test('leaves alone what its rules exclude, and who writes policies', () =>
+  test('skips excluded resources, and requests for policies themselves', () =>
     inServer(async (server) => {
       await makePolicy(server, 'Validating', 'p', {
         matchConstraints: {
@@ -134,25 +134,30 @@ describe('a validating policy', () => {
 test.each([
   ['Validating', 422, "ValidatingAdmissionPolicy 'p' denied request: "],
   ['Mutating', 403, 'policy "p" denied request: '],
-] as const)('a %s policy with parameters of an unknown kind is told as such', (kind, code, who) =>
-  inServer(async (server) => {
-    const rule = { apiVersion: 'rules.example.com/v1', kind: 'ReplicaLimit' };
-    await makePolicy(server, kind, 'p', {
-      paramKind: rule,
-      ...(kind === 'Validating'
-        ? { validations: [{ expression: 'true' }] }
-        : {
-            mutations: [
-              { patchType: 'JSONPatch', jsonPatch: { expression: "[JSONPatch{op: 'remove', path: '/x'}]" } },
-            ],
-          }),
-    });
-    const { body } = await create(server);
-    expect(body).toMatchObject({ code });
-    expect((body as { message: string }).message).toContain(
-      `${who}failed to configure policy: failed to find resource referenced by paramKind: 'rules.example.com/v1, Kind=ReplicaLimit'`,
-    );
-  }),
+] as const)(
+  'a %s policy with an unknown paramKind denies the request, and names the kind',
+  (kind, code, who) =>
+    inServer(async (server) => {
+      const rule = { apiVersion: 'rules.example.com/v1', kind: 'ReplicaLimit' };
+      await makePolicy(server, kind, 'p', {
+        paramKind: rule,
+        ...(kind === 'Validating'
+          ? { validations: [{ expression: 'true' }] }
+          : {
+              mutations: [
+                {
+                  patchType: 'JSONPatch',
+                  jsonPatch: { expression: "[JSONPatch{op: 'remove', path: '/x'}]" },
+                },
+              ],
+            }),
+      });
+      const { body } = await create(server);
+      expect(body).toMatchObject({ code });
+      expect((body as { message: string }).message).toContain(
+        `${who}failed to configure policy: failed to find resource referenced by paramKind: 'rules.example.com/v1, Kind=ReplicaLimit'`,
+      );
+    }),
 );
 
 describe('a mutating policy', () => {
@@ -163,7 +168,7 @@ describe('a mutating policy', () => {
   const label = (name: string, value: string) =>
     apply(`Object{metadata: Object.metadata{labels: {'${name}': ${value}}}}`);
 
-  test('sees what one before it has changed; who may be asked again is', () =>
+  test('is reinvoked with IfNeeded, and sees a later policy’s change', () =>
     inServer(async (server) => {
       await makePolicy(server, 'Mutating', 'a', {
         reinvocationPolicy: 'IfNeeded',
@@ -225,7 +230,7 @@ describe('a mutating policy', () => {
     }));
 });
 
-test('a policy of a cluster is seen in the chain of a Pod, at its place', async () => {
+test('a policy’s denial appears in the Pod’s admission record', async () => {
   const cluster = new Cluster({ nodes: 1 });
   const manifests = [
     {
@@ -262,7 +267,7 @@ test('a policy of a cluster is seen in the chain of a Pod, at its place', async 
   });
 });
 
-describe('events of events.k8s.io are those of the core group', () => {
+describe('a rule for core Events, on a request to events.k8s.io,', () => {
   const coreEvents = [
     { apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['events'] },
   ];
@@ -283,25 +288,27 @@ describe('events of events.k8s.io are those of the core group', () => {
   test.each([
     ['Equivalent', "object.involvedObject.name is p, of request '' for 'events.k8s.io'"],
     ['Exact', undefined],
-  ])('to a validating policy with matchPolicy %s', (matchPolicy, message) =>
-    inServer(async (server) => {
-      await makePolicy(server, 'Validating', 'p', {
-        matchConstraints: { resourceRules: coreEvents, matchPolicy },
-        validations: [
-          {
-            expression: 'false',
-            messageExpression:
-              "'object.involvedObject.name is ' + object.involvedObject.name + ', of request \\'' + request.resource.group + '\\' for \\'' + request.requestResource.group + '\\''",
-          },
-        ],
-      });
-      const { status, body } = await createEvent(server);
-      expect(status).toBe(message ? 422 : 201);
-      if (message) expect((body as { message: string }).message).toContain(message);
-    }),
+  ])(
+    'only matches in a validating policy if equivalents are allowed: matchPolicy %s',
+    (matchPolicy, message) =>
+      inServer(async (server) => {
+        await makePolicy(server, 'Validating', 'p', {
+          matchConstraints: { resourceRules: coreEvents, matchPolicy },
+          validations: [
+            {
+              expression: 'false',
+              messageExpression:
+                "'object.involvedObject.name is ' + object.involvedObject.name + ', of request \\'' + request.resource.group + '\\' for \\'' + request.requestResource.group + '\\''",
+            },
+          ],
+        });
+        const { status, body } = await createEvent(server);
+        expect(status).toBe(message ? 422 : 201);
+        if (message) expect((body as { message: string }).message).toContain(message);
+      }),
   );
 
-  test('to a mutating policy, whose change is told in the words of the request', () =>
+  test('matches in a mutating policy, whose change is converted back', () =>
     inServer(async (server) => {
       await makePolicy(server, 'Mutating', 'p', {
         matchConstraints: { resourceRules: coreEvents },

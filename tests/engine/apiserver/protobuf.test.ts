@@ -1,4 +1,4 @@
-/** Requests and answers in protobuf form: the content type decides, and nothing else is different. */
+/** Checks that protobuf requests and responses behave like JSON ones. */
 import { describe, expect, test } from 'vitest';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
 import { encodeObject, readObject } from '../../../src/engine/api/protobuf/envelope.ts';
@@ -20,7 +20,7 @@ const bytesOf = (object: KubeObject): Uint8Array => encodeObject(object) as Uint
 const message = (body: unknown): string => (body as { message: string }).message;
 
 describe('answers', () => {
-  test('an object and a list are bytes that say the same as their JSON', () =>
+  test('an object and a list have the same content in protobuf and JSON', () =>
     run(async ({ send }) => {
       await send('POST', pods, pod('nginx'));
       for (const path of [`${pods}/nginx`, pods]) {
@@ -31,7 +31,7 @@ describe('answers', () => {
       }
     }));
 
-  test('the first form that the server has is the answer’s', () =>
+  test('the response uses the first supported type in Accept', () =>
     run(async ({ send }) => {
       const path = '/api/v1/namespaces/default';
       const type = async (accept: string) =>
@@ -42,7 +42,7 @@ describe('answers', () => {
       expect(await type(`application/yaml, ${protobuf}`)).toBe('application/yaml');
     }));
 
-  test('a refusal is in the form that was asked for, and the trace has its words', () =>
+  test('an error uses the requested format, and the trace has its message', () =>
     run(async ({ send, trace }) => {
       const answer = await send('GET', `${pods}/nope`, undefined, accepting(protobuf));
       expect(answer).toMatchObject({ status: 404, headers: { 'content-type': protobuf } });
@@ -56,7 +56,7 @@ describe('answers', () => {
       expect(yaml.body).toContain('reason: NotFound\n');
     }));
 
-  test('a Table has no such form', () =>
+  test('asking for a Table in protobuf gets 406', () =>
     run(async ({ send }) => {
       const answer = await send(
         'GET',
@@ -73,7 +73,7 @@ describe('answers', () => {
 });
 
 describe('bodies', () => {
-  test('a Pod in bytes is created as the same Pod in JSON is', () =>
+  test('a Pod is created the same from protobuf and JSON', () =>
     run(async ({ send }) => {
       const plain = await send('POST', pods, pod('json'));
       const answer = await send('POST', pods, undefined, sending(bytesOf(pod('bytes'))));
@@ -93,8 +93,12 @@ describe('bodies', () => {
       'provided data does not appear to be a protobuf message, expected prefix [107 56 115 0] ({"kind":"Pod"})',
     ],
     ['the prefix alone', Uint8Array.of(0x6b, 0x38, 0x73, 0), 'empty body (6b387300)'],
-    ['a part', bytesOf(pod('cut')).slice(0, 20), 'unexpected EOF (6b3873000a090a0276311203506f64126a0a130a)'],
-  ])('%s is refused', (_what, bytes, why) =>
+    [
+      'a truncated Pod',
+      bytesOf(pod('cut')).slice(0, 20),
+      'unexpected EOF (6b3873000a090a0276311203506f64126a0a130a)',
+    ],
+  ])('an invalid protobuf body gets 400: %s', (_what, bytes, why) =>
     run(async ({ send }) => {
       const answer = await send('POST', pods, undefined, sending(bytes));
       expect(answer.status).toBe(400);
@@ -102,7 +106,7 @@ describe('bodies', () => {
     }),
   );
 
-  test('another kind is refused in the words that JSON gets', () =>
+  test('the wrong kind gets the same error in protobuf and JSON', () =>
     run(async ({ send }) => {
       const map = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'x' } };
       const json = await send('POST', pods, map);
@@ -111,7 +115,7 @@ describe('bodies', () => {
       expect(answer.body).toEqual(json.body);
     }));
 
-  test('options of a DELETE', () =>
+  test('DeleteOptions can be sent in protobuf', () =>
     run(async ({ send }) => {
       await send('POST', pods, pod('nginx'));
       const options = encodeObject({
@@ -123,7 +127,7 @@ describe('bodies', () => {
       expect(message(answer.body)).toContain('the UID in the precondition (other)');
     }));
 
-  test('a patch has other forms', () =>
+  test('a patch in protobuf gets 415', () =>
     run(async ({ send }) => {
       await send('POST', pods, pod('nginx'));
       const answer = await send('PATCH', `${pods}/nginx`, undefined, sending(bytesOf(pod('nginx'))));

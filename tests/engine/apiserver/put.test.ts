@@ -1,4 +1,7 @@
-/** PUT of what isn't there, and Services that change their type: pkg/registry/core/service, generic/registry/store.go. */
+/**
+ * Tests PUT of a missing object, and changes to a Service's type. Upstream: generic/registry/store.go and
+ * pkg/registry/core/service.
+ */
 import { expect, test } from 'vitest';
 import type { Service } from '../../../src/engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
@@ -13,7 +16,7 @@ const inServer = (body: (server: TestServer) => Promise<void>): Promise<void> =>
 const root = '/api/v1/namespaces/default';
 const leases = '/apis/coordination.k8s.io/v1/namespaces/default/leases';
 
-test('a PUT creates a Lease, but no ConfigMap', () =>
+test('a PUT creates a missing Lease, but not a missing ConfigMap', () =>
   inServer(async ({ send }) => {
     expect((await send('PUT', `${leases}/a`, { metadata: { name: 'a' } })).status).toBe(201);
     const { status, body } = await send('PUT', `${root}/configmaps/a`, { metadata: { name: 'a' } });
@@ -34,11 +37,11 @@ test('a Service keeps its address when its type changes, and gets and loses node
   inServer(async ({ send }) => {
     const patch = async (spec: object) =>
       ((await send('PATCH', `${root}/services/a`, { spec }, merge)).body as Service).spec;
-    const made = await send('POST', `${root}/services`, {
+    const created = await send('POST', `${root}/services`, {
       metadata: { name: 'a' },
       spec: { ports: [{ port: 80 }] },
     });
-    const { clusterIP } = (made.body as Service).spec ?? {};
+    const { clusterIP } = (created.body as Service).spec ?? {};
     const open = await patch({ type: 'NodePort' });
     expect([open?.clusterIP, open?.externalTrafficPolicy]).toEqual([clusterIP, 'Cluster']);
     expect(open?.ports?.[0]?.nodePort).toBeGreaterThanOrEqual(30_000);
@@ -65,7 +68,7 @@ test.each([
     'may only be set for externally-accessible services',
   ],
   [{ ports: [{ port: 80 }], loadBalancerClass: 'a' }, "may only be used when `type` is 'LoadBalancer'"],
-])('no Service has %j', (spec, why) =>
+])('a Service with %j is rejected', (spec, why) =>
   inServer(async ({ send }) => {
     const { status, body } = await send('POST', `${root}/services`, { metadata: { name: 'a' }, spec });
     expect([status, (body as ApiStatus).message]).toEqual([422, expect.stringContaining(why)]);

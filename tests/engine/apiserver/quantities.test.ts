@@ -1,6 +1,7 @@
 /**
- * Quantities as they are stored: the first table is what 1.36.4 answered in golden/api, quantities-of-go.json what Go's
- * own parser (k8s.io/apimachinery v0.36.4, `UnmarshalJSON` and `RoundUp`) makes of texts made at random.
+ * Tests the canonical form of quantities. The table has the responses of Kubernetes 1.36.4 (golden/api).
+ * quantities-of-go.json has Go's results for random strings (k8s.io/apimachinery v0.36.4, `UnmarshalJSON` and
+ * `RoundUp`).
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -39,15 +40,15 @@ test.each(
   expect(canonicalQuantity(sent)).toBe(stored);
 });
 
-const ofGo = JSON.parse(
+const goResults = JSON.parse(
   readFileSync(new URL('quantities-of-go.json', import.meta.url), 'utf8'),
 ) as readonly (readonly [text: string, stored: string | null, error?: string])[];
 
-test("all are read and printed as Go's are", () => {
+test('random quantities are parsed and printed as in Go', () => {
   const form = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
-  const ours = ofGo.map(([text]) => {
+  const ours = goResults.map(([text]) => {
     const error = quantityError(text);
     return error ? [text, null, error === form ? 'form' : error] : [text, canonicalQuantity(text)];
   });
-  expect(ours).toEqual(ofGo);
+  expect(ours).toEqual(goResults);
 });

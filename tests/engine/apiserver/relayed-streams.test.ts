@@ -1,4 +1,7 @@
-/** What golden/recordings/streams can't show: the trace, a power failure, and images that we couldn't pull. */
+/**
+ * Tests `kubectl exec` and `logs` where golden/recordings/streams has no recording: the trace, power
+ * failures, and images that we couldn't pull.
+ */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
@@ -54,7 +57,7 @@ test.each([
   });
 });
 
-test('a stream outlasts its time limit if the silent node comes back before then', async () => {
+test('an exec stream survives if an unreachable node returns before the timeout', async () => {
   const cluster = await running('nginx');
   const command = cluster.kubectl("exec app -- sh -c 'sleep 90; echo done'");
   await cluster.sleep('1s');
@@ -64,7 +67,7 @@ test('a stream outlasts its time limit if the silent node comes back before then
   expect(await command).toMatchObject({ stdout: 'done\n', exitCode: 0 });
 });
 
-test('an idle server’s first lines survive a power failure, and a stopped containerd', async () => {
+test('nginx’s startup log survives a power failure, and a stopped containerd', async () => {
   for (const part of ['node-1', 'containerd/node-1']) {
     const cluster = await running('nginx');
     await cluster.stop(part);
@@ -76,7 +79,7 @@ test('an idle server’s first lines survive a power failure, and a stopped cont
   }
 });
 
-test('a followed log goes on in the file that replaces a removed one', async () => {
+test('logs -f continues in the new file after the log file is removed', async () => {
   const cluster = await running('nginx');
   const command = cluster.kubectl('logs app -f --tail 0', { interruptAfter: '20s' });
   await cluster.sleep('1s');

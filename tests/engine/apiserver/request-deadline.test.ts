@@ -1,4 +1,4 @@
-/** A write has 34 seconds for all of its admission. */
+/** Tests the 34-second deadline of a write request, which includes all of admission. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
@@ -33,7 +33,7 @@ test.each([
   [1, 4, {}, [201, 20]],
   [1, 0, { timeout: '5s' }, [504, 5, TIMEOUT]],
 ])(
-  '%i mutating and %i validating webhooks that never answer, with %j',
+  '%i mutating and %i validating webhooks that never answer count toward the deadline (query %j)',
   async (mutating, validating, query, answer) => {
     const hooks = (kind: string, length: number) =>
       Array.from({ length }, (_, index) => ({
@@ -48,7 +48,7 @@ test.each([
   },
 );
 
-test('a slow plugin makes the request fail, too', async () => {
+test('a slow admission plugin causes a 504', async () => {
   const cluster: Cluster = new Cluster({
     admission: {
       plugins: [

@@ -1,4 +1,4 @@
-/** The subresource `scale`, as pkg/registry/apps/deployment/storage of 1.36.4 has it. */
+/** Tests the `scale` subresource. Upstream: pkg/registry/apps/deployment/storage in 1.36.4. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import type { ApiStatus } from '../../../src/engine/api/status.ts';
@@ -12,40 +12,43 @@ const kinds = [
   ['v1 ReplicationController', 'replicationcontrollers'],
 ] as const;
 
-test.each(kinds)('%s is scaled by its number alone', async (name, plural) => {
-  const [apiVersion = '', kind] = name.split(' ');
-  const { sim, send } = testServer();
-  await sim.call('scale', async () => {
-    const path = `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}/namespaces/default/${plural}`;
-    await send('POST', path, { apiVersion, kind, metadata: { name: 'x' }, ...smallObjects[name] });
-    const { body } = await send('GET', `${path}/x/scale`);
-    expect(body).toMatchObject({
-      kind: 'Scale',
-      apiVersion: 'autoscaling/v1',
-      metadata: { name: 'x', namespace: 'default' },
-      spec: { replicas: 1 },
-      status: { replicas: 0, selector: 'app=x' },
+test.each(kinds)(
+  'the scale subresource of %s reads and changes only the replica count',
+  async (name, plural) => {
+    const [apiVersion = '', kind] = name.split(' ');
+    const { sim, send } = testServer();
+    await sim.call('scale', async () => {
+      const path = `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}/namespaces/default/${plural}`;
+      await send('POST', path, { apiVersion, kind, metadata: { name: 'x' }, ...smallObjects[name] });
+      const { body } = await send('GET', `${path}/x/scale`);
+      expect(body).toMatchObject({
+        kind: 'Scale',
+        apiVersion: 'autoscaling/v1',
+        metadata: { name: 'x', namespace: 'default' },
+        spec: { replicas: 1 },
+        status: { replicas: 0, selector: 'app=x' },
+      });
+      const scale = body as { metadata: { resourceVersion: string; uid: string } };
+      const put = await send('PUT', `${path}/x/scale`, { ...scale, spec: { replicas: 3 } });
+      expect(put.body).toMatchObject({ kind: 'Scale', spec: { replicas: 3 } });
+      expect((await send('GET', `${path}/x`)).body).toMatchObject({
+        metadata: { generation: 2 },
+        spec: { replicas: 3, template: { spec: { containers: [{ name: 'c' }] } } },
+      });
+      const old = await send('PUT', `${path}/x/scale`, { ...scale, spec: { replicas: 4 } });
+      expect((old.body as ApiStatus).reason).toBe('Conflict');
+      const patched = await send('PATCH', `${path}/x/scale`, { spec: { replicas: 5 } }, merge);
+      expect(patched.body).toMatchObject({ spec: { replicas: 5 } });
+      const operation = [{ op: 'replace', path: '/spec/replicas', value: -1 }];
+      const negative = await send('PATCH', `${path}/x/scale`, operation, jsonPatch);
+      expect((negative.body as ApiStatus).message).toBe(
+        'Scale.autoscaling "x" is invalid: spec.replicas: Invalid value: -1: must be greater than or equal to 0',
+      );
     });
-    const scale = body as { metadata: { resourceVersion: string; uid: string } };
-    const put = await send('PUT', `${path}/x/scale`, { ...scale, spec: { replicas: 3 } });
-    expect(put.body).toMatchObject({ kind: 'Scale', spec: { replicas: 3 } });
-    expect((await send('GET', `${path}/x`)).body).toMatchObject({
-      metadata: { generation: 2 },
-      spec: { replicas: 3, template: { spec: { containers: [{ name: 'c' }] } } },
-    });
-    const old = await send('PUT', `${path}/x/scale`, { ...scale, spec: { replicas: 4 } });
-    expect((old.body as ApiStatus).reason).toBe('Conflict');
-    const patched = await send('PATCH', `${path}/x/scale`, { spec: { replicas: 5 } }, merge);
-    expect(patched.body).toMatchObject({ spec: { replicas: 5 } });
-    const operation = [{ op: 'replace', path: '/spec/replicas', value: -1 }];
-    const negative = await send('PATCH', `${path}/x/scale`, operation, jsonPatch);
-    expect((negative.body as ApiStatus).message).toBe(
-      'Scale.autoscaling "x" is invalid: spec.replicas: Invalid value: -1: must be greater than or equal to 0',
-    );
-  });
-});
+  },
+);
 
-test('a scale has a table of its own, and no POST', async () => {
+test('the scale subresource has its own table columns, and rejects POST', async () => {
   const { sim, send } = testServer();
   await sim.call('scale', async () => {
     const path = '/apis/apps/v1/namespaces/default/deployments';
@@ -71,10 +74,13 @@ webhooks:
     clientConfig: {service: {namespace: default, name: missing}}
     objectSelector: ${selector}
     rules: ${RULES}`;
-const policy = (own: string, ofBinding: string): string => `${guard('ValidatingAdmissionPolicy')}
-spec: {matchConstraints: {objectSelector: ${own}, resourceRules: ${RULES}}, validations: [{expression: 'false'}]}
+const policy = (
+  policySelector: string,
+  bindingSelector: string,
+): string => `${guard('ValidatingAdmissionPolicy')}
+spec: {matchConstraints: {objectSelector: ${policySelector}, resourceRules: ${RULES}}, validations: [{expression: 'false'}]}
 ${guard('ValidatingAdmissionPolicyBinding')}
-spec: {policyName: guard, validationActions: [Deny], matchResources: {objectSelector: ${ofBinding}}}`;
+spec: {policyName: guard, validationActions: [Deny], matchResources: {objectSelector: ${bindingSelector}}}`;
 const WITH_LABEL = '{matchLabels: {app: shop}}';
 const WITHOUT_LABEL = '{matchExpressions: [{key: app, operator: DoesNotExist}]}';
 

@@ -11,7 +11,7 @@ test.each([
   ['at the root', open],
   ['in spec', { type: 'object', properties: { spec: open } }],
   ['next to known ones', { type: 'object', properties: { spec: withColor } }],
-])('unknown fields %s each have their own manager', async (_where, openAPIV3Schema) => {
+])('server-side apply tracks an owner for each unknown field %s', async (_where, openAPIV3Schema) => {
   const { sim, send } = testServer();
   const widget = { apiVersion: 'example.com/v1', kind: 'Widget', metadata: { name: 'a' } };
   const apply = async (fieldManager: string, spec: object) => {

@@ -1,4 +1,4 @@
-/** A program's webhooks that run in servers of their own. */
+/** Tests admission webhooks that the engine calls over real HTTP, on local servers. */
 import type { ServerResponse } from 'node:http';
 import { expect, test } from 'vitest';
 import { Cluster, host, type MutatingWebhook } from '../../../src/engine/index.ts';
@@ -77,7 +77,7 @@ test('rules and selectors decide what is sent', async () => {
   });
 });
 
-test('a webhook can ask the cluster before it answers', async () => {
+test('a webhook can query the cluster before it responds', async () => {
   let cluster: Cluster | undefined;
   const count = async (asked: Asked) => {
     const { stdout } = (await cluster?.kubectl('get nodes -o name')) ?? { stdout: '' };
@@ -94,7 +94,7 @@ test.each([
   ['nothing listens', 'refused', 'dial tcp 127.0.0.1:PORT: connect: connection refused'],
   ['the connection breaks', 'closed', 'EOF'],
   ['the answer is late', 'late', 'context deadline exceeded'],
-])('%s: failurePolicy decides', async (_what, kind, words) => {
+])('if %s, the failurePolicy decides the outcome', async (_what, kind, message) => {
   const fail = (_asked: Asked, response: ServerResponse) => {
     if (kind === 'closed') response.destroy();
   };
@@ -107,7 +107,7 @@ test.each([
     const { stderr } = await run(make('Fail'));
     const port = url.split(':').at(-1) ?? '';
     expect(stderr.replaceAll(port, 'PORT')).toContain(
-      `failed calling webhook "add-team.example.com": failed to call webhook: Post "http://127.0.0.1:PORT/?timeout=1s": ${words}`,
+      `failed calling webhook "add-team.example.com": failed to call webhook: Post "http://127.0.0.1:PORT/?timeout=1s": ${message}`,
     );
     const ignored = make('Ignore');
     expect((await run(ignored)).stdout).toBe('pod/nginx created\n');
@@ -123,17 +123,17 @@ test.each([
     { patchType: 'JSONPatch', patch: 'e30=' },
     'cannot unmarshal object into Go value of type jsonpatch.Patch',
   ],
-])('an answer with %j is refused', async (response, words) => {
+])('an answer with %j is refused', async (response, message) => {
   await withServer(
     (asked) => answer(asked, response),
     async (url) => {
       const { stderr } = await run(new Cluster({ admission: { mutating: [hook(url)] } }));
-      expect(stderr).toContain(words);
+      expect(stderr).toContain(message);
     },
   );
 });
 
-test('an HTTP error is told as Go tells it', async () => {
+test('a webhook’s HTTP error gets the same message as in Kubernetes', async () => {
   const fail = (_asked: Asked, response: ServerResponse) => void response.writeHead(500).end('no database');
   await withServer(fail, async (url) => {
     const { stderr } = await run(new Cluster({ admission: { mutating: [hook(url)] } }));
@@ -153,14 +153,14 @@ test.each([
   ['http://localhost:9443', null, 'this program runs without a network'],
   ['localhost:9443', noteUrl, "isn't on this machine. Start the server here, and use http://localhost."],
   ['http://another.test', noteUrl, "http://another.test/?timeout=10s isn't on this machine"],
-])('%s says what is missing, and nothing is sent', async (url, send, words) => {
+])('the unusable webhook URL %s gets an explanation, and nothing is sent', async (url, send, message) => {
   const { send: before, readerError } = host;
   const errors: unknown[] = [];
   Object.assign(host, { send, readerError: (_name: string, error: unknown) => errors.push(error) });
   try {
     const { stderr } = await run(new Cluster({ admission: { mutating: [hook(url)] } }));
     expect(stderr).toContain('connection refused');
-    expect(String(errors[0])).toContain(words);
+    expect(String(errors[0])).toContain(message);
     expect(sent).toEqual([]);
   } finally {
     Object.assign(host, { send: before, readerError });

@@ -57,7 +57,7 @@ export const strategic = { headers: { 'content-type': 'application/strategic-mer
 export const merge = { headers: { 'content-type': 'application/merge-patch+json' } };
 export const jsonPatch = { headers: { 'content-type': 'application/json-patch+json' } };
 
-/** Everything that has been sent on a watch so far. */
+/** Drains the events that a watch has received so far. */
 export async function received(watch: Watch): Promise<WatchEvent[]> {
   const events: WatchEvent[] = [];
   while (watch.events.length > 0) events.push((await watch.events.receive()) as WatchEvent);

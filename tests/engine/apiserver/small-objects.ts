@@ -1,4 +1,6 @@
-/** The least that each kind takes, by its version and kind. Objects are called x, unless a name is given. */
+/**
+ * A minimal valid object of each kind, keyed by `APIVERSION KIND`. Tests name it `x` unless it has a name.
+ */
 const template = {
   metadata: { labels: { app: 'x' } },
   spec: { containers: [{ name: 'c', image: 'nginx' }] },
@@ -14,7 +16,7 @@ const webhook = {
   admissionReviewVersions: ['v1'],
 };
 
-/** Of `openssl req -new -subj /CN=x`. */
+/** The output of `openssl req -new -subj /CN=x`, in base64. */
 const certificateRequest =
   'LS0tLS1CRUdJTiBDRVJUSUZJQ0FURSBSRVFVRVNULS0tLS0KTUlIRk1HNENBUUF3RERFS01BZ0dBMVVFQXd3QmVEQlpNQk1HQnlxR1NNNDlBZ0VHQ0NxR1NNNDlBd0VIQTBJQQpCSDlJUTBVTnFJNDJRQS9tTFBGbGxDOUx6NmRLSm5CU3hBV1FDQTFpVDdjZ1hEbHpEbmhiMmxrSmx3YTVUdEQrCkN1SStOMGVaVjRERjY5eU96blVRaktpZ0FEQUtCZ2dxaGtqT1BRUURBZ05IQURCRUFpQndmT1FnRXhJK05ObHoKTFM3SzRLR2VrTlpvN2hnRXJGWnJMVThxZVROZktnSWdlM3Mwb015YlJ3bWZZS1V5R0o3UXNENFRvbitxRVZUTwpyM1lUb2xkaXl4MD0KLS0tLS1FTkQgQ0VSVElGSUNBVEUgUkVRVUVTVC0tLS0tCg==';
 

@@ -1,4 +1,4 @@
-/** What the API server makes of a StatefulSet, and what it rejects. */
+/** Tests the defaults and validation of StatefulSets. */
 import { expect, test } from 'vitest';
 import type { ApiStatus } from '#engine';
 import { testServer } from './server.ts';
@@ -24,7 +24,7 @@ const statefulSet = (spec: object = {}, container: object = {}) => ({
 });
 const mounts = { volumeMounts: [{ name: 'www', mountPath: '/www' }] };
 
-test('a container can mount a claim that only the templates name', async () => {
+test('a container can mount a volume that only volumeClaimTemplates declares', async () => {
   const { sim, send } = testServer();
   await sim.call('test', async () => {
     const created = await send('POST', path, statefulSet({ volumeClaimTemplates: [claim('www')] }, mounts));
@@ -51,7 +51,7 @@ test.each([
     {},
     'spec.volumeClaimTemplates[0].spec.resources[storage]: Required value',
   ],
-])('%j is rejected', async (spec, container, why) => {
+])('an invalid StatefulSet is rejected: %j', async (spec, container, why) => {
   const { sim, send } = testServer();
   await sim.call('test', async () => {
     const { status, body } = await send('POST', path, statefulSet(spec, container));
@@ -60,7 +60,7 @@ test.each([
   });
 });
 
-test('only some fields can change later', async () => {
+test('an update may change a StatefulSet’s replicas, but not its serviceName', async () => {
   const { sim, send } = testServer();
   await sim.call('test', async () => {
     await send('POST', path, statefulSet());

@@ -1,4 +1,4 @@
-/** What etcd holds, to the byte, and what is written there at all. */
+/** Tests the exact bytes that etcd stores (`cluster.stored`), and which requests cause a write. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { type ApiRequest, Cluster, printView, type View } from '#engine';
@@ -15,20 +15,20 @@ async function running(): Promise<Cluster> {
 
 type Bytes = Extract<View, { kind: 'bytes' }>;
 
-test('the rows of a dump are all of its bytes, in order', async () => {
+test('the rows of a hex dump cover all stored bytes, in order', async () => {
   const stored = await (await running()).stored(key);
   const { rows, title, caption } = stored.view() as Bytes;
   expect(title).toBe(`${key}: ${stored.bytes.length} bytes`);
   expect(caption).toContain(`version ${stored.version}.`);
-  const places = [...rows.map(({ offset }) => Number.parseInt(offset, 16)), stored.bytes.length];
+  const offsets = [...rows.map(({ offset }) => Number.parseInt(offset, 16)), stored.bytes.length];
   for (const [index, { bytes, field }] of rows.entries()) {
-    const own = Buffer.from(stored.bytes.subarray(places[index], places[index + 1])).toString('hex');
+    const hex = Buffer.from(stored.bytes.subarray(offsets[index], offsets[index + 1])).toString('hex');
     const shown = bytes.replace(/[ …]/g, '');
-    expect(bytes.endsWith('…') ? own.slice(0, shown.length) : own, field).toBe(shown);
+    expect(bytes.endsWith('…') ? hex.slice(0, shown.length) : hex, field).toBe(shown);
   }
 });
 
-test('a dump as text: the place, the bytes, the field and what it says', async () => {
+test('a printed hex dump shows each field’s offset, bytes, name and value', async () => {
   const stored = await (await running()).stored('/registry/namespaces/default');
   const lines = printView(stored.view()).split('\n');
   expect(lines.slice(1, 8)).toEqual([
@@ -43,7 +43,7 @@ test('a dump as text: the place, the bytes, the field and what it says', async (
   expect(lines.at(-1)).toMatch(/^Created at revision \d+, last written at revision \d+: version 1\.$/);
 });
 
-test('the object in the bytes is the one that the API server answers with, but for its resourceVersion', async () => {
+test('the stored object equals the API’s response, except for its resourceVersion', async () => {
   const cluster = await running();
   const { object, modRevision } = await cluster.stored(key);
   const { body } = await cluster.request({ method: 'GET', path });
@@ -51,7 +51,7 @@ test('the object in the bytes is the one that the API server answers with, but f
   expect(JSON.parse(JSON.stringify({ ...object, metadata }))).toEqual(JSON.parse(JSON.stringify(body)));
 });
 
-test('each write of the Pod of kubectl run has as many bytes as the real one had', async () => {
+test('each write of the nginx Pod has the same size as in a real etcd', async () => {
   const { timeline } = JSON.parse(
     readFileSync(new URL('../../golden/recordings/story/nginx.json', import.meta.url), 'utf8'),
   ) as { timeline: { kind: string; key: string; bytes: number }[] };
@@ -63,7 +63,7 @@ test('each write of the Pod of kubectl run has as many bytes as the real one had
   expect(stored[0]?.bytes).toHaveLength(1_096);
 });
 
-test('a key as it was at a revision', async () => {
+test('stored() can read a key at an earlier revision', async () => {
   const cluster = await running();
   const now = await cluster.stored(key);
   const first = await cluster.stored(key, { revision: now.createRevision });
@@ -76,12 +76,12 @@ test.each([
   ['/registry/pods/default/apache', `below /registry/pods/default/ there is ${key}`],
   ['/registry/minions/nowhere', 'below /registry/minions/ there is /registry/minions/control-plane, '],
   ['nginx', 'keys begin with /registry/, such as /registry/pods/default/nginx'],
-])('%s is no key, and the error says what is', async (wrong, words) => {
+])('the missing key %s gets an error that suggests valid keys', async (wrong, hint) => {
   await expect((await running()).stored(wrong)).rejects.toThrow(`etcd has no key ${wrong}`);
-  await expect((await running()).stored(wrong)).rejects.toThrow(words);
+  await expect((await running()).stored(wrong)).rejects.toThrow(hint);
 });
 
-test('a revision that is to come is refused in the words of etcd', async () => {
+test('a future revision is rejected with etcd’s error', async () => {
   await expect((await running()).stored(key, { revision: 9_999 })).rejects.toThrow(
     'etcdserver: mvcc: required revision is a future revision',
   );
@@ -96,10 +96,10 @@ const patch = (body: unknown, subresource = '', manager = ''): ApiRequest => ({
 });
 const team = { metadata: { labels: { team: 'web' } } };
 
-/** Each row is one request, after the one before. */
+/** Each case sends its requests in order, to the same cluster. */
 test.each<[string, (readonly [ApiRequest, status: number, written: boolean])[]]>([
   [
-    'what changes nothing is not written, whoever sends it',
+    'a no-op patch is not written, whichever manager sends it',
     [
       [patch(team), 200, true],
       [patch(team), 200, false],
@@ -108,7 +108,7 @@ test.each<[string, (readonly [ApiRequest, status: number, written: boolean])[]]>
     ],
   ],
   [
-    'nor is a status that is so already, or what the subresource does not take',
+    'a status is not written if it is unchanged, or sent without the subresource',
     [
       [patch({ status: { phase: 'Running' } }, '/status'), 200, false],
       [patch({ status: { phase: 'Failed' } }), 200, false],
@@ -116,7 +116,7 @@ test.each<[string, (readonly [ApiRequest, status: number, written: boolean])[]]>
     ],
   ],
   [
-    'nor what is refused, or only tried',
+    'a rejected request or a dry run is not written',
     [
       [patch({ spec: { nodeName: 'node-2' } }), 422, false],
       [patch({ metadata: { resourceVersion: '1', labels: { a: 'b' } } }), 409, false],

@@ -1,4 +1,7 @@
-/** The writes of the headline run, sent to the engine's API server in their order, store what the real one stored. */
+/**
+ * Replays the writes recorded for `kubectl run nginx` on a real cluster, and compares our API server's
+ * responses.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { connection, strategic, testServer } from './server.ts';
@@ -23,7 +26,7 @@ const groups: Readonly<Record<string, string>> = {
   'system:node:node-1': 'system:nodes',
 };
 
-/** What differs from run to run, and what is left out of the recording. */
+/** Keys to ignore, because they differ between runs or aren't in the recording. */
 const volatileKeys = [
   'uid',
   'resourceVersion',

@@ -1,7 +1,6 @@
 /**
- * What sigs.k8s.io/structured-merge-diff v6.3.3 answered about Pods made at random, with the schema of
- * k8s.io/client-go v0.36.4: comparisons and fields, updates and applies with other managers, and errors. Its order of
- * conflicts and of errors is random.
+ * Compares our server-side apply with recorded results of sigs.k8s.io/structured-merge-diff v6.3.3, on random
+ * Pods and with the schema of k8s.io/client-go v0.36.4.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -49,7 +48,7 @@ const managersOf = (managers: Recorded['managers'] = {}): Managers =>
     ]),
   );
 
-const shown = (managers: Managers): Record<string, OwnedFields> =>
+const serializeManagers = (managers: Managers): Record<string, OwnedFields> =>
   Object.fromEntries(
     [...managers].map(([name, { set, applied: applies }]) => [
       name,
@@ -57,20 +56,20 @@ const shown = (managers: Managers): Record<string, OwnedFields> =>
     ]),
   );
 
-function answer({ operation, before, after, managers, force = false }: Recorded): unknown {
+function runOperation({ operation, before, after, managers, force = false }: Recorded): unknown {
   if (operation === 'compare') {
     const { removed, modified, added } = compare(schema, before, after);
     const sets = { added, fields: fieldsOf(schema, after), modified, removed };
     return Object.fromEntries(Object.entries(sets).map(([name, set]) => [name, set.toFieldsV1()]));
   }
   if (operation === 'update')
-    return { managers: shown(updated(kind, before, after, managersOf(managers), 'me')) };
+    return { managers: serializeManagers(updated(kind, before, after, managersOf(managers), 'me')) };
   const error = errorsOfConfiguration(schema, after);
   if (error !== undefined) return { error };
   try {
     const result = applied(kind, before, after, managersOf(managers), 'me', force);
     return {
-      managers: shown(result.managers),
+      managers: serializeManagers(result.managers),
       ...(result.object !== undefined && { object: result.object }),
     };
   } catch (error) {
@@ -79,7 +78,7 @@ function answer({ operation, before, after, managers, force = false }: Recorded)
   }
 }
 
-/** What comes in random order is sorted. */
+/** Sorts conflicts and errors, which Go returns in random order. */
 function comparable(value: unknown): unknown {
   const { conflicts, error, ...rest } = value as Recorded['result'];
   return {
@@ -90,8 +89,8 @@ function comparable(value: unknown): unknown {
 }
 
 test.each(recorded.map((each, index) => [index, each.operation, each] as const))(
-  'case %i: %s',
+  'case %i: %s gives the same result as in Go',
   (_index, _operation, each) => {
-    expect(comparable(answer(each))).toEqual(comparable(each.result));
+    expect(comparable(runOperation(each))).toEqual(comparable(each.result));
   },
 );

@@ -1,4 +1,4 @@
-/** Errors of Pods in the words of golden/api/pod-create-invalid.json and writes.json: a case a row. */
+/** Tests Pod validation. The expected errors are from golden/api/pod-create-invalid.json and writes.json. */
 import { expect, test } from 'vitest';
 import type { Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import { draftOf } from '../../../src/engine/apiserver/decoding/shape.ts';
@@ -10,13 +10,13 @@ import { rareFields } from '../../../src/engine/apiserver/validation/pods/rare-f
 import { complete } from '../../../src/engine/sim/on-demand.ts';
 
 function podOf(spec: object, metadata: object = {}): Pod {
-  const given = {
+  const input = {
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: { name: 'nginx', ...metadata },
     spec: { containers: [{ name: 'nginx', image: 'nginx' }], ...spec },
   };
-  const pod = draftOf(given, pods) as Pod;
+  const pod = draftOf(input, pods) as Pod;
   defaultPod(pod);
   return pod;
 }
@@ -35,7 +35,7 @@ const word =
 const value =
   "a valid label must be an empty string or consist of alphanumeric characters, '-', '_' or '.', and must start and end with an alphanumeric character (e.g. 'MyValue',  or 'my_value',  or '12345', regex used for validation is '(([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9])?')";
 
-test('a sound Pod has none', async () => {
+test('a valid Pod has no errors', async () => {
   expect(await errorsOf(podOf({}))).toEqual([]);
 });
 
@@ -57,7 +57,7 @@ test.each<[string, object, string[]]>([
     [`metadata.annotations: Invalid value: "ex_ample.com/a": prefix part ${subdomain}`],
   ],
   [
-    'annotations without end',
+    'oversized annotations',
     { annotations: { a: 'é'.repeat(140_000) } },
     ['metadata.annotations: Too long: may not be more than 262144 bytes'],
   ],
@@ -68,7 +68,7 @@ test.each<[string, object, string[]]>([
       'metadata.finalizers[0]: Invalid value: "hold": name is neither a standard finalizer name nor is it fully qualified',
     ],
   ],
-])('metadata: %s', async (_case, metadata, expected) => {
+])('invalid metadata is reported: %s', async (_case, metadata, expected) => {
   expect(await errorsOf(podOf({}, metadata))).toEqual(expected);
 });
 
@@ -121,7 +121,7 @@ test.each<[string, object, string[]]>([
     ],
   ],
   [
-    'more than is allowed',
+    'a request above its limit',
     { resources: { requests: { cpu: '2' }, limits: { cpu: '1' } } },
     [`${c}.resources.requests: Invalid value: "2": must be less than or equal to cpu limit of 1`],
   ],
@@ -147,7 +147,7 @@ test.each<[string, object, string[]]>([
     ],
   ],
   [
-    'a mount of nothing',
+    'a mount of a missing volume',
     { volumeMounts: [{ name: 'data', mountPath: '/d' }] },
     [`${c}.volumeMounts[0].name: Not found: "data"`],
   ],
@@ -161,7 +161,7 @@ test.each<[string, object, string[]]>([
     { livenessProbe: { httpGet: { port: 1 }, tcpSocket: { port: 1 } } },
     [`${c}.livenessProbe.tcpSocket: Forbidden: may not specify more than 1 handler type`],
   ],
-])('a container: %s', async (_case, fields, expected) => {
+])('an invalid container is reported: %s', async (_case, fields, expected) => {
   expect(await errorsOf(podOf({ containers: [{ name: 'nginx', image: 'nginx', ...fields }] }))).toEqual(
     expected,
   );
@@ -199,7 +199,7 @@ test.each<[string, object, string[]]>([
     ['spec.activeDeadlineSeconds: Invalid value: 0: must be between 1 and 2147483647, inclusive'],
   ],
   [
-    'a toleration with a value that exists',
+    'an Exists toleration with a value',
     { tolerations: [{ key: 'a', operator: 'Exists', value: 'x' }] },
     ['spec.tolerations[0].operator: Invalid value: "x": value must be empty when `operator` is \'Exists\''],
   ],
@@ -225,11 +225,11 @@ test.each<[string, object, string[]]>([
     { nodeName: 'n', schedulingGates: [{ name: 'a' }] },
     ['spec.nodeName: Forbidden: cannot be set until all schedulingGates have been cleared'],
   ],
-])('a spec: %s', async (_case, spec, expected) => {
+])('an invalid spec is reported: %s', async (_case, spec, expected) => {
   expect(await errorsOf(podOf(spec))).toEqual(expected);
 });
 
-test('the order: metadata, volumes, containers, init containers, policies, the end of the spec, spaces last', async () => {
+test('errors are in Kubernetes’ order, with metadata first and whitespace in images last', async () => {
   const pod = podOf(
     {
       volumes: [{ name: '' }],
@@ -268,22 +268,22 @@ test.each<[string, (pod: Pod) => void, string[]]>([
     ['spec.containers: Forbidden: pod updates may not add or remove containers'],
   ],
   [
-    'a later end',
+    'a later deadline',
     (pod) => Object.assign(pod.spec, { activeDeadlineSeconds: 90 }),
     ['spec.activeDeadlineSeconds: Invalid value: 90: must be less than or equal to previous value'],
   ],
-])('an update of %s', (_case, change, expected) => {
+])('an update may only change mutable fields: %s', (_case, change, expected) => {
   const old = podOf({ activeDeadlineSeconds: 60, tolerations: [{ key: 'a', operator: 'Exists' }] });
   const pod = structuredClone(old);
   change(pod);
-  // Behind the first line stands what differs; see unified-diff.test.ts.
+  // Compare only the first line. The rest is a diff, which unified-diff.test.ts covers.
   const lines = validatePodUpdate(pod, old).map(
     ({ field, message = '' }) => `${field}: ${message.split('\n')[0]}`,
   );
   expect(lines).toEqual(expected);
 });
 
-/** In the words of the source; no recording has these. */
+/** These messages come from Kubernetes' source code, because no recording has them. */
 test.each<[string, object, string[]]>([
   [
     'a field that a file cannot have',
@@ -293,14 +293,14 @@ test.each<[string, object, string[]]>([
     ],
   ],
   [
-    'a field that nothing has',
+    'an unknown field',
     { fieldRef: { fieldPath: 'spec.foo' } },
     [
       'fieldRef.fieldPath: Invalid value: "spec.foo": error converting fieldPath: field label not supported: spec.foo',
     ],
   ],
   [
-    'a key of what has none',
+    'a subscript on a plain field',
     { fieldRef: { fieldPath: "metadata.name['a']" } },
     [
       `fieldRef.fieldPath: Invalid value: "metadata.name['a']": error converting fieldPath: field label does not support subscript: metadata.name['a']`,
@@ -308,7 +308,7 @@ test.each<[string, object, string[]]>([
   ],
   ['a label', { fieldRef: { fieldPath: "metadata.labels['example.com/a']" } }, []],
   [
-    'a key that is none',
+    'an invalid label key',
     { fieldRef: { fieldPath: "metadata.labels['-']" } },
     [`fieldRef: Invalid value: "-": name part ${word}`],
   ],
@@ -318,7 +318,7 @@ test.each<[string, object, string[]]>([
     ['resourceFieldRef.containerName: Required value'],
   ],
   [
-    'a resource that is none',
+    'an unknown resource',
     { resourceFieldRef: { containerName: 'nginx', resource: 'limits.foo' } },
     [
       'resourceFieldRef.resource: Unsupported value: "limits.foo": supported values: "limits.cpu", "limits.ephemeral-storage", "limits.memory", "requests.cpu", "requests.ephemeral-storage", "requests.memory"',
@@ -331,7 +331,7 @@ test.each<[string, object, string[]]>([
       'resourceFieldRef.divisor: Invalid value: "limits.cpu": only divisor\'s values 1m and 1 are supported with the cpu resource',
     ],
   ],
-])('a file of the downward API: %s', async (_case, file, errors) => {
+])('an item of a downwardAPI volume is validated: %s', async (_case, file, errors) => {
   const volumes = [{ name: 'v', downwardAPI: { items: [{ path: 'p', ...file }] } }];
   expect(await errorsOf(podOf({ volumes }))).toEqual(
     errors.map((error) => `spec.volumes[0].downwardAPI.${error}`),

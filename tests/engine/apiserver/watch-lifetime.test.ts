@@ -1,4 +1,4 @@
-/** No watch lasts forever, and the components open theirs again. */
+/** Checks that watches end on a timeout or a restart, and that the components reopen them. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 

@@ -1,4 +1,7 @@
-/** How far back a watch may begin, and what many watchers get: k8s.io/apiserver/pkg/storage/cacher. */
+/**
+ * Tests the watch cache: how far back a watch can start, and how watchers share events. Upstream:
+ * k8s.io/apiserver/pkg/storage/cacher.
+ */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
@@ -7,14 +10,14 @@ import { admin, received, type TestServer, testServer } from './server.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 
-/** Makes ConfigMaps, one after the other with a pause between; the last one's resourceVersion. */
-async function make({ send, sim }: TestServer, count: number, pause: number): Promise<number> {
+/** Creates `count` ConfigMaps, `pauseMs` apart, and returns the last one's resourceVersion. */
+async function createConfigMaps({ send, sim }: TestServer, count: number, pauseMs: number): Promise<number> {
   let revision = 0;
   for (let index = 0; index < count; index++) {
     const metadata = { generateName: 'm-' };
     const { body } = await send('POST', MAPS, { apiVersion: 'v1', kind: 'ConfigMap', metadata });
     revision = Number((body as KubeObject).metadata.resourceVersion);
-    await sim.sleep(millis(pause));
+    await sim.sleep(millis(pauseMs));
   }
   return revision;
 }
@@ -33,17 +36,17 @@ const inServer = (body: (server: TestServer) => Promise<void>): Promise<void> =>
   return server.sim.call('test', () => body(server));
 };
 
-test('a young server remembers everything', () =>
+test('with fewer than 100 changes, a watch can start from the first', () =>
   inServer(async (server) => {
     const start = server.etcd.revision;
-    await make(server, 99, 1_000);
+    await createConfigMaps(server, 99, 1_000);
     expect(await watchedFrom(server, start)).toHaveLength(99);
   }));
 
 test('after many slow changes only the last hundred can be watched (golden/api, watch-rv-1)', () =>
   inServer(async (server) => {
     const start = server.etcd.revision;
-    const last = await make(server, 300, 1_000);
+    const last = await createConfigMaps(server, 300, 1_000);
     const oldest = last - 100;
     expect(await watchedFrom(server, start)).toEqual([`too old resource version: ${start} (${oldest})`]);
     expect(await watchedFrom(server, oldest - 1)).toEqual([
@@ -52,26 +55,26 @@ test('after many slow changes only the last hundred can be watched (golden/api, 
     expect(await watchedFrom(server, oldest)).toHaveLength(100);
   }));
 
-test('fast changes are all kept, as long as they are fresh', () =>
+test('the watch cache grows to hold a burst of changes, and shrinks afterward', () =>
   inServer(async (server) => {
     const start = server.etcd.revision;
-    await make(server, 300, 10);
+    await createConfigMaps(server, 300, 10);
     expect(await watchedFrom(server, start)).toHaveLength(300);
-    // Slow ones let the window shrink again, by half each time, as long as a quarter of it is old enough.
-    const last = await make(server, 300, 1_000);
+    // Slow changes shrink the cache: it halves whenever even its newest quarter reaches back far enough.
+    const last = await createConfigMaps(server, 300, 1_000);
     const [message = ''] = await watchedFrom(server, start);
     const [, oldest = ''] = /^too old resource version: \d+ \((\d+)\)$/.exec(message) ?? [];
     expect(last - Number(oldest)).toBe(200);
   }));
 
-test('watchers who ask for the same form share the events of a change', () =>
+test('watchers that ask for the same format share one event object', () =>
   inServer(async (server) => {
     const table = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json' };
     const open = (headers: Record<string, string>) =>
       server.server.watch({ method: 'GET', path: MAPS, headers, query: { resourceVersion: from } }, admin);
     const from = String(server.etcd.revision);
     const watches = [await open(table), await open({}), await open(table), await open({})];
-    await make(server, 1, 1_000);
+    await createConfigMaps(server, 1, 1_000);
     const [rows, object, sameRows, sameObject] = await Promise.all(
       watches.map(async (watch) => (await received(watch))[0]),
     );
@@ -80,7 +83,7 @@ test('watchers who ask for the same form share the events of a change', () =>
     expect(sameObject).toBe(object);
   }));
 
-test('many watchers share their events, and the trace only keeps those of the components', async () => {
+test('120 watchers share their events, and the trace only records those sent to components', async () => {
   const cluster = new Cluster();
   const logs = [];
   for (let count = 0; count < 120; count++) logs.push(await cluster.watch('/api/v1/pods'));

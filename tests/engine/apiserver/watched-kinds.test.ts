@@ -1,6 +1,6 @@
 /**
- * The kinds that the scheduler watches: defaults, errors and tables as pkg/apis/*\/v1/defaults.go,
- * pkg/apis/*\/validation and pkg/printers/internalversion of 1.36.4 have them.
+ * Tests the defaults, validation and table rows of the kinds that the scheduler watches. Upstream (1.36.4):
+ * pkg/apis/GROUP/v1/defaults.go, pkg/apis/GROUP/validation and pkg/printers/internalversion.
  */
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
@@ -19,9 +19,9 @@ const object = (kind: string, more: object = {}, metadata: object = { name: 'x' 
 };
 
 const resourceOf = (kind: string) => {
-  const found = resources.find((one) => one.kind === kind);
-  if (!found) throw new Error(`no resource ${kind}`);
-  return found;
+  const resource = resources.find((one) => one.kind === kind);
+  if (!resource) throw new Error(`no resource ${kind}`);
+  return resource;
 };
 
 function pathOf(kind: string): string {
@@ -37,7 +37,7 @@ const selector = { matchLabels: { app: 'web' } };
 const volume = { capacity: { storage: '10240Mi' }, accessModes: ['ReadWriteOnce'], hostPath: { path: '/x' } };
 const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
 
-const defaults: [kind: string, given: object, stored: object][] = [
+const defaults: [kind: string, input: object, stored: object][] = [
   [
     'PersistentVolume',
     { spec: volume },
@@ -140,16 +140,16 @@ const defaults: [kind: string, given: object, stored: object][] = [
   ],
 ];
 
-test.each(defaults)('%s: what was left out', async (kind, given, stored) => {
+test.each(defaults)('a new %s gets its defaults', async (kind, input, stored) => {
   const { sim, send } = testServer();
   await sim.call('create', async () => {
-    const { status, body } = await send('POST', pathOf(kind), object(kind, given));
+    const { status, body } = await send('POST', pathOf(kind), object(kind, input));
     expect(body).toMatchObject(stored);
     expect(status).toBe(201);
   });
 });
 
-const errors: [kind: string, given: object, message: string][] = [
+const errors: [kind: string, input: object, message: string][] = [
   [
     'PersistentVolume',
     {},
@@ -193,17 +193,17 @@ const errors: [kind: string, given: object, message: string][] = [
   ['CSINode', { spec: { drivers: [{ name: 'd' }] } }, 'spec.drivers[0].nodeID: Required value'],
 ];
 
-test.each(errors)('%s: faults %#', async (kind, given, message) => {
+test.each(errors)('an invalid %s is rejected (case %#)', async (kind, input, message) => {
   const { sim, send } = testServer();
   await sim.call('create', async () => {
-    const { status, body } = await send('POST', pathOf(kind), object(kind, given));
+    const { status, body } = await send('POST', pathOf(kind), object(kind, input));
     const { group } = resourceOf(kind);
     expect((body as ApiStatus).message).toBe(`${kind}${group && `.${group}`} "x" is invalid: ${message}`);
     expect(status).toBe(422);
   });
 });
 
-const cells: [kind: string, given: object, cells: readonly unknown[]][] = [
+const cells: [kind: string, input: object, cells: readonly unknown[]][] = [
   [
     'PersistentVolume',
     {
@@ -269,10 +269,10 @@ const cells: [kind: string, given: object, cells: readonly unknown[]][] = [
   ],
 ];
 
-test.each(cells)('%s: a row of the table', async (kind, given, row) => {
+test.each(cells)('a %s has the expected table row', async (kind, input, row) => {
   const known = resourceOf(kind);
   const { columns, cells: cellsOf } = (await known.loadWhole?.()) ?? known;
-  const printed = cellsOf?.(object(kind, given), micros(0));
+  const printed = cellsOf?.(object(kind, input), micros(0));
   expect(printed).toEqual(row);
   expect(printed).toHaveLength(columns?.length ?? 0);
 });
@@ -298,7 +298,7 @@ test('a write to the object keeps its status, and one to its status keeps the ob
   });
 });
 
-test('what is fixed of a bound claim and of a class stays', async () => {
+test('a bound PersistentVolumeClaim’s volume and a StorageClass’s provisioner are immutable', async () => {
   const { sim, send } = testServer();
   await sim.call('claim', async () => {
     const path = pathOf('PersistentVolumeClaim');
@@ -316,7 +316,7 @@ test('what is fixed of a bound claim and of a class stays', async () => {
   });
 });
 
-test('a claim without a class gets the default one', async () => {
+test('a PersistentVolumeClaim without a StorageClass gets the default one', async () => {
   const { sim, send } = testServer();
   await sim.call('claim', async () => {
     const annotations = { 'storageclass.kubernetes.io/is-default-class': 'true' };
@@ -336,8 +336,8 @@ test('a Service that is changed keeps its address', async () => {
   const { sim, send } = testServer();
   await sim.call('service', async () => {
     const path = pathOf('Service');
-    const made = await send('POST', path, object('Service', { spec: { ports: [{ port: 80 }] } }));
-    const { clusterIP } = (made.body as { spec: { clusterIP: string } }).spec;
+    const created = await send('POST', path, object('Service', { spec: { ports: [{ port: 80 }] } }));
+    const { clusterIP } = (created.body as { spec: { clusterIP: string } }).spec;
     const put = await send('PUT', `${path}/x`, object('Service', { spec: { ports: [{ port: 81 }] } }));
     expect(put.body).toMatchObject({ spec: { clusterIP, clusterIPs: [clusterIP] } });
   });

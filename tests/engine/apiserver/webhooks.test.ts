@@ -1,4 +1,4 @@
-/** Webhooks of stored configurations, beside what golden/api/webhooks.json says of them. */
+/** Tests webhook configurations, in the cases that the recording golden/api/webhooks.json doesn't cover. */
 import { expect, test } from 'vitest';
 import {
   type AdmissionOptions,
@@ -20,7 +20,7 @@ const webhook = (more: object = {}) => ({
   ...more,
 });
 
-/** A server with one configuration and the Service that it names, if any. */
+/** Runs a test on a server that has one webhook configuration, and the Service that it points to. */
 async function withWebhook(
   kind: 'Mutating' | 'Validating',
   more: object,
@@ -35,8 +35,8 @@ async function withWebhook(
       spec: { ports },
     });
     const path = `${configurations}/${kind.toLowerCase()}webhookconfigurations`;
-    const made = await server.send('POST', path, { metadata: { name: 'c' }, webhooks: [webhook(more)] });
-    expect(made.status).toBe(201);
+    const created = await server.send('POST', path, { metadata: { name: 'c' }, webhooks: [webhook(more)] });
+    expect(created.status).toBe(201);
     await server.sim.sleep('1s');
     await body(server);
   });
@@ -48,7 +48,7 @@ const answer = (review: AdmissionReview, response: object) => ({
 });
 const address = 'check.default.svc:443';
 
-test('a webhook behind a Service is posted the review, and its patch is taken', async () => {
+test('a webhook behind a Service receives the review, and its patch is applied', async () => {
   const paths: string[] = [];
   const patch = Buffer.from(
     JSON.stringify([{ op: 'add', path: '/metadata/labels', value: { team: 'web' } }]),
@@ -64,7 +64,7 @@ test('a webhook behind a Service is posted the review, and its patch is taken', 
   });
 });
 
-test('a webhook behind a Service with a selector answers while a ready Pod is selected', async () => {
+test('a webhook behind a Service is only reachable while the Service selects a ready Pod', async () => {
   const cluster = new Cluster({
     nodes: 1,
     admission: { servers: [{ address, post: (_path, review) => answer(review, { allowed: true }) }] },
@@ -95,13 +95,13 @@ test('a webhook behind a Service with a selector answers while a ready Pod is se
 test.each([
   ['Fail', 500],
   ['Ignore', 201],
-])('nobody listens, failurePolicy %s: %i', async (failurePolicy, status) => {
+])('an unreachable webhook with failurePolicy %s gives %i', async (failurePolicy, status) => {
   await withWebhook('Validating', { failurePolicy }, {}, async (server) => {
     expect((await create(server)).status).toBe(status);
   });
 });
 
-test('the first denial to arrive is told, whoever stands first', async () => {
+test('the first denial to arrive is returned, even if a slower webhook is listed first', async () => {
   const post = (_path: string, review: AdmissionReview) =>
     answer(review, { allowed: false, status: { message: 'no' } });
   const never = { clientConfig: { url: 'https://10.0.0.1' }, timeoutSeconds: 1 };
@@ -121,7 +121,7 @@ test('the first denial to arrive is told, whoever stands first', async () => {
   });
 });
 
-test('a webhook is asked when all its matchConditions hold', async () => {
+test('a webhook is only called if all its matchConditions hold', async () => {
   const deny = (_path: string, review: AdmissionReview) => answer(review, { allowed: false });
   const servers = [{ address, post: deny }];
   const conditions = (...expressions: string[]) => ({
@@ -145,7 +145,7 @@ test('a webhook is asked when all its matchConditions hold', async () => {
   );
 });
 
-test('a condition that fails refuses, or leaves the webhook out if it may be', async () => {
+test('an error in a matchCondition rejects the request, or skips the webhook with failurePolicy Ignore', async () => {
   const matchConditions = [{ name: 'c', expression: "object.metadata.labels.x == 'y'" }];
   await withWebhook('Validating', { matchConditions }, {}, async (server) => {
     expect((await create(server)).body).toMatchObject({
@@ -216,26 +216,29 @@ test.each(['pods/p', 'pods'])(
 test.each([
   [['v1beta1', 'v1'], 'admission.k8s.io/v1beta1'],
   [['v3', 'v1', 'v1beta1'], 'admission.k8s.io/v1'],
-])('of %j, the first version that the server knows is sent', async (admissionReviewVersions, version) => {
-  const versions: string[] = [];
-  const patch = Buffer.from('[{"op":"add","path":"/metadata/labels","value":{"team":"web"}}]').toString(
-    'base64',
-  );
-  const post = (_path: string, review: AdmissionReview) => {
-    versions.push(review.apiVersion);
-    // In v1beta1, an answer needs neither the uid nor the type of the patch.
-    const { uid } = review.request;
-    const more = version.endsWith('v1') ? { uid, patchType: 'JSONPatch' } : {};
-    return { body: { ...review, response: { allowed: true, patch, ...more } } };
-  };
-  await withWebhook(
-    'Mutating',
-    { admissionReviewVersions },
-    { servers: [{ address, post }] },
-    async (server) => {
-      const { status, body } = await create(server);
-      expect([status, (body as KubeObject).metadata.labels]).toEqual([201, { team: 'web' }]);
-    },
-  );
-  expect(versions).toEqual([version]);
-});
+])(
+  'with admissionReviewVersions %j, the first supported version is sent',
+  async (admissionReviewVersions, version) => {
+    const versions: string[] = [];
+    const patch = Buffer.from('[{"op":"add","path":"/metadata/labels","value":{"team":"web"}}]').toString(
+      'base64',
+    );
+    const post = (_path: string, review: AdmissionReview) => {
+      versions.push(review.apiVersion);
+      // In v1beta1, an answer needs neither the uid nor the type of the patch.
+      const { uid } = review.request;
+      const more = version.endsWith('v1') ? { uid, patchType: 'JSONPatch' } : {};
+      return { body: { ...review, response: { allowed: true, patch, ...more } } };
+    };
+    await withWebhook(
+      'Mutating',
+      { admissionReviewVersions },
+      { servers: [{ address, post }] },
+      async (server) => {
+        const { status, body } = await create(server);
+        expect([status, (body as KubeObject).metadata.labels]).toEqual([201, { team: 'web' }]);
+      },
+    );
+    expect(versions).toEqual([version]);
+  },
+);

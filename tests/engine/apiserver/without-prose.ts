@@ -1,4 +1,6 @@
-/** An OpenAPI document without what depends on its wording: descriptions, and the hashes in the names of parameters. */
+/**
+ * Strips an OpenAPI document's descriptions, and its shared parameters, whose names contain a hash of them.
+ */
 export function withoutProse<T>(document: T): T {
   const text = JSON.stringify(document, (key, value) =>
     key === 'description' && typeof value === 'string' ? undefined : value,

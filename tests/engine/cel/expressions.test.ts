@@ -1,4 +1,4 @@
-/** Every expression of recorded-expressions.json is what the real environment says of it. */
+/** Compares our CEL with Kubernetes' results in recorded-expressions.json: value, type, cost and errors. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { printType } from '../../../src/engine/cel/cel-type.ts';
@@ -49,7 +49,7 @@ const values: Record<string, CelValue> = {
 const activation: Activation = (name) => values[name];
 const environment = admissionEnvironment({ params: true, patchTypes: true, variables: new Map() });
 
-function answer(expr: string): Recorded {
+function evaluate(expr: string): Recorded {
   let compiled: ReturnType<typeof compile>;
   try {
     compiled = compile(expr, environment);
@@ -68,7 +68,7 @@ function answer(expr: string): Recorded {
 
 describe.each(Object.entries(groups))('%s', (_group, recorded) => {
   test.each(recorded.map((each) => [each.expr, each] as const))('%s', (expr, wanted) => {
-    expect(factsOf(answer(expr), celSyntaxError)).toEqual(factsOf(wanted, celSyntaxError));
+    expect(factsOf(evaluate(expr), celSyntaxError)).toEqual(factsOf(wanted, celSyntaxError));
   });
 });
 
@@ -78,6 +78,6 @@ test.each([
   ["'😀' + 'a", "1:7: Syntax error: this string isn't closed, or has an invalid escape"],
   ['('.repeat(50_000), 'expression recursion limit exceeded: 250'],
   [`1${'+1'.repeat(40_000)}`, 'max recursion depth exceeded'],
-])('syntax error %#', (expr, message) => {
-  expect(answer(expr).compile).toContain(message);
+])('invalid expression %# gets a clear compile error', (expr, message) => {
+  expect(evaluate(expr).compile).toContain(message);
 });

@@ -1,4 +1,4 @@
-/** Values as recorded-expressions.json writes them. */
+/** Converts CEL values to the format of recorded-expressions.json. */
 import { printDouble } from '../../../src/engine/cel/library/conversions.ts';
 import { printDuration, printTimestamp } from '../../../src/engine/cel/library/time.ts';
 import {

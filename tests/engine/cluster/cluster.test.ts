@@ -1,4 +1,4 @@
-/** Properties of the whole cluster: of its trace, of time, of what a program may do with it. */
+/** Tests the Cluster class as a whole: determinism, the trace's invariants, options and waiting. */
 import fc from 'fast-check';
 import { afterAll, describe, expect, test, vi } from 'vitest';
 import {
@@ -14,7 +14,7 @@ import {
 import { Simulation } from '../../../src/engine/sim/simulation.ts';
 import { cases } from '../../soak.ts';
 
-async function headline(options: ClusterOptions = {}): Promise<Cluster> {
+async function runNginx(options: ClusterOptions = {}): Promise<Cluster> {
   const cluster = new Cluster(options);
   await cluster.kubectl('run nginx --image nginx');
   await cluster.until({ pod: 'nginx', phase: 'Running' });
@@ -36,7 +36,7 @@ const acts: readonly Act[] = [
   (cluster) => cluster.sleep('11s'),
 ];
 
-/** A program: what it does with which Pod, one after the other. */
+/** Generates random programs, each a list of actions with the name of the Pod to act on. */
 const programs = fc.array(fc.tuple(fc.constantFrom(...acts), fc.constantFrom('a', 'b', 'c')), {
   minLength: 1,
   maxLength: 8,
@@ -57,7 +57,7 @@ const runs = { numRuns: cases(12) };
 const traces = new Map<string, Cluster['trace']>();
 afterAll(() => traces.clear());
 
-/** Every property gets the same random programs, so they share their runs. */
+/** Runs a program and caches its trace, because every property test gets the same random programs. */
 async function traceOf(program: readonly (readonly [Act, string])[], seed: number) {
   const key = `${seed} ${program.map(([act, pod]) => acts.indexOf(act) + pod)}`;
   const trace = traces.get(key) ?? (await runProgram(program, { seed })).trace;
@@ -67,12 +67,12 @@ async function traceOf(program: readonly (readonly [Act, string])[], seed: numbe
 
 describe('determinism', () => {
   test('the same seed and program give the same trace, byte for byte; another seed gives another', async () => {
-    const [first, again, other] = await Promise.all([headline(), headline(), headline({ seed: 2 })]);
+    const [first, again, other] = await Promise.all([runNginx(), runNginx(), runNginx({ seed: 2 })]);
     expect(String(again.trace)).toBe(String(first.trace));
     expect(String(other.trace)).not.toBe(String(first.trace));
   });
 
-  test('so does any program', async () => {
+  test('a random program gives the same trace on a second run', async () => {
     await fc.assert(
       fc.asyncProperty(programs, fc.nat({ max: 1_000 }), async (program, seed) => {
         const [first, again] = [await traceOf(program, seed), await runProgram(program, { seed })];
@@ -129,7 +129,7 @@ describe('the trace of any program', () => {
     }
   });
 
-  check('is that of one thing after the other: every request gets one answer', (events) => {
+  check('has no second response to any request', (events) => {
     const ends = new Map<number, number>();
     for (const { kind, data } of events)
       if (kind === 'response.sent') ends.set(data.request, (ends.get(data.request) ?? 0) + 1);
@@ -141,28 +141,28 @@ describe('the headline run', () => {
   test('needs no part of the engine that loads on demand', async () => {
     const load = vi.spyOn(Simulation.prototype, 'load');
     try {
-      await headline();
+      await runNginx();
       expect(load.mock.calls.map(([importModule]) => String(importModule))).toEqual([]);
     } finally {
       load.mockRestore();
     }
   });
 
-  test('passes all 23 steps', async () => {
-    const { trace } = await headline();
+  test('has events for all 23 steps', async () => {
+    const { trace } = await runNginx();
     expect(steps.filter(({ number }) => trace.ofStep(number).length === 0)).toEqual([]);
   });
 
-  test('leads from the running container back to the command', async () => {
-    const { trace } = await headline();
+  test('has a chain of causes from the running container back to the command', async () => {
+    const { trace } = await runNginx();
     const running = trace
       .ofKind('container.state')
       .find(({ data }) => data.container === 'nginx' && data.state === 'running');
     expect(trace.causes(running?.id ?? 0)[0]?.kind).toBe('command.started');
   });
 
-  test('says of what is recorded that it is', async () => {
-    const { trace } = await headline();
+  test('marks events as recorded or modelled', async () => {
+    const { trace } = await runNginx();
     const basis = (kind: TraceEvent['kind']): Set<string> =>
       new Set(trace.events.filter((event) => event.kind === kind).map((event) => event.basis));
     for (const kind of ['etcd.put', 'cri.called', 'cni.called', 'runc.syscall', 'nodes.scored'] as const)
@@ -175,7 +175,7 @@ describe('options', () => {
   const namesOf = async (cluster: Cluster): Promise<string[]> =>
     (await cluster.kubectl('get nodes -o name')).stdout.trim().split('\n');
 
-  test('left out: the nodes of the recording', async () => {
+  test('the default is a control-plane node and three workers', async () => {
     expect(await namesOf(new Cluster())).toEqual([
       'node/control-plane',
       'node/node-1',
@@ -184,7 +184,7 @@ describe('options', () => {
     ]);
   });
 
-  test('nodes: 5 are node-1 to node-5 and a control-plane that is tainted', async () => {
+  test('nodes: 5 creates node-1 to node-5, and a tainted control-plane', async () => {
     const cluster = new Cluster({ nodes: 5 });
     expect(await namesOf(cluster)).toEqual([
       'node/control-plane',
@@ -193,8 +193,8 @@ describe('options', () => {
     expect(cluster.node('control-plane')?.spec.taints?.[0]?.effect).toBe('NoSchedule');
   });
 
-  test('nodes of one’s own are taken as they are', async () => {
-    const cluster = await headline({
+  test('a list of nodes is used as it is, without a control-plane', async () => {
+    const cluster = await runNginx({
       nodes: [
         { name: 'small', cpu: '1' },
         { name: 'large', cpu: '8' },
@@ -204,23 +204,27 @@ describe('options', () => {
     expect(cluster.pod('nginx')?.spec.nodeName).toBe('large');
   });
 
-  test('images by their full name draw a Pod to the node that has them, which then asks only for the tag', async () => {
+  test('a preloaded image attracts the Pod to its node, which doesn’t contact the registry', async () => {
     const image = 'docker.io/library/node:22';
     const cluster = new Cluster({ nodes: 3, images: { 'node-3': [image] } });
     await cluster.kubectl(`run server --image ${image} --command -- node server.js`);
     await cluster.until({ pod: 'server', phase: 'Running' });
     expect(cluster.pod('server')?.spec.nodeName).toBe('node-3');
-    const asked = cluster.trace
+    const requests = cluster.trace
       .ofKind('registry.requested')
       .filter(({ data }) => data.uri.includes('/node/'));
-    expect(asked.map(({ data }) => data.method)).toEqual([]);
+    expect(requests.map(({ data }) => data.method)).toEqual([]);
   });
 
   test.each<[string, ClusterOptions, string]>([
     ['half a node', { nodes: 1.5 }, "A cluster can't have 1.5 nodes. Use a whole number, such as 3."],
     ['a node twice', { nodes: [{ name: 'a' }, { name: 'a' }] }, 'There are two nodes called a.'],
-    ['a node without a name', { nodes: [{ name: 'Node 1' }] }, 'A node can\'t be called "Node 1".'],
-    ['much CPU', { nodes: [{ name: 'a', cpu: 'much' }] }, 'a: cpu can\'t be "much". Use a quantity'],
+    ['an invalid node name', { nodes: [{ name: 'Node 1' }] }, 'A node can\'t be called "Node 1".'],
+    [
+      'an invalid CPU quantity',
+      { nodes: [{ name: 'a', cpu: 'much' }] },
+      'a: cpu can\'t be "much". Use a quantity',
+    ],
     [
       'a misspelled option',
       { nodes: [{ name: 'a', cpus: '2' } as NodeOptions] },
@@ -232,24 +236,24 @@ describe('options', () => {
       'a: "a=b:NoSchedule" isn\'t a taint. Write { key',
     ],
     [
-      'images of nobody',
+      'images for an unknown node',
       { nodes: 1, images: { 'node-9': ['nginx'] } },
       'The option images names node-9, but the nodes are',
     ],
     [
-      'labels of nobody',
+      'labels for an unknown node',
       { nodeLabels: { 'node-9': { disk: 'ssd' } } },
       'The option nodeLabels names node-9, but',
     ],
-  ])('%s: says what to write', (_name, options, message) => {
+  ])('an invalid option gets a helpful error: %s', (_name, options, message) => {
     expect(() => new Cluster(options)).toThrow(message);
   });
 });
 
 const RefusesAll = { name: 'RefusesAll', filter: () => Status.unschedulable('no node is good enough') };
 
-describe('a wait in vain', () => {
-  test('until says what the Pod waits for, and the chain that led there', async () => {
+describe('a wait that fails', () => {
+  test('until reports why the Pod is Pending, with the chain of causes', async () => {
     const cluster = new Cluster({ scheduler: { plugins: [{ plugin: RefusesAll }] } });
     await cluster.kubectl('run nginx --image nginx');
     const failure = await cluster.until({ pod: 'nginx', phase: 'Running' }).catch((error) => error);
@@ -264,7 +268,7 @@ describe('a wait in vain', () => {
     expect(cluster.now).toBeGreaterThanOrEqual(120_000_000);
   });
 
-  test('the deadline is that of the call, of the cluster, or two minutes', async () => {
+  test('the deadline comes from the call, then the cluster, and defaults to two minutes', async () => {
     const waited = async (options: ClusterOptions, call?: { deadline: '1s' }): Promise<number> => {
       const cluster = new Cluster({ nodes: 0, ...options });
       await cluster.kubectl('run nginx --image nginx');
@@ -277,7 +281,7 @@ describe('a wait in vain', () => {
     expect(await waited({})).toBe(120);
   });
 
-  test('kubectl wait says it behind its own line', async () => {
+  test('kubectl wait adds the reason after its timeout error', async () => {
     const cluster = new Cluster({ nodes: 0 });
     await cluster.kubectl('run nginx --image nginx');
     const { stderr, exitCode } = await cluster.kubectl('wait --for=condition=Ready pod/nginx --timeout=5s');
@@ -287,7 +291,7 @@ describe('a wait in vain', () => {
     );
   });
 
-  test('until knows a Pod that is not there, and one that cannot get its image', async () => {
+  test('until explains a missing Pod, and a failed image pull', async () => {
     const cluster = new Cluster();
     const wait = (pod: string) =>
       cluster.until({ pod, phase: 'Running' }, { deadline: '20s' }).catch((error) => error.message);
@@ -302,13 +306,13 @@ describe('a wait in vain', () => {
     [{ pod: '', phase: 'Running' }, 'until needs the name of a Pod.'],
     [{ pod: 'nginx' }, 'What should until wait for?'],
     [{ pod: 'nginx', phase: 'running' }, "A Pod can't be running. Its phase is"],
-  ])('until(%o) says what to write', async (state, message) => {
+  ])('until(%o) is rejected with a helpful error', async (state, message) => {
     await expect(new Cluster().until(state as never)).rejects.toThrow(message);
   });
 });
 
-describe('what a program may do', () => {
-  test('two commands side by side are two processes, in the order written', async () => {
+describe('the Cluster API', () => {
+  test('two concurrent commands overlap, and start and finish in call order', async () => {
     const cluster = new Cluster();
     const results = await Promise.all(['b', 'a'].map((pod) => cluster.kubectl(`run ${pod} --image nginx`)));
     expect(results.map(({ stdout }) => stdout)).toEqual(['pod/b created\n', 'pod/a created\n']);
@@ -323,7 +327,7 @@ describe('what a program may do', () => {
     ]);
   });
 
-  test('a forgotten await is outstanding, with where it was made', async () => {
+  test('outstanding() lists a call that wasn’t awaited, with its stack', async () => {
     const cluster = new Cluster();
     const forgotten = cluster.kubectl('run nginx --image nginx');
     expect(cluster.outstanding()).toEqual([
@@ -336,14 +340,14 @@ describe('what a program may do', () => {
     expect(cluster.outstanding()).toEqual([]);
   });
 
-  test('a Pod that was deleted is gone', async () => {
-    const cluster = await headline();
+  test('until can wait for a Pod’s deletion', async () => {
+    const cluster = await runNginx();
     await cluster.kubectl('delete pod nginx --wait=false');
     await cluster.until({ pod: 'nginx', deleted: true });
     expect(cluster.pod('nginx')).toBeUndefined();
   });
 
-  test('a request goes to the API server as the administrator’s', async () => {
+  test('request() calls the API server as the administrator', async () => {
     const cluster = new Cluster();
     const pod = {
       apiVersion: 'v1',
@@ -360,7 +364,7 @@ describe('what a program may do', () => {
   });
 });
 
-describe('a hook that waits for something outside', () => {
+describe('a hook or plugin that waits', () => {
   const hook = (review: MutatingHook['review']): MutatingHook => ({
     name: 'slow.example.com',
     rules: [{ operations: ['CREATE'], resources: ['pods'] }],
@@ -370,7 +374,7 @@ describe('a hook that waits for something outside', () => {
   test.each<[string, () => Promise<never>]>([
     ['a timer', () => new Promise((resolve) => setTimeout(resolve, 1_000))],
     ['a promise that never settles', () => new Promise(() => {})],
-  ])('%s: the write is refused, and the words name the hook', async (_name, review) => {
+  ])('for %s fails the write, with an error that names the hook', async (_name, review) => {
     const cluster = new Cluster({ admission: { mutating: [hook(review)] } });
     const { stderr, exitCode } = await cluster.kubectl('run nginx --image nginx');
     expect(exitCode).toBe(1);
@@ -378,7 +382,7 @@ describe('a hook that waits for something outside', () => {
     expect(cluster.pod('nginx')).toBeUndefined();
   });
 
-  test('one that waits by the Cluster takes its time', async () => {
+  test('with cluster.sleep succeeds, and advances simulated time', async () => {
     const cluster: Cluster = new Cluster({
       admission: {
         mutating: [
@@ -394,7 +398,7 @@ describe('a hook that waits for something outside', () => {
     expect(cluster.now).toBeGreaterThan(2_000_000);
   });
 
-  test('a Filter that waits for a timer fails its cycle, and until names the plugin', async () => {
+  test('forever in Filter fails the scheduling cycle, and until names the plugin', async () => {
     const plugin = { name: 'Sleepy', filter: () => new Promise<never>(() => {}) };
     const cluster = new Cluster({ scheduler: { plugins: [{ plugin }] } });
     await cluster.kubectl('run nginx --image nginx');
@@ -405,7 +409,7 @@ describe('a hook that waits for something outside', () => {
   });
 });
 
-test('a program may create the service account of a new namespace, though a controller is faster', async () => {
+test('a program can create a new namespace’s default service account, even if the controller already did', async () => {
   const cluster = new Cluster();
   await cluster.create({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'team' } });
   const account = await cluster.create({

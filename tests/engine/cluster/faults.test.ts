@@ -1,11 +1,11 @@
-/** What a fault takes away, what the others make of it, and that all goes on when it is over. */
+/** Tests fault injection: how the cluster reacts when a part fails, and how it recovers. */
 import { expect, test } from 'vitest';
 import { Cluster, type Fault, type MutatingHook } from '#engine';
 
-const timed = (cluster: Cluster, kind: string): number[] =>
+const secondsOfEvents = (cluster: Cluster, kind: string): number[] =>
   cluster.trace.events.filter((event) => event.kind === kind).map(({ at }) => at / 1_000_000);
 
-test('a registry that does not answer: ErrImagePull after 30 s, then back-off, and the image when it is back', async () => {
+test('an unreachable registry causes ErrImagePull after 30 s, and the Pod runs once it’s back', async () => {
   const cluster = new Cluster({ nodes: 1, faults: [{ registry: 'docker.io' }] });
   await cluster.kubectl('run nginx --image nginx');
   await cluster.sleep('32s');
@@ -17,8 +17,8 @@ test('a registry that does not answer: ErrImagePull after 30 s, then back-off, a
   });
   await cluster.setFaults([]);
   await cluster.until({ pod: 'nginx', phase: 'Running' });
-  expect(timed(cluster, 'fault.began')).toEqual([0]);
-  expect(timed(cluster, 'fault.ended')).toHaveLength(1);
+  expect(secondsOfEvents(cluster, 'fault.began')).toEqual([0]);
+  expect(secondsOfEvents(cluster, 'fault.ended')).toHaveLength(1);
 });
 
 test('a node that can’t pull pause says that the sandbox’s image is missing', async () => {
@@ -32,7 +32,7 @@ test('a node that can’t pull pause says that the sandbox’s image is missing'
   );
 });
 
-test('a node that is cut off hears of its Pod when it is back; another node works meanwhile', async () => {
+test('a disconnected node only starts its Pod after reconnecting, while another node keeps working', async () => {
   const cluster = new Cluster({ nodes: 2 });
   const create = (name: string, nodeName: string) =>
     cluster.create({
@@ -59,15 +59,15 @@ test('a node that is cut off hears of its Pod when it is back; another node work
   expect(renewed().length).toBeGreaterThan(0);
 });
 
-test('the scheduler stops at a moment: no cycle begins before it runs again', async () => {
+test('a stopped scheduler starts no cycle until its fault is cleared', async () => {
   const cluster = new Cluster();
   await cluster.setFaults([{ component: 'kube-scheduler' }]);
   await cluster.kubectl('run nginx --image nginx');
   await cluster.sleep('400s');
-  expect(timed(cluster, 'cycle.started')).toEqual([]);
+  expect(secondsOfEvents(cluster, 'cycle.started')).toEqual([]);
   await cluster.setFaults([]);
   await cluster.until({ pod: 'nginx', phase: 'Running' });
-  expect(timed(cluster, 'cycle.started')[0]).toBeGreaterThanOrEqual(400);
+  expect(secondsOfEvents(cluster, 'cycle.started')[0]).toBeGreaterThanOrEqual(400);
 });
 
 test('a webhook that does not answer times out, and its failurePolicy decides', async () => {
@@ -112,10 +112,13 @@ test.each<[Fault, RegExp]>([
     { nod: 'node-1' } as unknown as Fault,
     /it doesn't name one part of the cluster\. Write \{ node: 'node-1' \}/,
   ],
-])('%j is refused in words, by the call and by the option', async (fault, words) => {
-  await expect(new Cluster({ nodes: 2 }).setFaults([fault])).rejects.toThrow(words);
-  await expect(new Cluster({ nodes: 2, faults: [fault] }).sleep('1s')).rejects.toThrow(words);
-});
+])(
+  'the invalid fault %j gets a helpful error, from setFaults and from the option',
+  async (fault, message) => {
+    await expect(new Cluster({ nodes: 2 }).setFaults([fault])).rejects.toThrow(message);
+    await expect(new Cluster({ nodes: 2, faults: [fault] }).sleep('1s')).rejects.toThrow(message);
+  },
+);
 
 test('the control plane stops with its machine, and the other nodes keep their Pods', async () => {
   const cluster = new Cluster({ nodes: 2 });

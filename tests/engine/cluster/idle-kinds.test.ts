@@ -1,4 +1,7 @@
-/** What the prompt says of kinds that are stored and nothing more. */
+/**
+ * Tests the note that the terminal prints when a reader creates an object that nothing in the simulation acts
+ * on.
+ */
 import { expect, test } from 'vitest';
 import { Cluster, type PromptAnswer } from '#engine';
 import { builtIn } from '../../../src/engine/apiserver/discovery/discovery.ts';
@@ -7,7 +10,7 @@ import { findResource } from '../../../src/engine/apiserver/resources/registry.t
 import { idleKinds } from '../../../src/engine/cluster/idle-reasons.ts';
 import { controllers } from '../../../src/engine/controllers/registry.ts';
 
-const type = async (cluster: Cluster, line: string, stdin?: string): Promise<string> => {
+const runKubectl = async (cluster: Cluster, line: string, stdin?: string): Promise<string> => {
   const answer = await cluster.prompt(
     { kind: 'kubectl', line, ...(stdin !== undefined && { stdin }) },
     async () => 'go on',
@@ -16,18 +19,20 @@ const type = async (cluster: Cluster, line: string, stdin?: string): Promise<str
   return stdout + stderr;
 };
 
-test('the first Ingress comes with a sentence, the second without', async () => {
+test('only the first Ingress gets a note that nothing acts on it', async () => {
   const cluster = new Cluster();
-  expect(await type(cluster, 'create ingress one --rule=/=web:80')).toBe(
+  expect(await runKubectl(cluster, 'create ingress one --rule=/=web:80')).toBe(
     'ingress.networking.k8s.io/one created\nNothing acts on the Ingress: this cluster has no ingress controller.\n',
   );
-  expect(await type(cluster, 'create ingress two --rule=/=web:80')).toBe(
+  expect(await runKubectl(cluster, 'create ingress two --rule=/=web:80')).toBe(
     'ingress.networking.k8s.io/two created\n',
   );
-  expect(await type(cluster, 'create deployment web --image=nginx')).toBe('deployment.apps/web created\n');
+  expect(await runKubectl(cluster, 'create deployment web --image=nginx')).toBe(
+    'deployment.apps/web created\n',
+  );
 });
 
-test('custom resources wait for a program of the reader', async () => {
+test('a custom resource gets a note that it needs a controller, and rejects strategic merge patches', async () => {
   const cluster = new Cluster();
   const definition = `
 apiVersion: apiextensions.k8s.io/v1
@@ -40,20 +45,20 @@ spec:
   versions:
   - { name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }
 `;
-  expect(await type(cluster, 'apply -f -', definition)).toBe(
+  expect(await runKubectl(cluster, 'apply -f -', definition)).toBe(
     'customresourcedefinition.apiextensions.k8s.io/crontabs.stable.example.com created\n',
   );
   await cluster.sleep('1s');
   const one = 'apiVersion: stable.example.com/v1\nkind: CronTab\nmetadata: { name: one }\n';
-  expect(await type(cluster, 'apply -f -', one)).toBe(
+  expect(await runKubectl(cluster, 'apply -f -', one)).toBe(
     'crontab.stable.example.com/one created\nNothing acts on the CronTab: that takes a program that watches these objects.\n',
   );
-  expect(await type(cluster, `patch crontab one -p '{"metadata":{"finalizers":null}}'`)).toMatch(
+  expect(await runKubectl(cluster, `patch crontab one -p '{"metadata":{"finalizers":null}}'`)).toMatch(
     /^error: application\/strategic-merge-patch\+json is not supported by stable.example.com\/v1, Kind=CronTab: the body of the request was in an unknown format/,
   );
 });
 
-test('the API server acts on the parameters of its policies', async () => {
+test('a custom resource gets no note if it’s a policy’s parameter', async () => {
   const cluster = new Cluster();
   const definition = `
 apiVersion: apiextensions.k8s.io/v1
@@ -66,7 +71,7 @@ spec:
   versions:
   - { name: v1, served: true, storage: true, schema: { openAPIV3Schema: { type: object } } }
 `;
-  await type(cluster, 'apply -f -', definition);
+  await runKubectl(cluster, 'apply -f -', definition);
   await cluster.sleep('1s');
   const both = `
 apiVersion: rules.example.com/v1
@@ -82,12 +87,12 @@ spec:
     resourceRules: [{ apiGroups: [apps], apiVersions: [v1], operations: [CREATE], resources: [deployments] }]
   validations: [{ expression: 'true' }]
 `;
-  expect(await type(cluster, 'apply -f -', both)).toBe(
+  expect(await runKubectl(cluster, 'apply -f -', both)).toBe(
     'replicalimit.rules.example.com/few created\nvalidatingadmissionpolicy.admissionregistration.k8s.io/few created\n',
   );
 });
 
-/** These need no controller. */
+/** The kinds that need neither a controller nor a note, and why. Keys are `Kind.group`. */
 const others: Readonly<Record<string, string>> = {
   'Event.': 'for readers',
   'LimitRange.': 'the API server keeps Pods within them',
@@ -119,7 +124,7 @@ const others: Readonly<Record<string, string>> = {
   'RoleBinding.rbac.authorization.k8s.io': 'the API server decides by them',
 };
 
-test('of each kind that can be created and stored, it is known what acts on it', () => {
+test('every stored kind has a controller, a note, or a reason to need neither', () => {
   const stored = [...builtIn()].flatMap(([version, resources]) =>
     resources
       .filter(({ name, verbs }) => !name.includes('/') && verbs.includes('create') && verbs.includes('list'))
@@ -134,25 +139,25 @@ test('of each kind that can be created and stored, it is known what acts on it',
   expect(unknown.map(({ key }) => key)).toEqual([]);
 });
 
-test('a DeviceClass comes with a sentence, since no Pod gets a device', async () => {
+test('a DeviceClass gets a note that devices aren’t allocated', async () => {
   const manifest = '{apiVersion: resource.k8s.io/v1, kind: DeviceClass, metadata: {name: gpu}, spec: {}}';
-  expect(await type(new Cluster(), 'create -f -', manifest)).toContain(
+  expect(await runKubectl(new Cluster(), 'create -f -', manifest)).toContain(
     "Nothing acts on the DeviceClass: the scheduler in this cluster doesn't allocate devices.",
   );
 });
 
-test('a StorageClass for a driver comes with a sentence about the stand-in', async () => {
+test('a StorageClass for a missing driver gets a note about the stand-in', async () => {
   const manifest =
     '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: a}, provisioner: ebs.csi.aws.com}';
-  expect(await type(new Cluster(), 'create -f -', manifest)).toContain(
+  expect(await runKubectl(new Cluster(), 'create -f -', manifest)).toContain(
     "doesn't have ebs.csi.aws.com, so a stand-in",
   );
 });
 
-test('a FlowSchema comes with a sentence, since no request waits', async () => {
+test('a FlowSchema gets a note that requests never wait', async () => {
   const manifest =
     '{apiVersion: flowcontrol.apiserver.k8s.io/v1, kind: FlowSchema, metadata: {name: a}, spec: {priorityLevelConfiguration: {name: exempt}}}';
-  expect(await type(new Cluster(), 'create -f -', manifest)).toContain(
+  expect(await runKubectl(new Cluster(), 'create -f -', manifest)).toContain(
     'Nothing acts on the FlowSchema: the API server in this cluster never makes a request wait.',
   );
 });

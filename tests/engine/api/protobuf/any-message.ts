@@ -1,4 +1,4 @@
-/** Objects made at random, by the schema: what may stand in them stands in them. */
+/** Generates random API objects from the protobuf schema, for property-based tests. */
 import fc from 'fast-check';
 import {
   isList,
@@ -7,34 +7,38 @@ import {
   type Scalar,
 } from '../../../../src/engine/api/protobuf/messages.ts';
 
-/** Values for the places of a message; the texts and numbers are those that rules are about. */
+/** The generators for leaf values, so that a test can choose strings and quantities that matter to it. */
 export interface Leaves {
   readonly string: fc.Arbitrary<unknown>;
   readonly quantity: fc.Arbitrary<unknown>;
-  /** Stands in the place of any field now and then, if there is one. */
+  /** A generator of arbitrary values, which occasionally replaces any field's value. */
   readonly wild?: fc.Arbitrary<unknown>;
 }
 
-/** How often a wild value stands in a field's place. */
+/** The relative weights of a `wild` value and a well-typed one. */
 const WILD_WEIGHT = 1;
-const OWN_WEIGHT = 40;
+const WELL_TYPED_WEIGHT = 40;
 
-/** Any value that JSON may have of a message such as `core.Pod`. Below `depth` levels there are only texts and numbers. */
+/** Generates the JSON form of a message such as `core.Pod`, with messages nested up to `depth` levels. */
 export function anyMessage(name: string, depth: number, leaves: Leaves): fc.Arbitrary<unknown> {
-  const known = formsOf(leaves)[name];
+  const known = specialGenerators(leaves)[name];
   if (known) return known;
   const message = messageOf(name) ?? [];
   if (isList(message)) return fc.array(leaves.string, { maxLength: 3 });
-  return fc.record(Object.fromEntries(message.flatMap((field) => places(field, depth, leaves))), {
+  return fc.record(Object.fromEntries(message.flatMap((field) => fieldGenerators(field, depth, leaves))), {
     requiredKeys: [],
   });
 }
 
-/** The fields of an embedded message stand among those around it. */
-function places(field: MessageField, depth: number, leaves: Leaves): [string, fc.Arbitrary<unknown>][] {
+/** Returns a field's name and generator. An embedded message is flattened into its own fields. */
+function fieldGenerators(
+  field: MessageField,
+  depth: number,
+  leaves: Leaves,
+): [string, fc.Arbitrary<unknown>][] {
   const { name, type, embedded, repeated } = field;
   if (typeof type !== 'string' && embedded)
-    return (messageOf(type.message) ?? []).flatMap((inner) => places(inner, depth, leaves));
+    return (messageOf(type.message) ?? []).flatMap((inner) => fieldGenerators(inner, depth, leaves));
   if (typeof type !== 'string' && depth <= 0) return [];
   const one = typeof type === 'string' ? scalar(type, leaves) : anyMessage(type.message, depth - 1, leaves);
   const many =
@@ -46,7 +50,10 @@ function places(field: MessageField, depth: number, leaves: Leaves): [string, fc
   const { wild } = leaves;
   if (!wild) return [[name, many]];
   return [
-    [name, fc.oneof({ weight: OWN_WEIGHT, arbitrary: many }, { weight: WILD_WEIGHT, arbitrary: wild })],
+    [
+      name,
+      fc.oneof({ weight: WELL_TYPED_WEIGHT, arbitrary: many }, { weight: WILD_WEIGHT, arbitrary: wild }),
+    ],
   ];
 }
 
@@ -54,7 +61,7 @@ function scalar(type: Scalar, leaves: Leaves): fc.Arbitrary<unknown> {
   switch (type) {
     case 'string':
       return leaves.string;
-    // JSON leaves out bytes that are there but empty.
+    // Never generate empty bytes, because JSON omits them.
     case 'bytes':
       return fc
         .uint8Array({ minLength: 1, maxLength: 4 })
@@ -74,7 +81,10 @@ const time = fc
   .integer({ min: 0, max: 4_000_000_000 })
   .map((seconds) => new Date(seconds * 1_000).toISOString().slice(0, 19));
 
-const formsOf = ({ string, quantity }: Leaves): Readonly<Record<string, fc.Arbitrary<unknown>>> => ({
+const specialGenerators = ({
+  string,
+  quantity,
+}: Leaves): Readonly<Record<string, fc.Arbitrary<unknown>>> => ({
   'meta.Time': fc.oneof(
     fc.constant(null),
     time.map((text) => `${text}Z`),

@@ -1,7 +1,7 @@
 /**
- * Objects in protobuf form. objects-in-bytes.json has `marshalled`, an object of each kind with the bytes that Go's own
- * serializer (k8s.io/apimachinery v0.36.4) makes of it, and `stored`, values that the real 1.36.4 put into etcd
- * (golden/api, topic etcd).
+ * Tests protobuf encoding against objects-in-bytes.json. There, `marshalled` has an object of each kind as
+ * serialized by Go (k8s.io/apimachinery v0.36.4), and `stored` has values that a real 1.36.4 API server wrote
+ * to etcd (golden/api, topic etcd).
  */
 import { readFileSync } from 'node:fs';
 import fc from 'fast-check';
@@ -29,7 +29,7 @@ const { marshalled, stored } = JSON.parse(
 const fromBase64 = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text, 'base64'));
 const toBase64 = (bytes: Uint8Array | undefined): string => Buffer.from(bytes ?? []).toString('base64');
 
-/** Lists that are null or empty are not there in protobuf. */
+/** Drops nulls and empty lists, which protobuf can't represent. */
 const withoutEmptyLists = (value: unknown): unknown =>
   JSON.parse(
     JSON.stringify(value, (_key, item) =>
@@ -40,7 +40,7 @@ const withoutEmptyLists = (value: unknown): unknown =>
 describe('an object of each kind', () => {
   test.each(
     marshalled.map(({ object, bytes }) => ({ name: `${object.apiVersion} ${object.kind}`, object, bytes })),
-  )('$name is written as Go writes it, and read as it was', ({ object, bytes }) => {
+  )('$name encodes to the same bytes as in Go, and decodes back', ({ object, bytes }) => {
     expect(toBase64(encodeObject(object))).toBe(bytes);
     expect(withoutEmptyLists(readObject(fromBase64(bytes)).object)).toEqual(withoutEmptyLists(object));
   });
@@ -50,35 +50,32 @@ describe('an object of each kind', () => {
   });
 });
 
-test.each(stored)(
-  'what the real one stored, $case step $step, is the same after reading and writing',
-  ({ bytes }) => {
-    const { object, apiVersion, kind } = readObject(fromBase64(bytes));
-    expect(object.metadata.name).not.toBe('');
-    expect(toBase64(encodeObject({ ...object, apiVersion, kind }))).toBe(bytes);
-  },
-);
+test.each(stored)('the real etcd value of $case, step $step, survives a round trip', ({ bytes }) => {
+  const { object, apiVersion, kind } = readObject(fromBase64(bytes));
+  expect(object.metadata.name).not.toBe('');
+  expect(toBase64(encodeObject({ ...object, apiVersion, kind }))).toBe(bytes);
+});
 
 const hex = (message: string, value: unknown): string =>
   Buffer.from(encodeMessage(message, value)).toString('hex');
 
 test.each([
   ['a time that is zero has no fields', 'meta.Time', null, ''],
-  ['the beginning of 1970 has two that are zero', 'meta.Time', '1970-01-01T00:00:00Z', '0800' + '1000'],
+  ['the Unix epoch has two zero fields', 'meta.Time', '1970-01-01T00:00:00Z', '0800' + '1000'],
   ['a time with microseconds', 'meta.MicroTime', '1970-01-01T00:00:01.000002Z', '0801' + '10d00f'],
-  ['a number or a text: a number', 'intstr.IntOrString', 80, '0800' + '1050' + '1a00'],
-  ['a number or a text: a text', 'intstr.IntOrString', 'http', '0801' + '1000' + '1a0468747470'],
+  ['an IntOrString encodes a number', 'intstr.IntOrString', 80, '0800' + '1050' + '1a00'],
+  ['an IntOrString encodes a string', 'intstr.IntOrString', 'http', '0801' + '1000' + '1a0468747470'],
   ['a negative number has ten bytes', 'intstr.IntOrString', -1, '0800' + '10ffffffffffffffffff01' + '1a00'],
-  ['a quantity is its text', 'resource.Quantity', '100m', '0a0431' + '30306d'],
-  ['a list of its own type', 'meta.Verbs', ['get', 'list'], '0a03676574' + '0a046c697374'],
+  ['a quantity is encoded as a string', 'resource.Quantity', '100m', '0a0431' + '30306d'],
+  ['a named list type is wrapped in a message', 'meta.Verbs', ['get', 'list'], '0a03676574' + '0a046c697374'],
   [
-    'what is no pointer is written though it is zero',
+    'a non-pointer field is written even if it is zero',
     'core.ContainerPort',
     {},
     '0a00' + '1000' + '1800' + '2200' + '2a00',
   ],
   [
-    'a pointer to zero is written, none is not',
+    'a pointer to zero is written, and a nil pointer is not',
     'core.SecretVolumeSource',
     { defaultMode: 0 },
     '0a00' + '1800',
@@ -93,7 +90,7 @@ test.each([
   expect(hex(message, value)).toBe(bytes);
 });
 
-test('a negative number is read as such', () => {
+test('a negative number survives a round trip', () => {
   const bytes = Uint8Array.from(encodeMessage('intstr.IntOrString', -1));
   expect(jsonOf('intstr.IntOrString', readMessage(bytes, messageOf('intstr.IntOrString') ?? []))).toBe(-1);
 });
@@ -109,7 +106,7 @@ test.each([
   'apps.Deployment',
   'admissionregistration.ValidatingWebhookConfiguration',
   'meta.Status',
-])('any %s is the same after writing, reading and writing', (name) => {
+])('a random %s encodes to the same bytes after a round trip', (name) => {
   fc.assert(
     fc.property(anyMessage(name, 3, leaves), (value) => {
       const bytes = encodeMessage(name, value);
@@ -120,7 +117,7 @@ test.each([
   );
 });
 
-test('any bytes are an object or a fault in words', () => {
+test('readObject either decodes random bytes or throws a ProtobufError', () => {
   const envelope = fromBase64(marshalled.find(({ object }) => object.kind === 'Pod')?.bytes ?? '');
   const changed = fc
     .array(fc.tuple(fc.nat(envelope.length - 1), fc.nat(255)), { minLength: 1, maxLength: 4 })
