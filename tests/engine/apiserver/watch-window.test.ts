@@ -60,7 +60,7 @@ test('the watch cache grows to hold a burst of changes, and shrinks afterward', 
     const start = server.etcd.revision;
     await createConfigMaps(server, 300, 10);
     expect(await watchedFrom(server, start)).toHaveLength(300);
-    // Slow changes shrink the cache: it halves whenever even its newest quarter reaches back far enough.
+    // Slow changes shrink the cache: it halves if its newest quarter already spans the retention period.
     const last = await createConfigMaps(server, 300, 1_000);
     const [message = ''] = await watchedFrom(server, start);
     const [, oldest = ''] = /^too old resource version: \d+ \((\d+)\)$/.exec(message) ?? [];
