@@ -1,10 +1,10 @@
-/** What the scheduler sees by list and watch of the engine's own API server, and what it does about it. */
+/** Tests how the scheduler reacts to the resources that it watches on the engine's API server. */
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
 import { node } from './fake-api.ts';
 import { onRealApi, podOf, requesting } from './real-api.ts';
 
-const claiming = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] };
+const specWithClaim = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] };
 const claim = {
   apiVersion: 'v1',
   kind: 'PersistentVolumeClaim',
@@ -34,9 +34,9 @@ const waitingClass = {
   volumeBindingMode: 'WaitForFirstConsumer',
 };
 
-test('a pod waits for its claim, its class and a volume, each of which wakes it', async () => {
+test('a Pod is retried when its PersistentVolumeClaim, StorageClass or PersistentVolume appears', async () => {
   const api = await onRealApi([node('node-1')], async (api) => {
-    await api.create(podOf('web', claiming));
+    await api.create(podOf('web', specWithClaim));
     await api.sim.sleep('5s');
     await api.create(claim);
     await api.sim.sleep('15s');
@@ -50,10 +50,10 @@ test('a pod waits for its claim, its class and a volume, each of which wakes it'
       '0/1 nodes are available: persistentvolumeclaim "data" not found. not found',
       '0/1 nodes are available: pod has unbound immediate PersistentVolumeClaims. not found',
       "0/1 nodes are available: 1 node(s) didn't find available persistent volumes to bind. no new claims to deallocate, preemption: 0/1 nodes are available: 1 Preemption is not helpful for scheduling.",
-      // A new volume is no help until the controller says that it is available.
+      // The scheduler can't use a new volume until its phase is Available.
       expect.stringContaining("1 node(s) didn't find available persistent volumes to bind"),
     ]);
-    // No controller binds the claim here; the scheduler has said which volume it shall be.
+    // No controller runs here to complete the binding, but the scheduler has chosen the volume.
     expect(await api.admin.get('/api/v1/persistentvolumes/disk')).toMatchObject({
       spec: { claimRef: { namespace: 'default', name: 'data' } },
     });
@@ -68,7 +68,7 @@ test('a pod waits for its claim, its class and a volume, each of which wakes it'
   ]);
 });
 
-test('a budget spares the victim that it protects', async () => {
+test('preemption spares a Pod that a PodDisruptionBudget protects', async () => {
   const nodes = [node('node-1', { cpu: '1' }), node('node-2', { cpu: '1' })];
   await onRealApi(nodes, async (api) => {
     for (const app of ['guarded', 'free']) {
@@ -95,7 +95,7 @@ test('a budget spares the victim that it protects', async () => {
   });
 });
 
-test('a class of the API preempts, and the victim, the preemptor and people are told as by the real one', async () => {
+test('preemption by PriorityClass marks and deletes the victim, nominates the node and records an Event', async () => {
   const api = await onRealApi([node('node-1', { cpu: '1' })], async (api) => {
     await api.create({
       apiVersion: 'scheduling.k8s.io/v1',
@@ -129,7 +129,7 @@ test('a class of the API preempts, and the victim, the preemptor and people are 
       involvedObject: { kind: 'Pod', name: 'low', uid: low.metadata.uid, apiVersion: 'v1' },
       related: { kind: 'Pod', name: 'high', namespace: 'default', uid: high.metadata.uid, apiVersion: 'v1' },
     });
-    // The kubelet that is not there would end it.
+    // This test has no kubelet, so it finishes the deletion itself.
     const options = { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 0 };
     await api.admin.delete('/api/v1/namespaces/default/pods/low', options);
     await api.sim.sleep('3s');
@@ -150,7 +150,7 @@ test('a class of the API preempts, and the victim, the preemptor and people are 
 test('a Service or an owner makes the default constraints spread the pods that it selects', async () => {
   const zones = ['a', 'b'].map((zone) => ({ labels: { 'topology.kubernetes.io/zone': zone } }));
   const nodes = [node('node-1', { ...zones[0], cpu: '64' }), node('node-2', { ...zones[1], cpu: '4' })];
-  const placed = async (selecting?: object): Promise<(string | undefined)[]> => {
+  const scheduleTwoPods = async (selecting?: object): Promise<(string | undefined)[]> => {
     const names: (string | undefined)[] = [];
     await onRealApi(nodes, async (api) => {
       const { apiVersion, kind, metadata } = selecting ? await api.create(selecting) : ({} as KubeObject);
@@ -164,10 +164,10 @@ test('a Service or an owner makes the default constraints spread the pods that i
     });
     return names;
   };
-  expect(await placed()).toEqual(['node-1', 'node-1']);
+  expect(await scheduleTwoPods()).toEqual(['node-1', 'node-1']);
   const service = { selector: { app: 'web' }, ports: [{ port: 80 }] };
   const metadata = { name: 'web' };
-  expect(await placed({ apiVersion: 'v1', kind: 'Service', metadata, spec: service })).toEqual([
+  expect(await scheduleTwoPods({ apiVersion: 'v1', kind: 'Service', metadata, spec: service })).toEqual([
     'node-1',
     'node-2',
   ]);
@@ -175,13 +175,12 @@ test('a Service or an owner makes the default constraints spread the pods that i
     selector: { matchLabels: { app: 'web' } },
     template: { ...podOf('web'), metadata: { labels: { app: 'web' } } },
   };
-  expect(await placed({ apiVersion: 'apps/v1', kind: 'ReplicaSet', metadata, spec: replicas })).toEqual([
-    'node-1',
-    'node-2',
-  ]);
+  expect(
+    await scheduleTwoPods({ apiVersion: 'apps/v1', kind: 'ReplicaSet', metadata, spec: replicas }),
+  ).toEqual(['node-1', 'node-2']);
 });
 
-test('a label of a namespace counts for a namespaceSelector at the next attempt', async () => {
+test('a new namespace label only affects a namespaceSelector at the next scheduling attempt', async () => {
   await onRealApi([node('node-1', { cpu: '8' })], async (api) => {
     await api.create({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'blue' } });
     await api.admin.create('/api/v1/namespaces/blue/serviceaccounts', {
@@ -211,17 +210,18 @@ test('a label of a namespace counts for a namespaceSelector at the next attempt'
     expect((await api.pod('web')).spec.nodeName).toBeUndefined();
     await api.patch('/api/v1/namespaces/blue', { metadata: { labels: { team: 'blue' } } });
     await api.sim.sleep('5s');
-    // Namespaces make no event: the pod is tried again when something else happens, or after five minutes.
+    // A namespace change doesn't requeue the Pod. It's retried on another change, or after five minutes.
     expect((await api.pod('web')).spec.nodeName).toBeUndefined();
     await api.sim.sleep('6m');
     expect((await api.pod('web')).spec.nodeName).toBe('node-1');
   });
 });
 
-test('a refusal that repeats is a series: told at the second time, then counted until it is over', async () => {
+test('repeated scheduling failures become an Event series, patched at its start and at its end', async () => {
   const api = await onRealApi([node('node-1', { cpu: '2' })], async (api) => {
     await api.create(podOf('big', requesting('4')));
-    // Tried every five minutes or so; the first time, the pod was without its condition, so another version of it.
+    // The Pod is retried about every five minutes. The first failure gets a separate Event, because adding
+    // the PodScheduled condition then changes the Pod's resourceVersion.
     await api.sim.sleep('17m');
     expect((await api.events('big')).map(({ series }) => series?.count)).toEqual([undefined, 2]);
     await api.admin.delete('/api/v1/namespaces/default/pods/big');

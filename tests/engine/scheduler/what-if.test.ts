@@ -1,4 +1,4 @@
-/** `cluster.whatIf`: one node changed, the decision compared, the cluster as it was. */
+/** Tests `cluster.whatIf`, which repeats a Pod's scheduling decision as if one node were different. */
 import { describe, expect, test } from 'vitest';
 import {
   Cluster,
@@ -34,7 +34,7 @@ const requests = (cpu: string): Partial<PodSpec> => ({
   containers: [{ name: 'web', image: 'nginx', resources: { requests: { cpu } } }],
 });
 
-describe('a change of one node, and what it does', () => {
+describe('whatIf shows how a change to one node affects the decision', () => {
   test.each<[string, Partial<PodSpec>, NodeChange, string | undefined]>([
     [
       'a taint that nobody tolerates',
@@ -62,7 +62,7 @@ describe('a change of one node, and what it does', () => {
     else expect(decision.node(change.node)?.verdict).toBe('refused');
   });
 
-  test('another zone changes what is counted over all nodes', async () => {
+  test('moving a node to another zone changes the PodTopologySpread scores of other nodes', async () => {
     const cluster = await withPod({
       topologySpreadConstraints: [
         {
@@ -82,22 +82,22 @@ describe('a change of one node, and what it does', () => {
     });
     const spread = (name: string, { nodes } = decision) =>
       nodes.find(({ node }) => node === name)?.scores.find(({ plugin }) => plugin === 'PodTopologySpread');
-    const beside = nodes(10).find(
+    const sameZoneNode = nodes(10).find(
       ({ name, labels }) =>
         name !== host && labels['topology.kubernetes.io/zone'] === `zone-${Number(host.slice(5)) % 3}`,
     );
-    expect(spread(beside?.name ?? '', decision.before)?.normalized).toBeLessThan(100);
-    expect(spread(beside?.name ?? '')?.normalized).toBe(100);
+    expect(spread(sameZoneNode?.name ?? '', decision.before)?.normalized).toBeLessThan(100);
+    expect(spread(sameZoneNode?.name ?? '')?.normalized).toBe(100);
   });
 
-  test('a label may be taken away', async () => {
+  test('setting a label to null removes it', async () => {
     const cluster = await withPod({ nodeSelector: { disk: 'ssd' } });
     const decision = await cluster.whatIf('web', { node: 'node-1', labels: { disk: null } });
     expect(decision.before?.node('node-1')?.verdict).not.toBe('refused');
     expect(decision.node('node-1')?.refusal).toMatchObject({ plugin: 'NodeAffinity' });
   });
 
-  test('a Pod that fits nowhere is told of preemption too, as its Event was', async () => {
+  test('for a Pod that fits nowhere, the explanation includes the preemption result', async () => {
     const cluster = await withPod(requests('6'));
     const decision = await cluster.whatIf('web', { node: 'node-0', allocatable: { cpu: '5' } });
     expect(decision.why).toContain('preemption: 0/10 nodes are available');
@@ -105,7 +105,7 @@ describe('a change of one node, and what it does', () => {
   });
 });
 
-test('the table marks what differs', async () => {
+test('the whatIf table highlights the cells that changed', async () => {
   const cluster = await withPod();
   const view = (await cluster.whatIf('web', { node: 'node-0', unschedulable: true })).view();
   expect(view.kind).toBe('table');
@@ -114,22 +114,22 @@ test('the table marks what differs', async () => {
   expect(row?.[1]).toMatchObject({ tone: 'changed', text: 'passes → node(s) were unschedulable' });
 });
 
-test('at 1,000 nodes it searches where the Pod’s own cycle did', async () => {
+test('with 1,000 nodes, whatIf examines the same subset as the original scheduling cycle', async () => {
   const cluster = new Cluster({ nodes: nodes(1_000) });
   for (const name of ['first', 'second']) {
     await cluster.kubectl(`run ${name} --image nginx`);
     await cluster.until({ pod: name, condition: 'PodScheduled' });
   }
-  const { nodes: looked, winner = '' } = cluster.scores('second');
+  const { nodes: examined, winner = '' } = cluster.scores('second');
   const decision = await cluster.whatIf('second', { node: winner, unschedulable: true });
-  expect(looked.length).toBeLessThan(1_000);
-  expect(decision.before?.nodes.map(({ node }) => node)).toEqual(looked.map(({ node }) => node));
+  expect(examined.length).toBeLessThan(1_000);
+  expect(decision.before?.nodes.map(({ node }) => node)).toEqual(examined.map(({ node }) => node));
   expect(decision.before?.winner).toBe(winner);
   expect(decision.node(winner)?.verdict).toBe('refused');
   expect(decision.winner).toBeDefined();
 });
 
-test('plugins of the reader take part, as they are', async () => {
+test('whatIf runs custom Filter and Score plugins', async () => {
   const LikesFast: ScorePlugin = {
     name: 'LikesFast',
     score: (_pod, { labels }) => (labels['speed'] === 'fast' ? 100 : 0),
@@ -152,12 +152,12 @@ test('plugins of the reader take part, as they are', async () => {
   });
 });
 
-test('nothing in the cluster changes, and nothing is traced', async () => {
-  const story = async (asking: boolean): Promise<string> => {
+test('whatIf changes neither the cluster nor the trace', async () => {
+  const runAndGetTrace = async (callsWhatIf: boolean): Promise<string> => {
     const cluster = await withPod();
     const before = String(cluster.trace);
     const pod = cluster.pod('web');
-    if (asking) {
+    if (callsWhatIf) {
       for (const change of [{ unschedulable: true }, { labels: { a: 'b' } }, { allocatable: { cpu: '0' } }])
         await cluster.whatIf('web', { node: 'node-0', ...change });
       expect(String(cluster.trace)).toBe(before);
@@ -170,10 +170,10 @@ test('nothing in the cluster changes, and nothing is traced', async () => {
     }
     return String(cluster.trace);
   };
-  expect(await story(true)).toBe(await story(false));
+  expect(await runAndGetTrace(true)).toBe(await runAndGetTrace(false));
 });
 
-test('a plugin that sends requests is told that a what-if sends none', async () => {
+test('a plugin that sends a request during whatIf gets an error', async () => {
   let asks = false;
   const factory: PluginFactory = {
     name: 'Asks',
@@ -208,12 +208,12 @@ test.each<[string, string, NodeChange, string]>([
     { node: 'node-0', ...({ capacity: {} } as object) },
     'change has an unknown option, capacity.',
   ],
-])('%s is refused in words', async (_, pod, change, words) => {
+])('whatIf rejects %s with an explanation', async (_, pod, change, message) => {
   const cluster = await withPod();
-  await expect(async () => cluster.whatIf(pod, change)).rejects.toThrow(words);
+  await expect(async () => cluster.whatIf(pod, change)).rejects.toThrow(message);
 });
 
-test('a Pod that is held back has no cycle to ask about', async () => {
+test('whatIf rejects a Pod that has a scheduling gate', async () => {
   const cluster = await withPod({ schedulingGates: [{ name: 'example.com/quota' }] });
   await expect(cluster.whatIf('web', { node: 'node-0' })).rejects.toThrow(
     "The scheduler won't place web on any node yet, because SchedulingGates holds it back",

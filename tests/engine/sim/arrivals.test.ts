@@ -2,10 +2,10 @@ import { expect, test } from 'vitest';
 import { type Injection, Simulation } from '../../../src/engine/sim/simulation.ts';
 import { seconds } from '../../../src/engine/sim/time.ts';
 
-const after = <T>(ms: number, value: T): Promise<T> =>
+const resolveAfter = <T>(ms: number, value: T): Promise<T> =>
   new Promise((resolve) => setTimeout(() => resolve(value), ms));
 
-test('the clock stands still until the answer is there', async () => {
+test('sim.arrival pauses the simulated clock until the external promise resolves', async () => {
   const sim = new Simulation();
   const log: string[] = [];
   sim.spawn('another', async () => {
@@ -13,19 +13,19 @@ test('the clock stands still until the answer is there', async () => {
     log.push(`another at ${sim.now}`);
   });
   await sim.call('test', async () => {
-    log.push(await sim.arrival('an answer', () => after(30, 'answer')), `at ${sim.now}`);
+    log.push(await sim.arrival('an answer', () => resolveAfter(30, 'answer')), `at ${sim.now}`);
     await sim.sleep('2s');
   });
   expect(log).toEqual(['answer', 'at 0', `another at ${seconds(1)}`]);
 });
 
-test('answers are taken in the order of the questions', async () => {
+test('sim.arrival delivers results in call order, even if a later one resolves first', async () => {
   const sim = new Simulation();
   const log: string[] = [];
   await sim.call('test', async () => {
     const ask = (name: string, ms: number) =>
       sim.spawn(name, async () => {
-        log.push(await sim.arrival(name, () => after(ms, name)));
+        log.push(await sim.arrival(name, () => resolveAfter(ms, name)));
         await sim.sleep('1ms');
         log.push(`${name} at ${sim.now}`);
       });
@@ -34,15 +34,15 @@ test('answers are taken in the order of the questions', async () => {
   expect(log).toEqual(['slow', 'fast', 'slow at 1000', 'fast at 1000']);
 });
 
-test('what answers can ask the simulation first, and then its clock moves', async () => {
+test('the code that sim.arrival waits for can call into the simulation and advance its clock', async () => {
   const sim = new Simulation();
   const server = async (): Promise<string> => {
-    await after(5, undefined);
+    await resolveAfter(5, undefined);
     const first = await sim.call('first', async () => {
       await sim.sleep('2s');
       return sim.now;
     });
-    await after(5, undefined);
+    await resolveAfter(5, undefined);
     const second = await sim.call('second', async () => sim.now);
     return `${first} ${second}`;
   };
@@ -51,7 +51,7 @@ test('what answers can ask the simulation first, and then its clock moves', asyn
   expect(sim.now).toBe(seconds(2));
 });
 
-test('a real clock goes on meanwhile, and the run can be repeated without the answer', async () => {
+test('with a real clock, time passes during sim.arrival, and a replay uses the recorded result', async () => {
   const run = async (replay?: readonly Injection[]): Promise<readonly [string[], readonly Injection[]]> => {
     const startedAt = performance.now();
     let interrupt = (): void => {};
@@ -77,7 +77,7 @@ test('a real clock goes on meanwhile, and the run can be repeated without the an
     await sim.call('test', async () => {
       const answer = await sim.arrival('an answer', () => {
         if (replay) throw new Error('the recorded answer has to do');
-        return awake.then(() => after(30, 'answer'));
+        return awake.then(() => resolveAfter(30, 'answer'));
       });
       log.push(`${answer} at ${sim.now}`);
     });

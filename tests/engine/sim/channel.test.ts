@@ -2,8 +2,14 @@ import { expect, test } from 'vitest';
 import { Channel } from '../../../src/engine/sim/channel.ts';
 import { Simulation } from '../../../src/engine/sim/simulation.ts';
 
-/** What a receiver of step 12 notes when `act` uses its channel in step 16. */
-async function received(act: (channel: Channel<string>) => void, before: string[] = []): Promise<unknown[]> {
+/**
+ * Spawns a receiver with `sim.step` at 12, and calls `act` on its channel with `sim.step` at 16. Returns the
+ * receiver's log: the step that it started in, each message, and 'end' if the channel closed.
+ */
+async function runReceiver(
+  act: (channel: Channel<string>) => void,
+  before: string[] = [],
+): Promise<unknown[]> {
   const sim = new Simulation();
   const channel = new Channel<string>(sim, 'words');
   const log: unknown[] = [];
@@ -23,19 +29,19 @@ async function received(act: (channel: Channel<string>) => void, before: string[
   return log;
 }
 
-test("a silent channel's receiver never starts", async () => {
-  expect(await received(() => {})).toEqual([]);
+test('a receiver never starts if nothing is sent on its channel', async () => {
+  expect(await runReceiver(() => {})).toEqual([]);
 });
 
-test('a receiver starts in its own step, and gets all messages in order', async () => {
+test('a receiver starts in the step that it was spawned in, and gets all messages in order', async () => {
   const sendTwo = (channel: Channel<string>): void => {
     channel.send('one');
     channel.send('two');
   };
-  expect(await received(sendTwo)).toEqual([12, 'one', 'two']);
-  expect(await received(() => {}, ['early'])).toEqual([12, 'early']);
+  expect(await runReceiver(sendTwo)).toEqual([12, 'one', 'two']);
+  expect(await runReceiver(() => {}, ['early'])).toEqual([12, 'early']);
 });
 
 test('a receiver learns that its channel has closed', async () => {
-  expect(await received((channel) => channel.close())).toEqual([12, 'end']);
+  expect(await runReceiver((channel) => channel.close())).toEqual([12, 'end']);
 });

@@ -1,13 +1,13 @@
 import { expect, test, vi } from 'vitest';
 import { memoized } from '../../../src/engine/sim/memoized.ts';
 
-test('a text is only worked on once', () => {
+test('memoized returns the cached result for a repeated argument', () => {
   const split = memoized((text) => text.split('/'));
   expect(split('a/b')).toEqual(['a', 'b']);
   expect(split('a/b')).toBe(split('a/b'));
 });
 
-test('neither long texts nor a great many are kept', () => {
+test('memoized skips long arguments, and limits the size of its cache', () => {
   const length = vi.fn((text: string) => text.length);
   const remembered = memoized(length);
   const long = 'x'.repeat(5_000);

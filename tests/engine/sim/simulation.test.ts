@@ -22,7 +22,7 @@ describe('processes', () => {
     expect(sim.now).toBe(1_000_000);
   });
 
-  it.each([1, 2, 3, 4, 5])('take the same turns with spend as with sleep (seed %i)', async (seed) => {
+  it.each([1, 2, 3, 4, 5])('interleave the same way with spend as with sleep (seed %i)', async (seed) => {
     const turns = async (wait: 'spend' | 'sleep'): Promise<string[]> => {
       const sim = new Simulation({ seed });
       const log: string[] = [];
@@ -42,7 +42,7 @@ describe('processes', () => {
     expect(await turns('spend')).toEqual(await turns('sleep'));
   });
 
-  it('answer two calls of the program in the order written, on one clock', async () => {
+  it("run two concurrent calls on one clock, and return each call's result", async () => {
     const sim = new Simulation();
     const log: string[] = [];
     const say = (name: string, span: string) =>
@@ -55,7 +55,7 @@ describe('processes', () => {
     expect(log).toEqual(['second@1000000', 'first@2000000']);
   });
 
-  it('leave the clock alone while the program does not wait', async () => {
+  it('only advance the clock while the program awaits a call', async () => {
     const sim = new Simulation();
     await sim.call('start', async () => {
       sim.spawn('ticker', async () => {
@@ -67,7 +67,7 @@ describe('processes', () => {
     expect(sim.now).toBe(2_500_000);
   });
 
-  it('stand still from the answer to the last call until the next one, whatever time that takes', async () => {
+  it('pause between calls, however much real time passes', async () => {
     const sim = new Simulation();
     const log: string[] = [];
     await sim.call('first', async () => {
@@ -83,7 +83,7 @@ describe('processes', () => {
     expect(log).toEqual(['ready', 'second']);
   });
 
-  it('may use the calls of the program themselves, as a hook does', async () => {
+  it('can make a nested sim.call, and get its result or error', async () => {
     const sim = new Simulation();
     const inner = () =>
       sim.call('inner', async () => {
@@ -100,7 +100,7 @@ describe('processes', () => {
     ).rejects.toThrow('refused');
   });
 
-  it('pass the cause on: to what they spawn and to who receives their messages', async () => {
+  it('pass sim.cause on to their children and to the receivers of their messages', async () => {
     const sim = new Simulation();
     const channel = new Channel<string>(sim, 'words');
     const seen: (number | undefined)[] = [];
@@ -118,26 +118,26 @@ describe('processes', () => {
     expect(seen).toEqual([7, 7]);
   });
 
-  it('begin in the step that they were spawned in, and keep their own from then on', async () => {
+  it('inherit sim.step when spawned, and ignore later changes by the parent', async () => {
     const sim = new Simulation();
     const seen: (number | undefined)[] = [];
     await sim.call('main', async () => {
-      const look = async () => void seen.push(sim.step);
-      await sim.join(sim.spawn('child of a process without a step', look));
+      const recordStep = async () => void seen.push(sim.step);
+      await sim.join(sim.spawn('child of a process without a step', recordStep));
       sim.step = 16;
       const child = sim.spawn('child', async () => {
         await sim.sleep('1s');
-        await look();
+        await recordStep();
       });
       sim.step = 17;
       await sim.join(child);
-      await look();
-      await sim.call('call of the program', look);
+      await recordStep();
+      await sim.call('call of the program', recordStep);
     });
     expect(seen).toEqual([undefined, 16, 17, undefined]);
   });
 
-  it('can do a part in another step, and are back when it ends or fails', async () => {
+  it('restore sim.step after inStep returns or throws', async () => {
     const sim = new Simulation();
     const seen: (number | undefined)[] = [];
     await sim.call('main', async () => {
@@ -154,8 +154,8 @@ describe('processes', () => {
   });
 });
 
-describe('a process is stopped by name', () => {
-  const stopped = (body: (sim: Simulation) => Promise<void>) => {
+describe('a faulty process is stopped with an error that names it', () => {
+  const expectFailure = (body: (sim: Simulation) => Promise<void>) => {
     const sim = new Simulation();
     return expect(
       sim.call('main', async () => {
@@ -166,36 +166,36 @@ describe('a process is stopped by name', () => {
   };
 
   it('when it waits for something outside the simulation', async () => {
-    await stopped(() => new Promise((resolve) => setTimeout(resolve, 5))).toThrow(
+    await expectFailure(() => new Promise((resolve) => setTimeout(resolve, 5))).toThrow(
       'process "culprit" waits for something outside the simulation (a timer, the network, or a promise that never settles)',
     );
   });
 
   it('when it never lets the clock move', async () => {
-    await stopped(async (sim) => {
+    await expectFailure(async (sim) => {
       for (;;) await sim.sleep('0s');
     }).toThrow('process "culprit" never lets the clock move');
   });
 
   it('when it waits for two things at once', async () => {
-    await stopped(async (sim) => {
+    await expectFailure(async (sim) => {
       await Promise.all([sim.sleep('1s'), sim.sleep('2s')]);
     }).toThrow('process "culprit" waits for two things at once: 1s to pass and 2s to pass');
   });
 
   it('when it throws', async () => {
-    await stopped(async () => {
+    await expectFailure(async () => {
       throw new Error('no such plan');
     }).toThrow('process "culprit" failed: no such plan');
   });
 
-  it('and the run goes on: a later call is answered', async () => {
+  it('and later calls still succeed', async () => {
     const sim = new Simulation();
     await expect(sim.call('stuck', () => new Promise(() => {}))).rejects.toThrow('process "stuck" waits');
     expect(await sim.call('next', async () => sim.sleep('1s').then(() => 'alive'))).toBe('alive');
   });
 
-  it('is not mistaken when it takes many microtasks without blocking', async () => {
+  it('but not when it merely runs many microtasks without blocking', async () => {
     const sim = new Simulation();
     const long = sim.call('long', async () => {
       for (let i = 0; i < 200_000; i++) await null;
@@ -214,7 +214,7 @@ describe('reader code', () => {
     });
   });
 
-  it('that never settles is given up with an error that the caller can answer', async () => {
+  it('that never settles throws a NeverSettledError, which the caller can catch', async () => {
     const sim = new Simulation();
     const answer = await sim.call('hook', async () => {
       try {
@@ -241,7 +241,7 @@ describe('reader code', () => {
 });
 
 describe('the program', () => {
-  it('is told when nothing is left that could answer it', async () => {
+  it('gets an error if it waits for something that can no longer happen', async () => {
     const sim = new Simulation();
     await expect(sim.call('reading', () => sim.block('a letter', () => {}))).rejects.toThrow(
       'reading waits for ever: nothing is left in the cluster that could happen',
@@ -252,7 +252,7 @@ describe('the program', () => {
     await expect(new Simulation().sleep('1s')).rejects.toThrow("such as cluster.sleep('2s')");
   });
 
-  it('has its unanswered calls listed', async () => {
+  it('has its pending calls listed in sim.outstanding', async () => {
     const sim = new Simulation();
     void sim.call("cluster.kubectl('get pods')", () => sim.sleep('1s'));
     expect(sim.outstanding.map((call) => call.name)).toEqual(["cluster.kubectl('get pods')"]);
@@ -260,7 +260,7 @@ describe('the program', () => {
 });
 
 describe('random numbers', () => {
-  it('are one stream a component: a draw in one does not shift another', () => {
+  it('come from an independent stream for each component', () => {
     const a = new Simulation({ seed: 5 });
     const b = new Simulation({ seed: 5 });
     a.random('etcd').bits();
@@ -269,8 +269,8 @@ describe('random numbers', () => {
   });
 });
 
-describe('the real driver', () => {
-  /** A wall clock that the test moves: it jumps to what is waited for, and says what time an injection comes at. */
+describe('a simulation on a real clock', () => {
+  /** A fake wall clock that jumps to each time waited for. A test can also set `wall` directly. */
   class TestClock implements RealClock {
     wall = 0 as Micros;
     #wake: (() => void) | undefined;
@@ -291,7 +291,7 @@ describe('the real driver', () => {
     }
   }
 
-  it('takes messages from the outside, and replays them byte for byte on the virtual clock', async () => {
+  it('accepts injected messages, and replays them identically on the virtual clock', async () => {
     const run = (sim: Simulation): string[] => {
       const log: string[] = [];
       const mailbox = new Channel<string>(sim, 'mailbox');
@@ -333,7 +333,7 @@ describe('the real driver', () => {
 });
 
 describe('parts that load on demand', () => {
-  it('leave clock and order as they are, however long loading takes', async () => {
+  it('affect neither the clock nor the order of processes, however long loading takes', async () => {
     const run = async (load: () => Promise<number>): Promise<string[]> => {
       const sim = new Simulation();
       const log: string[] = [];
@@ -354,7 +354,7 @@ describe('parts that load on demand', () => {
     expect(await run(slow)).toEqual(['a 1 at 1000', 'b 1 at 1000', 'a done', 'b done']);
   });
 
-  it('reject when they cannot be had, and the run goes on', async () => {
+  it('reject if loading fails, and the simulation continues', async () => {
     const sim = new Simulation();
     const absent = sim.call('load', () => sim.load(() => Promise.reject(new Error('no such part'))));
     await expect(absent).rejects.toThrow('no such part');

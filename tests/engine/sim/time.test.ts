@@ -25,11 +25,16 @@ describe('durations', () => {
     expect(formatDuration(micros(count))).toBe(printed);
   });
 
-  it.each(['', 'soon', '5', '5 s', '1s2', 'ms'])('%j is refused with the forms there are', (text) => {
-    expect(() => parseDuration(text)).toThrow("isn't a duration. Use a number with a unit, such as '500ms'");
-  });
+  it.each(['', 'soon', '5', '5 s', '1s2', 'ms'])(
+    '%j is rejected with an example of a valid duration',
+    (text) => {
+      expect(() => parseDuration(text)).toThrow(
+        "isn't a duration. Use a number with a unit, such as '500ms'",
+      );
+    },
+  );
 
-  it('are parsed back from what is printed', () => {
+  it('round-trip through formatDuration and parseDuration', () => {
     fc.assert(
       fc.property(fc.integer({ min: -1e12, max: 1e12 }), (count) => {
         expect(parseDuration(formatDuration(micros(count)))).toBe(count);
@@ -39,13 +44,13 @@ describe('durations', () => {
   });
 });
 
-describe('times of the API', () => {
+describe('API timestamps', () => {
   it('are RFC 3339 in UTC', () => {
     expect(rfc3339(micros(0))).toBe('2026-11-23T21:24:28Z');
     expect(rfc3339Micro(micros(1_509_369))).toBe('2026-11-23T21:24:29.509369Z');
   });
 
-  it('agree with the platform over two centuries', () => {
+  it('match Date.toISOString over two centuries', () => {
     fc.assert(
       fc.property(fc.integer({ min: -3_000_000_000, max: 3_000_000_000 }), (offset) => {
         const text = rfc3339(seconds(offset));

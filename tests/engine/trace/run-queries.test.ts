@@ -1,4 +1,4 @@
-/** What a program asks of its run: the versions of a Pod, and the system calls that made a container. */
+/** Tests `cluster.versions` and `cluster.systemCalls`, which let a program query its run. */
 import { beforeAll, expect, test } from 'vitest';
 import { Cluster, printView } from '#engine';
 
@@ -8,7 +8,7 @@ beforeAll(async () => {
   await cluster.until({ pod: 'nginx', phase: 'Running' });
 });
 
-test('the versions of a Pod say who wrote them, and what is new in each', async () => {
+test('versions lists who wrote each version of a Pod, and what changed', async () => {
   const record = await cluster.versions('nginx');
   expect(record.versions.map(({ version, user, request }) => `${version} ${user}: ${request}`)).toEqual([
     '1 kubernetes-admin: create pods',
@@ -37,16 +37,16 @@ test('the versions of a Pod say who wrote them, and what is new in each', async 
   `);
 });
 
-test('system calls are those of one container, and can be chosen', async () => {
-  const joins = async (container?: string): Promise<string> =>
+test("systemCalls returns one container's calls, which can be filtered", async () => {
+  const printUnshareAndExec = async (container?: string): Promise<string> =>
     printView(
       (await cluster.systemCalls('nginx', container))
         .filter(({ call }) => /^(unshare|execve\("\/[dp])/.test(call))
         .view(),
     );
-  expect(await joins()).toContain('unshare(CLONE_NEWNS|CLONE_NEWCGROUP|CLONE_NEWPID)');
-  expect(await joins()).toContain('execve("/docker-entrypoint.sh"');
-  expect(await joins('pause')).toContain('execve("/pause"');
+  expect(await printUnshareAndExec()).toContain('unshare(CLONE_NEWNS|CLONE_NEWCGROUP|CLONE_NEWPID)');
+  expect(await printUnshareAndExec()).toContain('execve("/docker-entrypoint.sh"');
+  expect(await printUnshareAndExec('pause')).toContain('execve("/pause"');
   await expect(cluster.systemCalls('nginx', 'other')).rejects.toThrow(
     "runc hasn't created the container other for nginx yet",
   );

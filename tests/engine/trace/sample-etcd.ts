@@ -1,4 +1,4 @@
-/** Compares what a running cluster's etcd holds with what the history says about that moment. */
+/** Compares snapshots of a running cluster's etcd with what `etcdAt` reconstructs from the trace. */
 import { expect } from 'vitest';
 import { type Cluster, deepEqual, type TraceEvent } from '#engine';
 import type { KeyValue } from '../../../src/engine/api/types/key-value.ts';
@@ -7,7 +7,7 @@ import type { KeyValueStore } from '../../../src/engine/etcd/key-value-store.ts'
 import { etcdAt } from '../../../src/engine/history/history.ts';
 import { privateField } from '../private-field.ts';
 
-/** How many random positions of each run are compared. */
+/** The maximum number of trace positions to compare in each run. */
 const POSITIONS = 200;
 
 interface Sample {
@@ -16,17 +16,20 @@ interface Sample {
   readonly kvs: readonly KeyValue[];
 }
 
-/** Samples etcd from now on, after each event with the same chance. The result compares the samples, and counts them. */
+/**
+ * Starts taking snapshots of etcd after random trace events (reservoir sampling). Returns a function that
+ * asserts that they match `etcdAt`, and returns the number of snapshots.
+ */
 export function sampleEtcd(cluster: Cluster, seed = 1): () => number {
   let store: KeyValueStore | undefined;
   let state = seed;
-  const below = (limit: number): number => {
+  const randomBelow = (limit: number): number => {
     state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
     return state % limit;
   };
   const samples: Sample[] = [];
   cluster.trace.subscribe(({ id: position }) => {
-    const place = samples.length < POSITIONS ? samples.length : below(position);
+    const place = samples.length < POSITIONS ? samples.length : randomBelow(position);
     if (place >= POSITIONS) return;
     store ??= privateField<Components>(cluster, '#components').etcd.store;
     const { kvs } = store.range({ key: '', rangeEnd: '\uffff' });
@@ -40,17 +43,17 @@ export function sampleEtcd(cluster: Cluster, seed = 1): () => number {
 
 function compare({ trace }: Cluster, sample: Sample): void {
   const { position } = sample;
-  // The history has an untraced write from the event before it, and the sample was taken before that write.
+  // Skip a position that an untraced write follows: `etcdAt` includes that write, but the sample doesn't.
   if (trace.untraced.some(({ after }) => after === position) || withinTransaction(trace.events, position))
     return;
   const { revision, keys } = etcdAt(trace, position);
   const kvs = [...keys.values()].map(({ event: _, ...kv }) => kv).sort((a, b) => (a.key < b.key ? -1 : 1));
-  const read = { position, revision, kvs };
-  // The engine's comparison is quick, and Vitest's explains a difference.
-  if (!deepEqual(read, sample)) expect(read).toEqual(sample);
+  const reconstructed = { position, revision, kvs };
+  // `deepEqual` is fast, so only call `expect` to print a difference.
+  if (!deepEqual(reconstructed, sample)) expect(reconstructed).toEqual(sample);
 }
 
-/** A transaction's writes are applied at once, and traced one by one. */
+/** Whether the position is inside a transaction, whose writes are applied at once but traced one by one. */
 function withinTransaction(events: readonly TraceEvent[], position: number): boolean {
   const revisionOf = (event: TraceEvent | undefined): number | undefined =>
     event?.kind === 'etcd.put' || event?.kind === 'etcd.deleted' ? event.data.revision : undefined;

@@ -1,4 +1,4 @@
-/** What `etcdAt` says about a moment is what etcd held then, in the story's recordings and the book's programs. */
+/** Tests that `etcdAt` reconstructs etcd's past contents, in recorded scenarios and the book's programs. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { afterEach, describe, expect, test } from 'vitest';
@@ -11,13 +11,13 @@ import { isRecording, withoutReadBackLimits } from '../../golden/adapters/story/
 import { fewThenSlow } from '../../soak.ts';
 import { sampleEtcd } from './sample-etcd.ts';
 
-const untold = host.clusterCreated;
+const originalClusterCreated = host.clusterCreated;
 afterEach(() => {
-  host.clusterCreated = untold;
+  host.clusterCreated = originalClusterCreated;
 });
 
-/** Runs the body and compares the states of every cluster that it makes. Returns how many were compared. */
-async function compared(body: () => Promise<unknown>): Promise<number> {
+/** Runs `body`, and checks `etcdAt` on every cluster that it creates. Returns the number of samples. */
+async function runAndCompare(body: () => Promise<unknown>): Promise<number> {
   const checks: (() => number)[] = [];
   const created = (cluster: Cluster): void => void checks.push(sampleEtcd(cluster, checks.length + 1));
   host.clusterCreated = created;
@@ -25,8 +25,8 @@ async function compared(body: () => Promise<unknown>): Promise<number> {
   return checks.reduce((sum, check) => sum + check(), 0);
 }
 
-/** A cell that only serves waits for others to do something; and some stay with kubectl and its files. */
-const littleHappens = new Set([
+/** The programs that may emit few events, because they only wait for clients or barely get past kubectl. */
+const programsWithFewEvents = new Set([
   'lab/cluster.ts',
   'client/certificate.ts',
   'client/config-view.ts',
@@ -40,14 +40,14 @@ const littleHappens = new Set([
   'retired/believed.ts',
   'retired/impostor.ts',
   'retired/two-files.ts',
-  // Their busy days have no etcd.
+  // The workbench's scheduler comparisons don't use etcd.
   'workbench/filter.ts',
   'workbench/score.ts',
 ]);
 
 const recordings = resolve(import.meta.dirname, '../../golden/recordings/story');
 
-describe('the history equals etcd at 200 random positions', () => {
+describe('etcdAt matches the live etcd at 200 random trace positions', () => {
   const files = readdirSync(recordings, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.json'))
     .flatMap((name) => {
@@ -56,35 +56,35 @@ describe('the history equals etcd at 200 random positions', () => {
     });
 
   for (const [some, options] of fewThenSlow(files, 2))
-    test.each(some)('of the story $name', options, async ({ content }) => {
-      expect(await compared(() => play(withoutReadBackLimits(content)))).toBeGreaterThan(10);
+    test.each(some)('in the recorded scenario $name', options, async ({ content }) => {
+      expect(await runAndCompare(() => play(withoutReadBackLimits(content)))).toBeGreaterThan(10);
     });
 
   const programs = readdirSync(cells, { recursive: true, encoding: 'utf8' }).filter(
     (name) =>
       name.endsWith('.ts') &&
       !/[\\/](check|solution|(near-miss|starter)-[\w-]+|other-solution)\.ts$/.test(name) &&
-      // A program imports these.
+      // Skip modules that other programs import.
       !/[\\/](plugin|webhook|figures)\.ts$/.test(name) &&
-      // It has a control plane of its own, which leaves no trace.
+      // The programs in small/ have their own control plane, which isn't traced.
       !/^small[\\/]/.test(name) &&
-      // It runs in a process of its own.
+      // Skip programs that need a separate Node.js process.
       !needsNode({ [name]: readFileSync(join(cells, name), 'utf8') }),
   );
 
-  // The first program of each folder stands for the others.
+  // The first program of each folder is in the slow suite. The others only run in the soak suite.
   const isFirst = (name: string): boolean =>
     programs.find((other) => dirname(other) === dirname(name)) === name;
 
   for (const name of programs.sort())
-    test(`of the cell ${name}`, { tags: isFirst(name) ? ['slow'] : ['soak'] }, async () => {
-      const positions = await compared(() => runCell(name));
-      if (!littleHappens.has(name)) expect(positions).toBeGreaterThan(10);
+    test(`in the program ${name}`, { tags: isFirst(name) ? ['slow'] : ['soak'] }, async () => {
+      const positions = await runAndCompare(() => runCell(name));
+      if (!programsWithFewEvents.has(name)) expect(positions).toBeGreaterThan(10);
     });
 });
 
 describe('history', () => {
-  async function headline(): Promise<Cluster> {
+  async function runNginx(): Promise<Cluster> {
     const cluster = new Cluster();
     await cluster.kubectl('run nginx --image nginx');
     await cluster.until({ pod: 'nginx', phase: 'Running' });
@@ -92,8 +92,8 @@ describe('history', () => {
     return cluster;
   }
 
-  test('has an object as each event wrote it, and ends with the run', async () => {
-    const { trace } = await headline();
+  test('etcdAt returns the value of each write, and the final state for a position past the end', async () => {
+    const { trace } = await runNginx();
     const writes = trace.ofKind('etcd.put').filter(({ data }) => data.key === '/registry/pods/default/nginx');
     expect(writes.length).toBeGreaterThan(3);
     for (const { id, data } of writes)
@@ -101,8 +101,8 @@ describe('history', () => {
     expect(etcdAt(trace, trace.length + 5)).toEqual(etcdAt(trace));
   });
 
-  test('has the objects of a moment with their resourceVersions, those from before time began among them', async () => {
-    const { trace } = await headline();
+  test('objectsAt returns objects with resourceVersions, including those the cluster started with', async () => {
+    const { trace } = await runNginx();
     const created = trace.events.findIndex(({ kind }) => kind === 'etcd.put') + 1;
     expect(objectsAt(trace, created - 1).has('/registry/pods/default/nginx')).toBe(false);
     const objects = objectsAt(trace, created);
@@ -111,7 +111,7 @@ describe('history', () => {
     expect(objects.get('/registry/minions/node-1')?.metadata.name).toBe('node-1');
   });
 
-  test('roles that are made when somebody asks for them are there from that moment on', async () => {
+  test('objectsAt includes lazily created ClusterRoles only after the request that created them', async () => {
     const cluster = new Cluster();
     await cluster.kubectl('run nginx --image nginx');
     const before = cluster.trace.length;

@@ -3,8 +3,8 @@ import { Simulation } from '../../../src/engine/sim/simulation.ts';
 import { steps } from '../../../src/engine/trace/steps.ts';
 import { Trace } from '../../../src/engine/trace/trace.ts';
 
-/** Two events in a row in one process, one beside them, and a process that goes on from there. */
-async function example(): Promise<Trace> {
+/** Builds a trace with three kubectl events, one of them an `aside`, and one from a child process. */
+async function buildExampleTrace(): Promise<Trace> {
   const sim = new Simulation();
   const trace = new Trace(sim);
   const kubectl = trace.emitter('kubectl', 'kubectl/kubectl.ts');
@@ -25,31 +25,31 @@ async function example(): Promise<Trace> {
 
 describe('a trace', () => {
   it('links each event to the one that triggered it', async () => {
-    const trace = await example();
+    const trace = await buildExampleTrace();
     expect(trace.events.map((event) => event.cause)).toEqual([undefined, 1, 1, 1]);
     expect(trace.causes(4).map((event) => event.kind)).toEqual(['command.started', 'kubelet.pod']);
     expect(trace.effects(1).map((event) => event.id)).toEqual([2, 3, 4]);
   });
 
-  it('is asked by step, actor, object and kind', async () => {
-    const trace = await example();
+  it('can be queried by step, actor, object and kind', async () => {
+    const trace = await buildExampleTrace();
     expect(trace.ofStep(1).map((event) => event.id)).toEqual([1, 2]);
     expect(trace.ofActor('kubelet').map((event) => event.id)).toEqual([4]);
     expect(trace.ofObject('nginx').map((event) => event.id)).toEqual([4]);
     expect(trace.ofKind('command.finished').map((event) => event.data.exitCode)).toEqual([0]);
   });
 
-  it('has a stable text form, one line an event', async () => {
-    expect(String(await example())).toMatchInlineSnapshot(`
+  it('has a stable text form, with one line per event', async () => {
+    expect(String(await buildExampleTrace())).toMatchInlineSnapshot(`
       "@0.000ms #1 1 kubectl command.started {"line":"run nginx --image nginx"}
       @0.000ms #2 <1> 1 kubectl program.noted {"message":"beside"}
       @1.500ms #3 <1> 11 kubectl command.finished {"line":"run","exitCode":0,"stdout":"pod/nginx created\\n","stderr":""}
       @1001.500ms #4 <1> 16 kubelet/node-1 kubelet.pod {"pod":"default/nginx","operation":"ADD"}"
     `);
-    expect(String(await example())).toBe(String(await example()));
+    expect(String(await buildExampleTrace())).toBe(String(await buildExampleTrace()));
   });
 
-  it('has each event in the step of its process, or else in the one that it names, or else in the one of its kind', async () => {
+  it("takes an event's step from sim.step, then from the argument, then from the event's kind", async () => {
     const sim = new Simulation();
     const trace = new Trace(sim);
     const emit = trace.emitter('kubelet/node-1', 'kubelet/kubelet.ts');
@@ -64,21 +64,21 @@ describe('a trace', () => {
     expect(trace.events.map(({ step }) => step)).toEqual([10, 12, 23, 23]);
   });
 
-  it('tells subscribers, until they leave', async () => {
+  it('notifies subscribers until they unsubscribe', async () => {
     const sim = new Simulation();
     const trace = new Trace(sim);
     const seen: number[] = [];
-    const leave = trace.subscribe((event) => seen.push(event.id));
+    const unsubscribe = trace.subscribe((event) => seen.push(event.id));
     const emit = trace.emitter('program', 'cluster/cluster.ts');
     emit('program.noted', 1, { message: 'a' });
-    leave();
+    unsubscribe();
     emit('program.noted', 1, { message: 'b' });
     expect(seen).toEqual([1]);
     expect(trace).toHaveLength(2);
   });
 
-  it('cannot be changed by who reads it', async () => {
-    const event = (await example()).event(1);
+  it('freezes its events', async () => {
+    const event = (await buildExampleTrace()).event(1);
     expect(Object.isFrozen(event)).toBe(true);
     expect(Object.isFrozen(event?.data)).toBe(true);
   });

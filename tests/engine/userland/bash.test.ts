@@ -1,5 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: These are shell scripts.
-/** bash's own syntax. The expected output is that of GNU bash 5.2. */
+/** Tests bash-specific syntax. The expected output comes from GNU bash 5.2. */
 import { expect, test } from 'vitest';
 import { TestContainer } from './container.ts';
 
@@ -72,7 +72,7 @@ test.each([
   ['declare -n a=b', "this page doesn't simulate declare -n"],
   ['echo $((1 / 0))', 'divide by zero'],
   ['echo {1..999999999}', 'at most 100,000 words'],
-])('%s ends with a message', async (script, message) => {
+])('%s fails with an error message and exit code 2', async (script, message) => {
   const { stderr, exitCode } = await withBash().run(['bash', '-c', script]);
   expect(stderr).toContain(message);
   expect(exitCode).toBe(2);

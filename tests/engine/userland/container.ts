@@ -1,4 +1,4 @@
-/** A container without a cluster around it: runs a command line and returns what it wrote. */
+/** A standalone container for tests, which runs a command line and returns its output. */
 import { directory, file, place } from '../../../src/engine/linux/files.ts';
 import { MountNamespace } from '../../../src/engine/linux/mounts.ts';
 import { ConnectionError, type Listener } from '../../../src/engine/linux/network.ts';
@@ -54,7 +54,7 @@ export class TestContainer {
     place(this.group.files.root, `/bin/${program}`, file('', 0o755));
   }
 
-  /** @param signals to send to the process, each with its time in seconds */
+  /** Runs a command. `signals` lists the signals to send to it, each with a delay in seconds. */
   run(
     argv: readonly string[],
     {

@@ -1,4 +1,4 @@
-/** Which program is PID 1, and what it does with SIGTERM. The shells' results come from real ones. */
+/** Tests which program becomes PID 1, and how it handles SIGTERM. Expected results come from real shells. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
@@ -16,7 +16,7 @@ async function runAndDelete(image: string, command: readonly string[]) {
 }
 
 test.each([
-  // script, and whether sleep replaces bash, and busybox's shell
+  // The script, whether bash execs sleep (making it PID 1), and whether busybox's shell does.
   ['sleep 99', true, true],
   ['true; A=1 sleep 99', true, true],
   ['true && sleep 99', true, true],

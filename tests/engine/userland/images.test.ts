@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';
 
-async function after(span: string, ...commands: readonly string[]): Promise<Cluster> {
+async function runAndWait(span: string, ...commands: readonly string[]): Promise<Cluster> {
   const cluster = new Cluster();
   for (const command of commands) expect((await cluster.kubectl(command)).stderr).toBe('');
   await cluster.sleep(span);
@@ -12,9 +12,9 @@ async function after(span: string, ...commands: readonly string[]): Promise<Clus
 const output = async (cluster: Cluster, command: string): Promise<string> =>
   (await cluster.kubectl(command)).stdout;
 
-test("Kubernetes' basics tutorial: the app says where it runs, and the image that doesn't exist isn't found", async () => {
+test("kubernetes-bootcamp:v1 prints its Pod's name, and the nonexistent v10 fails to pull", async () => {
   const image = 'gcr.io/google-samples/kubernetes-bootcamp';
-  const cluster = await after('10s', `run app --image ${image}:v1`, `run wrong --image ${image}:v10`);
+  const cluster = await runAndWait('10s', `run app --image ${image}:v1`, `run wrong --image ${image}:v10`);
   expect(await output(cluster, 'logs app')).toMatch(
     /^Kubernetes Bootcamp App Started At: 2026-11-23T.*\| Running On: {2}app \n$/,
   );
@@ -24,21 +24,21 @@ test("Kubernetes' basics tutorial: the app says where it runs, and the image tha
   expect(await output(cluster, 'get pod wrong')).toMatch(/ErrImagePull|ImagePullBackOff/);
 });
 
-test('the Job of the documentation computes pi', async () => {
-  const cluster = await after(
+test('the example Job from the Kubernetes docs computes pi', async () => {
+  const cluster = await runAndWait(
     '15s',
     "create job pi --image perl:5.34.0 -- perl -Mbignum=bpi -wle 'print bpi(50)'",
   );
   expect(await output(cluster, 'logs job/pi')).toBe('3.1415926535897932384626433832795028841971693993751\n');
 });
 
-test('an nginx of the future is not found', async () => {
-  const cluster = await after('5s', 'run old --image nginx:1.14.2', 'run new --image nginx:1.161');
+test('an unreleased nginx version fails to pull', async () => {
+  const cluster = await runAndWait('5s', 'run old --image nginx:1.14.2', 'run new --image nginx:1.161');
   expect(await output(cluster, 'get pods --no-headers')).toMatch(/^new .*ImagePull.*\nold +1\/1 +Running/);
 });
 
-test('a database needs a password', async () => {
-  const cluster = await after(
+test('postgres crashes without POSTGRES_PASSWORD', async () => {
+  const cluster = await runAndWait(
     '10s',
     'run a --image postgres',
     'run b --image postgres --env POSTGRES_PASSWORD=x',
@@ -48,14 +48,14 @@ test('a database needs a password', async () => {
   );
 });
 
-test('redis keeps what it is told', async () => {
-  const cluster = await after('10s', 'run redis --image redis');
+test('redis-cli gets the value that it set', async () => {
+  const cluster = await runAndWait('10s', 'run redis --image redis');
   expect(await output(cluster, 'exec redis -- redis-cli set color blue')).toBe('OK\n');
   expect(await output(cluster, 'exec redis -- redis-cli get color')).toBe('"blue"\n');
 });
 
-test('a database tells its probe when it answers', async () => {
-  const cluster = await after(
+test('postgres and mysql answer common health check commands', async () => {
+  const cluster = await runAndWait(
     '60s',
     'run pg --image postgres --env POSTGRES_PASSWORD=x',
     'run my --image mysql --env MYSQL_ROOT_PASSWORD=x',
@@ -84,7 +84,7 @@ test('a program that uses more memory than its limit is killed', async () => {
       ],
     },
   });
-  const cluster = await after(
+  const cluster = await runAndWait(
     '10s',
     `run a --image polinux/stress --restart Never --overrides '${overrides}'`,
   );
@@ -94,8 +94,8 @@ test('a program that uses more memory than its limit is killed', async () => {
   });
 });
 
-test('a folder is served over HTTP, and names outside of the cluster have a stand-in', async () => {
-  const cluster = await after(
+test("Python's http.server serves a folder, and external hosts return a placeholder page", async () => {
+  const cluster = await runAndWait(
     '10s',
     "run files --image python -- sh -c 'cd /tmp; echo hi > a.txt; python3 -m http.server 8080'",
     'run tools --image busybox -- sleep 1000',

@@ -1,10 +1,10 @@
-/** Disks, CPU and memory: the real answer, or a note at the moment when it matters. */
+/** Tests that disk, CPU and memory limits either work as in Kubernetes, or print a "not simulated" note. */
 import { expect, test } from 'vitest';
 import { Cluster, type PromptAnswer } from '#engine';
 import { createPod, shell } from '../kubelet/pods.ts';
 
-/** Runs a Pod for a while, and returns what the prompt shows for the lines. */
-async function shown(spec: object, ...lines: string[]): Promise<string> {
+/** Runs a Pod for 30 seconds, enters the kubectl commands at the prompt, and returns all output. */
+async function runAtPrompt(spec: object, ...lines: string[]): Promise<string> {
   const cluster = new Cluster({ nodes: 1 });
   let text = '';
   const type = async (line: string): Promise<void> => {
@@ -33,7 +33,7 @@ test.each([
   ['nginx', '64Mi', false],
 ])('%s with a limit of %s gets a note about memory: %s', async (image, memory, isNoted) => {
   const env = ['MYSQL_ROOT_PASSWORD', 'POSTGRES_PASSWORD'].map((name) => ({ name, value: 'a' }));
-  const text = await shown({ containers: [{ name: 'a', image, env, ...limits({ memory }) }] });
+  const text = await runAtPrompt({ containers: [{ name: 'a', image, env, ...limits({ memory }) }] });
   expect(text.includes("doesn't simulate how much memory")).toBe(isNoted);
 });
 
@@ -41,7 +41,7 @@ test.each([
   [100, false],
   [2_000, true],
 ])('writing %i MiB gets a note about full disks: %s', async (size, isNoted) => {
-  const text = await shown({ containers: [shell('a', `${fill('/a', size)}; sleep 1000`)] });
+  const text = await runAtPrompt({ containers: [shell('a', `${fill('/a', size)}; sleep 1000`)] });
   expect(text.includes("doesn't simulate disks that fill up")).toBe(isNoted);
 });
 
@@ -52,7 +52,7 @@ test("a tmpfs has the size of the Pod's limit, and its files outlive their write
     containers: [shell('a', script, more)],
     volumes: [{ name: 'cache', emptyDir: { medium: 'Memory' } }],
   };
-  const text = await shown(spec, 'exec a -- df -h /cache', `exec a -- ${fill('/cache/b', 70)}`);
+  const text = await runAtPrompt(spec, 'exec a -- df -h /cache', `exec a -- ${fill('/cache/b', 70)}`);
   expect(text).toMatch(/100.0M +70.0M +30.0M +70% \/cache/);
   expect(text).toContain('No space left on device');
   expect(text).toContain("doesn't simulate the memory of files in a tmpfs");
@@ -61,22 +61,22 @@ test("a tmpfs has the size of the Pod's limit, and its files outlive their write
 test('a CPU limit slows requests down, and top stays within it', async () => {
   const web = { name: 'web', image: 'registry.k8s.io/hpa-example', ...limits({ cpu: '100m' }) };
   const load = shell('load', 'while sleep 0.02; do wget -qO /dev/null localhost; done');
-  const text = await shown({ containers: [web, load] }, 'top pod a --containers');
+  const text = await runAtPrompt({ containers: [web, load] }, 'top pod a --containers');
   expect(text).toMatch(/ web +(99|100|101)m /);
 });
 
 test("top shows no more than the node's CPU", async () => {
   const hog = { name: 'a', image: 'polinux/stress', command: ['stress', '--cpu', '16'] };
-  const text = await shown({ containers: [hog] }, 'top node node-1');
+  const text = await runAtPrompt({ containers: [hog] }, 'top node node-1');
   expect(text).toMatch(/node-1 +400[01]m +100% /);
   expect(text).toContain("doesn't simulate programs that compete for a node's CPU");
 });
 
-test('curl -w also prints after a failure, and agnhost says what it lacks', async () => {
+test('curl -w prints even after a failure, and agnhost reports a path that is not simulated', async () => {
   const web = { name: 'a', image: 'registry.k8s.io/e2e-test-images/agnhost:2.53', args: ['netexec'] };
   const curl = (target: string): string =>
     `exec a -- curl -sf -o /dev/null -w '<%{http_code}>' localhost:${target}`;
-  const text = await shown(
+  const text = await runAtPrompt(
     { containers: [web] },
     ...['8080', '81', '8080/echo?code=503', '8080/exit'].map(curl),
   );

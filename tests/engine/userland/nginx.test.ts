@@ -5,8 +5,8 @@ import { Cluster, type ConfigMap, host, type Pod } from '../../../src/engine/ind
 // biome-ignore lint/suspicious/noTemplateCurlyInString: envsubst fills it in
 const template = 'server { server_name $host; location / { return 200 "Today: ${SOUP}, $SOUP"; } }';
 
-/** A Pod with a template for nginx's configuration, five seconds after its creation. */
-async function started(program: object, text = template, defaultMode = 0o644): Promise<Cluster> {
+/** Creates a cluster whose nginx Pod mounts a configuration template, and waits five seconds. */
+async function startNginx(program: object, text = template, defaultMode = 0o644): Promise<Cluster> {
   const cluster = new Cluster();
   const metadata = { name: 'web' };
   const data = { 'default.conf.template': text, 'notes.txt': 'not a template' };
@@ -27,7 +27,7 @@ async function started(program: object, text = template, defaultMode = 0o644): P
   return cluster;
 }
 
-const page = async (cluster: Cluster): Promise<string> =>
+const fetchPage = async (cluster: Cluster): Promise<string> =>
   (await cluster.kubectl('exec web -- curl -s localhost')).stdout;
 
 test.each([
@@ -35,8 +35,8 @@ test.each([
   ['nginx-debug', { args: ['nginx-debug', '-g', 'daemon off;'] }],
   ['the script as the command', { command: ['/docker-entrypoint.sh', 'nginx', '-g', 'daemon off;'] }],
 ])('%s: the setup script fills in the template', async (_, program) => {
-  const cluster = await started(program);
-  expect(await page(cluster)).toBe('Today: tomato, tomato');
+  const cluster = await startNginx(program);
+  expect(await fetchPage(cluster)).toBe('Today: tomato, tomato');
   expect((await cluster.kubectl('logs web')).stdout).toContain(
     '20-envsubst-on-templates.sh: Running envsubst on /etc/nginx/templates/default.conf.template to /etc/nginx/conf.d/default.conf\n',
   );
@@ -45,13 +45,13 @@ test.each([
 });
 
 test('nginx -T prints the configuration', async () => {
-  expect((await (await started({})).kubectl('exec web -- nginx -T')).stdout).toContain(
+  expect((await (await startNginx({})).kubectl('exec web -- nginx -T')).stdout).toContain(
     '# configuration file /etc/nginx/conf.d/default.conf:\nserver { server_name $host;',
   );
 });
 
-test('without the script, the template is ignored', async () => {
-  expect(await page(await started({ command: ['nginx', '-g', 'daemon off;'] }))).toContain(
+test('the template is ignored if the command bypasses the setup script', async () => {
+  expect(await fetchPage(await startNginx({ command: ['nginx', '-g', 'daemon off;'] }))).toContain(
     'Welcome to nginx!',
   );
 });
@@ -61,8 +61,8 @@ test.each([
   { args: ['nginx-debug'] },
   { command: ['nginx'] },
   { command: ['/docker-entrypoint.sh'] },
-])('%j: the container ends, and nothing has failed', async (program) => {
-  const cluster = await started(program);
+])('%j: the container exits with code 0', async (program) => {
+  const cluster = await startNginx(program);
   expect(cluster.pod('web')?.status.containerStatuses?.[0]?.state?.terminated).toMatchObject({
     exitCode: 0,
     reason: 'Completed',
@@ -70,16 +70,16 @@ test.each([
 });
 
 test('a directive on the command line needs its semicolon', async () => {
-  const cluster = await started({ args: ['nginx', '-g', 'daemon off'] });
+  const cluster = await startNginx({ args: ['nginx', '-g', 'daemon off'] });
   expect(cluster.pod('web')?.status.containerStatuses?.[0]?.state?.terminated?.exitCode).toBe(1);
   expect((await cluster.kubectl('logs web')).stdout).toContain(
     'unexpected end of parameter, expecting ";" in command line',
   );
 });
 
-test('nginx goes on in the background of a shell', async () => {
-  const cluster = await started({ command: ['sh', '-c', 'nginx; sleep 1000'] });
-  expect(await page(cluster)).toContain('Welcome to nginx!');
+test('nginx keeps running in the background when a shell starts it', async () => {
+  const cluster = await startNginx({ command: ['sh', '-c', 'nginx; sleep 1000'] });
+  expect(await fetchPage(cluster)).toContain('Welcome to nginx!');
 });
 
 const PORT = `\${PORT:-8090}`;
@@ -93,10 +93,13 @@ test.each([
     'the closing bracket in "PORT" variable is missing',
   ],
   [`keepalive_timeout ${PORT};`, '"keepalive_timeout" directive invalid value'],
-])("a shell's default stays in the template, and nginx refuses it: %s", async (text, message) => {
-  const { stdout } = await (await started({}, text)).kubectl('logs web');
-  expect(stdout).toContain(`[emerg] ${message} in /etc/nginx/conf.d/default.conf:1`);
-});
+])(
+  'envsubst leaves a variable with a default unexpanded, and nginx rejects it: %s',
+  async (text, message) => {
+    const { stdout } = await (await startNginx({}, text)).kubectl('logs web');
+    expect(stdout).toContain(`[emerg] ${message} in /etc/nginx/conf.d/default.conf:1`);
+  },
+);
 
 test.each([
   ['/5-a.sh', 0o755, /Launching \S+5-a.sh\n.*Launching \S+10-listen/, true],
@@ -111,7 +114,7 @@ test.each([
     const volumeMounts = [{ name: 'templates', mountPath, ...(file && { subPath: 'notes.txt' }) }];
     const note = vi.spyOn(host, 'note').mockImplementation(() => {});
     onTestFinished(() => note.mockRestore());
-    const cluster = await started({ volumeMounts }, template, mode);
+    const cluster = await startNginx({ volumeMounts }, template, mode);
     const { stdout } = await cluster.kubectl('logs web');
     expect(stdout).toMatch(log);
     expect(JSON.stringify(note.mock.calls).includes(`your script ${mountPath}`)).toBe(hasNote);
@@ -119,9 +122,9 @@ test.each([
 );
 
 test('NGINX_ENTRYPOINT_QUIET_LOGS silences the setup scripts, which still run', async () => {
-  const cluster = await started({ env: [{ name: 'NGINX_ENTRYPOINT_QUIET_LOGS', value: '1' }] });
+  const cluster = await startNginx({ env: [{ name: 'NGINX_ENTRYPOINT_QUIET_LOGS', value: '1' }] });
   expect((await cluster.kubectl('logs web')).stdout).not.toContain('.sh:');
-  expect(await page(cluster)).toContain('Today:');
+  expect(await fetchPage(cluster)).toContain('Today:');
 });
 
 test.each([
@@ -138,6 +141,6 @@ test.each([
     'invalid port in upstream "app:tcp://10.96.0.5:80"',
   ],
 ])('nginx refuses a malformed address: %s', async (text, message) => {
-  const { stdout } = await (await started({}, text)).kubectl('logs web');
+  const { stdout } = await (await startNginx({}, text)).kubectl('logs web');
   expect(stdout).toContain(`[emerg] ${message} in /etc/nginx/conf.d/default.conf:1`);
 });

@@ -1,9 +1,11 @@
-/** Mistakes in a container's arguments, variables and limits get the real message, or a note. */
+/**
+ * Tests that a container's bad arguments, variables or limits get the real error or a "not simulated" note.
+ */
 import { expect, test } from 'vitest';
 import { type Container, host } from '#engine';
 import { Pods } from '../containerd/pods.ts';
 
-const started = (container: Partial<Container>): Promise<Pods> =>
+const startPod = (container: Partial<Container>): Promise<Pods> =>
   new Pods({ nodes: 1 }).run('web', { image: 'nginx', ...container }, { restartPolicy: 'Never' });
 
 test.each([
@@ -29,11 +31,14 @@ test.each([
   ['nginx', ['sh', '-c', 'exec nope'], 127, 'sh: 1: exec: nope: not found'],
   ['nginx', ['bash', '-Eeuo', 'pipefail', '-c', 'nope'], 127, 'bash: line 1: nope: command not found'],
   ['nginx', ['bash', '-c', './a.sh'], 127, 'bash: line 1: ./a.sh: No such file or directory'],
-])('%s with the arguments %j', async (image, args, exitCode, message) => {
-  const pods = await started({ image, args });
-  expect((await pods.kubectl('logs web')).slice(-message.length)).toBe(message);
-  expect(pods.status('web')?.state?.terminated?.exitCode).toBe(exitCode);
-});
+])(
+  '%s with the arguments %j fails with the real message and exit code',
+  async (image, args, exitCode, message) => {
+    const pods = await startPod({ image, args });
+    expect((await pods.kubectl('logs web')).slice(-message.length)).toBe(message);
+    expect(pods.status('web')?.state?.terminated?.exitCode).toBe(exitCode);
+  },
+);
 
 const limited = (cpu: string) => ({ resources: { requests: { cpu: '1' }, limits: { cpu } } });
 
@@ -51,6 +56,6 @@ test.each([
 ])('%j gets a note about %s', async (container, topic) => {
   const notes: string[] = [];
   host.note = (text) => void notes.push(text);
-  await started(container);
+  await startPod(container);
   expect(notes).toEqual(topic ? [expect.stringContaining(topic)] : []);
 });

@@ -1,11 +1,11 @@
-/** What becomes of a request when its server or its client goes away. None of it may stop the simulation. */
+/** Tests what happens to a request when its server or client stops. The simulation must never crash. */
 import { expect, test } from 'vitest';
 import { Cluster, type PromptAnswer } from '#engine';
 import { RandomStream } from '../../../src/engine/sim/random.ts';
 import { cases, fewThenSlow } from '../../soak.ts';
 import { createPod, output, reached, shell } from '../kubelet/pods.ts';
 
-/** A cluster with a Service `db` that drops every connection, and the configuration of a proxy in front of it. */
+/** Creates a cluster with a Service `db` that drops all packets, and a ConfigMap for an nginx proxy to it. */
 async function withSilentBackend(seed = 1): Promise<Cluster> {
   const cluster = new Cluster({ seed, nodes: 2 });
   await cluster.kubectl('run db --image nginx --port 80 --expose');
@@ -18,13 +18,13 @@ async function withSilentBackend(seed = 1): Promise<Cluster> {
   return cluster;
 }
 
-const proxy = (more: object = {}, spec: object = {}): object => ({
+const proxy = (containerFields: object = {}, spec: object = {}): object => ({
   containers: [
     {
       name: 'web',
       image: 'nginx',
       volumeMounts: [{ name: 'conf', mountPath: '/etc/nginx/conf.d' }],
-      ...more,
+      ...containerFields,
     },
   ],
   volumes: [{ name: 'conf', configMap: { name: 'proxy' } }],
@@ -63,7 +63,7 @@ test.each([
     /^Could not connect to Redis at localhost:6379: Connection refused\n1$/m,
   ],
   ['f() { f; }; (f); echo $?', /^139$/m],
-])('%s only affects its own processes', async (script, printed) => {
+])('a failure in %s only affects its own processes', async (script, printed) => {
   const cluster = await withSilentBackend();
   await createPod(cluster, 'a', {
     containers: [shell('a', script, script.startsWith('redis') ? { image: 'redis' } : {})],
@@ -101,10 +101,11 @@ for (const [some, options] of fewThenSlow(
       const cluster = await withSilentBackend(seed);
       const random = new RandomStream(seed, 'test');
       const pick = <T>(list: readonly T[]): T => list[random.below(list.length)] as T;
-      let said = '';
+      let errorOutput = '';
       const type = async (line: string): Promise<void> => {
-        said += ((await cluster.prompt({ kind: 'kubectl', line }, async () => 'go on')) as PromptAnswer)
-          .stderr;
+        errorOutput += (
+          (await cluster.prompt({ kind: 'kubectl', line }, async () => 'go on')) as PromptAnswer
+        ).stderr;
       };
       await type('create service clusterip api --tcp 80');
       await type(`patch service api -p '{"spec":{"publishNotReadyAddresses":true}}'`);
@@ -140,7 +141,7 @@ for (const [some, options] of fewThenSlow(
       }
       await cluster.sleep('70s');
       await type('get pods');
-      expect(said).not.toContain('It failed here');
+      expect(errorOutput).not.toContain('It failed here');
       expect(cluster.trace.ofKind('traffic.sent').length).toBeGreaterThan(20);
     },
   );

@@ -1,8 +1,8 @@
-/** What a program can do, as its security context says: the examples of Kubernetes' documentation, and nginx. */
+/** Tests the effects of a securityContext, using nginx and the examples in the Kubernetes docs. */
 import { expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';
 
-async function started(
+async function startPod(
   spec: object,
   container: object,
 ): Promise<{ cluster: Cluster; sh(script: string): Promise<string> }> {
@@ -18,8 +18,8 @@ async function started(
   return { cluster, sh: async (script) => (await cluster.kubectl(`exec demo -- sh -c '${script}'`)).stdout };
 }
 
-test('users and groups', async () => {
-  const { sh } = await started(
+test('the user and groups in a securityContext apply to processes and volumes', async () => {
+  const { sh } = await startPod(
     {
       securityContext: { runAsUser: 1000, runAsGroup: 3000, fsGroup: 2000, supplementalGroups: [4000] },
       volumes: [{ name: 'data', emptyDir: {} }],
@@ -37,17 +37,17 @@ test.each([
   [{}, '00000000a80425fb'],
   [{ capabilities: { add: ['NET_ADMIN', 'SYS_TIME'] } }, '00000000aa0435fb'],
   [{ capabilities: { drop: ['ALL'] } }, '0000000000000000'],
-])('capabilities: %j', async (securityContext, mask) => {
-  const { sh } = await started({}, { securityContext });
+])('the capability mask in /proc matches the securityContext %j', async (securityContext, mask) => {
+  const { sh } = await startPod({}, { securityContext });
   expect(await sh('grep CapPrm /proc/self/status')).toBe(`CapPrm:\t${mask}\n`);
 });
 
 test.each([
   ['a read-only root file system', { readOnlyRootFilesystem: true }, '30: Read-only file system'],
   ['another user', { runAsUser: 101 }, '13: Permission denied'],
-])('nginx cannot start with %s, and can with folders to write to', async (_, securityContext, why) => {
+])('with %s, nginx only starts if writable volumes are mounted', async (_, securityContext, why) => {
   const nginx = { image: 'nginx', command: undefined, securityContext };
-  const { cluster } = await started({}, nginx);
+  const { cluster } = await startPod({}, nginx);
   expect((await cluster.kubectl('logs demo')).stdout).toContain(
     `[emerg] 1#1: mkdir() "/var/cache/nginx/client_temp" failed (${why})`,
   );
@@ -56,8 +56,8 @@ test.each([
     { name: 'cache', mountPath: '/var/cache/nginx' },
     { name: 'run', mountPath: '/run' },
   ];
-  const better = await started({ volumes }, { ...nginx, volumeMounts });
-  expect(better.cluster.pod('demo')?.status.containerStatuses?.[0]).toMatchObject({
+  const withVolumes = await startPod({ volumes }, { ...nginx, volumeMounts });
+  expect(withVolumes.cluster.pod('demo')?.status.containerStatuses?.[0]).toMatchObject({
     ready: true,
     restartCount: 0,
   });

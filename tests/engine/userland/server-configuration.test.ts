@@ -1,8 +1,11 @@
-/** Servers do what their configuration says. */
+/** Tests that nginx and the other simulated servers follow their configuration. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
-/** Starts a Pod `web` with nginx and this configuration, behind which is a Service `api`. Returns a shell in the Pod. */
+/**
+ * Starts an nginx Pod with this configuration, and two backend Services: `api`, and `empty`, which has no
+ * endpoints. Returns the cluster, and a function that runs curl in the nginx Pod.
+ */
 async function withNginx(configuration: string) {
   const cluster = new Cluster({ nodes: 1 });
   await cluster.kubectl('run api --image hashicorp/http-echo --port 5678 --expose -- -text=api');
@@ -18,14 +21,14 @@ async function withNginx(configuration: string) {
   };
   await cluster.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec });
   await cluster.sleep('8s');
-  const curl = async (words: string): Promise<string> => {
-    const { stdout, stderr } = await cluster.kubectl(`exec web -- curl -sS ${words}`);
+  const curl = async (args: string): Promise<string> => {
+    const { stdout, stderr } = await cluster.kubectl(`exec web -- curl -sS ${args}`);
     return stdout + stderr;
   };
   return { cluster, curl };
 }
 
-test('nginx picks a location, and answers as it says', async () => {
+test('nginx matches a request to a location block, and follows its directives', async () => {
   const { curl } = await withNginx(`
     upstream both { server 127.0.0.1:81; server api:5678; }
     server { listen 81; return 200 "$request_uri $http_host $http_x_real_ip\\n"; }

@@ -1,4 +1,6 @@
-/** Scripts as tutorials and exercises have them. What they print is what busybox's sh prints. */
+/**
+ * Tests the shell with scripts that are typical of tutorials. The expected output is that of busybox's sh.
+ */
 import { expect, test } from 'vitest';
 import { TestContainer } from './container.ts';
 
@@ -39,7 +41,7 @@ test.each([
   expect(await new TestContainer().sh(script)).toMatchObject({ stdout, stderr: '', exitCode: 0 });
 });
 
-test('a shell runs what it reads line by line, and goes on after a mistake', async () => {
+test('a shell runs stdin line by line, and continues after a syntax error', async () => {
   const stdin = 'x=1\nfor i in 1 2\ndo echo $i$x\ndone\necho a; done\necho still here\nexit 4\necho never\n';
   expect(await new TestContainer().run(['sh'], { stdin })).toMatchObject({
     stdout: '11\n21\nstill here\n',
@@ -76,12 +78,12 @@ test('the first process of a container ignores a signal that it does not handle'
   expect(result).toMatchObject({ stdout: 'done\n', exitCode: 0 });
 });
 
-test('SIGKILL ends it at once', async () => {
+test('SIGKILL ends the first process of a container immediately', async () => {
   const result = await new TestContainer().sh('while true; do sleep 2; done', { signals: [[3, 9]] });
   expect(result).toMatchObject({ exitCode: 137, at: 3_000_000 });
 });
 
-test('a trap runs when the command that runs has ended, and `wait` ends at once', async () => {
+test('a trap runs after the current command ends, but interrupts `wait` immediately', async () => {
   const loop = "trap 'echo bye; exit 3' TERM; while true; do sleep 2; done";
   const signals = [[3, 15]] as const;
   expect(await new TestContainer().sh(loop, { signals })).toMatchObject({

@@ -5,7 +5,7 @@ import { Cluster, type Wire } from '#engine';
 import { exchangesOf } from '../../golden/adapters/wire/exchanges.ts';
 import { record } from '../../golden/adapters/wire/recorder.ts';
 
-async function headline(seed = 1) {
+async function captureRunNginx(seed = 1) {
   const cluster = new Cluster({ seed });
   await cluster.kubectl('run nginx --image nginx');
   return { cluster, wire: await cluster.wire() };
@@ -14,16 +14,16 @@ async function headline(seed = 1) {
 const responses = (wire: Wire) => exchangesOf(record(wire)).map(({ response }) => response);
 const names = (wire: Wire) => wire.toJSON().messages.map(({ from, name }) => `${from} ${name}`);
 
-test('a run has the same trace whether anyone looks or not', async () => {
-  const run = async (look: (cluster: Cluster) => unknown) => {
+test('calling cluster.wire() does not change the trace', async () => {
+  const run = async (capture: (cluster: Cluster) => unknown) => {
     const cluster = new Cluster();
     await cluster.kubectl('run nginx --image nginx');
-    await look(cluster);
+    await capture(cluster);
     await cluster.until({ pod: 'nginx', phase: 'Running' });
-    await look(cluster);
+    await capture(cluster);
     const watching = cluster.kubectl('get pods -w', { interruptAfter: '2s' });
     await cluster.sleep('1s');
-    await look(cluster);
+    await capture(cluster);
     await cluster.kubectl('label pod nginx a=b -o yaml --show-managed-fields');
     await watching;
     return JSON.stringify(cluster.trace.events);
@@ -31,8 +31,12 @@ test('a run has the same trace whether anyone looks or not', async () => {
   expect(await run((cluster) => cluster.wire())).toBe(await run(() => {}));
 });
 
-test('the bytes depend on the seed, and not on when you look', async () => {
-  const [{ cluster, wire }, again, other] = [await headline(), await headline(), await headline(2)];
+test('the captured bytes depend on the seed, but not on when cluster.wire() is called', async () => {
+  const [{ cluster, wire }, again, other] = [
+    await captureRunNginx(),
+    await captureRunNginx(),
+    await captureRunNginx(2),
+  ];
   await cluster.kubectl('delete pod nginx');
   expect(again.wire.pcapng()).toEqual(wire.pcapng());
   expect((await cluster.wire(wire.connection)).pcapng()).toEqual(wire.pcapng());
@@ -43,13 +47,15 @@ test('the bytes depend on the seed, and not on when you look', async () => {
   );
 });
 
-test("the API server's answer is the recorded one, including managedFields", async () => {
+test("the API server's response matches the recording, including managedFields", async () => {
   const { connections } = JSON.parse(readFileSync('tests/golden/recordings/wire/run-warm.json', 'utf8'));
-  const stable = (body = '') =>
+  const stripVaryingValues = (body = '') =>
     body.replace(/("(uid|resourceVersion|creationTimestamp|time)":"|kube-api-access-)[^"]*/g, '$1');
-  const { cluster, wire } = await headline();
+  const { cluster, wire } = await captureRunNginx();
   const [response] = responses(wire);
-  expect(stable(response?.body)).toBe(stable(exchangesOf(connections[0])[0]?.response.body));
+  expect(stripVaryingValues(response?.body)).toBe(
+    stripVaryingValues(exchangesOf(connections[0])[0]?.response.body),
+  );
   const { stdout } = await cluster.kubectl("get flowschema exempt -o jsonpath='{.metadata.uid}'");
   expect(response?.headers).toMatchObject({
     'x-kubernetes-pf-flowschema-uid': stdout,
@@ -60,7 +66,7 @@ test("the API server's answer is the recorded one, including managedFields", asy
 test.each(['pods', 'nodes', 'pod nginx -o json'])(
   'get %s carries managedFields, whether kubectl prints them or not',
   async (what) => {
-    const { cluster } = await headline();
+    const { cluster } = await captureRunNginx();
     await cluster.sleep('5s');
     await cluster.kubectl(`get ${what}`);
     const hidden = responses(await cluster.wire())[0]?.body;
@@ -71,7 +77,7 @@ test.each(['pods', 'nodes', 'pod nginx -o json'])(
 );
 
 test('only the right keys decrypt a record, and only if no bit has changed', async () => {
-  const { wire } = await headline();
+  const { wire } = await captureRunNginx();
   const data = wire.record('client', 'DATA');
   expect(Buffer.concat(wire.packets.map(({ bytes }) => bytes)).includes('nginx')).toBe(false);
   expect(data.decrypt(wire.keys.client)).toEqual(data.content.bytes);
@@ -80,8 +86,8 @@ test('only the right keys decrypt a record, and only if no bit has changed', asy
   expect(data.decrypt(wire.keys.client)).toBeUndefined();
 });
 
-test('the packets carry the records, with valid checksums', async () => {
-  const { wire } = await headline();
+test('the TCP packets carry the TLS records, with valid checksums', async () => {
+  const { wire } = await captureRunNginx();
   expect(Buffer.concat(wire.packets.map(({ payload }) => payload))).toEqual(
     Buffer.concat(wire.records.map(({ bytes }) => bytes)),
   );
@@ -93,7 +99,7 @@ test('the packets carry the records, with valid checksums', async () => {
 });
 
 test('every byte in the viewer belongs to a field', async () => {
-  const { messages } = (await headline()).wire.toJSON();
+  const { messages } = (await captureRunNginx()).wire.toJSON();
   expect(messages).toHaveLength(26);
   for (const { hex, fields } of messages.flatMap(({ layers }) => layers)) {
     const outermost = fields.filter(({ depth }) => depth === 0);
@@ -104,7 +110,7 @@ test('every byte in the viewer belongs to a field', async () => {
   }
 });
 
-test('a large body waits for room in the window, and the viewer gets only its start', async () => {
+test('a large body is split by HTTP/2 flow control, and the viewer gets only 300 packets', async () => {
   const cluster = new Cluster();
   await cluster.request({
     method: 'POST',
@@ -118,15 +124,15 @@ test('a large body waits for room in the window, and the viewer gets only its st
 });
 
 test('a watch gets its events, and a PING after 30 seconds without one', async () => {
-  const { cluster } = await headline();
+  const { cluster } = await captureRunNginx();
   await cluster.kubectl('get pods -w', { interruptAfter: '40s' });
   const wire = await cluster.wire();
   expect(responses(wire)[1]?.body).toMatch(/^{"type":"MODIFIED".*Running/s);
   expect(names(wire).slice(-5, -2)).toEqual(['client PING', 'server PING', 'client FIN, ACK']);
 });
 
-test('logs are sent as they come', async () => {
-  const { cluster } = await headline();
+test('the capture of logs -f contains the streamed log output', async () => {
+  const { cluster } = await captureRunNginx();
   await cluster.sleep('5s');
   const { stdout } = await cluster.kubectl('logs -f nginx', { interruptAfter: '1s' });
   expect(responses(await cluster.wire()).at(-1)?.body).toBe(stdout);
@@ -136,12 +142,12 @@ test('a response of more than 128 KiB is compressed, unless kubectl says not to'
   const cluster = new Cluster();
   const data = { a: 'x'.repeat(140_000) };
   await cluster.create({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'big' }, data });
-  const look = async (flags: string) => {
+  const getConfigMap = async (flags: string) => {
     await cluster.kubectl(`get configmap big -o json ${flags}`);
     const [{ headers, data } = expect.unreachable()] = responses(await cluster.wire());
     return { headers, bytes: Buffer.from(data.map(({ hex }) => hex).join(''), 'hex') };
   };
-  const [small, plain] = [await look(''), await look('--disable-compression')];
+  const [small, plain] = [await getConfigMap(''), await getConfigMap('--disable-compression')];
   expect(small.headers).toMatchObject({ 'content-encoding': 'gzip', vary: 'Accept-Encoding' });
   expect(plain.headers).not.toHaveProperty('content-encoding');
   expect(gunzipSync(small.bytes).equals(plain.bytes)).toBe(true);
@@ -153,17 +159,17 @@ test("the handshake ends with an alert if the server's certificate lacks the nam
   expect((await cluster.wire()).records.at(-1)?.name).toBe('bad_certificate');
 });
 
-test('mistakes get an error that says what to do', async () => {
+test('misusing the wire API throws an error that says what to do', async () => {
   await expect(new Cluster().wire()).rejects.toThrow('Run a command first');
-  const { cluster, wire } = await headline();
+  const { cluster, wire } = await captureRunNginx();
   await expect(cluster.wire(1)).rejects.toThrow(`your program opened: ${wire.connection}.`);
   expect(() => wire.record('client', 'PING')).toThrow("The client didn't send PING. It sent ClientHello,");
   expect(() => wire.record('client', 'ClientHello').decrypt(wire.keys.client)).toThrow("isn't encrypted");
   expect(() => wire.record('client', 'DATA').decrypt(wire.keys as never)).toThrow('wire.keys.client');
 });
 
-test('a command that uses protobuf has it on the wire, with managedFields', async () => {
-  const { cluster } = await headline();
+test('the capture of a command that uses protobuf has protobuf bodies, with managedFields', async () => {
+  const { cluster } = await captureRunNginx();
   await cluster.kubectl('create configmap c');
   const [exchange] = exchangesOf(record(await cluster.wire()));
   expect(exchange?.request.body).toMatch(/^k8s/);

@@ -10,9 +10,9 @@ const [server, admin, authority, other] = await Promise.all(
 ).then((all) => all as [Certificate, Certificate, Certificate, Certificate]);
 type Certificate = Awaited<ReturnType<Cluster['certificate']>>;
 
-test('server and client show what was shown in the recording: subjects, names and lengths', () => {
+test('the server and client certificates match the recording in subject, names and length', () => {
   const recording = readFileSync('tests/golden/recordings/wire/run-warm.json', 'utf8');
-  const shown = [...recording.matchAll(/"certificates": \[\s*(\{[^}]*\})/g)].map(([, json = '']) => {
+  const recorded = [...recording.matchAll(/"certificates": \[\s*(\{[^}]*\})/g)].map(([, json = '']) => {
     const { derLength, issuer, subject, subjectAltNames = [] } = JSON.parse(json) as Recorded;
     return { length: derLength, issuer, subject, names: subjectAltNames };
   });
@@ -20,7 +20,7 @@ test('server and client show what was shown in the recording: subjects, names an
     ...{ length: bytes.length, issuer, subject },
     names: names.map((name) => name.replace(/^\w+:/, '')),
   }));
-  expect(ours).toEqual(shown);
+  expect(ours).toEqual(recorded);
 });
 
 interface Recorded {
@@ -30,16 +30,16 @@ interface Recorded {
   readonly subjectAltNames?: readonly string[];
 }
 
-test.each(certificateNames)('%s is read as Node reads it, and signed by whom it says', async (file) => {
+test.each(certificateNames)("the dates and signer of %s agree with Node's X509Certificate", async (file) => {
   const ours = await cluster.certificate(file);
-  const nodes = new X509Certificate(ours.bytes);
-  expect(new Date(ours.notBefore)).toEqual(new Date(nodes.validFrom));
-  expect(new Date(ours.notAfter)).toEqual(new Date(nodes.validTo));
+  const parsedByNode = new X509Certificate(ours.bytes);
+  expect(new Date(ours.notBefore)).toEqual(new Date(parsedByNode.validFrom));
+  expect(new Date(ours.notAfter)).toEqual(new Date(parsedByNode.validTo));
   for (const signer of [authority, other])
-    expect(ours.isSignedBy(signer)).toBe(nodes.verify(new X509Certificate(signer.bytes).publicKey));
+    expect(ours.isSignedBy(signer)).toBe(parsedByNode.verify(new X509Certificate(signer.bytes).publicKey));
 });
 
-// What crypto/x509 of Go 1.26.8 says of the same certificates.
+// The expected errors come from Go 1.26.8's crypto/x509, run on the same certificates.
 test.each([
   ['172.18.0.2', undefined],
   ['KUBERNETES.default.svc', undefined],
@@ -48,11 +48,11 @@ test.each([
     'x509: certificate is valid for kubernetes, kubernetes.default, kubernetes.default.svc, localhost, control-plane, not api.example.com',
   ],
   ['10.0.0.9', 'x509: certificate is valid for 10.96.0.1, 172.18.0.2, 127.0.0.1, not 10.0.0.9'],
-])('whoever has connected to %s', (host, refusal) => {
+])('the server certificate is verified against the host %s as in Go', (host, refusal) => {
   expect(server.refusal({ host, authority })).toBe(refusal);
 });
 
-test('an authority of the same name has another key; a certificate has its days, and its purpose', () => {
+test('verification fails for a different CA with the same name, after expiry, and without IP SANs', () => {
   const host = '172.18.0.2';
   expect(server.refusal({ host, authority: other })).toBe(
     'x509: certificate signed by unknown authority (possibly because of "crypto/rsa: verification error" while trying to verify candidate authority certificate "kubernetes")',
@@ -65,13 +65,13 @@ test('an authority of the same name has another key; a certificate has its days,
   );
 });
 
-test('it shows its bytes field by field', () => {
+test("a certificate's view shows its bytes field by field", () => {
   const text = printView(admin.view());
   expect(text).toContain('005e  30 34 31 17 30 15 06 …    subject: CN=kubernetes-admin,O=system:masters');
   expect(text).toContain('extKeyUsage: clientAuth');
 });
 
-test('PEM is read, and the base64 of it that a kubeconfig has', async () => {
+test('cluster.certificate accepts PEM, and base64-encoded PEM as in a kubeconfig', async () => {
   const pem = `-----BEGIN CERTIFICATE-----\n${Buffer.from(admin.bytes).toString('base64')}\n-----END CERTIFICATE-----\n`;
   for (const text of [pem, btoa(pem)]) expect((await cluster.certificate(text)).subject).toBe(admin.subject);
 });
@@ -81,8 +81,8 @@ test.each([
   [`-----BEGIN RSA PRIVATE KEY-----\nMIIE\n-----END RSA PRIVATE KEY-----`, /This is a private key/],
   [btoa('0\x82\x03\x94and nothing that could be a certificate'), /incomplete/],
   [btoa(`0\x20${'\x05\0'.repeat(16)}`), /isn't a certificate/],
-])('what is none is told so: %s', async (text, words) => {
-  await expect(cluster.certificate(text)).rejects.toThrow(words);
+])('cluster.certificate explains why this is not a certificate: %s', async (text, message) => {
+  await expect(cluster.certificate(text)).rejects.toThrow(message);
 });
 
 test.each([

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
-test('each kubectl has a connection of its own, and a kubelet one for all that it asks', async () => {
+test('each kubectl command opens its own connection, while a kubelet reuses one', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run nginx --image nginx');
   await cluster.kubectl('wait pod/nginx --for=condition=Ready');

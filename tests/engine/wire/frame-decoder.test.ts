@@ -35,7 +35,7 @@ test.each([
   ['000001 01 00 00000001 82 000000 00 00 00000001', "at byte 13: The headers of stream 1 aren't complete"],
   ['000001 01 00 00000001 82', 'at byte 9: The headers are cut off'],
   ['000000 09 04 00000001', 'at byte 3: This CONTINUATION has no headers to continue.'],
-])('%s is broken: %s', (hex, message) => {
+])('decoding %s fails with: %s', (hex, message) => {
   expect(() => decode(hex)).toThrow(message);
 });
 
@@ -50,7 +50,7 @@ test('padding, priority, CONTINUATION and unknown types are valid', () => {
   ]);
 });
 
-test('after random damage, all bytes are read, or the error points at or after the first damaged frame', () => {
+test('randomly corrupted frames either decode fully, or fail no earlier than the first corrupt one', () => {
   const sent = wire.records.filter(({ from, type }) => from === 'client' && type === 'application_data');
   const intact = Buffer.concat(sent.map(({ content }) => content.bytes));
   const starts = [0];

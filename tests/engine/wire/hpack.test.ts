@@ -9,7 +9,7 @@ import { cases } from '../../soak.ts';
 const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString('hex');
 const bytes = (digits: string) => Buffer.from(digits, 'hex');
 
-describe('RFC 7541, appendix C', () => {
+describe('HPACK encodes and decodes the examples in RFC 7541, appendix C', () => {
   test.each([
     ['C.1.1', 10, 5, '0a'],
     ['C.1.2', 1337, 5, '1f9a0a'],
@@ -134,7 +134,7 @@ test('every byte has a Huffman code', () => {
   expect(hex(huffmanEncode(Uint8Array.of(22)))).toBe('fffffffb');
 });
 
-test('any headers come back as they were, with a table of any size', () => {
+test('arbitrary headers round-trip through HPACK, with any table size', () => {
   const word = fc.oneof(fc.constantFrom(':path', 'accept', 'a', ''), fc.string({ unit: 'binary' }));
   const property = fc.property(fc.nat(300), fc.array(fc.array(fc.tuple(word, word))), (size, lists) => {
     const [encoder, decoder] = [new HpackEncoder(), new HpackDecoder()];

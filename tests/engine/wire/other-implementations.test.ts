@@ -1,4 +1,6 @@
-/** Node's OpenSSL and nghttp2 read what the engine writes. */
+/**
+ * Checks the engine's TLS and HTTP/2 bytes against independent implementations: Node's OpenSSL and nghttp2.
+ */
 import {
   constants,
   createHash,
@@ -23,7 +25,7 @@ import { decrypt } from '../../golden/adapters/wire/recorder.ts';
 const hash = (...parts: Uint8Array[]) => createHash('sha256').update(Buffer.concat(parts)).digest();
 const hmac = (key: Uint8Array, data: Uint8Array) => createHmac('sha256', key).update(data).digest();
 
-function expand(secret: Uint8Array, label: string, context: Uint8Array = Buffer.of(), length = 32) {
+function hkdfExpandLabel(secret: Uint8Array, label: string, context: Uint8Array = Buffer.of(), length = 32) {
   const name = Buffer.from(`tls13 ${label}`);
   return hmac(secret, Buffer.of(0, length, name.length, ...name, context.length, ...context, 1)).subarray(
     0,
@@ -32,15 +34,15 @@ function expand(secret: Uint8Array, label: string, context: Uint8Array = Buffer.
 }
 
 const keysOf = (secret: Uint8Array) => ({
-  key: expand(secret, 'key', undefined, 16),
-  iv: expand(secret, 'iv', undefined, 12),
+  key: hkdfExpandLabel(secret, 'key', undefined, 16),
+  iv: hkdfExpandLabel(secret, 'iv', undefined, 12),
 });
 
-function sharedSecret(own: Uint8Array, ownShare: Uint8Array, otherShare: Uint8Array) {
+function sharedSecret(privateKey: Uint8Array, ownShare: Uint8Array, otherShare: Uint8Array) {
   const base64 = (bytes: Uint8Array) => Buffer.from(bytes).toString('base64url');
   const key = (share: Uint8Array) => ({ kty: 'OKP', crv: 'X25519', x: base64(share) });
   return diffieHellman({
-    privateKey: createPrivateKey({ format: 'jwk', key: { ...key(ownShare), d: base64(own) } }),
+    privateKey: createPrivateKey({ format: 'jwk', key: { ...key(ownShare), d: base64(privateKey) } }),
     publicKey: createPublicKey({ format: 'jwk', key: key(otherShare) }),
   });
 }
@@ -54,14 +56,14 @@ test.each([1, 2, 4_000_000_000])(
     const authority = new X509Certificate((await cluster.certificate('ca.crt')).bytes);
     const hello = wire.record('client', 'ClientHello').bytes.subarray(5);
     const answer = wire.record('server', 'ServerHello').bytes.subarray(5);
-    const own = randomBytes(new RandomStream(seed, `TLS ${wire.connection}`), 32);
+    const privateKey = randomBytes(new RandomStream(seed, `TLS ${wire.connection}`), 32);
     const zeros = Buffer.alloc(32);
-    const shared = sharedSecret(own, hello.subarray(-32), answer.subarray(-32));
-    const handshakeSecret = hmac(expand(hmac(zeros, zeros), 'derived', hash()), shared);
+    const shared = sharedSecret(privateKey, hello.subarray(-32), answer.subarray(-32));
+    const handshakeSecret = hmac(hkdfExpandLabel(hmac(zeros, zeros), 'derived', hash()), shared);
 
     const messages = [hello, answer];
     for (const side of ['server', 'client'] as const) {
-      const secret = expand(handshakeSecret, `${side[0]} hs traffic`, hash(hello, answer));
+      const secret = hkdfExpandLabel(handshakeSecret, `${side[0]} hs traffic`, hash(hello, answer));
       const records = wire.records.filter(({ from, type }) => from === side && type === 'handshake').slice(1);
       messages.push(
         ...records.map(({ bytes }, sequence) => decrypt(bytes, keysOf(secret), sequence).subarray(0, -1)),
@@ -77,11 +79,13 @@ test.each([1, 2, 4_000_000_000])(
       ]);
       const key = { key: certificate.publicKey, padding: constants.RSA_PKCS1_PSS_PADDING, saltLength: 32 };
       expect(verify('sha256', signed, key, signature.subarray(8))).toBe(true);
-      expect(finished.subarray(4)).toEqual(hmac(expand(secret, 'finished'), hash(...messages.slice(0, -1))));
+      expect(finished.subarray(4)).toEqual(
+        hmac(hkdfExpandLabel(secret, 'finished'), hash(...messages.slice(0, -1))),
+      );
     }
 
-    const mainSecret = hmac(expand(handshakeSecret, 'derived', hash()), zeros);
-    const keys = keysOf(expand(mainSecret, 'c ap traffic', hash(...messages.slice(0, -3))));
+    const mainSecret = hmac(hkdfExpandLabel(handshakeSecret, 'derived', hash()), zeros);
+    const keys = keysOf(hkdfExpandLabel(mainSecret, 'c ap traffic', hash(...messages.slice(0, -3))));
     expect(decrypt(wire.record('client', 'DATA').bytes, keys, 2).toString()).toContain('"name":"mine"');
   },
 );

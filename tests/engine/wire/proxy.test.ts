@@ -31,7 +31,7 @@ test('a proxy delays a request', async () => {
   ).toBeGreaterThan(2_000_000);
 });
 
-test("a proxy changes a request, and the bytes are still the ones on kubectl's side", async () => {
+test('a proxy can change a request, and the capture still shows what kubectl sent', async () => {
   const { cluster, pod } = await runThrough(() => ({
     onRequest: (request) => JSON.parse(JSON.stringify(request).replace('"image":"nginx"', '"image":"redis"')),
   }));
@@ -44,7 +44,7 @@ test("a proxy changes a request, and the bytes are still the ones on kubectl's s
 test.each([
   ['onRequest', false],
   ['onResponse', true],
-])("when %s drops, kubectl can't tell whether the Pod exists", async (hook, exists) => {
+])("when %s drops the connection, kubectl can't tell whether the Pod exists", async (hook, exists) => {
   const { cluster, pod, stderr, exitCode } = await runThrough(() => ({ [hook]: () => 'drop' }));
   expect([stderr, exitCode, pod !== undefined]).toEqual([
     'Unable to connect to the server: EOF\n',
@@ -62,7 +62,7 @@ test.each([
     'expired.crt',
     'certificate has expired or is not yet valid: current time 2026-11-23T21:24:28Z is after 2021-01-01T00:00:00Z',
   ],
-] as const)('kubectl refuses %s before it sends anything of its own', async (certificate, reason) => {
+] as const)('kubectl rejects %s before sending its certificate or request', async (certificate, reason) => {
   const onRequest = vi.fn();
   const { cluster, stderr } = await runThrough(() => ({ certificate, onRequest }));
   expect(stderr).toBe(
@@ -73,7 +73,7 @@ test.each([
   expect(sent.map(({ name }) => name)).toEqual(['ClientHello', 'ChangeCipherSpec', 'bad_certificate']);
 });
 
-test("without the check, an impostor reads the Pod, but can't pass for the user", async () => {
+test("with --insecure-skip-tls-verify, an impostor reads the Pod, but can't authenticate as the user", async () => {
   const onRequest = vi.fn();
   const { stderr } = await runThrough(
     () => ({ certificate: 'impostor.crt', onRequest }),
@@ -87,22 +87,22 @@ test.each([
   ['throws', () => JSON.parse('{')],
   ['returns a number', () => 5],
   ['never returns', () => new Promise(() => {})],
-])('a proxy that %s hangs up, and the reader is told', async (_, onRequest) => {
-  const told = vi.spyOn(host, 'readerError');
+])('a proxy that %s closes the connection, and the error is reported', async (_, onRequest) => {
+  const readerError = vi.spyOn(host, 'readerError');
   expect((await runThrough(() => ({ onRequest }) as ProxyOptions)).stderr).toContain('EOF');
-  expect(told).toHaveBeenCalledWith('onRequest', expect.any(Error));
-  told.mockRestore();
+  expect(readerError).toHaveBeenCalledWith('onRequest', expect.any(Error));
+  readerError.mockRestore();
 });
 
 test.each([
   [() => {}, 'A proxy is an object'],
   [{ request() {} }, 'no option request'],
   [{ certificate: 'ca.crt' }, "can't show ca.crt"],
-])('wrong options are refused: %o', async (options, message) => {
+])('cluster.proxy rejects invalid options: %o', async (options, message) => {
   await expect(new Cluster().proxy(options as ProxyOptions)).rejects.toThrow(message);
 });
 
-test('a change also reaches the API server if kubectl has sent protobuf', async () => {
+test('a proxy can change a request that kubectl sent as protobuf', async () => {
   const cluster = new Cluster();
   await cluster.proxy({
     onRequest: ({ body }) => void Object.assign(body ?? {}, { data: { a: 'changed' } }),

@@ -1,4 +1,7 @@
-/** The adapter for golden/wire plays commands that we have no recordings of, and notices differences. */
+/**
+ * Tests the adapter that replays network recordings (tests/golden/adapters/wire.ts). It must handle commands
+ * that we have no recordings of, and detect differences.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
@@ -24,7 +27,7 @@ test.each([
   ['get nodes', { DISABLE_HTTP2: 'true' }],
   ['get pods -w --request-timeout=3s', { DISABLE_HTTP2: 'true' }],
   ['run nginx --image nginx', { GODEBUG: 'tlsmlkem=1' }],
-])('a recording of %s is played, with %j', async (line, env) => {
+])('the wire adapter replays a recording of %s, with %j', async (line, env) => {
   const cluster = new Cluster();
   await cluster.kubectl('run nginx --image nginx');
   await cluster.kubectl(line, { env, interruptAfter: '10s' });
@@ -49,22 +52,25 @@ test.each([
   ['application/json, */*', 'application/json', 'headers'],
   ['ClusterFirst', 'ClusterLast!', 'body'],
   ['"EOF"', '"reset"', 'closed'],
-])('a recording in which %s is %s differs', async (before, after, place) => {
+])('the wire adapter detects that %s was changed to %s in a recording', async (before, after, place) => {
   expect((await differenceIn(JSON.parse(text.replaceAll(before, after))))?.path).toContain(place);
 });
 
 const exec = readFileSync('tests/golden/recordings/wire/exec-exit-code.json', 'utf8');
-const hex = (words: string) => Buffer.from(words).toString('hex');
+const hex = (plainText: string) => Buffer.from(plainText).toString('hex');
 
 test.each([
   ['Sec-WebSocket-Version: 13', 'Sec-WebSocket-Version: 12', 'headers'],
   [hex('non-zero exit'), hex('not-zero exit'), 'server error'],
   ['880203e8', '880203e9', 'server close'],
-])('a recording of exec in which %s is %s differs', async (before, after, place) => {
-  expect((await differenceIn(JSON.parse(exec.replaceAll(before, after)), 1))?.path).toContain(place);
-});
+])(
+  'the wire adapter detects that %s was changed to %s in a recording of exec',
+  async (before, after, place) => {
+    expect((await differenceIn(JSON.parse(exec.replaceAll(before, after)), 1))?.path).toContain(place);
+  },
+);
 
-test('a recording of exec is played if its recorder only kept text', async () => {
+test('the wire adapter replays a recording of exec that has text but no raw bytes', async () => {
   const recording = JSON.parse(exec, (name, value) => (name === 'hex' ? undefined : value));
   expect(await differenceIn(recording, 1)).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-/** A made-up export in the form of `kubectl get nodes,pods -A -o yaml`. */
+/** Generates fake output of `kubectl get nodes,pods -A -o yaml`. */
 import { toYaml } from '../../../../src/engine/api/encoding/yaml.ts';
 
 const APPS = ['checkout', 'payments', 'frontend', 'search', 'redis', 'kafka', 'worker', 'ingress'];
@@ -44,7 +44,10 @@ function pod(at: number, nodes: number, apps: number): object {
   };
 }
 
-/** The first Pods are a DaemonSet's, one for each node. Everything that scheduling doesn't need says "private". */
+/**
+ * Returns the YAML for this many nodes and Pods. The first Pods belong to a DaemonSet, one for each node.
+ * Fields that scheduling doesn't need have the value "private", so tests can check that they're removed.
+ */
 export function cloudExport(nodes: number, pods: number): string {
   const apps = Math.max(APPS.length, Math.floor(pods / 10));
   const items = [

@@ -19,11 +19,11 @@ import { decodeChunks } from '../../../../src/runtime/bridge/decoded-text.ts';
 import { fewUnlessSoak } from '../../../soak.ts';
 import { cloudExport } from './clusters.ts';
 
-const book = readFileSync('content/cells/workbench/score/cluster.yaml', 'utf8');
+const bookCluster = readFileSync('content/cells/workbench/score/cluster.yaml', 'utf8');
 const mostAllocated = readFileSync('content/cells/workbench/score/starter-4-most-allocated.yaml', 'utf8');
-const withPriority = `${book.replace(/containers:\s+- name: ml/, 'priorityClassName: high\n      $&')}---\nkind: PriorityClass\nmetadata: { name: high }\nvalue: 9\n`;
+const withPriority = `${bookCluster.replace(/containers:\s+- name: ml/, 'priorityClassName: high\n      $&')}---\nkind: PriorityClass\nmetadata: { name: high }\nvalue: 9\n`;
 
-const using = (create: (handle: Handle) => Omit<AnyPlugin, 'name'>) => ({
+const withPlugin = (create: (handle: Handle) => Omit<AnyPlugin, 'name'>) => ({
   plugins: [
     {
       weight: 3,
@@ -36,11 +36,11 @@ const using = (create: (handle: Handle) => Omit<AnyPlugin, 'name'>) => ({
   ],
 });
 const compare = (options: Partial<ComparisonOptions>) =>
-  compareSchedulers({ cluster: book, days: 2, ...options });
-const packing = using(() => ({
+  compareSchedulers({ cluster: bookCluster, days: 2, ...options });
+const packing = withPlugin(() => ({
   score: (_, node) => Math.round((100 * node.requested.milliCpu) / node.allocatable.milliCpu),
 }));
-const bothOrNone = using((handle) => ({
+const bothOrNone = withPlugin((handle) => ({
   permit(pod) {
     if (pod.metadata.labels?.['app'] !== 'ml') return undefined;
     const [other] = handle
@@ -56,7 +56,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-test('the seed decides the days, and both sides get the same ones', async () => {
+test('the seed determines the order of Pod arrivals, which is the same for both schedulers', async () => {
   const [one, again, other] = [await compare({}), await compare({}), await compare({ seed: 2 })];
   expect(again.days).toEqual(one.days);
   expect(new Set([...one.days, ...other.days].map(({ order }) => order.join())).size).toBe(4);
@@ -64,17 +64,17 @@ test('the seed decides the days, and both sides get the same ones', async () => 
   for (const day of one.days) expect(day.with).toEqual(day.without);
 });
 
-test('state outside of create gets a warning', async () => {
+test('a plugin that keeps state outside of create() gets a warning that runs differ', async () => {
   const note = vi.spyOn(host, 'note').mockImplementation(() => {});
   const counting = (state: { calls: number }) => ({ score: () => (37 * state.calls++) % 101 });
-  expect((await compare({ scheduler: using(() => counting({ calls: 0 })) })).repeats).toBe(true);
+  expect((await compare({ scheduler: withPlugin(() => counting({ calls: 0 })) })).repeats).toBe(true);
   expect(note).not.toHaveBeenCalled();
   const shared = { calls: 0 };
-  expect((await compare({ scheduler: using(() => counting(shared)) })).repeats).toBe(false);
+  expect((await compare({ scheduler: withPlugin(() => counting(shared)) })).repeats).toBe(false);
   expect(note).toHaveBeenCalledWith(expect.stringContaining('ended differently'));
 });
 
-test('a Pod that waits in Permit isn’t one that didn’t fit', async () => {
+test('a Pod that waits in Permit counts as waiting, not as pending', async () => {
   const comparison = await compare({ scheduler: bothOrNone, days: 1 });
   expect(comparison.days[0]?.with.figures).toMatchObject({ pending: 1, waiting: 1 });
   expect(comparison.view()).toMatchObject({
@@ -82,16 +82,16 @@ test('a Pod that waits in Permit isn’t one that didn’t fit', async () => {
   });
 });
 
-test('an important Pod preempts others, which come back', async () => {
+test('a high-priority Pod preempts others, whose replacements get scheduled', async () => {
   expect((await compare({})).days.map((day) => day.with.figures.pending)).not.toContain(0);
   for (const day of (await compare({ cluster: withPriority })).days)
     expect(day.with.figures).toMatchObject({ pending: 0, waiting: 0 });
 });
 
-test('the credit goes to what acted', async () => {
+test('ruleNameOf names what affected scheduling: the plugin, the configuration or both', async () => {
   const ownWeight = { profiles: [{ plugins: { score: { enabled: [{ name: 'Mine', weight: 9 }] } } }] };
   for (const [scheduler, name] of [
-    [{ ...using(() => ({ score: () => 7 })), config: mostAllocated }, 'your configuration'],
+    [{ ...withPlugin(() => ({ score: () => 7 })), config: mostAllocated }, 'your configuration'],
     [{ ...packing, config: mostAllocated }, 'your changes'],
     [{ ...packing, config: ownWeight }, 'your plugin'],
     [{ ...packing, config: '# Nothing yet.' }, 'your plugin'],
@@ -106,20 +106,20 @@ test.each([
   [22, 8, 'could be chance'],
   [23, 7, 'better'],
   [7, 23, 'worse'],
-])('%i better days and %i worse ones: %s', (wins, losses, verdict) => {
+])('the verdict for %i better days and %i worse ones is: %s', (wins, losses, verdict) => {
   const after = Array.from({ length: 30 }, (_, day) => (day < wins ? 0 : day < wins + losses ? 2 : 1));
   expect(verdictOf(Array(30).fill(1), after)).toBe(verdict);
 });
 
-test('a rule that turns Pods away doesn’t get credit for the cost', async () => {
+test('a lower cost doesn’t count as better if the plugin schedules fewer Pods', async () => {
   const comparison = await compare({
     days: 8,
-    scheduler: using(() => ({ filter: () => Status.unresolvable('no') })),
+    scheduler: withPlugin(() => ({ filter: () => Status.unresolvable('no') })),
   });
   expect(seriesOf(comparison).find(({ name }) => name === 'cost')?.verdict).toBe('fewer Pods');
 });
 
-test('in an export, an app is an owner, and a DaemonSet’s Pods stay', async () => {
+test('exported Pods are grouped into apps by owner, and DaemonSet Pods stay on their nodes', async () => {
   const cluster = `\ufeff---\n---\n${cloudExport(6, 30)}`.replaceAll('\n', '\r\n');
   const { pods, days } = await compare({ cluster, scheduler: packing });
   expect(pods.filter(({ app }) => app === 'shop/checkout')).toHaveLength(3);
@@ -138,21 +138,21 @@ test.each([30, 90])('a pasted export of %i Pods keeps only what scheduling needs
 
 test.each([
   ['has no nodes', '', 1],
-  ['up to 200 nodes and 5,000 Pods', book.replace('replicas: 10', 'replicas: 1000000000'), 69],
+  ['up to 200 nodes and 5,000 Pods', bookCluster.replace('replicas: 10', 'replicas: 1000000000'), 69],
   ['up to 200 nodes', cloudExport(201, 0), expect.any(Number)],
-  ['should be a quantity', book.replace('cpu: 4', 'cpu: four'), 23],
-  ['already a Node', book.replace('node-2', 'node-1'), 14],
-  ["isn't valid", book.replace('disk: ssd', 'disk: a: b'), 9],
-])('a cluster is refused with “%s”', async (words, cluster, line) => {
+  ['should be a quantity', bookCluster.replace('cpu: 4', 'cpu: four'), 23],
+  ['already a Node', bookCluster.replace('node-2', 'node-1'), 14],
+  ["isn't valid", bookCluster.replace('disk: ssd', 'disk: a: b'), 9],
+])('an invalid cluster file is rejected with “%s” and a line number', async (message, cluster, line) => {
   host.files = { 'cluster.yaml': cluster };
   await expect(compare({ cluster })).rejects.toMatchObject({
     file: 'cluster.yaml',
     line,
-    message: expect.stringContaining(words),
+    message: expect.stringContaining(message),
   });
 });
 
-test('a mistake in the configuration is on its line', async () => {
+test('an error in the scheduler configuration has its file and line number', async () => {
   const config = mostAllocated.replace('scoringStrategy', 'strategy');
   host.files = { 'scheduler.yaml': config };
   await expect(compare({ scheduler: { config } })).rejects.toMatchObject({
@@ -162,20 +162,22 @@ test('a mistake in the configuration is on its line', async () => {
 });
 
 test.for(fewUnlessSoak([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12], 4))(
-  'a whole cluster places the Pods in the same way, with seed %i',
+  'compareSchedulers places Pods as a full Cluster does, with seed %i',
   { tags: ['slow'] },
   async (seed) => {
     const scheduler = [{}, packing, { config: mostAllocated }, bothOrNone][seed % 4] ?? {};
-    const workload = workloadOf(readClusterFile(book));
+    const workload = workloadOf(readClusterFile(bookCluster));
     const plan = planDay(workload, seed, 0);
-    // A cluster lists its nodes by name, so these names give them the day's order.
+    // A cluster lists its nodes by name, so prefix the names to get the same order as in `plan`.
     const nodes = plan.nodes.map(({ metadata, status }, at) => ({
       name: `n${at}.${metadata.name}`,
       labels: metadata.labels ?? {},
       ...status.allocatable,
     }));
     const cluster = new Cluster({ nodes, scheduler });
-    const deployments = book.slice(book.indexOf('apiVersion: apps')).replace(/replicas: \d+/g, 'replicas: 0');
+    const deployments = bookCluster
+      .slice(bookCluster.indexOf('apiVersion: apps'))
+      .replace(/replicas: \d+/g, 'replicas: 0');
     await cluster.kubectl('apply -f apps.yaml', { files: { 'apps.yaml': deployments } });
     const apps = plan.order.map((index) => workload.pods[index]?.metadata.labels?.['app']);
     for (const [at, app] of apps.entries()) {

@@ -1,4 +1,6 @@
-/** A day's Pods and nodes have what follows from the cluster file, and nothing that's invented. */
+/**
+ * Tests that a scheduler comparison fills in the fields that the cluster file implies, and invents no others.
+ */
 import { expect, test } from 'vitest';
 import { compareSchedulers, type NodeInfo, type ReadonlyPod } from '#engine';
 import { containers, fileOf, node, pod } from './objects.ts';
@@ -44,7 +46,7 @@ test('Pods get their controller’s labels and the API server’s defaults', () 
   expect(seen.get('agent-1')?.metadata.labels).toHaveProperty('controller-revision-hash');
 });
 
-test('only an arriving Pod without a creationTimestamp gets one', () => {
+test('creationTimestamp is only filled in for Pods that go through the scheduler and lack one', () => {
   const years = ['db-0', 'old', 'agent-1'].map((name) =>
     seen.get(name)?.metadata.creationTimestamp?.slice(0, 4),
   );

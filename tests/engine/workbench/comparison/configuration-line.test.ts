@@ -1,9 +1,9 @@
-/** A mistake in scheduler.yaml is reported on its own line. */
+/** Tests that an error in scheduler.yaml is reported with the right line number. */
 import { afterEach, expect, test } from 'vitest';
 import { compareSchedulers, host } from '#engine';
 import { fileOf, node, pod } from './objects.ts';
 
-const right = `# The weight and the type of NodeResourcesFit, by name: see below.
+const validConfig = `# The weight and the type of NodeResourcesFit, by name: see below.
 apiVersion: kubescheduler.config.k8s.io/v1
 kind: KubeSchedulerConfiguration
 percentageOfNodesToScore: 50
@@ -68,8 +68,8 @@ test.for([
   ['schedulerName: second', 'schedulerName: default-scheduler'],
   ['weight: 3', 'name: again'],
 ])('%s → %s', async ([before = '', after = '']) => {
-  const line = right.slice(0, right.indexOf(before)).split('\n').length;
-  const config = right.replace(before, after);
+  const line = validConfig.slice(0, validConfig.indexOf(before)).split('\n').length;
+  const config = validConfig.replace(before, after);
   await expect(compare(config)).rejects.toMatchObject({ file: 'scheduler.yaml', line });
   const inConfigMap = `kind: ConfigMap\ndata:\n  config.yaml: |\n${config.replace(/^(?=.)/gm, '    ')}`;
   if (!before.startsWith('kind'))
@@ -81,5 +81,5 @@ test('an error in the reader’s plugin isn’t blamed on the file', async () =>
     throw new RangeError('Mine');
   };
   const plugin = { name: 'Mine', defaultArgs: {}, create };
-  await expect(compare(right, [{ plugin }])).rejects.toBeInstanceOf(RangeError);
+  await expect(compare(validConfig, [{ plugin }])).rejects.toBeInstanceOf(RangeError);
 });

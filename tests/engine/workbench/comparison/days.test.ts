@@ -1,4 +1,7 @@
-/** What a comparison does with its options, a reader's rule, and the scheduler's requests. */
+/**
+ * Tests the options and results of `compareSchedulers`. A "day" is one round in which all Pods are scheduled
+ * from scratch, with and without the reader's plugin or configuration.
+ */
 import { afterEach, expect, test, vi } from 'vitest';
 import {
   type AnyPlugin,
@@ -15,19 +18,19 @@ import { containers, fileOf, node, ownedBy, pod } from './objects.ts';
 const small = [node('a1'), node('a2'), pod('web')];
 const compare = (options: Partial<ComparisonOptions>, objects: readonly object[] = small) =>
   compareSchedulers({ cluster: fileOf(objects), days: 1, ...options });
-const using = (plugin: Partial<AnyPlugin>) => ({ plugins: [{ plugin: { name: 'Mine', ...plugin } }] });
+const withPlugin = (plugin: Partial<AnyPlugin>) => ({ plugins: [{ plugin: { name: 'Mine', ...plugin } }] });
 
 const { files, traceCreated, note } = host;
 afterEach(() => void Object.assign(host, { files, traceCreated, note }));
 
-test.for([0, 1.5, 101])('%d days are refused', async (days) => {
+test.for([0, 1.5, 101])('compareSchedulers rejects days: %d', async (days) => {
   await expect(compare({ days })).rejects.toThrow('a whole number from 1 to 100');
 });
 
 test('a plugin that fails stops the comparison on that day', async () => {
   let calls = 0;
   const score = () => (++calls > 4 ? 101 : 0);
-  const { days, repeats } = await compare({ days: 100, scheduler: using({ score }) });
+  const { days, repeats } = await compare({ days: 100, scheduler: withPlugin({ score }) });
   expect(days.map((day) => day.with.error)).toEqual([
     undefined,
     undefined,
@@ -36,7 +39,7 @@ test('a plugin that fails stops the comparison on that day', async () => {
   expect(repeats).toBeUndefined();
 });
 
-test('the trace has the cluster, each day with its attempts, and the end', async () => {
+test('a comparison traces its start, each day with its scheduling attempts, and its end', async () => {
   let trace: Trace | undefined;
   host.traceCreated = (created) => void (trace = created);
   const objects = [node('a1'), pod('web', { nodeSelector: { 'kubernetes.io/os': 'linux' } })];
@@ -52,7 +55,7 @@ test('the trace has the cluster, each day with its attempts, and the end', async
   ]);
 });
 
-test('a reader’s figure gets the nodes with their Pods, and has to return a number', async () => {
+test('a custom metric in `figures` gets the nodes with their Pods, and must return a number', async () => {
   const objects = [node('a1'), pod('web'), pod('big', { containers: containers(9) })];
   const placed = ([first]: NodeInfo[]) =>
     first?.pods.filter(({ spec }) => spec.nodeName === 'a1').length ?? 0;
@@ -71,10 +74,14 @@ test('skipped kinds and a chosen profile get a note', async () => {
 });
 
 test('with an interval of 0s, all Pods are in the queue at once, so priority decides', async () => {
-  const polite = (name: string, priority: number) =>
+  const nonPreemptingPod = (name: string, priority: number) =>
     pod(name, { priority, preemptionPolicy: 'Never', containers: containers(3) });
   const placesWith = async (interval: '0s' | '1s') => {
-    const { days } = await compare({ interval, days: 4 }, [node('a1'), polite('low', 1), polite('high', 2)]);
+    const { days } = await compare({ interval, days: 4 }, [
+      node('a1'),
+      nonPreemptingPod('low', 1),
+      nonPreemptingPod('high', 2),
+    ]);
     return new Set(days.map((day) => day.with.places.join()));
   };
   expect(await placesWith('0s')).toEqual(new Set(['pending,0']));
@@ -97,7 +104,7 @@ test.for<[string, object, string, RegExp]>([
   expect(day?.unplaced?.map((each) => each.reason).join()).toMatch(reason);
 });
 
-test('replicas without a node share their reason', async () => {
+test('unscheduled Pods are grouped by reason', async () => {
   const big = { containers: containers(9) };
   const { days } = await compare({}, [...small, pod('ml-1', big), pod('ml-2', big)]);
   expect(days[0]?.with.unplaced).toEqual([
@@ -106,7 +113,7 @@ test('replicas without a node share their reason', async () => {
 });
 
 test('a Pod that only fits after another Pod’s retry gets a node', async () => {
-  const after = (name: string, app: string) => {
+  const podWithAffinity = (name: string, app: string) => {
     const term = {
       labelSelector: { matchLabels: { app } },
       namespaceSelector: {},
@@ -118,9 +125,9 @@ test('a Pod that only fits after another Pod’s retry gets a node', async () =>
   const { days } = await compare({ days: 6 }, [
     node('a1'),
     pod('a'),
-    after('b', 'a'),
-    after('c', 'b'),
-    after('d', 'c'),
+    podWithAffinity('b', 'a'),
+    podWithAffinity('c', 'b'),
+    podWithAffinity('d', 'c'),
   ]);
   expect(days.map((day) => day.with.figures.pending)).toEqual([0, 0, 0, 0, 0, 0]);
 });
@@ -136,13 +143,13 @@ test.for<[string, Partial<AnyPlugin>, boolean]>([
   ['prefers a node', { score: (_, { name }) => (name === 'a1' ? 9 : 0) }, true],
   ['has a hook that the trace doesn’t show', { preEnqueue: () => undefined }, true],
   ['replaces a built-in plugin', { name: 'ImageLocality', score: () => 0 }, true],
-])('a plugin that %s', async ([, plugin, hasActed]) => {
+])('hasPluginActed is correct for a plugin that %s', async ([, plugin, hasActed]) => {
   const objects = [
     ...small,
     node('a3', { unschedulable: true }),
     node('a4', {}, {}, { allocatable: { cpu: 9 } }),
   ];
-  const [day] = (await compare({ scheduler: using(plugin) }, objects)).days;
+  const [day] = (await compare({ scheduler: withPlugin(plugin) }, objects)).days;
   expect([day?.without.hasPluginActed, day?.with.hasPluginActed]).toEqual([false, hasActed]);
 });
 
@@ -166,7 +173,7 @@ test.for<[string, boolean]>([
   ['parallelism: 4', false],
   ['profiles: [{schedulerName: mine}]', false],
   ['percentageOfNodesToScore: 50', true],
-])('whether the configuration “%s” changes where Pods go: %s', ([fields, isConfigured]) => {
+])('for the configuration “%s”, isConfigured is %s', ([fields, isConfigured]) => {
   expect(new Rule({ config: HEAD + fields }).isConfigured).toBe(isConfigured);
 });
 
@@ -181,7 +188,7 @@ test.for<[string, string, number]>([
   ['config', `${HEAD}${'#\n'.repeat(9)}profiles:\n- plugins: {nope: {}}`, 13],
   ['config', `${HEAD}${'#\n'.repeat(9)}parallelism: 1\nparallelism: 2`, 13],
   ['config', `kind: Namespace\n---\n${HEAD}parallelism: 1\nparallelism: 2`, 6],
-])('a mistake in the %s is on its line', async ([option, text, line]) => {
+])('an error in the %s option has its file and line number', async ([option, text, line]) => {
   host.files = { 'other.yaml': 'a: b', 'mine.yaml': text };
   const options = option === 'cluster' ? { cluster: text } : { scheduler: { config: text } };
   await expect(compare(options)).rejects.toMatchObject({ file: 'mine.yaml', line });
@@ -194,7 +201,7 @@ test('a configuration can be an object, and one that changes nothing counts as n
   expect(new Rule({ config: `# Mine\n---\n${HEAD}` }).options).toEqual({ plugins: [] });
 });
 
-test('a plugin that `create` makes gets credit for a hook that the trace doesn’t show', async () => {
+test('hasPluginActed is true if a plugin from a factory has an untraced hook', async () => {
   const create = () => ({ name: 'Mine', preEnqueue: () => undefined });
   const plugin = { name: 'Mine', defaultArgs: {}, create };
   const { days } = await compare({ scheduler: { plugins: [{ plugin }] } });
@@ -208,10 +215,10 @@ test('a profile that only a DaemonSet’s Pod names is unused', async () => {
   expect((await compare({ scheduler: { config } }, [...small, daemon])).unusedProfiles).toEqual(['b']);
 });
 
-test('a large cluster only has the attempts of its first days', async () => {
+test('for a large cluster, scheduling attempts are only traced for the first days', async () => {
   let trace: Trace | undefined;
   host.traceCreated = (created) => void (trace = created);
-  // Gated Pods count, and take no time.
+  // Pods with a scheduling gate add to the cluster's size without slowing the test down.
   const template = { spec: { containers: containers(1), schedulingGates: [{ name: 'a' }] } };
   const gated = { kind: 'Deployment', metadata: { name: 'web' }, spec: { replicas: 150, template } };
   const nodes = Array.from({ length: 100 }, (_, at) => node(`a${at}`));

@@ -1,4 +1,7 @@
-/** What a comparison can and can't tell from an export, and what it says about a file that it can't fully use. */
+/**
+ * Tests scheduler comparisons on an export (pasted `kubectl get -o yaml` output), from which private fields
+ * are removed. Also tests the notes about files that can only partly be used.
+ */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import {
   type ComparisonOptions,
@@ -21,9 +24,9 @@ const replicas = (spec: object): object[] =>
   ['web-1', 'db-1', 'api-1', 'web-2', 'db-2', 'api-2'].map((name) =>
     pod(name, { containers: containers(0.1), ...spec }, ownedBy('ReplicaSet', name.slice(0, -2))),
   );
-const exported = async (items: readonly object[]): Promise<string> =>
+const exportAsYaml = async (items: readonly object[]): Promise<string> =>
   (await clusterYamlOf([toYaml({ apiVersion: 'v1', items, kind: 'List' })])).yaml;
-const cluster = await exported([node('a1'), node('b1'), ...replicas({ nodeName: 'a1' })]);
+const cluster = await exportAsYaml([node('a1'), node('b1'), ...replicas({ nodeName: 'a1' })]);
 
 let notes: string[] = [];
 beforeEach(() => {
@@ -68,7 +71,7 @@ test('Pods arrive app by app if the file says where they run, and otherwise one 
   expect(ordersOf({}).length).toBeGreaterThan(20);
 });
 
-test('Pods share their owner’s UID, also if the export writes one of them apart', async () => {
+test('Pods with one owner get the same owner UID, even if their specs differ', async () => {
   const owned = (name: string, hash: string, cpu: number) =>
     pod(
       name,
@@ -77,7 +80,7 @@ test('Pods share their owner’s UID, also if the export writes one of them apar
     );
   const objects = [owned('a', 'new', 1), owned('b', 'new', 1), owned('c', 'new', 2), owned('d', 'old', 1)];
   const { pods } = workloadOf(
-    readClusterFile(await exported([node('a1'), ...objects, ...replicas({}).slice(1, 2)])),
+    readClusterFile(await exportAsYaml([node('a1'), ...objects, ...replicas({}).slice(1, 2)])),
   );
   const uids = new Map(pods.map(({ metadata }) => [metadata.name, metadata.ownerReferences?.[0]?.uid]));
   expect([uids.get('b'), uids.get('c')]).toEqual([uids.get('a'), uids.get('a')]);
@@ -96,14 +99,14 @@ test.for<[string, Score]>([
   ],
   ['providerID', (_pod, _node, handle) => handle.nodes().some(({ node }) => node.spec?.providerID)],
   ['nodeInfo', (_, { node }) => node.status?.nodeInfo?.kernelVersion],
-])('a plugin that needs %s couldn’t be tested (%#)', async ([field, read]) => {
+])('a plugin that reads the removed %s is reported as untested (%#)', async ([field, read]) => {
   vi.spyOn(host, 'readerError').mockImplementation(() => {});
   expect((await compare(scoring(read))).sentence).toBe(
     `Your rule couldn’t be tested, because the paste removed ${field}.`,
   );
 });
 
-test('a rule that also moves Pods was partly tested, and so was one whose figure needs a removed field', async () => {
+test('a removed field is also reported if the plugin still moves Pods, or a custom metric reads it', async () => {
   const part = / Part of your rule couldn’t be tested: the paste removed annotations\.$/;
   const read: Score = ({ metadata }, { name }) => metadata.annotations ?? name === 'a1';
   expect((await compare(scoring(read))).sentence).toMatch(part);
@@ -113,8 +116,8 @@ test('a rule that also moves Pods was partly tested, and so was one whose figure
   expect((await compare({ figures })).missing).toEqual(['annotations']);
 });
 
-test('nothing is missing if an export would keep the field, the reader has added it, or the file is their own', async () => {
-  const kept: Score = (pod, node) => [
+test('no field is reported missing if exports keep it, it was added back, or the file isn’t an export', async () => {
+  const readsRetainedFields: Score = (pod, node) => [
     podRequests(pod),
     pod.spec.nodeSelector,
     node.node.spec?.taints,
@@ -122,7 +125,7 @@ test('nothing is missing if an export would keep the field, the reader has added
   ];
   const annotations = scoring((_, { node }) => node.metadata.annotations);
   const results = [
-    await compare(scoring(kept)),
+    await compare(scoring(readsRetainedFields)),
     await compare({
       ...annotations,
       cluster: cluster.replace('  name: a1\n', '$&  annotations: { a: b }\n'),
@@ -150,7 +153,7 @@ test.for([
   'leaderElection: { resourceLock: endpointsleases }',
   'healthzBindAddress: 0.0.0.0:10251',
   'clientConnection: { burst: -1 }',
-])('%s gets a note, and the rest of the configuration counts', async (setting) => {
+])('the invalid setting %s gets a note, and the rest of the configuration applies', async (setting) => {
   const config = `${HEAD}${setting}\npercentageOfNodesToScore: 50`;
   expect((await compare({ scheduler: { config } })).isConfigured).toBe(true);
   expect(notes).toEqual([
@@ -183,10 +186,10 @@ test.for<[string, object[]]>([
   ],
   [`The price isn't a number on b1 ("1,5") and b2 ("$2")`, [priced('b1', '1,5'), priced('b2', '$2')]],
   ["There's no label `price` on b1,", [priced('b1')]],
-])('a note says: %s', async ([words, objects]) => {
-  const hasPrices = words.includes('price');
+])('a mistake in the cluster file gets the note: %s', async ([message, objects]) => {
+  const hasPrices = message.includes('price');
   await compare({ cluster: fileOf([priced('a1', hasPrices ? '1' : undefined), pod('a'), ...objects]) });
-  expect(notes).toEqual([expect.stringContaining(words)]);
+  expect(notes).toEqual([expect.stringContaining(message)]);
 });
 
 test.for(['a List', 'documents'])(

@@ -1,4 +1,4 @@
-/** The sentence, for made-up days. Nodes 0 and 1 are in one zone, and nodes 2 and 3 in another. */
+/** Tests the sentences that summarize a scheduler comparison, using fake results. */
 import { expect, test } from 'vitest';
 import type { Comparison, DayOutcome } from '#engine';
 import { figuresOf } from '../../../../src/engine/workbench/comparison/figures.ts';
@@ -6,7 +6,11 @@ import { findingOf } from '../../../../src/engine/workbench/comparison/finding.t
 import { resultOf } from '../../../../src/engine/workbench/comparison/result.ts';
 import { warningOf } from '../../../../src/engine/workbench/comparison/warning.ts';
 
-/** A character for each Pod: its node, `p` for pending, or `w` for waiting. The days repeat until there are 30. */
+/**
+ * Builds a 30-day comparison from the placements without (`before`) and with (`after`) the reader's rule.
+ * Each word is a day, and the words repeat. Each character is a Pod: its node, `p` for pending, or `w` for
+ * waiting, as in '0213 020p'. Nodes 0 and 1 are in one zone, and nodes 2 and 3 in another.
+ */
 function comparisonFor(
   before: string,
   after: string,
@@ -49,11 +53,11 @@ test.for([
   ['0202', `020p 020w${' 0202'.repeat(4)}`, 'With your rule, fewer Pods get a node.'],
   ['0202', '020w', 'With your rule, Pods are held back.'],
   ['0202', '0202 0203', 'With your rule, it takes one more node on 15 of 30 days.'],
-])('from %s to %s: %s', ([before = '', after = '', sentence]) => {
+])('a change of placements from %s to %s is summarized as: %s', ([before = '', after = '', sentence]) => {
   expect(findingFor(before, after)).toBe(sentence);
 });
 
-test('a price is named, and so is a namespace that tells two apps apart', () => {
+test('the summary includes the cost, and the namespace if two apps share a name', () => {
   expect(findingFor('0213', '0002', 'a/db a/db b/db b/db', '5')).toBe(
     'Frees 2 of 4 nodes and lowers the cost from 20 to 10, but a/db ends up in one zone.',
   );
@@ -76,14 +80,17 @@ test.for<[string, string, string, string[]]>([
   ['0213', thenFine('0113 0113'), `auth ends up in one zone on 2 of 30 days. ${NEVER}`, ['zones']],
   ['0213', thenFine('0113 0223'), '', []],
   [thenFine('0113'), thenFine('0113 0113'), '', []],
-])('harm that only happens with the rule is named, however rare (%#)', ([before, after, words, figures]) => {
-  const comparison = comparisonFor(before, after);
-  const { harms, rows } = resultOf(comparison);
-  expect(warningOf(comparison, harms)).toBe(words);
-  expect(rows.filter(({ hasHarm }) => hasHarm).map(({ figure }) => figure)).toEqual(figures);
-});
+])(
+  'the warning lists harm that only happens with the reader’s rule, however rare (%#)',
+  ([before, after, warning, figures]) => {
+    const comparison = comparisonFor(before, after);
+    const { harms, rows } = resultOf(comparison);
+    expect(warningOf(comparison, harms)).toBe(warning);
+    expect(rows.filter(({ hasHarm }) => hasHarm).map(({ figure }) => figure)).toEqual(figures);
+  },
+);
 
-test('the warning counts the apps that it has no room for', () => {
+test('the warning names three apps, and counts the rest', () => {
   const comparison = comparisonFor('00000', 'ppppp ppp00 p0000', 'a b c d e');
   expect(warningOf(comparison, resultOf(comparison).harms)).toBe(
     `a lacks a node on 30 of 30 days, b on 20, c on 20, and 2 more apps on up to 10. ${NEVER}`,

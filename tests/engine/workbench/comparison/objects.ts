@@ -1,4 +1,4 @@
-/** Short ways to write a comparison's cluster file. A node's zone is the first letter of its name. */
+/** Builds the objects in a scheduler comparison's cluster file. A node's zone is its name's first letter. */
 import { toYaml } from '../../../../src/engine/api/encoding/yaml.ts';
 
 export const ZONE = 'topology.kubernetes.io/zone';

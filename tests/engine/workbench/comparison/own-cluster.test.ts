@@ -1,4 +1,7 @@
-/** What a comparison makes of a reader's cluster: where its Pods run, their disks, and what they typed. */
+/**
+ * Tests scheduler comparisons on a reader's cluster file: running Pods, volumes and custom fields. A "day" is
+ * one round of scheduling all Pods. The two "sides" are without and with the reader's changes.
+ */
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { type ComparisonOptions, compareSchedulers, host, type NodeInfo, type ReadonlyPod } from '#engine';
@@ -13,13 +16,13 @@ import { runText } from '../../../content/run-cell.ts';
 import { preferring } from '../../scheduler/preferring.ts';
 import { containers, fileOf, node, ownedBy, pod, ZONE } from './objects.ts';
 
-const exported = async (items: readonly object[]): Promise<string> =>
+const exportAsYaml = async (items: readonly object[]): Promise<string> =>
   (await clusterYamlOf([toYaml({ apiVersion: 'v1', items, kind: 'List' })])).yaml;
 
 async function compare(cluster: string | readonly object[], options: Partial<ComparisonOptions> = {}) {
   const text = typeof cluster === 'string' ? cluster : fileOf(cluster);
   const comparison = await compareSchedulers({ cluster: text, days: 4, ...options });
-  /** Everywhere that a Pod went, on any day and side. */
+  /** Returns every node that a Pod went to (or 'pending' or 'waiting'), on any day and side. */
   const placesOf = (name: string): string[] => {
     const index = comparison.pods.findIndex(({ key }) => key.endsWith(`/${name}`));
     const places = comparison.days.flatMap((day) => [day.without.places[index], day.with.places[index]]);
@@ -41,7 +44,7 @@ afterEach(() => {
   vi.restoreAllMocks();
 });
 
-test('each day has its own order of nodes, so ties fall differently', async () => {
+test('each day shuffles the nodes, so that ties are broken differently', async () => {
   const objects = [node('a1'), node('a2'), node('a3'), pod('web')];
   const workload = workloadOf(readClusterFile(fileOf(objects)));
   const orders = [0, 1, 2, 3].map((day) =>
@@ -52,7 +55,7 @@ test('each day has its own order of nodes, so ties fall differently', async () =
   expect((await compare(objects, { days: 8 })).placesOf('web')).toEqual(['a1', 'a2', 'a3']);
 });
 
-test('a Pod with an invalid preferred affinity stays Pending, and the rule isn’t blamed', async () => {
+test('a Pod with an invalid preferred affinity stays Pending, without a plugin error', async () => {
   const { days, placesOf } = await compare([node('a1'), node('a2'), pod('web', preferring('Gt', '16Gi'))]);
   expect(days.map((day) => day.with.error)).toEqual(Array(4).fill(undefined));
   expect(placesOf('web').join()).not.toMatch(/a1|a2/);
@@ -69,9 +72,9 @@ test('Pods that have ended or are being deleted aren’t scheduled', async () =>
   ]);
 });
 
-test('a Pod that the filters refuse on its own node stays there, and counts for its node and its app', async () => {
+test('a running Pod that no longer passes the filters stays on its node, and counts in the metrics', async () => {
   const { pods, days, placesOf } = await compare(
-    await exported([
+    await exportAsYaml([
       node('a1', { unschedulable: true }),
       node('a2'),
       pod('web-1', { nodeName: 'a1' }),
@@ -89,7 +92,7 @@ test('a Pod that the filters refuse on its own node stays there, and counts for 
   ]);
 });
 
-test('a Pod isn’t in its own way, and nothing preempts one that stays', async () => {
+test('a running Pod doesn’t conflict with itself, and a Pod that stays on its node isn’t preempted', async () => {
   const labelSelector = { matchLabels: { app: 'db' } };
   const alone = [{ labelSelector, topologyKey: 'kubernetes.io/hostname' }];
   const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: alone } };
@@ -106,7 +109,7 @@ test('a Pod isn’t in its own way, and nothing preempts one that stays', async 
   expect([placesOf('old'), placesOf('big')]).toEqual([['a1'], ['pending']]);
 });
 
-test('a Pod that arrives before the one that it needs, in another namespace, gets a node', async () => {
+test('a Pod is scheduled even if it arrives before its affinity target in another namespace', async () => {
   const term = {
     labelSelector: { matchLabels: { app: 'kafka' } },
     namespaceSelector: { matchLabels: { 'kubernetes.io/metadata.name': 'data' } },
@@ -123,27 +126,30 @@ test('a Pod that arrives before the one that it needs, in another namespace, get
   expect(placesOf('warmer')).toEqual(['a1']);
 });
 
-test.for(['as it is', 'pasted'])('a Pod with a claim stays in its zone, in an export %s', async (how) => {
-  const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'private' } }];
-  const objects = [
-    ...['a1', 'a2', 'b1', 'c1'].map((name) => node(name)),
-    pod('db-0', { nodeName: 'a1', volumes }),
-    pod('db-1', { nodeName: 'b1', volumes }),
-    pod('new', {
-      volumes: [...volumes, { name: 'scratch', ephemeral: {} }],
-      resourceClaims: [{ name: 'gpu' }],
-    }),
-  ];
-  const cluster = how === 'pasted' ? await exported(objects) : fileOf(objects);
-  expect(cluster.includes('private')).toBe(how !== 'pasted');
-  const { pods, placesOf } = await compare(cluster, { days: 12 });
-  expect(pods.map(({ diskZone }) => diskZone)).toEqual(['a', 'b', undefined]);
-  expect([placesOf('db-0'), placesOf('db-1')]).toEqual([['a1', 'a2'], ['b1']]);
-  expect(placesOf('new')).not.toContain('pending');
-  expect(notes).toEqual([
-    "The Pods of db have volume claims. We assumed that their disks can't move, so each Pod stays in its zone.",
-  ]);
-});
+test.for(['as it is', 'pasted'])(
+  'a Pod with a PersistentVolumeClaim stays in its zone, in an export %s',
+  async (how) => {
+    const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'private' } }];
+    const objects = [
+      ...['a1', 'a2', 'b1', 'c1'].map((name) => node(name)),
+      pod('db-0', { nodeName: 'a1', volumes }),
+      pod('db-1', { nodeName: 'b1', volumes }),
+      pod('new', {
+        volumes: [...volumes, { name: 'scratch', ephemeral: {} }],
+        resourceClaims: [{ name: 'gpu' }],
+      }),
+    ];
+    const cluster = how === 'pasted' ? await exportAsYaml(objects) : fileOf(objects);
+    expect(cluster.includes('private')).toBe(how !== 'pasted');
+    const { pods, placesOf } = await compare(cluster, { days: 12 });
+    expect(pods.map(({ diskZone }) => diskZone)).toEqual(['a', 'b', undefined]);
+    expect([placesOf('db-0'), placesOf('db-1')]).toEqual([['a1', 'a2'], ['b1']]);
+    expect(placesOf('new')).not.toContain('pending');
+    expect(notes).toEqual([
+      "The Pods of db have volume claims. We assumed that their disks can't move, so each Pod stays in its zone.",
+    ]);
+  },
+);
 
 test.for([0, 30_000])(
   'what’s typed into the file reaches the plugin, with %i more characters',
@@ -160,8 +166,8 @@ test.for([0, 30_000])(
     ];
     const seen = new Set<string>();
     const score = ({ metadata, spec }: ReadonlyPod, { node }: NodeInfo): number => {
-      const own = node.metadata.annotations?.['load'] ?? node.spec?.providerID;
-      seen.add(JSON.stringify([metadata.annotations, spec.containers[0]?.args, own]));
+      const nodeValue = node.metadata.annotations?.['load'] ?? node.spec?.providerID;
+      seen.add(JSON.stringify([metadata.annotations, spec.containers[0]?.args, nodeValue]));
       return 0;
     };
     const scheduler = { plugins: [{ plugin: { name: 'Mine', score } }] };
@@ -175,7 +181,7 @@ test('an export keeps each Pod’s name, node and age, and writes its owner once
   const at = (day: number) => ({ creationTimestamp: `2026-01-0${day}T00:00:00Z` });
   const daemon = (app: string, nodeName: string) =>
     pod(`${app}-${nodeName[1]}`, { nodeName }, ownedBy('DaemonSet', app));
-  const yaml = await exported([
+  const yaml = await exportAsYaml([
     node('a1', {}, at(1)),
     node('a2'),
     node('a3', { taints: [{ key: 'gpu', effect: 'NoSchedule' }] }),
@@ -200,7 +206,7 @@ test('an export keeps each Pod’s name, node and age, and writes its owner once
   ]);
 });
 
-test('a Pod without a node has its reason, and isn’t also an app in one zone', async () => {
+test('an unscheduled Pod has a reason, and its app doesn’t count as confined to one zone', async () => {
   const big = { containers: containers(3), nodeSelector: { [ZONE]: 'a' } };
   const gated = pod('gated', { schedulingGates: [{ name: 'a' }] });
   const comparison = await compare([node('a1'), node('b1'), pod('ml-1', big), pod('ml-2', big), gated]);
@@ -223,7 +229,7 @@ test('a Pod without a node has its reason, and isn’t also an app in one zone',
   });
 });
 
-test('the default side doesn’t run again for days that the page knows', async () => {
+test('cached results of the default scheduler are reused for the same seed', async () => {
   const objects = [node('a1'), node('a2'), pod('web')];
   const first = await compare(objects, { days: 2 });
   const marked = first.days.map((day) => ({
@@ -238,9 +244,9 @@ test('the default side doesn’t run again for days that the page knows', async 
 });
 
 const head = 'apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n';
-const packs = `    pluginConfig: [{ name: NodeResourcesFit, args: { scoringStrategy: { type: MostAllocated } } }]
+const binPackingConfig = `    pluginConfig: [{ name: NodeResourcesFit, args: { scoringStrategy: { type: MostAllocated } } }]
     plugins: { score: { enabled: [{ name: NodeResourcesFit, weight: 10 }] } }\n`;
-const twoProfiles = `${head}profiles:\n  - schedulerName: default-scheduler\n  - schedulerName: tight\n${packs}`;
+const twoProfiles = `${head}profiles:\n  - schedulerName: default-scheduler\n  - schedulerName: tight\n${binPackingConfig}`;
 const inConfigMap = (text: string): string =>
   `kind: ServiceAccount\n---\nkind: ConfigMap\ndata:\n  other: a\n  config.yaml: |\n${text.replace(/^(?=.)/gm, '    ')}`;
 
@@ -285,31 +291,34 @@ test.for(['as it is', 'pasted'])(
       job('resumed', { conditions: [{ type: 'Suspended', status: 'False' }] }, { suspend: false }),
       job('nearly', { succeeded: 8 }, { parallelism: 5, completions: 10 }),
     ];
-    const { pods } = await compare(how === 'pasted' ? await exported(objects) : objects);
+    const { pods } = await compare(how === 'pasted' ? await exportAsYaml(objects) : objects);
     expect(pods.map(({ app }) => app)).toEqual(['resumed', 'nearly', 'nearly']);
   },
 );
 
-test.for(['as it is', 'pasted'])('only an owner’s own Pods stand for it, in a file %s', async (how) => {
-  const template = { spec: { containers: containers(0.1) } };
-  const owner = (kind: string, name: string) => ({
-    kind,
-    metadata: { name },
-    spec: { replicas: 2, template },
-  });
-  const objects = [
-    node('a1'),
-    ...['web', 'batch', 'api'].map((name) => owner('Deployment', name)),
-    owner('ReplicaSet', 'api-7c'),
-    pod('debug', {}, { labels: { app: 'web' } }),
-    pod('run', {}, ownedBy('Job', 'batch')),
-    pod('api-7c-x', {}, { ...ownedBy('ReplicaSet', 'api-7c'), labels: { 'pod-template-hash': '7c' } }),
-  ];
-  const { pods } = await compare(how === 'pasted' ? await exported(objects) : objects);
-  expect(pods.map(({ key }) => key.slice('default/'.length)).sort()).toEqual(
-    'api-7c-x batch-1 batch-2 debug run web-1 web-2'.split(' '),
-  );
-});
+test.for(['as it is', 'pasted'])(
+  'a workload only skips creating Pods if it owns existing ones, in a file %s',
+  async (how) => {
+    const template = { spec: { containers: containers(0.1) } };
+    const owner = (kind: string, name: string) => ({
+      kind,
+      metadata: { name },
+      spec: { replicas: 2, template },
+    });
+    const objects = [
+      node('a1'),
+      ...['web', 'batch', 'api'].map((name) => owner('Deployment', name)),
+      owner('ReplicaSet', 'api-7c'),
+      pod('debug', {}, { labels: { app: 'web' } }),
+      pod('run', {}, ownedBy('Job', 'batch')),
+      pod('api-7c-x', {}, { ...ownedBy('ReplicaSet', 'api-7c'), labels: { 'pod-template-hash': '7c' } }),
+    ];
+    const { pods } = await compare(how === 'pasted' ? await exportAsYaml(objects) : objects);
+    expect(pods.map(({ key }) => key.slice('default/'.length)).sort()).toEqual(
+      'api-7c-x batch-1 batch-2 debug run web-1 web-2'.split(' '),
+    );
+  },
+);
 
 test.for([
   '[user@host ~]$ ',
@@ -317,11 +326,11 @@ test.for([
   'me@host:~$ ',
   '[12:03] "dev" ❯ [',
   '\u001b[01;32mme\u001b[0m$',
-])('an export in JSON may be followed by the prompt %j', async (prompt) => {
+])('a JSON export may be followed by the shell prompt %j', async (prompt) => {
   const list = (items: object[]): string =>
     JSON.stringify({ apiVersion: 'v1', items, kind: 'List' }, null, 2);
   const text = `${list([node('a1')])}\n[user@host ~]$ kubectl get pods -o json\n${list([pod('web')])}\n${prompt}`;
-  // A large file comes in pieces, which can end anywhere.
+  // A large file arrives in chunks, which can end anywhere.
   const large = text
     .replace('\n', `\n${' '.repeat(150)}`)
     .replace('"kind": "Node"', `${' '.repeat(100_000)}$&`);
@@ -330,7 +339,7 @@ test.for([
     expect(await clusterYamlOf(pieces)).toMatchObject({ nodes: 1, pods: 1 });
 });
 
-test('a prompt after JSON in the cluster file itself is left out', async () => {
+test('a shell prompt after the JSON in a cluster file is ignored', async () => {
   const text = `${JSON.stringify({ items: [node('a1'), pod('web')], kind: 'List' }, null, 2)}\n[user@host ~]$ `;
   expect((await compare(text)).pods).toHaveLength(1);
 });
@@ -341,17 +350,19 @@ test.for<[string, string, number]>([
   ['no longer reads `v1beta1`', inConfigMap(head.replace('/v1', '/v1beta1')), 7],
   ['unknown field', inConfigMap(`${head}profile: []\n`), 9],
   ["isn't valid YAML", `${head}a: b: c`, 3],
-])('a configuration is refused with “%s”', async ([words, config, line]) => {
+])('a configuration is refused with “%s”', async ([message, config, line]) => {
   host.files = { 'scheduler.yaml': config };
   await expect(compare([node('a1'), pod('a')], { scheduler: { config } })).rejects.toMatchObject({
     line,
-    message: expect.stringContaining(words),
+    message: expect.stringContaining(message),
   });
 });
 
-test('on 20 nodes, the ranges cover those of kube-scheduler 1.34.3', { tags: ['slow'] }, async () => {
+test('on 20 nodes, the results include those measured with kube-scheduler 1.34.3', {
+  tags: ['slow'],
+}, async () => {
   const cluster = readFileSync('tests/engine/workbench/comparison/twenty-nodes.yaml', 'utf8');
-  const config = `${head}profiles:\n  - schedulerName: default-scheduler\n${packs}`;
+  const config = `${head}profiles:\n  - schedulerName: default-scheduler\n${binPackingConfig}`;
   const comparison = await compare(cluster, { scheduler: { config }, days: 30 });
   const seen = (side: 'without' | 'with', figure: 'pending' | 'nodesInUse' | 'appsInOneZone') =>
     comparison.days.map((day) => day[side].figures[figure]);
@@ -367,7 +378,7 @@ test('on 20 nodes, the ranges cover those of kube-scheduler 1.34.3', { tags: ['s
   expect(membersOf(comparison, appsThatAre('pending')).map(({ name }) => name)).toEqual(['ml/train']);
 });
 
-test('the example in the docs prints what it says', { tags: ['slow'] }, async () => {
+test('the example in docs/scheduling.md prints its documented output', { tags: ['slow'] }, async () => {
   const [, example = ''] = /```ts\n(.*?)```/s.exec(readFileSync('docs/scheduling.md', 'utf8')) ?? [];
   const { shown } = await runText(example.replace("'one-pod'", "'#engine'"));
   expect(shown.join()).toContain(/"(.*)", and a table/.exec(example)?.[1]);

@@ -1,4 +1,4 @@
-/** The requests that the scheduler and a reader's plugin can make during a day. */
+/** Tests PodStore, which answers API requests from the scheduler and its plugins during a comparison. */
 import { expect, test } from 'vitest';
 import type { Pod } from '#engine';
 import type { ApiRequest } from '../../../../src/engine/api/client/client.ts';
@@ -33,7 +33,7 @@ test('a nominated node lasts until the scheduler clears it, or binds the Pod', a
   expect([web()?.spec.nodeName, web()?.status]).toEqual(['a2', { phase: 'Pending' }]);
 });
 
-test('a plugin can read Pods and write events, and is told if it tries more', async () => {
+test('PodStore allows reading Pods and creating Events, and rejects unsupported requests', async () => {
   const { send, web } = storeWithWeb();
   expect(await send('GET', WEB)).toBe(web());
   expect(await send('GET', '/api/v1/pods')).toEqual({ metadata: { resourceVersion: '1' }, items: [web()] });
@@ -52,7 +52,7 @@ test('the Binding of a preempted Pod doesn’t bind its replacement', async () =
   expect(web()?.spec).not.toHaveProperty('nodeName');
 });
 
-test('a Pod that makes room for one new Pod after another isn’t in a loop', async () => {
+test('repeated preemption by different Pods isn’t treated as an endless loop', async () => {
   const { store, send, web } = storeWithWeb();
   for (let number = 0; number < 20; number++) {
     await send('DELETE', WEB);

@@ -1,4 +1,7 @@
-/** A comparison finds what a rule is about, finds nothing in noise, and says what it couldn't test. */
+/**
+ * Tests that a scheduler comparison detects the effect of a rule (the reader's plugin or configuration),
+ * ignores noise, and reports what it couldn't test. A "figure" is a metric, such as the nodes in use.
+ */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import {
   type AnyPlugin,
@@ -40,23 +43,23 @@ beforeEach(() => {
 });
 afterEach(() => void vi.restoreAllMocks());
 
-async function answer(options: Partial<ComparisonOptions>) {
+async function compareAndSummarize(options: Partial<ComparisonOptions>) {
   const comparison = await compareSchedulers({ cluster: fileOf(objects), days: 14, ...options });
   const result = resultOf(comparison);
   const changes = result.rows.filter(isChange).map(({ name, verdict }) => `${name} ${verdict}`);
   return { ...result, changes, headline: findingOf(comparison), remarks: remarksOf(comparison, result) };
 }
 
-const using = (plugin: Omit<AnyPlugin, 'name'>, weight = 9): Partial<ComparisonOptions> => ({
+const withPlugin = (plugin: Omit<AnyPlugin, 'name'>, weight = 9): Partial<ComparisonOptions> => ({
   scheduler: { plugins: [{ plugin: { name: 'Mine', ...plugin }, weight }] },
 });
 
 test.for<[string, (pod: ReadonlyPod) => boolean]>([
   ['StatefulSet Pods', ({ metadata }) => metadata.ownerReferences?.[0]?.kind === 'StatefulSet'],
   ['Pods of priority gold', ({ spec }) => spec.priorityClassName === 'gold'],
-])('a rule that gathers %s is told that it does', async ([group, isMember]) => {
-  const { changes, headline } = await answer(
-    using({ score: (pod, { pods }) => (isMember(pod) && pods.some(isMember) ? 100 : 0) }),
+])('the result reports that a plugin packs %s onto one node', async ([group, isMember]) => {
+  const { changes, headline } = await compareAndSummarize(
+    withPlugin({ score: (pod, { pods }) => (isMember(pod) && pods.some(isMember) ? 100 : 0) }),
   );
   expect(changes.toSorted()).toEqual(
     expect.arrayContaining([`most ${group} on one node rises`, `nodes with ${group} falls`]),
@@ -64,21 +67,21 @@ test.for<[string, (pod: ReadonlyPod) => boolean]>([
   expect(headline).toMatch(RegExp(`^Nodes with ${group} fall from 3(\\.\\d)? to 1 on average\\.$`));
 });
 
-test('the fullest node is the one with the largest share, and only the two largest changes are named', () => {
+test('moreFiguresOf finds the fullest node by percentage, and returns the two largest changes', () => {
   const nodes = [10, 100].map((size) => ({
     status: { allocatable: { 'x.io/gpu': size, memory: 100, cpu: 1 } },
   }));
   const pods = [0, 1].map(() => ({ requests: { 'x.io/gpu': 4, memory: 30, cpu: 100 } }));
-  const found = (days: number) => {
+  const figuresAfter = (days: number) => {
     const day = { without: { places: [0, 1] }, with: { places: [1, 1] } };
     return moreFiguresOf({ nodes, pods, days: Array(days).fill(day) } as unknown as Comparison);
   };
-  expect(found(30).map((each) => [each.name, each.without[0], each.with[0]])).toEqual([
+  expect(figuresAfter(30).map((each) => [each.name, each.without[0], each.with[0]])).toEqual([
     ['x.io/gpu on the fullest node', 40, 8],
     ['memory on the fullest node', 30, 60],
   ]);
-  // Eight days are enough for one figure, and three figures take ten.
-  expect([9, 10].map((days) => found(days).length)).toEqual([0, 2]);
+  // A change in one figure is significant after eight days, but with three candidates it takes ten.
+  expect([9, 10].map((days) => figuresAfter(days).length)).toEqual([0, 2]);
 });
 
 test.for(fewUnlessSoak([1, 2, 3, 4], 2))(
@@ -90,52 +93,55 @@ test.for(fewUnlessSoak([1, 2, 3, 4], 2))(
         (hash, letter) => Math.imul(hash ^ letter.charCodeAt(0), 2654435761) >>> 3,
         seed,
       ) % 2;
-    expect(await answer({ ...using({ score }, 1), days: 30 })).toMatchObject({
+    expect(await compareAndSummarize({ ...withPlugin({ score }, 1), days: 30 })).toMatchObject({
       headline: 'None of our figures changed by more than chance.',
       changes: [],
     });
   },
 );
 
-test('preempted Pods count even if they come back, and a rule about preemption hears how often it happened', async () => {
+test('the result counts preempted Pods even if they’re replaced, and says on how many days', async () => {
   const config = `${HEAD}profiles: [{ plugins: { postFilter: { disabled: [{ name: '*' }] } } }]`;
   const big = pod('big', { priority: 9, containers: containers(4) });
   const cluster = fileOf([node('a1'), node('a2'), big, ...replicas('web', 2, 'ReplicaSet')]);
-  const often = await answer({ cluster, scheduler: { config }, days: 40 });
+  const often = await compareAndSummarize({ cluster, scheduler: { config }, days: 40 });
   expect(often.changes).toEqual(
     expect.arrayContaining(['Pods that don’t fit worse', 'preempted Pods falls']),
   );
   expect(often.rows[0]?.without).toEqual(Array(40).fill(0));
-  expect((await answer({ cluster, scheduler: { config }, days: 7 })).headline).toMatch(
+  expect((await compareAndSummarize({ cluster, scheduler: { config }, days: 7 })).headline).toMatch(
     /^Pods are preempted on [1-7] of 7 days without your rule, and on none with it\./,
   );
-  expect((await answer({ scheduler: { config }, days: 1 })).headline).toMatch(
+  expect((await compareAndSummarize({ scheduler: { config }, days: 1 })).headline).toMatch(
     /^Preemption couldn’t be tested/,
   );
 });
 
-type Test = (pod: ReadonlyPod) => unknown;
-const refusing = (isBad: Test): Partial<ComparisonOptions> =>
-  using({ filter: (_, { pods }) => (pods.some(isBad) ? Status.unschedulable('no') : undefined) });
+type PodPredicate = (pod: ReadonlyPod) => unknown;
+const refusing = (isBad: PodPredicate): Partial<ComparisonOptions> =>
+  withPlugin({ filter: (_, { pods }) => (pods.some(isBad) ? Status.unschedulable('no') : undefined) });
 
-test.for<[string, Test]>([
+test.for<[string, PodPredicate]>([
   ['phase', ({ status }) => status?.phase !== 'Running'],
   ['conditions', ({ status }) => status?.conditions?.some(({ type }) => type === 'Ready')],
   ['conditions', ({ status }) => (status as { conditions: [] }).conditions.length],
   ['containerStatuses', (pod) => podRequests(pod) && pod.status?.containerStatuses?.length],
   ['startTime', ({ status }) => status?.startTime],
-])('a rule that reads a Pod’s %s couldn’t be tested, and no row judges it (%#)', async ([field, isBad]) => {
-  for (const cluster of [pasted, fileOf(objects)]) {
-    const { headline, rows, remarks } = await answer({ ...refusing(isBad), cluster, days: 1 });
-    expect(headline).toBe(
-      `Your rule couldn’t be tested, because it reads a Pod’s ${field}, and a day’s Pods never start.`,
-    );
-    expect(new Set(rows.map(({ verdict }) => verdict))).toEqual(new Set(['not tested']));
-    expect(remarks).toEqual([expect.stringContaining('test cluster')]);
-  }
-});
+])(
+  'a plugin that reads a Pod’s %s is reported as untested, with no verdicts (%#)',
+  async ([field, isBad]) => {
+    for (const cluster of [pasted, fileOf(objects)]) {
+      const { headline, rows, remarks } = await compareAndSummarize({ ...refusing(isBad), cluster, days: 1 });
+      expect(headline).toBe(
+        `Your rule couldn’t be tested, because it reads a Pod’s ${field}, and a day’s Pods never start.`,
+      );
+      expect(new Set(rows.map(({ verdict }) => verdict))).toEqual(new Set(['not tested']));
+      expect(remarks).toEqual([expect.stringContaining('test cluster')]);
+    }
+  },
+);
 
-test('a read through state.handle counts too, also in a factory’s plugin', async () => {
+test('reading a Pod’s startTime through state.handle is detected, even in a plugin from a factory', async () => {
   const score = (_pod: ReadonlyPod, _node: NodeInfo, state: CycleState): number => {
     state.write('Yours', state.podRequests);
     return Number(state.handle.nodes().some(({ pods }) => pods.some(({ status }) => status?.startTime)));
@@ -144,26 +150,30 @@ test('a read through state.handle counts too, also in a factory’s plugin', asy
     { name: 'Yours', score },
     { name: 'Yours', create: () => ({ score }) },
   ]) {
-    const { headline } = await answer({ scheduler: { plugins: [{ plugin }] }, cluster: pasted, days: 1 });
+    const { headline } = await compareAndSummarize({
+      scheduler: { plugins: [{ plugin }] },
+      cluster: pasted,
+      days: 1,
+    });
     expect(headline).toContain('it reads a Pod’s startTime');
   }
 });
 
-test('printing a Pod, its requests and its QoS class need no Pod to start', async () => {
+test('serializing a Pod, or reading its requests or QoS class, doesn’t mark a plugin as untested', async () => {
   const classes = new Set<unknown>();
-  const reads: Test = (pod) => {
+  const reads: PodPredicate = (pod) => {
     classes.add(pod.status?.qosClass);
     return void [JSON.stringify(pod), { ...pod.status }, podRequests(pod)];
   };
-  expect((await answer({ ...refusing(reads), cluster: pasted, days: 1 })).untested).toEqual([]);
+  expect((await compareAndSummarize({ ...refusing(reads), cluster: pasted, days: 1 })).untested).toEqual([]);
   expect([...classes]).toEqual(['Burstable']);
 });
 
-test('a figure that reads the phase doesn’t count against the rule', async () => {
+test('a custom metric that reads a Pod’s phase is untested, but the plugin is still evaluated', async () => {
   const running = (nodes: NodeInfo[]): number =>
     nodes.flatMap(({ pods }) => pods).filter(({ status }) => status?.phase === 'Running').length;
-  const { headline, rows } = await answer({
-    ...using({ score: (_, { name }) => (name === 'a1' ? 100 : 0) }),
+  const { headline, rows } = await compareAndSummarize({
+    ...withPlugin({ score: (_, { name }) => (name === 'a1' ? 100 : 0) }),
     figures: { running, nodes: (nodes) => nodes.length },
   });
   expect(headline).toMatch(/^Frees 3 of 4 nodes\..* Your figure couldn’t be counted: it reads a Pod’s phase/);
@@ -186,27 +196,34 @@ test.for<[string, (pod: ReadonlyPod, node: NodeInfo) => unknown, RegExp, string]
     /^ {2}template:\n {4}metadata:\n/gm,
     '$&      annotations: { team: a }\n',
   ],
-])('a filter that refuses Pods for a removed field is told: %s', async ([advice, read, place, added]) => {
-  const rule = using({ filter: (pod, node) => (read(pod, node) ? undefined : Status.unschedulable('no')) });
-  expect(await answer({ ...rule, cluster: pasted, days: 8 })).toMatchObject({
-    outcome: 'untested',
-    changes: [],
-    remarks: [expect.stringContaining(advice)],
-  });
-  expect((await answer({ ...rule, cluster: pasted.replace(place, added), days: 1 })).untested).toEqual([]);
-});
+])(
+  'a filter that depends on a field removed from the export gets the advice: %s',
+  async ([advice, read, place, added]) => {
+    const rule = withPlugin({
+      filter: (pod, node) => (read(pod, node) ? undefined : Status.unschedulable('no')),
+    });
+    expect(await compareAndSummarize({ ...rule, cluster: pasted, days: 8 })).toMatchObject({
+      outcome: 'untested',
+      changes: [],
+      remarks: [expect.stringContaining(advice)],
+    });
+    expect(
+      (await compareAndSummarize({ ...rule, cluster: pasted.replace(place, added), days: 1 })).untested,
+    ).toEqual([]);
+  },
+);
 
-test('the reader’s figure leads the headline with its cost, and a searched figure stays out', async () => {
-  const rule = using({
+test('the headline has the custom metric and its downside, and omits automatically found metrics', async () => {
+  const rule = withPlugin({
     filter: (_, { pods }) => (pods.length > 2 ? Status.unschedulable('full') : undefined),
   });
-  const { headline, changes } = await answer({
+  const { headline, changes } = await compareAndSummarize({
     ...rule,
     figures: { Pods: (nodes) => nodes.flatMap(({ pods }) => pods).length },
   });
   expect(headline).toMatch(/^“Pods” falls from 16 to 12, and [^.]* a node\.$/);
   expect(changes).toEqual(['Pods that don’t fit worse', 'Pods falls']);
-  const packed = await answer(using({ score: (_, { name }) => (name === 'a1' ? 100 : 0) }));
+  const packed = await compareAndSummarize(withPlugin({ score: (_, { name }) => (name === 'a1' ? 100 : 0) }));
   expect(packed.changes.length).toBeGreaterThan(1);
   expect(packed.headline).toBe('Frees 3 of 4 nodes.');
 });
@@ -216,22 +233,22 @@ test.for([
   [100, 'with your plugin, and also on 2 without.'],
 ] as const)(
   'a Pod that never fits isn’t blamed on a plugin that gives %i points',
-  async ([points, words]) => {
+  async ([points, remark]) => {
     const cluster = fileOf([...objects, pod('big', { containers: containers(99) })]);
-    const { remarks } = await answer({
-      ...using({ score: (_, { name }) => (name === 'a1' ? points : 0) }),
+    const { remarks } = await compareAndSummarize({
+      ...withPlugin({ score: (_, { name }) => (name === 'a1' ? points : 0) }),
       cluster,
       days: 2,
     });
-    expect(remarks).toEqual([expect.stringContaining(`big lacks a node on 2 of 2 days ${words}`)]);
+    expect(remarks).toEqual([expect.stringContaining(`big lacks a node on 2 of 2 days ${remark}`)]);
   },
 );
 
-test('state that only affects the first day gets a caveat, also for a pasted cluster', async () => {
+test('plugin state that only affects the first day gets a warning, even for a pasted cluster', async () => {
   for (const cluster of [pasted, fileOf(objects)]) {
     let left = 8;
-    const rule = using({ score: (_, { name }) => (name === 'a1' && left-- > 0 ? 100 : 0) });
-    const { headline, remarks } = await answer({ ...rule, cluster, days: 1 });
+    const rule = withPlugin({ score: (_, { name }) => (name === 'a1' && left-- > 0 ? 100 : 0) });
+    const { headline, remarks } = await compareAndSummarize({ ...rule, cluster, days: 1 });
     expect(headline).toMatch(/^After 1 day/);
     expect(remarks).toEqual([
       'We ran day 1 twice, and its Pods went to different nodes, so these figures may be skewed.',
@@ -247,23 +264,26 @@ test.for<[string, (pod: ReadonlyPod, node: NodeInfo, state: CycleState) => unkno
   ['the resource `x.io/gpu`, which no node has', (_, node) => node.allocatable.scalar.get('x.io/gpu')],
   ['a request for `x.io/gpu`, which no Pod has', (_, __, state) => state.podRequests.get('x.io/gpu')],
   ['`spec.taints`, which no node has', (pod, { taints }) => podRequests(pod) && taints.length],
-])('a rule without an effect is told that it read %s', async ([words, read]) => {
-  const idle = await answer({ ...using({ score: (...args) => (read(...args) ? 100 : 0) }), days: 1 });
-  expect(idle).toMatchObject({ outcome: 'unmoved', remarks: [`Your plugin read ${words}.`] });
-  const working = using({ score: (...args) => (read(...args) || args[1].name === 'a1' ? 100 : 0) });
-  expect((await answer({ ...working, days: 1 })).remarks).toEqual([]);
+])('for a plugin with no effect, a remark says that it read %s', async ([remark, read]) => {
+  const idle = await compareAndSummarize({
+    ...withPlugin({ score: (...args) => (read(...args) ? 100 : 0) }),
+    days: 1,
+  });
+  expect(idle).toMatchObject({ outcome: 'unmoved', remarks: [`Your plugin read ${remark}.`] });
+  const working = withPlugin({ score: (...args) => (read(...args) || args[1].name === 'a1' ? 100 : 0) });
+  expect((await compareAndSummarize({ ...working, days: 1 })).remarks).toEqual([]);
 });
 
-test('a field that some object has isn’t called absent', async () => {
+test('a field isn’t reported as absent if any object has it', async () => {
   const rule = refusing(({ spec, metadata }) => void [spec.priorityClassName, metadata.creationTimestamp]);
-  expect((await answer({ ...rule, days: 1 })).remarks).toEqual([]);
+  expect((await compareAndSummarize({ ...rule, days: 1 })).remarks).toEqual([]);
 });
 
-test('the most Pods on one node include a DaemonSet’s', () => {
+test('the metric “most Pods on one node” includes DaemonSet Pods', () => {
   const pods = [false, false, true].map((isFixed) => ({ isFixed, priorityClass: '0' }));
   const days = Array(30).fill({ without: { places: [0, 1, 1] }, with: { places: [1, 1, 1] } });
-  const found = moreFiguresOf({ nodes: [{}, {}], pods, days } as unknown as Comparison);
-  expect(found.map((each) => [each.name, each.without[0], each.with[0]])).toEqual([
+  const figures = moreFiguresOf({ nodes: [{}, {}], pods, days } as unknown as Comparison);
+  expect(figures.map((each) => [each.name, each.without[0], each.with[0]])).toEqual([
     ['most Pods on one node', 2, 3],
   ]);
 });

@@ -1,19 +1,25 @@
-/** Where the Pods went, for made-up days. */
+/**
+ * Tests `shiftOf`, which finds the node label that best describes where a scheduler change moved the Pods.
+ */
 import { expect, test } from 'vitest';
 import type { Comparison } from '#engine';
 import { movementOf } from '../../../../src/engine/workbench/comparison/finding.ts';
 import { shiftOf } from '../../../../src/engine/workbench/comparison/shift.ts';
 
-/** A label's text has a character for each node, or `-` if the node lacks it. A side's has each Pod's node, or `p`. */
-function wordsFor(
+/**
+ * Describes how Pods moved in a fake comparison. Each string in `labels` has a character per node: the
+ * label's value, or `-` if the node lacks it. `before` and `after` have a character per Pod: its node's
+ * index, or `p` for pending.
+ */
+function describeShift(
   labels: Record<string, string>,
   before: string,
   after: string,
   days = 30,
 ): string | undefined {
   const nodes = [...(Object.values(labels)[0] ?? '')].map((_, node) => {
-    const own = Object.entries(labels).map(([label, values]) => [label, values[node]]);
-    return { metadata: { labels: Object.fromEntries(own.filter(([, value]) => value !== '-')) } };
+    const entries = Object.entries(labels).map(([label, values]) => [label, values[node]]);
+    return { metadata: { labels: Object.fromEntries(entries.filter(([, value]) => value !== '-')) } };
   });
   const side = (text: string) => ({
     places: [...text].map((node) => (node === 'p' ? 'pending' : Number(node))),
@@ -35,13 +41,13 @@ test.for<[Record<string, string>, string, string, string | undefined]>([
   [{ rack: 'abcdefg', os: 'lllllll' }, '012', '555', undefined],
   [{ zone: 'aabb' }, '0123', '1032', undefined],
   [{ zone: 'aabb' }, '0123', '01pp', undefined],
-])('with %j, from %s to %s: %s', ([labels, before, after, words]) => {
-  expect(wordsFor(labels, before, after)).toBe(words);
+])('with the labels %j, a move from %s to %s is described as: %s', ([labels, before, after, sentence]) => {
+  expect(describeShift(labels, before, after)).toBe(sentence);
 });
 
-test('more groups need more days, and labels that mark the same nodes count once', () => {
+test('shiftOf needs more days when there are more node groups, and counts identical groups once', () => {
   const isNamed = (labels: Record<string, string>, days: number) =>
-    wordsFor(labels, '01', '00', days) !== undefined;
+    describeShift(labels, '01', '00', days) !== undefined;
   expect([8, 9].map((days) => isNamed({ a: 'xyyyyy', b: 'vwwwww' }, days))).toEqual([false, true]);
   expect([10, 11].map((days) => isNamed({ a: 'uvwxyz' }, days))).toEqual([false, true]);
 });

@@ -11,7 +11,7 @@ const compare = (objects: object[], plugin: PluginOrFactory, seed = 1) =>
     seed,
   });
 
-test('random numbers follow the seed and the day, also in a factory and after an await', async () => {
+test('a plugin’s Math.random is seeded for each day, even in a factory and after an await', async () => {
   const drawnWith = async (seed: number): Promise<number[]> => {
     const drawn: number[] = [];
     const create = () => {
@@ -28,8 +28,8 @@ test('random numbers follow the seed and the day, also in a factory and after an
   expect(await drawnWith(2)).not.toEqual(first);
 });
 
-test('a day on which Pods keep preempting each other ends, and the result says so', async () => {
-  // The victim's replacement may return to the node, and is in the way again.
+test('endless preemption is cut off and reported', async () => {
+  // Scheduling low priorities first lets the victim's replacement take the node, and be preempted again.
   const plugin: AnyPlugin = {
     name: 'Shy',
     less: (a, b) => (a.pod.spec.priority ?? 0) < (b.pod.spec.priority ?? 0),

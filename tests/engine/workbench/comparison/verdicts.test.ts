@@ -1,4 +1,7 @@
-/** The figures, tables and notes, for made-up days. Nodes 0 and 1 are in one zone, and nodes 2 and 3 in another. */
+/**
+ * Tests the figures (metrics), tables and notes of a scheduler comparison, using fake results. By default,
+ * nodes 0 and 1 are in one zone, and nodes 2 and 3 in another.
+ */
 import { expect, test } from 'vitest';
 import type { Comparison, DayOutcome } from '#engine';
 import {
@@ -19,17 +22,21 @@ import { countsOf, findingsOf, ruleNameOf } from '../../../../src/engine/workben
 import { ZONE } from './objects.ts';
 
 interface Options {
-  /** `daemon` stays on its node. */
+  /** Each Pod's app, separated by spaces. The app `daemon` marks a DaemonSet's Pod. */
   readonly apps?: string;
   readonly zones?: string;
   readonly prices?: readonly string[];
   readonly days?: number;
-  /** The reader's own figure on each side. */
+  /** The values of a custom metric, without and with the reader's plugin. */
   readonly own?: readonly [number, number];
 }
 
-/** A character for each Pod: its node, `p` for pending, or `w` for waiting. The days repeat. */
-function compared(before: string, after: string, options: Options = {}): Comparison {
+/**
+ * Builds a comparison from the placements without (`before`) and with (`after`) the reader's plugin. Each
+ * word is a day, and the words repeat. Each character is a Pod: its node, `p` for pending, or `w` for
+ * waiting, as in '0213 020p'.
+ */
+function buildComparison(before: string, after: string, options: Options = {}): Comparison {
   const { apps = 'auth auth cart cart', zones = 'aabb', prices = [], days = 30, own } = options;
   const cluster = {
     nodes: [...zones].map((zone, at) => ({
@@ -52,7 +59,7 @@ function compared(before: string, after: string, options: Options = {}): Compari
 
 test('a day’s figures leave out DaemonSets, and only count nodes in use', () => {
   const options = { apps: 'daemon daemon auth auth cart cart ml db db', prices: ['0.1', '0.2', 'free', '7'] };
-  expect(compared('33012ww2p', '', options).days[0]?.without.figures).toEqual({
+  expect(buildComparison('33012ww2p', '', options).days[0]?.without.figures).toEqual({
     pending: 1,
     waiting: 2,
     nodesInUse: 3,
@@ -69,16 +76,18 @@ test.for<[string, string, Options, string]>([
   ['0213 021w', '0213', { prices: ['1'], own: [1, 1] }, 'pending waiting nodes zones cost own'],
   ['0213', '0213', { days: 0 }, 'pending nodes zones'],
 ])('from %s to %s with %j, the table has: %s', ([before, after, options, figures]) => {
-  expect(seriesOf(compared(before, after, options)).map(({ figure }) => figure)).toEqual(figures.split(' '));
+  expect(seriesOf(buildComparison(before, after, options)).map(({ figure }) => figure)).toEqual(
+    figures.split(' '),
+  );
 });
 
-test('many small wins don’t make up for a few large losses', () => {
+test('verdictOf doesn’t say “better” if a few large losses cancel out many small wins', () => {
   const after = (loss: number): number[] => [...Array(28).fill(0), loss, loss];
   const verdicts = [14, 15, 16].map((loss) => verdictOf(Array(30).fill(1), after(loss)));
   expect(verdicts).toEqual(['better', 'could be chance', 'could be chance']);
 });
 
-test('a number has three digits at most', () => {
+test('shortNumber shows fewer decimals for larger numbers', () => {
   const shown = [0.044, 0.16, 99.94, 100.4, 1234.5, -0.044, -250.2].map(shortNumber);
   expect(shown).toEqual(['0.04', '0.2', '99.9', '100', '1235', '-0.04', '-250']);
 });
@@ -88,7 +97,7 @@ test('the table has each side’s mean and range, and the verdict', () => {
     (view as { rows: { text: string; tone?: string }[][] }).rows.map((row) =>
       row.flatMap(({ text, tone }) => (tone ? [text, tone] : text)),
     );
-  const comparison = compared('0213 0212', '0000 0002 0002');
+  const comparison = buildComparison('0213 0212', '0000 0002 0002');
   const columns = [
     { title: expect.any(String) },
     { title: 'without' },
@@ -101,8 +110,9 @@ test('the table has each side’s mean and range, and the verdict', () => {
     ['nodes in use', '3.5 (3–4)', '1.7 (1–2)', 'better', 'good'],
     ['apps in one zone', '0', '1.3 (1–2)', 'worse', 'bad'],
   ]);
-  // Saved programs print a table that also counts an app whose second Pod has no node.
-  const unfit = compared('0202', '020p');
+  // Unlike `findingsOf`, the table that saved programs print (`countsOf`) also counts an app whose second Pod
+  // has no node.
+  const unfit = buildComparison('0202', '020p');
   expect([findingsOf, countsOf].map((view) => rowsOf(view(unfit))[2]?.[2])).toEqual(['0', '1']);
 });
 
@@ -113,27 +123,27 @@ test.for([
     '0213 021w 0213',
     'Every Pod fits on 30 of 30 days, and on 0 without your plugin. On 10 days, a Pod is still held back.',
   ],
-])('from %s to %s: %s', ([before = '', after = '', caption]) => {
-  expect(countsOf(compared(before, after))).toMatchObject({ caption });
+])('for placements from %s to %s, the caption is: %s', ([before = '', after = '', caption]) => {
+  expect(countsOf(buildComparison(before, after))).toMatchObject({ caption });
 });
 
 test('a plugin’s failure on the last day replaces every verdict', () => {
-  const { days, ...rest } = compared('0213', '0202', { days: 3 });
+  const { days, ...rest } = buildComparison('0213', '0202', { days: 3 });
   const failed = {
     ...rest,
     days: days.map((day, at) => (at < 2 ? day : { ...day, with: { ...day.with, error: 'Oops' } })),
   };
-  const words = expect.stringContaining('failed on day 3');
-  expect([findingsOf(failed), countsOf(failed)]).toMatchObject([{ title: words }, { caption: words }]);
+  const message = expect.stringContaining('failed on day 3');
+  expect([findingsOf(failed), countsOf(failed)]).toMatchObject([{ title: message }, { caption: message }]);
 });
 
-test('a plugin gets credit if it acted on any day', () => {
-  expect(ruleNameOf({ ...compared('0', '0'), isConfigured: true })).toBe('your changes');
+test('ruleNameOf includes the plugin if it had an effect on any day', () => {
+  expect(ruleNameOf({ ...buildComparison('0', '0'), isConfigured: true })).toBe('your changes');
 });
 
 test('the caption names the app that lacks a node, with its days on both sides', () => {
   const captionOf = (before: string, after: string) =>
-    (findingsOf(compared(before, after)) as { caption: string }).caption.replace(/^.*?\. ?/, '');
+    (findingsOf(buildComparison(before, after)) as { caption: string }).caption.replace(/^.*?\. ?/, '');
   expect(captionOf('p21p', '0213 021p 021p')).toBe(
     'cart lacks a node on 20 of 30 days with your plugin, and on 30 without. Full on side 1.',
   );
@@ -180,12 +190,12 @@ test.for<[string, string, Options, string]>([
   ['0202', '0002 0200', { days: 8 }, 'With your rule, one app ends up in one zone.'],
   ['0202', '0002', { apps: 'shop/db shop/db web web' }, 'With your rule, db ends up in one zone.'],
   ['0202', '0002', { apps: 'shop/db shop/db db db' }, 'With your rule, shop/db ends up in one zone.'],
-])('from %s to %s with %j: %s', ([before, after, options, sentence]) => {
-  expect(findingOf(compared(before, after, options))).toBe(sentence);
+])('for placements from %s to %s with %j, the summary is: %s', ([before, after, options, sentence]) => {
+  expect(findingOf(buildComparison(before, after, options))).toBe(sentence);
 });
 
-test('the members of a figure are in the order of their differences', () => {
-  const comparison = compared('0213 0212', '0101 0101 2101', { prices: ['0', '2'] });
+test('membersOf sorts nodes and apps by how much they changed', () => {
+  const comparison = buildComparison('0213 0212', '0101 0101 2101', { prices: ['0', '2'] });
   expect(membersOf(comparison, usedNodes)).toEqual([
     { name: 'n2', note: 'b', without: 30, with: 10 },
     { name: 'n3', note: 'b', without: 15, with: 0 },
@@ -196,14 +206,14 @@ test('the members of a figure are in the order of their differences', () => {
     { name: 'cart', note: '', without: 0, with: 30 },
     { name: 'auth', note: '', without: 0, with: 20 },
   ]);
-  const tied = membersOf(compared('p213', '02pp'), appsThatAre('pending'));
+  const tied = membersOf(buildComparison('p213', '02pp'), appsThatAre('pending'));
   expect(tied.map(({ name, note }) => `${name}: ${note.slice(0, 14)}`)).toEqual([
     'cart: Full on side 1',
     'auth: Full on side 0',
   ]);
 });
 
-test('notes group the Pods that stay by reason, and give five reasons at most', () => {
+test('notesOn groups unmovable Pods by reason, and lists at most five reasons', () => {
   const notesFor = (reasons: string, unusedProfiles?: string[]): string[] =>
     notesOn({
       pods: [...reasons].map(

@@ -1,4 +1,4 @@
-/** What the scheduler gets from a cluster file, before any day runs. */
+/** Tests `workloadOf`, which turns a cluster file into the Pods and nodes for a scheduler comparison. */
 import { expect, test } from 'vitest';
 import { withKeptPods } from '../../../../src/engine/workbench/comparison/kept-pods.ts';
 import { type Workload, workloadOf } from '../../../../src/engine/workbench/comparison/workload.ts';
@@ -63,7 +63,7 @@ test.for<[string, object[], string]>([
   ).toBe(names);
 });
 
-test('each namespace has its own names, and a label with its name', () => {
+test('Pod names are unique per namespace, and each namespace gets its name label', () => {
   const inShop = { namespace: 'shop' };
   const shop = { kind: 'Namespace', metadata: { name: 'shop', labels: { team: 'red' } } };
   const workload = read(
@@ -128,7 +128,7 @@ test('a DaemonSet runs where its selector and tolerations allow, even on a cordo
   expect(pods.map(({ spec }) => spec.nodeName)).toEqual([undefined, 'a1', 'a2', 'a4']);
 });
 
-test('the default spreading gets an owner that selects what its Pods share', () => {
+test('missing owners are created for topology spreading, and select their Pods’ common labels', () => {
   const member = (name: string, kind: string, labels: object, namespace = 'shop') =>
     pod(name, {}, { ...ownedBy(kind, 'web'), namespace, labels });
   const { others } = read(
@@ -188,7 +188,7 @@ test('Pods, nodes and Services get the API server’s defaults', () => {
   expect(ofKind(workload, 'Service')).toMatchObject([{ metadata: { namespace: 'default' } }]);
 });
 
-test('Pods in one zone share a claim, and each other zone gets its own', () => {
+test('Pods in one zone share a PersistentVolumeClaim, and each other zone gets its own', () => {
   const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
   const workload = read(
     ...['a1', 'a2', 'b1'].map((name) => node(name)),
@@ -202,7 +202,7 @@ test('Pods in one zone share a claim, and each other zone gets its own', () => {
   );
 });
 
-test('whether a Pod stays depends on all the other Pods, and on their namespaces', async () => {
+test('withKeptPods pins the Pods that fail the filters, given all other Pods and their namespaces', async () => {
   const labelSelector = { matchLabels: { app: 'web' } };
   const terms = [{ labelSelector, namespaceSelector: { matchLabels: { team: 'red' } }, topologyKey: ZONE }];
   const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms } };
@@ -245,9 +245,9 @@ test.for<[string, string, number]>([
   ['whole number', deployment(`{replicas: -1, ${TEMPLATE}}`), 6],
   ['whole number', deployment(`{replicas: 1.5, ${TEMPLATE}}`), 6],
   ['5,000 Pods', `${deployment(`{replicas: 5000, ${TEMPLATE}}`)}\n---\n${fileOf([pod('a')])}`, 6],
-])('a file is refused with “%s”', ([words, text, line]) => {
+])('a file is refused with “%s”', ([message, text, line]) => {
   expect(() => workloadOf(readClusterFile(text))).toThrow(
-    expect.objectContaining({ line, message: expect.stringContaining(words) }),
+    expect.objectContaining({ line, message: expect.stringContaining(message) }),
   );
 });
 
@@ -263,7 +263,7 @@ test('a file can have exactly 200 nodes and 5,000 Pods', () => {
     expect(() => countIn(list)).toThrow('up to 200');
 });
 
-test('null is a missing field, and other kinds are skipped', () => {
+test('readClusterFile drops null fields, and skips unsupported kinds', () => {
   const file = readClusterFile('kind: Pod\nmetadata: {name: a, labels: null}\n---\nkind: Secret');
   expect([...file.objects.keys()]).toStrictEqual([{ kind: 'Pod', metadata: { name: 'a' } }]);
   expect([...file.skippedKinds]).toEqual(['Secret']);

@@ -1,4 +1,4 @@
-/** Which objects and fields of a cluster file count, and what's filled in. */
+/** Tests which objects and fields `ClusterFile` keeps, and which defaults are filled in. */
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../../src/engine/api/object.ts';
 import { ClusterFile, readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
@@ -11,14 +11,14 @@ function fileOf(keeps: 'all' | 'needed', ...objects: unknown[]): ClusterFile {
   return file;
 }
 
-test('an export keeps the listed fields, and a typed file keeps all', () => {
+test('ClusterFile keeps only scheduling fields in "needed" mode, and every field in "all" mode', () => {
   const container = { name: 1, image: 2, args: ['a', 'b'], env: null, resources: { requests: { cpu: 1 } } };
   const pod = {
     kind: 'Pod',
     metadata: { name: 'a', labels: { b: null } },
     spec: { priority: 0, hostNetwork: false, nodeName: null, containers: [container] },
   };
-  const kept = (more: object) => ({
+  const expectedPod = (more: object) => ({
     kind: 'Pod',
     metadata: { name: 'a', labels: { b: '' } },
     spec: {
@@ -27,11 +27,11 @@ test('an export keeps the listed fields, and a typed file keeps all', () => {
       containers: [{ name: '1', resources: { requests: { cpu: '1' } }, ...more }],
     },
   });
-  expect(fileOf('needed', pod).ofKind('Pod')).toEqual([kept({})]);
-  expect(fileOf('all', pod).ofKind('Pod')).toEqual([kept({ image: '2', args: ['a', 'b'] })]);
+  expect(fileOf('needed', pod).ofKind('Pod')).toEqual([expectedPod({})]);
+  expect(fileOf('all', pod).ofKind('Pod')).toEqual([expectedPod({ image: '2', args: ['a', 'b'] })]);
 });
 
-test('other kinds, and what has ended, are left out', () => {
+test('ClusterFile skips unsupported kinds, and finished or terminating objects', () => {
   const file = fileOf(
     'needed',
     null,
@@ -48,7 +48,7 @@ test('other kinds, and what has ended, are left out', () => {
   expect([...file.skippedKinds]).toEqual(['Secret']);
 });
 
-test('a misplaced field is noted with its objects', () => {
+test('an unknown field is reported with the objects that have it', () => {
   const spec = { containers: [{ name: 'a', requests: {} }], nodeSelector: { a: 'b' } };
   const pods = [object('Pod', 'a', { spec }), object('Pod', 'b', { spec })];
   expect([...fileOf('all', ...pods).unknownFields]).toEqual([
@@ -68,20 +68,20 @@ test.for<[object, string]>([
   [object('Pod', 'a', { spec: { hostNetwork: 1 } }), '`spec.hostNetwork` should be true or false'],
   [object('Pod', 'a', { spec: { nodeName: [] } }), '`spec.nodeName` should be a single value'],
   [object('Pod', 'a', { spec: { overhead: { cpu: 'a' } } }), '`spec.overhead.cpu` should be a quantity'],
-])('%j is refused', ([wrong, words]) => {
+])('%j is refused', ([wrong, message]) => {
   expect(() => fileOf('needed', object('Node', 'first'), wrong)).toThrow(
-    expect.objectContaining({ line: 7, message: expect.stringContaining(words) }),
+    expect.objectContaining({ line: 7, message: expect.stringContaining(message) }),
   );
 });
 
 test.for([
   ['Node', 200],
   ['Pod', 5_000],
-] as const)('the limit for the kind %s is %i', ([kind, most]) => {
+] as const)('the limit for the kind %s is %i', ([kind, limit]) => {
   const file = fileOf(
     'needed',
     object('Service', 'a'),
-    ...Array.from({ length: most }, (_, at) => object(kind, `a${at}`)),
+    ...Array.from({ length: limit }, (_, at) => object(kind, `a${at}`)),
   );
   expect(() => file.add(object(kind, 'b'))).toThrow('up to 200 nodes');
 });
@@ -150,8 +150,8 @@ test.for<[string, object, object]>([
     { deprecatedFirstTimestamp: '1', deprecatedLastTimestamp: '2' },
     { metadata: inDefault, involvedObject: {}, message: '', firstTimestamp: '1', lastTimestamp: '2' },
   ],
-])('a %s with %j gets the API server’s defaults', ([kind, given, added]) => {
-  const own = structuredClone(object(kind, 'a', given)) as KubeObject;
-  setDefaults(own);
-  expect(own).toEqual(object(kind, 'a', { ...given, ...added }));
+])('a %s with %j gets the API server’s defaults', ([kind, fields, added]) => {
+  const actual = structuredClone(object(kind, 'a', fields)) as KubeObject;
+  setDefaults(actual);
+  expect(actual).toEqual(object(kind, 'a', { ...fields, ...added }));
 });

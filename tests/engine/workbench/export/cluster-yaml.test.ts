@@ -1,4 +1,4 @@
-/** An export becomes a shorter cluster.yaml, from which the same Pods come back. */
+/** Tests that exported Pods are shortened to workloads in cluster.yaml, which expand to the same Pods. */
 import { expect, test } from 'vitest';
 import type { Node, Pod } from '../../../../src/engine/api/generated/core-v1.ts';
 import { ClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
@@ -10,26 +10,26 @@ const containers = [{ name: 'app' }];
 const node = (name: string, labels = {}, taints?: object[]) =>
   ({ kind: 'Node', metadata: { name, labels }, ...(taints && { spec: { taints } }) }) as Node;
 const nodes = [node('a'), node('b')];
-const by = (kind: string, name: string) => ({ ownerReferences: [{ kind, name, controller: true }] });
+const ownedBy = (kind: string, name: string) => ({ ownerReferences: [{ kind, name, controller: true }] });
 const pod = (name: string, metadata: object = {}, spec: object = {}) =>
   ({ kind: 'Pod', metadata: { name, ...metadata }, spec: { containers, ...spec } }) as Pod;
 const labels = { 'pod-template-hash': 'x1' };
 const web = (name: string, spec: object = {}, metadata: object = {}) =>
-  pod(name, { ...by('ReplicaSet', 'web-x1'), labels, ...metadata }, spec);
-const on = (name: string) => ({
+  pod(name, { ...ownedBy('ReplicaSet', 'web-x1'), labels, ...metadata }, spec);
+const pinnedTo = (name: string) => ({
   requiredDuringSchedulingIgnoredDuringExecution: {
     nodeSelectorTerms: [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [name] }] }],
   },
 });
 const podAntiAffinity = { requiredDuringSchedulingIgnoredDuringExecution: [{ topologyKey: 'zone' }] };
 const agent = (nodeName: string, spec: object = {}) =>
-  pod(`agent-${nodeName}`, by('DaemonSet', 'agent'), {
+  pod(`agent-${nodeName}`, ownedBy('DaemonSet', 'agent'), {
     nodeName,
-    affinity: { nodeAffinity: on(nodeName) },
+    affinity: { nodeAffinity: pinnedTo(nodeName) },
     ...spec,
   });
 
-async function shortened(objects: object[], all = nodes): Promise<Owner[]> {
+async function shorten(objects: object[], all = nodes): Promise<Owner[]> {
   const file = new ClusterFile('needed');
   file.add(objects);
   const yaml = await shortYamlOf(file, all, async () => {});
@@ -39,12 +39,12 @@ async function shortened(objects: object[], all = nodes): Promise<Owner[]> {
 const namesOf = (objects: Owner[]): string[] =>
   objects.map(({ kind, metadata }) => `${kind} ${metadata.name}`);
 
-test('a Deployment keeps its node affinity, its claims, and where and since when each Pod runs', async () => {
-  const affinity = { nodeAffinity: on('a'), podAntiAffinity };
+test('a generated Deployment keeps the affinity, volume claims, and each Pod’s node and creation time', async () => {
+  const affinity = { nodeAffinity: pinnedTo('a'), podAntiAffinity };
   const claim = { name: 'data', persistentVolumeClaim: {} };
   const spec = (token: string) => ({ affinity, volumes: [claim, { name: token }] });
   const creationTimestamp = '2026-01-01T00:00:00Z';
-  const objects = await shortened([
+  const objects = await shorten([
     web('one', { ...spec('token-1'), nodeName: 'a' }, { namespace: 'shop', creationTimestamp }),
     web('two', spec('token-2'), { namespace: 'shop' }),
   ]);
@@ -73,7 +73,7 @@ test('a Deployment keeps its node affinity, its claims, and where and since when
 });
 
 test('only the largest group of equal Pods becomes a Deployment', async () => {
-  const objects = await shortened([
+  const objects = await shorten([
     web('odd', { priority: 1 }),
     web('one'),
     web('two'),
@@ -83,17 +83,17 @@ test('only the largest group of equal Pods becomes a Deployment', async () => {
   expect(objects[0]?.spec).toEqual({ replicas: 2, template: { metadata: { labels }, spec: { containers } } });
 });
 
-test('other Pods stay Pods, and an owner stays if it has none', async () => {
-  const objects = await shortened([
+test('Pods that can’t be grouped are kept, and so is a Deployment without Pods', async () => {
+  const objects = await shorten([
     { kind: 'Deployment', metadata: { name: 'web' } },
     { kind: 'Deployment', metadata: { name: 'idle' } },
-    { kind: 'ReplicaSet', metadata: { name: 'web-x0', ...by('Deployment', 'web') } },
+    { kind: 'ReplicaSet', metadata: { name: 'web-x0', ...ownedBy('Deployment', 'web') } },
     { kind: 'Service', metadata: { name: 'web' } },
     web('one'),
-    pod('db-0', by('StatefulSet', 'db')),
-    pod('clone', by('MyReplicaSet', 'clone')),
+    pod('db-0', ownedBy('StatefulSet', 'db')),
+    pod('clone', ownedBy('MyReplicaSet', 'clone')),
     pod('bare'),
-    { kind: 'Pod', metadata: { name: 'empty', ...by('ReplicaSet', 'empty') }, spec: {} },
+    { kind: 'Pod', metadata: { name: 'empty', ...ownedBy('ReplicaSet', 'empty') }, spec: {} },
   ]);
   expect(namesOf(objects).join()).toBe(
     'Deployment idle,Service web,Deployment web,Pod db-0,Pod clone,Pod bare,Pod empty',
@@ -101,8 +101,8 @@ test('other Pods stay Pods, and an owner stays if it has none', async () => {
 });
 
 test('a DaemonSet loses the affinity that ties each Pod to its node, and keeps any other', async () => {
-  const both = (name: string) => agent(name, { affinity: { nodeAffinity: on(name), podAntiAffinity } });
-  expect(await shortened([both('b'), both('a')])).toEqual([
+  const both = (name: string) => agent(name, { affinity: { nodeAffinity: pinnedTo(name), podAntiAffinity } });
+  expect(await shorten([both('b'), both('a')])).toEqual([
     {
       apiVersion: 'apps/v1',
       kind: 'DaemonSet',
@@ -124,11 +124,11 @@ test.for<[string, Pod[], string]>([
     [web('x', { nodeName: 'a' }), web('y', { nodeName: 'b' })],
     'x a\ny b\n',
   ],
-])('%s lists its Pods', async ([, pods, list]) => {
-  expect((await shortened(pods))[0]?.metadata.annotations).toEqual({ 'one-pod/pods': list });
+])('%s lists its Pods in an annotation', async ([, pods, list]) => {
+  expect((await shorten(pods))[0]?.metadata.annotations).toEqual({ 'one-pod/pods': list });
 });
 
-test('the page gets a turn while many apps are shortened', async () => {
+test('shortYamlOf yields periodically while it processes many apps', async () => {
   const file = new ClusterFile('needed');
   file.add(Array.from({ length: 100 }, (_, at) => pod(`app-${at}`)));
   let pauses = 0;
@@ -154,7 +154,7 @@ test.for<[Owner, string[], string, string]>([
     'apps/v1',
     'ReplicaSet',
   ],
-])('owner %# makes its Pods, under names that are free', ([object, names, apiVersion, kind]) => {
+])('podsOf creates an owner’s Pods with unused names (%#)', ([object, names, apiVersion, kind]) => {
   const keys = new Set(['app-2']);
   const pods = podsOf(object, nodes, keys);
   expect(pods.map(({ metadata }) => metadata.name)).toEqual(names);
@@ -191,8 +191,8 @@ test.for<[Owner, string]>([
   [owner('Deployment', { template: undefined }), 'needs `spec.template.spec.containers`'],
   [owner('Deployment', { template: {} }), 'needs `spec.template.spec.containers`'],
   [owner('Deployment', { template: { spec: {} } }), 'needs `spec.template.spec.containers`'],
-])('owner %# is refused', ([object, words]) => {
-  expect(() => podsOf(object, nodes, new Set(['a']))).toThrow(words);
+])('podsOf rejects an invalid owner (%#)', ([object, message]) => {
+  expect(() => podsOf(object, nodes, new Set(['a']))).toThrow(message);
 });
 
 test.for<[object, string, boolean]>([
@@ -200,7 +200,11 @@ test.for<[object, string, boolean]>([
   [{ namespace: 'shop', labels: { app: 'a', 'app.kubernetes.io/name': 'b' } }, 'shop/a', false],
   [{ labels: { 'app.kubernetes.io/name': 'b' } }, 'b', false],
   [{ ownerReferences: [{ kind: 'Node', name: 'n' }] }, 'n', true],
-  [{ ownerReferences: [{ kind: 'Job', name: 'j' }, ...by('DaemonSet', 'd').ownerReferences] }, 'd', true],
-])('a Pod with %j belongs to %s', ([metadata, app, staysOnNode]) => {
+  [
+    { ownerReferences: [{ kind: 'Job', name: 'j' }, ...ownedBy('DaemonSet', 'd').ownerReferences] },
+    'd',
+    true,
+  ],
+])('a Pod with %j belongs to the app %s', ([metadata, app, staysOnNode]) => {
   expect([appOf(pod('p', metadata)), isFixed(pod('p', metadata))]).toEqual([app, staysOnNode]);
 });

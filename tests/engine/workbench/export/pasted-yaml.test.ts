@@ -1,4 +1,7 @@
-/** The story, objects.yaml and cluster.yaml find the same objects in a text, or refuse it with the same words. */
+/**
+ * Tests that the three places where readers paste YAML (the title page's story, objects.yaml and
+ * cluster.yaml) find the same objects in it, or report the same error.
+ */
 import { describe, expect, test } from 'vitest';
 import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
 import { itemsOf, readPasted } from '../../../../src/engine/workbench/export/pasted-yaml.ts';
@@ -20,7 +23,7 @@ const fenced = (text: string, language = 'yaml'): string => `\`\`\`${language}\n
 const inClusterFile = (text: string): [unknown, number][] =>
   [...readClusterFile(text).objects].map(([{ metadata }, line]) => [metadata.name, line]);
 
-/** Each returns the objects' names and first lines. */
+/** The parsers under test. Each returns the name and first line number of every object. */
 const readers: Record<string, (text: string) => [unknown, number | undefined][]> = {
   'the story': (text) => {
     const manifest = readManifest(text);
@@ -102,14 +105,14 @@ describe.each(Object.entries(readers))('%s', (_, read) => {
     ['Line 3 has a comment', '{\n  "a": "http://b \\" //",\n  // Mine\n  "kind": "Pod"\n}', 3],
     ['Line 1 has a comment', `/* Mine */\n${json('a').replaceAll(':', ': ')}`, 1],
     ["isn't valid YAML", `# $ kubectl apply\n${a} // b\n  c: d: e`, 10],
-  ])('says “%s”', ([words, text, line]) => {
+  ])('says “%s”', ([message, text, line]) => {
     expect(() => read(text)).toThrow(
-      expect.objectContaining({ message: expect.stringContaining(words), line }),
+      expect.objectContaining({ message: expect.stringContaining(message), line }),
     );
   });
 });
 
-test('the story applies both objects without a ---, and the rehearsal says that kubectl wouldn’t', () => {
+test('with a missing ---, the story applies both objects, but the rehearsal tool reports an error', () => {
   expect(adaptManifest(readManifest(`${a}\n${b}`)).applied).toMatch(/name: a\n.*\n---\n.*name: b\n/s);
   expect(() => buildPlan(`${a}\n${b}`, defaultSetup)).toThrow('Line 9 starts another object');
 });
@@ -127,8 +130,8 @@ test.for([
   ['a:\n  b:\n    \u200bc: d', 'Line 3 has a zero-width space (U+200B)'],
   ['a:\u2003b', 'Line 1 has a special space (U+2003)'],
   ['{\n"a": "http://b",\n"c" "d": [}', "isn't valid YAML"],
-])('%j is refused', ([text = '', words]) => {
-  expect(() => readPasted(text)).toThrow(words);
+])('%j is refused', ([text = '', message]) => {
+  expect(() => readPasted(text)).toThrow(message);
 });
 
 test('a no-break space in a value, and a comment that mentions ytt, are fine', () => {
@@ -136,7 +139,7 @@ test('a no-break space in a value, and a comment that mentions ytt, are fine', (
   expect(readPasted('a: |\n  \u00a0b')[0]?.value).toEqual({ a: '\u00a0b' });
 });
 
-test('the documents’ separators and texts are the whole file', () => {
+test('joining the documents’ separators and texts reproduces the file', () => {
   const text = `${a}\n${b}\n---\n${json('c')} ${json('d')}\n--- # End\n`;
   expect(
     readPasted(text)
@@ -145,10 +148,10 @@ test('the documents’ separators and texts are the whole file', () => {
   ).toBe(text);
 });
 
-test('only a List stands for its items', () => {
-  const own = { kind: 'ListOfMine', items: [1] };
-  expect(itemsOf({ kind: 'List', items: [null, own, { kind: 'PodList' }] })).toEqual([
-    { value: own, path: ['items', 1] },
+test('itemsOf expands a List, but not other objects that have items', () => {
+  const customObject = { kind: 'ListOfMine', items: [1] };
+  expect(itemsOf({ kind: 'List', items: [null, customObject, { kind: 'PodList' }] })).toEqual([
+    { value: customObject, path: ['items', 1] },
     { value: { kind: 'PodList' }, path: ['items', 2] },
   ]);
 });
@@ -162,11 +165,11 @@ test.for<[string, boolean]>([
   ['b: $c', false],
   ['$b: c', false],
   ['b:\n  cc: |-  \n    d\n    {{ e }}', false],
-])('next to a mistake, is %j a template? %s', ([text, isTemplate]) => {
+])('next to a syntax error, %j is reported as a template: %s', ([text, isTemplate]) => {
   expect(() => readPasted(`${text}\nz: [`)).toThrow(isTemplate ? 'template' : "isn't valid YAML");
 });
 
-test('a mistake far down has its line, also in the parser’s words', () => {
+test('an error in a later document has the file’s line number, even in the parser’s message', () => {
   expect(() => readPasted(`a: b\n---${'\n'.repeat(11)}c: d: e`)).toThrow(
     expect.objectContaining({ line: 13, quote: expect.stringContaining('line 13:') }),
   );
@@ -190,6 +193,6 @@ test.for<[string, unknown[]]>([
   ['See:\n```\n  { "kind" : "A" }\n```  \nNot: this: one\n```\nmy kind: B\n```', [null, { kind: 'A' }]],
   ['> See:\n> ```\n> kind: A\n>\n> b: c\n> ```', [null, { kind: 'A', b: 'c' }]],
   ['kind: A\n```\n  \n', [{ kind: 'A' }]],
-])('%j has these documents', ([text, values]) => {
+])('readPasted splits %j into the expected documents', ([text, values]) => {
   expect(readPasted(text).map(({ value }) => value)).toEqual(values);
 });

@@ -1,4 +1,6 @@
-/** However an export was printed, copied or cut into pieces, it has the same objects. */
+/**
+ * Tests that `readExport` finds the same objects in kubectl's output, however it was formatted or chunked.
+ */
 import { describe, expect, test } from 'vitest';
 import { readYaml } from '../../../../src/engine/api/go-yaml/read-yaml.ts';
 import { ClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
@@ -20,9 +22,9 @@ const documents = [
   'kind: Pod\nmetadata:\n  name: b\n\n# Mine\nspec:\n  tolerations:\n  - key: c\n',
 ];
 const items = documents.map((text) => `- ${text.trimEnd().replace(/\n(?=[\w ])/g, '\n  ')}\n`);
-const list = (own = items): string => `apiVersion: v1\nitems:\n${own.join('')}kind: List\n`;
+const list = (listItems = items): string => `apiVersion: v1\nitems:\n${listItems.join('')}kind: List\n`;
 const json = JSON.stringify({ apiVersion: 'v1', items: objects, kind: 'List', other: [{ a: [] }] }, null, 1);
-/** Enough for a file to count as large. */
+/** Enough whitespace to make `readExport` treat a file as large. */
 const PADDING = `${' '.repeat(100_001)}\n`;
 
 async function read(...pieces: string[]): Promise<unknown[]> {
@@ -85,8 +87,8 @@ describe.each([
     ['Name: web\nkind: Pod\n', '`-o yaml`'],
     ['  Name: web\nkind: Pod\n', '`-o yaml`'],
     ['TYPE     MESSAGE\nWarning  unknown kind: Pod\n', '`-o yaml`'],
-  ])('with mistake %# is refused', async (text, words) => {
-    await expect(read(text + end)).rejects.toThrow(words);
+  ])('is rejected with a message if it’s malformed (%#)', async (text, message) => {
+    await expect(read(text + end)).rejects.toThrow(message);
   });
 
   test('a Pod isn’t cut where one of its fields looks like a document’s start or end', async () => {
@@ -115,7 +117,7 @@ spec:
   });
 });
 
-test('it doesn’t matter where the pieces end', async () => {
+test('readExport gives the same result wherever the chunks are split', async () => {
   expect(await read(`{"kind":"A"}${PADDING}`, ...json)).toEqual(objects);
   expect(await read(`kind: A\n---${PADDING}`, ...list().trimEnd().replaceAll('\n', '\r\n'))).toEqual(objects);
 });
@@ -141,23 +143,23 @@ test('the API server’s compact PodList gives its kind to its items, and to no 
   ]);
 });
 
-test('only a small export is checked in the fields that aren’t needed', async () => {
+test('a syntax error in an unneeded field is only detected in a small export', async () => {
   const text = list().replace('  spec:', '  other: [\n  spec:');
   await expect(read(text)).rejects.toThrow("isn't valid");
   expect(await read(text + PADDING)).toEqual(objects);
 });
 
-test('an endless line is refused', async () => {
+test('a line of more than 4 million characters is rejected', async () => {
   await expect(read(`kind: A\n${PADDING}`, 'a'.repeat(4_000_001))).rejects.toThrow('too long');
 });
 
-test('a chat’s words and marks don’t count', async () => {
+test('readExport ignores a chat message’s prose, code fences and quote marks', async () => {
   expect(await read(`I ran ~~~ this:\n\`\`\`yaml\n${list()}\`\`\`\nAny idea why?`)).toEqual(objects);
   expect(await read(`${list()}\`\`\``)).toEqual(objects);
   expect(await read(list().replace(/^/gm, '> '))).toEqual(objects);
 });
 
-test('any other text goes to the other reader, line by line', async () => {
+test('text that isn’t YAML or JSON goes to the fallback reader, line by line', async () => {
   const lines: string[] = [];
   const other = { line: (line: string) => lines.push(line), end: () => lines.push('end') };
   await readExport(['$ kubectl describe pod\rName: a\r\n  kind: b'], new ClusterFile('needed'), other);
@@ -170,7 +172,7 @@ test('copied lines lose what the terminal or the chat added', () => {
   expect(['$ k get pods', ' $ k get pods', 'kind: Pod'].map(isNoise)).toEqual([true, false, false]);
 });
 
-test('only a line that the terminal broke is joined', () => {
+test('unwrapYaml only joins lines that the terminal wrapped', () => {
   const full = `a: ${'b'.repeat(37)}`;
   expect(unwrapYaml([full, 'c d: e', 'f'])).toEqual([`${full}c d: e`, 'f']);
   expect(unwrapYaml([full, ' -c'])).toEqual([`${full} -c`]);
@@ -179,9 +181,9 @@ test('only a line that the terminal broke is joined', () => {
   expect(unwrapYaml(['a: b', 'c'])).toEqual(['a: b', 'c']);
 });
 
-describe('the shortcut for large files', () => {
+describe('the fast YAML parser for large files', () => {
   const kinds = new Map([['A', { fields: allFields }]]);
-  const quickly = (text: string): unknown => readKubectlYaml(`kind: A\n${text}`.split('\n'), kinds);
+  const parseFast = (text: string): unknown => readKubectlYaml(`kind: A\n${text}`.split('\n'), kinds);
 
   test.each([
     'a: 1\nb: true\nc: /d\ne: {}\nf: []\ng:\nh: -1',
@@ -192,7 +194,7 @@ describe('the shortcut for large files', () => {
     'a:\n-\n  b: c\n-\nd: e',
     'a:\n- b\n- c: d\n  e:\n  - f\n# g\n\n- -1\nh:\n    i:\n      - j',
   ])('reads %j as the full parser does', (text) => {
-    expect(quickly(text)).toEqual(readYaml(`kind: A\n${text}\n`).value);
+    expect(parseFast(text)).toEqual(readYaml(`kind: A\n${text}\n`).value);
   });
 
   test.each([
@@ -203,7 +205,7 @@ describe('the shortcut for large files', () => {
     'a: b:',
     'a:\n  -b',
     'a:\n  b: c\n d: e',
-  ])('leaves %j to the full parser', (text) => expect(quickly(text)).toBeUndefined());
+  ])('leaves %j to the full parser', (text) => expect(parseFast(text)).toBeUndefined());
 
   test('skips the fields and kinds that aren’t listed', () => {
     const pod =
