@@ -1,7 +1,7 @@
 /**
- * The system calls of `runc create` and `runc start` for the pause process and for nginx are those of the recording,
- * in its order. The engine folds repeats, so its list is a subsequence; the recording's own list of steps says which
- * calls may not be missing.
+ * Compares the system calls of `runc create` and `runc start` with a recording of the real runc. The engine
+ * collapses repeated calls, so its list must be a subsequence of the recorded one. The recording's `order`
+ * lists the calls that are required.
  */
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { OciSpec } from '../../../src/engine/runc/oci-spec.ts';
@@ -22,7 +22,7 @@ beforeAll(() =>
   }),
 );
 
-/** The engine's calls of the first or second container, as the recording writes them. */
+/** Returns the engine's system calls for a container (0 is pause, 1 is nginx), in the recording's format. */
 function calls(index: number, program: 'create' | 'start'): RecordedCall[] {
   const ids = [...new Set(node.trace.ofKind('runc.called').map(({ data }) => data.container))];
   return (
@@ -32,7 +32,7 @@ function calls(index: number, program: 'create' | 'start'): RecordedCall[] {
         ({ data }) =>
           data.container === ids[index] && (data.process === 'runc start') === (program === 'start'),
       )
-      // cgroup v1 doesn't have these two files.
+      // Skip two cgroup v2 files, because the recorded machine had cgroup v1.
       .filter(({ data }) => !/memory\.(oom\.group|swap\.max)/.test(data.call))
       .map(({ data }) => ({ process: data.process, call: data.call.slice(0, data.call.indexOf('(')) }))
   );
@@ -47,26 +47,26 @@ describe.each([
   test.each(['create', 'start'] as const)('%s makes its calls in the recorded order', (program) => {
     let at = 0;
     for (const { process, call } of calls(index, program)) {
-      const found = recorded[program].calls.findIndex(
+      const matchIndex = recorded[program].calls.findIndex(
         (entry, position) => position >= at && entry.process === process && entry.call === call,
       );
-      expect(found, `${process} ${call} after call ${at} of the recording`).toBeGreaterThanOrEqual(at);
-      at = found + 1;
+      expect(matchIndex, `${process} ${call} after call ${at} of the recording`).toBeGreaterThanOrEqual(at);
+      at = matchIndex + 1;
     }
   });
 
-  test('no step of the recording is missing', () => {
-    const made = calls(index, 'create').map(({ process, call }) => `${process} ${call}`);
+  test('runc create makes every call that the recording requires', () => {
+    const actual = calls(index, 'create').map(({ process, call }) => `${process} ${call}`);
     let at = 0;
     for (const { step, process, call } of recorded.order) {
-      const found = made.indexOf(`${process} ${call}`, at);
-      expect(found, step).toBeGreaterThanOrEqual(at);
-      at = found + 1;
+      const matchIndex = actual.indexOf(`${process} ${call}`, at);
+      expect(matchIndex, step).toBeGreaterThanOrEqual(at);
+      at = matchIndex + 1;
     }
   });
 });
 
-test('the container becomes its program only when start has opened the FIFO', () => {
+test('a container execs its program only after runc start opens the FIFO', () => {
   const events = node.trace.events.filter(({ kind }) => kind.startsWith('runc.'));
   const text = events.map(
     ({ kind, data }) => `${kind} ${'call' in data ? data.call : 'operation' in data ? data.operation : ''}`,
@@ -80,7 +80,7 @@ test('the container becomes its program only when start has opened the FIFO', ()
   expect(order[0]).toBeGreaterThan(text.lastIndexOf('runc.answered create'));
 });
 
-test('the app container joins what the sandbox has', () => {
+test('the app container joins the sandbox’s IPC, UTS and network namespaces', () => {
   const specs = node.trace
     .ofKind('runc.called')
     .flatMap(({ data }) =>

@@ -1,4 +1,7 @@
-/** What a KubeSchedulerConfiguration does to a running scheduler. Its decoding and its messages are held to the recordings. */
+/**
+ * Tests how a KubeSchedulerConfiguration affects a running scheduler. Its decoding and error messages are
+ * compared with recordings in tests/golden.
+ */
 import { expect, test } from 'vitest';
 import { Cluster, type Handle, type ScorePlugin, Status } from '#engine';
 import { loadConfiguration } from '../../../src/engine/scheduler/configuration/configuration.ts';
@@ -39,7 +42,7 @@ async function schedule(options: Parameters<typeof fakeApi>[0], pods = [pod('ngi
   return api;
 }
 
-test('a pod is scheduled by the profile that it names, and by none when there is none of this name', async () => {
+test('a Pod is scheduled by the profile that it names, and ignored if there’s no such profile', async () => {
   const named = (name: string, schedulerName: string) => pod(name, { cpu: '1', spec: { schedulerName } });
   const api = await schedule(
     { nodes: [node('large', { cpu: '8' }), node('small', { cpu: '2' })], config: twoProfiles },
@@ -57,7 +60,7 @@ test('a pod is scheduled by the profile that it names, and by none when there is
   ]);
 });
 
-test('a refused pod of a profile waits for the events of its own plugins', async () => {
+test('disabling a plugin in one profile doesn’t affect another profile', async () => {
   const config: SchedulerConfiguration = {
     profiles: [
       { schedulerName: 'default-scheduler' },
@@ -76,7 +79,7 @@ test.each<[string, string, number]>([
   ['the default', '', 1],
   ['podInitialBackoffSeconds', 'podInitialBackoffSeconds: 4\n', 4],
   ['podMaxBackoffSeconds', 'podInitialBackoffSeconds: 2\npodMaxBackoffSeconds: 2\n', 2],
-])('the first back-off: %s', async (_name, text, seconds) => {
+])('the first back-off follows %s', async (_name, text, seconds) => {
   let attempts = 0;
   const flaky = {
     name: 'Flaky',
@@ -90,7 +93,7 @@ test.each<[string, string, number]>([
   expect(after.pod('nginx')?.spec.nodeName).toBe('n');
 });
 
-test('a configuration may name, weigh and leave out a plugin of the reader', async () => {
+test('a configuration can enable, weight and disable a reader’s plugin', async () => {
   const prefer = (name: string, favourite: string): ScorePlugin => ({
     name,
     score: (_pod, info) => (info.name === favourite ? 100 : 0),
@@ -113,7 +116,7 @@ test('a configuration may name, weigh and leave out a plugin of the reader', asy
   expect(await chosen({ disabled: [{ name: 'PreferA' }] })).toBe('b');
 });
 
-test('percentageOfNodesToScore of a profile goes before that of all', async () => {
+test('a profile’s percentageOfNodesToScore overrides the global one', async () => {
   const nodes = Array.from({ length: 400 }, (_, index) => node(`n${index}`));
   const evaluated = async (config: SchedulerConfiguration) => {
     const api = await schedule({ nodes, config });
@@ -126,14 +129,14 @@ test('percentageOfNodesToScore of a profile goes before that of all', async () =
   ).toBe(300);
 });
 
-test('an object need not say what it is, a text must', () => {
+test('a configuration needs a kind as YAML text, but not as an object', () => {
   expect(loadConfiguration({}).profiles.map(({ schedulerName }) => schedulerName)).toEqual([
     'default-scheduler',
   ]);
   expect(() => loadConfigurationText('profiles: []')).toThrow("Object 'Kind' is missing in 'profiles: []'");
 });
 
-test('a cluster with a wrong configuration refuses every call in the words of kube-scheduler', async () => {
+test('with an invalid configuration, every cluster call fails with kube-scheduler’s error', async () => {
   const config = { profiles: [{ plugins: { scores: {} } }] } as unknown as SchedulerConfiguration;
   const cluster = new Cluster({ scheduler: { config } });
   const refused = 'strict decoding error: unknown field "profiles[0].plugins.scores"';
@@ -152,7 +155,7 @@ test.each<[string, ReaderPlugins]>([
   ['two queue orders', { plugins: [{ plugin: { name: 'NodeName', less: () => true } }] }],
   ['no queue order', { score: [{ plugin: scorer('PrioritySort') }] }],
   ['no binder', { score: [{ plugin: scorer('DefaultBinder') }] }],
-])('without a configuration the profile is that of an empty one: %s', (_, readers) => {
+])('omitting the configuration gives the same profile as an empty one: %s', (_, readers) => {
   const outcome = (make: MakeProfiles): unknown => {
     try {
       return make(readers, () => ({}) as Handle).map(({ plugins, ...profile }) => ({
@@ -180,8 +183,8 @@ test.for([
   ['10m0s', '10m0s'],
   ['1h30m', '1h30m0s'],
   ['90.5s', '1m30.5s'],
-])('the duration %s is accepted, and read as %s', ([given, read]) => {
-  const config = loadConfigurationText(`${header}leaderElection: { leaseDuration: ${given} }`);
+])('the duration %s is accepted, and read as %s', ([duration, read]) => {
+  const config = loadConfigurationText(`${header}leaderElection: { leaseDuration: ${duration} }`);
   expect(config.leaderElection).toMatchObject({ leaseDuration: read });
 });
 
@@ -191,8 +194,8 @@ test.for([
   ['m', 'invalid'],
   ['1d', 'unknown unit "d" in'],
   ['9999999h', 'invalid'],
-])('the duration "%s" is refused', ([given, why]) => {
-  expect(() => loadConfigurationText(`${header}leaderElection: { leaseDuration: "${given}" }`)).toThrow(
-    `time: ${why} duration "${given}"`,
+])('the duration "%s" is refused', ([duration, why]) => {
+  expect(() => loadConfigurationText(`${header}leaderElection: { leaseDuration: "${duration}" }`)).toThrow(
+    `time: ${why} duration "${duration}"`,
   );
 });

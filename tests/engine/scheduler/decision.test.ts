@@ -1,4 +1,4 @@
-/** What a reader is told about how a Pod was placed, and how two placements differ. */
+/** Tests `cluster.scores`, which explains where the scheduler placed a Pod, and `compareDecisions`. */
 import { expect, test } from 'vitest';
 import { Cluster, type ClusterOptions, compareDecisions, type Decision, type Pod, printView } from '#engine';
 import type { NodeOptions } from '../../../src/engine/cluster/node-options.ts';
@@ -9,7 +9,7 @@ const nodes: NodeOptions[] = [
   { name: 'tainted', taints: [{ key: 'example.com/spot', effect: 'NoSchedule' }] },
 ];
 
-async function decided(
+async function decisionFor(
   spec: Partial<Pod['spec']> = {},
   options: ClusterOptions = { nodes },
 ): Promise<Decision> {
@@ -35,8 +35,8 @@ const onNode = (name: string) => ({
   },
 });
 
-test('the nodes that passed come first, and the winner says why it won', async () => {
-  const decision = await decided();
+test('a decision lists the feasible nodes first, and explains the winner', async () => {
+  const decision = await decisionFor();
   expect(decision.nodes.map(({ node, verdict }) => `${node} ${verdict}`)).toEqual([
     'big won',
     'small feasible',
@@ -54,8 +54,8 @@ test('the nodes that passed come first, and the winner says why it won', async (
   }
 });
 
-test('a node that a PreFilter left out is told with the real reason', async () => {
-  const decision = await decided(onNode('small'));
+test('a node that a PreFilter excluded shows kube-scheduler’s reason', async () => {
+  const decision = await decisionFor(onNode('small'));
   expect(decision.nodes.map(({ node, verdict, refusal }) => [node, verdict, refusal?.plugin])).toEqual([
     ['small', 'won', undefined],
     ['big', 'refused', 'NodeAffinity'],
@@ -65,16 +65,16 @@ test('a node that a PreFilter left out is told with the real reason', async () =
   expect(decision.why).toBe('Only one node is left, so there’s nothing to score.');
 });
 
-test('a Pod without a node has the message of its cycle', async () => {
-  const decision = await decided({}, { nodes: [{ name: 'small', cpu: '500m' }] });
+test('an unschedulable Pod’s decision has the FailedScheduling message', async () => {
+  const decision = await decisionFor({}, { nodes: [{ name: 'small', cpu: '500m' }] });
   expect(decision.winner).toBeUndefined();
   expect(decision.why).toContain('0/1 nodes are available: 1 Insufficient cpu.');
   expect(printView(decision.view())).toContain('Insufficient cpu');
 });
 
-test('side by side, a cell that changed shows both and is marked', async () => {
-  const before = await decided();
-  const after = await decided(
+test('compareDecisions marks a changed table cell, and shows both values', async () => {
+  const before = await decisionFor();
+  const after = await decisionFor(
     {},
     {
       nodes: [

@@ -1,4 +1,4 @@
-/** Scheduler extenders, as real servers. */
+/** Tests scheduler extenders, which run as local HTTP servers. */
 import type { ServerResponse } from 'node:http';
 import { expect, test } from 'vitest';
 import { Cluster, host } from '#engine';
@@ -29,7 +29,7 @@ const favor =
   ({ body }: Asked) =>
     body.NodeNames.map((Host: string) => ({ Host, Score: Host === name ? score : 0 }));
 
-test('its scores count ten times their weight, and are added to those of the plugins', async () => {
+test('an extender’s score is multiplied by 10 and its weight, and added to the plugins’ total', async () => {
   await withServer(favor('b', 3), async (url, asked) => {
     const before = await schedule(new Cluster({ nodes }));
     const decision = await schedule(clusterWith(scoring(`${url}/`, { weight: 4 })));
@@ -52,9 +52,9 @@ test('its scores count ten times their weight, and are added to those of the plu
   });
 });
 
-test('without nodeCacheCapable it gets the whole nodes', async () => {
+test('without nodeCacheCapable, an extender receives whole Node objects', async () => {
   const answer = ({ body }: Asked) =>
-    // Go takes names in lower case, too.
+    // Lowercase keys must work, because Go's JSON decoder ignores case.
     body.Nodes.items.map(({ metadata }: { metadata: { name: string } }) => ({
       host: metadata.name,
       score: metadata.name === 'c' ? 10 : 0,
@@ -69,7 +69,7 @@ test('without nodeCacheCapable it gets the whole nodes', async () => {
   });
 });
 
-test('equal totals are decided by lot, the same way for the same seed', async () => {
+test('with an extender, ties are broken at random, but repeatably for a seed', async () => {
   await withServer(favor('none'), async (url) => {
     const winners = async (seed: number): Promise<string[]> => {
       const cluster = new Cluster({ seed, nodes, scheduler: { config: { extenders: [scoring(url)] } } });
@@ -86,7 +86,7 @@ test('equal totals are decided by lot, the same way for the same seed', async ()
   });
 });
 
-test('it can rule out nodes, and its reasons are told', async () => {
+test('an extender can filter out nodes, and the decision shows its reasons', async () => {
   const answer = ({ body: { NodeNames } }: Asked) => ({
     NodeNames: [],
     FailedNodes: Object.fromEntries(NodeNames.map((name: string) => [name, 'node(s) had no license'])),
@@ -97,7 +97,7 @@ test('it can rule out nodes, and its reasons are told', async () => {
     expect(decision?.winner).toBeUndefined();
     expect(decision?.why).toContain('3 node(s) had no license');
     expect(decision?.node('a')?.refusal).toMatchObject({ plugin: url, code: 'Unschedulable' });
-    // Any event brings the Pod back.
+    // Any cluster event requeues a Pod that an extender rejected.
     const tries = () => cluster.trace.ofKind('cycle.started').length;
     const before = tries();
     await cluster.kubectl('label node a license=yes');
@@ -108,20 +108,24 @@ test('it can rule out nodes, and its reasons are told', async () => {
 
 const broken = (_asked: Asked, response: ServerResponse) => void response.writeHead(500).end('{}');
 
-test.each([false, true])('a filter that fails, ignorable %s', async (ignorable) => {
-  await withServer(broken, async (url) => {
-    const cluster = clusterWith({ urlPrefix: url, filterVerb: 'filter', ignorable });
-    const decision = await schedule(cluster);
-    expect(decision?.winner !== undefined).toBe(ignorable);
-    if (!ignorable) expect(decision?.why).toBe(`failed filter with extender at URL ${url}/filter, code 500`);
-  });
-});
+test.each([false, true])(
+  'a failed filterVerb blocks the Pod unless the extender is ignorable (%s)',
+  async (ignorable) => {
+    await withServer(broken, async (url) => {
+      const cluster = clusterWith({ urlPrefix: url, filterVerb: 'filter', ignorable });
+      const decision = await schedule(cluster);
+      expect(decision?.winner !== undefined).toBe(ignorable);
+      if (!ignorable)
+        expect(decision?.why).toBe(`failed filter with extender at URL ${url}/filter, code 500`);
+    });
+  },
+);
 
 test.each([
   ['an error', broken, 'code 500'],
   ['a score that is no whole number', favor('b', 2.5), 'each score has to be a whole number'],
   ['no list', () => ({}), 'has to answer with a list'],
-])('scores don’t count after %s, and the reader is told why', async (_what, answer, words) => {
+])('an extender’s scores are ignored after %s, and the error is reported', async (_what, answer, message) => {
   const { readerError } = host;
   const errors: unknown[] = [];
   host.readerError = (_name, error) => errors.push(error);
@@ -131,13 +135,13 @@ test.each([
       expect(decision?.winner).toBe('a');
       expect(decision?.plugins).not.toContain(url);
     });
-    expect(String(errors[0])).toContain(words);
+    expect(String(errors[0])).toContain(message);
   } finally {
     host.readerError = readerError;
   }
 });
 
-test('an extender that’s late costs the scheduler its httpTimeout', async () => {
+test('the scheduler waits httpTimeout for an extender that doesn’t answer', async () => {
   const late = (): undefined => undefined;
   await withServer(late, async (url) => {
     const cluster = clusterWith({
@@ -154,7 +158,7 @@ test('an extender that’s late costs the scheduler its httpTimeout', async () =
   });
 });
 
-test('with managedResources it’s only asked about Pods that request them', async () => {
+test('an extender with managedResources is only called for Pods that request them', async () => {
   await withServer(favor('b'), async (url, asked) => {
     const managedResources = [{ name: 'example.com/gpu', ignoredByScheduler: true }];
     const cluster = clusterWith(scoring(url, { managedResources }));
@@ -169,13 +173,13 @@ test('with managedResources it’s only asked about Pods that request them', asy
       spec: { containers },
     } as never);
     await cluster.sleep('1s');
-    // No node has a GPU, but only the extender counts them.
+    // No node has a GPU, but `ignoredByScheduler` leaves that check to the extender.
     expect(cluster.scores('gpu')?.winner).toBe('b');
     expect(asked).toHaveLength(1);
   });
 });
 
-test('what if: the extender is asked about the changed nodes', async () => {
+test('cluster.whatIf calls the extender with the changed nodes', async () => {
   await withServer(favor('b'), async (url) => {
     const cluster = clusterWith(scoring(url));
     await schedule(cluster);
@@ -221,7 +225,7 @@ test('a failed bindVerb keeps the Pod waiting, unless the extender is ignorable'
   );
 });
 
-/** Fills every node, and returns the status of a more important Pod. */
+/** Fills every node, creates a high-priority Pod, and returns its node and scheduling message. */
 async function preemptWith(extender: Extender) {
   const cluster = clusterWith({ preemptVerb: 'preempt', nodeCacheCapable: true, ...extender });
   const containers = [{ name: 'app', image: 'nginx', resources: { requests: { cpu: '2' } } }];

@@ -1,4 +1,4 @@
-/** A tiny API server for the scheduler's tests: collections in memory, watches, bindings, and a log of the writes. */
+/** A fake in-memory API server for scheduler tests. It supports watches and bindings, and logs writes. */
 import {
   ApiClient,
   type ApiRequest,
@@ -23,7 +23,7 @@ export interface FakeApi {
   readonly sim: Simulation;
   readonly trace: Trace;
   readonly scheduler: Scheduler;
-  /** `POST /api/v1/…` and the like, in order, with their bodies. */
+  /** The write requests, in order. `line` is the method and path, such as `POST /api/v1/…`. */
   readonly writes: { readonly line: string; readonly body: unknown }[];
   run<T>(body: () => Promise<T>): Promise<T>;
   put(object: KubeObject): void;

@@ -1,6 +1,6 @@
 /**
- * The engine's scheduling cycle, with its incremental snapshot, its sampling and all that it remembers, decides as the
- * plain one in reference-cycle.ts does, whatever happens to nodes and pods between two cycles.
+ * Tests that the engine's optimized scheduling cycle (incremental snapshot, node sampling, caches) makes the
+ * same decisions as the simple one in reference-cycle.ts, however nodes and Pods change between cycles.
  */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -33,18 +33,18 @@ test.each([
   ['pods that are near or away from others', nearAndAway, { min: 3, max: 9 }, 40, 60],
   ['many nodes, of which some are sampled', everything, { min: 100, max: 240 }, 30, 8],
 ] as const)(
-  '%s: every cycle is that of the plugins alone',
+  '%s: every cycle matches the reference scheduler',
   { tags: ['slow'] },
   async (_about, focus, nodes, length, numRuns) => {
-    await fc.assert(fc.asyncProperty(randomCluster(nodes, length, focus), sameDecisions), {
+    await fc.assert(fc.asyncProperty(randomCluster(nodes, length, focus), expectSameDecisions), {
       seed: 36,
       numRuns: cases(numRuns),
     });
   },
 );
 
-/** Plays what happens to both, and compares each cycle. */
-async function sameDecisions({
+/** Applies the same changes to the engine's scheduler and the reference, and compares each cycle. */
+async function expectSameDecisions({
   nodes,
   templates,
   happenings,
@@ -58,7 +58,7 @@ async function sameDecisions({
   reference.nextStartNodeIndex = startNodeIndex;
   const { cache, queue } = bench.context;
   let pods = 0;
-  const named = (index: number, status: object = {}): ReadonlyPod => {
+  const podFromTemplate = (index: number, status: object = {}): ReadonlyPod => {
     const pod = deepCopy<Pod>(templates[index % templates.length] as Pod);
     const name = `p${pods++}`;
     Object.assign(pod.metadata, { name, uid: name });
@@ -83,7 +83,7 @@ async function sameDecisions({
       }
       case 'pod nominated': {
         const nominatedNodeName = `n${happening.index % nodes.length}`;
-        const pod = named(happening.template, { nominatedNodeName });
+        const pod = podFromTemplate(happening.template, { nominatedNodeName });
         queue.nominate(pod, nominatedNodeName);
         reference.nominated.set(pod.metadata.uid ?? '', pod);
         break;
@@ -114,7 +114,7 @@ async function sameDecisions({
       }
       case 'pod scheduled': {
         const { nominatedTo, template } = happening;
-        const pod = named(
+        const pod = podFromTemplate(
           template,
           nominatedTo === undefined ? {} : { nominatedNodeName: `n${nominatedTo}` },
         );
@@ -159,7 +159,7 @@ function scoresOf(result: ScheduleResult): Pick<Outcome, 'scores' | 'totals'> {
   return { scores, totals: [...totals] };
 }
 
-/** The trace says the same as the cycle, also when it is copied as a message to a page is. */
+/** Checks that the trace matches a cycle's outcome, even after the cloning that `postMessage` does. */
 function expectTraced(trace: Trace, from: number, outcome: Outcome): void {
   for (const { kind, data } of structuredClone(trace.events.slice(from))) {
     if (kind === 'nodes.filtered') {
@@ -178,7 +178,7 @@ function expectTraced(trace: Trace, from: number, outcome: Outcome): void {
   }
 }
 
-test('a plugin of the reader under the name of a built-in is asked about every node in every cycle', async () => {
+test('a reader’s plugin that replaces a built-in one is called for every node in every cycle', async () => {
   const asked: string[] = [];
   const count = (point: string, pod: ReadonlyPod, node: string): void => {
     asked.push(`${point} ${pod.metadata.name} ${node}`);
@@ -218,7 +218,7 @@ test('a plugin of the reader under the name of a built-in is asked about every n
   );
 });
 
-test('a topology that no node has any more is not one to spread over', async () => {
+test('topology spreading ignores a domain that no longer has any nodes', async () => {
   const node = (index: number, disk: 'ssd' | 'hdd') => nodeOf(index, { ...plainNode, disk });
   const spread: ReadonlyPod = podWithApp('spread', {
     topologySpreadConstraints: [
@@ -243,7 +243,7 @@ test('a topology that no node has any more is not one to spread over', async () 
   expect(await feasible()).toEqual(['n0', 'n1']);
 });
 
-test('what a PostFilter of the reader tries on the state of a cycle is not what the next cycle finds', async () => {
+test('calling runRemovePod on one cycle’s state doesn’t affect the next cycle', async () => {
   const near = { topologyKey: 'topology.kubernetes.io/zone', labelSelector: { matchLabels: { app: 'a' } } };
   const { context, handle, run } = schedulingBench({
     nodes: [nodeOf(0, plainNode)],

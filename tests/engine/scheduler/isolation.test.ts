@@ -1,4 +1,4 @@
-/** Whatever a custom plugin writes, the scheduler's own data stays as it is. */
+/** Tests that a custom plugin can't corrupt the scheduler's data by mutating its arguments. */
 import { readFileSync } from 'node:fs';
 import { inspect } from 'node:util';
 import { afterEach, expect, test, vi } from 'vitest';
@@ -20,11 +20,11 @@ afterEach(() => void vi.restoreAllMocks());
 
 type Write = (pod: ReadonlyPod, node: NodeInfo, state: CycleState) => unknown;
 
-/** A reader's program runs in spite of its type errors. */
+/** Casts away `readonly`. Readers can mutate such lists, because programs run despite type errors. */
 const writable = <T>(list: readonly T[]): T[] => list as T[];
 const bySize = (a: NodeInfo, b: NodeInfo): number => b.allocatable.milliCpu - a.allocatable.milliCpu;
 
-/** Schedules Pods of 2 CPUs on nodes with 2 and 5 CPUs, so only three of them fit. */
+/** Schedules four 2-CPU Pods on nodes with 2 and 5 CPUs, and returns each one's node. Only three fit. */
 async function placesWith(...plugins: PluginOrFactory[]): Promise<unknown[]> {
   const names = ['a', 'b', 'c', 'd'];
   const api = fakeApi({
@@ -43,9 +43,9 @@ async function placesWith(...plugins: PluginOrFactory[]): Promise<unknown[]> {
   return names.map((name) => api.pod(name)?.spec.nodeName);
 }
 
-const USUAL = ['large', 'large', 'small', undefined];
+const DEFAULT_PLACES = ['large', 'large', 'small', undefined];
 
-const writing = (write: Write): AnyPlugin => ({
+const mutatingPlugin = (write: Write): AnyPlugin => ({
   name: 'Yours',
   preFilter: (pod, nodes, state) => void [...nodes].map((node) => write(pod, node, state)),
   filter: (...values) => void write(...values),
@@ -79,19 +79,19 @@ test.each<[string, Write]>([
     (_, __, { handle }) =>
       handle.tally({ key: '', start: () => 0, count: (_, { requested }) => (requested.milliCpu = 0) }),
   ],
-])('%s moves no Pod', async (_, write) => {
-  expect(await placesWith(writing(write))).toEqual(USUAL);
+])('%s in a plugin doesn’t change where Pods go', async (_, write) => {
+  expect(await placesWith(mutatingPlugin(write))).toEqual(DEFAULT_PLACES);
 });
 
-test('a method that a factory keeps from its handle returns copies', async () => {
+test('a handle method that a factory saves still returns copies', async () => {
   const places = await placesWith({
     name: 'Yours',
-    create: (_, { nodes }) => writing(() => nodes().map(({ requested }) => (requested.milliCpu = 0))),
+    create: (_, { nodes }) => mutatingPlugin(() => nodes().map(({ requested }) => (requested.milliCpu = 0))),
   });
-  expect(places).toEqual(USUAL);
+  expect(places).toEqual(DEFAULT_PLACES);
 });
 
-test('a sorted list lasts for one cycle, and other plugins don’t see it', async () => {
+test('a plugin’s sorting of nodes() lasts for one cycle, and other plugins don’t see it', async () => {
   const seen: string[] = [];
   const look: Write = (_, __, { handle }) => seen.push(handle.nodes()[0]?.name ?? '');
   const first =
@@ -116,7 +116,7 @@ test('after normalizeScore sorts its list, each node keeps its score', async () 
   expect(first).toBe('small');
 });
 
-test('a queueing hint can sort its Pod’s lists, and so can a plugin that finds a waiting Pod', async () => {
+test('a plugin can sort a Pod’s lists in a queueing hint, and after waitingPod()', async () => {
   const sorted = new Set<string>();
   const sort = (where: string, pod: ReadonlyPod | undefined): void => {
     if (writable(pod?.spec.containers ?? []).reverse().length > 0) sorted.add(where);
@@ -149,14 +149,14 @@ test('a queueing hint can sort its Pod’s lists, and so can a plugin that finds
 
 test('setting a label is an error that says what to do', async () => {
   const readerError = vi.spyOn(host, 'readerError').mockImplementation(() => {});
-  await placesWith(writing((_, { labels }) => Object.assign(labels, { disk: 'ssd' })));
+  await placesWith(mutatingPlugin((_, { labels }) => Object.assign(labels, { disk: 'ssd' })));
   expect(describeError(readerError.mock.lastCall?.[1])).toMatch(/^TypeError: .*disk.*\n.*Change a copy/);
 });
 
-test('the arguments can be spread, cloned and printed', async () => {
+test('a plugin’s arguments can be spread, cloned and printed', async () => {
   const seen: unknown[] = [];
   await placesWith(
-    writing((pod, node, state) =>
+    mutatingPlugin((pod, node, state) =>
       seen.push([
         { ...state.podRequests }.milliCpu,
         JSON.parse(JSON.stringify(state)).podRequests.milliCpu,
@@ -172,15 +172,15 @@ test('the arguments can be spread, cloned and printed', async () => {
 test('a plugin that joins a running cluster gets copies', async () => {
   const cluster = new Cluster();
   await cluster.sleep('1s');
-  const plugin = writing((_, { allocatable }) => (allocatable.allowedPodNumber = 0));
+  const plugin = mutatingPlugin((_, { allocatable }) => (allocatable.allowedPodNumber = 0));
   cluster.useReaderCode({ scheduler: { plugins: [{ plugin }] } });
   await cluster.kubectl('run nginx --image nginx');
   await cluster.sleep('100ms');
   expect(cluster.pod('nginx')?.spec.nodeName).toBe('node-1');
 });
 
-test('on a busy day, a plugin that sorts the nodes moves no Pod', async () => {
-  const plugin = writing((_, __, { handle }) => writable(handle.nodes()).sort(bySize));
+test('in compareSchedulers, a plugin that sorts the nodes doesn’t change where Pods go', async () => {
+  const plugin = mutatingPlugin((_, __, { handle }) => writable(handle.nodes()).sort(bySize));
   const cluster = readFileSync('content/cells/workbench/score/cluster.yaml', 'utf8');
   const { days } = await compareSchedulers({ cluster, days: 2, scheduler: { plugins: [{ plugin }] } });
   expect(days.map((day) => day.with.places)).toEqual(days.map((day) => day.without.places));

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { preferring } from './preferring.ts';
 
-async function scheduled(spec: object, nodes = 2): Promise<unknown> {
+async function scheduledCondition(spec: object, nodes = 2): Promise<unknown> {
   const cluster = new Cluster({ nodes });
   await cluster.kubectl(`run app --image nginx --overrides '${JSON.stringify({ spec })}'`);
   await cluster.sleep('1s');
@@ -21,14 +21,17 @@ test.for([
   ['Gt', '-1', noLabel('-1')],
   ['In', 'a,b', noLabel('a,b')],
   ['Lt', '16 GB', `[${noInteger('16 GB')}, ${noLabel('16 GB')}]`],
-] as const)('%s %s leaves the Pod Pending', async ([operator, value, error]) => {
-  expect(await scheduled(preferring(operator, value))).toMatchObject({
-    reason: 'SchedulerError',
-    message: `running PreScore plugin "NodeAffinity": ${error}`,
-  });
-});
+] as const)(
+  'the unparsable preferred affinity %s %s leaves the Pod Pending',
+  async ([operator, value, error]) => {
+    expect(await scheduledCondition(preferring(operator, value))).toMatchObject({
+      reason: 'SchedulerError',
+      message: `running PreScore plugin "NodeAffinity": ${error}`,
+    });
+  },
+);
 
 test('a valid value works, and so does any value if only one node fits', async () => {
-  expect(await scheduled(preferring('Gt', '16'))).toMatchObject({ status: 'True' });
-  expect(await scheduled(preferring('Gt', '16Gi'), 1)).toMatchObject({ status: 'True' });
+  expect(await scheduledCondition(preferring('Gt', '16'))).toMatchObject({ status: 'True' });
+  expect(await scheduledCondition(preferring('Gt', '16Gi'), 1)).toMatchObject({ status: 'True' });
 });

@@ -13,7 +13,7 @@ test.each([
 });
 
 test.each([0, 1, 30, 100])(
-  'with percentageOfNodesToScore %i, it agrees with the plain rule',
+  'with percentageOfNodesToScore %i, numFeasibleNodesToFind matches the reference',
   (percentage) => {
     const sizes = Array.from({ length: 7000 }, (_, nodeCount) => nodeCount);
     const differs = (size: number): boolean =>

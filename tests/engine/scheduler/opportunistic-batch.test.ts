@@ -1,4 +1,7 @@
-/** Opportunistic batching, after pkg/scheduler/framework/runtime/batch.go of 1.36.4. */
+/**
+ * Tests opportunistic batching, which reuses one Pod's node ranking as a hint for the next identical Pod. See
+ * pkg/scheduler/framework/runtime/batch.go in 1.36.4.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Node, Pod } from '../../../src/engine/api/generated/core-v1.ts';
@@ -8,7 +11,7 @@ import { assume, schedulePod } from '../../../src/engine/scheduler/schedule-one.
 import { type SchedulingBench, schedulingBench } from '../../golden/adapters/scheduling-bench.ts';
 import { node, pod } from './fake-api.ts';
 
-/** Without default constraints, which no pod with them is batched with. */
+/** Turns off the default topology spread constraints, because they prevent batching. */
 const config = {
   profiles: [
     {
@@ -17,15 +20,15 @@ const config = {
   ],
 };
 
-/** A pod of which a node takes one. */
-const alone = (name: string, spec: Partial<Pod['spec']> = {}): Pod => {
-  const made = pod(name, { cpu: '100m', memory: '128Mi', spec });
-  const [container] = made.spec.containers;
+/** Returns a Pod with a hostPort, so that only one such Pod fits on each node. */
+const exclusivePod = (name: string, spec: Partial<Pod['spec']> = {}): Pod => {
+  const base = pod(name, { cpu: '100m', memory: '128Mi', spec });
+  const [container] = base.spec.containers;
   if (container) container.ports = [{ containerPort: 80, hostPort: 80, protocol: 'TCP' }];
-  return deepFreeze(made);
+  return deepFreeze(base);
 };
 
-/** Takes a pod through the queue and a cycle; `hinted` when no other node was looked at. */
+/** Queues a Pod and runs its cycle. `hinted` means that it found just one feasible node, as after a hint. */
 async function cycle({ context, run }: SchedulingBench, next: Pod) {
   context.queue.add(next);
   const queued = context.queue.pop();
@@ -41,7 +44,7 @@ async function cycle({ context, run }: SchedulingBench, next: Pod) {
   return { queued, node: result.node, hinted: result.feasible.length === 1, best };
 }
 
-test('equal pods that fill their nodes go where the whole search would have sent them', async () => {
+test('batching places identical Pods on the same nodes as a full search', async () => {
   const shapes = fc.array(
     fc.record({ cpu: fc.integer({ min: 1, max: 64 }), gigas: fc.integer({ min: 1, max: 64 }) }),
     {
@@ -53,20 +56,20 @@ test('equal pods that fill their nodes go where the whole search would have sent
   await fc.assert(
     fc.asyncProperty(shapes, async (all) => {
       const nodes = all.map(({ cpu, gigas }, index): Node => {
-        const made = node(`n${index}`, { cpu: String(cpu) });
-        const allocatable = { ...made.status?.allocatable, memory: `${gigas}Gi` };
-        return { ...made, status: { allocatable, capacity: allocatable } };
+        const base = node(`n${index}`, { cpu: String(cpu) });
+        const allocatable = { ...base.status?.allocatable, memory: `${gigas}Gi` };
+        return { ...base, status: { allocatable, capacity: allocatable } };
       });
       const batching = schedulingBench({ nodes, config, opportunisticBatching: true });
       const plain = schedulingBench({ nodes, config });
       for (let index = 0; index <= nodes.length; index++) {
-        const got = await cycle(batching, alone(`p${index}`));
-        const { queued, best } = await cycle(plain, alone(`p${index}`));
+        const got = await cycle(batching, exclusivePod(`p${index}`));
+        const { queued, best } = await cycle(plain, exclusivePod(`p${index}`));
         if (got.node === undefined) {
           expect(best.size).toBe(0);
           continue;
         }
-        // Among nodes with equal totals the one is as good as the other.
+        // Any of the nodes that tie for the best total is correct.
         expect(best).toContain(got.node);
         if (got.hinted && index > 0 && index < nodes.length - 1) hints++;
         assume(batching.context, got.queued, got.node);
@@ -80,29 +83,29 @@ test('equal pods that fill their nodes go where the whole search would have sent
 
 test.each<[string, { config?: object; second?: Partial<Pod['spec']>; waits?: boolean; room?: boolean }]>([
   ['the default constraints of PodTopologySpread keep every pod from being signed', { config: {} }],
-  ['another pod is no equal one', { second: { nodeSelector: { 'kubernetes.io/os': 'linux' } } }],
-  ['a ranking is good for half a second', { waits: true }],
-  ['a node that has room left is still in the race', { room: true }],
-])('no hint: %s', async (_name, { config: own = config, second = {}, waits, room }) => {
+  ['the second pod is different', { second: { nodeSelector: { 'kubernetes.io/os': 'linux' } } }],
+  ['the ranking expires after half a second', { waits: true }],
+  ['the previous node still has room', { room: true }],
+])('no hint: %s', async (_name, { config: caseConfig = config, second = {}, waits, room }) => {
   const labels = { 'kubernetes.io/os': 'linux' };
   const nodes = ['a', 'b', 'c'].map((name) => node(name, { labels }));
-  const bench = schedulingBench({ nodes, config: own, opportunisticBatching: true });
-  const make = room ? (name: string) => deepFreeze(pod(name, { cpu: '100m' })) : alone;
+  const bench = schedulingBench({ nodes, config: caseConfig, opportunisticBatching: true });
+  const make = room ? (name: string) => deepFreeze(pod(name, { cpu: '100m' })) : exclusivePod;
   const first = await cycle(bench, make('first'));
   assume(bench.context, first.queued, first.node ?? '');
   if (waits) await bench.run(() => bench.context.sim.sleep('501ms'));
   expect((await cycle(bench, make('second', second))).hinted).toBe(false);
 });
 
-test('the next best node of the ranking is tried alone', async () => {
+test('the second identical Pod is only tried on the ranking’s next node', async () => {
   const nodes = ['a', 'b', 'c'].map((name, index) => node(name, { cpu: String(8 - index) }));
   const bench = schedulingBench({ nodes, config, opportunisticBatching: true });
-  const first = await cycle(bench, alone('first'));
+  const first = await cycle(bench, exclusivePod('first'));
   assume(bench.context, first.queued, first.node ?? '');
-  expect([first.node, (await cycle(bench, alone('second'))).hinted]).toEqual(['a', true]);
+  expect([first.node, (await cycle(bench, exclusivePod('second'))).hinted]).toEqual(['a', true]);
 });
 
-test('a kept ranking is not normalized anew, as in the real scheduler, so that it may differ from a new one', async () => {
+test('a cached ranking isn’t renormalized, so it can differ from a fresh one, as in Kubernetes', async () => {
   const prefers = (value: string, weight: number) => ({
     weight,
     preference: { matchExpressions: [{ key: 'disk', operator: 'In' as const, values: [value] }] },
@@ -119,9 +122,9 @@ test('a kept ranking is not normalized anew, as in the real scheduler, so that i
   ];
   const chosen = async (opportunisticBatching: boolean) => {
     const bench = schedulingBench({ nodes, config, opportunisticBatching });
-    const first = await cycle(bench, alone('first', { affinity }));
+    const first = await cycle(bench, exclusivePod('first', { affinity }));
     assume(bench.context, first.queued, first.node ?? '');
-    return [first.node, (await cycle(bench, alone('second', { affinity }))).node];
+    return [first.node, (await cycle(bench, exclusivePod('second', { affinity }))).node];
   };
   expect(await chosen(true)).toEqual(['best', 'empty']);
   expect(await chosen(false)).toEqual(['best', 'good']);

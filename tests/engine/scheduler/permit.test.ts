@@ -1,28 +1,28 @@
-/** Permit: a pod whose binding waits for plugins, after framework/runtime/waiting_pods_map.go of 1.36.4. */
+/** Tests Permit plugins, which delay a binding. See framework/runtime/waiting_pods_map.go in 1.36.4. */
 import { expect, test } from 'vitest';
 import { type AnyPlugin, type Handle, type PluginFactory, Status } from '#engine';
 import { fakeApi, node, pod } from './fake-api.ts';
 
-const waits = (name: string, timeout: string | number = '10s'): AnyPlugin => ({
+const waitingPlugin = (name: string, timeout: string | number = '10s'): AnyPlugin => ({
   name,
   permit: () => ({ status: Status.wait(), timeout }),
 });
 
-/** A plugin that waits as well and gives the test the handle. */
+/** Creates a Permit plugin that always waits, and exposes its framework handle to the test. */
 function spy(): { factory: PluginFactory<object>; handle(): Handle } {
-  let given: Handle | undefined;
+  let savedHandle: Handle | undefined;
   return {
     factory: {
       name: 'Spy',
       defaultArgs: {},
       create(_args, handle) {
-        given = handle;
-        return waits('Spy');
+        savedHandle = handle;
+        return waitingPlugin('Spy');
       },
     },
     handle() {
-      if (!given) throw new Error('the plugin has not been made');
-      return given;
+      if (!savedHandle) throw new Error('the plugin has not been made');
+      return savedHandle;
     },
   };
 }
@@ -47,28 +47,28 @@ async function run(gate: AnyPlugin, act: Act, removed = false) {
 
 const waiting = (handle: Handle) => handle.waitingPod('pod-nginx');
 
-test('the binding goes on when every plugin that waits has allowed it', async () => {
-  const both = await run(waits('Gate'), (handle) => {
+test('a Pod is bound once every waiting Permit plugin has allowed it', async () => {
+  const both = await run(waitingPlugin('Gate'), (handle) => {
     expect(waiting(handle)?.pendingPlugins).toEqual(['Gate', 'Spy']);
     waiting(handle)?.allow('Gate');
     waiting(handle)?.allow('Spy');
     expect(waiting(handle)?.pendingPlugins ?? []).toEqual([]);
   });
   expect(both.pod('nginx')?.spec.nodeName).toBe('n');
-  const one = await run(waits('Gate'), (handle) => waiting(handle)?.allow('Gate'));
+  const one = await run(waitingPlugin('Gate'), (handle) => waiting(handle)?.allow('Gate'));
   expect(one.pod('nginx')?.spec.nodeName).toBeUndefined();
 });
 
 test.each<[string, AnyPlugin, Act, string]>([
   [
     'one refusal is enough',
-    waits('Gate'),
+    waitingPlugin('Gate'),
     (handle) => waiting(handle)?.reject('Gate', 'not today'),
     '0/1 nodes are available: 1 not today.',
   ],
   [
     'the shortest timeout ends the wait',
-    waits('Gate', 0.7),
+    waitingPlugin('Gate', 0.7),
     () => {},
     '0/1 nodes are available: 1 rejected due to timeout after waiting 700ms at plugin Gate.',
   ],
@@ -79,7 +79,7 @@ test.each<[string, AnyPlugin, Act, string]>([
 });
 
 test('a pod that is deleted while it waits leaves its node free', async () => {
-  const api = await run(waits('Gate'), () => {}, true);
+  const api = await run(waitingPlugin('Gate'), () => {}, true);
   expect(api.trace.ofKind('pod.bound')).toEqual([]);
   const next = pod('next', { cpu: '4' });
   await api.run(async () => {
@@ -92,9 +92,12 @@ test('a pod that is deleted while it waits leaves its node free', async () => {
   ]);
 });
 
-test('a plugin that refuses leaves nothing to wait for', async () => {
+test('a Permit rejection fails the cycle at once, even if another plugin waits', async () => {
   const refuses: AnyPlugin = { name: 'Gate', permit: () => Status.unschedulable('closed') };
-  const api = fakeApi({ nodes: [node('n')], plugins: [{ plugin: waits('Slow') }, { plugin: refuses }] });
+  const api = fakeApi({
+    nodes: [node('n')],
+    plugins: [{ plugin: waitingPlugin('Slow') }, { plugin: refuses }],
+  });
   await api.run(async () => {
     await api.scheduler.start();
     api.put(pod('nginx'));

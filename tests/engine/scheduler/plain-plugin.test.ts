@@ -34,7 +34,10 @@ test("a plugin without a factory reads all nodes and its Pod's requests, also fr
   expect(() => new CycleState().handle).toThrow('CycleState.of(pod, handle)');
 });
 
-/** Depends on the Pods of other nodes, so an answer that's cached for an unchanged node would be wrong. */
+/**
+ * Returns node-3, node-2 and node-1 in turn as Pods are placed. This depends on all nodes, so a plugin result
+ * that's cached for an unchanged node would be wrong.
+ */
 const nextInTurn = ({ handle }: CycleState): string =>
   `node-${3 - handle.nodes().flatMap(({ pods }) => pods.filter(({ metadata }) => metadata.namespace === 'default')).length}`;
 

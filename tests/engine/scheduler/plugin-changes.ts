@@ -1,6 +1,9 @@
 import type { Change } from './plugin-text.ts';
 
-/** A change of one line that changes decisions, a plugin; of those that filter and score, one of each. */
+/**
+ * One-line edits that change each built-in scheduler plugin's decisions. A plugin that both filters and
+ * scores has an edit for each.
+ */
 export const pluginChanges: readonly (Change & { readonly plugin: string })[] = [
   { plugin: 'SchedulingGates', from: 'schedulingGates.length === 0', to: 'schedulingGates.length < 2' },
   { plugin: 'PrioritySort', from: 'first > second', to: 'first < second' },

@@ -1,12 +1,15 @@
-/** Each piece of advice about a plugin's wrong answer leads to a plugin that works. */
+/** Tests that following the advice in the error for a plugin's invalid result fixes the plugin. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { type AnyPlugin, host, type NodeInfo, type PluginNodeScore, Status } from '#engine';
 import { fakeApi, node, pod } from './fake-api.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 
-/** The default plugins prefer the large node. Every plugin here wants the small one. */
-async function tried(members: object): Promise<{ advice: string | undefined; node: string | undefined }> {
+/**
+ * Schedules a Pod with a plugin made of `members`, and returns the error and the chosen node. The built-in
+ * plugins prefer `large`, so `small` shows that this plugin worked.
+ */
+async function tryPlugin(members: object): Promise<{ advice: string | undefined; node: string | undefined }> {
   const readerError = vi.spyOn(host, 'readerError').mockImplementation(() => {});
   const api = fakeApi({
     nodes: [node('large', { cpu: '8' }), node('small', { cpu: '2' })],
@@ -69,7 +72,7 @@ test.for<[advice: string, wrong: object, followed: object]>([
     { ...filtering(undefined, Status.unschedulable()), preScore: Status.skip },
   ],
   ['Remove async', { async preEnqueue() {} }, { ...scoring(100), preEnqueue() {} }],
-])('%s', async ([advice, wrong, followed]) => {
-  expect(await tried(wrong)).toEqual({ advice: expect.stringContaining(advice), node: undefined });
-  expect(await tried(followed)).toEqual({ advice: undefined, node: 'small' });
+])('following the advice “%s” fixes the plugin', async ([advice, wrong, followed]) => {
+  expect(await tryPlugin(wrong)).toEqual({ advice: expect.stringContaining(advice), node: undefined });
+  expect(await tryPlugin(followed)).toEqual({ advice: undefined, node: 'small' });
 });

@@ -1,4 +1,4 @@
-/** A plugin's file as a reader has it: its text, changed, without types, run as a program that imports `#engine`. */
+/** Evaluates a built-in scheduler plugin's source with an optional edit, as if a reader had changed it. */
 import { stripTypeScriptTypes } from 'node:module';
 import * as engine from '../../../src/engine/index.ts';
 import type { PluginOrFactory } from '../../../src/engine/plugin-api/scheduling/framework.ts';

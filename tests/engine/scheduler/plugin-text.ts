@@ -1,17 +1,17 @@
-/** The text of a default plugin's file, as a reader has it before them, and with a line changed. */
+/** Reads the source code of the scheduler's built-in plugins, and applies edits to it. */
 import { readFileSync } from 'node:fs';
 
-/** Changes what stands in exactly one place of a file's text. */
+/** A text replacement. `from` must occur exactly once in the file. */
 export interface Change {
   readonly from: string;
   readonly to: string;
 }
 
-/** The name of a plugin's file: `NodeName` is in node-name.ts. */
+/** Returns a plugin's file name, such as `node-name.ts` for `NodeName`. */
 export const pluginFile = (name: string): string =>
   `${name.replace(/(?<!^)([A-Z])/g, '-$1').toLowerCase()}.ts`;
 
-/** The text of a plugin's file, changed. */
+/** Returns a plugin's source code, with `change` applied. */
 export function pluginText(name: string, change?: Change): string {
   const file = pluginFile(name);
   const path = new URL(`../../../src/engine/scheduler/plugins/${file}`, import.meta.url);

@@ -8,7 +8,7 @@ import { pluginFile } from './plugin-text.ts';
 const folder = fileURLToPath(new URL('../../../src/engine/scheduler/plugins/', import.meta.url));
 const files = readdirSync(folder).filter((file) => file !== 'registry.ts');
 
-test.each(files)('%s imports only #engine, so that it opens in a cell as it is', (file) => {
+test.each(files)('%s imports only #engine, so that a reader can run it unchanged', (file) => {
   const imports = [...readFileSync(folder + file, 'utf8').matchAll(/from '([^']+)'/g)].map(
     ([, from]) => from,
   );
@@ -25,7 +25,7 @@ test('every plugin can be the first file that a program imports', {
     execFileSync(process.execPath, ['--input-type=module', '--eval', `await import('${folder}${file}')`]);
 });
 
-test('each file is a plugin of the default profile, once', () => {
+test('the plugin files match the default profile’s plugins one to one', () => {
   const names = defaultPlugins().map(({ plugin }) => plugin.name);
   expect(names.map(pluginFile).sort()).toEqual([...files].sort());
 });

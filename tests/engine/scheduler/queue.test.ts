@@ -28,7 +28,7 @@ function queueAt(
   });
 }
 
-test('pods leave by priority, and of one priority in the order in which they came', () => {
+test('the queue pops Pods by priority, and then in order of arrival', () => {
   fc.assert(
     fc.property(fc.array(fc.integer({ min: 0, max: 3 }), { maxLength: 30 }), (priorities) => {
       const clock = { now: 0 };
@@ -37,17 +37,17 @@ test('pods leave by priority, and of one priority in the order in which they cam
         clock.now = index;
         queue.add(pod(`p${index}`, { priority }));
       }
-      const left: { priority: number; index: number }[] = [];
+      const popped: { priority: number; index: number }[] = [];
       for (let info = queue.pop(); info; info = queue.pop()) {
-        left.push({ priority: info.pod.spec.priority ?? 0, index: info.timestamp });
+        popped.push({ priority: info.pod.spec.priority ?? 0, index: info.timestamp });
       }
-      expect(left).toEqual([...left].sort((a, b) => b.priority - a.priority || a.index - b.index));
-      expect(left).toHaveLength(priorities.length);
+      expect(popped).toEqual([...popped].sort((a, b) => b.priority - a.priority || a.index - b.index));
+      expect(popped).toHaveLength(priorities.length);
     }),
   );
 });
 
-test('a refused pod waits for an event that its plugin registered, and no other moves it', () => {
+test('a rejected Pod is requeued only by an event that the rejecting plugin registered', () => {
   const clock = { now: 0 };
   const queue = queueAt(clock);
   queue.add(pod('p'));
@@ -62,7 +62,9 @@ test('a refused pod waits for an event that its plugin registered, and no other 
   expect(queue.find('pod-p')?.queue).toBe('active');
 });
 
-/** Takes the next pod and has the plugins refuse it; none of them stands for an error. */
+/**
+ * Pops the next Pod and marks it as rejected by `plugins`. If both lists are empty, it counts as an error.
+ */
 function fail(queue: SchedulingQueue, plugins: readonly string[], pending: readonly string[] = []): void {
   const info = queue.pop();
   if (!info) throw new Error('the queue is empty');
@@ -91,7 +93,7 @@ test.each([
   expect(ends).toEqual([1, 2, 4, 8, 10, 10]);
 });
 
-test('a pod that no event has helped is tried again after five minutes, and five minutes after that', () => {
+test('an unschedulable Pod is retried every five minutes without any event', () => {
   const clock = { now: 0 };
   const queue = queueAt(clock, () =>
     gated ? new Status('UnschedulableAndUnresolvable', [], 'Gate') : undefined,
@@ -112,7 +114,7 @@ test('a pod that no event has helped is tried again after five minutes, and five
   expect(flushAt(602)).toBe('active');
 });
 
-test('a gated pod listens to the events of its gate alone', () => {
+test('a gated Pod is requeued only by its gating plugin’s events', () => {
   const clock = { now: 0 };
   let gated = false;
   const queue = queueAt(clock, () =>
@@ -136,7 +138,7 @@ test('a gated pod listens to the events of its gate alone', () => {
 test.each([
   ['an event that helps', { resource: 'Node', action: 'Add' } as const, 'backoff'],
   ['an event that does not', { resource: 'Node', action: 'Delete' } as const, 'unschedulable'],
-])('%s while the pod is tried counts when it is refused', (_name, event, where) => {
+])('%s, arriving during a Pod’s cycle, decides its queue after a rejection', (_name, event, where) => {
   const queue = queueAt({ now: 0 });
   queue.add(pod('p'));
   const info = queue.pop();
@@ -147,7 +149,7 @@ test.each([
   expect(queue.find('pod-p')?.queue).toBe(where);
 });
 
-test('a pod that waits for another component goes on at once when that has come', () => {
+test('a Pod that a plugin left Pending skips the back-off when its event arrives', () => {
   const queue = queueAt({ now: 0 });
   queue.add(pod('p'));
   fail(queue, [], ['Fit']);
@@ -155,7 +157,7 @@ test('a pod that waits for another component goes on at once when that has come'
   expect(queue.find('pod-p')?.queue).toBe('active');
 });
 
-test('a nomination stays until the object says otherwise or the pod is gone', () => {
+test('a nomination lasts until nominatedNodeName is cleared or the Pod is deleted', () => {
   const queue = queueAt({ now: 0 });
   const nominated = () => queue.nominatedPods('n').map(({ metadata }) => metadata.name);
   const plain = pod('p');

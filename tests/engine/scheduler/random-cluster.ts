@@ -1,4 +1,7 @@
-/** Random nodes, pods and what happens to them, from few values, so that they meet. */
+/**
+ * fast-check generators for random nodes, Pods and changes to them. Values come from small sets, so that
+ * selectors, taints and labels often match.
+ */
 import fc from 'fast-check';
 import type { Node, Pod, Taint, Toleration } from '../../../src/engine/api/generated/core-v1.ts';
 import { deepFreeze, type KubeObject } from '../../../src/engine/api/object.ts';
@@ -12,7 +15,7 @@ const effect = fc.constantFrom(
   'NoExecute',
 );
 const key = fc.constantFrom('team', 'spot');
-/** @param percent how often it is there */
+/** Generates a value in `percent` percent of the cases, and undefined otherwise. */
 const optional = <T>(arbitrary: fc.Arbitrary<T>, percent: number): fc.Arbitrary<T | undefined> =>
   fc.oneof({ weight: percent, arbitrary }, { weight: 100 - percent, arbitrary: fc.constant(undefined) });
 
@@ -47,7 +50,7 @@ const podTerm = fc.record(
   },
   { requiredKeys: ['labelSelector', 'topologyKey'] },
 );
-/** Mostly none: what is required leaves few nodes to choose from. */
+/** Generates a list that's usually empty, because required affinity terms rule out most nodes. */
 const few = <T>(arbitrary: fc.Arbitrary<T>): fc.Arbitrary<T[]> =>
   fc.oneof(
     { weight: 3, arbitrary: fc.constant<T[]>([]) },
@@ -102,7 +105,7 @@ const imageBytes: Readonly<Record<string, number>> = {
   'registry/tool:2': 40_000_000,
 };
 
-/** Which features pods have and differ in: percent that have it, by name; what is not listed none has. */
+/** The percentage of Pods that have each optional feature. The default is 0. */
 type Focus = Partial<Record<Optional, number>>;
 type Optional =
   | 'requests'
@@ -132,7 +135,7 @@ export const spreading: Focus = {
 };
 export const nearAndAway: Focus = { podAffinity: 80, podAntiAffinity: 80 };
 
-/** What a pod is made of. */
+/** Generates the fields of a Pod that affect scheduling. */
 const featuresOf = (focus: Focus) =>
   fc.record({
     namespace: fc.constantFrom('default', 'default', 'other'),
@@ -156,7 +159,7 @@ const featuresOf = (focus: Focus) =>
   });
 type Features = ReturnType<typeof featuresOf> extends fc.Arbitrary<infer T> ? T : never;
 
-/** Pods of which each differs from the first in one feature: so what is remembered of one is wrong for the next. */
+/** Generates Pods that each differ from the first in one feature, to expose wrongly reused cache entries. */
 const templatesOf = (focus: Focus): fc.Arbitrary<Pod[]> =>
   fc
     .tuple(
@@ -178,7 +181,7 @@ const templatesOf = (focus: Focus): fc.Arbitrary<Pod[]> =>
       [first, ...others.map(([other, feature]) => ({ ...first, [feature]: other[feature] }))].map(podOf),
     );
 
-/** A pod but for its name. */
+/** Builds a Pod without a name. */
 function podOf({ namespace, labels, requests, image, hostPort, ...rest }: Features): Pod {
   const { nodeAffinity, podAffinity, podAntiAffinity, ...spec } = rest;
   const pod = {
@@ -201,7 +204,7 @@ function podOf({ namespace, labels, requests, image, hostPort, ...rest }: Featur
   return JSON.parse(JSON.stringify(pod)) as Pod;
 }
 
-/** A node but for its name. */
+/** Generates a node's properties, except for its name. */
 const shape = fc.record({
   zone: optional(fc.constantFrom('z1', 'z2', 'z3'), 85),
   disk: optional(fc.constantFrom('ssd', 'hdd'), 75),
@@ -277,7 +280,7 @@ export interface RandomCluster {
   readonly startNodeIndex: number;
 }
 
-/** @param nodes how many nodes there are at first */
+/** Generates a cluster that starts with `nodes.min` to `nodes.max` nodes, and has up to `length` changes. */
 export const randomCluster = (
   nodes: { min: number; max: number },
   length: number,
@@ -302,7 +305,9 @@ export const randomCluster = (
 const object = (kind: string, metadata: KubeObject['metadata'], more: object = {}): KubeObject =>
   deepFreeze({ apiVersion: 'v1', kind, metadata, ...more });
 
-/** What else is in the cluster: one of the two apps has a Service, which makes its pods spread. */
+/**
+ * The cluster's other objects. The app `db` has a Service, so its Pods get the default topology spreading.
+ */
 export const objects = {
   namespaces: [
     object('Namespace', { name: 'default', labels: { kind: 'own' } }),

@@ -1,4 +1,4 @@
-/** The scheduler on the engine's own API server, as its own user, with nodes that have no kubelet. */
+/** Runs the scheduler against the engine's API server as `system:kube-scheduler`, without kubelets. */
 import { ApiClient } from '../../../src/engine/api/client/client.ts';
 import type { Event, Node, Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
@@ -15,14 +15,14 @@ import { Network } from '../../../src/engine/wire/dial-tcp-tls.ts';
 export interface RealApi {
   readonly sim: Simulation;
   readonly trace: Trace;
-  /** As an administrator. */
+  /** A client with administrator rights. */
   readonly admin: ApiClient;
   create(object: object): Promise<KubeObject>;
   patch(path: string, patch: object): Promise<unknown>;
   pod(name: string): Promise<Pod>;
-  /** `REASON note` of the pod's Events, in the order of their making. */
+  /** Returns the Events about the named Pod, oldest first. */
   events(name: string): Promise<Event[]>;
-  /** What the scheduler has written: `PATCH /api/v1/…`, with the bodies. */
+  /** Returns the scheduler's write requests. `line` is the method and path, such as `PATCH /api/v1/…`. */
   writes(): { readonly line: string; readonly body: unknown }[];
   moves(name: string): string[];
 }
@@ -40,7 +40,7 @@ const paths: Readonly<Record<string, string>> = {
   PodDisruptionBudget: '/apis/policy/v1/namespaces/default/poddisruptionbudgets',
 };
 
-/** Runs the body as a process of the simulation, with the scheduler up. */
+/** Starts an API server and a scheduler, and then runs `body` in the simulation. */
 export async function onRealApi(
   nodes: readonly Node[],
   body: (api: RealApi) => Promise<void>,

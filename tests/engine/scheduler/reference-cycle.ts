@@ -1,6 +1,6 @@
 /**
- * The scheduling cycle as one would explain it: every node is made anew from the objects, every plugin's file is asked
- * about every node, everything is scored. No snapshot, nothing remembered. What the engine does faster is held to it.
+ * A simple scheduling cycle that tests compare the engine's optimized one with. It has no snapshot or caches:
+ * each cycle rebuilds every NodeInfo, and calls the plugins for every node that it considers.
  */
 
 import type { Node } from '../../../src/engine/api/generated/core-v1.ts';
@@ -30,13 +30,13 @@ export interface Cell {
   readonly normalized: readonly number[];
 }
 
-/** All that a cycle decides. */
+/** The result of one scheduling cycle. */
 export interface Outcome {
-  /** Nodes that passed and were looked at, in search order. */
+  /** The nodes that passed the filters, in search order. */
   readonly feasible: readonly string[];
-  /** node: plugin, code, reasons. */
+  /** Maps each rejected node's name to `[plugin, code, ...reasons]`. */
   readonly refused: Readonly<Record<string, readonly string[]>>;
-  /** Of the nodes that are not listed: code, reasons. */
+  /** The default status for nodes that aren't in `refused`, as `[code, ...reasons]`. */
   readonly absent: readonly string[];
   readonly scores?: readonly Cell[];
   readonly totals?: readonly number[];
@@ -146,7 +146,7 @@ export class ReferenceScheduler {
     return objects.map((object) => {
       const node = new NodeInfo(object);
       for (const pod of this.bound.values()) if (pod.spec.nodeName === node.name) node.addPod(podInfoOf(pod));
-      const own = (object.status?.images ?? []).flatMap(({ names = [], sizeBytes = 0 }) =>
+      const nodeImages = (object.status?.images ?? []).flatMap(({ names = [], sizeBytes = 0 }) =>
         names.map((name) => {
           const state = images.get(name) ?? { bytes: sizeBytes, nodes: new Set<string>() };
           images.set(name, state);
@@ -154,12 +154,14 @@ export class ReferenceScheduler {
           return [name, state] as const;
         }),
       );
-      node.images = new Map(own);
+      node.images = new Map(nodeImages);
       return node;
     });
   }
 
-  /** The names that the search is narrowed to, or a refusal. */
+  /**
+   * Runs the PreFilter plugins. Returns a rejection, the names of the nodes to search, or undefined for all.
+   */
   async #preFilter(pod: ReadonlyPod, state: CycleState): Promise<Status | ReadonlySet<string> | undefined> {
     const skipped = new Set<string>();
     let narrowed: ReadonlySet<string> | undefined;
@@ -176,7 +178,7 @@ export class ReferenceScheduler {
     return refusal ?? narrowed;
   }
 
-  /** All nodes are filtered; then as many are taken, from the start index on, as the real search would look at. */
+  /** Filters nodes from `nextStartNodeIndex` on, until enough fit. Adds the rejected ones to `refused`. */
   async #findNodes(
     pod: ReadonlyPod,
     state: CycleState,

@@ -1,13 +1,19 @@
-/** Two of the scheduler's rules, written without the engine's code, so that tests can compare the two. */
+/** Independent implementations of two scheduler algorithms, which tests compare with the engine's. */
 
-/** How many fitting nodes the search looks for. The default share starts at 50%, and drops a point per 125 nodes. */
+/**
+ * Returns how many feasible nodes the search looks for. The default percentage starts at 50, and drops by one
+ * per 125 nodes, down to 5.
+ */
 export function nodesToFind(percentage: number, nodeCount: number): number {
   let share = percentage || 50;
   if (percentage === 0) for (let left = nodeCount; left >= 125 && share > 5; left -= 125) share--;
   return Math.min(nodeCount, Math.max(100, Math.floor((nodeCount * share) / 100)));
 }
 
-/** heap.Init as golden/scheduler/README.md words it: sift down from the middle, strictly better only. */
+/**
+ * Returns the index that Go's heap.Init leaves at the root, which is how the scheduler breaks ties. Sifts
+ * down from the middle, and only swaps for a strictly higher total. See golden/scheduler/README.md.
+ */
 export function rootByTheBook(totals: readonly number[]): number {
   const order = totals.map((_, index) => index);
   const better = (a: number, b: number): boolean =>

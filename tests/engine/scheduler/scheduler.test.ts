@@ -105,7 +105,7 @@ test('a pod that fits nowhere gets the real message as an event and as a conditi
   ]);
 });
 
-test('a waiting pod is tried again when a node comes that it may fit on', async () => {
+test('an unschedulable pod is retried when a node is added', async () => {
   const api = fakeApi({ nodes: [node('node-1', { cpu: '1' })] });
   await api.run(async () => {
     await api.scheduler.start();
@@ -157,7 +157,7 @@ test('a victim that waits to be bound goes back to the queue instead of being de
   );
 });
 
-test("a reader's ScorePlugin with a weight decides, and its column is in the decision", async () => {
+test("a reader's weighted Score plugin picks the winner, and appears in the decision", async () => {
   const favourite: ScorePlugin = {
     name: 'Favourite',
     score: (_pod, { name }) => (name === 'node-2' ? 100 : 0),
@@ -191,7 +191,7 @@ test('a plugin with the name of a built-in one replaces it', async () => {
   expect(api.pod('nginx')?.spec.nodeName).toBe('control-plane');
 });
 
-test('a Permit plugin that waits holds the binding until it is allowed', async () => {
+test('a waiting Permit plugin delays the binding, and rejects the pod at its timeout', async () => {
   const Gate: AnyPlugin = { name: 'Gate', permit: () => ({ status: Status.wait(), timeout: '2s' }) };
   const api = await schedule({ nodes: [node('node-1')], plugins: [{ plugin: Gate }] }, [pod('nginx')], '1s');
   expect(api.pod('nginx')?.spec.nodeName).toBeUndefined();

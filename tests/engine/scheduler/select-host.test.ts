@@ -17,12 +17,12 @@ test('the winner has the highest total and is the root that heap.Init leaves', (
   );
 });
 
-test('when all are equal the first wins, but not always the first of the best', () => {
+test('selectHost picks the first node if all tie, but not always the first of the best', () => {
   expect(selectHost([5, 5, 5])).toBe(0);
   expect(selectHost([1, 1, 2, 2, 2])).toBe(3);
 });
 
-test('a heap gives its elements in order, whichever way they came', () => {
+test('a heap pops in sorted order after heapInit and heapPush', () => {
   const less = (a: number, b: number): boolean => a < b;
   fc.assert(
     fc.property(fc.array(fc.integer()), fc.array(fc.integer()), (first, then) => {
@@ -36,6 +36,6 @@ test('a heap gives its elements in order, whichever way they came', () => {
   );
 });
 
-test('the logarithm is that of the platform but for the last digit', () => {
+test('naturalLogarithm matches Math.log to within 4e-15', () => {
   for (let x = 1; x < 20_000; x += 7) expect(Math.abs(naturalLogarithm(x) - Math.log(x))).toBeLessThan(4e-15);
 });

@@ -8,11 +8,11 @@ import { pluginFromFile } from './plugin-file.ts';
 
 const folder = new URL('../../../src/engine/scheduler/plugins/', import.meta.url);
 
-/** What plugins import to write a rule with; it is none itself. */
+/** General-purpose imports, which don't count as scheduling logic that plugins share. */
 const tools = ['NodeInfo', 'Status', 'deepEqual', 'labelSelector'];
 const isTool = (name: string): boolean => tools.includes(name) || /Fragments?$/.test(name);
 
-test('the table is what the imports of the plugins say', () => {
+test('sharedRules lists exactly the helpers that several plugins import', () => {
   const users = new Map<string, string[]>();
   for (const file of readdirSync(folder).filter((name) => name !== 'registry.ts')) {
     const text = readFileSync(new URL(file, folder), 'utf8');
@@ -38,11 +38,11 @@ test.each([
   [['NodeName'], []],
   [['NodeAffinity'], [sentence('NodeAffinity', 'TaintToleration, PodTopologySpread')]],
   [['NodeAffinity', 'PodTopologySpread'], [sentence('NodeAffinity or PodTopologySpread', 'TaintToleration')]],
-])('swapping %j leaves %j', (swapped, sentences) => {
+])('replacing the plugins %j gives the notes %j', (swapped, sentences) => {
   expect(keptRules(swapped)).toEqual(sentences);
 });
 
-test('the decision says what the plugins beside a swapped one keep', async () => {
+test('a decision’s caption names the related plugins that an edit doesn’t affect', async () => {
   const node = deepFreeze<Node>({
     apiVersion: 'v1',
     kind: 'Node',

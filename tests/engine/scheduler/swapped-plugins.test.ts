@@ -1,6 +1,6 @@
 /**
- * A reader opens the file of any default plugin, changes one line and swaps it in by its name: the decision is that of
- * the changed file, for ten nodes and for a thousand, where untouched plugins are not asked about every node.
+ * Tests that a reader can replace any built-in plugin with an edited copy, and that the edit takes effect.
+ * This also runs with 1,000 nodes, where unedited plugins aren't called for every node.
  */
 import { describe, expect, test } from 'vitest';
 import type { Node, Pod } from '../../../src/engine/api/generated/core-v1.ts';
@@ -13,7 +13,7 @@ import { fewThenSlow } from '../../soak.ts';
 import { pluginChanges } from './plugin-changes.ts';
 import { pluginFromFile } from './plugin-file.ts';
 
-test('every default plugin is in the list', () => {
+test('pluginChanges has an edit for every default plugin', () => {
   const all = defaultPlugins().map(({ plugin }) => plugin.name);
   expect([...new Set(pluginChanges.map(({ plugin }) => plugin))].sort()).toEqual([...all].sort());
 });
@@ -26,13 +26,16 @@ for (const [some, options] of fewThenSlow([10, 1_000], 1))
     };
     const untouched = decisions(cluster);
 
-    test.each(pluginChanges)('$plugin: $from → $to', async ({ plugin, ...change }) => {
-      const changed = await decisions(cluster, pluginFromFile(plugin, change));
-      expect(changed).not.toEqual(await untouched);
-    });
+    test.each(pluginChanges)(
+      'editing $plugin changes the decisions: $from → $to',
+      async ({ plugin, ...change }) => {
+        const changed = await decisions(cluster, pluginFromFile(plugin, change));
+        expect(changed).not.toEqual(await untouched);
+      },
+    );
 
     test.each(defaultPlugins().map(({ plugin }) => plugin.name))(
-      '%s as it is decides the same',
+      'an unedited copy of %s makes the same decisions',
       async (name) => {
         expect(await decisions(cluster, pluginFromFile(name))).toEqual(await untouched);
       },
@@ -44,7 +47,7 @@ interface Running {
   readonly pods: readonly Pod[];
 }
 
-/** What the scheduler decides about some pods, one after another, of which each plugin has a word to say about one. */
+/** Schedules the `waiting` Pods, which together exercise every plugin. Returns the decisions as JSON. */
 async function decisions({ nodes, pods }: Running, swapped?: PluginOrFactory): Promise<string[]> {
   const bindings: unknown[] = [];
   const { context, trace, run } = schedulingBench({
@@ -82,7 +85,10 @@ async function decisions({ nodes, pods }: Running, swapped?: PluginOrFactory): P
 const object = (kind: string, name: string, more: object): KubeObject =>
   deepFreeze({ apiVersion: 'v1', kind, metadata: { name, namespace: 'default' }, ...more } as KubeObject);
 
-/** A volume on which two pods count for a driver's limit, and one that is in one zone, on one kind of disk. */
+/**
+ * The objects that the volume and device plugins read. The volume `limited` is in one zone, and counts toward
+ * a CSI driver's limit. The volume `local` needs a node with an SSD.
+ */
 const objects = {
   persistentvolumeclaims: ['limited', 'local'].map((name) => ({
     ...object('PersistentVolumeClaim', name, { spec: { volumeName: name }, status: { phase: 'Bound' } }),
@@ -164,7 +170,7 @@ const web = (cpu: string, memory = '1Gi'): Pod['spec']['containers'][number] => 
 const gcePersistentDisk = { pdName: 'disk' };
 const nearWeb = (topologyKey: string) => ({ topologyKey, labelSelector: { matchLabels: { app: 'web' } } });
 
-/** On every fourth node a pod with little priority, a host port, a disk and a label. */
+/** Returns a low-priority Pod for every fourth node, each with a host port, a disk and labels. */
 const running = (nodeCount: number): Pod[] =>
   Array.from({ length: Math.ceil(nodeCount / 4) }, (_, index) =>
     pod(

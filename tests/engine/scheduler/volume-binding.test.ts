@@ -1,6 +1,6 @@
 /**
- * What VolumeBinding writes and waits for, after pkg/scheduler/framework/plugins/volumebinding of 1.36.4. Its verdicts
- * on nodes are held to the recordings.
+ * Tests what the VolumeBinding plugin writes and waits for. Its filtering is compared with recordings in
+ * tests/golden. See pkg/scheduler/framework/plugins/volumebinding in 1.36.4.
  */
 import { expect, test } from 'vitest';
 import { ApiClient, type ApiRequest } from '../../../src/engine/api/client/client.ts';
@@ -61,7 +61,7 @@ const bound = (one: PersistentVolumeClaim, name: string): PersistentVolumeClaim 
 interface Options {
   readonly volumes?: readonly PersistentVolume[];
   readonly refuses?: boolean;
-  /** What has become of the stored objects when the scheduler looks the next time. */
+  /** Changes the stored objects between the plugin's polls, which are one second apart. */
   later?(stored: Map<string, KubeObject>, second: number): void;
 }
 
@@ -106,17 +106,17 @@ function cluster({ volumes = [], refuses = false, later }: Options) {
 }
 
 async function place(options: Options) {
-  const made = cluster(options);
-  const { plugin } = made;
+  const fixture = cluster(options);
+  const { plugin } = fixture;
   const state = new CycleState();
   const info = new NodeInfo(node('node-1'));
   expect(await plugin.preFilter?.(web, [info], state)).toBeUndefined();
   expect(await plugin.filter?.(web, info, state)).toBeUndefined();
   expect(await plugin.reserve?.(web, 'node-1', state)).toBeUndefined();
-  return { ...made, state, info };
+  return { ...fixture, state, info };
 }
 
-test('a volume that is there is reserved for the claim, and the pod waits until the claim is bound', async () => {
+test('preBind reserves an existing volume, and waits until the claim is bound', async () => {
   const { plugin, state, stored, writes, elapsed, key } = await place({
     volumes: [volume],
     later: (objects, second) => {
@@ -143,7 +143,7 @@ test('a volume that is there is reserved for the claim, and the pod waits until 
   });
 });
 
-test('without a volume the claim is given the node for which one shall be made', async () => {
+test('without a volume, preBind annotates the claim with the selected node', async () => {
   const { plugin, state, stored, writes, key } = await place({
     later: (objects) => {
       const selected = objects.get('persistentvolumeclaims default/data') as PersistentVolumeClaim;
@@ -174,13 +174,13 @@ test.each<[string, Options['later'], string]>([
       } as KubeObject),
     'binding volumes: provisioning failed for PVC "data"',
   ],
-])('%s: an Error, so that the pod is scheduled anew', async (_name, later, message) => {
+])('preBind returns an Error if %s', async (_name, later, message) => {
   const { plugin, state } = await place({ ...(later && { later }) });
   const status = await plugin.preBind?.(web, 'node-1', state);
   expect(status).toEqual(Status.error(message));
 });
 
-test('a reservation that is dropped meanwhile is an Error', async () => {
+test('preBind returns an Error if the volume’s claimRef is reset', async () => {
   const { plugin, state } = await place({
     volumes: [volume],
     later: (objects) =>
@@ -193,7 +193,7 @@ test('a reservation that is dropped meanwhile is an Error', async () => {
   expect(status).toEqual(Status.error('binding volumes: ClaimRef got reset for pv "disk"'));
 });
 
-test('what is reserved counts for the next pod until it is taken back', async () => {
+test('a reserved volume is unavailable to the next Pod until unreserve', async () => {
   const { plugin, state, info, stored, key } = await place({ volumes: [volume] });
   stored.set(key('storageclasses', 'wait'), wait('kubernetes.io/no-provisioner'));
   stored.set(key('persistentvolumeclaims', 'default/other'), {
@@ -215,7 +215,7 @@ test('what is reserved counts for the next pod until it is taken back', async ()
   expect(await verdict()).toBeUndefined();
 });
 
-test('a write that the API server refuses is an Error, and nothing is counted with any more', async () => {
+test('preBind returns an Error for a rejected write, and releases the reservation', async () => {
   const { plugin, state, info } = await place({ volumes: [volume], refuses: true });
   expect(await plugin.preBind?.(web, 'node-1', state)).toEqual(
     Status.error('Operation cannot be fulfilled on persistentvolumes "disk": it was changed'),
