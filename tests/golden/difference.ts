@@ -1,4 +1,4 @@
-/** Where two JSON values differ first, in words a person can act on. */
+/** Finds and formats the first difference between two JSON values. */
 
 export interface Difference {
   readonly path: string;
@@ -6,7 +6,7 @@ export interface Difference {
   readonly actual: unknown;
 }
 
-/** The first difference in document order, or undefined when both are equal. Key order does not count. */
+/** Returns the first difference in document order, or undefined if there is none. Ignores key order. */
 export function firstDifference(expected: unknown, actual: unknown, path = ''): Difference | undefined {
   if (Object.is(expected, actual)) return undefined;
   if (!isContainer(expected) || !isContainer(actual) || Array.isArray(expected) !== Array.isArray(actual)) {
@@ -14,9 +14,9 @@ export function firstDifference(expected: unknown, actual: unknown, path = ''): 
   }
   const keys = new Set([...Object.keys(expected), ...Object.keys(actual)]);
   for (const key of keys) {
-    const below = Array.isArray(expected) ? `${path}[${key}]` : path ? `${path}.${key}` : key;
-    const found = firstDifference(expected[key], actual[key], below);
-    if (found) return found;
+    const childPath = Array.isArray(expected) ? `${path}[${key}]` : path ? `${path}.${key}` : key;
+    const difference = firstDifference(expected[key], actual[key], childPath);
+    if (difference) return difference;
   }
   return undefined;
 }
@@ -25,15 +25,20 @@ function isContainer(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null;
 }
 
-const SHOWN = 600;
+const MAX_CHARS_SHOWN = 600;
 
 export function printDifference({ path, expected, actual }: Difference, source = 'engine'): string {
-  const [recorded = '', own = ''] = [expected, actual].map((value) => JSON.stringify(value) ?? '(absent)');
-  let same = 0;
-  while (same < recorded.length && recorded[same] === own[same]) same++;
+  const [recorded = '', actualText = ''] = [expected, actual].map(
+    (value) => JSON.stringify(value) ?? '(absent)',
+  );
+  let commonLength = 0;
+  while (commonLength < recorded.length && recorded[commonLength] === actualText[commonLength])
+    commonLength++;
   // Long texts are shown from shortly before their first difference.
-  const from = same < SHOWN / 2 ? 0 : same - SHOWN / 6;
+  const from = commonLength < MAX_CHARS_SHOWN / 2 ? 0 : commonLength - MAX_CHARS_SHOWN / 6;
   const shorten = (text: string): string =>
-    (from > 0 ? '…' : '') + text.slice(from, from + SHOWN) + (text.length > from + SHOWN ? '…' : '');
-  return `    at ${path || '(the whole)'}\n      recorded: ${shorten(recorded)}\n      ${`${source}:`.padEnd(10)}${shorten(own)}`;
+    (from > 0 ? '…' : '') +
+    text.slice(from, from + MAX_CHARS_SHOWN) +
+    (text.length > from + MAX_CHARS_SHOWN ? '…' : '');
+  return `    at ${path || '(the whole)'}\n      recorded: ${shorten(recorded)}\n      ${`${source}:`.padEnd(10)}${shorten(actualText)}`;
 }

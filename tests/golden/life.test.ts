@@ -1,4 +1,7 @@
-/** The comparison with part two's recordings fails when the engine does something else, or does it in another order. */
+/**
+ * Tests the comparison of the engine with recordings/life, which has rollouts, deletions and node failures on
+ * a real cluster. It must fail if the engine acts differently, or in another order.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Comparison } from './adapter.ts';
@@ -11,16 +14,16 @@ const read = (name: string): Recording =>
   JSON.parse(readFileSync(`tests/golden/recordings/life/${name}.json`, 'utf8'));
 const matches = ({ expected, actual }: Comparison): boolean => !firstDifference(expected, actual);
 
-const changed = (run: RecordedRun, change: (entry: Entry) => Entry | Entry[]): RecordedRun => ({
+const mapTimeline = (run: RecordedRun, change: (entry: Entry) => Entry | Entry[]): RecordedRun => ({
   ...run,
   timeline: run.timeline.flatMap(change).sort((a, b) => a.at - b.at),
 });
 
-test('a signal that is missing, wrong or extra is a difference', async () => {
+test('compareChanges detects a missing, wrong or extra signal', async () => {
   const recording = read('deleting-nginx');
   const played = await play(recording, 1);
   const sending = (...signals: string[]): boolean => {
-    const run = changed(played, (entry) =>
+    const run = mapTimeline(played, (entry) =>
       entry.kind === 'signal' ? signals.map((signal) => ({ ...entry, signal })) : entry,
     );
     return matches(compareChanges(recording.runs, run));
@@ -29,10 +32,10 @@ test('a signal that is missing, wrong or extra is a difference', async () => {
   expect([sending(), sending('SIGTERM'), sending('SIGQUIT', 'SIGKILL')]).toEqual([false, false, false]);
 });
 
-test('rules that change before the EndpointSlice are in the wrong order', async () => {
+test('compareOrder detects iptables rules that change before the EndpointSlice does', async () => {
   const recording = read('first-request');
   const played = await play(recording, 1);
-  const early = changed(played, (entry) => (entry.kind === 'rules' ? { ...entry, at: 0 } : entry));
+  const early = mapTimeline(played, (entry) => (entry.kind === 'rules' ? { ...entry, at: 0 } : entry));
   expect(matches(compareOrder(recording.runs, played))).toBe(true);
   expect(matches(compareChanges(recording.runs, early))).toBe(true);
   expect(matches(compareOrder(recording.runs, early))).toBe(false);
@@ -40,29 +43,29 @@ test('rules that change before the EndpointSlice are in the wrong order', async 
 
 test('a rollout with preStop differs from one without, in its order and its lost requests', async () => {
   const [without, withPreStop] = [read('rollout-probe'), read('rollout-prestop')];
-  for (const [own, other] of [
+  for (const [recording, other] of [
     [without, withPreStop],
     [withPreStop, without],
   ] as const) {
-    const played = await play(own, 1);
+    const played = await play(recording, 1);
     for (const compare of [compareOrder, compareRequests]) {
-      expect(matches(compare(own.runs, played))).toBe(true);
+      expect(matches(compare(recording.runs, played))).toBe(true);
       expect(matches(compare(other.runs, played))).toBe(false);
     }
   }
 });
 
-test('a request that times out differs from one that is refused', async () => {
+test('compareRequests tells a request that timed out from one that was refused', async () => {
   const recording = read('first-request-no-endpoints');
   const played = await play(recording, 1);
-  const silent = changed(played, (entry) =>
+  const silent = mapTimeline(played, (entry) =>
     entry.kind === 'request' && entry.outcome === 'refused' ? { ...entry, outcome: 'timed out' } : entry,
   );
   expect(matches(compareRequests(recording.runs, played))).toBe(true);
   expect(matches(compareRequests(recording.runs, silent))).toBe(false);
 });
 
-test('until the kubelet is back, a dead node differs only in the race between a taint and kube-proxy', async () => {
+test('while the kubelet is down, the engine matches the recording except for a race between a taint and kube-proxy', async () => {
   const recording = read('node-dies');
   const whileDown = (run: RecordedRun): RecordedRun => {
     const end = run.timeline.findIndex((entry) => entry.kind === 'kubelet' && entry.what === 'start');

@@ -5,7 +5,9 @@
 
 export interface OwnWords {
   readonly reason: string;
-  /** What's left of a text to compare. Any other text is returned as it is. */
+  /**
+   * Strips the wording from a text, and leaves the facts to compare. Unrelated text is returned unchanged.
+   */
   facts(text: string): string;
 }
 
@@ -35,7 +37,7 @@ export const celSyntaxError: OwnWords = {
   facts: (text) => text.replace(syntaxErrors, 'Syntax error$1'),
 };
 
-/** The recordings don't include the OpenAPI 2 document, so kubectl gets our server's. */
+/** The output of `kubectl explain` with OpenAPI 2. The recordings lack that document, so ours is used. */
 const explainedByVersion2: OwnWords = {
   reason:
     "explain's descriptions come from @kubernetes/client-node; its kinds, fields and types are compared",
@@ -49,10 +51,10 @@ const openApiHash: OwnWords = {
 
 export const ownWords: readonly OwnWords[] = [helpText, celSyntaxError, explainedByVersion2, openApiHash];
 
-/** The value with each of its texts cut down to the facts. */
-export function factsOf(value: unknown, words: OwnWords): unknown {
-  if (typeof value === 'string') return words.facts(value);
-  if (Array.isArray(value)) return value.map((each) => factsOf(each, words));
+/** Applies `wording.facts` to every string in a JSON value. */
+export function factsOf(value: unknown, wording: OwnWords): unknown {
+  if (typeof value === 'string') return wording.facts(value);
+  if (Array.isArray(value)) return value.map((each) => factsOf(each, wording));
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, factsOf(each, words)]));
+  return Object.fromEntries(Object.entries(value).map(([key, each]) => [key, factsOf(each, wording)]));
 }

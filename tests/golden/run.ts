@@ -1,14 +1,17 @@
 /**
- * Holds the engine to recordings of the real 1.36.4.
+ * Compares the engine with recordings of a real Kubernetes 1.36.4.
  *
  *     npm run golden -- FOLDER [--topic X] [--case Y] [--stamp | --check-stamp]
  *
- * Takes any folder of a form that one of the adapters knows, prints `equal N of M` a topic and as its last line for
- * all, shows the first difference of each case that is not equal, and exits 0 only if all are. `--stamp` writes which
- * trace events the equal cases confirm into src/engine/trace/generated/recorded-events.ts and the cases into recorded-cases.ts.
+ * Reads every recording whose format has an adapter. Prints the first difference of each failing case, and
+ * then `equal N of M` for each topic and in total. Exits with 0 only if all cases are equal.
  *
- * An `exceptions.json` beside recordings names cases that differ, with the reason. They don't count, and one that's
- * equal after all has to leave the list. Cases that only differ where we use our own words are listed (own-words.ts).
+ * `--stamp` writes the trace events that the equal cases confirm to recorded-events.ts, and example cases to
+ * recorded-cases.ts, both in src/engine/trace/generated. `--check-stamp` fails if those files are outdated.
+ *
+ * An `exceptions.json` next to the recordings lists cases that are known to differ, with the reason. They
+ * aren't counted, but they fail if they become equal. Cases that differ only in wording pass, and are listed
+ * (see wording-differences.ts).
  */
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
@@ -47,10 +50,10 @@ const tallies = new Map<string, Tally>();
 const histories: Tally = { equal: 0, all: 0 };
 const confirmed = new Map<string, Set<string>>();
 
-/** Why a case differs, by topic and name. */
+/** The reason for each known difference in exceptions.json, keyed by `topic/name`. */
 const exceptions = new Map<string, string>();
 let excepted = 0;
-/** The cases whose facts are equal, by the reason why their words differ. */
+/** The cases that differ only in wording, grouped by the reason. */
 const reworded = new Map<string, string[]>();
 const unread: string[] = [];
 
@@ -64,13 +67,13 @@ const hasExceptions = (content: unknown): content is ExceptionsFile =>
 for (const folder of folders) {
   for (const file of recordingFiles(folder)) {
     if (!file.endsWith('exceptions.json')) continue;
-    const content = parsed(file);
+    const content = readOrExit(file);
     if (!hasExceptions(content)) continue;
     for (const { reason, cases } of content.exceptions)
       for (const name of cases) exceptions.set(name, reason);
   }
   for (const file of recordingFiles(folder)) {
-    const content = parsed(file);
+    const content = readOrExit(file);
     const adapter = adapters.find((candidate: Adapter) => candidate.reads(content));
     if (!adapter) {
       if (!hasExceptions(content)) unread.push(relative(folder, file));
@@ -79,7 +82,7 @@ for (const folder of folders) {
     for (const golden of adapter.cases(content, file)) {
       if (options.topic && golden.topic !== options.topic) continue;
       if (options.case && golden.name !== options.case) continue;
-      await judge(golden, file);
+      await checkCase(golden, file);
     }
   }
 }
@@ -87,12 +90,12 @@ for (const folder of folders) {
 let equal = 0;
 let all = 0;
 for (const [topic, tally] of tallies) {
-  console.log(`${topic}: equal ${tally.equal} of ${tally.all}${seedsInWords(tally)}`);
+  console.log(`${topic}: equal ${tally.equal} of ${tally.all}${formatSeeds(tally)}`);
   equal += tally.equal;
   all += tally.all;
 }
 if (histories.all > 0) console.log(`history (counted apart): equal ${histories.equal} of ${histories.all}`);
-const stamps = Object.entries(stamp()).map(
+const stamps = Object.entries(generateStampFiles()).map(
   ([name, text]) => [new URL(`../../src/engine/trace/generated/${name}`, import.meta.url), text] as const,
 );
 if (options.stamp) for (const [file, text] of stamps) writeFileSync(file, text);
@@ -108,16 +111,21 @@ if (excepted > 0) console.log(`${excepted} others differ for a reason (exception
 console.log(`equal ${equal} of ${all}`);
 process.exit(all > 0 && equal === all && !outdated ? 0 : 1);
 
-async function judge(golden: GoldenCase, file: string): Promise<void> {
+async function checkCase(golden: GoldenCase, file: string): Promise<void> {
   let failure: string | undefined;
   try {
     const { expected, actual, confirms, seeds } = await golden.compare();
     if (seeds) tallyOf(golden.topic).seeds = seeds;
     const exact = firstDifference(expected, actual);
-    const words = exact && ownWords.find((each) => firstDifference(expected, factsOf(expected, each)));
-    const difference = words ? firstDifference(factsOf(expected, words), factsOf(actual, words)) : exact;
-    if (words && !difference)
-      reworded.set(words.reason, [...(reworded.get(words.reason) ?? []), `${golden.topic}/${golden.name}`]);
+    const wording = exact && ownWords.find((each) => firstDifference(expected, factsOf(expected, each)));
+    const difference = wording
+      ? firstDifference(factsOf(expected, wording), factsOf(actual, wording))
+      : exact;
+    if (wording && !difference)
+      reworded.set(wording.reason, [
+        ...(reworded.get(wording.reason) ?? []),
+        `${golden.topic}/${golden.name}`,
+      ]);
     if (difference) failure = printDifference(difference);
     else for (const event of confirms ?? []) confirm(event, `${golden.topic}/${golden.name}`);
   } catch (error) {
@@ -143,7 +151,7 @@ async function judge(golden: GoldenCase, file: string): Promise<void> {
   }
 }
 
-function seedsInWords({ seeds }: Tally): string {
+function formatSeeds({ seeds }: Tally): string {
   if (!seeds) return '';
   if (!seeds.matched) return ` (the closest of ${seeds.tried} seeds)`;
   return ` (needed ${seeds.tried} ${seeds.tried === 1 ? 'seed' : 'seeds'})`;
@@ -160,22 +168,24 @@ function confirm(event: string, golden: string): void {
   confirmed.set(event, cases.add(golden));
 }
 
-function parsed(file: string): unknown {
+function readOrExit(file: string): unknown {
   try {
     return readRecording(file);
   } catch (error) {
-    return cannotRead(file, error);
+    return exitWithReadError(file, error);
   }
 }
 
-function cannotRead(path: string, error: unknown): never {
+function exitWithReadError(path: string, error: unknown): never {
   console.error(`Couldn't read ${path}: ${error instanceof Error ? error.message : error}`);
   process.exit(2);
 }
 
-/** A folder's JSON and YAML files, below it too, in a fixed order; or the file itself. */
+/**
+ * Lists a folder's JSON and YAML files recursively, in sorted order. If `path` is a file, lists only that.
+ */
 function recordingFiles(path: string): string[] {
-  if (!existsSync(path)) cannotRead(path, 'no such file or folder');
+  if (!existsSync(path)) exitWithReadError(path, 'no such file or folder');
   if (statSync(path).isFile()) return [path];
   return readdirSync(path, { recursive: true, encoding: 'utf8' })
     .filter((name) => /\.(json|yaml)$/.test(name))
@@ -184,31 +194,34 @@ function recordingFiles(path: string): string[] {
 }
 
 /**
- * The stamp's files: the events that are confirmed, which every run needs, and for each the cases that confirm it, of
- * as many topics as there is room for, which are shown when somebody asks.
+ * Generates the files for `--stamp`, keyed by name. There are two, because every run of the engine needs the
+ * confirmed events, while the cases that confirm them are only shown on request.
  */
-function stamp(): Record<string, string> {
+function generateStampFiles(): Record<string, string> {
   const events = [...confirmed].sort(([a], [b]) => (a < b ? -1 : 1));
-  const by = '/** Written by `npm run golden -- FOLDER --stamp`; do not edit.';
+  const header = '/** Written by `npm run golden -- FOLDER --stamp`; do not edit.';
   return {
     'recorded-events.ts': [
-      `${by} */`,
+      `${header} */`,
       'export const recordedEvents: readonly string[] = [',
       ...events.map(([event]) => `  ${JSON.stringify(event)},`),
       '];',
       '',
     ].join('\n'),
     'recorded-cases.ts': [
-      `${by} At most ${CASES_SHOWN} cases are named for each. */`,
+      `${header} At most ${CASES_SHOWN} cases are named for each. */`,
       'export const recordedCases: Readonly<Record<string, readonly string[]>> = {',
-      ...events.map(([event, cases]) => `  ${JSON.stringify(event)}: ${JSON.stringify(chosen(cases))},`),
+      ...events.map(
+        ([event, cases]) => `  ${JSON.stringify(event)}: ${JSON.stringify(pickExampleCases(cases))},`,
+      ),
       '};',
       '',
     ].join('\n'),
   };
 }
 
-function chosen(cases: ReadonlySet<string>): string[] {
+/** Picks up to `CASES_SHOWN` cases, each from a different topic. */
+function pickExampleCases(cases: ReadonlySet<string>): string[] {
   const topics = new Map<string, string>();
   for (const name of [...cases].sort()) {
     const topic = name.slice(0, name.indexOf('/'));

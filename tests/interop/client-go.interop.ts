@@ -4,9 +4,9 @@ import { goProgram, whyCannotBuild } from './programs/build.ts';
 import { runToEnd } from './real-programs.ts';
 import { serverForFlow } from './recorder.ts';
 
-test('client-go → our API server', async (context) => {
-  const lacking = whyCannotBuild();
-  if (lacking) context.skip(lacking);
+test('client-go can watch, update, apply and elect a leader on our API server', async (context) => {
+  const skipReason = whyCannotBuild();
+  if (skipReason) context.skip(skipReason);
   const program = await goProgram(join(import.meta.dirname, 'client-go'));
   const { kubeconfig } = await serverForFlow('client-go');
   const { stdout, stderr } = await runToEnd(program, [kubeconfig]);

@@ -9,22 +9,22 @@ import { pathOf } from './real-programs.ts';
 
 export const source = process.env['KUBERNETES_SOURCE'] ?? cacheFolder('source');
 
-/** As in Kubernetes' own test run. Both API servers take these flags. */
+/** The API server flags of Kubernetes' own test run. Both the real server and ours accept them. */
 export const serverFlags = [
   `--token-auth-file=${source}/hack/testdata/auth-tokens.csv`,
   '--disable-admission-plugins=ServiceAccount,DefaultStorageClass,DefaultTolerationSeconds,StorageObjectInUseProtection',
 ];
 
-/** A suite that prints nothing for this long is waiting for a controller. */
+/** Kill a suite after this long without output. It's waiting for a controller, and none is running. */
 const SILENCE_MS = 60_000;
 
 export interface Suite {
   readonly name: string;
-  /** Whether it gives kubectl the address of another host. */
+  /** Whether the suite points kubectl at a host on the internet. */
   readonly usesInternet: boolean;
 }
 
-/** The suites that Kubernetes' own test run calls. There are none if the source isn't there. */
+/** Lists the suites that Kubernetes' own test run calls, or none if the source is missing. */
 export function commandSuites(): Suite[] {
   const folder = join(source, 'test/cmd');
   if (!existsSync(folder)) return [];
@@ -41,14 +41,14 @@ export function commandSuites(): Suite[] {
 
 export interface SuiteResult {
   readonly passed: boolean;
-  /** How many of its checks succeeded. */
+  /** The number of checks that succeeded. */
   readonly checks: number;
   readonly output: string;
 }
 
-/** Stops the server afterward. */
+/** Runs one suite against `server`, and then stops the server. */
 export async function runSuite(name: string, server: RunningApiServer): Promise<SuiteResult> {
-  const cwd = workspaceIn(server.folder);
+  const cwd = createWorkspace(server.folder);
   const env = {
     PATH: process.env['PATH'],
     TERM: 'xterm',
@@ -57,7 +57,7 @@ export async function runSuite(name: string, server: RunningApiServer): Promise<
     SECURE_API_PORT: new URL(server.url).port,
   };
   const script = join(import.meta.dirname, 'command-suite.sh');
-  // In a process group of its own, because suites leave programs running in the background.
+  // Start a new process group, so that we can kill the programs that a suite leaves in the background.
   const child = spawn('bash', [script, name], {
     cwd,
     env,
@@ -78,8 +78,8 @@ export async function runSuite(name: string, server: RunningApiServer): Promise<
   return { passed: code === 0, checks: output.split('Successful').length - 1, output };
 }
 
-/** The suites write into their current folder, so each gets one of its own. */
-function workspaceIn(parent: string): string {
+/** Creates a working folder with links to Kubernetes' source. Suites write to it, so they can't share one. */
+function createWorkspace(parent: string): string {
   const folder = join(parent, 'kubernetes');
   mkdirSync(join(folder, '_output/bin'), { recursive: true });
   for (const entry of readdirSync(source)) symlinkSync(join(source, entry), join(folder, entry));

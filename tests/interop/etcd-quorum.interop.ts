@@ -1,4 +1,6 @@
-/** What kubectl prints when three etcd members lose their majority, with the real programs and in the engine. */
+/**
+ * Compares kubectl's output in real Kubernetes and in the engine when a three-member etcd loses its quorum.
+ */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -8,7 +10,9 @@ import { freePort } from '../../scripts/free-port.ts';
 import { API_SERVER_PROGRAMS, startRealApiServer } from './real-api-server.ts';
 import { kubectl, needs, start } from './real-programs.ts';
 
-test('a write without a majority fails with the same errors', { timeout: 300_000 }, async (context) => {
+test('a write without an etcd quorum fails with the same errors as in real Kubernetes', {
+  timeout: 300_000,
+}, async (context) => {
   needs(context, ...API_SERVER_PROGRAMS);
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-etcd-'));
   const urls = () =>

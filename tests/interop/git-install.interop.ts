@@ -7,7 +7,7 @@ import { installPackage } from '../cli/book-commands.ts';
 import { cell, ROOT, removeFolder } from '../cli/running-service.ts';
 import { needs, runToEnd } from './real-programs.ts';
 
-/** Git's own scripts need the last three. */
+/** The only programs on the PATH during the install. Git's shell scripts need the last three. */
 const PROGRAMS = ['node', 'npm', 'git', 'sh', 'basename', 'sed', 'uname'];
 
 test('the package installs from a Git URL, without a compiler on the PATH', async (context) => {

@@ -1,6 +1,6 @@
 /**
- * The manifests for `--image`, with the real API server, scheduler and controllers. The nodes have no kubelets, so the
- * tests report that Pods are ready, and the webhook is always down.
+ * Tests the manifests that `one-pod webhook` and `one-pod extender` print with `--image`, on a real control
+ * plane. There are no kubelets, so the tests mark Pods as ready themselves, and the webhook is always down.
  */
 import { expect, type TestContext, test } from 'vitest';
 import type { NodeOptions } from '#engine';
@@ -9,7 +9,7 @@ import { type RealCluster, realCluster } from './real-cluster.ts';
 import { kubectl } from './real-programs.ts';
 
 const ROLE = 'node-role.kubernetes.io/control-plane';
-/** It's the largest node, so the scheduler would choose it if the manifests had no preference. */
+/** The control plane is the largest node, so the scheduler would choose it unless the manifests avoid it. */
 const controlPlane: NodeOptions = {
   name: 'control-plane',
   cpu: '64',
@@ -24,7 +24,7 @@ const manyWorkers = Array.from({ length: 200 }, (_, index) => ({ name: `node-${i
 
 const files = { 'webhook.ts': cell('gate/add-team.ts'), 'extender.ts': cell('handoff/gather/solution.ts') };
 
-async function clusterWith(context: TestContext, nodes: readonly NodeOptions[]): Promise<RealCluster> {
+async function startCluster(context: TestContext, nodes: readonly NodeOptions[]): Promise<RealCluster> {
   const cluster = await realCluster(context, nodes);
   const flags = [`--kubeconfig=${cluster.kubeconfig}`, '--leader-elect=false'];
   cluster.start('kube-scheduler', ...flags);
@@ -41,7 +41,11 @@ async function install(cluster: RealCluster, line: string, program = files): Pro
 }
 
 /** Waits for a Deployment's rollout, and returns its Pods. */
-async function rolledOut(cluster: RealCluster, name: string, namespace = `one-pod-${name}`): Promise<Json[]> {
+async function waitForRollout(
+  cluster: RealCluster,
+  name: string,
+  namespace = `one-pod-${name}`,
+): Promise<Json[]> {
   const inNamespace = (args: string) => cluster.kubectl(`-n ${namespace} ${args}`);
   const pods = async (): Promise<Json[]> =>
     JSON.parse(await inNamespace(`get pods -l app.kubernetes.io/name=${name} -o json`)).items.filter(
@@ -68,63 +72,63 @@ const untilWebhookIsAsked = (cluster: RealCluster) =>
     .poll(async () => (await cluster.shell('kubectl run nginx --image nginx --dry-run=server')).stderr)
     .toContain('no endpoints available');
 
-test('on a single control plane node, both replicas and the extender get a place', async (context) => {
-  const cluster = await clusterWith(context, [controlPlane]);
+test('both webhook replicas and the extender are scheduled if the control plane is the only node', async (context) => {
+  const cluster = await startCluster(context, [controlPlane]);
   await install(cluster, 'extender extender.ts');
-  expect(nodesOf(await rolledOut(cluster, 'extender'))).toEqual(['control-plane']);
+  expect(nodesOf(await waitForRollout(cluster, 'extender'))).toEqual(['control-plane']);
   await install(cluster, 'webhook webhook.ts');
-  expect(nodesOf(await rolledOut(cluster, 'webhook'))).toEqual(['control-plane', 'control-plane']);
+  expect(nodesOf(await waitForRollout(cluster, 'webhook'))).toEqual(['control-plane', 'control-plane']);
 });
 
-test('among 200 workers, the replicas get one each, and nothing runs on the control plane', async (context) => {
-  const cluster = await clusterWith(context, [controlPlane, ...manyWorkers]);
+test('with 200 workers, the webhook replicas get different nodes, and nothing runs on the control plane', async (context) => {
+  const cluster = await startCluster(context, [controlPlane, ...manyWorkers]);
   await install(cluster, 'extender extender.ts');
-  expect(nodesOf(await rolledOut(cluster, 'extender'))).not.toContain('control-plane');
+  expect(nodesOf(await waitForRollout(cluster, 'extender'))).not.toContain('control-plane');
   await install(cluster, 'webhook webhook.ts');
-  const nodes = nodesOf(await rolledOut(cluster, 'webhook'));
+  const nodes = nodesOf(await waitForRollout(cluster, 'webhook'));
   expect(new Set(nodes).size).toBe(2);
   expect(nodes).not.toContain('control-plane');
 });
 
-test('the replicas stay on different nodes after an update, and only one can be evicted', async (context) => {
-  const cluster = await clusterWith(context, unequalWorkers);
+test('the webhook replicas stay on different nodes after an update, and only one can be evicted', async (context) => {
+  const cluster = await startCluster(context, unequalWorkers);
   for (const version of [1, 2, 3]) {
     await install(cluster, 'webhook webhook.ts', {
       ...files,
       'webhook.ts': `${files['webhook.ts']}// ${version}`,
     });
-    expect(nodesOf(await rolledOut(cluster, 'webhook'))).toEqual(['node-1', 'node-2']);
+    expect(nodesOf(await waitForRollout(cluster, 'webhook'))).toEqual(['node-1', 'node-2']);
   }
   const evict = ({ metadata: { name, namespace } }: Json) =>
     kubectl(cluster.kubeconfig, `create --raw /api/v1/namespaces/${namespace}/pods/${name}/eviction -f -`, {
       input: JSON.stringify({ apiVersion: 'policy/v1', kind: 'Eviction', metadata: { name } }),
     });
-  const [first, second] = await rolledOut(cluster, 'webhook');
+  const [first, second] = await waitForRollout(cluster, 'webhook');
   await expect.poll(() => evict(first)).toContain('Success');
   await expect(evict(second)).rejects.toThrow("would violate the pod's disruption budget");
 });
 
-test('while a hook for everything is down, its Pods are replaced and nodes can renew their Leases', async (context) => {
-  const cluster = await clusterWith(context, unequalWorkers);
+test('while a webhook for all resources is down, its Pods are replaced and nodes can renew their Leases', async (context) => {
+  const cluster = await startCluster(context, unequalWorkers);
   const everything = files['webhook.ts'].replace(
     "['CREATE'], resources: ['pods']",
     "['*'], resources: ['*']",
   );
   await install(cluster, 'webhook webhook.ts', { ...files, 'webhook.ts': everything });
   await untilWebhookIsAsked(cluster);
-  await rolledOut(cluster, 'webhook');
+  await waitForRollout(cluster, 'webhook');
   await cluster.kubectl('-n one-pod-webhook delete pods --all --force');
-  await expect.poll(() => rolledOut(cluster, 'webhook')).toHaveLength(2);
+  await expect.poll(() => waitForRollout(cluster, 'webhook')).toHaveLength(2);
   const metadata = { name: 'node-1', namespace: 'kube-node-lease' };
   await cluster.apply(JSON.stringify({ apiVersion: 'coordination.k8s.io/v1', kind: 'Lease', metadata }));
 });
 
-test("two webhooks in one namespace don't wait for each other", async (context) => {
-  const cluster = await clusterWith(context, unequalWorkers);
+test("two webhooks in one namespace don't block each other's rollout", async (context) => {
+  const cluster = await startCluster(context, unequalWorkers);
   await cluster.kubectl('create namespace hooks');
   for (const name of ['first', 'second']) {
     await install(cluster, `webhook webhook.ts --name ${name} --namespace hooks`);
     await untilWebhookIsAsked(cluster);
-    expect(await rolledOut(cluster, name, 'hooks')).toHaveLength(2);
+    expect(await waitForRollout(cluster, name, 'hooks')).toHaveLength(2);
   }
 });

@@ -1,4 +1,4 @@
-/** `one-pod serve` in a process of its own, as a user starts it. */
+/** Starts `one-pod serve` as a child process, as a user would. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,4 +1,4 @@
-/** Our scheduler and our kubelet as clients of the real API server, each with the real one's user and permissions. */
+/** Runs our scheduler and kubelet against the real API server, with the real components' permissions. */
 import { Agent } from 'node:https';
 import { expect, test } from 'vitest';
 import { issueClientCertificate, loadOrCreateAuthority } from '../../src/cli/server/certificates.ts';
@@ -20,11 +20,11 @@ async function connect({ url, folder }: RealCluster, user: string, groups: strin
   return { sim, entries, transport: recording(sim, new HttpTransport(sim, url, agent), entries) };
 }
 
-/** Not Found is an ordinary answer, for example about a Lease that doesn't exist yet. */
+/** Returns the requests that failed. A 404 is normal, such as for a Lease that doesn't exist yet. */
 const rejected = (entries: readonly Entry[]) =>
   entries.filter(({ status = 200 }) => status >= 400 && status !== 404);
 
-test('our scheduler → the real API server', async (context) => {
+test('our scheduler binds Pods and reports Events on the real API server', async (context) => {
   const cluster = await realCluster(context, [
     { name: 'node-1', cpu: '8' },
     { name: 'node-2', cpu: '1' },
@@ -44,7 +44,7 @@ test('our scheduler → the real API server', async (context) => {
   record('scheduler', entries);
 });
 
-test('our kubelet → the real API server', async (context) => {
+test('our kubelet starts and stops a Pod on the real API server', async (context) => {
   const cluster = await realCluster(context, [{ name: 'node-1' }]);
   await cluster.kubectl(`create configmap kube-root-ca.crt --from-file ${cluster.folder}/ca.crt`);
   const { sim, transport, entries } = await connect(cluster, 'system:node:node-1', ['system:nodes']);

@@ -34,10 +34,10 @@ import { kubeconfigFor } from './real-api-server.ts';
 import { type RealCluster, realCluster } from './real-cluster.ts';
 import { start } from './real-programs.ts';
 
-/** The API server learns of a webhook's configuration through a watch. A reader takes longer to type the next line. */
+/** A pause for the API server to notice a new webhook. A reader takes longer than this to type a command. */
 const TYPING_MS = 1_000;
 
-/** Starts a webhook or an extender behind a proxy that keeps its requests and answers. */
+/** Starts a webhook or an extender behind a proxy that records its requests and responses. */
 async function startRecorded(line: string, files: Files) {
   const service = await startService(line, files);
   const exchanges: Json[] = [];
@@ -72,7 +72,7 @@ function startScheduler(cluster: RealCluster, config: string): Scheduler {
   return scheduler;
 }
 
-test("the real API server → a reader's webhook", async (context) => {
+test("the real API server applies the patch and the failure policy of a reader's webhook", async (context) => {
   const cluster = await realCluster(context);
   const { printed, exchanges } = await startRecorded('webhook team.ts', {
     'team.ts': cell('gate/add-team.ts'),
@@ -100,7 +100,7 @@ test("the real API server → a reader's webhook", async (context) => {
   });
 });
 
-test("the real scheduler → a reader's extender, with seven Pods at once", async (context) => {
+test("the real scheduler obeys a reader's extender when seven Pods are pending at once", async (context) => {
   const cluster = await realCluster(context, nodes);
   for (let number = 1; number <= 7; number++)
     await cluster.kubectl(`run pod-${number} --image nginx --overrides {"spec":{"schedulerName":"two"}}`);
@@ -127,16 +127,16 @@ test.for(Object.keys(promised) as StepName[])(
   'the commands in %s.mdx work on a real cluster',
   async (step, context) => {
     const cluster = await realCluster(context, nodes);
-    await followOn(cluster, step);
+    await runStepCommands(cluster, step);
   },
 );
 
-test("with the page's commands, a plugin without a weight gets the page's weight", async (context) => {
+test("with the workbench's commands, a plugin without a weight gets the workbench's weight of 3", async (context) => {
   const cluster = await realCluster(context, nodes);
   const file =
     "export const plugin = { name: 'Yours', score: (_, node) => (node.name === 'node-3' ? 100 : 0) };";
   const { flags = '' } = await adviceFor('score', file);
-  const log = await followOn(cluster, 'score', { file, flags });
+  const log = await runStepCommands(cluster, 'score', { file, flags });
   // With `--vmodule`, kube-scheduler logs each plugin's weighted points, and each node's total.
   const pointsIn = (message: string): number[] =>
     log
@@ -147,11 +147,11 @@ test("with the page's commands, a plugin without a weight gets the page's weight
   expect(pointsIn('final score for pod')).toEqual([builtIn + 3 * 100]);
 });
 
-/** Types a workbench's commands. Resolves to the log of the scheduler that they start, if any. */
-async function followOn(
+/** Runs the shell commands on a step's page. Returns the log of the scheduler that they start, if any. */
+async function runStepCommands(
   cluster: RealCluster,
   step: StepName,
-  own?: Parameters<typeof followStep>[3],
+  customCode?: Parameters<typeof followStep>[3],
 ): Promise<string> {
   let scheduler: Scheduler | undefined;
   const folder = await installPackage();
@@ -175,12 +175,15 @@ async function followOn(
         return sleep(TYPING_MS, outcome);
       },
     },
-    own,
+    customCode,
   );
   return scheduler?.output() ?? '';
 }
 
-/** Runs kube-scheduler with the manifests' configuration and service account, and the controller that deletes namespaces. */
+/**
+ * Stands in for the scheduler's Pod: runs kube-scheduler with the manifests' configuration and service
+ * account. Also starts the controller that deletes namespaces.
+ */
 async function runAsPod(cluster: RealCluster, manifests: string): Promise<Scheduler> {
   const find = (wanted: string) => objectsIn(manifests).find(({ kind }) => kind === wanted);
   const { namespace, name } = find('ServiceAccount').metadata;

@@ -1,4 +1,4 @@
-/** A real API server with Node objects, for the length of one test. There are no kubelets or controllers. */
+/** Starts a real API server with Node objects, until the test ends. There are no kubelets or controllers. */
 import { onTestFinished } from 'vitest';
 import type { NodeOptions } from '#engine';
 import { nodeObject } from '../../src/engine/cluster/initial-objects.ts';
@@ -12,7 +12,7 @@ export async function realCluster(context: Parameters<typeof needs>[0], nodes: r
   const server = await startRealApiServer([
     // No controller would remove the taint that this plugin gives new nodes.
     '--disable-admission-plugins=TaintNodesByCondition',
-    // Otherwise, it would try to reach a webhook at its Service's address, which could be somebody else's machine.
+    // Call webhooks at their endpoints, and not at a Service's IP, which could be somebody else's machine.
     '--enable-aggregator-routing',
   ]);
   onTestFinished(() => server.stop());

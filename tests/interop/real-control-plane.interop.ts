@@ -1,17 +1,17 @@
-/** The real scheduler and controllers take the place of ours, with their usual permissions. */
+/** Runs the real scheduler and controllers against our API server, with their usual permissions. */
 import { expect, onTestFinished, test } from 'vitest';
 import type { Address } from '../cli/serve/client.ts';
 import { kubeconfigFor } from './real-api-server.ts';
 import { kubectl, needs, start } from './real-programs.ts';
 import { serverForFlow } from './recorder.ts';
 
-/** On a busy machine, the default lease is short enough to get lost. */
+/** Flags for a longer leader election lease, because the default one can expire on a busy machine. */
 const LONG_LEASE = [
   '--leader-elect-lease-duration=120s',
   '--leader-elect-renew-deadline=100s',
   '--leader-elect-retry-period=20s',
 ];
-const WATCH_TROUBLE = /^.*(?:failed to watch|unable to decode|unexpected watch event|falling back).*$/gim;
+const WATCH_ERRORS = /^.*(?:failed to watch|unable to decode|unexpected watch event|falling back).*$/gim;
 
 async function startComponent(name: string, server: Address, ...flags: string[]) {
   const kubeconfig = await kubeconfigFor(server, `system:${name}`);
@@ -31,7 +31,7 @@ async function startComponent(name: string, server: Address, ...flags: string[])
   return program;
 }
 
-test('real kube-scheduler → our API server', async (context) => {
+test('the real kube-scheduler schedules Pods on our API server', async (context) => {
   needs(context, 'kubectl', 'kube-scheduler');
   const server = await serverForFlow('kube-scheduler', ['--without=scheduler']);
   const run = kubectl.bind(null, server.kubeconfig);
@@ -43,10 +43,10 @@ test('real kube-scheduler → our API server', async (context) => {
   await run('wait --for=condition=PodScheduled=false pod/picky');
   expect(await run('events')).toContain('Successfully assigned default/nginx to node-1');
   await expect.poll(() => run('events')).toContain("3 node(s) didn't match Pod's node affinity/selector");
-  expect(scheduler.output().match(WATCH_TROUBLE)).toBeNull();
+  expect(scheduler.output().match(WATCH_ERRORS)).toBeNull();
 });
 
-test('real kube-controller-manager → our API server', async (context) => {
+test('the real kube-controller-manager runs Deployments, Services and Jobs on our API server', async (context) => {
   needs(context, 'kubectl', 'kube-controller-manager');
   const server = await serverForFlow('kube-controller-manager', ['--without=controllers']);
   const run = kubectl.bind(null, server.kubeconfig);
@@ -67,5 +67,5 @@ test('real kube-controller-manager → our API server', async (context) => {
   await run('delete job once');
   await expect.poll(() => run('get pods -l job-name -o name')).toBe('');
   await run('delete namespace brief --timeout=2m');
-  expect(manager.output().match(WATCH_TROUBLE)).toBeNull();
+  expect(manager.output().match(WATCH_ERRORS)).toBeNull();
 });

@@ -14,7 +14,7 @@ const settings = (data: object, more = {}) => ({
   }),
 });
 
-test('real kubectl → our API server: objects', async (context) => {
+test('the real kubectl can apply, edit, inspect and delete objects on our API server', async (context) => {
   needs(context, 'kubectl');
   const run = kubectl.bind(null, (await serverForFlow('kubectl-objects')).kubeconfig);
   expect(await run('version')).toContain('Server Version: v1.36.4');
@@ -50,7 +50,7 @@ test('real kubectl → our API server: objects', async (context) => {
   expect(await run('auth can-i list pods --as=jane')).toBe('yes\n');
 });
 
-test('real kubectl → our API server: containers', async (context) => {
+test('the real kubectl can run logs, exec, port-forward, cp and attach on our API server', async (context) => {
   needs(context, 'kubectl');
   const { kubeconfig, folder } = await serverForFlow('kubectl-containers');
   const run = kubectl.bind(null, kubeconfig);

@@ -9,14 +9,14 @@ const programFolders = (root: string | undefined): string[] => (root ? [join(roo
 const findIn = (folders: readonly string[], name: string): string | undefined =>
   folders.map((folder) => join(folder, name)).find((path) => existsSync(path));
 
-/** A program in $ORACLE_DIR/kube/bin, or else one that we've built. */
+/** Finds a program in $ORACLE_DIR/kube/bin, or else in our build cache. Ignores the PATH. */
 export const preferredPathOf = (name: string): string | undefined =>
   findIn([...programFolders(process.env['ORACLE_DIR']), cacheFolder('bin')], name);
 
 export const pathOf = (name: string): string | undefined =>
   preferredPathOf(name) ?? findIn((process.env['PATH'] ?? '').split(delimiter), name);
 
-/** Why these programs can't be used, or undefined if they can. */
+/** Returns a message that names the missing programs, or undefined if all are installed. */
 export function whyUnavailable(...names: readonly string[]): string | undefined {
   const missing = names.filter((name) => !pathOf(name));
   if (missing.length === 0) return undefined;
@@ -31,15 +31,15 @@ export function needs(context: { skip(note: string): void }, ...names: readonly 
 
 export interface RunningProgram {
   readonly pid: number;
-  /** The end of what it has written to stdout and stderr. */
+  /** Returns the latest output on stdout and stderr, up to `MAX_OUTPUT_CHARS`. */
   output(): string;
   /** Resolves when the output matches. Rejects if the program ends first. */
   printed(pattern: RegExp): Promise<RegExpExecArray>;
-  /** Resolves with the exit code. The default signal is SIGKILL. */
+  /** Sends a signal, SIGKILL by default, and resolves with the exit code. */
   stop(signal?: NodeJS.Signals): Promise<number | null>;
 }
 
-const OUTPUT_KEPT = 1_000_000;
+const MAX_OUTPUT_CHARS = 1_000_000;
 
 /** Starts a program that keeps running, by its name or its path. */
 export function start(name: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): RunningProgram {
@@ -52,22 +52,22 @@ export function start(name: string, args: readonly string[], env: NodeJS.Process
   let output = '';
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (text) => {
-      output = (output + text).slice(-OUTPUT_KEPT);
-      for (const look of waiting) look();
+      output = (output + text).slice(-MAX_OUTPUT_CHARS);
+      for (const checkOutput of waiting) checkOutput();
     });
   return {
     pid: child.pid as number,
     output: () => output,
     printed: (pattern) =>
       new Promise((resolve, reject) => {
-        const look = (): void => {
+        const checkOutput = (): void => {
           const match = pattern.exec(output);
           if (!match) return;
-          waiting.delete(look);
+          waiting.delete(checkOutput);
           resolve(match);
         };
-        waiting.add(look);
-        look();
+        waiting.add(checkOutput);
+        checkOutput();
         void ended.then((code) => reject(new Error(`${name} ended with ${code}:\n${output.slice(-4_000)}`)));
       }),
     stop(signal = 'SIGKILL') {
@@ -89,7 +89,7 @@ export interface RunOptions {
   readonly cwd?: string;
 }
 
-/** Runs a program to its end. */
+/** Runs a program until it exits. Doesn't reject if the program fails. */
 export function runToEnd(
   file: string,
   args: readonly string[],
@@ -100,7 +100,7 @@ export function runToEnd(
     const child = execFile(file, args, options, (_, stdout, stderr) =>
       resolve({ stdout, stderr, exitCode: child.exitCode ?? -1 }),
     );
-    // A program may end without reading its input.
+    // Ignore EPIPE, because a program may exit without reading its input.
     child.stdin?.on('error', () => {}).end(input);
   });
 }

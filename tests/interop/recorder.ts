@@ -16,10 +16,12 @@ import { isEndless, type RecordedRequest, recordingPath, STREAM_RESULT } from '.
 import { startOurApiServer } from './our-api-server.ts';
 import { kubeconfigFor } from './real-api-server.ts';
 
-const KEPT_HEADERS =
+const RECORDED_HEADERS =
   /^(?:accept|content-type|user-agent|upgrade|impersonate-.*|sec-websocket-.*|x-stream-.*)$/;
 
-/** Our API server, until the test ends. With RECORD=1, a test that passes leaves a recording with this name. */
+/**
+ * Runs our API server until the test ends. With RECORD=1, a passing test's requests are saved under `name`.
+ */
 export async function serverForFlow(
   name: string,
   flags: readonly string[] = [],
@@ -32,8 +34,8 @@ export async function serverForFlow(
   if (!process.env['RECORD']) return server;
   const recorder = new Recorder(server);
   const authority = await loadOrCreateAuthority(server.folder);
-  const own = await issueServerCertificate(authority, LOOPBACK_NAMES);
-  const tls = { ...own, ca: authority.cert, requestCert: true, rejectUnauthorized: false };
+  const serverKeys = await issueServerCertificate(authority, LOOPBACK_NAMES);
+  const tls = { ...serverKeys, ca: authority.cert, requestCert: true, rejectUnauthorized: false };
   const proxy = await listen({ port: 0, tls }, (request, response) =>
     recorder.pass(request, response as ServerResponse),
   );
@@ -56,7 +58,7 @@ class Recorder {
   }
 
   async pass(incoming: Request, outgoing: ServerResponse): Promise<void> {
-    const request = described(incoming);
+    const request = toRecordedRequest(incoming);
     const body = await buffer(incoming);
     const client = await this.#client(request.user);
     const { status, headers, stream } = await client.open(
@@ -76,7 +78,7 @@ class Recorder {
   }
 
   async tunnel(incoming: IncomingMessage, socket: Duplex): Promise<void> {
-    const request: RecordedRequest = { ...described(incoming), response: { status: 101 } };
+    const request: RecordedRequest = { ...toRecordedRequest(incoming), response: { status: 101 } };
     this.#requests.push(request);
     const upstream = (await this.#client(request.user)).upgrade(
       request.method,
@@ -91,7 +93,10 @@ class Recorder {
     socket.pipe(upstream).pipe(socket);
   }
 
-  /** Leaves out repeated reads, and the conflicts of controllers, which depend on timing. */
+  /**
+   * Formats the requests as JSON lines. Omits repeated reads and controllers' conflicts, which vary with
+   * timing.
+   */
   text(): string {
     const reads = new Set<string>();
     let text = '';
@@ -111,12 +116,17 @@ class Recorder {
   }
 }
 
-/** A recording has the user's name, but no credentials. */
-function described({ method = '', url = '', headers, socket }: Request): Omit<RecordedRequest, 'response'> {
+/** Converts a request to its recorded form, which has the user's name but no credentials. */
+function toRecordedRequest({
+  method = '',
+  url = '',
+  headers,
+  socket,
+}: Request): Omit<RecordedRequest, 'response'> {
   const claims = headers.authorization?.split('.')[1];
   const user = claims
     ? JSON.parse(Buffer.from(claims, 'base64url').toString()).sub
     : (socket as TLSSocket).getPeerCertificate().subject.CN;
-  const kept = Object.entries(headers).filter(([name]) => KEPT_HEADERS.test(name));
-  return { user, method, path: url, headers: Object.fromEntries(kept) };
+  const recordedHeaders = Object.entries(headers).filter(([name]) => RECORDED_HEADERS.test(name));
+  return { user, method, path: url, headers: Object.fromEntries(recordedHeaders) };
 }

@@ -1,4 +1,7 @@
-/** A rehearsal's fix has to work on the live object, also with server-side apply, which Helm 4 uses. */
+/**
+ * Checks that the fixed manifests that `rehearse` suggests can be applied over the existing objects on a real
+ * API server. Uses server-side apply, as Helm 4 does.
+ */
 import { expect, test } from 'vitest';
 import { rehearse } from '../../src/extras/rehearsal/core/rehearse.ts';
 import { defaultSetup } from '../../src/extras/rehearsal/core/report.ts';
@@ -12,7 +15,7 @@ const claim = object('v1', 'PersistentVolumeClaim', {
   resources: { requests: { storage: '1Gi' } },
 });
 
-test('server-side apply accepts the fixes for a stuck disk, a budget and a strategy', async (context) => {
+test('server-side apply accepts the suggested fixes for a ReadWriteOnce volume, a disruption budget and a rollout strategy', async (context) => {
   const cluster = await realCluster(context);
   await cluster.apply(app());
   await expect(cluster.apply(app({ spec: { strategy: { type: 'Recreate' } } }))).rejects.toThrow(

@@ -72,19 +72,19 @@ function configure({ folder, kubeconfig }: RealCluster, config: object): string 
   return `--config=${file}`;
 }
 
-test('scheduler profiles', async (context) => {
+test('scheduler profiles give the same errors and results as in the real scheduler', async (context) => {
   const nodes = [{ name: 'node-1' }, { name: 'node-2' }];
   const real = await realCluster(context, nodes);
   for (const plugins of weights) {
     const config = { profiles: [{ plugins }] };
     const scheduler = start('kube-scheduler', ['--secure-port=0', configure(real, config)]);
-    const [said] = await scheduler
+    const [realMessage] = await scheduler
       .printed(/Starting Kubernetes Scheduler|initializing profiles[^"\n]*/)
       .finally(scheduler.stop);
     const ours = await new Cluster({ scheduler: { config } })
       .sleep('1s')
       .then(() => 'Starting Kubernetes Scheduler', String);
-    expect.soft(ours, JSON.stringify(plugins)).toContain(said);
+    expect.soft(ours, JSON.stringify(plugins)).toContain(realMessage);
   }
   const ours = new Cluster({ nodes, scheduler: { config: { profiles } } });
   for (const side of [ours, real])
@@ -103,7 +103,7 @@ test('scheduler profiles', async (context) => {
   expect(await outcomes(ours)).toEqual(await outcomes(real));
 });
 
-test('CEL expressions, and their type checks', async (context) => {
+test('CEL expressions are evaluated and type-checked as in real Kubernetes', async (context) => {
   const [real, ours] = [await realCluster(context), new Cluster()];
   const objects = expressions.flatMap((expression, index) => {
     const metadata = { name: `case-${index}` };
@@ -145,7 +145,7 @@ test('CEL expressions, and their type checks', async (context) => {
   expect(await create(ours, pods)).toBe(await create(real, pods));
 });
 
-test("a webhook's patches", async (context) => {
+test("a webhook's patches have the same results as on the real API server", async (context) => {
   const real = await realCluster(context);
   const patchFor = (name: string): PatchOperation[] => [patches[Number(name)] as PatchOperation];
   const tls = await issueServerCertificate(await loadOrCreateAuthority(real.folder), LOOPBACK_NAMES);
@@ -167,7 +167,7 @@ test("a webhook's patches", async (context) => {
   await create(real, [
     { apiVersion, kind: 'MutatingWebhookConfiguration', metadata: { name: 'patch' }, webhooks },
   ]);
-  // The API server learns of the webhook through a watch.
+  // Wait for the API server to notice the new webhook.
   await sleep(2_000);
   const ours = new Cluster({
     admission: { mutating: [{ ...hook, review: ({ name }) => ({ allowed: true, patch: patchFor(name) }) }] },
@@ -177,7 +177,7 @@ test("a webhook's patches", async (context) => {
   expect(await create(ours, pods, flags)).toBe(await create(real, pods, flags));
 });
 
-test('the reasons in TokenReviews', async (context) => {
+test('TokenReviews give the same errors for invalid tokens as on the real API server', async (context) => {
   const reasons = async (side: Side): Promise<string> => {
     for (const line of ['sa gone', 'sa again', 'secret generic gone', 'secret generic again'])
       await run(side, `create ${line}`);

@@ -85,7 +85,7 @@ const paths = [
   ...['0', '1', '2', '-', '-1', '-3', 'http', '4/name'].map((index) => `${ports}/${index}`),
 ];
 
-/** Every operation at every path, and values of the wrong type. */
+/** JSON Patch operations: every operation at every path, and some malformed ones. */
 export const patches: readonly object[] = [
   ...paths.flatMap((path) => {
     const [value, other] = path?.startsWith(ports)

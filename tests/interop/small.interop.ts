@@ -1,4 +1,7 @@
-/** The small control plane with the real kubectl and Docker, and its scheduler with the real API server. */
+/**
+ * Tests the small control plane, a minimal Kubernetes that readers can download, with the real kubectl and
+ * Docker. Also tests its scheduler with the real API server.
+ */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -9,7 +12,7 @@ import { followLastPage } from '../content/small-last-page.ts';
 import { realCluster } from './real-cluster.ts';
 import { kubectl, needs, runToEnd, start } from './real-programs.ts';
 
-test('the real kubectl → the small control plane', async (context) => {
+test("the real kubectl's common commands work on the small control plane", async (context) => {
   needs(context, 'kubectl');
   const { kubeconfig, folder } = await serveDownload();
   const run = (line: string, env = {}): Promise<string> => kubectl(kubeconfig, line, { cwd: folder, env });
@@ -52,7 +55,7 @@ test('the real kubectl → the small control plane', async (context) => {
   expect(await run('cordon node-1')).toBe('node/node-1 cordoned\n');
   expect(await run('delete node node-1')).toContain('deleted');
   await expect(run('apply --server-side -f web.yaml')).rejects.toThrow('Add --server-side=false');
-  // A new terminal has the reader's usual kubeconfig. Here, that's the same server by another name.
+  // `--context small` must fail with the reader's usual kubeconfig, which a renamed copy stands in for.
   const usual = join(folder, 'usual.yaml');
   writeFileSync(usual, readFileSync(kubeconfig, 'utf8').replaceAll('small', 'usual'));
   await expect(kubectl(usual, '--context small get pods')).rejects.toThrow('context was not found');
@@ -65,26 +68,26 @@ test('the real kubectl → the small control plane', async (context) => {
   await expect(run('get pod nginx')).rejects.toThrow('(NotFound)');
 });
 
-test('the real kubectl → the small control plane → a real Docker → nginx', async (context) => {
+test('the small control plane runs nginx in a real Docker, and removes its containers on exit', async (context) => {
   needs(context, 'kubectl', 'docker');
   const docker = (...args: string[]) => runToEnd('docker', args);
   if ((await docker('image', 'inspect', 'nginx')).exitCode !== 0)
     context.skip('Start Docker, and pull or import an image called nginx. This test pulls nothing.');
   const { kubeconfig, url, server, folder } = await serveDownload({ flags: ['--docker'] });
-  const own = `ps --filter=label=one-pod.server=${new URL(url).port}`;
-  const ownDocker = async (line: string): Promise<string> =>
-    (await docker(...line.replace(/^ps/, own).split(' '))).stdout.trim();
+  const filteredPs = `ps --filter=label=one-pod.server=${new URL(url).port}`;
+  const filteredDocker = async (line: string): Promise<string> =>
+    (await docker(...line.replace(/^ps/, filteredPs).split(' '))).stdout.trim();
   await followLastPage({
-    // Docker refuses a name that looks like an ID without asking a registry.
+    // To fail without contacting a registry, use an image name that looks like an ID, which Docker rejects.
     kubectl: (line) => kubectl(kubeconfig, line.replace('nginx:typo', 'a'.repeat(64)), { cwd: folder }),
-    docker: ownDocker,
+    docker: filteredDocker,
     open: async (address) => expect(await (await fetch(address)).text()).toContain('Welcome to nginx!'),
   });
   await server.stop('SIGINT');
-  expect(await ownDocker('ps -aq')).toBe('');
+  expect(await filteredDocker('ps -aq')).toBe('');
 });
 
-test('the small scheduler → the real API server', async (context) => {
+test("the small control plane's scheduler binds Pods on the real API server", async (context) => {
   const cluster = await realCluster(context, [{ name: 'node-1' }, { name: 'node-2' }]);
   const proxy = start('kubectl', [
     `--kubeconfig=${cluster.kubeconfig}`,
@@ -96,15 +99,15 @@ test('the small scheduler → the real API server', async (context) => {
   const errors: unknown[] = [];
   const running = scheduler(new Client(`http://${address}`, fetch)).catch((error) => errors.push(error));
   onTestFinished(async () => void (await Promise.all([proxy.stop(), running])));
-  const bound = (pod: string, node: string) =>
+  const waitUntilBound = (pod: string, node: string) =>
     cluster.kubectl(`wait pod/${pod} --for jsonpath={.spec.nodeName}=${node}`);
 
   await cluster.kubectl('run nginx --image nginx');
-  await bound('nginx', 'node-1');
+  await waitUntilBound('nginx', 'node-1');
   await cluster.kubectl('run second --image nginx');
-  await bound('second', 'node-2');
+  await waitUntilBound('second', 'node-2');
   await cluster.kubectl('run picky --image nginx --overrides {"spec":{"nodeSelector":{"disk":"ssd"}}}');
   await cluster.kubectl('label node node-2 disk=ssd');
-  await bound('picky', 'node-2');
+  await waitUntilBound('picky', 'node-2');
   expect(errors).toEqual([]);
 });

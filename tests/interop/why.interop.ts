@@ -1,4 +1,7 @@
-/** Every suggestion of "Why is my Pod pending?" for the recorded cases, on a real kube-apiserver and kube-scheduler. */
+/**
+ * Checks on a real API server and scheduler that each fix that "Why is my Pod pending?" suggests gets the Pod
+ * scheduled. The cases are the scheduler's recordings in which no node fits.
+ */
 import { writeFileSync } from 'node:fs';
 import { delimiter, dirname, join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest';
@@ -59,13 +62,15 @@ afterAll(async () => {
   await server?.stop();
 });
 
-/** A gate keeps a nominated Pod waiting. */
-const keptWaiting = (object: KubeObject): KubeObject =>
+/** Adds a scheduling gate to a Pod without a node, so that the case's nominated Pods stay pending. */
+const withSchedulingGate = (object: KubeObject): KubeObject =>
   object.kind === 'Pod' && !(object as Pod).spec.nodeName
     ? ({ ...object, spec: { ...(object as Pod).spec, schedulingGates: [{ name: 'wait' }] } } as Pod)
     : object;
 
-/** A suggestion leaves it to the reader where a new volume is stored. */
+/**
+ * Adds a hostPath to a suggested PersistentVolume, because suggestions leave the storage type to the reader.
+ */
 const withStorage = (object: KubeObject): KubeObject =>
   object.kind === 'PersistentVolume'
     ? ({
@@ -77,9 +82,9 @@ const withStorage = (object: KubeObject): KubeObject =>
 for (const recorded of cases)
   test(recorded.name, async ({ skip }) => {
     const { message = '', suggestions = [] } = await explain(exportOf(recorded), recorded.pod);
-    // The recorded Services have no ports, so they aren't valid. They only affect scores.
-    const objects = recorded.objects.filter(({ kind }) => kind !== 'Service').map(keptWaiting);
-    // Without preemption, only the suggestion can get the Pod a node.
+    // Skip the recorded Services. They have no ports, so they're invalid, and they only affect node scores.
+    const objects = recorded.objects.filter(({ kind }) => kind !== 'Service').map(withSchedulingGate);
+    // Turn off preemption, so that only the suggested fix can get the Pod a node.
     const schedule = (pending: Pod) =>
       cluster.schedule({
         ...pending,

@@ -6,7 +6,7 @@ import type { Answer, Json } from '../../golden/adapters/api-exchange.ts';
 import { pythonJson, type RecordedRequest } from '../../golden/adapters/api-recording.ts';
 import { parseExactly } from '../record/json-text.ts';
 
-/** The server itself gives up after 60 seconds, except on a watch. */
+/** The request timeout. It's above the API server's own 60 seconds, which don't apply to a watch. */
 const LIMIT_SECONDS = 70;
 
 export async function send(

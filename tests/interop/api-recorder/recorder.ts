@@ -1,4 +1,4 @@
-/** Replays a file of tests/golden/recordings/api on a server of its own. */
+/** Replays each file in tests/golden/recordings/api against a newly started real API server. */
 import { callsOf, type RecordedCase, type RecordedFile } from '../../golden/adapters/api-recording.ts';
 import type { RecordedCall } from '../../golden/adapters/api-webhooks.ts';
 import { providePrograms } from '../programs/build.ts';
@@ -7,10 +7,10 @@ import { type PlayedCase, play } from './play.ts';
 import { refuseOldEtcd, type Server } from './server.ts';
 
 /**
- * On a busy machine, the server's caches can lag behind a case's `wait`. So a case that isn't equal is played again on
- * a new server, with its waits multiplied by the second number, and that result counts.
+ * The multiplier for a case's `wait` times in each attempt. On a busy machine, the server's caches can lag,
+ * so a case that differs is retried on a new server with longer waits. The last result counts.
  */
-const PATIENCE = [1, 3];
+const WAIT_MULTIPLIERS = [1, 3];
 
 export const apiRecorder = (startServer: (calls: readonly RecordedCall[]) => Promise<Server>): Recorder => ({
   reads: ({ volatile, cases }: Partial<RecordedFile>) =>
@@ -21,19 +21,22 @@ export const apiRecorder = (startServer: (calls: readonly RecordedCall[]) => Pro
   },
   async replay(file: RecordedFile, only) {
     const played = new Map<RecordedCase, PlayedCase>();
-    let due = file.cases.filter(({ name }) => only === undefined || name === only);
+    let pending = file.cases.filter(({ name }) => only === undefined || name === only);
     let kubernetes = '';
-    for (const patience of PATIENCE) {
-      if (due.length === 0) break;
+    for (const waitMultiplier of WAIT_MULTIPLIERS) {
+      if (pending.length === 0) break;
       const server = await startServer(callsOf(file));
       try {
         const { body } = await server.send({ method: 'GET', path: '/version', user: 'admin' });
         kubernetes = (body as { gitVersion: string }).gitVersion;
-        for (const recorded of due) played.set(recorded, await play(server, file, recorded, patience));
+        for (const recorded of pending)
+          played.set(recorded, await play(server, file, recorded, waitMultiplier));
       } finally {
         await server.stop();
       }
-      due = due.filter((recorded) => !recorded.history && played.get(recorded)?.outcome.is !== 'equal');
+      pending = pending.filter(
+        (recorded) => !recorded.history && played.get(recorded)?.outcome.is !== 'equal',
+      );
     }
     const cases = file.cases.map((recorded) => {
       const { renewed = recorded, outcome } = played.get(recorded) ?? {};

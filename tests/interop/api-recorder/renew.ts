@@ -1,4 +1,7 @@
-/** Puts a real server's answers into a recorded exchange. What compares as equal stays, such as UIDs and times. */
+/**
+ * Updates a recorded exchange with a real server's response. Values that the comparison treats as equal, such
+ * as UIDs and timestamps, keep their recorded form.
+ */
 import { cut, type ExchangeComparison } from '../../golden/adapters/api-exchange.ts';
 import { type Exchange, type RecordedFile, withObject } from '../../golden/adapters/api-recording.ts';
 import { isObject, parseExactly } from '../record/json-text.ts';
@@ -7,9 +10,9 @@ type Path = readonly (string | number)[];
 
 interface Renewal {
   readonly comparison: ExchangeComparison;
-  /** The exchange's place among its case's steps. */
+  /** The exchange's index in its case's `steps`. */
   readonly index: number;
-  /** Is applied to each value that comes from the real server. */
+  /** Prepares a value from the real server for the recording (see `normalizeForRecording`). */
   readonly clean: <T>(value: T) => T;
 }
 
@@ -34,7 +37,7 @@ export function renewedExchange(
     );
   }
 
-  // A recording may trim a body, but never an error.
+  // Trim the body in the same way as the recorded one, but always record an error in full.
   const answer = real.response.status >= 400 ? real.response : cut(recorded.response, real.response);
   const { request: _, ...seen } = { ...real, response: { ...answer, ...(unordered && { unordered }) } };
   // The bytes in etcd are volatile, so they're only renewed if the object in them has changed.
@@ -47,21 +50,21 @@ export function renewedExchange(
   return { ...recorded, ...(merge(recorded, seen, []) as object), ...(etcd && { etcd }) } as Exchange;
 }
 
-/** Moves each item to the place that it has in the old list. The other items fill the gaps. */
+/** Reorders `now` so that items that match one in `old` get its position. The others fill the gaps. */
 function inOrderOf(
   old: readonly unknown[],
   now: readonly unknown[],
   same: (a: unknown, b: unknown) => boolean,
 ): unknown[] {
   const rest = [...now];
-  const found = old.map((wanted) => {
+  const matches = old.map((wanted) => {
     const at = rest.findIndex((item) => same(wanted, item));
     return at < 0 ? undefined : rest.splice(at, 1);
   });
-  return [...found.flatMap((match) => match ?? rest.splice(0, 1)), ...rest];
+  return [...matches.flatMap((match) => match ?? rest.splice(0, 1)), ...rest];
 }
 
-/** A shorter value, like a time, could equal a saved one by chance. */
+/** Whether a value is safe to search and replace. A short value or a timestamp could match by chance. */
 const isUnique = (value: string): boolean => value.length >= 16 && !/^\d{4}-\d\d-\d\dT/.test(value);
 
 /** Drops managedFields unless the file records them, and puts `{{name}}` in place of saved values. */

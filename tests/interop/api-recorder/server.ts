@@ -24,9 +24,9 @@ export interface Server {
   readonly webhooks: RecordedWebhooks;
   readonly caBundle: string;
   send(request: RecordedRequest): Promise<Answer>;
-  /** What the audit log says about the last request. */
+  /** Returns the last request's annotations from the audit log. */
   auditAnnotations(): Promise<Json>;
-  /** What etcd has under a key. `revisions` keeps each key's revision from one call to the next. */
+  /** Reads a key from etcd. `revisions` tracks each key's revision between calls, to detect writes. */
   storedUnder(key: string, revisions: Map<string, number>): Promise<RecordedKey>;
   stop(): Promise<void>;
 }
@@ -35,7 +35,7 @@ const PORTS = { server: 6443, etcd: 2379, peers: 2380, webhooks: 9443 };
 
 export async function startServer(calls: readonly RecordedCall[]): Promise<Server> {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-audit-'));
-  const real = await startRealApiServer(flagsWithFilesIn(folder), [PORTS.server, PORTS.etcd, PORTS.peers]);
+  const real = await startRealApiServer(prepareServerFlags(folder), [PORTS.server, PORTS.etcd, PORTS.peers]);
   const authority = await loadOrCreateAuthority(real.folder);
   const agents = new Map<string, Agent>();
   for (const [user, { certificate: names }] of Object.entries(connections)) {
@@ -62,7 +62,7 @@ export async function startServer(calls: readonly RecordedCall[]): Promise<Serve
     webhooks,
     caBundle: btoa(authority.cert),
     async send(request) {
-      // Some requests in `cleanup` name no user.
+      // Some of a recording's `cleanup` requests have no user.
       const agent = agents.get(request.user ?? 'admin');
       if (!agent)
         throw new Error(`There's no user "${request.user}". Use one of ${[...agents.keys()].join(', ')}.`);
@@ -70,7 +70,7 @@ export async function startServer(calls: readonly RecordedCall[]): Promise<Serve
       lastAuditId = auditId;
       return answer;
     },
-    auditAnnotations: () => annotationsIn(`${folder}/audit.log`, lastAuditId),
+    auditAnnotations: () => readAuditAnnotations(`${folder}/audit.log`, lastAuditId),
     storedUnder,
     async stop() {
       listener.close().closeAllConnections();
@@ -80,7 +80,7 @@ export async function startServer(calls: readonly RecordedCall[]): Promise<Serve
   };
 }
 
-/** With an older etcd, the API server refuses some watches. */
+/** Throws if etcd is so old that the API server would refuse some watches. */
 export async function refuseOldEtcd(): Promise<void> {
   const path = pathOf('etcd') as string;
   const [version = ''] = /\d+\.\d+\.\d+/.exec((await runToEnd(path, ['--version'])).stdout) ?? [];
@@ -91,7 +91,7 @@ export async function refuseOldEtcd(): Promise<void> {
     );
 }
 
-function flagsWithFilesIn(folder: string): string[] {
+function prepareServerFlags(folder: string): string[] {
   const policy = {
     apiVersion: 'audit.k8s.io/v1',
     kind: 'Policy',
@@ -99,7 +99,7 @@ function flagsWithFilesIn(folder: string): string[] {
     rules: [{ level: 'Metadata' }],
   };
   writeFileSync(`${folder}/policy.json`, JSON.stringify(policy));
-  // The recorded OpenID discovery names an RSA key.
+  // Use RSA, because the recorded OpenID discovery document has an RSA key.
   const { privateKey } = generateKeyPairSync('rsa', { modulusLength: 2048 });
   writeFileSync(`${folder}/tokens.key`, privateKey.export({ type: 'pkcs1', format: 'pem' }));
   return [
@@ -112,8 +112,8 @@ function flagsWithFilesIn(folder: string): string[] {
   ];
 }
 
-/** The server may log a request after it has answered. */
-async function annotationsIn(log: string, auditId: string): Promise<Json> {
+/** Reads a request's audit annotations. Polls, because the server may log a request after responding. */
+async function readAuditAnnotations(log: string, auditId: string): Promise<Json> {
   for (let tries = 0; tries < 100; tries++) {
     const lines = readFileSync(log, 'utf8').split('\n').slice(0, -1);
     const line = lines.findLast((each) => each.includes(auditId));

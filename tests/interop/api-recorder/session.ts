@@ -1,4 +1,4 @@
-/** Sends the requests of one case, keeps the values that they save, and removes what they leave behind. */
+/** Sends one recorded case's requests, saves response values for later requests, and cleans up afterward. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Answer, Json } from '../../golden/adapters/api-exchange.ts';
 import {
@@ -20,28 +20,28 @@ export class Session {
   readonly #server: Server;
   readonly #file: RecordedFile;
   readonly #case: RecordedCase;
-  readonly #patience: number;
+  readonly #waitMultiplier: number;
   readonly #revisions = new Map<string, number>();
   readonly #leftovers: string[] = [];
 
-  constructor(server: Server, file: RecordedFile, recorded: RecordedCase, patience: number) {
+  constructor(server: Server, file: RecordedFile, recorded: RecordedCase, waitMultiplier: number) {
     this.saved = new Map([['caBundle', server.caBundle]]);
     this.#server = server;
     this.#file = file;
     this.#case = recorded;
-    this.#patience = patience;
+    this.#waitMultiplier = waitMultiplier;
   }
 
   async prepare(): Promise<void> {
     for (const { request } of this.#case.prepare ?? this.#file.prepare ?? []) {
       const { status, body } = await this.#send(inNamespace(request, this.#case));
-      // Cases that share a namespace each try to create it.
+      // Allow 409, because cases that share a namespace each try to create it.
       if (status >= 400 && status !== 409)
         throw new Error(`A request in "prepare" got ${status}: ${(body as Json | undefined)?.message}`);
     }
   }
 
-  /** Sends the step's request, and looks at everything that the step has a record of. */
+  /** Sends a step's request. Collects webhook calls, audit annotations and etcd keys if the step has them. */
   async exchange({ request, webhookCalls, auditAnnotations, etcd }: Exchange): Promise<Exchange> {
     const server = this.#server;
     server.webhooks.begin(webhookCalls ?? []);
@@ -60,17 +60,19 @@ export class Session {
   }
 
   async cleanUp(): Promise<void> {
-    for (const each of this.#case.cleanup ?? this.#leftovers.toReversed().flatMap(removal))
+    for (const each of this.#case.cleanup ?? this.#leftovers.toReversed().flatMap(buildDeleteRequests))
       await this.#send(inNamespace('request' in each ? each.request : each, this.#case));
   }
 
   async #send(request: RecordedRequest): Promise<Answer> {
     const answer = await this.#server.send(withTemplates(request, this.saved));
-    if (request.wait) await sleep(request.wait * this.#patience * 1_000);
+    if (request.wait) await sleep(request.wait * this.#waitMultiplier * 1_000);
     return answer;
   }
 
-  /** A later case would run into a cluster-wide object, such as a webhook, or into one in a shared namespace. */
+  /**
+   * Marks a new object for deletion if a later case could see it: it's cluster-wide or in a shared namespace.
+   */
   #noteLeftover(request: RecordedRequest, { status, body }: Answer): void {
     const [path = '', query = ''] = request.path.split('?');
     if (status !== 201 || query.includes('dryRun')) return;
@@ -81,8 +83,8 @@ export class Session {
   }
 }
 
-/** No controller runs, so finalizers have to go first. */
-const removal = (path: string): RecordedRequest[] => [
+/** Builds the requests that delete an object. They clear its finalizers first, because no controller runs. */
+const buildDeleteRequests = (path: string): RecordedRequest[] => [
   {
     method: 'PATCH',
     path,

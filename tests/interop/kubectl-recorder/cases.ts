@@ -1,15 +1,15 @@
-/** Reads a file of cases: a list of groups, each with settings and command lines. A case can change the settings. */
+/** Reads a YAML file of kubectl commands to record. Cases are in groups, whose settings they can override. */
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 import { shellWords } from '../../../src/engine/kubectl/command-line/shell-words.ts';
 
-/** What the proxy does instead of passing a request on. */
+/** A fake response or a failure, which the recording proxy produces instead of forwarding a request. */
 export interface Injection {
   /** A regular expression for the method and the path, such as `POST .*pods`. */
   readonly on: string;
-  /** Default: every time. */
+  /** How many matching requests are affected. The default is all of them. */
   readonly times?: number;
-  /** 0 closes the connection. */
+  /** The HTTP status. With 0, the default, the proxy closes the connection without a response. */
   readonly status?: number;
   readonly headers?: Readonly<Record<string, string>>;
   readonly body?: string;
@@ -17,25 +17,25 @@ export interface Injection {
 }
 
 interface Settings {
-  /** The arguments. Without a kubeconfig, `--server` comes first, unless `direct` is set. */
+  /** kubectl's arguments. A `--server` flag is prepended, unless `kubeconfig` or `direct` is set. */
   readonly run: string;
   readonly direct?: boolean;
   /** Changes to the cluster before kubectl starts (see `World.change`). */
   readonly with?: readonly string[];
-  /** Changes once kubectl watches. */
+  /** Changes to the cluster after kubectl has started a watch. */
   readonly later?: readonly string[];
-  /** The server ends each watch after these changes. */
+  /** Whether the server closes each watch after the changes in `later`. */
   readonly endsWatch?: boolean;
   readonly kubeconfig?: string;
   readonly files?: Readonly<Record<string, string>>;
   readonly env?: Readonly<Record<string, string>>;
   readonly stdin?: string;
-  /** Default: discovery is cached, but OpenAPI isn't. */
+  /** kubectl's initial cache: empty (`cold`), or discovery and OpenAPI. The default is discovery only. */
   readonly cache?: 'cold' | 'openapi';
-  /** The text of every container's log. Without it, the API server can't reach the kubelet. */
+  /** The text of every container's log. If it isn't set, log requests fail, because there's no kubelet. */
   readonly log?: string | null;
   readonly inject?: Injection;
-  /** In seconds. */
+  /** Sends SIGINT to kubectl after this many seconds. */
   readonly interruptAfter?: number;
   readonly unstable?: string;
 }
@@ -49,7 +49,7 @@ export interface Case extends Settings {
 
 interface Group extends Omit<Settings, 'run'> {
   readonly group: string;
-  /** Arguments that each line starts with. */
+  /** Arguments to prepend to every command in the group. */
   readonly prefix?: string;
   readonly cases: readonly (string | Settings)[];
 }
@@ -60,7 +60,7 @@ export function readCases(file: string): Case[] {
   };
   return groups
     .flatMap(({ cases, ...shared }) =>
-      cases.map((own) => ({ ...shared, ...(typeof own === 'string' ? { run: own } : own) })),
+      cases.map((entry) => ({ ...shared, ...(typeof entry === 'string' ? { run: entry } : entry) })),
     )
     .map(({ prefix = '', ...settings }, index) => {
       const words = shellWords(`${prefix} ${settings.run}`);

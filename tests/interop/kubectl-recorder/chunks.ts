@@ -16,13 +16,16 @@ export async function* chunksOf(response: IncomingMessage): AsyncGenerator<{ byt
     for (let length = firstLength(); length > 0 && length <= unread.length; length = firstLength()) {
       const bytes = unread.subarray(0, length);
       unread = unread.subarray(length);
-      yield { bytes, chunk: isProtobuf ? { decoded: decoded(bytes) } : { data: String(bytes) } };
+      yield { bytes, chunk: isProtobuf ? { decoded: decodeFrame(bytes) } : { data: String(bytes) } };
     }
   }
 }
 
-/** After the frame's length come the event's type, as field 1, and the object, which begins with `k8s`. */
-function decoded(frame: Buffer): string {
+/**
+ * Converts a protobuf watch frame to JSON. A frame has a 4-byte length, the event's type as field 1, and then
+ * the object, which begins with `k8s`.
+ */
+function decodeFrame(frame: Buffer): string {
   const type = String(frame.subarray(6, 6 + frame.readUInt8(5)));
   return JSON.stringify({ type, object: readObject(frame.subarray(frame.indexOf('k8s\0'))).object });
 }

@@ -31,7 +31,10 @@ export class Home {
     this.#keys = keys;
   }
 
-  /** Fills the two caches that cases start with. The proxy must be running. */
+  /**
+   * Creates the folder, and runs kubectl to fill its discovery and OpenAPI caches. A server must be
+   * listening.
+   */
   static async create(folder: string, keys: Keys): Promise<Home> {
     const home = new Home(folder, keys);
     const stdin = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}';
@@ -67,10 +70,10 @@ export class Home {
     for (const [name, text] of Object.entries(this.#before)) {
       const path = join(this.#work, name.replace('~', '..'));
       mkdirSync(dirname(path), { recursive: true });
-      writeFileSync(path, this.#real(text), { mode: text.startsWith('#!') ? 0o755 : 0o600 });
+      writeFileSync(path, this.#toRealPaths(text), { mode: text.startsWith('#!') ? 0o755 : 0o600 });
     }
-    const warm = `${dirname(this.#path)}/${cache ?? 'discovery'}-cache`;
-    if (existsSync(warm)) cpSync(warm, join(this.#path, '.kube/cache'), { recursive: true });
+    const savedCache = `${dirname(this.#path)}/${cache ?? 'discovery'}-cache`;
+    if (existsSync(savedCache)) cpSync(savedCache, join(this.#path, '.kube/cache'), { recursive: true });
   }
 
   run({ argv, env, stdin, interruptAfter }: Pick<Case, 'argv' | 'env' | 'stdin' | 'interruptAfter'>) {
@@ -78,17 +81,17 @@ export class Home {
     const seconds = interruptAfter ?? LIMIT_SECONDS;
     const options = {
       cwd: this.#work,
-      env: JSON.parse(this.#real(JSON.stringify(variables))),
+      env: JSON.parse(this.#toRealPaths(JSON.stringify(variables))),
       timeout: seconds * 1_000,
       killSignal: 'SIGINT',
       maxBuffer: 1 << 26,
     } as const;
-    const words = argv.slice(1).map((word) => this.#real(word));
+    const words = argv.slice(1).map((word) => this.#toRealPaths(word));
     return new Promise<Outcome & { signal?: string }>((resolve) => {
       const child = execFile(pathOf('kubectl') ?? 'kubectl', words, options, (_, stdout, stderr) =>
         resolve({
-          stdout: this.#shown(stdout),
-          stderr: sortedGates(this.#shown(stderr)),
+          stdout: this.#toRecordedPaths(stdout),
+          stderr: normalizeLog(this.#toRecordedPaths(stderr)),
           ...(child.killed && { signal: `SIGINT after ${seconds}s` }),
           exitCode: child.exitCode ?? 128 + constants.signals.SIGINT,
         }),
@@ -103,22 +106,24 @@ export class Home {
       .map(({ parentPath, name }) => join(parentPath, name))
       .map((path) => [
         relative(this.#work, path).replace(/^\.\./, '~'),
-        this.#shown(readFileSync(path, 'utf8')),
+        this.#toRecordedPaths(readFileSync(path, 'utf8')),
       ]);
     return Object.fromEntries(files.filter(([name = '', text]) => this.#before[name] !== text));
   }
 
-  #real(text: string): string {
+  #toRealPaths(text: string): string {
     return text.replaceAll(HOME, this.#path);
   }
 
-  #shown(text: string): string {
+  #toRecordedPaths(text: string): string {
     return text.replaceAll(this.#path, HOME);
   }
 }
 
-/** kubectl logs its feature gates in a random order. */
-const sortedGates = (stderr: string): string =>
+/**
+ * Makes kubectl's log repeatable: sets a fixed time and process ID, and sorts the lines about feature gates.
+ */
+const normalizeLog = (stderr: string): string =>
   stderr
     .replace(/^([IWEF])\d{4} [\d:.]{15}\s+\d+ /gm, '$10102 15:04:05.000000    4242 ')
     .replace(/(^.*"Feature gate default state".*\n)+/gm, (lines) => lines.split(/^/m).sort().join(''));

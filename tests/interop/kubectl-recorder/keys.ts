@@ -1,4 +1,4 @@
-/** The certificates that the format's README describes. */
+/** Creates the client and server certificates that the kubectl recordings use. */
 import { mock } from 'node:test';
 import {
   createAuthority,
@@ -11,17 +11,17 @@ import {
 export interface Keys {
   /** The files in `~/.kube/pki`, by name. */
   readonly clients: Readonly<Record<string, KeyPair>> & { readonly ca: KeyPair; readonly admin: KeyPair };
-  /** By port. */
+  /** The server certificates, keyed by port. */
   readonly servers: Readonly<Record<string, KeyPair>>;
 }
 
-/** A certificate that ended on January 1, 2021. */
-async function expired(issue: () => Promise<KeyPair>): Promise<KeyPair> {
+/** Calls `issue` with the clock set back, to get a certificate that expired on January 1, 2021. */
+async function issueExpired(issue: () => Promise<KeyPair>): Promise<KeyPair> {
   mock.timers.enable({ apis: ['Date'], now: new Date('2020-01-02T00:00:00Z') });
   return issue().finally(() => mock.timers.reset());
 }
 
-/** `folder` has the API server's CA. */
+/** Issues all certificates. `folder` has the API server's CA, which is created if it's missing. */
 export async function createKeys(folder: string): Promise<Keys> {
   const [ca, other] = [await loadOrCreateAuthority(folder), await createAuthority('other-ca')];
   const admin = (authority: KeyPair) =>
@@ -33,13 +33,13 @@ export async function createKeys(folder: string): Promise<Keys> {
       'other-ca': other,
       admin: await admin(ca),
       jane: await issueClientCertificate(ca, 'jane', ['dev']),
-      'old-admin': await expired(() => admin(ca)),
+      'old-admin': await issueExpired(() => admin(ca)),
       stranger: await admin(other),
     },
     servers: {
       6443: await server(),
       8443: await server(),
-      8444: await expired(server),
+      8444: await issueExpired(server),
       8445: await issueServerCertificate(ca, ['10.96.0.1', '172.18.0.2', 'kubernetes']),
     },
   };

@@ -26,7 +26,7 @@ if (!file || !folder) {
 await isolate(() => providePrograms(API_SERVER_PROGRAMS));
 
 const cases = readCases(file);
-// node-1 has no kubelet, so connections to it are refused.
+// Add node-1's address to loopback. No kubelet listens there, so connections are refused.
 execFileSync('ip', ['address', 'add', '172.18.0.2/32', 'dev', 'lo']);
 const world = await World.start();
 try {

@@ -19,7 +19,9 @@ export class PlaybackServer {
   requests: RecordedRequest[] = [];
   #unused: RecordedRequest[] = [];
   #stderr = '';
-  /** Called after each request, because a watch's event may have to wait for a later request. */
+  /**
+   * One callback for each watch, which sends the events that are due. An event can wait for a later request.
+   */
   #watches: (() => void)[] = [];
 
   async listen({ servers }: Keys): Promise<void> {
@@ -52,7 +54,7 @@ export class PlaybackServer {
     const unsent = [...(recorded.chunks ?? [])];
     const release = (): void => {
       while (unsent[0] && (unsent[0].afterRequest ?? 0) <= this.requests.length)
-        outgoing.write(bytesOf(unsent.shift() as Chunk));
+        outgoing.write(encodeChunk(unsent.shift() as Chunk));
       if (unsent.length === 0 && recorded.closedBy === 'server') outgoing.end();
     };
     outgoing.flushHeaders();
@@ -60,7 +62,10 @@ export class PlaybackServer {
     release();
   }
 
-  /** The first unused request with this method and path, and if possible this query. */
+  /**
+   * Removes and returns the first unused recorded request with this method and path, preferring the same
+   * query.
+   */
   #consume(request: RecordedRequest): RecordedRequest | undefined {
     const { line } = seen(request);
     const alike = this.#unused.filter((each) => withoutQuery(seen(each).line) === withoutQuery(line));
@@ -69,7 +74,7 @@ export class PlaybackServer {
     return match;
   }
 
-  /** A recording only has all of a response's headers if `-v=8` printed them. */
+  /** Sets the response headers, from kubectl's `-v=8` log if possible, because only that has all of them. */
   #setHeaders(
     { n, path, responseContentType, responseHeaders }: RecordedRequest,
     outgoing: ServerResponse,
@@ -120,8 +125,8 @@ async function bodyOf({
   return document instanceof Uint8Array ? document : `${JSON.stringify(document)}\n`;
 }
 
-/** A protobuf frame has its length, the event's type as field 1, and the object inside field 2. */
-function bytesOf({ data, decoded = '' }: Chunk): string | Buffer {
+/** Encodes a watch event. A protobuf frame has a length, the type as field 1, and the object in field 2. */
+function encodeChunk({ data, decoded = '' }: Chunk): string | Buffer {
   if (data !== undefined) return data;
   const { type, object } = JSON.parse(decoded);
   const event = [

@@ -1,4 +1,4 @@
-/** The servers that kubectl talks to. They pass its requests on to the API server, and write down both sides. */
+/** A proxy between kubectl and a real API server, which records the requests and responses. */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, request } from 'node:https';
@@ -15,12 +15,12 @@ import type { World } from './world.ts';
 
 type Entry = { -readonly [Key in keyof RecordedRequest]: RecordedRequest[Key] };
 
-const KEPT_HEADERS = /^(Warning|Retry-After|Etag|Location|Upgrade)$/;
+const RECORDED_HEADERS = /^(Warning|Retry-After|Etag|Location|Upgrade)$/;
 const DOCUMENT = /^\/(api|apis|api\/v1|openapi\/.*)$/;
 const SETTLE_MS = 300;
 
 export class RecordingProxy {
-  /** The responses that many cases share, by their file's name. */
+  /** The discovery and OpenAPI responses, which many cases share, keyed by the file to save them in. */
   readonly documents = new Map<string, Buffer>();
   readonly #world: World;
   readonly #keys: Keys;
@@ -41,14 +41,14 @@ export class RecordingProxy {
     );
     for (const [port, server] of [['8001', createServer()] as const, ...tls]) {
       server.on('request', (incoming, outgoing) =>
-        this.#pass(incoming, outgoing).catch(() => outgoing.destroy()),
+        this.#handleRequest(incoming, outgoing).catch(() => outgoing.destroy()),
       );
       server.on('upgrade', (incoming, socket) => this.#tunnel(incoming, socket));
       await once(server.listen(Number(port), '127.0.0.1'), 'listening');
     }
   }
 
-  /** Returns the function that ends the case. */
+  /** Starts recording a case. Returns a function that finishes the case and returns its requests. */
   begin(next: Case): () => Promise<RecordedRequest[]> {
     [this.#case, this.#entries, this.#injections, this.#changes] = [next, [], 0, undefined];
     return async () => {
@@ -57,15 +57,15 @@ export class RecordingProxy {
     };
   }
 
-  #note({ method = '', url: path = '', rawHeaders }: IncomingMessage): Entry {
+  #recordRequest({ method = '', url: path = '', rawHeaders }: IncomingMessage): Entry {
     const { Host: _, ...headers } = headersOf(rawHeaders);
     const entry = { n: this.#entries.length + 1, method, path, headers, status: 0 };
     this.#entries.push(entry);
     return entry;
   }
 
-  async #pass(incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
-    const entry = this.#note(incoming);
+  async #handleRequest(incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
+    const entry = this.#recordRequest(incoming);
     const body = await buffer(incoming);
     if (incoming.headers['content-type'] === PROTOBUF) entry.bodyBase64 = body.toString('base64');
     else if (body.length > 0) entry.body = String(body);
@@ -81,21 +81,21 @@ export class RecordingProxy {
       else entry.responseBody = log;
       return void outgoing.setHeader('Content-Type', 'text/plain').end(log);
     }
-    const kept = Object.entries(response.headersDistinct).flatMap(([name, values = []]) => {
+    const recordedHeaders = Object.entries(response.headersDistinct).flatMap(([name, values = []]) => {
       const canonical = name.replace(/\b\w/g, (letter) => letter.toUpperCase());
-      return KEPT_HEADERS.test(canonical) ? [[canonical, values.length > 1 ? values : values[0]]] : [];
+      return RECORDED_HEADERS.test(canonical) ? [[canonical, values.length > 1 ? values : values[0]]] : [];
     });
     Object.assign(entry, { status: response.statusCode, responseContentType: type });
-    if (kept.length > 0) entry.responseHeaders = Object.fromEntries(kept);
+    if (recordedHeaders.length > 0) entry.responseHeaders = Object.fromEntries(recordedHeaders);
     outgoing.writeHead(entry.status, response.rawHeaders);
     if (entry.status === 200 && entry.path.includes('watch=true'))
       return this.#watch(entry, response, outgoing);
     const content = await buffer(response);
-    this.#keep(entry, content);
+    this.#recordResponseBody(entry, content);
     outgoing.end(content);
   }
 
-  #keep(entry: Entry, content: Buffer): void {
+  #recordResponseBody(entry: Entry, content: Buffer): void {
     const { method, status, responseContentType: type } = entry;
     const [path = ''] = entry.path.split('?');
     if (status === 201)
@@ -132,7 +132,7 @@ export class RecordingProxy {
   }
 
   #tunnel(incoming: IncomingMessage, socket: Duplex): void {
-    const entry = this.#note(incoming);
+    const entry = this.#recordRequest(incoming);
     const answer = (response: IncomingMessage, rest: Buffer): void => {
       entry.status = response.statusCode ?? 0;
       const lines = Object.entries(headersOf(response.rawHeaders)).map((pair) => pair.join(': '));
@@ -157,11 +157,14 @@ export class RecordingProxy {
       .end();
   }
 
-  /** With the client's own certificate. Over plain HTTP, everyone is the administrator. */
+  /**
+   * Forwards a request with the client's certificate, or with the administrator's if it came over plain HTTP.
+   */
   #forward({ method, url: path, headersDistinct, socket }: IncomingMessage) {
     const { clients } = this.#keys;
-    const shown = socket instanceof TLSSocket ? String(socket.getPeerX509Certificate()) : clients.admin.cert;
-    const pair = Object.values(clients).find(({ cert }) => cert.trim() === shown.trim());
+    const peerCert =
+      socket instanceof TLSSocket ? String(socket.getPeerX509Certificate()) : clients.admin.cert;
+    const pair = Object.values(clients).find(({ cert }) => cert.trim() === peerCert.trim());
     const { host: _, 'accept-encoding': __, ...headers } = headersDistinct;
     return request(this.#world.server.url, { method, path, headers, ca: clients.ca.cert, ...pair });
   }

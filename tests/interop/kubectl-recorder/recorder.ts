@@ -65,7 +65,7 @@ async function replayCase(
   const why = whyUnplayable(recorded);
   if (why) return [{ is: 'unplayed', why }];
   const real = await run(recorded, setup);
-  const inRequests = firstDifference(steadyRequests(recorded), steadyRequests(real), 'requests');
+  const inRequests = firstDifference(normalizeRequests(recorded), normalizeRequests(real), 'requests');
   // When a watch ends, kubectl's last request and its last log line can depend on a race.
   const retry = () => replayCase(recorded, setup, retries - 1);
   if (inRequests && retries > 0) return retry();
@@ -78,7 +78,7 @@ async function replayCase(
     ];
   const renewed = { ...real, requests: recorded.requests ?? [] };
   if (recorded.exitCode === undefined) return [{ is: 'new' }, renewed];
-  const difference = firstDifference(steadyResult(recorded), steadyResult(real));
+  const difference = firstDifference(normalizeResult(recorded), normalizeResult(real));
   if (difference && retries > 0) return retry();
   return difference ? [{ is: 'different', difference }, renewed] : [{ is: 'equal' }];
 }
@@ -114,8 +114,8 @@ async function run(recorded: KubectlCase, { server, home }: Setup): Promise<Kube
   };
 }
 
-/** Leaves out the headers that name the version of a cached response. */
-const steadyRequests = (each: KubectlCase) =>
+/** Normalizes a case's requests for comparison. Drops cache headers such as `If-None-Match`. */
+const normalizeRequests = (each: KubectlCase) =>
   inSteadyOrder(
     (each.requests ?? [])
       .map(seen)
@@ -124,13 +124,13 @@ const steadyRequests = (each: KubectlCase) =>
     each,
   );
 
-/** These commands compute ages from the real clock, which we can't set back. */
+/** Whether the command prints ages. They can't be compared, because kubectl uses the real clock. */
 const printsAges = ({ argv }: KubectlCase): boolean => argv.includes('describe') || argv.includes('events');
 
 const withoutAges = (text: string): string =>
   text.replace(/\b(\d+[smhdy])+\b|<invalid>/g, 'AGE').replace(/ +/g, ' ');
 
-const steadyResult = (each: KubectlCase): object => ({
+const normalizeResult = (each: KubectlCase): object => ({
   stderr: steadyStderr(each.stderr, each),
   stdout: steadyStdout(printsAges(each) ? withoutAges(each.stdout) : each.stdout, each),
   exitCode: each.exitCode,

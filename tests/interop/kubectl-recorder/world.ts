@@ -19,7 +19,7 @@ export class World {
   /** The paths of the objects that `reset` removes. */
   readonly created = new Set<string>();
   readonly #client: Client;
-  /** Of the last object of each kind. In world.yaml, `uid of Deployment` stands for it. */
+  /** The UID of the last object of each kind. It replaces a placeholder such as `uid of Deployment`. */
   readonly #uids = new Map<string, string>();
 
   private constructor(server: RunningApiServer, client: Client) {
@@ -40,11 +40,14 @@ export class World {
     return world;
   }
 
-  /** `NAME` creates the objects with that name, or sets their status. `~NAME` deletes them, and `-NAME` doesn't wait. */
+  /**
+   * Applies a change to the objects under NAME in world.yaml. `NAME` creates them or sets their status,
+   * `~NAME` deletes them gracefully, and `-NAME` deletes them immediately.
+   */
   async change(step: string): Promise<void> {
-    const found = objects[step.replace(/^[-~]/, '')];
-    if (!found) throw new Error(`world.yaml has no ${step}.`);
-    for (const object of [found].flat()) {
+    const manifests = objects[step.replace(/^[-~]/, '')];
+    if (!manifests) throw new Error(`world.yaml has no ${step}.`);
+    for (const object of [manifests].flat()) {
       const path = `${collectionOf(object)}/${object.metadata.name}`;
       if (step.startsWith('-')) await this.#remove(path);
       else if (step.startsWith('~')) await this.#client.send('DELETE', path);
@@ -65,7 +68,7 @@ export class World {
   async #write(template: Manifest): Promise<void> {
     const object: Manifest = JSON.parse(
       JSON.stringify(template)
-        .replace(/(\d+) min ago(, exactly)?/g, ago)
+        .replace(/(\d+) min ago(, exactly)?/g, toTimestamp)
         .replace(/uid of (\w+)/g, (_, kind) => this.#uids.get(kind) ?? ''),
     );
     const { metadata, spec, status } = object;
@@ -81,8 +84,11 @@ export class World {
   }
 }
 
-/** Half a minute more keeps a printed age the same while kubectl runs. `, exactly` is for fields with microseconds. */
-const ago = (_: string, minutes: string, exactly?: string): string =>
+/**
+ * Converts a placeholder such as `5 min ago` to a timestamp, with microseconds if `, exactly` follows. It
+ * goes back 30 seconds more, so that the printed age doesn't change while kubectl runs.
+ */
+const toTimestamp = (_: string, minutes: string, exactly?: string): string =>
   new Date(Date.now() - (Number(minutes) + 0.5) * 60_000)
     .toISOString()
     .replace(/\.\d+/, exactly ? '.000000' : '');

@@ -50,7 +50,7 @@ async function run([file = '', ...args]: readonly string[], input = ''): Promise
   return stdout || stderr;
 }
 
-/** A signal doesn't reach a command behind `docker exec`, but the end of its input does. */
+/** Wraps a script so that it's killed when stdin closes, because signals don't pass through `docker exec`. */
 const untilInputEnds = (script: string): string =>
   `set -m; (${script}) </dev/null & read -r; kill -- -$! 2>/dev/null`;
 

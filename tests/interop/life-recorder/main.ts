@@ -57,7 +57,7 @@ try {
     for (const letter of runLetters) runs.push(await record(scenario, letter));
     writeFileSync(
       join(folder, `${scenario.name}.json`),
-      printed({ format: 'life', versions, ...scenario, runs }),
+      formatRecording({ format: 'life', versions, ...scenario, runs }),
     );
   }
 } finally {
@@ -113,8 +113,8 @@ async function record(scenario: Scenario, letter: string, triesLeft = 2): Promis
   return { requests: { sent, lost }, timeline };
 }
 
-/** JSON with one line for each action and each entry. */
-function printed({ given, actions, runs, ...head }: Recording): string {
+/** Formats a recording as JSON, with one line for each action and each timeline entry. */
+function formatRecording({ given, actions, runs, ...head }: Recording): string {
   const list = (items: readonly unknown[]) =>
     `[\n${items.map((item) => JSON.stringify(item)).join(',\n')}\n]`;
   const run = ({ requests, timeline }: RecordedRun) =>

@@ -1,4 +1,4 @@
-/** Notes what the API server, kube-proxy and containerd do. Times are milliseconds since 1970. */
+/** Records a timeline of what the API server, kube-proxy and containerd do, in Unix milliseconds. */
 
 import type { Event, Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
@@ -17,9 +17,11 @@ const collectionsIn = (namespace: string): string[] => [
 
 export class Observer {
   readonly entries: Entry[] = [];
-  /** Pods by their addresses, and by the IDs of their containers and sandboxes. */
+  /** Pod names, keyed by IP address, container ID and sandbox ID. */
   readonly pods = new Map<string, string>();
-  /** Whether a sync began while the rules of the one before were still being read. The run is no good then. */
+  /**
+   * Whether kube-proxy began a sync before we had read the last one's iptables rules. That spoils the run.
+   */
   hasMissedRules = false;
   readonly #machine: Machine;
   readonly #namespace: string;
@@ -42,9 +44,11 @@ export class Observer {
       `/api/v1/nodes?watch=1&fieldSelector=metadata.name=${node}`,
     ];
     this.#stops.push(
-      ...watches.map((uri) => machine.followKubectl(`get --raw '${uri}'`, (line) => this.#watched(line))),
-      machine.followOnNode(machine.settings.kubeProxyLog, (line) => this.#kubeProxyLogged(line)),
-      machine.followOnNode(machine.settings.containerdLog, (line) => this.#containerdLogged(line)),
+      ...watches.map((uri) =>
+        machine.followKubectl(`get --raw '${uri}'`, (line) => this.#onWatchEvent(line)),
+      ),
+      machine.followOnNode(machine.settings.kubeProxyLog, (line) => this.#onKubeProxyLog(line)),
+      machine.followOnNode(machine.settings.containerdLog, (line) => this.#onContainerdLog(line)),
     );
   }
 
@@ -57,13 +61,13 @@ export class Observer {
     this.entries.push({ at, ...observation });
   }
 
-  #isNews(key: string, value: unknown): boolean {
+  #updateIfChanged(key: string, value: unknown): boolean {
     const before = this.#last.get(key);
     this.#last.set(key, JSON.stringify(value));
     return before !== this.#last.get(key);
   }
 
-  #watched(line: string): void {
+  #onWatchEvent(line: string): void {
     const { type, object } = JSON.parse(line) as { type: string; object: KubeObject };
     if (type === 'ERROR') throw new Error(`A watch failed: ${line}`);
     if (object.kind === 'Event') {
@@ -77,12 +81,14 @@ export class Observer {
     if (ip) this.pods.set(ip, name);
     const key = `${object.kind}/${name}`;
     const state = type === 'DELETED' ? null : (stateOf(object) ?? null);
-    if (this.#isNews(key, state))
+    if (this.#updateIfChanged(key, state))
       this.note(Date.now(), { kind: 'object', object: key, revision: Number(resourceVersion), state });
   }
 
-  /** kube-proxy waits a second after each sync, which leaves time to read the rules. */
-  #kubeProxyLogged(line: string): void {
+  /**
+   * Records the iptables rules whenever kube-proxy logs a sync. It then pauses for a second, so there's time.
+   */
+  #onKubeProxyLog(line: string): void {
     const [, month, day, time, elapsed, unit] =
       /I(\d\d)(\d\d) ([\d:.]+) .*"SyncProxyRules complete".*IPv4.* elapsed="([\d.]+)(m?s)"/.exec(line) ?? [];
     if (!time) return;
@@ -97,13 +103,13 @@ export class Observer {
         .flatMap((rule) => /-> ([\d.]+):/.exec(rule)?.[1] ?? [])
         .map((ip) => this.pods.get(ip) ?? ip);
       if (lines.length > 0 || this.#last.has('rules')) {
-        const isNews = this.#isNews('rules', lines);
-        this.note(at, { kind: 'rules', ms, pods, ...(isNews && { lines }) });
+        const hasChanged = this.#updateIfChanged('rules', lines);
+        this.note(at, { kind: 'rules', ms, pods, ...(hasChanged && { lines }) });
       }
     });
   }
 
-  #containerdLogged(line: string): void {
+  #onContainerdLog(line: string): void {
     const at = Date.parse(/time="([^"]+)"/.exec(line)?.[1] ?? '');
     const ids: string[] = line.match(/\b[0-9a-f]{64}\b/g) ?? [];
     const [first = '', last = ''] = [ids[0], ids.at(-1)];
@@ -116,7 +122,7 @@ export class Observer {
       /Stop container .* with signal (\w+)/.exec(line)?.[1] ?? (/Kill container/.test(line) && 'killed');
     if (signal) this.note(at, { kind: 'signal', pod, signal: signalNames[signal] ?? signal });
     const what = milestones.find(([pattern]) => pattern.test(line))?.[1];
-    if (what && this.#isNews(`${pod} ${what}`, true)) this.note(at, { kind: 'node', pod, what });
+    if (what && this.#updateIfChanged(`${pod} ${what}`, true)) this.note(at, { kind: 'node', pod, what });
   }
 }
 

@@ -1,6 +1,6 @@
 /**
- * A Node object without a machine, which stays Ready and takes no Pods. If every node stops answering, the node
- * lifecycle controller suspects its own network and evicts nothing.
+ * Adds a fake Node that stays Ready and takes no Pods, for scenarios that stop the only real kubelet. If all
+ * nodes were down, the node lifecycle controller would suspect its own network and evict nothing.
  */
 import type { Machine, Stop } from './machine.ts';
 

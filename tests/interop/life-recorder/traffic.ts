@@ -4,10 +4,10 @@ import { outcomeOf, REQUESTS_PER_SECOND, TIMEOUT_SECONDS } from '../../golden/ad
 import type { Machine, Stop } from './machine.ts';
 import type { Observer } from './observer.ts';
 
-/** Each request has a source port of its own, below those that Linux hands out. */
+/** The next request's source port, which identifies it in conntrack. It's below Linux's ephemeral range. */
 let nextPort = 10_000 + (Math.floor(Date.now() / 10) % 10_000);
 
-/** Sleeps without starting a process. */
+/** Defines the Bash function `pause`, which sleeps without starting a process. */
 const PAUSE = 'exec 9<> <(:); pause() { read -r -u 9 -t $1; }';
 
 export class Traffic {
@@ -34,7 +34,9 @@ export class Traffic {
     return async () => void (await Promise.all(stops.map((stop) => stop())));
   }
 
-  /** Of steady traffic, only the lost requests are noted. A single request has `onAnswer`. */
+  /**
+   * Runs a script that sends requests. Only lost requests go into the timeline, unless `onAnswer` is passed.
+   */
   #send(address: string, script: string, onAnswer?: () => void): Stop {
     const connections = new Map<string, { at: number; to: string }>();
     const answers: string[][] = [];

@@ -1,4 +1,4 @@
-/** Builds the real programs, and our Go programs that import Kubernetes, unless they're in the cache. */
+/** Builds and caches the real Kubernetes binaries, and our Go programs that import Kubernetes. */
 import { spawn, spawnSync } from 'node:child_process';
 import { hash } from 'node:crypto';
 import { once } from 'node:events';
@@ -12,22 +12,25 @@ import { kubernetesSource } from './source.ts';
 const PROGRESS_MS = 20_000;
 const OLDEST_GO_MINOR = 26;
 
-/** A Go module doesn't name its commit. kubectl needs the release's, because its User-Agent is in the recordings. */
+/**
+ * The Git commits to build into binaries, since a Go module doesn't include one. kubectl needs the release's
+ * commit, because it's part of the recorded User-Agent.
+ */
 const COMMITS: Readonly<Record<string, string>> = {
   'kubectl 1.36.4': 'bb826b1d48562f110659e64e8ec444327433db95',
 };
 
-/** What this machine lacks for a build, or undefined if it lacks nothing. */
+/** Returns the reason why this machine can't build Kubernetes, or undefined if it can. */
 export function whyCannotBuild(): string | undefined {
   if (process.platform !== 'linux') return 'Building Kubernetes needs Linux. A virtual machine will do.';
   const { stdout } = spawnSync('go', ['version'], { encoding: 'utf8' });
   const minor = /\bgo1\.(\d+)/.exec(stdout ?? '')?.[1];
   if (Number(minor) >= OLDEST_GO_MINOR) return undefined;
-  const found = minor ? `, and you have 1.${minor}` : '';
-  return `Building Kubernetes needs Go 1.${OLDEST_GO_MINOR} or later on the PATH${found}. Get it at https://go.dev/dl/.`;
+  const installedNote = minor ? `, and you have 1.${minor}` : '';
+  return `Building Kubernetes needs Go 1.${OLDEST_GO_MINOR} or later on the PATH${installedNote}. Get it at https://go.dev/dl/.`;
 }
 
-/** Makes sure that `pathOf` finds these programs. If one can't be built, an installed one will do. */
+/** Builds any of these programs that are missing. If a build fails, falls back to a program on the PATH. */
 export async function providePrograms(names: readonly string[]): Promise<void> {
   for (const name of names.filter((each) => !preferredPathOf(each))) {
     const sources = name === 'etcd' ? [join(import.meta.dirname, 'etcd/main.go')] : [`./cmd/${name}`];
@@ -38,7 +41,9 @@ export async function providePrograms(names: readonly string[]): Promise<void> {
   }
 }
 
-/** Returns the path of the program whose Go files are in this folder. It's built again when they change. */
+/**
+ * Builds the Go program in a folder, and returns the binary's path. It's cached until a source file changes.
+ */
 export async function goProgram(folder: string): Promise<string> {
   const sources = readdirSync(folder)
     .filter((name) => name.endsWith('.go'))
@@ -50,8 +55,8 @@ export async function goProgram(folder: string): Promise<string> {
 }
 
 async function build(name: string, sources: readonly string[], path: string): Promise<void> {
-  const lacking = whyCannotBuild();
-  if (lacking) throw new Error(lacking);
+  const reason = whyCannotBuild();
+  if (reason) throw new Error(reason);
   const cwd = kubernetesSource();
   console.error(`Building ${name} for Kubernetes ${wantedVersion()}. A first build can take ten minutes.`);
   const partial = `${path}.${process.pid}`;
@@ -79,7 +84,7 @@ async function build(name: string, sources: readonly string[], path: string): Pr
   renameSync(partial, path);
 }
 
-/** The programs report this version, and a scheduler plugin reads it. */
+/** Returns the linker flags that set the version, which the programs report and a scheduler plugin reads. */
 function linkerFlags(program: string): string {
   const [gitMajor, gitMinor] = wantedVersion().split('.');
   const values = {

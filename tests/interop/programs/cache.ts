@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 const BOOK_VERSION = '1.36.4';
 
-/** The version without its "v". `npm run record` sets the variable from `--kubernetes`. */
+/** Returns the Kubernetes version to use, such as `1.36.4`. `npm run record -- --kubernetes` overrides it. */
 export function wantedVersion(): string {
   const version = (process.env['ONE_POD_KUBERNETES'] || BOOK_VERSION).replace(/^v/, '');
   if (!/^1\.\d+\.\d+(-(alpha|beta|rc)\.\d+)?$/.test(version))

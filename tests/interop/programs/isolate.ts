@@ -11,11 +11,14 @@ import { pathOf } from '../real-programs.ts';
 
 const NAMESPACES = ['--map-root-user', '--net', '--pid', '--kill-child'];
 
-/** Calls `prepare` while there's still a network, and then starts this script again. It only returns in that second run. */
+/**
+ * Calls `prepare` while there's still a network, and then reruns the current script in a child process in new
+ * namespaces. Only returns in the child. The parent exits with the child's exit code.
+ */
 export async function isolate(prepare: () => Promise<unknown>): Promise<void> {
   if (process.env['ONE_POD_ISOLATED'] && Object.keys(networkInterfaces()).length === 0) {
     execFileSync('ip', ['link', 'set', 'lo', 'up']);
-    // The pipe closes if the first run is killed.
+    // Exit if the parent process is killed, which closes stdin.
     process.stdin.on('end', () => process.exit(1)).resume();
     return;
   }

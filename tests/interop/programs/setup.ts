@@ -1,13 +1,13 @@
-/** Builds the real programs before the interop tests start. */
+/** Builds the real Kubernetes binaries before the interop tests start. */
 import { join } from 'node:path';
 import { API_SERVER_PROGRAMS } from '../real-api-server.ts';
 import { goProgram, providePrograms, whyCannotBuild } from './build.ts';
 
 export async function setup(): Promise<void> {
-  const lacking = whyCannotBuild();
-  if (lacking) return console.error(`${lacking}\nA test is skipped unless its programs are installed.`);
+  const reason = whyCannotBuild();
+  if (reason) return console.error(`${reason}\nA test is skipped unless its programs are installed.`);
   await providePrograms([...API_SERVER_PROGRAMS, 'kube-scheduler', 'kube-controller-manager']);
-  // Only one test needs this program, and that test fails by itself if the build does.
+  // Only log a build error here. Just one test needs this program, and that test will fail.
   await goProgram(join(import.meta.dirname, '../client-go')).catch((error: Error) =>
     console.error(error.message),
   );

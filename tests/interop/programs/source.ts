@@ -57,15 +57,15 @@ function download(modules: readonly string[]): GoModule[] {
     cwd: '/',
     encoding: 'utf8',
   });
-  const found = JSON.parse(`[${stdout.replaceAll('}\n{', '},{')}]`) as GoModule[];
-  if (status === 0) return found;
-  const why = found.find((each) => each.Error)?.Error ?? stderr;
+  const downloaded = JSON.parse(`[${stdout.replaceAll('}\n{', '},{')}]`) as GoModule[];
+  if (status === 0) return downloaded;
+  const why = downloaded.find((each) => each.Error)?.Error ?? stderr;
   throw new Error(
     `Couldn't download Kubernetes ${wantedVersion()}. Check the version and your connection.\n${why}`,
   );
 }
 
-/** Go's module cache is read-only, and `cpSync` would make the copy read-only too. */
+/** Copies a folder and makes the copy writable. `cpSync` would keep the Go module cache's read-only modes. */
 function copyWritable(from: string, to: string): void {
   mkdirSync(to, { recursive: true });
   for (const entry of readdirSync(from, { withFileTypes: true })) {

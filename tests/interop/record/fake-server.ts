@@ -7,7 +7,7 @@ import { parseExactly } from './json-text.ts';
 
 export interface FakeOptions {
   readonly version?: string;
-  /** Its answer to every request for an object. */
+  /** An error response to send for every request except `/version`. */
   readonly failure?: Answer;
 }
 

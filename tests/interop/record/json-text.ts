@@ -1,4 +1,4 @@
-/** Reads and rewrites JSON without losing digits, or the layout of what stays the same. */
+/** Parses and updates JSON text, preserving large integers and the formatting of unchanged values. */
 import { type Node, parseTree } from 'jsonc-parser';
 import { firstDifference } from '../../golden/difference.ts';
 
@@ -7,7 +7,9 @@ const { rawJSON, isRawJSON } = JSON as unknown as {
   isRawJSON(value: unknown): boolean;
 };
 
-/** An integer that's too large for JavaScript becomes an object, for which `JSON.stringify` prints the same digits. */
+/**
+ * Parses JSON without rounding large integers. They become `JSON.rawJSON` objects, which keep every digit.
+ */
 export const parseExactly = (text: string): unknown =>
   JSON.parse(text, (_, value: unknown, { source = '' }: { source?: string } = {}) =>
     /^-?\d+$/.test(source) && !Number.isSafeInteger(value) ? rawJSON(source) : value,
@@ -18,12 +20,12 @@ export const isObject = (value: unknown): value is Record<string, unknown> =>
 
 const endOf = (node: Node): number => node.offset + node.length;
 
-/** Changes as little of the text as it takes to make it hold this content. */
+/** Serializes `content` with as few changes to the existing JSON `text` as possible. */
 export function rewritten(text: string, content: unknown): string {
   const root = parseTree(text) as Node;
   const indent = /\n([ \t]*)/.exec(text)?.[1] ?? '';
 
-  /** `margin` is the white space before the value's key, or before the value if it's in a list. */
+  /** Prints a value in the layout of `node`, its old version. `margin` is the whitespace before its entry. */
   function print(value: unknown, node: Node | undefined, margin: string): string {
     const old = node && text.slice(node.offset, endOf(node));
     if (old && !firstDifference(parseExactly(old), value)) return old;
@@ -42,11 +44,13 @@ export function rewritten(text: string, content: unknown): string {
   }
 
   function printFields(value: object, fields: readonly Node[], margin: string): string[] {
-    const placeOf = (key: string): number => fields.findIndex((field) => field.children?.[0]?.value === key);
+    const indexOfKey = (key: string): number =>
+      fields.findIndex((field) => field.children?.[0]?.value === key);
     const entries = Object.entries(value).filter(([, item]) => item !== undefined);
-    if (entries.every(([key]) => placeOf(key) >= 0)) entries.sort(([a], [b]) => placeOf(a) - placeOf(b));
+    if (entries.every(([key]) => indexOfKey(key) >= 0))
+      entries.sort(([a], [b]) => indexOfKey(a) - indexOfKey(b));
     return entries.map(([key, item]) => {
-      const [name, node] = fields[placeOf(key)]?.children ?? [];
+      const [name, node] = fields[indexOfKey(key)]?.children ?? [];
       const label =
         name && node ? text.slice(name.offset, node.offset) : `${JSON.stringify(key)}:${margin && ' '}`;
       return label + print(item, node, margin);

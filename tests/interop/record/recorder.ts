@@ -20,19 +20,21 @@ export interface Replay {
 export interface Recorder {
   /** Whether a file is of this kind. Its cases may still lack their answers. */
   reads(content: object): boolean;
-  /** Gets the real programs. It's the only method that has a network. */
+  /** Downloads and builds the real programs. It's the only method that runs with network access. */
   prepare(): Promise<unknown>;
   /** Plays every case, or only the one with this name. */
   replay(content: object, only?: string): Promise<Replay>;
 }
 
-/** A case whose answers aren't from its file's version names the version that they are from. */
+/**
+ * Sets a case's `kubernetes` field to the version that it was recorded on, unless that's the file's version.
+ */
 export function withVersion<Case extends { readonly kubernetes?: string | undefined }>(
   recorded: Case,
   outcome: Outcome | undefined,
   file: { readonly before: string | undefined; readonly now: string },
 ): Case {
-  const isKept = !outcome || outcome.is === 'history' || outcome.is === 'unplayed';
-  const version = isKept ? (recorded.kubernetes ?? file.before) : file.now;
+  const keepsOldAnswers = !outcome || outcome.is === 'history' || outcome.is === 'unplayed';
+  const version = keepsOldAnswers ? (recorded.kubernetes ?? file.before) : file.now;
   return { ...recorded, kubernetes: version === file.now ? undefined : version };
 }

@@ -1,4 +1,4 @@
-/** Finds the recordings at a path, and writes renewed ones. */
+/** Finds and reads the recordings at a path, and writes updated ones. */
 import {
   existsSync,
   mkdirSync,
@@ -15,7 +15,7 @@ import type { Recorder, Replay } from './recorder.ts';
 
 export interface Recording {
   readonly path: string;
-  /** Its path below the folder that was given, which it keeps in the folder of `--write`. */
+  /** The file's path relative to the input folder. `--write` uses the same path in the output folder. */
   readonly name: string;
   readonly text: string;
   readonly content: object;
@@ -50,7 +50,7 @@ function read(path: string, name: string, recorders: readonly Recorder[]): Recor
 export function writeRecording({ name, text }: Recording, renewed: Replay['renewed'], folder: string): void {
   const path = join(folder, name);
   mkdirSync(dirname(path), { recursive: true });
-  // The file may be the recording itself, so Ctrl+C must not leave half of it.
+  // Write atomically, because this may overwrite the original, and Ctrl+C must not leave half a file.
   writeFileSync(`${path}.partial`, typeof renewed === 'string' ? renewed : rewritten(text, renewed));
   renameSync(`${path}.partial`, path);
 }

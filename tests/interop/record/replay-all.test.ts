@@ -19,7 +19,7 @@ const fakeScheduler: Scheduler = {
   },
 };
 
-/** Replays a file with this text, and writes it in place. */
+/** Saves `text` as a temporary recording, replays it against fake servers, and updates it in place. */
 async function record(text: string | Buffer, options: FakeOptions & ReplayOptions = {}) {
   const folder = mkdtempSync(join(tmpdir(), 'record-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
@@ -33,7 +33,7 @@ async function record(text: string | Buffer, options: FakeOptions & ReplayOption
   return { passed, report: lines.join('\n'), written: readFileSync(path, 'utf8') };
 }
 
-describe("the API server's cases", () => {
+describe('replaying API server recordings', () => {
   const pods = '/api/v1/namespaces/default/pods';
   const steps = [
     { request: { method: 'POST', path: pods, body: { name: 'a' }, save: { id: 'metadata.uid' } } },
@@ -49,7 +49,7 @@ describe("the API server's cases", () => {
   const recording = async (more?: object, indent?: number): Promise<string> =>
     (await record(inputs(more, indent))).written;
 
-  test('a new case gets its answers, with saved values by name and with every digit', async () => {
+  test('a new case is recorded with placeholders for saved values, and with exact large integers', async () => {
     const { passed, written } = await record(inputs());
     expect(passed).toBe(true);
     expect(JSON.parse(written).cases[0].steps[1].response.body.metadata).toEqual({
@@ -64,7 +64,7 @@ describe("the API server's cases", () => {
     });
   });
 
-  test('a new case fails unless it is written', async () => {
+  test('a new case fails without --write', async () => {
     expect(await record(inputs(), { write: '' })).toMatchObject({ passed: false, written: inputs() });
   });
 
@@ -74,18 +74,21 @@ describe("the API server's cases", () => {
     ['a last digit', /775807/g, '775806', 'body.limit'],
     ['a missing field', /"phase": ?"Pending",\s*/g, '', 'body.phase'],
     ['an extra field', /"phase": ?"Pending",(\s*)/g, '$&"ready":true,$1', 'body.ready'],
-  ])('%s is reported, and the file is restored byte for byte', async (_, old, changed, where) => {
-    for (const original of [await recording(), await recording({}, 0)]) {
-      const { passed, report, written } = await record(original.replace(old, changed));
-      expect(report).toContain(`pods.json / create\n    at 0 POST ${pods}.${where}`);
-      expect({ passed, written }).toEqual({ passed: false, written: original });
-    }
-  });
+  ])(
+    'a difference in %s is reported, and --write restores the file byte for byte',
+    async (_, old, changed, where) => {
+      for (const original of [await recording(), await recording({}, 0)]) {
+        const { passed, report, written } = await record(original.replace(old, changed));
+        expect(report).toContain(`pods.json / create\n    at 0 POST ${pods}.${where}`);
+        expect({ passed, written }).toEqual({ passed: false, written: original });
+      }
+    },
+  );
 
   test.each([
     [504, 'Timeout'],
     [500, 'etcdserver: request timed out'],
-  ])('an answer is never replaced with %d %s', async (status, message) => {
+  ])('a timeout (%d %s) never overwrites a recorded response', async (status, message) => {
     const original = await recording();
     const { passed, report, written } = await record(original, {
       failure: { status, headers: {}, body: { message } },
@@ -94,7 +97,7 @@ describe("the API server's cases", () => {
     expect({ passed, written }).toEqual({ passed: false, written: original });
   });
 
-  test('a case marked history may differ, and keeps its answers and their version', async () => {
+  test('a case with a `history` field may differ, and keeps its recorded responses and version', async () => {
     const changed = (await recording({ history: 'a race' })).replace('Pending', 'Running');
     const { passed, report, written } = await record(changed, { version: 'v1.37.3' });
     expect(passed).toBe(true);
@@ -105,16 +108,16 @@ describe("the API server's cases", () => {
     });
   });
 
-  test("the machine's platform doesn't count", async () => {
+  test('the CPU architecture in /version is ignored', async () => {
     const original = await recording({ steps: [{ request: { method: 'GET', path: '/version' } }] });
     expect((await record(original.replace('arm64', 'amd64'))).passed).toBe(true);
   });
 
-  test('a server of another version than --kubernetes is refused', async () => {
+  test("the replay fails if the server's version doesn't match --kubernetes", async () => {
     await expect(record(inputs(), { kubernetes: '1.37.3' })).rejects.toThrow(/asked for 1.37.3.* is v1.36.4/);
   });
 
-  test("a step that isn't a request is named, and so is a mistyped --case", async () => {
+  test("a step that isn't a request is reported, and so is a mistyped --case", async () => {
     expect(await record(inputs({ steps: [{ note: 'compact' }] }))).toMatchObject({
       passed: false,
       report: expect.stringContaining("isn't a request: compact"),
@@ -131,7 +134,7 @@ describe("the API server's cases", () => {
   });
 });
 
-test("the scheduler's cases are renewed one by one, each on its own line", async () => {
+test('scheduler cases are updated independently, and each stays on its own line', async () => {
   const pod = { metadata: { name: 'web' } };
   const file = (changed: object, added?: object): string => {
     const cases = [
@@ -147,7 +150,7 @@ test("the scheduler's cases are renewed one by one, each on its own line", async
   expect(written).toBe(file({ evaluatedNodes: 1 }, { evaluatedNodes: 0 }));
 });
 
-test("a file that can't be replayed or read is named", async () => {
+test("the error names a file that can't be replayed or read", async () => {
   expect(await record('{"runs":[]}')).toMatchObject({
     passed: false,
     report: expect.stringMatching(/Can't replay.*pods.json/),

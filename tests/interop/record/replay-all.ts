@@ -9,7 +9,7 @@ export interface ReplayOptions {
   readonly write?: string;
 }
 
-/** Returns whether the real programs confirmed the recordings. A new case is fine once it's written. */
+/** Replays the recordings, and returns whether all cases passed. A new case only passes with `--write`. */
 export async function replayAll(
   recordings: readonly Recording[],
   options: ReplayOptions,
@@ -26,32 +26,33 @@ export async function replayAll(
         `You asked for ${options.kubernetes}, but the program in ORACLE_DIR or on the PATH is ${kubernetes}. To build the right one, unset ORACLE_DIR and install Go.`,
       );
     for (const result of results)
-      if (result.is !== 'equal') print(`${recording.name} / ${result.name}${details(result, options)}`);
-    print(`${recording.name}: ${totals(results, kubernetes)}`);
+      if (result.is !== 'equal')
+        print(`${recording.name} / ${result.name}${describeOutcome(result, options)}`);
+    print(`${recording.name}: ${formatTotals(results, kubernetes)}`);
     if (options.write) writeRecording(recording, renewed, options.write);
     all.push(...results);
     versions.add(kubernetes);
   }
-  const others = withoutRecorder(recordings);
+  const others = listUnreplayable(recordings);
   if (others.length > 0) print(`Can't replay these files (see docs/recordings.md): ${others.join(', ')}`);
   if (all.length === 0) {
     print(options.case ? `There's no case called "${options.case}".` : 'There are no cases to replay.');
     return false;
   }
   if (options.write) print(`Wrote the answers to ${options.write}.`);
-  print(totals(all, [...versions].join(' and ')));
+  print(formatTotals(all, [...versions].join(' and ')));
   return all.every(({ is }) => is === 'equal' || is === 'history' || (is === 'new' && options.write));
 }
 
 /** Names the files that can't be replayed, or their folder if none of its files can. */
-function withoutRecorder(recordings: readonly Recording[]): string[] {
+function listUnreplayable(recordings: readonly Recording[]): string[] {
   const folderOf = ({ name }: Recording): string => name.replace(/\/.*/, '/');
   const replayed = new Set(recordings.filter(({ recorder }) => recorder).map(folderOf));
   const others = recordings.filter(({ recorder }) => !recorder);
   return [...new Set(others.map((each) => (replayed.has(folderOf(each)) ? each.name : folderOf(each))))];
 }
 
-function details(outcome: Outcome, { write }: ReplayOptions): string {
+function describeOutcome(outcome: Outcome, { write }: ReplayOptions): string {
   if (outcome.is === 'unplayed') return `\n    Couldn't replay it, so it stays as it is. ${outcome.why}`;
   if (!('difference' in outcome))
     return write ? ' is new.' : ' has no answer yet. Add --write FOLDER to record it.';
@@ -65,7 +66,7 @@ const LABELS = {
   unplayed: 'not replayed',
 };
 
-function totals(results: readonly CaseResult[], kubernetes: string): string {
+function formatTotals(results: readonly CaseResult[], kubernetes: string): string {
   const count = (kind: string): number => results.filter(({ is }) => is === kind).length;
   if (count('new') === results.length) return `${results.length} new on ${kubernetes}`;
   const rest = Object.entries(LABELS).flatMap(([kind, label]) =>

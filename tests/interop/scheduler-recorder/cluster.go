@@ -1,4 +1,4 @@
-// A case's input, and a real scheduler that knows its objects through a fake API client.
+// Defines a case's input, and sets up a real scheduler that reads the case's objects from a fake API client.
 
 package main
 
@@ -86,7 +86,7 @@ type cluster struct {
 	nodes []fwk.NodeInfo
 }
 
-// newCluster doesn't start the scheduler's loop. The scheduler has one worker, so that its results repeat.
+// newCluster creates a scheduler without starting its loop. It has one worker, so results are repeatable.
 func newCluster(ctx context.Context, in *input) *cluster {
 	c := &cluster{client: in.client(), events: events.NewFakeRecorder(2000)}
 	informers := scheduler.NewInformerFactory(c.client, 0)
@@ -97,7 +97,7 @@ func newCluster(ctx context.Context, in *input) *cluster {
 		scheduler.WithPercentageOfNodesToScore(settings.PercentageOfNodesToScore),
 		scheduler.WithParallelism(1)))
 	c.profile = c.scheduler.Profiles[v1.DefaultSchedulerName]
-	// The informers would add these in a random order.
+	// Add the nodes and Pods to the cache first, because the informers would add them in a random order.
 	for _, node := range in.Nodes {
 		c.scheduler.Cache.AddNode(klog.Background(), node.DeepCopy())
 	}

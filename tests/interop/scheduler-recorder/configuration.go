@@ -1,4 +1,4 @@
-// Records what the scheduler makes of a KubeSchedulerConfiguration, and what its defaults are.
+// Records the plugins or the error that a KubeSchedulerConfiguration results in, and the default settings.
 
 package main
 
@@ -84,7 +84,7 @@ func recordConfiguration(ctx context.Context, text []byte) any {
 	return map[string]any{"profiles": profiles}
 }
 
-// recordOrder returns the values of cycle-order.json that a scheduler can be asked for.
+// recordOrder returns the default plugin order, weights and limits, for the recording cycle-order.json.
 func recordOrder(ctx context.Context, _ []byte) any {
 	c, defaults := newCluster(ctx, &input{}), must(latest.Default())
 	plugins := byExtensionPoint(c.profile, func(plugin config.Plugin) any { return plugin.Name })

@@ -44,7 +44,7 @@ func recordCycle(ctx context.Context, text []byte) any {
 	return c.out
 }
 
-// enqueue returns whether the Pod gets through the queue.
+// enqueue runs the PreEnqueue plugins and pops the Pod from the queue. It returns false if one rejects it.
 func (c *cycle) enqueue(ctx context.Context) bool {
 	for _, plugin := range c.profile.PreEnqueuePlugins() {
 		if status := plugin.PreEnqueue(ctx, c.in.Pod); !status.IsSuccess() {
@@ -52,7 +52,7 @@ func (c *cycle) enqueue(ctx context.Context) bool {
 			return false
 		}
 	}
-	// A Pod with a node is never queued in a cluster, but only such a Pod shows what the NodeName plugin does.
+	// Queue a Pod with a nodeName by hand. A cluster never would, but it's the only way to test NodeName.
 	if c.in.Pod.Spec.NodeName != "" {
 		c.scheduler.SchedulingQueue.Add(ctx, c.in.Pod.DeepCopy())
 	}
@@ -62,7 +62,7 @@ func (c *cycle) enqueue(ctx context.Context) bool {
 	return true
 }
 
-// schedule returns a plugin's error, if one ends the cycle.
+// schedule runs and records filtering, and then scoring or preemption. It returns a plugin's error, if any.
 func (c *cycle) schedule(ctx context.Context) error {
 	if len(c.nodes) == 0 {
 		c.out.Feasible = []string{}

@@ -1,4 +1,4 @@
-// The `expect` of a case. Fields are in alphabetical order, as in the recordings.
+// The types for a case's recorded result, its `expect` field. Fields are alphabetical, as in the recordings.
 
 package main
 
@@ -34,7 +34,7 @@ type expect struct {
 	Preemption             preemptionResult              `json:"preemption,omitzero"`
 	ScoreSkipped           []string                      `json:"scoreSkipped,omitzero"`
 	Scores                 map[string]nodeScore          `json:"scores,omitempty"`
-	// The scheduler doesn't score if only one node fits. The scores are recorded anyway.
+	// Whether the scheduler skipped scoring, because only one node fits. The scores are recorded anyway.
 	ScoringBypassed      bool     `json:"scoringBypassed,omitempty"`
 	Top                  []string `json:"top,omitempty"`
 	TopScore             *int64   `json:"topScore,omitempty"`
@@ -52,7 +52,7 @@ type preemptionResult struct {
 	DryRunRejections map[string]verdict `json:"dryRunRejections,omitempty"`
 	Message          string             `json:"message,omitempty"`
 	NominatedNode    string             `json:"nominatedNode,omitempty"`
-	// The best candidates. Chance decides between several, so the node and its victims are then left out.
+	// The best candidate nodes. A tie is broken at random, so NominatedNode and Victims are then left out.
 	Picks          []string `json:"picks,omitempty"`
 	PotentialNodes []string `json:"potentialNodes,omitempty"`
 	Victims        []string `json:"victims,omitempty"`
@@ -75,7 +75,7 @@ func verdictOf(status *fwk.Status) verdict {
 	if status == nil {
 		return verdict{Code: "Success"}
 	}
-	// CPU, memory and storage come in a fixed order. Other resources follow in the random order of a Go map.
+	// Sort the reasons about resources other than CPU, memory and storage, which come in Go's random map order.
 	reasons := slices.Clone(status.Reasons())
 	if first := slices.IndexFunc(reasons, isAboutOtherResource); first >= 0 {
 		slices.Sort(reasons[first:])

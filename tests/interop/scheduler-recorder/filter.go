@@ -11,7 +11,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/framework"
 )
 
-// A larger cluster gets no filterAll, to keep its recording small.
+// FilterAll is only recorded up to this many nodes, to keep recordings small.
 const filterAllMaxNodes = 40
 
 func (c *cycle) preFilter(ctx context.Context) {
@@ -19,12 +19,12 @@ func (c *cycle) preFilter(ctx context.Context) {
 	state := framework.NewCycleState()
 	for _, plugin := range *privateField[[]fwk.PreFilterPlugin](c.profile, "preFilterPlugins") {
 		result, status := plugin.PreFilter(ctx, state, c.queued.Pod, c.nodes)
-		own := verdictOf(status)
-		own.Plugin = ""
+		pluginVerdict := verdictOf(status)
+		pluginVerdict.Plugin = ""
 		if !result.AllNodes() {
-			own.Nodes = sets.List(result.NodeNames)
+			pluginVerdict.Nodes = sets.List(result.NodeNames)
 		}
-		c.out.PreFilter[plugin.Name()] = own
+		c.out.PreFilter[plugin.Name()] = pluginVerdict
 	}
 	result, status, _ := c.profile.RunPreFilterPlugins(ctx, framework.NewCycleState(), c.queued.Pod)
 	if !status.IsSuccess() {
@@ -39,7 +39,7 @@ func (c *cycle) filter(ctx context.Context) ([]fwk.NodeInfo, *framework.NodeToSt
 	start := privateField[int](c.scheduler, "nextStartNodeIndex")
 	*start = c.in.StartNodeIndex
 	feasible, diagnosis, _, err := findNodesThatFitPod(c.scheduler, ctx, c.profile, c.state, c.queued)
-	// The whole cycle runs once more later, and must start at the same node.
+	// Restore the start index, because the whole cycle runs again later and must start at the same node.
 	c.out.NextStartNodeIndex, *start = *start, c.in.StartNodeIndex
 	if err != nil {
 		return nil, nil, err
@@ -70,9 +70,9 @@ func (c *cycle) filterAll(ctx context.Context) {
 				continue
 			}
 			if status := plugin.Filter(ctx, c.state, c.queued.Pod, node); !status.IsSuccess() {
-				own := verdictOf(status)
-				own.Plugin = ""
-				rejections[plugin.Name()] = own
+				pluginVerdict := verdictOf(status)
+				pluginVerdict.Plugin = ""
+				rejections[plugin.Name()] = pluginVerdict
 			}
 		}
 		if len(rejections) > 0 {

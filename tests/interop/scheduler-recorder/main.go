@@ -25,7 +25,7 @@ var questions = map[string]func(ctx context.Context, input []byte) any{
 
 func main() {
 	klog.SetLogger(logr.Discard())
-	// A deadline on the context would reach the plugins, and their error could be recorded.
+	// Use a timer, because a context deadline would make the plugins return errors that could be recorded.
 	time.AfterFunc(time.Minute, func() { fail("The scheduler timed out.") })
 	answer := questions[os.Args[1]](context.Background(), must(io.ReadAll(os.Stdin)))
 	check(json.NewEncoder(os.Stdout).Encode(answer))

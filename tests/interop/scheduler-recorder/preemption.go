@@ -18,7 +18,7 @@ import (
 	"k8s.io/kubernetes/pkg/scheduler/framework/plugins/defaultpreemption"
 )
 
-// The order of a Go map breaks a tie between candidates. This many draws find each one that can win.
+// How often to call SelectCandidate, which breaks ties at random, to find every candidate that can win.
 const draws = 200
 
 func (c *cycle) findCandidates(ctx context.Context, rejected *framework.NodeToStatus) {
@@ -81,7 +81,7 @@ func (c *cycle) recordFailure(ctx context.Context) {
 	}
 }
 
-// confirmVictims returns the dry run's victims on the nominated node, once the scheduler has deleted just those.
+// confirmVictims checks that the scheduler deletes exactly the dry run's victims, and returns them.
 func (c *cycle) confirmVictims(nominated string) []string {
 	out := &c.out.Preemption
 	if len(out.Picks) == 0 {

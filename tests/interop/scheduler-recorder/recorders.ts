@@ -38,7 +38,9 @@ interface Case {
 export function schedulerRecorders({ prepare, ask }: Scheduler): Recorder[] {
   const version = async (): Promise<string> => String(await ask('version'));
 
-  /** `key` is the field of the file that lists its cases. */
+  /**
+   * Replays a file's cases, and returns the results and the updated file. `key` is the field with the cases.
+   */
   async function replayCases(
     file: Versioned,
     key: string,

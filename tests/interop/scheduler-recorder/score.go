@@ -10,7 +10,7 @@ import (
 	fwk "k8s.io/kube-scheduler/framework"
 )
 
-// score returns the error of a PreScore or Score plugin, if there is one.
+// score runs the PreScore and Score plugins, and records the scores. It returns a plugin's error, if any.
 func (c *cycle) score(ctx context.Context, feasible []fwk.NodeInfo) error {
 	if status := c.profile.RunPreScorePlugins(ctx, c.state, c.queued.Pod, feasible); !status.IsSuccess() {
 		return status.AsError()

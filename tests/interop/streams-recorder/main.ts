@@ -18,7 +18,7 @@ import {
 } from '../../golden/adapters/streams/perform.ts';
 
 interface Settings extends Readonly<Record<Part, { readonly stop: string; readonly start: string }>> {
-  /** Put before a command, this runs it on the node, as root. kubectl runs there too. */
+  /** The command prefix that runs a command on the node as root. kubectl runs there too. */
   readonly node: readonly [string, ...string[]];
 }
 

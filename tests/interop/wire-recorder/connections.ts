@@ -27,10 +27,10 @@ function connectionOf(ofKind: (kind: RelayEvent['kind']) => RelayEvent[]): Recor
     .map(({ data }) => data)
     .join('');
   const keys = (label: string) => ({
-    client: keysIn(keyLog, `CLIENT_${label}`),
-    server: keysIn(keyLog, `SERVER_${label}`),
+    client: deriveKeys(keyLog, `CLIENT_${label}`),
+    server: deriveKeys(keyLog, `SERVER_${label}`),
   });
-  const records = [...units(ofKind('raw'), recordLength)];
+  const records = [...splitMessages(ofKind('raw'), recordLength)];
   const { tlsRecords } = readRecords(records, keys('HANDSHAKE_TRAFFIC_SECRET'), keys('TRAFFIC_SECRET_0'));
   const plain = ofKind('plain');
   return {
@@ -47,8 +47,8 @@ function connectionOf(ofKind: (kind: RelayEvent['kind']) => RelayEvent[]): Recor
   };
 }
 
-/** RFC 8446, section 7.3. */
-function keysIn(keyLog: string, label: string): { key: Buffer; iv: Buffer } {
+/** Derives a TLS 1.3 traffic key and IV from a secret in the key log (RFC 8446, section 7.3). */
+function deriveKeys(keyLog: string, label: string): { key: Buffer; iv: Buffer } {
   const secret = Buffer.from(new RegExp(`${label} \\w+ (\\w+)`).exec(keyLog)?.[1] ?? '', 'hex');
   const expand = (name: string, length: number) =>
     createHmac('sha256', secret)
@@ -66,7 +66,7 @@ function frameLength(bytes: Buffer): number {
 }
 
 /** Cuts what each side sent into records or frames, in the order in which they were complete. */
-function* units(events: readonly RelayEvent[], lengthOf: (bytes: Buffer) => number) {
+function* splitMessages(events: readonly RelayEvent[], lengthOf: (bytes: Buffer) => number) {
   const unread = { client: Buffer.alloc(0), server: Buffer.alloc(0) };
   for (const { dir: from, data, us } of events) {
     unread[from] = Buffer.concat([unread[from], data]);
@@ -79,7 +79,7 @@ function* units(events: readonly RelayEvent[], lengthOf: (bytes: Buffer) => numb
 
 function framesIn(plain: readonly RelayEvent[]): RecordedFrame[] {
   const decoders = { client: new FrameDecoder(), server: new FrameDecoder() };
-  return [...units(plain, frameLength)].flatMap(({ from, bytes, us }) =>
+  return [...splitMessages(plain, frameLength)].flatMap(({ from, bytes, us }) =>
     decoders[from].decode(bytes).map((frame) => {
       const { body, hex, ...rest } = recordedFrame(from, frame);
       const payload = Buffer.from(frame.payload);

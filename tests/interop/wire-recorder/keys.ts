@@ -7,7 +7,9 @@ import { apiServerCertificate } from '../../../src/engine/kubectl/rest/local-mac
 
 const users = { admin: ['kubernetes-admin', 'system:masters'], jane: ['jane', 'dev'] } as const;
 
-/** @param folder has the API server's CA. The files go into its folder `pki`, whose path is returned. */
+/**
+ * Writes the certificates and keys to `folder/pki`, and returns that path. `folder` has the API server's CA.
+ */
 export async function createKeys(folder: string): Promise<string> {
   const cwd = join(folder, 'pki');
   mkdirSync(cwd);

@@ -1,5 +1,5 @@
-// The kubelet's port for logs, exec, attach and port-forward. The protocols come from the packages that the kubelet and
-// containerd use. A "container" is a folder in which commands run.
+// A fake kubelet that serves logs, exec, attach and port-forward, using the same streaming packages as the
+// real kubelet and containerd. Its "container" is a folder in which commands run.
 package main
 
 import (

@@ -24,10 +24,12 @@ import { createKeys } from './keys.ts';
 interface Case {
   readonly name?: string;
   readonly run: string;
-  /** Changes to the cluster before kubectl starts, and a second later (see `World.change`). */
+  /**
+   * Changes to the cluster (see `World.change`): `with` before kubectl starts, and `later` a second after.
+   */
   readonly with?: readonly string[];
   readonly later?: readonly string[];
-  /** These replace parts of the kubeconfig. Paths are relative to the files of keys.ts. */
+  /** `cluster` and `user` override the kubeconfig. Paths are relative to the `pki` folder (see keys.ts). */
   readonly cluster?: { readonly server?: string };
   readonly user?: object;
   readonly env?: Readonly<Record<string, string>>;
@@ -36,7 +38,7 @@ interface Case {
   readonly cache?: 'cold';
   /** A URL to request once kubectl has printed something. */
   readonly fetch?: string;
-  /** In seconds. */
+  /** Sends SIGINT to kubectl after this many seconds. */
   readonly interruptAfter?: number;
 }
 

@@ -1,5 +1,5 @@
-// A proxy that ends TLS with the API server's settings, and passes the decrypted bytes on to the real API server.
-// It prints all that it sees, as lines of JSON.
+// A proxy that terminates TLS with the API server's settings, and forwards the data to the real API server.
+// It prints the encrypted bytes, the decrypted bytes and the TLS keys as lines of JSON.
 package main
 
 import (
@@ -17,7 +17,7 @@ import (
 
 var printing sync.Mutex
 
-// report prints an event. The kind is "raw", "plain", "keys" or "closed".
+// report prints an event. The kind is "listening", "raw", "plain", "keys" or "closed".
 func report(connection int, dir, kind string, data []byte) {
 	printing.Lock()
 	defer printing.Unlock()
@@ -66,7 +66,7 @@ func pool(path string) *x509.CertPool {
 	return certificates
 }
 
-// The API server has its own CA, so each user has a second certificate.
+// certificateFor maps a client's certificate to the same user's certificate from the real API server's CA.
 func certificateFor(shown *x509.Certificate, pki string) func(*tls.CertificateRequestInfo) (*tls.Certificate, error) {
 	certificate := keyPair(pki + "/stranger")
 	for _, user := range []string{"admin", "jane"} {

@@ -8,9 +8,12 @@ import type { RecordedConnection } from './recording.ts';
 export interface StreamMessage {
   readonly dir: Side;
   readonly us: number;
-  /** The channel or SPDY stream that it's on, such as `stdout` or `data 0`. Otherwise, the kind of frame. */
+  /**
+   * The message's channel or SPDY stream, such as `stdout` or `data 0`, or else its frame type, such as
+   * `ping`.
+   */
   readonly lane: string;
-  /** The bytes as Latin-1. If the frame isn't for data, this describes it instead. */
+  /** The data as Latin-1 text, or a description of a control frame, such as `FIN`. */
   readonly text: string;
   readonly isData: boolean;
 }
@@ -27,7 +30,10 @@ const controls: Record<number, string> = { 8: 'close', 9: 'ping', 10: 'pong' };
 export const isLossy = (connection: RecordedConnection): boolean =>
   (['client', 'server'] as const).some((dir) => new Sent(connection, dir).isLossy);
 
-/** Empty if the connection hasn't switched. Of a lossy one, only the server's last Status can be read. */
+/**
+ * Decodes the messages that were sent after a connection switched protocols, or none if it never did. If the
+ * recording has lost bytes, returns only the server's final Status.
+ */
 export function streamMessages(connection: RecordedConnection): StreamMessage[] {
   const sides = (['client', 'server'] as const).map((dir) => new Sent(connection, dir));
   const heads = sides.map((sent) => Object.fromEntries([...http1Frames(sent)][0]?.headers ?? []));
@@ -81,13 +87,15 @@ function channelMessage(dir: Side, { us, bytes }: Piece): StreamMessage {
   return { dir, us, lane: channels[channel] ?? '', text: text || 'ready', isData: text !== '' };
 }
 
-/** @param lanes the names of the streams that the client has opened */
+/**
+ * Decodes one side's SPDY frames. `lanes` maps stream IDs to names, and grows as the client opens streams.
+ */
 function* spdyMessages(
   dir: Side,
   pieces: readonly Piece[],
   lanes: Map<number, string>,
 ): Generator<StreamMessage> {
-  const readHeaders = headerReader();
+  const readHeaders = createHeaderReader();
   let unread = Buffer.alloc(0);
   for (const { us, bytes } of pieces) {
     unread = Buffer.concat([unread, bytes]);
@@ -112,8 +120,8 @@ function* spdyMessages(
   }
 }
 
-/** All blocks of one side belong to the same zlib stream. */
-function headerReader(): (block: Buffer) => Record<string, string> {
+/** Returns a function that decompresses one side's SPDY header blocks, which share one zlib stream. */
+function createHeaderReader(): (block: Buffer) => Record<string, string> {
   const blocks: Buffer[] = [];
   let offset = 0;
   return (block) => {

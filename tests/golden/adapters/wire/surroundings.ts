@@ -1,4 +1,7 @@
-/** A recording doesn't include kubectl's kubeconfig, files or standard input, but its connections show what was in them. */
+/**
+ * Reconstructs kubectl's kubeconfig, input files and standard input from its recorded connections, because a
+ * recording doesn't include them.
+ */
 import { unpackTar } from '../../../../src/engine/api/encoding/tar.ts';
 import { absolute } from '../../../../src/engine/kubectl/load-kubeconfig.ts';
 import { apiServerCertificate } from '../../../../src/engine/kubectl/rest/local-machine.ts';
@@ -9,7 +12,7 @@ import { extensionOf, messageOf, type RecordedConnection, type WireRecording } f
 import type { StandIns } from './stand-ins.ts';
 import { streamMessages } from './stream-messages.ts';
 
-/** The record of a CertificateVerify. */
+/** The length of the TLS record with a CertificateVerify, which only a client with a certificate sends. */
 const SIGNATURE_BYTES = 281;
 
 export interface Surroundings {
@@ -20,7 +23,10 @@ export interface Surroundings {
 export const serverNameOf = (connection: RecordedConnection): string =>
   String(extensionOf(messageOf(connection, 'client', 'ClientHello'), 0) ?? '');
 
-/** In the engine's text form. Empty if the client had none. One that wasn't decrypted is the administrator's. */
+/**
+ * Returns the client's certificate in the engine's text format, or '' if it had none. If the handshake wasn't
+ * decrypted, assumes that any certificate is the administrator's.
+ */
 export function certificateOf(connection: RecordedConnection): string {
   const message = messageOf(connection, 'client', 'Certificate');
   const shown = message?.certificates?.[0];
@@ -93,7 +99,7 @@ function kubeconfigFiles(
     contexts: [{ name: names.context, context: { cluster: names.cluster, user: names.user, namespace } }],
     'current-context': names.context,
   };
-  // In a kubeconfig, a relative path would start at the kubeconfig's folder.
+  // Make the certificate and key paths absolute, or they'd be resolved from the kubeconfig's folder.
   return {
     [flag('kubeconfig') ?? env['KUBECONFIG']?.split(':')[0] ?? '~/.kube/config']: JSON.stringify(
       config,
@@ -105,7 +111,7 @@ function kubeconfigFiles(
   };
 }
 
-/** The parts of a kubeconfig's user that end up in headers. */
+/** Reads a kubeconfig user's credentials and impersonation settings from a request's headers. */
 function identityIn(exchange: RecordedExchange | undefined): object {
   const { headers = {}, allHeaders = [] } = exchange?.request ?? {};
   const [scheme, secret = ''] = headers['authorization']?.split(' ') ?? [];
@@ -119,7 +125,7 @@ function identityIn(exchange: RecordedExchange | undefined): object {
   };
 }
 
-/** What `kubectl cp` packed. */
+/** Reconstructs the local files that `kubectl cp` uploaded, from the tar archive that it sent. */
 function copiedFiles(source: string, archive: string): Record<string, string> {
   const files = unpackTar(archive)?.filter(({ kind }) => kind === 'file') ?? [];
   if (files.length === 0) return source.includes(':') ? {} : { [source]: '' };
