@@ -1,24 +1,26 @@
 /**
- * What a set of recordings needs so that the one runner can take any folder of its form: an adapter that knows the
- * files by their shape (never by their names) and turns each recording into comparisons with the engine.
+ * The interface between the golden test runner and each set of recordings of a real Kubernetes. An adapter
+ * recognizes its files by content (never by name), and turns each into comparisons with the engine.
  */
 import type { EventKind } from '../../src/engine/trace/events.ts';
 
 export interface GoldenCase {
   readonly topic: string;
   readonly name: string;
-  /** Cases whose answer depends on what the real server remembers are counted apart. */
+  /**
+   * Marks a case whose answer depends on the real server's earlier requests. These are counted separately.
+   */
   readonly history?: string;
-  /** Runs the engine. What the two sides differ in at random must be taken out of both by the adapter. */
+  /** Runs the engine. The adapter must remove random values, such as UIDs, from both results. */
   compare(): Promise<Comparison> | Comparison;
 }
 
 export interface Comparison {
   readonly expected: unknown;
   readonly actual: unknown;
-  /** The kinds of trace events that this case confirms; written into the stamp when the case is equal. */
+  /** The kinds of trace events that count as verified against Kubernetes if this case matches. */
   readonly confirms?: readonly EventKind[];
-  /** For a recording that's one of many possible runs: how many seeds were tried, and whether the last one matched. */
+  /** How many seeds were tried, and whether the last one matched. Only set if the outcome is random. */
   readonly seeds?: { readonly tried: number; readonly matched: boolean };
 }
 
@@ -30,5 +32,5 @@ export interface Adapter {
   cases(content: unknown, file: string): Iterable<GoldenCase>;
 }
 
-/** An adapter throws this for a case that only has its input. */
+/** Thrown by an adapter for a case that has an input but no recorded result. */
 export class NotRecorded extends Error {}

@@ -17,17 +17,17 @@ describe('runc start', () => {
     (call): SystemCall => ({ process: 'runc start', call }),
   );
 
-  test('matches with all three calls', () => {
+  test('matches the recording if all three system calls are made', () => {
     expect(matches(compareStartCalls(calls, recorded))).toBe(true);
   });
 
-  test('differs without any calls, without one of them, and in another order', () => {
+  test('differs from the recording if system calls are missing or reordered', () => {
     const wrong = [[], ...calls.map((_, index) => calls.toSpliced(index, 1)), calls.toReversed()];
-    expect(wrong.filter((made) => matches(compareStartCalls(made, recorded)))).toEqual([]);
+    expect(wrong.filter((actualCalls) => matches(compareStartCalls(actualCalls, recorded)))).toEqual([]);
   });
 });
 
-test('a container that only one side has is a difference, even in a recording with retries', () => {
+test('compareLanes detects a missing or extra container, even in a recording with retries', () => {
   const recording: Recording = read('scenarios/crash-exit1.json');
   const started = (name: string): Happened => ({ at: 100, lane: `container ${name}`, what: 'start' });
   const one = [started('app')];

@@ -11,7 +11,7 @@ const workload = (kind: string, name: string, container: string, spec: string, p
 
 const CLAIM = 'spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}';
 
-const saved = (file: string, ...objects: string[]): string =>
+const saveCommand = (file: string, ...objects: string[]): string =>
   `cat > ${file} <<EOF\n${objects.join('\n---\n')}\nEOF`;
 
 async function play(
@@ -21,7 +21,7 @@ async function play(
   for (const [text, prints, keys] of steps) expect(await prompt.paste(text, keys), text).toMatch(prints);
 }
 
-test('a frontend with Redis', async () => {
+test('the Guestbook tutorial’s commands run a frontend with Redis', async () => {
   const pinned =
     'registry.k8s.io/redis@sha256:7c41e09b5d2a86f3c0be914d7a5f2368e1c90b4da7f5632e8b0c19d4a6f7e352';
   const requests = 'resources: {requests: {cpu: 100m}}';
@@ -34,7 +34,7 @@ test('a frontend with Redis', async () => {
   await play([
     ['kubectl apply -f https://k8s.io/examples/app.yaml', /can't reach the internet/],
     [
-      `${saved('app.yaml', ...manifests)}\nkubectl apply -f app.yaml`,
+      `${saveCommand('app.yaml', ...manifests)}\nkubectl apply -f app.yaml`,
       /front:v5, so a stand-in takes its place/,
     ],
     ['sleep 45\nkubectl get pods', /^NAME.*\n(\S+ +1\/1 +Running +0 .*\n){4}$/],
@@ -44,9 +44,9 @@ test('a frontend with Redis', async () => {
   ]);
 });
 
-test('WordPress with MySQL, from a kustomization', async () => {
+test('the WordPress tutorial’s commands apply and delete a kustomization', async () => {
   const app = (name: string, image: string, variable: string, path: string, port: number): string =>
-    saved(
+    saveCommand(
       `${name}.yaml`,
       service(name, `type: LoadBalancer, ports: [{port: ${port}}]`),
       `{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: ${name}}, ${CLAIM}}`,
@@ -72,27 +72,27 @@ test('WordPress with MySQL, from a kustomization', async () => {
   ]);
 });
 
-test('a StatefulSet of web servers', async () => {
-  const each = (command: string): string => `for i in 0 1; do kubectl exec ${command}; done`;
+test('the StatefulSet tutorial’s commands create, update and delete web servers', async () => {
+  const execInEachPod = (command: string): string => `for i in 0 1; do kubectl exec ${command}; done`;
   const set = workload(
     'StatefulSet',
     'web',
     'image: "registry.k8s.io/nginx-slim:0.21", volumeMounts: [{name: www, mountPath: /usr/share/nginx/html}]',
     `replicas: 2, serviceName: web, volumeClaimTemplates: [{metadata: {name: www}, ${CLAIM}}]`,
   );
-  const FETCH = each('-i -t "web-$i" -- curl http://localhost/');
+  const FETCH = execInEachPod('-i -t "web-$i" -- curl http://localhost/');
   await play([
-    [saved('web.yaml', service('web', 'clusterIP: None, ports: [{port: 80}]'), set), /^$/],
+    [saveCommand('web.yaml', service('web', 'clusterIP: None, ports: [{port: 80}]'), set), /^$/],
     ['kubectl apply -f web.yaml', /Docker's nginx stands in for registry.k8s.io\/nginx-slim:0.21/],
     ['sleep 40\n# in another terminal\nkubectl get pods --watch -l app=web', /web-1 +1\/1/],
-    [each(`"web-$i" -- sh -c 'hostname'`), /^web-0\nweb-1\n$/],
+    [execInEachPod(`"web-$i" -- sh -c 'hostname'`), /^web-0\nweb-1\n$/],
     [
       'kubectl run -i --tty --image busybox:1.28 dns-test --restart=Never --rm',
       /Name:\s+web-0\.web.*\nAddress.*10\.244\./,
       ['nslookup web-0.web\n', 'exit\n'],
     ],
-    [each(`"web-$i" -- sh -c 'echo "$(hostname)" > /usr/share/nginx/html/index.html'`), /^$/],
-    [each('web-$i -- chmod 755 /usr/share/nginx/html'), /^$/],
+    [execInEachPod(`"web-$i" -- sh -c 'echo "$(hostname)" > /usr/share/nginx/html/index.html'`), /^$/],
+    [execInEachPod('web-$i -- chmod 755 /usr/share/nginx/html'), /^$/],
     [`kubectl delete pod -l app=web\nsleep 30\n${FETCH}`, /deleted.*\nweb-0\r?\nweb-1\r?\n$/],
     [
       `kubectl patch statefulset web --type='json' -p='[{"op": "replace", "path": "/spec/template/spec/containers/0/image", "value":"registry.k8s.io/nginx-slim:0.24"}]'\nkubectl rollout status sts/web`,

@@ -1,4 +1,4 @@
-/** The lines of kubernetes.io/docs/tutorials/kubernetes-basics, as they're typed at the book's prompt. */
+/** Runs the commands of kubernetes.io/docs/tutorials/kubernetes-basics at the book's prompt. */
 import { beforeAll, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { readPasted } from '../../browser/state/terminal/read-pasted.ts';
@@ -11,7 +11,7 @@ const EXPOSE = 'kubectl expose deployment/kubernetes-bootcamp --type="NodePort" 
 const hello = (version: number): RegExp =>
   new RegExp(`^Hello Kubernetes bootcamp! \\| Running on: kubernetes-bootcamp-\\S+ \\| v=${version}\n$`);
 
-/** Each line with what it prints, and how long its reader looks at that. */
+/** Each command, its expected output, and how many seconds to wait afterward. */
 const tutorial: readonly (readonly [line: string, prints: RegExp, seconds?: number])[] = [
   // Create a cluster
   ['minikube start', /cluster is running/],
@@ -97,7 +97,7 @@ const tutorial: readonly (readonly [line: string, prints: RegExp, seconds?: numb
   ['kubectl delete deployments/kubernetes-bootcamp services/kubernetes-bootcamp', /deleted/],
 ];
 
-/** What's typed into the container. */
+/** The lines to type into the interactive shell that `kubectl exec -ti` opens. */
 const inContainer = ['cat server.js\n', 'curl http://localhost:8080\n', 'exit\n'];
 
 const printed: string[] = [];

@@ -1,4 +1,4 @@
-/** jq, on what kubectl prints. The values are those of jq 1.7. */
+/** Tests the simulated jq. The expected output comes from jq 1.7. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
@@ -9,7 +9,7 @@ const input = JSON.stringify({
   ],
 });
 
-test('filters of JSON', async () => {
+test('common jq filters print the same as jq 1.7', async () => {
   const cluster = new Cluster({ nodes: 1 });
   for (const [filter, printed] of [
     [`.items[].name`, '"web"\n"db"\n'],

@@ -1,11 +1,11 @@
-/** What someone who studies for the CKA exam types on a node, sent as the page's terminal sends it. */
+/** Tests the node commands that people practice for the CKA exam, entered as in the page's terminal. */
 import { expect, test } from 'vitest';
 import type { Cluster, PromptAnswer } from '#engine';
 import { parseTerminalCommand } from '../../../src/browser/state/terminal/command-lines.ts';
 import { Pods } from '../containerd/pods.ts';
 
-/** Returns what the terminal or its editor shows. */
-async function type(cluster: Cluster, line: string): Promise<string> {
+/** Enters a line in the terminal. Returns its output, including any file that it opens in the editor. */
+async function enterLine(cluster: Cluster, line: string): Promise<string> {
   const typed = parseTerminalCommand(line);
   if (typed.kind === 'refused') return typed.words;
   if (typed.kind !== 'kubectl') throw new Error(`The page doesn't send ${line} to the cluster.`);
@@ -18,7 +18,7 @@ async function type(cluster: Cluster, line: string): Promise<string> {
   return `${opened}${stdout}${stderr}${login?.sign ?? ''}`.trimEnd();
 }
 
-/** node-1 has nginx behind port 30400, and a container that has failed. */
+/** Creates a cluster in which node-1 has nginx behind NodePort 30400, and a container that has failed. */
 async function withTwoPods(): Promise<Pods> {
   const pods = await new Pods().run('web', { image: 'nginx' });
   await pods.run('job', { command: ['sh', '-c', 'seq 5; exit 3'] }, { restartPolicy: 'Never' });
@@ -27,7 +27,7 @@ async function withTwoPods(): Promise<Pods> {
   return pods;
 }
 
-test('the usual lines work, or say that they are not simulated', async () => {
+test('common node administration commands work, or say that they are not simulated', async () => {
   const pods = await withTwoPods();
   const id = (await pods.ssh('crictl ps -aq --name job')).slice(0, 5);
   await pods.ssh('systemctl disable --now containerd');
@@ -78,7 +78,7 @@ test('the usual lines work, or say that they are not simulated', async () => {
     ['ssh node-1 curl node-2:30400', /Welcome to nginx/],
     ['curl node-9:30400', /Could not resolve host: node-9/],
   ];
-  for (const [line, answer] of lines) expect.soft(await type(pods.cluster, line), line).toMatch(answer);
+  for (const [line, answer] of lines) expect.soft(await enterLine(pods.cluster, line), line).toMatch(answer);
 });
 
 test('crictl filters its lists', async () => {

@@ -2,14 +2,14 @@ import { Cluster } from '#engine';
 import { PageFiles } from '../../../src/browser/state/terminal/page-files.ts';
 import { readPasted } from '../../browser/state/terminal/read-pasted.ts';
 
-/** The book's prompt without a page. */
+/** Simulates the book's command prompt, without a browser. */
 export class TestPrompt {
   readonly cluster = new Cluster();
   readonly files = new PageFiles(undefined);
 
   /**
-   * Returns what the pasted text prints. A command that runs until Ctrl-C gets it right away.
-   * @param keys the lines that are typed into a container
+   * Runs pasted text, and returns its output. Interrupts commands that would run until Ctrl-C.
+   * @param keys the lines to type into an interactive container
    */
   async paste(text: string, keys: string[] = []): Promise<string> {
     let printed = '';

@@ -1,4 +1,4 @@
-/** Lines that need a shell, on the machine in front of the cluster. */
+/** Tests shell features such as pipes and variables on the workstation, the machine that runs kubectl. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
@@ -41,7 +41,7 @@ test('at a terminal, kubectl reads what is redirected to it', async () => {
     );
 });
 
-test('a file below another file is left out', async () => {
+test('a supplied file is ignored if its parent path is also a file', async () => {
   const files = { a: 'text', 'a/b': 'more' };
   expect((await new Cluster({ nodes: 1 }).kubectl('cat a | cat', { files })).stdout).toBe('text');
 });
@@ -59,7 +59,7 @@ test('$? is the exit code of the line before', async () => {
   }
 });
 
-test('what a line writes to a file can be read by the next one', async () => {
+test('a file that one command line writes can be read by the next', async () => {
   const cluster = new Cluster({ nodes: 1 });
   const { files } = await cluster.kubectl(
     'create cm web --from-literal=a=b --dry-run=client -o yaml > web.yaml',
@@ -70,13 +70,13 @@ test('what a line writes to a file can be read by the next one', async () => {
   expect((await cluster.kubectl('apply -f web.yaml')).stdout).toBe('configmap/web created\n');
 });
 
-test('a variable lasts until the next lines', async () => {
+test('an exported variable persists across command lines', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await cluster.kubectl('export NS=$(kubectl get ns -o name | head -1)');
   expect((await cluster.kubectl('get $NS -o name')).stdout).toBe('namespace/default\n');
 });
 
-test('a context keeps its namespace', async () => {
+test('each kubeconfig context has its own default namespace', async () => {
   const cluster = new Cluster({ nodes: 1 });
   const print = async (line: string) => {
     const { stdout, stderr } = await cluster.kubectl(line);
@@ -94,7 +94,7 @@ test('a context keeps its namespace', async () => {
   expect(await print('config use-context lost')).toBe('error: no context exists with the name: "lost"\n');
 });
 
-test('curl reaches what the nodes and the machine itself listen on, and nothing inside the cluster', async () => {
+test('curl on the workstation reaches NodePorts and localhost, but not Pod IPs or Service names', async () => {
   const cluster = new Cluster({ nodes: 2 });
   await cluster.kubectl('run web --image nginx --port 80');
   await cluster.kubectl('expose pod web --type NodePort');
@@ -119,7 +119,7 @@ test('curl reaches what the nodes and the machine itself listen on, and nothing 
   expect(await print('proxy --port 70000')).toBe('error: listen tcp: address 70000: invalid port\n');
 });
 
-test('a loop ends with Ctrl-C, and after ten minutes by itself', async () => {
+test('an endless loop stops on Ctrl-C, or times out after ten minutes', async () => {
   const loop = 'while true; do kubectl get ns | wc -l; sleep 60; done';
   const interrupted = await new Cluster({ nodes: 1 }).kubectl(loop, { interruptAfter: '90s' });
   expect(interrupted).toMatchObject({ stdout: '5\n5\n', exitCode: 130 });

@@ -1,4 +1,7 @@
-/** What a trial assumes, warns about and cleans up, apart from its verdicts. */
+/**
+ * Tests what a trial assumes, warns about and cleans up. A trial tests an admission policy by sending one
+ * request for each object in a file, and creates ("assumes") any missing objects that those need.
+ */
 import { expect, test } from 'vitest';
 import { Cluster, host } from '#engine';
 import { binding, fileOf, object, pod, policy, rule, service, trial, workload } from './trial.ts';
@@ -28,13 +31,13 @@ test.for<[string, object[], object[], string[]]>([
   ['nothing if the file has namespaces', [labels({ a: 'b' })], [object('Namespace', 'shop'), pod('a')], []],
   ['no other name', [labels({ 'kubernetes.io/metadata.name': 'prod', a: 'b' })], [pod('a')], []],
   ['one value for each label', [labels({ a: 'b' }), labels({ a: 'c' }, 'c')], [pod('a')], ['a=b, so']],
-])('a namespace gets labels: %s', async ([, bindings, objects, notes]) => {
+])('a trial assumes namespace labels to match a binding: %s', async ([, bindings, objects, notes]) => {
   expect((await trial([denyPods, ...bindings], objects)).notes).toEqual(
     notes.map((each) => expect.stringContaining(each)),
   );
 });
 
-test('an account comes from the file only if it’s in the Pod’s namespace', async () => {
+test('a ServiceAccount in the file is only used if it’s in the Pod’s namespace', async () => {
   const { notes } = await trial(denyPods, [
     pod('a', { serviceAccount: 'app' }, { namespace: 'kube-public' }),
     pod('b', { serviceAccountName: 'app' }),
@@ -45,7 +48,7 @@ test('an account comes from the file only if it’s in the Pod’s namespace', a
   expect(notes).toEqual(["There's no service account app, so we assumed one."]);
 });
 
-test('each assumed class has the values of its own Pods', async () => {
+test('an assumed PriorityClass or RuntimeClass takes its values from the Pods that use it', async () => {
   const classes = (name: string) => ({ priorityClassName: name, runtimeClassName: name });
   const { rows, notes } = await trial(policy('object.spec.priority == 7', rule('pods', 'CREATE')), [
     pod('a', { ...classes('a'), priority: 5, overhead: { cpu: '1' } }),
@@ -67,7 +70,7 @@ const definition = (group: string, kind: string, plural: string): object =>
     },
   });
 
-test('a definition later in the file is used for its own kind and group', async () => {
+test('a CRD later in the file is used, but only for its own kind and group', async () => {
   const { rows, notes } = await trial(policy('false', rule('mice')), [
     ...['Mouse a.com/v1', 'Cat a.com/v1', 'Cat b.com/v1'].map((type) => object(type, 'a')),
     definition('b.com', 'Mouse', 'mouses'),
@@ -87,13 +90,13 @@ test.for<[string, object, string]>([
   ['Hero', rule('pods heroes'), 'heroes Namespaced'],
   ['Widget', rule('*', '*', { scope: 'Cluster', apiGroups: ['example.com'] }), 'widgets Cluster'],
   ['Widget', rule('widget', '*', { scope: 'Cluster', apiGroups: ['other.com'] }), 'widgets Namespaced'],
-])('with the kind %s and the rule %j, the definition is: %s', async ([kind, named, expected]) => {
-  const { cluster } = await trial(policy('true', named), [object(`${kind} example.com/v1`, 'a')]);
+])('for the kind %s and the rule %j, the assumed CRD is: %s', async ([kind, resourceRule, expected]) => {
+  const { cluster } = await trial(policy('true', resourceRule), [object(`${kind} example.com/v1`, 'a')]);
   const { stdout } = await cluster.kubectl("get crd -o jsonpath='{..spec.names.plural} {..spec.scope}'");
   expect(stdout).toBe(expected);
 });
 
-test('an assumed definition also has the version that the rule names', async () => {
+test('an assumed CRD also serves the version that the policy names', async () => {
   const { rows, notes } = await trial(policy('false', rule('routes', '*', { apiVersions: ['v1'] })), [
     object('Route a.com/v1beta1', 'a'),
   ]);
@@ -101,7 +104,7 @@ test('an assumed definition also has the version that the rule names', async () 
   expect(notes[0]).toContain('a namespaced one in v1beta1 and v1 without');
 });
 
-test.for(['create', 'delete'] as const)('a chart’s conversion webhook isn’t called (%s)', async (request) => {
+test.for(['create', 'delete'] as const)('a CRD’s conversion webhook isn’t called (%s)', async (request) => {
   const { spec, ...rest } = Object(definition('a.com', 'Cat', 'cats'));
   const clientConfig = { service: { name: 'hook', namespace: 'default' } };
   const conversion = { strategy: 'Webhook', webhook: { conversionReviewVersions: ['v1'], clientConfig } };
@@ -137,8 +140,8 @@ test.for<[string, object[], string]>([
   expect(cluster.trace.ofKind('manifest.noted').filter(({ data }) => data.isWarning)).toEqual([]);
 });
 
-const typeWarningsFor = async (own: object): Promise<string[]> =>
-  (await trial(own, [service('a')])).notes.filter((note) => note.startsWith('Type check'));
+const typeWarningsFor = async (testedPolicy: object): Promise<string[]> =>
+  (await trial(testedPolicy, [service('a')])).notes.filter((note) => note.startsWith('Type check'));
 const condition = (text: string) => ({ matchConditions: [{ name: 'c', expression: text }] });
 const both = rule('pods services pods/status', '*', core);
 
@@ -159,8 +162,8 @@ test.for<[string, object, RegExp[]]>([
     }),
     [/'one'/, /'two'/],
   ],
-])('the type check on %s', async ([, own, warnings]) => {
-  expect(await typeWarningsFor(own)).toEqual(warnings.map((each) => expect.stringMatching(each)));
+])('the CEL type check gives the expected warnings for %s', async ([, testedPolicy, warnings]) => {
+  expect(await typeWarningsFor(testedPolicy)).toEqual(warnings.map((each) => expect.stringMatching(each)));
 });
 
 const HEAD =
@@ -175,7 +178,7 @@ test.for<[string, number, boolean]>([
   [`${HEAD}${MATCH}  failurePolicy: 7`, 6, true],
   [`${HEAD}a: b: c`, 5, false],
 ])(
-  'a policy’s mistake is on its line, also in the trace (%#)',
+  'a policy’s error has its line number, in the exception and the trace (%#)',
   async ([text, line, wasRead], { onTestFinished }) => {
     const { files } = host;
     onTestFinished(() => void (host.files = files));
@@ -188,7 +191,7 @@ test.for<[string, number, boolean]>([
   },
 );
 
-test('groups without a user are the administrator’s', async () => {
+test('with groups but no user, requests are sent as kubernetes-admin', async () => {
   const { admissions } = await trial(
     policy(
       "request.userInfo.username == 'kubernetes-admin' && 'dev' in request.userInfo.groups",
@@ -197,13 +200,13 @@ test('groups without a user are the administrator’s', async () => {
     [pod('a')],
     { groups: ['dev'] },
   );
-  // The policy passes, but the reader hasn't chosen that name.
+  // The policy passes, but the verdict is 'depends', because the username is only a default.
   expect(admissions).toMatchObject([
     { isAccepted: true, verdicts: [{ result: 'depends', about: 'the user' }] },
   ]);
 });
 
-test('a Pod waits for the scheduler until the trial is over, and a stored workload gets no Pods of its own', async () => {
+test('Pods aren’t scheduled during a trial, and a Deployment stored as setup gets no ReplicaSet', async () => {
   const created = await trial(policy('true'), [pod('a'), workload('Deployment', 'b')]);
   expect(created.cluster.pod('a')?.spec.nodeName).toBeUndefined();
   const scaled = await trial(policy('true'), [workload('Deployment', 'b')], { request: 'scale' });
@@ -212,7 +215,7 @@ test('a Pod waits for the scheduler until the trial is over, and a stored worklo
   ).toEqual([]);
 });
 
-test('a disabled plugin stays off for what is stored first, and PodSecurity doesn’t apply to it', async () => {
+test('objects stored as setup skip disabled admission plugins and PodSecurity', async () => {
   const { rows } = await trial(
     policy('!has(oldObject.spec.volumes)', rule('pods', 'DELETE')),
     [pod('a', { hostPID: true })],
@@ -235,7 +238,7 @@ test('updates build on each other, and a denied one changes nothing', async () =
   expect(rows.map((row) => row.split(': ')[1])).toEqual(['allowed', 'denied', 'allowed']);
 });
 
-test('a deletion is for the last copy, and each generated name is an object of its own', async () => {
+test('a deletion uses the last copy of an object, and objects with generateName are distinct', async () => {
   const generated = {
     apiVersion: 'v1',
     kind: 'ConfigMap',
@@ -258,7 +261,7 @@ test('a deletion is for the last copy, and each generated name is an object of i
   expect(rows.map((row) => row.split(': ')[1])).toEqual(['allowed', 'denied', 'allowed', 'allowed']);
 });
 
-test('an update of the reader’s own object starts with the first copy', async () => {
+test('if an object already exists, its first copy in the file is also sent as an update', async () => {
   const copy = (size: string) => object('ConfigMap', 'a', { data: { size } });
   const { rows } = await trial(
     policy('int(object.data.size) == int(oldObject.data.size) + 1'),
@@ -271,7 +274,7 @@ test('an update of the reader’s own object starts with the first copy', async 
   expect(rows).toEqual(Array(2).fill('ConfigMap a (update): allowed'));
 });
 
-test('a second copy removes the fields that it leaves out', async () => {
+test('the second copy of an object removes the fields that it omits', async () => {
   const { rows } = await trial(policy("request.operation == 'CREATE' || !('old' in object.data)"), [
     object('ConfigMap', 'a', { data: { old: '1' } }),
     object('ConfigMap', 'a', { data: { new: '1' } }),
@@ -279,7 +282,7 @@ test('a second copy removes the fields that it leaves out', async () => {
   expect(rows).toEqual(['ConfigMap a: allowed', 'ConfigMap a (update): allowed']);
 });
 
-test('the output has each part of a policy, each refusal, and each warning’s line', async ({
+test('applyPolicies prints each created object, each rejection, and each warning with its line', async ({
   onTestFinished,
 }) => {
   const { files } = host;

@@ -1,4 +1,6 @@
-/** Every object of a file gets the rule's verdict, or "not tested". */
+/**
+ * Tests trials that create each object in a file. Each gets the admission policy's verdict, or "not tested".
+ */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { binding, cronJob, object, pod, policy, rule, service, template, trial, workload } from './trial.ts';
@@ -6,7 +8,7 @@ import { binding, cronJob, object, pod, policy, rule, service, template, trial, 
 const denyAll = policy('false');
 const denyPods = policy('false', rule('pods', 'CREATE'));
 const allowAll = policy('true');
-const foreign = (kind: string, name: string): object => ({
+const foreignOwner = (kind: string, name: string): object => ({
   ownerReferences: [{ apiVersion: 'apps/v1', kind, name, uid: 'from-elsewhere', controller: true }],
 });
 const job = (name: string, spec: object = {}): object =>
@@ -24,8 +26,8 @@ const webhook = (name: string): object =>
     ],
   });
 
-describe('what an object needs', () => {
-  test('is assumed and named, and the rule never sees it', async () => {
+describe('an object’s dependency', () => {
+  test('is created with a note if it’s missing, bypassing the policy', async () => {
     const spec = { serviceAccountName: 'backup', priorityClassName: 'business', runtimeClassName: 'gvisor' };
     const { rows, notes } = await trial(denyAll, [
       pod('a', spec, { namespace: 'shop' }),
@@ -39,7 +41,7 @@ describe('what an object needs', () => {
     );
   });
 
-  test('has the values of an exported Pod, even one that comes later', async () => {
+  test('takes its values from an exported Pod, even one later in the file', async () => {
     const classes = { priorityClassName: 'business', runtimeClassName: 'gvisor' };
     const values = { priority: 900, preemptionPolicy: 'Never', overhead: { cpu: '250m' } };
     const { rows, notes } = await trial(
@@ -74,7 +76,7 @@ describe('what an object needs', () => {
     expect(notes.filter((note) => note.includes('assumed'))).toEqual([]);
   });
 
-  test('includes the labels that a binding wants of its namespace', async () => {
+  test('includes the namespace labels that a binding selects', async () => {
     const namespaceSelector = {
       matchLabels: { a: 'b' },
       matchExpressions: [{ key: 'c', operator: 'Exists' }],
@@ -90,7 +92,7 @@ describe('what an object needs', () => {
   });
 });
 
-describe('a field from another cluster', () => {
+describe('a field that another cluster assigned', () => {
   const uid = { 'batch.kubernetes.io/controller-uid': 'x', 'controller-uid': 'x' };
   test.each([
     ['clusterIP', service('a', { clusterIP: '172.20.14.9', clusterIPs: ['172.20.14.9'] })],
@@ -111,13 +113,13 @@ describe('a field from another cluster', () => {
         template: { ...template('a', { restartPolicy: 'Never' }), metadata: { labels: uid } },
       }),
     ],
-  ])('is left out if it gets the object refused: %s', async (field, exported) => {
+  ])('is removed if the API server rejects it: %s', async (field, exported) => {
     const { rows, notes } = await trial(denyAll, [exported]);
     expect(rows).toEqual([expect.stringMatching(/ a: denied$/)]);
     expect(notes).toEqual([expect.stringContaining(`because of its ${field}, so we left that out.`)]);
   });
 
-  test('stays if it fits', async () => {
+  test('is kept if it’s valid in this cluster', async () => {
     const { rows, notes } = await trial(
       policy(
         "object.spec.clusterIP != '10.96.0.77' || object.spec.ports[0].nodePort != 30080",
@@ -143,7 +145,7 @@ describe('an object that exists already', () => {
     expect(cluster.pod('nginx')?.spec.containers[0]?.name).toBe('app');
   });
 
-  test('is a creation if the cluster made it, and an update if the reader did', async () => {
+  test('is sent as a creation if it’s built in, and as an update if the reader created it', async () => {
     const { rows, output } = await trial(
       allowAll,
       [object('Namespace', 'default'), object('ConfigMap', 'mine', { data: { a: 'c' } }), pod('a'), pod('a')],
@@ -165,7 +167,7 @@ describe('an object that exists already', () => {
   });
 });
 
-test('a chart’s own webhook gets a verdict, and is never called', async () => {
+test('a webhook configuration among the objects gets a verdict, but its webhook is never called', async () => {
   const { rows, notes, cluster } = await trial(allowAll, [webhook('chart'), pod('a')]);
   expect(rows).toEqual(['MutatingWebhookConfiguration chart: allowed', 'Pod a: allowed']);
   expect(notes).toEqual([expect.stringMatching(/doesn't run here.*copy its `rules`/)]);
@@ -196,7 +198,7 @@ test.each([
   },
 );
 
-describe('a workload counts with its Pods', () => {
+describe('a workload’s result includes its Pods', () => {
   const volumeClaimTemplates = [
     {
       metadata: { name: 'data' },
@@ -215,9 +217,9 @@ describe('a workload counts with its Pods', () => {
     [workload('Deployment', 'a', { replicas: 0 }), fromTemplate],
     [workload('DaemonSet', 'a', {}, { nodeSelector: { gpu: 'yes' } }), fromTemplate],
     [workload('StatefulSet', 'a', { replicas: 0, volumeClaimTemplates }, mounting), fromTemplate],
-    [workload('ReplicaSet', 'a', {}, {}, foreign('Deployment', 'gone')), fromTemplate],
+    [workload('ReplicaSet', 'a', {}, {}, foreignOwner('Deployment', 'gone')), fromTemplate],
     [job('a', { suspend: true }), fromTemplate],
-  ])('which come from a controller (%#)', async (each, note) => {
+  ])('which are sent as their controller’s user (%#)', async (each, note) => {
     const byController = policy("!request.userInfo.username.endsWith('-controller')", rule('pods', 'CREATE'));
     const { admissions, notes } = await trial(byController, [each]);
     expect(admissions).toMatchObject([
@@ -226,7 +228,7 @@ describe('a workload counts with its Pods', () => {
     expect(notes).toEqual(note ? [expect.stringContaining(note)] : []);
   });
 
-  test('if they only get a warning', async () => {
+  test('even if they only get a warning', async () => {
     const { rows } = await trial(
       [denyPods, binding({ validationActions: ['Warn', 'Audit'] })],
       [workload('Deployment', 'a')],
@@ -234,7 +236,7 @@ describe('a workload counts with its Pods', () => {
     expect(rows).toEqual(['Deployment a: warned']);
   });
 
-  test('of each version', async () => {
+  test('for each version of its template', async () => {
     const next = { containers: [{ name: 'app', image: 'redis' }] };
     const noRedis = policy("object.spec.containers[0].image != 'redis'", rule('pods', 'CREATE'));
     const { rows } = await trial(
@@ -247,16 +249,16 @@ describe('a workload counts with its Pods', () => {
     expect(rows.map((row) => row.split(': ')[1])).toEqual(['allowed', 'denied', 'allowed', 'denied']);
   });
 
-  test('and not with the exported Pods that name it as their owner', async () => {
+  test('but not exported Pods that name it as their owner', async () => {
     const { rows } = await trial(policy("object.metadata.name == 'a-0'", rule('pods', 'CREATE')), [
-      pod('a-0', {}, foreign('DaemonSet', 'a')),
+      pod('a-0', {}, foreignOwner('DaemonSet', 'a')),
       workload('DaemonSet', 'a'),
     ]);
     expect(rows).toEqual(['Pod a-0: allowed', 'DaemonSet a: denied']);
   });
 });
 
-test('the scheduler and the rules are back afterward', async () => {
+test('after a trial, scheduling resumes, and policies and RBAC apply to everyone again', async () => {
   const { cluster } = await trial(policy("object.metadata.name == 'a'", rule('pods', 'CREATE')), [pod('a')], {
     user: 'jane',
   });
@@ -280,7 +282,7 @@ test('a policy that denies everything denies each object that gets to it', async
         ),
       'denied',
     ],
-    [(name) => pod(name, { nodeName: 'elsewhere', priority: 3 }, foreign('ReplicaSet', name)), 'denied'],
+    [(name) => pod(name, { nodeName: 'elsewhere', priority: 3 }, foreignOwner('ReplicaSet', name)), 'denied'],
     [(name) => workload('Deployment', name), 'denied'],
     [cronJob, 'denied'],
     [webhook, 'denied'],
@@ -314,7 +316,7 @@ test('a workload has its Pods’ result if an exported Pod has their name, or if
   const { rows } = await trial(
     [denyPods, binding({ validationActions: ['Warn', 'Audit'] })],
     [
-      pod('db-0', {}, foreign('StatefulSet', 'db')),
+      pod('db-0', {}, foreignOwner('StatefulSet', 'db')),
       workload('StatefulSet', 'db'),
       { ...job('migrate'), metadata: { generateName: 'migrate-' } },
     ],
@@ -334,7 +336,7 @@ test.for([
   expect([rows, admissions[0]?.dependent?.kind]).toEqual([['CronJob a: allowed'], kind]);
 });
 
-test('a policy among the objects gets a note instead of a row', async () => {
+test('a policy in objects.yaml is applied, and gets a note instead of a result', async () => {
   const { rows, notes } = await trial([], [denyAll, binding(), service('a')]);
   expect(rows).toEqual(['Service a: denied']);
   expect(notes).toEqual([expect.stringMatching(/^p in objects.yaml is a policy/)]);

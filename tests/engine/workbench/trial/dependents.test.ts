@@ -1,10 +1,13 @@
-/** A trial sends what kubectl and the controllers would send, and every denial or warning counts for the pasted object. */
+/**
+ * Tests that a trial of an admission policy sends what kubectl and the controllers would send. A denial or
+ * warning for a dependent object, such as a Deployment's Pod, is attributed to the pasted object.
+ */
 import { describe, expect, test } from 'vitest';
 import { Cluster, type MutatingHook } from '#engine';
 import { binding, cronJob, object, pod, policy, rule, service, trial, workload } from './trial.ts';
 
-/** For each row, what controllers sent for it. */
-const dependents = async (...args: Parameters<typeof trial>): Promise<string[]> =>
+/** Runs a trial, and returns the results of each object's dependents, such as 'Pod denied'. */
+const dependentResults = async (...args: Parameters<typeof trial>): Promise<string[]> =>
   (await trial(...args)).admissions.map((each) =>
     each.dependents.map(({ kind, result }) => `${kind} ${result}`).join(', '),
   );
@@ -30,7 +33,7 @@ describe('a request', () => {
     expect(rows).toEqual(['Pod a: denied', 'Deployment b: allowed']);
   });
 
-  test('changes that annotation in an update', async () => {
+  test('changes the last-applied annotation in an update', async () => {
     const same = policy(
       'object.metadata.annotations == oldObject.metadata.annotations',
       rule('services', 'UPDATE'),
@@ -40,13 +43,13 @@ describe('a request', () => {
     expect(rows).toEqual(['Service a (update): allowed', 'Service b (update): denied']);
   });
 
-  test('goes without it if the object is too large', async () => {
+  test('omits the last-applied annotation if the object is too large', async () => {
     const large = object('ConfigMap', 'a', { data: { text: 'x'.repeat(270_000) } });
     const { rows, notes } = await trial(policy('true'), [large]);
     expect([rows, notes]).toEqual([['ConfigMap a: allowed'], [expect.stringContaining('--server-side')]]);
   });
 
-  test('for a Namespace is in that namespace', async () => {
+  test('for a Namespace has request.namespace set to its name', async () => {
     const reserved = policy("!has(request.namespace) || request.namespace != 'a'", rule('namespaces'));
     const { rows } = await trial(reserved, [object('Namespace', 'a'), object('Namespace', 'b')]);
     expect(rows).toEqual(['Namespace a: denied', 'Namespace b: allowed']);
@@ -54,14 +57,14 @@ describe('a request', () => {
 });
 
 describe('a creation', () => {
-  test('of a workload counts with its claims, and a StatefulSet without them gets no Pod', async () => {
+  test('of a workload includes its PVCs, and a StatefulSet whose PVC is denied gets no Pod', async () => {
     const objects = [
       database('a'),
       database('b', { replicas: 0 }),
       workload('Deployment', 'c', {}, scratch),
       pod('d', scratch),
     ];
-    expect(await dependents(denying('persistentvolumeclaims'), objects)).toEqual([
+    expect(await dependentResults(denying('persistentvolumeclaims'), objects)).toEqual([
       'PersistentVolumeClaim denied',
       'PersistentVolumeClaim denied',
       'PersistentVolumeClaim denied, Pod not matched',
@@ -69,7 +72,7 @@ describe('a creation', () => {
     ]);
   });
 
-  test('only counts with its own objects, although they have no owner', async () => {
+  test('only includes its own dependents, even if they have no ownerReference', async () => {
     const notB = policy(
       "!['data-b-0', 'b'].exists(name, name in [object.metadata.name, object.metadata.namespace])",
       rule('persistentvolumeclaims serviceaccounts endpoints', 'CREATE'),
@@ -87,20 +90,20 @@ describe('a creation', () => {
     ]);
   });
 
-  test('of a Namespace counts with its ServiceAccount, even if an earlier object needed it', async () => {
+  test('of a Namespace includes its ServiceAccount, even if an earlier object needed it', async () => {
     const objects = [
       pod('a', {}, { namespace: 'shop' }),
       object('Namespace', 'shop'),
       pod('b', {}, { namespace: 'assumed' }),
     ];
-    expect(await dependents(denying('serviceaccounts configmaps'), objects)).toEqual([
+    expect(await dependentResults(denying('serviceaccounts configmaps'), objects)).toEqual([
       '',
       expect.stringMatching(/^(?=.*ServiceAccount denied)(?=.*ConfigMap denied)/),
       '',
     ]);
   });
 
-  test('counts with a controller’s updates', async () => {
+  test('includes the updates that a controller sends', async () => {
     const objects = [workload('Deployment', 'a'), workload('Deployment', 'a', { replicas: 2 })];
     expect((await trial(denying('replicasets', 'UPDATE'), objects)).rows).toEqual([
       'Deployment a: not matched',
@@ -112,15 +115,20 @@ describe('a creation', () => {
     [workload('DaemonSet', 'a', {}, { nodeSelector: { pool: 'gpu' } }), 'size(object.spec.tolerations) == 6'],
     [workload('Deployment', 'a', { replicas: 0 }), "object.metadata.ownerReferences[0].kind == 'ReplicaSet'"],
     [database('a', { replicas: 0 }), "object.spec.hostname == 'a-0'"],
-  ])('without a Pod gets a stand-in that looks like its controller’s (%#)', async (each, expression) => {
-    expect(await dependents(policy(expression, rule('pods', 'CREATE')), [each])).toEqual(['Pod allowed']);
-  });
+  ])(
+    'of a workload without Pods tests a Pod like the one its controller would create (%#)',
+    async (each, expression) => {
+      expect(await dependentResults(policy(expression, rule('pods', 'CREATE')), [each])).toEqual([
+        'Pod allowed',
+      ]);
+    },
+  );
 });
 
-test('scaling up counts with the new Pod', async () => {
-  expect(await dependents(denying('pods'), [workload('Deployment', 'a')], { request: 'scale' })).toEqual([
-    'Pod denied',
-  ]);
+test('the result of scaling up includes the new Pod', async () => {
+  expect(
+    await dependentResults(denying('pods'), [workload('Deployment', 'a')], { request: 'scale' }),
+  ).toEqual(['Pod denied']);
 });
 
 describe('a deletion', () => {
@@ -134,7 +142,7 @@ describe('a deletion', () => {
     ['persistentvolumeclaims', [database('a', deletesClaims)], 'denied'],
     ['persistentvolumeclaims', [database('a')], 'not matched'],
     ['configmaps', [object('Secret', 'owner'), object('ConfigMap', 'a', {}, owned)], 'denied'],
-  ])('reaches the garbage collector, for %s (%#)', async (resource, objects, result) => {
+  ])('includes the garbage collector’s requests for %s (%#)', async (resource, objects, result) => {
     const notByCollector = policy(
       "!request.userInfo.username.endsWith('collector')",
       rule(resource, 'DELETE'),
@@ -143,17 +151,17 @@ describe('a deletion', () => {
     expect(rows[0]).toContain(`(delete): ${result}`);
   });
 
-  test('of a Namespace reaches what’s in it', async () => {
+  test('of a Namespace includes deleting its contents', async () => {
     const objects = [object('Namespace', 'shop'), workload('Deployment', 'a', {}, {}, { namespace: 'shop' })];
     const { rows } = await trial(denying('pods', 'DELETE'), objects, { request: 'delete' });
     expect(rows).toEqual(['Deployment a (delete): denied', 'Namespace shop (delete): denied']);
   });
 });
 
-describe('a built-in plugin', () => {
+describe('a built-in admission check', () => {
   const allowPods = [policy('true', rule('pods', 'CREATE')), binding()];
 
-  test('counts if it denies', async () => {
+  test('decides the result if it denies the request', async () => {
     const quota = object('ResourceQuota', 'q', { spec: { hard: { 'limits.memory': '1Gi' } } });
     const { rows, admissions } = await trial(allowPods, [quota, pod('a'), workload('Deployment', 'b')]);
     expect(rows).toEqual(['ResourceQuota q: not matched', 'Pod a: denied', 'Deployment b: denied']);
@@ -163,24 +171,24 @@ describe('a built-in plugin', () => {
   test.each([
     ['warn', 'warned'],
     ['enforce', 'denied'],
-  ])('counts with PodSecurity’s %s', async (mode, result) => {
+  ])('decides the result in PodSecurity’s %s mode', async (mode, result) => {
     const before = [`label namespace default pod-security.kubernetes.io/${mode}=baseline`];
     const { rows } = await trial(allowPods, [pod('a', { hostPID: true })], { before });
     expect(rows).toEqual([`Pod a: ${result}`]);
   });
 
-  test('doesn’t count for a deprecated API', async () => {
+  test('doesn’t change the result with a deprecation warning', async () => {
     const { admissions } = await trial(allowPods, [object('Endpoints', 'a')]);
     expect(admissions).toMatchObject([{ result: 'not matched', verdicts: [{}, { result: 'warned' }] }]);
   });
 });
 
-test('a webhook configuration in the place of a policy gets advice', async () => {
+test('a webhook configuration in policy.yaml is rejected with advice', async () => {
   const configuration = object('MutatingWebhookConfiguration admissionregistration.k8s.io/v1', 'a');
   await expect(trial([configuration], [pod('a')])).rejects.toThrow('copy its `rules` and selectors');
 });
 
-test('the prompt says why a program’s webhook has no configuration', async () => {
+test('the kubectl prompt explains why a program’s webhook has no configuration object', async () => {
   const hook: MutatingHook = {
     name: 'own.example.com',
     rules: [{ operations: ['CREATE'], resources: ['pods'] }],

@@ -1,4 +1,7 @@
-/** A pass depends on what the reader's cluster and kubectl would add: classes, a namespace, and the user that a hook gets. */
+/**
+ * Tests that an admission verdict is flagged if it depends on a guess about the reader's real cluster: a
+ * class (such as the default StorageClass), the namespace, or the user.
+ */
 import { describe, expect, test } from 'vitest';
 import type { SendOptions, ValidatingHook } from '#engine';
 import { formatValue } from '../../../../src/runtime/host/format-value.ts';
@@ -6,7 +9,11 @@ import { answers, binding, cronJob, object, pod, policy, rule, workload } from '
 
 const pods = rule('pods', 'CREATE');
 
-const byHook = (review: ValidatingHook['review'], objects: readonly object[], options: SendOptions = {}) => {
+const resultsWithHook = (
+  review: ValidatingHook['review'],
+  objects: readonly object[],
+  options: SendOptions = {},
+) => {
   const hook: ValidatingHook = {
     name: 'own.example.com',
     rules: [{ operations: ['CREATE'], resources: ['pods'] }],
@@ -15,7 +22,7 @@ const byHook = (review: ValidatingHook['review'], objects: readonly object[], op
   return answers([], objects, { ...options, cluster: { admission: { validating: [hook] } } });
 };
 
-describe('a default class', () => {
+describe('an unknown default StorageClass or IngressClass', () => {
   const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
   const notFast = policy(
     "object.spec.?storageClassName.orValue('') != 'fast'",
@@ -28,11 +35,11 @@ describe('a default class', () => {
   ];
   const GUESS = "depends: your cluster's default StorageClass";
 
-  test('counts for a claim that names none', async () => {
+  test('is flagged for a PersistentVolumeClaim that names no class', async () => {
     expect(await answers(notFast, objects)).toEqual([GUESS, 'allowed', GUESS]);
   });
 
-  test('is settled by pasting it, even at the end of the file', async () => {
+  test('isn’t flagged once it’s pasted, even at the end of the file', async () => {
     const annotations = { 'storageclass.kubernetes.io/is-default-class': 'true' };
     const fast = object(
       'StorageClass storage.k8s.io/v1',
@@ -48,7 +55,7 @@ describe('a default class', () => {
     ]);
   });
 
-  test('counts for an Ingress', async () => {
+  test('is flagged for an Ingress', async () => {
     const defaultBackend = { service: { name: 'a', port: { number: 80 } } };
     const ingress = object('Ingress networking.k8s.io/v1', 'a', { spec: { defaultBackend } });
     expect(await answers(policy('has(object.spec.ingressClassName)', rule('ingresses')), [ingress])).toEqual([
@@ -57,11 +64,11 @@ describe('a default class', () => {
   });
 });
 
-describe('an assumed class', () => {
+describe('an assumed PriorityClass or RuntimeClass', () => {
   const modest = policy('object.spec.priority < 1000', pods);
   const GUESS = 'depends: the values of the PriorityClass high';
 
-  test('counts unless it’s pasted, or an exported Pod has its value', async () => {
+  test('is flagged unless it’s pasted, or an exported Pod has its value', async () => {
     const objects = [
       pod('a', { priorityClassName: 'high' }),
       pod('b', { priorityClassName: 'pasted' }),
@@ -72,7 +79,7 @@ describe('an assumed class', () => {
     expect(await answers(modest, objects)).toEqual([GUESS, 'allowed', 'allowed', 'allowed', 'not matched']);
   });
 
-  test('only counts for the fields that it fills in', async () => {
+  test('is only flagged if the policy reads a field that it fills in', async () => {
     const objects = [pod('a', { runtimeClassName: 'kata', priorityClassName: 'high' })];
     expect(await answers(policy("object.spec.priorityClassName == 'high'", pods), objects)).toEqual([
       'allowed',
@@ -82,7 +89,7 @@ describe('an assumed class', () => {
     ]);
   });
 
-  test('is settled by a later file', async () => {
+  test('is no longer flagged once a later file defines it', async () => {
     const high = object('PriorityClass scheduling.k8s.io/v1', 'high', { value: 0 });
     const [early, late] = [pod('a', { priorityClassName: 'high' }), pod('b', { priorityClassName: 'high' })];
     expect(await answers([modest, binding(), early], [high, late])).toEqual([
@@ -93,7 +100,7 @@ describe('an assumed class', () => {
   });
 });
 
-describe('the namespace of an object without one', () => {
+describe('the guessed namespace of an object that has none', () => {
   const GUESS = "depends: the object's namespace";
   const OK = "object.metadata.name == 'a'";
   const variables = [
@@ -123,7 +130,7 @@ describe('the namespace of an object without one', () => {
   test.each([
     ["request.namespace != 'kube-system'", 'denied'],
     ["request.namespace == 'prod'", GUESS],
-  ])('in the match condition %s', async (expression, answer) => {
+  ])('is only flagged if the match condition skips the object: %s', async (expression, answer) => {
     const matchConditions = [{ name: 'c', expression }];
     expect(await answers(policy('false', pods, { matchConditions }), [pod('a')])).toEqual([answer]);
   });
@@ -131,13 +138,13 @@ describe('the namespace of an object without one', () => {
   test.each([
     ['In', GUESS],
     ['NotIn', 'denied'],
-  ])('in a selector with %s', async (operator, answer) => {
+  ])('is only flagged if a selector with %s skips the object', async (operator, answer) => {
     const matchExpressions = [{ key: 'kubernetes.io/metadata.name', operator, values: ['prod'] }];
     const bound = binding({ matchResources: { namespaceSelector: { matchExpressions } } });
     expect(await answers([policy('false', pods), bound], [pod('a')])).toEqual([answer]);
   });
 
-  test('counts for a workload’s Pods, and not if the object says default', async () => {
+  test('is flagged for a workload’s Pods, unless the object sets its namespace explicitly', async () => {
     const placed = { namespace: 'default' };
     const objects = [pod('a', {}, placed), cronJob('b'), workload('Deployment', 'c', {}, {}, placed)];
     expect(await answers(policy("request.namespace != 'prod'", pods), objects)).toEqual([
@@ -157,9 +164,9 @@ describe('the namespace of an object without one', () => {
     decide.bind(undefined),
     (request) => decide({ ...request }),
     ({ object }) => ({ allowed: !isLive(structuredClone(object).metadata.namespace) }),
-  ])('is named in a hook’s pass, however the hook is spelled (%#)', async (review) => {
+  ])('is mentioned when a hook allows the object, however the hook reads it (%#)', async (review) => {
     const placed = ['default', 'prod'].map((namespace) => pod('b', {}, { namespace }));
-    expect(await byHook(review, [pod('a'), ...placed, cronJob('c')])).toEqual([
+    expect(await resultsWithHook(review, [pod('a'), ...placed, cronJob('c')])).toEqual([
       'allowed in default',
       'allowed',
       'denied',
@@ -167,27 +174,27 @@ describe('the namespace of an object without one', () => {
     ]);
   });
 
-  test('leaves a hook’s denial alone', async () => {
-    expect(await byHook(({ namespace }) => ({ allowed: namespace === 'kube-system' }), [pod('a')])).toEqual([
-      'denied',
-    ]);
+  test('isn’t mentioned when a hook denies the object', async () => {
+    expect(
+      await resultsWithHook(({ namespace }) => ({ allowed: namespace === 'kube-system' }), [pod('a')]),
+    ).toEqual(['denied']);
   });
 });
 
-describe('the user that a hook gets', () => {
+describe('the guessed user in a hook’s request', () => {
   const isAdmin = (user: { groups: readonly string[] }): boolean => !user.groups.includes('guests');
   const review: ValidatingHook['review'] = ({ name, userInfo }) => ({
     allowed: name !== 'a' || isAdmin(userInfo),
   });
 
-  test('counts for the requests in which it read a field', async () => {
+  test('is flagged only for requests in which the hook read userInfo', async () => {
     const objects = [pod('a'), pod('b'), workload('Deployment', 'c')];
-    expect(await byHook(review, objects)).toEqual([
+    expect(await resultsWithHook(review, objects)).toEqual([
       "depends: the user's groups",
       'allowed in default',
       'allowed in default',
     ]);
-    expect(await byHook(review, [pod('a')], { groups: ['guests'] })).toEqual(['denied']);
+    expect(await resultsWithHook(review, [pod('a')], { groups: ['guests'] })).toEqual(['denied']);
   });
 
   test.for<ValidatingHook['review']>([
@@ -195,15 +202,18 @@ describe('the user that a hook gets', () => {
     ({ userInfo }) => ({ allowed: isAdmin({ ...userInfo }) }),
     (request) => review(structuredClone(request)),
     ({ userInfo }) => ({ allowed: !JSON.stringify(userInfo).includes('guests') }),
-  ])('counts after printing, and in a copy (%#)', async (each) => {
-    expect(await byHook(each, [pod('a')], { user: 'jane' })).toEqual(["depends: the user's groups"]);
+  ])('is flagged even if the hook serializes or copies it first (%#)', async (each) => {
+    expect(await resultsWithHook(each, [pod('a')], { user: 'jane' })).toEqual(["depends: the user's groups"]);
   });
 
   test.for<(value: unknown) => string>([JSON.stringify, formatValue])(
-    'doesn’t count if it only prints the request (%#)',
+    'isn’t flagged if the hook only prints the request (%#)',
     async (print) => {
       expect(
-        await byHook((request) => ({ allowed: print(request).includes('kubernetes-admin') }), [pod('a')]),
+        await resultsWithHook(
+          (request) => ({ allowed: print(request).includes('kubernetes-admin') }),
+          [pod('a')],
+        ),
       ).toEqual(['allowed in default']);
     },
   );

@@ -1,4 +1,4 @@
-/** A denial that rests on a guess stays a denial, and names that guess. */
+/** Tests that an admission denial that depends on a guess says so: "denied, unless another user sends it". */
 import { expect, test } from 'vitest';
 import { answers, binding, labeling, object, pod, policy, rule, workload } from './trial.ts';
 
@@ -82,7 +82,7 @@ test.for<[string, object[], string]>([
     [labeling(undefined, {}, selector('DoesNotExist', 'trusted'))],
     'changed, unless the namespace has `trusted`',
   ],
-])('a result names %s', async ([, policies, answer]) => {
+])('a result’s “unless” clause names %s', async ([, policies, answer]) => {
   expect((await answers(policies, inShop)).at(-1)).toBe(answer);
 });
 
@@ -113,6 +113,6 @@ test.for<[string, string, object?]>([
   ['false', 'not matched', when(`${IS_ROBOT} && object.metadata.name == 'b'`)],
   [`${IS_ROBOT} || object.metadata.name == 'b'`, 'denied, unless another user sends it'],
   [`!(${IS_ROBOT}) && object.metadata.name == 'a'`, 'depends: the user'],
-])('a guess only counts if it can change the result: %s is %s', async ([expression, answer, spec]) => {
+])('a guess is only mentioned if it can change the result: %s is %s', async ([expression, answer, spec]) => {
   expect(await answers([policy(expression, pods, spec)], inShop)).toEqual([answer]);
 });

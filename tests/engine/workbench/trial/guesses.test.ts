@@ -1,4 +1,7 @@
-/** An answer that rests on a value that the reader didn't supply says so, and supplying it settles the answer. */
+/**
+ * Tests that an admission verdict is flagged ("depends") if it rests on a value that we had to guess, and
+ * that supplying the value removes the flag.
+ */
 import { describe, expect, test } from 'vitest';
 import type { MutatingHook, SendOptions } from '#engine';
 import { answers, binding, cronJob, object, pod, policy, rule, trial, workload } from './trial.ts';
@@ -7,13 +10,13 @@ const pods = rule('pods', 'CREATE');
 const inShop = { namespace: 'shop' };
 const shop = (labels: object = {}): object => object('Namespace', 'shop', {}, { labels });
 const selecting = (namespaceSelector: object): object => binding({ matchResources: { namespaceSelector } });
-const unless = (expression: string): object => ({ matchConditions: [{ name: 'c', expression }] });
+const withCondition = (expression: string): object => ({ matchConditions: [{ name: 'c', expression }] });
 const SHOPS_LABELS = 'depends: the labels of the namespace shop';
 
-describe('a namespace’s labels', () => {
+describe('a namespace’s guessed labels', () => {
   const inProd = [policy('false', pods), selecting({ matchLabels: { env: 'prod' } })];
 
-  test('count if a selector skipped the object, or its Pods', async () => {
+  test('are flagged if a selector skipped the object or its Pods', async () => {
     const objects = [pod('a'), workload('Deployment', 'b', {}, {}, inShop), cronJob('c', inShop)];
     expect(await answers(inProd, [...objects, object('Secret', 'd', {}, inShop)])).toEqual([
       'denied, unless the namespace lacks `env=prod`',
@@ -26,12 +29,12 @@ describe('a namespace’s labels', () => {
   test.each([
     [{ env: 'prod' }, 'denied'],
     [{}, 'not matched'],
-  ])('are settled by the Namespace, in either file: %j', async (labels, result) => {
+  ])('aren’t flagged if either file has the Namespace: %j', async (labels, result) => {
     expect((await answers(inProd, [pod('a', {}, inShop), shop(labels)]))[0]).toBe(result);
     expect((await answers([...inProd, shop(labels)], [pod('a', {}, inShop)])).at(-1)).toBe(result);
   });
 
-  test('don’t count if the name or the object’s own labels leave it out', async () => {
+  test('aren’t flagged if the namespace’s name or the object’s labels already exclude the object', async () => {
     const byName = { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['shop'] };
     const selector = { matchLabels: { env: 'prod' }, matchExpressions: [byName] };
     const objects = [pod('a'), pod('b', {}, inShop)];
@@ -54,11 +57,11 @@ describe('a namespace’s labels', () => {
     ["namespaceObject.metadata.name == 'shop'", 'allowed'],
     ["namespaceObject.metadata.labels['kubernetes.io/metadata.name'] == 'shop'", 'allowed'],
     ["object.metadata.name == 'a' || has(namespaceObject.metadata.labels.env)", 'allowed'],
-  ])('count if a validation read them: %s', async (expression, answer) => {
+  ])('are flagged only if a validation read them: %s', async (expression, answer) => {
     expect(await answers(policy(expression, pods), [pod('a', {}, inShop)])).toEqual([answer]);
   });
 
-  test('count for a webhook’s selector', async () => {
+  test('are flagged for a webhook’s selector', async () => {
     const hook: MutatingHook = {
       name: 'own.example.com',
       rules: [{ operations: ['CREATE'], resources: ['pods'] }],
@@ -72,7 +75,7 @@ describe('a namespace’s labels', () => {
     ]);
   });
 
-  test('don’t soften another rule’s certain denial', async () => {
+  test('aren’t flagged if another policy denies the object regardless', async () => {
     const other = { ...policy('false', pods), metadata: { name: 'other' } };
     expect(await answers([...inProd, other], [pod('a'), pod('b', {}, inShop)])).toEqual(['denied', 'denied']);
   });
@@ -115,7 +118,7 @@ describe('the user', () => {
     expect((await answers([policy(mayNot, pods), bound], [pod('a')], { user: 'jane' })).at(-1)).toBe(answer);
   });
 
-  test('is no guess for a controller’s Pods', async () => {
+  test('isn’t flagged as a guess for a controller’s Pods', async () => {
     const notBob = policy("request.userInfo.username != 'bob'", pods);
     expect(await answers(notBob, [workload('Deployment', 'a'), cronJob('b')])).toEqual([
       'allowed',
@@ -128,13 +131,13 @@ describe('the user', () => {
     ["request.userInfo.extra.team == ['a']", "depends: the user's extra"],
     ["request.userInfo.username != 'bob'", 'allowed'],
     ["object.metadata.name == 'b'", 'not matched'],
-  ])('counts in a match condition, unless that holds: %s', async (expression, answer) => {
-    const { matchConditions } = Object(unless("request.userInfo.username != 'eve'"));
+  ])('is flagged if a match condition that reads it isn’t true: %s', async (expression, answer) => {
+    const { matchConditions } = Object(withCondition("request.userInfo.username != 'eve'"));
     const conditions = { matchConditions: [...matchConditions, { name: 'd', expression }] };
     expect(await answers(policy('true', pods, conditions), [pod('a')])).toEqual([answer]);
   });
 
-  test('gets a note in what sendEach returns', async () => {
+  test('gets a note in sendEach’s output if it was guessed', async () => {
     const { output } = await trial(policy("request.userInfo.username != 'bob'", pods), [pod('a')]);
     expect(output).toBe('pod/a created\nNote: For p, we had to guess the user. Type a name into User.');
   });
@@ -145,15 +148,18 @@ describe('a status', () => {
   const claim = (name: string, status?: object): object =>
     object('PersistentVolumeClaim', name, { spec, status });
 
-  test.each(['delete', 'update'] as const)('is the pasted one, or else a guess, for %s', async (request) => {
-    const objects = [claim('a', { phase: 'Bound' }), claim('b', { phase: 'Lost' }), claim('c')];
-    const keepsBound = policy("oldObject.status.phase != 'Bound'", rule('persistentvolumeclaims'));
-    expect(await answers(keepsBound, objects, { request })).toEqual([
-      'denied',
-      'allowed',
-      "depends: the PersistentVolumeClaim's status",
-    ]);
-  });
+  test.each(['delete', 'update'] as const)(
+    'comes from the pasted object, or is flagged as a guess, for %s',
+    async (request) => {
+      const objects = [claim('a', { phase: 'Bound' }), claim('b', { phase: 'Lost' }), claim('c')];
+      const keepsBound = policy("oldObject.status.phase != 'Bound'", rule('persistentvolumeclaims'));
+      expect(await answers(keepsBound, objects, { request })).toEqual([
+        'denied',
+        'allowed',
+        "depends: the PersistentVolumeClaim's status",
+      ]);
+    },
+  );
 
   test('is kept for a custom kind', async () => {
     const widget = object('Widget example.com/v1', 'a', { status: { inUse: true } });
@@ -163,21 +169,21 @@ describe('a status', () => {
       ).toEqual(['denied']);
   });
 
-  test('is no guess for a creation, where the API server drops it', async () => {
+  test('isn’t flagged for a creation, where the API server drops it', async () => {
     const isNew = policy('!has(object.status.phase)', rule('persistentvolumeclaims', 'CREATE'));
     expect(await answers(isNew, [claim('a', { phase: 'Bound' })])).toEqual(['allowed']);
   });
 });
 
-describe('an assumed definition', () => {
+describe('an assumed CustomResourceDefinition', () => {
   const small = policy('object.spec.?size.orValue(0) < 5 && !has(object.metadata.labels)', rule('widgets'));
   const widgets = [{ size: 1 }, {}].map((spec, at) => object('Widget example.com/v1', `w${at}`, { spec }));
 
-  test('counts for a missing field, which may have a default', async () => {
+  test('is flagged if the policy reads a missing field, which may have a default', async () => {
     expect(await answers(small, widgets)).toEqual(['allowed', 'depends: the definition of Widget']);
   });
 
-  test('is settled by the real one', async () => {
+  test('isn’t flagged if the real one is pasted', async () => {
     const spec = { type: 'object', properties: { size: { type: 'integer', default: 9 } } };
     const schema = { openAPIV3Schema: { type: 'object', properties: { spec } } };
     const definition = object('CustomResourceDefinition apiextensions.k8s.io/v1', 'widgets.example.com', {
@@ -194,7 +200,7 @@ describe('an assumed definition', () => {
   test.each([
     [{ strict: false }, 'allowed'],
     [{}, 'depends: the definition of Limit'],
-  ])('counts for params: %j', async (spec, answer) => {
+  ])('is flagged only if a field of the params is missing: %j', async (spec, answer) => {
     const paramKind = { apiVersion: 'example.com/v1', kind: 'Limit' };
     const lenient = policy('!params.spec.?strict.orValue(false)', pods, { paramKind });
     expect(await answers([lenient, object('Limit example.com/v1', 'l', { spec })], [pod('a')])).toEqual([
@@ -207,9 +213,12 @@ test.each([
   ['!has(namespaceObject.metadata.labels.env)', SHOPS_LABELS],
   ["request.userInfo.username != 'bob'", 'depends: the user'],
   ['true', 'allowed'],
-])('reads that were cut off count if the policy could have read a guess: %s', async (rest, answer) => {
-  const env = Array.from({ length: 250 }, (_, index) => ({ name: `V${index}` }));
-  const large = pod('a', { containers: [{ name: 'a', image: 'nginx', env }] }, inShop);
-  const readsAll = policy(`object.spec.containers[0].env.all(each, each.name != '') && ${rest}`, pods);
-  expect(await answers(readsAll, [large])).toEqual([answer]);
-});
+])(
+  'if a policy reads too many fields to track, any guess that it could read is flagged: %s',
+  async (rest, answer) => {
+    const env = Array.from({ length: 250 }, (_, index) => ({ name: `V${index}` }));
+    const large = pod('a', { containers: [{ name: 'a', image: 'nginx', env }] }, inShop);
+    const readsAll = policy(`object.spec.containers[0].env.all(each, each.name != '') && ${rest}`, pods);
+    expect(await answers(readsAll, [large])).toEqual([answer]);
+  },
+);

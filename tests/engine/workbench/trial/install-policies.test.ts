@@ -1,4 +1,4 @@
-/** What becomes of the other objects in a policy's file, and of kinds that only a rule describes. */
+/** Tests how policy.yaml is applied, including its non-policy objects and custom kinds that have no CRD. */
 import { describe, expect, test } from 'vitest';
 import { binding, object, pod, policy, rule, trial } from './trial.ts';
 
@@ -13,16 +13,19 @@ test.each([
   ['an assumed binding', []],
   ['a name', [binding({ paramRef: { ...paramRef, name: 'one' } })]],
   ['a selector', [binding({ paramRef: { ...paramRef, selector: { matchLabels: { a: 'b' } } } })]],
-])('each object in the file gets a row, or a note that it’s the params, with %s', async (_, bindings) => {
-  const { rows, notes } = await trial(
-    [withParams, ...bindings, configMap('one', { a: 'b' }), configMap('two'), object('Namespace', 'shop')],
-    [pod('a')],
-  );
-  expect(rows).toEqual(['ConfigMap two: denied', 'Namespace shop: denied', 'Pod a: denied']);
-  expect(notes).toContain('The ConfigMap one in policy.yaml was only used as params.');
-});
+])(
+  'each object in policy.yaml gets a result, or a note that it’s the params, with %s',
+  async (_, bindings) => {
+    const { rows, notes } = await trial(
+      [withParams, ...bindings, configMap('one', { a: 'b' }), configMap('two'), object('Namespace', 'shop')],
+      [pod('a')],
+    );
+    expect(rows).toEqual(['ConfigMap two: denied', 'Namespace shop: denied', 'Pod a: denied']);
+    expect(notes).toContain('The ConfigMap one in policy.yaml was only used as params.');
+  },
+);
 
-test('an older policy and a binding without its required fields are completed', async () => {
+test('a v1beta1 policy is read as v1, and a binding’s missing required fields are filled in', async () => {
   const old = { ...withParams, apiVersion: 'admissionregistration.k8s.io/v1beta1' };
   const bare = binding({ validationActions: undefined, paramRef: { name: 'one', namespace: 'default' } });
   const { rows, notes } = await trial([old, bare, configMap('one')], [pod('a')]);
@@ -68,7 +71,7 @@ test.each([
   });
 });
 
-test('a policy among the objects applies to them, and says so if there are none', async () => {
+test('a policy in objects.yaml applies to the other objects, or gets a note if there are none', async () => {
   expect((await trial([], [pod('a'), policy('false')])).rows).toEqual(['Pod a: denied']);
   expect((await trial([], [policy('false')])).notes.at(-1)).toContain(
     "paste the policy into step 9's policy.yaml",
@@ -83,20 +86,23 @@ describe('an assumed custom resource', () => {
     ['ClusterPool', rule('clusterpools', '*', { scope: 'Namespaced' }), '', 'a namespaced one without'],
     ['Proxy', rule('proxies proxies/status'), '', 'a namespaced one with status, and without'],
     ['Redis', rule('redis/*'), '', 'a namespaced one with status and scale, and without'],
-  ])('%s has the scope and the subresources that the rule names (%#)', async (kind, named, scope, words) => {
-    const { admissions, notes } = await trial(policy('false', named), [
-      object(`${kind} example.com/v1`, 'a'),
-      object(`${kind} example.com/v2`, 'b'),
-    ]);
-    const row = { result: 'denied', namespace: scope ? '' : 'default' };
-    expect(admissions).toMatchObject([row, row]);
-    expect(notes).toEqual([
-      `${kind} has no CustomResourceDefinition, so we assumed ${words} a schema or defaults.`,
-    ]);
-  });
+  ])(
+    '%s has the scope and the subresources that the rule names (%#)',
+    async (kind, resourceRule, scope, description) => {
+      const { admissions, notes } = await trial(policy('false', resourceRule), [
+        object(`${kind} example.com/v1`, 'a'),
+        object(`${kind} example.com/v2`, 'b'),
+      ]);
+      const row = { result: 'denied', namespace: scope ? '' : 'default' };
+      expect(admissions).toMatchObject([row, row]);
+      expect(notes).toEqual([
+        `${kind} has no CustomResourceDefinition, so we assumed ${description} a schema or defaults.`,
+      ]);
+    },
+  );
 });
 
-test('a mutating policy is named if its patch has the wrong type', async () => {
+test('the verdict names a mutating policy whose patch has the wrong type', async () => {
   const mutations = [
     {
       patchType: 'JSONPatch',

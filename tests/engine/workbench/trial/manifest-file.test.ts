@@ -1,4 +1,4 @@
-/** How a file becomes objects, and on which line a field or a part of an expression is. */
+/** Tests parsing a file into objects, and finding the line number of a field or a CEL error. */
 import { expect, test } from 'vitest';
 import { celIssuesIn } from '../../../../src/engine/workbench/trial/cel-issues.ts';
 import {
@@ -12,7 +12,7 @@ const POD = `${HEAD}metadata: {name: a}\n`;
 const listOf = (count: number): string =>
   `apiVersion: v1\nkind: List\nitems:\n${'- apiVersion: v1\n  kind: Pod\n  metadata: {name: a}\n'.repeat(count)}`;
 
-test('an exported object loses its status, and what its server set', () => {
+test('manifestsIn strips the status and server-assigned metadata', () => {
   const text = `${HEAD}metadata: {generateName: a-, uid: x, resourceVersion: "7", labels: {a: b}}\nstatus: {phase: Running}`;
   expect(manifestsIn('a.yaml', text).map(({ object }) => object)).toEqual([
     { apiVersion: 'v1', kind: 'Pod', metadata: { generateName: 'a-', labels: { a: 'b' } } },
@@ -31,9 +31,9 @@ test.for<[string, string, number]>([
   ['needs an `apiVersion` and a `kind`', `${POD}---\napiVersion: v1`, 5],
   ['needs a `metadata.name`', `${HEAD}metadata: {name: 7}`, 3],
   ['must be strings', `${HEAD}metadata: {name: a, namespace: 7}`, 3],
-])('a file is refused with “%s” (%#)', ([words, text, line]) => {
+])('a file is refused with “%s” (%#)', ([message, text, line]) => {
   expect(() => manifestsIn('a.yaml', text)).toThrow(
-    expect.objectContaining({ file: 'a.yaml', line, message: expect.stringContaining(words) }),
+    expect.objectContaining({ file: 'a.yaml', line, message: expect.stringContaining(message) }),
   );
 });
 
@@ -65,7 +65,7 @@ ${POD}spec:
 ${listOf(1)}`,
 ) as [Manifest, Manifest, Manifest];
 
-test('a field that isn’t there has the line of the nearest one around it', () => {
+test('lineOf falls back to the nearest ancestor of a missing field', () => {
   const fields = [undefined, 'kind', 'spec.validations[1]', 'spec.validations[2].message', 'nope'];
   expect(fields.map((field) => policy.lineOf(field))).toEqual([5, 6, 14, 17, 5]);
   expect([item.lineOf(), item.lineOf('metadata.name')]).toEqual([23, 25]);

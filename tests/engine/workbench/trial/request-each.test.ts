@@ -1,11 +1,11 @@
-/** `sendEach` sends the request that a rule is about, as any user. */
+/** Tests that `sendEach` can send any kind of request (update, delete, exec and so on), as any user. */
 import { describe, expect, test } from 'vitest';
 import type { ValidatingHook } from '#engine';
 import { binding, object, pod, policy, rule, service, template, trial, workload } from './trial.ts';
 
 const shop = { labels: { team: 'shop' } };
 
-test('a deletion sees an object that the rule would never have let in', async () => {
+test('a deletion can be tested even if the policy would deny creating the object', async () => {
   const { rows, cluster, output } = await trial(
     policy("request.operation == 'DELETE' && oldObject.metadata.?labels.team.orValue('') != 'shop'"),
     [
@@ -38,7 +38,7 @@ test('the garbage collector deletes a workload’s Pods', async () => {
   ]);
 });
 
-test('an update is the second copy, or else it changes nothing', async () => {
+test('an update sends the object’s second copy, or an unchanged object if there’s only one', async () => {
   const { rows } = await trial(
     policy(
       "request.operation == 'UPDATE' && object.spec.ports[0].port == oldObject.spec.ports[0].port",
@@ -50,7 +50,7 @@ test('an update is the second copy, or else it changes nothing', async () => {
   expect(rows).toEqual(['Service a (update): denied', 'Service b (update): allowed']);
 });
 
-test('an update with a new template counts with its Pods', async () => {
+test('the result of updating a Pod template includes the new Pods', async () => {
   const { rows } = await trial(
     policy('false', rule('pods', 'CREATE')),
     [
@@ -103,8 +103,8 @@ test.each([
   ]);
 });
 
-describe('another user', () => {
-  test('needs no permissions, even for a role, and a rule’s own check still asks RBAC', async () => {
+describe('a custom user', () => {
+  test('needs no permissions, even to create a role, but a policy’s authorizer check uses RBAC', async () => {
     const { admissions } = await trial(
       policy(
         "request.userInfo.username == 'jane' && request.userInfo.groups == ['dev', 'ops', 'system:authenticated'] && !authorizer.group('').resource('secrets').check('get').allowed()",
@@ -121,7 +121,7 @@ describe('another user', () => {
     expect(admissions).toMatchObject([passed, passed]);
   });
 
-  test('can be a service account, and is told why a rule doesn’t match', async () => {
+  test('can be a service account, and a “not matched” verdict has its reason', async () => {
     const { admissions } = await trial(
       policy("'system:serviceaccounts:ci' in request.userInfo.groups", rule('pods')),
       [pod('a'), service('b')],
@@ -136,7 +136,7 @@ describe('another user', () => {
   });
 });
 
-describe('the trace says what a rule waits for', () => {
+describe('the trace describes which requests a policy or webhook matches', () => {
   const ruleOf = async (...args: Parameters<typeof trial>) =>
     (await trial(...args)).cluster.trace.ofKind('trial.started').at(-1)?.data.rules[0];
 
@@ -155,7 +155,7 @@ describe('the trace says what a rule waits for', () => {
   });
 
   test('with its selectors and conditions', async () => {
-    const own = policy(
+    const testedPolicy = policy(
       'true',
       rule('deployments', 'UPDATE DELETE', { apiGroups: ['apps'], resourceNames: ['a'] }),
       {
@@ -163,7 +163,7 @@ describe('the trace says what a rule waits for', () => {
       },
     );
     const bound = binding({ matchResources: { objectSelector: { matchLabels: { a: 'b' } } } });
-    expect(await ruleOf([own, bound], [service('a')])).toEqual({
+    expect(await ruleOf([testedPolicy, bound], [service('a')])).toEqual({
       name: 'p',
       isValidating: true,
       isHook: false,
@@ -188,13 +188,13 @@ describe('the trace says what a rule waits for', () => {
   });
 });
 
-test('an unknown request gets the list of known ones', async () => {
+test('sendEach rejects an unknown request type, and lists the valid ones', async () => {
   await expect(trial([], [pod('a')], { request: 'DELETE' as 'delete' })).rejects.toThrow(
     "can't send 'DELETE'. Use one of these: create, update, delete,",
   );
 });
 
-test('an exported Job can be updated, although it has another selector here', async () => {
+test('an exported Job can be updated, although this cluster generates a different selector', async () => {
   const labels = { 'batch.kubernetes.io/controller-uid': 'x' };
   const spec = {
     selector: { matchLabels: labels },

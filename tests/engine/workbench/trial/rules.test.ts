@@ -1,4 +1,7 @@
-/** What a rule is about, and what stands in for a controller's objects or another cluster's fields. */
+/**
+ * Tests three helpers for admission trials: describing what a policy matches, building the objects that a
+ * controller would create, and removing fields that another cluster assigned.
+ */
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../../src/engine/api/object.ts';
 import type { ApiStatus } from '../../../../src/engine/api/status.ts';
@@ -61,8 +64,8 @@ test.for<[object, object, string]>([
     'CREATE of `*` in version `v1beta1` with the scope `Cluster`',
   ],
   [pods, { conditions: [' a\n'] }, 'CREATE of `pods`, if `a`'],
-])('a rule says what it waits for (%#)', ([match, more, words]) => {
-  expect(summaryWith(match, more).waitsFor).toBe(words);
+])('summaryOf describes the requests that a policy matches (%#)', ([match, more, description]) => {
+  expect(summaryWith(match, more).waitsFor).toBe(description);
 });
 
 test.for<[object[] | undefined, string[]]>([
@@ -73,7 +76,7 @@ test.for<[object[] | undefined, string[]]>([
     ['delete', 'eviction'],
   ],
   [undefined, []],
-])('the rules %j are about %j', ([resourceRules, requests]) => {
+])('the resource rules %j match the request types %j', ([resourceRules, requests]) => {
   expect(summaryWith({ resourceRules }).requests).toEqual(requests);
 });
 
@@ -85,13 +88,13 @@ const ownedBy = (apiVersion: string, kind: string) => ({
   ],
 });
 
-test('a StatefulSet’s Pod has its owner, its labels, and its claims in place of volumes with their names', () => {
+test('podOf gives a StatefulSet’s Pod its owner, labels and PVCs, which replace same-named volumes', () => {
   const volumes = ['data', 'scratch'].map((name) => ({ name, emptyDir: {} }));
   const volumeClaimTemplates = ['data', 'logs'].map((name) => ({ metadata: { name } }));
-  const made = podOf(
+  const pod = podOf(
     workload('StatefulSet', 'a', { volumeClaimTemplates }, { volumes }, stored) as KubeObject,
   );
-  expect(made.metadata).toEqual({
+  expect(pod.metadata).toEqual({
     name: 'a-12345',
     generateName: 'a-',
     labels: {
@@ -102,14 +105,14 @@ test('a StatefulSet’s Pod has its owner, its labels, and its claims in place o
     },
     ...ownedBy('apps/v1', 'StatefulSet'),
   });
-  expect(made).toHaveProperty('spec.volumes', [
+  expect(pod).toHaveProperty('spec.volumes', [
     ...['data', 'logs'].map((name) => ({ name, persistentVolumeClaim: { claimName: `${name}-a-0` } })),
     volumes[1],
   ]);
   expect(podOf(workload('Deployment', 'a') as KubeObject)).not.toHaveProperty('spec.volumes');
 });
 
-test('a CronJob’s Job has its template, and only a workload has a Pod template', () => {
+test('jobOf builds a Job from a CronJob’s template, and templateOf ignores custom kinds', () => {
   const jobTemplate = { metadata: { labels: { a: 'b' } }, spec: { parallelism: 2 } };
   expect(jobOf(object('CronJob batch/v1', 'a', { spec: { jobTemplate } }, stored) as KubeObject)).toEqual(
     object(
@@ -124,7 +127,7 @@ test('a CronJob’s Job has its template, and only a workload has a Pod template
   ).toBeUndefined();
 });
 
-test('a field is only left out if it’s there, belongs to the kind, and got the object refused', () => {
+test('withoutAssignedField only removes a field that exists, fits the kind and caused the rejection', () => {
   const without = (exported: object, field: string) =>
     withoutAssignedField(
       exported as KubeObject,

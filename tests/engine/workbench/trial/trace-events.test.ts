@@ -1,4 +1,4 @@
-/** What a trial's trace says about its requests and its rules. */
+/** Tests the trace events of a trial, which sends each object in a file through the admission policies. */
 import { expect, test } from 'vitest';
 import { binding, object, pod, policy, rule, trial, workload } from './trial.ts';
 
@@ -16,7 +16,7 @@ test('each result has its namespace and its request, and a Pod from a template i
   expect((await cluster.kubectl('get pods -o name')).stdout).toBe('');
 });
 
-test('a rule has its own phase and its own bindings', async () => {
+test('trial.started says whether each policy is validating, and only uses that policy’s bindings', async () => {
   const mutations = [
     { patchType: 'JSONPatch', jsonPatch: { expression: '[JSONPatch{op: "remove", path: "/a"}]' } },
   ];
@@ -33,7 +33,7 @@ test('a rule has its own phase and its own bindings', async () => {
   ]);
 });
 
-test('a namespace that has the labels already leaves the others alone', async () => {
+test('no namespace labels are assumed if some namespace already matches the selector', async () => {
   const namespaceSelector = { matchLabels: { a: 'b' } };
   const { rows, notes } = await trial(
     [policy('false', rule('pods')), binding({ matchResources: { namespaceSelector } })],
@@ -43,7 +43,7 @@ test('a namespace that has the labels already leaves the others alone', async ()
   expect([rows, notes]).toEqual([['Pod a: depends'], []]);
 });
 
-test('an object that can’t be sent keeps its request, and the note says what each request does', async () => {
+test('an object that can’t be sent still shows the request type, which a note explains', async () => {
   const { rows, notes } = await trial(policy('true'), [object('Ingress extensions/v1beta1', 'a')], {
     request: 'scale',
   });
@@ -51,7 +51,7 @@ test('an object that can’t be sent keeps its request, and the note says what e
   expect(notes[0]).toContain('one more replica');
 });
 
-test('a second copy is an update of what the reader’s earlier file created, but not of what was assumed', async () => {
+test('an object from an earlier file is sent as an update, but an assumed one as a creation', async () => {
   const { cluster } = await trial(
     [policy('true'), binding(), pod('a', {}, { namespace: 'shop' })],
     [pod('a', {}, { namespace: 'shop' }), object('Namespace', 'shop')],

@@ -77,7 +77,7 @@ export const binding = (spec: object = {}): object =>
 export interface Outcome {
   readonly cluster: Cluster;
   readonly admissions: readonly Admission[];
-  /** Such as `Deployment shop: denied`, with the operation unless it's a creation. */
+  /** One line per object, such as `Deployment shop: denied` for a creation, or `Pod a (delete): allowed`. */
   readonly rows: readonly string[];
   readonly notes: readonly string[];
   readonly output: string;
@@ -89,19 +89,22 @@ interface Setup extends SendOptions {
   readonly before?: readonly string[];
 }
 
-/** A policy without a binding gets one, so that there's no note about it. */
+/**
+ * Applies the policies to a new cluster, and sends a request for each object. A single policy (not in an
+ * array) gets a binding, which avoids the note about a missing one.
+ */
 export async function trial(
   policies: object | readonly object[],
   objects: readonly object[],
   { cluster: clusterOptions, before = [], ...options }: Setup = {},
 ): Promise<Outcome> {
   const { files } = host;
-  const own: readonly object[] = Array.isArray(policies) ? policies : [policies, binding()];
-  host.files = { 'policy.yaml': fileOf(...own), 'objects.yaml': fileOf(...objects) };
+  const policyObjects: readonly object[] = Array.isArray(policies) ? policies : [policies, binding()];
+  host.files = { 'policy.yaml': fileOf(...policyObjects), 'objects.yaml': fileOf(...objects) };
   try {
     const cluster = new Cluster(clusterOptions);
     for (const command of before) await cluster.kubectl(command);
-    if (own.length > 0) await cluster.applyPolicies('policy.yaml');
+    if (policyObjects.length > 0) await cluster.applyPolicies('policy.yaml');
     const output = await cluster.sendEach('objects.yaml', options);
     const admissions = readAdmissions(cluster.trace).filter(({ isFromFile }) => isFromFile);
     const rows = admissions.map((each) => {
@@ -115,14 +118,14 @@ export async function trial(
   }
 }
 
-/** Each row's result, with the guess that it depends on or names. */
+/** Runs a trial, and returns each object's result with any guess behind it, such as `depends: the user`. */
 export const answers = async (...args: Parameters<typeof trial>): Promise<string[]> =>
   (await trial(...args)).admissions.map((admission) => {
     const { result, verdicts, filled } = decidingAdmission(admission);
     const [unless = []] = tallyResults(new Map([['', admission]]), []).groups[0]?.cases ?? [];
     const about = verdicts.find((each) => each.about)?.about;
     const namespace = (result === 'allowed' || result === 'changed') && filled?.[0]?.namespace;
-    return `${result}${namespace ? ` in ${namespace}` : ''}${unless.map((words) => `, unless ${words}`).join('')}${about ? `: ${about}` : ''}`;
+    return `${result}${namespace ? ` in ${namespace}` : ''}${unless.map((condition) => `, unless ${condition}`).join('')}${about ? `: ${about}` : ''}`;
   });
 
 /** A mutating policy `m` that sets the label `team` of new Pods to this expression. */

@@ -17,13 +17,13 @@ function play(text: string, ...args: string[]) {
   return spawnSync(process.execPath, [main, 'mystery', 'a.yaml', ...args], { cwd, encoding: 'utf8' });
 }
 
-test('it plays the example in the guide', () => {
+test('the mystery command playtests the example in docs/mysteries.md', () => {
   const { status, stdout } = play(example, '--seed', '1');
   expect(stdout).toMatch(/^\$ kubectl exec client .*Connection refused.*Seed 1: It works\.\n$/s);
   expect(status).toBe(0);
 });
 
-test('it says what a goal fails to notice', () => {
+test('the mystery command reports a goal that is met without the right fix', () => {
   const { status, stdout } = play(example.replace(/request: .*\n.*/, 'object: deployments'));
   expect(stdout).toContain(
     'Seed 1: It’s solved without any fix.\nSeed 1: The wrong fix counts as a solution',
@@ -31,13 +31,13 @@ test('it says what a goal fails to notice', () => {
   expect(status).toBe(1);
 });
 
-test('it names the line of a mistake, without the escape sequences in the file', () => {
+test('the mystery command reports an error’s line, and strips escape sequences from the message', () => {
   const { status, stderr } = play(example.replace('names:', '"\\e[2Jcolor": 1\nnames:'));
   expect(stderr).toContain('a.yaml:6:1: There’s no field “color”.');
   expect(status).toBe(1);
 });
 
-test('it stops a setup that takes too long, and says where it was', async () => {
+test('playInThread times out on a slow setup, and names the stage', async () => {
   const variant = buildVariant(
     parsed(example.replace('--image=nginx', '--image=nginx --replicas=100000')),
     1,

@@ -1,4 +1,4 @@
-/** The book's mysteries, read from their files. */
+/** Loads the book's mysteries (troubleshooting exercises) from content/mysteries. */
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Mystery } from '../../../../src/extras/mysteries/core/format.ts';
 import { parseMystery } from '../../../../src/extras/mysteries/core/parse.ts';

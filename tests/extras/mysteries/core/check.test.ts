@@ -9,7 +9,7 @@ import { link } from '../../../../src/runtime/link/link.ts';
 import type { TypedCommand } from '../../../../src/runtime/replay/typed-commands.ts';
 import { bookMystery, example, parsed } from './book-mysteries.ts';
 
-test('the check repeats what was typed at the prompt, with the same Pod names', async () => {
+test('checkMystery replays the typed commands, and gets the same Pod names', async () => {
   const variant = buildVariant(bookMystery('not-ready'), 1);
   const { cluster } = await startMystery(variant);
   const typed: TypedCommand[] = [];
@@ -30,7 +30,7 @@ test('the check repeats what was typed at the prompt, with the same Pod names', 
   expect(await checkMystery(variant, [])).toMatchObject({ solved: false });
 });
 
-test('a file that was fixed in the prompt’s editor counts', async () => {
+test('checkMystery accepts a fix made in the prompt’s file editor', async () => {
   const variant = buildVariant(bookMystery('locked-out'), 1);
   const [, file = ''] = variant.story.split('`');
   const { cluster } = await startMystery(variant);
@@ -43,19 +43,19 @@ test('a file that was fixed in the prompt’s editor counts', async () => {
   });
 });
 
-test('a command that fails in the setup is named', async () => {
+test('startMystery names the setup command that failed', async () => {
   const variant = buildVariant(parsed(example.replace('run client', 'rum client')), 1);
   await expect(startMystery(variant)).rejects.toThrow(/setup failed:\n\$ kubectl rum client/);
 });
 
-test('a setup that edits a static Pod’s manifest without kubeSystem is told about the option', async () => {
+test('editing a static Pod’s manifest without kubeSystem fails with a hint about that option', async () => {
   const setup = ['ssh control-plane sudo sed -i s/a/b/ /etc/kubernetes/manifests/kube-scheduler.yaml'];
   await expect(startMystery({ ...buildVariant(parsed(example), 1), setup })).rejects.toThrow(
     /No such file or directory\nThese files only exist if the mystery has `kubeSystem: true`/,
   );
 });
 
-test('the programs only import the engine, whatever text the mystery has', () => {
+test('a mystery’s text can’t inject imports into the generated programs', () => {
   const variant = { ...buildVariant(parsed(example), 1), story: '"\'`); import "node:fs"; //\u2028' };
   const names = { engine: { values: Object.keys(engine), types: [] } };
   expect(link(buildMysteryProgram(variant), names)).toHaveLength(4);
@@ -70,7 +70,7 @@ test.each([
   [{ spec: { paused: null } }, true],
   [{ spec: { memory: null } }, false],
   [{ status: { phase: 'Running' } }, false],
-])('has: %j is %s', (has, met) => {
+])('the goal condition “has: %j” is met: %s', (has, met) => {
   const object = {
     kind: 'Thing',
     metadata: {},

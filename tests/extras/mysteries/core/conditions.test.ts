@@ -1,4 +1,4 @@
-/** How a goal compares a field with the value that it wants. */
+/** Tests how a mystery's goal compares an object's field with the expected value. */
 import { expect, test } from 'vitest';
 import { describeMismatch } from '../../../../src/extras/mysteries/core/conditions.ts';
 
@@ -7,6 +7,6 @@ test.each([
   ['1Gi', '>= 1024Mi', undefined],
   [[80], 80, '.field is [80], and should be 80.'],
   [undefined, 'undefined', '.field is missing, and should be "undefined".'],
-])('a field is %j, and the goal wants %j', (actual, wanted, message) => {
+])('describeMismatch compares the value %j with the expected %j', (actual, wanted, message) => {
   expect(describeMismatch({ field: actual }, { field: wanted })).toBe(message);
 });

@@ -1,4 +1,4 @@
-/** What a goal does and doesn't notice, and what its author is told about it. */
+/** Tests how a mystery's goals are evaluated, and which mistakes a playtest reports to the author. */
 import { describe, expect, test } from 'vitest';
 import { evaluateGoals } from '../../../../src/extras/mysteries/core/check.ts';
 import { playtestMystery } from '../../../../src/extras/mysteries/core/playtest.ts';
@@ -27,7 +27,7 @@ async function isSolved(variant: MysteryVariant, ...lines: string[]): Promise<bo
   return (await evaluateGoals(started, variant)).solved;
 }
 
-describe('the reader’s settings', () => {
+describe('the reader’s kubectl and shell settings', () => {
   const goal = [exists, { says: 'It’s listed.', request: 'kubectl get configmaps$SUFFIX', prints: 'NAME' }];
   test.each([
     inNamespace('kube-system'),
@@ -35,15 +35,15 @@ describe('the reader’s settings', () => {
     'export KUBECONFIG=elsewhere',
     'SUFFIX=x',
     'kubectl kuberc set --section defaults --command get --option output=name',
-  ])('don’t spoil a fix: %s', async (line) =>
+  ])('don’t make a correct fix fail: %s', async (line) =>
     expect(await isSolved(mystery({ goal }), FIX, line)).toBe(true),
   );
 
-  test('don’t fake a fix', async () => {
+  test('don’t make a fix in the wrong namespace pass', async () => {
     expect(await isSolved(mystery(), inNamespace('kube-system'), FIX)).toBe(false);
   });
 
-  test('go back to those of the setup', async () => {
+  test('are reset to the setup’s when goals are evaluated', async () => {
     const setup = [inNamespace('kube-public'), 'export WHAT=wanted'];
     const variant = mystery({
       setup,
@@ -52,7 +52,7 @@ describe('the reader’s settings', () => {
     expect(await isSolved(variant, FIX, inNamespace('default'), 'export WHAT=other')).toBe(true);
   });
 
-  test('count if the mystery is about them', async () => {
+  test('are kept if the mystery’s fix changes them', async () => {
     const [broken, fix] = [inNamespace('kube-public'), [inNamespace('default')]];
     for (const variant of [
       mystery({ setup: [FIX] }, { setup: [broken], fix }),
@@ -66,7 +66,7 @@ test.each([
   [['kubectl label configmap wanted other=1'], true],
   [['kubectl label configmap wanted rule-', 'kubectl label configmap wanted rule=kept'], false],
   [['kubectl get configmap wanted -o yaml > saved', 'kubectl replace --force -f saved'], false],
-])('“always” after %j is %s', async (lines, solved) => {
+])('after %j, an “always” goal is met: %s', async (lines, solved) => {
   const goal = [{ ...exists, always: { metadata: { labels: { rule: 'kept' } } } }];
   const setup = [FIX, 'kubectl label configmap wanted rule=kept'];
   expect(await isSolved(mystery({ setup, goal }), ...lines)).toBe(solved);
@@ -87,8 +87,8 @@ describe('the author', () => {
     [{ object: 'node/node-9' }, 'There’s no such object.'],
     [{ object: 'node/node-1', has: { metadata: { nmae: 'a' } } }, '.metadata.nmae is missing'],
     [{ request: 'echo ok', prints: '“ok”' }, '$ echo ok\nok\nIt should print: “ok”'],
-  ])('is told what’s wrong with %j', async (goal, words) =>
-    expect(await flawsOf({ goal: [exists, { says: 'a', ...goal }] })).toContain(words),
+  ])('is told what’s wrong with %j', async (goal, message) =>
+    expect(await flawsOf({ goal: [exists, { says: 'a', ...goal }] })).toContain(message),
   );
 
   test('is told about a typo in the symptom', async () => {
@@ -97,7 +97,7 @@ describe('the author', () => {
     );
   });
 
-  test('can guard an empty field, and show a missing object', async () => {
+  test('can require an empty field to stay unchanged, and use commands that fail for a missing object', async () => {
     const node = { says: 'a', object: 'node/node-1', unchanged: ['.spec.taints', '.metadata.labels.team'] };
     const gone = { says: 'b', request: 'kubectl get pod old', fails: true };
     expect(await flawsOf({ symptom: ['kubectl get configmap wanted'], goal: [exists, node, gone] })).toBe('');
@@ -110,7 +110,7 @@ test.each([
   [{ unchanged: ['.metadata.uid'] }, ['kubectl delete configmap wanted', FIX], true],
   [{ unchanged: ['.metadata.labels'] }, ['kubectl label configmap wanted a=1'], undefined],
   [{}, ['kubectl delete configmap wanted'], undefined],
-])('whether %j is lost for good after %j is %s', async (fields, lines, isLost) => {
+])('for the goal %j after %j, isLost (no longer reachable) is %s', async (fields, lines, isLost) => {
   const variant = mystery({ setup: [FIX], goal: [{ ...exists, ...fields }] });
   const started = await startMystery(variant);
   for (const line of lines) await runLine(started.cluster, line);
@@ -123,7 +123,7 @@ test.each([
   ['no-logs', [false, true, false]],
   ['wont-drain', [false, true, true, false]],
 ])(
-  'before the first command, %s has only reached the goals that guard something',
+  'before the first command, %s only meets the goals that forbid breaking something',
   { tags: ['slow'] },
   async (id, met) => {
     const variant = buildVariant(bookMystery(id), 1);

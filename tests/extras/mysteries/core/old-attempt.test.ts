@@ -1,4 +1,4 @@
-/** An attempt that the release 8d309067 saved, with what its commands printed there. */
+/** Tests compatibility with a reader's progress on a mystery (an attempt), as saved by release 8d309067. */
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
 import {
@@ -27,7 +27,7 @@ function store(attempt: object): void {
 }
 afterEach(() => void vi.unstubAllGlobals());
 
-test('its commands print the same names and addresses, and solve the mystery', async () => {
+test('an old saved attempt replays with the same output, and solves the mystery', async () => {
   store(saved);
   saveAttempt(KEY, 1, loadAttempt(KEY, 1));
   const attempt = loadAttempt(KEY, 1);
@@ -42,7 +42,7 @@ test('its commands print the same names and addresses, and solve the mystery', a
   expect((await evaluateGoals(started, played)).solved).toBe(true);
 });
 
-test('an attempt without commands gets the new cluster', () => {
+test('an old saved attempt without commands gets the current cluster, with kubeSystem', () => {
   store({ ...saved, commands: [] });
   expect(variantFor(loadAttempt(KEY, 1), variant).kubeSystem).toBe(true);
 });

@@ -1,4 +1,4 @@
-/** Fixes that no file mentions. The goals are about outcomes, so honest ones count and lazy ones don't. */
+/** Tests fixes that the mysteries' files don't list. Real fixes must pass, and mere workarounds must fail. */
 // @module-tag slow
 import { expect, test } from 'vitest';
 import { evaluateGoals } from '../../../../src/extras/mysteries/core/check.ts';
@@ -6,7 +6,7 @@ import { runLine, startMystery } from '../../../../src/extras/mysteries/core/run
 import { buildVariant } from '../../../../src/extras/mysteries/core/variant.ts';
 import { bookMystery } from './book-mysteries.ts';
 
-/** The commands take the place of the file's fix, so that its names are filled in. */
+/** Whether the commands solve the mystery. They replace its `fix`, so that names like <app> get filled in. */
 async function isSolved(id: string, seed: number, fix: string[]): Promise<boolean> {
   const mystery = bookMystery(id);
   const variant = buildVariant(
@@ -91,7 +91,7 @@ test.each<[string, number, string[]]>([
     1,
     ['kubectl run spare -n <ns> --image=nginx --labels=app=<guard>,example.com/exempt=yes'],
   ],
-])('%s with seed %i accepts another honest fix', async (id, seed, fix) => {
+])('%s with seed %i accepts an alternative fix', async (id, seed, fix) => {
   expect(await isSolved(id, seed, fix)).toBe(true);
 });
 
@@ -101,6 +101,6 @@ test.each<[string, number, string[]]>([
   ['no-answer', 1, ['kubectl label pods -l app=<app> app=<selected> --overwrite']],
   ['no-last-words', 1, ['kubectl delete deployment <app>', 'kubectl create deployment <app> --image=nginx']],
   ['timed-out', 2, ['kubectl delete networkpolicies --all -n <ns>', 'kubectl delete pod stranger']],
-])('%s with seed %i rejects a lazy way out (%#)', async (id, seed, fix) => {
+])('%s with seed %i rejects a workaround that doesn’t fix the cause (%#)', async (id, seed, fix) => {
   expect(await isSolved(id, seed, fix)).toBe(false);
 });

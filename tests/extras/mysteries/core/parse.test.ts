@@ -10,7 +10,7 @@ function problemsOf(input: Uint8Array | string): string[] {
   return 'problems' in result ? result.problems.map(({ line, message }) => `${line}: ${message}`) : [];
 }
 
-describe('a file', () => {
+describe('a mystery file', () => {
   const utf16 = Buffer.from(`\uFEFF${example.replaceAll('\n', '\r\n')}`, 'utf16le');
   test.each([
     ['a byte order mark', Buffer.from(`\uFEFF${example}`)],
@@ -18,7 +18,7 @@ describe('a file', () => {
     ['UTF-16', utf16],
     ['big-endian UTF-16', Buffer.from(utf16).swap16()],
     ['empty documents', `---\n# Nothing.\n---\n${example}---\n`],
-  ])('means the same with %s', (_name, input) => expect(parsed(input)).toEqual(parsed(example)));
+  ])('parses the same with %s', (_name, input) => expect(parsed(input)).toEqual(parsed(example)));
 
   test.each([
     ['nothing', '# Later.\n', '1: This file is empty.'],
@@ -71,7 +71,7 @@ describe('a file', () => {
     ['step: 24', 'step: 999', `22: “step” can be at most ${stepTitles.length}.`],
     ['step: 24', 'names: { port: 1 }', '22: “port” also needs a value in the mystery’s own “names”.'],
     ['"8080"', '8080', '25: “shows” should be text. Put it in quotes.'],
-  ])('with %j changed to %j names the line', (from, to, problem) =>
+  ])('with %j changed to %j gets an error with the line number', (from, to, problem) =>
     expect(problemsOf(example.replace(from, to))).toEqual([expect.stringContaining(problem)]),
   );
 });
@@ -79,11 +79,11 @@ describe('a file', () => {
 test.each([
   ['title', 80],
   ['story', 600],
-])('a %s can have %i characters', (field, most) => {
+])('a %s can have %i characters', (field, maxLength) => {
   const problemsWith = (length: number): string[] =>
     problemsOf(JSON.stringify({ ...parsed(example), [field]: 'a'.repeat(length) }));
-  expect(problemsWith(most)).toEqual([]);
-  expect(problemsWith(most + 1)).toEqual([expect.stringContaining(`at most ${most} characters`)]);
+  expect(problemsWith(maxLength)).toEqual([]);
+  expect(problemsWith(maxLength + 1)).toEqual([expect.stringContaining(`at most ${maxLength} characters`)]);
 });
 
 test.each(['1.30', '0644', '1e3', '0x1F', 'True', '12345678901234567890'])(
@@ -114,7 +114,7 @@ test('the schema requires five fields, and allows no others', () => {
   });
 });
 
-test('the seeds reach every name, and every combination of causes', () => {
+test('consecutive seeds cover every name and every combination of causes', () => {
   const causes = ['a', 'b', 'c'].flatMap((group) =>
     [1, 2, 3].map((n) => ({ group, explanation: group + n })),
   );

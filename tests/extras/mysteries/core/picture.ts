@@ -1,4 +1,4 @@
-/** Draws the close-up of a mystery's cause, as the page does. */
+/** Draws the picture (close-up) that explains a mystery's cause, as the solution page does. */
 
 import { loadCloseUp } from '../../../../src/browser/pictures/close-ups/load-close-up.ts';
 import { stepNumbered } from '../../../../src/build/book/steps.ts';
@@ -8,17 +8,20 @@ import type { MysteryVariant } from '../../../../src/extras/mysteries/core/varia
 import { findFailedScene, variantShowingCause } from '../../../../src/extras/mysteries/page/failed-scene.ts';
 import { type Drawn, draw } from '../../../browser/pictures/close-ups/play.ts';
 
-/** @param known the run that shows this cause, if the test has it already */
+/**
+ * Draws the cause at `index`, or returns undefined if it has no picture. Pass `existingRun` to avoid running
+ * the mystery again.
+ */
 export async function pictureOf(
   variant: MysteryVariant,
   index: number,
-  known?: Run,
+  existingRun?: Run,
 ): Promise<Drawn<unknown> | undefined> {
   const { step = 0, pod } = variant.causes[index] ?? {};
   const name = stepNumbered(step)?.name ?? '';
   const closeUp = await loadCloseUp(name);
   if (!closeUp) throw new Error(`Step ${step} has no close-up.`);
-  const run = known ?? (await startMystery(variantShowingCause(variant, index))).cluster.trace;
+  const run = existingRun ?? (await startMystery(variantShowingCause(variant, index))).cluster.trace;
   const scene = findFailedScene(name, closeUp, run, pod);
   return scene && draw(closeUp, run, { subject: scene.subject });
 }

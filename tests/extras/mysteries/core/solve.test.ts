@@ -10,18 +10,18 @@ import { pictureOf } from './picture.ts';
 const seeds = [1, 2, 3];
 const quickMysteries = ['forbidden', 'no-image', 'stuck-pending'];
 
-/** The causes that no close-up can draw, counted from 1. Their solution has no picture. */
+/** For each mystery, the causes (numbered from 1) whose solution has no picture, with the reason. */
 const withoutPicture: Readonly<Record<string, readonly number[]>> = {
   'bad-address': [2, 3], // The lookup never reaches CoreDNS.
   'half-the-time': [1, 2, 3], // The lookup never reaches CoreDNS.
   'keeps-coming-back': [2, 3], // Step 26 doesn't draw DaemonSets or Jobs.
-  'lost-files': [1, 3], // A mount path, and what an init container does.
+  'lost-files': [1, 3], // No picture shows a mount path, or what an init container does.
   'missing-agent': [1, 2], // There's no Pod for the scheduler to filter.
   'never-placed': [1, 2], // No scheduler looks at the Pods.
-  'no-report': [1, 2, 3], // A CronJob.
-  'no-scaling': [1, 2, 3], // An autoscaler.
-  'not-ready': [1], // A stopped containerd.
-  'now-and-then': [3], // A 403 counts as an answer.
+  'no-report': [1, 2, 3], // No picture shows a CronJob.
+  'no-scaling': [1, 2, 3], // No picture shows an autoscaler.
+  'not-ready': [1], // No picture shows a stopped containerd.
+  'now-and-then': [3], // The picture doesn't treat a 403 as a failure.
   'old-version': [1, 2], // The Pod runs, from the wrong file.
   refused: [1, 2, 3], // There's no connection to draw.
   'scale-ignored': [3], // No controller acts.
@@ -30,8 +30,8 @@ const withoutPicture: Readonly<Record<string, readonly number[]>> = {
   'wont-drain': [1, 2], // A refused eviction deletes nothing.
 };
 
-/** What the picture says, in close-ups that can also draw a run in which all is well. */
-const faultWords: Readonly<Record<string, RegExp>> = {
+/** Text that the picture must contain, which proves that it shows the fault and not a healthy run. */
+const expectedFaultText: Readonly<Record<string, RegExp>> = {
   'bad-address': /CoreDNS finds no address/,
   'lost-files': /No container mounts the volume data/,
   'never-up': /The liveness probe ends every container/,
@@ -72,13 +72,13 @@ describe.each(ids)('%s', (id) => {
           expect(picture !== undefined, `fault ${index + 1} has a picture`).toBe(hasPicture);
           if (!picture) continue;
           expect(picture.html).not.toContain('close-up-empty');
-          expect(picture.text).toMatch(faultWords[id] ?? /./);
+          expect(picture.text).toMatch(expectedFaultText[id] ?? /./);
         }
       },
     );
 });
 
-test('the mysteries cover every topic, every difficulty, and part two', () => {
+test('the mysteries cover every topic, every difficulty, and steps 24 to 29', () => {
   const all = ids.map(bookMystery);
   expect(new Set(all.map(({ title }) => title)).size).toBe(36);
   expect(new Set(all.map(({ topic }) => topic))).toEqual(new Set(topics));

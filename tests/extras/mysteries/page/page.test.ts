@@ -17,7 +17,7 @@ import {
 } from '../../../../src/extras/mysteries/page/address.ts';
 import { pictureOf } from '../core/picture.ts';
 
-describe('an address', () => {
+describe('a mystery’s URL hash', () => {
   test.each([
     ['#never-up/12', 'never-up', 12],
     ['#never-up', 'never-up', 1],
@@ -28,25 +28,25 @@ describe('an address', () => {
     ['', '', 1],
   ])('%s', (hash, name, seed) => expect(parseMysteryHash(hash)).toEqual({ name, seed }));
 
-  test('holds a file', async () => {
+  test('round-trips a packed mystery file', async () => {
     const text = 'title: Größe ✓\n';
     expect(
       await unpackFile(parseMysteryHash(formatMysteryHash({ name: await packFile(text), seed: 4 })).name),
     ).toBe(text);
   });
 
-  test('of version 1 is read forever', async () => {
+  test('in format version 1 can still be read', async () => {
     expect(await unpackFile('m1.d.S8svyk0ssVIw5AIA')).toBe('format: 1\n');
   });
 
-  test('that is too long, cut off or newer gets a message', async () => {
+  test('that is too long, truncated or from a newer version is rejected with a message', async () => {
     await expect(unpackFile(await packFile('a'.repeat(MYSTERY_BYTES_MAX + 1)))).rejects.toThrow('too long');
     await expect(unpackFile('m1.d.S8svyk0s')).rejects.toThrow('missing');
     await expect(unpackFile('m2.d.S8svyk0ssVIw5AIA')).rejects.toThrow('newer version');
   });
 });
 
-test('the example for instructors works', async () => {
+test('the example mystery for instructors passes its playtest', async () => {
   const result = parseMystery(readFileSync('content/pages/own-mystery.yaml'));
   if ('problems' in result) throw new Error(JSON.stringify(result.problems));
   expect((await playtestMystery(buildVariant(result.mystery, 1))).flaws).toEqual([]);
@@ -86,7 +86,7 @@ describe('the close-up of the failed step', () => {
     expect(facts).not.toHaveProperty('storedAt');
   });
 
-  test('counts a restart in the status as news of the exit', async () => {
+  test('treats a restart in the Pod’s status as the report of the container’s exit', async () => {
     expect(statusLagOf((await sceneIn('never-up', 1)).facts as Facts)).toBeLessThan(2_000);
   });
 });

@@ -18,7 +18,7 @@ const rehearse = (args: readonly string[], input = '') =>
     encoding: 'utf8',
   });
 
-test('a folder with files from Windows fails with 1, and names the line', () => {
+test('rehearse reads a folder with UTF-16 and CRLF files, reports a finding’s line, and exits with 1', () => {
   writeFileSync(join(folder, 'app.yaml'), Buffer.from(`\ufeff${app().replaceAll('\n', '\r\n')}`, 'utf16le'));
   writeFileSync(join(folder, 'budget.yml'), budget({ minAvailable: 3 }));
   writeFileSync(join(folder, 'values.yaml'), 'replicas: 3\n');
@@ -35,7 +35,7 @@ test('a folder with files from Windows fails with 1, and names the line', () => 
   });
 });
 
-test('one replica on stdin gets one quiet line, and 0', () => {
+test('a single-replica app on stdin gets no major finding, and exit code 0', () => {
   const { status, stdout } = rehearse(['-'], app({ spec: { replicas: 1 } }));
   expect(status).toBe(0);
   expect(stdout).toContain('We played the first start, a rollout, a drain and the loss of a node');
@@ -43,33 +43,36 @@ test('one replica on stdin gets one quiet line, and 0', () => {
 });
 
 const blocked = app({ spec: { replicas: 1 } }) + budget({ minAvailable: 1 });
-const blamed = blocked.split('\n').indexOf('  minAvailable: 1') + 1;
-function saved(text: string): string {
+const budgetLine = blocked.split('\n').indexOf('  minAvailable: 1') + 1;
+function writeManifest(text: string): string {
   writeFileSync(join(folder, 'a, b.txt'), text);
   return join(folder, 'a, b.txt');
 }
 
 test.for([
-  [blocked, 1, { ruleId: 'budget', level: 'error' }, blamed],
+  [blocked, 1, { ruleId: 'budget', level: 'error' }, budgetLine],
   ['a: [', 2, { ruleId: 'input', level: 'error' }, 1],
-] as const)('SARIF follows its schema, and has the line (%#)', ([text, exitCode, result, startLine]) => {
-  const { status, stdout } = rehearse([saved(text), '--format', 'sarif']);
-  const log = JSON.parse(stdout);
-  const ajv = new Ajv({ strict: false, unicodeRegExp: false, validateFormats: false });
-  ajv.validate(schema, log);
-  expect([status, ajv.errors]).toEqual([exitCode, null]);
-  const physicalLocation = { artifactLocation: { uri: 'a%2C%20b.txt' }, region: { startLine } };
-  expect(log.runs[0].results[0]).toMatchObject({ ...result, locations: [{ physicalLocation }] });
-  const words = { text: expect.stringMatching(/\w/) };
-  expect(log.runs[0].tool.driver.rules[0]).toEqual({
-    id: result.ruleId,
-    shortDescription: words,
-    fullDescription: words,
-    help: words,
-  });
-});
+] as const)(
+  'the SARIF output follows its schema, and has the finding’s line (%#)',
+  ([text, exitCode, result, startLine]) => {
+    const { status, stdout } = rehearse([writeManifest(text), '--format', 'sarif']);
+    const log = JSON.parse(stdout);
+    const ajv = new Ajv({ strict: false, unicodeRegExp: false, validateFormats: false });
+    ajv.validate(schema, log);
+    expect([status, ajv.errors]).toEqual([exitCode, null]);
+    const physicalLocation = { artifactLocation: { uri: 'a%2C%20b.txt' }, region: { startLine } };
+    expect(log.runs[0].results[0]).toMatchObject({ ...result, locations: [{ physicalLocation }] });
+    const nonEmptyMessage = { text: expect.stringMatching(/\w/) };
+    expect(log.runs[0].tool.driver.rules[0]).toEqual({
+      id: result.ruleId,
+      shortDescription: nonEmptyMessage,
+      fullDescription: nonEmptyMessage,
+      help: nonEmptyMessage,
+    });
+  },
+);
 
-test('an accepted finding passes, and has no result in SARIF', () => {
+test('a finding listed in one-pod/accept doesn’t fail the run, and has no SARIF result', () => {
   const text = blocked.replace('metadata:', 'metadata:\n  annotations: {one-pod/accept: "race, budget"}');
   const { status, stdout } = rehearse(['-', '--format', 'sarif'], text);
   expect(status).toBe(0);
@@ -79,7 +82,7 @@ test('an accepted finding passes, and has no result in SARIF', () => {
   });
 });
 
-test('too few nodes only fail if the number is the reader’s', () => {
+test('too few nodes is only an error if --nodes is given', () => {
   const text = app({ pod: avoiding('web'), spec: { replicas: 5 } });
   expect(rehearse(['-', '--format', 'github'], text)).toMatchObject({
     status: 0,
@@ -88,18 +91,21 @@ test('too few nodes only fail if the number is the reader’s', () => {
   expect(rehearse(['-', '--nodes', '3'], text).status).toBe(1);
 });
 
-test.for(['text', 'json'])('in %s, a manifest’s value can’t be a command for GitHub’s runner', (format) => {
-  const custom = object('example.com/v1', 'Note', {}, 'a\n  ::notice::b ##[warning]c');
-  const { stdout } = rehearse(['-', '--format', format], custom);
-  expect(stdout).toContain('::notice::b');
-  expect(stdout).not.toMatch(/^\s*::|##\[/m);
-});
+test.for(['text', 'json'])(
+  'in %s output, a manifest can’t inject GitHub Actions workflow commands',
+  (format) => {
+    const custom = object('example.com/v1', 'Note', {}, 'a\n  ::notice::b ##[warning]c');
+    const { stdout } = rehearse(['-', '--format', format], custom);
+    expect(stdout).toContain('::notice::b');
+    expect(stdout).not.toMatch(/^\s*::|##\[/m);
+  },
+);
 
-test('for GitHub, each finding is one command', () => {
-  const lines = rehearse([saved(blocked), '--format', 'github'])
+test('--format github prints one workflow command per finding', () => {
+  const lines = rehearse([writeManifest(blocked), '--format', 'github'])
     .stdout.trim()
     .split('\n');
-  expect(lines[0]).toContain(`::error file=a%2C b.txt,line=${blamed},title=`);
+  expect(lines[0]).toContain(`::error file=a%2C b.txt,line=${budgetLine},title=`);
   expect(lines.map((line) => line.split(' ')[0])).toEqual(['::error', '::notice', '::notice']);
 });
 
@@ -108,7 +114,7 @@ test('an outage only fails with --fail-on', () => {
   expect([rehearse(['-'], text).status, rehearse(['-', '--fail-on', 'outage'], text).status]).toEqual([0, 1]);
 });
 
-test('--namespace is for the objects that name none, and refuses another one', () => {
+test('--namespace applies to objects without a namespace, and rejects a conflicting one', () => {
   const text = blocked.replace('metadata:', 'metadata:\n  namespace: shop');
   const { outcomes, setup } = JSON.parse(rehearse(['-', '-n', 'shop', '--json'], text).stdout);
   expect(outcomes).toMatchObject({ start: 'ok', drain: 'blocked' });
@@ -126,13 +132,13 @@ test.for([
   ['-', app({ spec: { replica: 2 } }), 'unknown field'],
   ['-', blocked + budget({}), 'The other copy is at stdin:'],
   ['missing.yaml', '', "There's no file or folder missing.yaml"],
-] as const)('input that it cannot use fails with 2 (%#)', ([path, input, message]) => {
+] as const)('rehearse exits with 2 for unusable input (%#)', ([path, input, message]) => {
   const { status, stderr } = rehearse([path], input);
   expect([status, stderr]).toEqual([2, expect.stringContaining(message)]);
 });
 
 test('kubectl’s error names the file with the mistake', () => {
-  const file = saved(app({ name: 'api', container: { imag: 'nginx' } }));
+  const file = writeManifest(app({ name: 'api', container: { imag: 'nginx' } }));
   const { status, stderr } = rehearse(['-', file], app());
   expect(status).toBe(2);
   expect(stderr).toContain(`error when creating "${file}"`);

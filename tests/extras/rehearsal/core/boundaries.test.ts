@@ -1,5 +1,8 @@
 // @module-tag slow
-/** Each rule on both sides of its boundary: two manifests that differ in one value, of which only the first has the finding. */
+/**
+ * Tests the threshold of each rule in a rehearsal, which plays four events on an app: its start, a rollout, a
+ * drain and a node's loss. Each test has two inputs that differ in one value.
+ */
 import { expect, test } from 'vitest';
 import {
   defaultSetup,
@@ -14,16 +17,17 @@ import { rehearseUntil } from './rehearse-until.ts';
 type Input = string | readonly [text: string, setup: Partial<RehearsalSetup>];
 
 /**
- * `finding` is a rank and a rule. The second value gets no finding of that rule, or one with the rank `otherwise`.
- * Both play up to the event that shows the finding. They play all events if two ranks are compared, and in a soak.
+ * Defines a test that only the first value produces `finding`, which is a rank and a rule, such as 'fatal
+ * budget'. For that rule, the second value must produce no finding, or one with the rank `otherwise`.
+ * Both runs stop after the event that shows the finding, unless `otherwise` is set or this is a soak run.
  */
-function boundary<T>(
+function testBoundary<T>(
   finding: string,
   values: readonly [T, T],
   inputFor: (value: T) => Input,
   otherwise?: string,
 ): void {
-  test(`${finding}: ${JSON.stringify(values)}`, async () => {
+  test(`only the first of ${JSON.stringify(values)} gets the finding “${finding}”`, async () => {
     const [rank, rule] = finding.split(' ');
     const rankIn = ({ workloads }: RehearsalReport) =>
       workloads.flatMap(({ findings }) => findings).find((each) => ruleOf(each) === rule)?.rank;
@@ -67,8 +71,8 @@ const reading = (name: string, key: string): string =>
   one({ container: { env: [{ name: 'A', valueFrom: { configMapKeyRef: { name, key } } }] } }) + settings();
 
 // Drains and dead nodes.
-boundary('fatal budget', [2, 1], (minAvailable) => two() + budget({ minAvailable }));
-boundary(
+testBoundary('fatal budget', [2, 1], (minAvailable) => two() + budget({ minAvailable }));
+testBoundary(
   'fatal budgets',
   ['web', 'other'],
   (name) =>
@@ -76,15 +80,15 @@ boundary(
     budget({ minAvailable: 1 }) +
     budget({ minAvailable: 1, selector: { matchLabels: { app: name } } }, 'second'),
 );
-boundary('fatal bare', ['Pod', 'ReplicaSet'], (kind) =>
+testBoundary('fatal bare', ['Pod', 'ReplicaSet'], (kind) =>
   kind === 'Pod' ? object('v1', kind, { containers: [{ name: 'web', image: 'nginx' }] }) : one({ kind }),
 );
-boundary(
+testBoundary(
   'outage unprotected',
   [2, 1],
   (maxUnavailable) => two({ container: readyAfter(30) }) + budget({ maxUnavailable }),
 );
-boundary('outage together', ['podAffinity', 'podAntiAffinity'], (kind) => {
+testBoundary('outage together', ['podAffinity', 'podAntiAffinity'], (kind) => {
   const podAffinityTerm = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: labels } };
   return two({
     pod: {
@@ -94,27 +98,32 @@ boundary('outage together', ['podAffinity', 'podAntiAffinity'], (kind) => {
     },
   });
 });
-boundary('outage stateful', [1, 2], (replicas) => app({ kind: 'StatefulSet', spec: { replicas } }), 'quiet');
-boundary('outage stranded', [undefined, 600], (tolerationSeconds) =>
+testBoundary(
+  'outage stateful',
+  [1, 2],
+  (replicas) => app({ kind: 'StatefulSet', spec: { replicas } }),
+  'quiet',
+);
+testBoundary('outage stranded', [undefined, 600], (tolerationSeconds) =>
   one({ pod: { tolerations: [{ operator: 'Exists', effect: 'NoExecute', tolerationSeconds }] } }),
 );
-boundary('quiet one-replica', [1, 2], (replicas) => app({ spec: { replicas } }));
-boundary('quiet one-node', [1, 2], (nodes) => [one(), { nodes }]);
+testBoundary('quiet one-replica', [1, 2], (replicas) => app({ spec: { replicas } }));
+testBoundary('quiet one-node', [1, 2], (nodes) => [one(), { nodes }]);
 
 // Rollouts.
-boundary('outage strategy', [2, 1], (unavailable) => two({ spec: rolling(1, unavailable) }));
-boundary('fatal quota', [1, 2], (pods) => object('v1', 'ResourceQuota', { hard: { pods } }) + one());
-boundary('fatal anti-affinity', [2, 3], (nodes) => [two({ pod: avoiding('web') }), { nodes }]);
-boundary('fatal ports', [2, 3], (nodes) => [two({ container: hostPort }), { nodes }]);
-boundary('depends spare-device', [1, 0], (gpus) =>
+testBoundary('outage strategy', [2, 1], (unavailable) => two({ spec: rolling(1, unavailable) }));
+testBoundary('fatal quota', [1, 2], (pods) => object('v1', 'ResourceQuota', { hard: { pods } }) + one());
+testBoundary('fatal anti-affinity', [2, 3], (nodes) => [two({ pod: avoiding('web') }), { nodes }]);
+testBoundary('fatal ports', [2, 3], (nodes) => [two({ container: hostPort }), { nodes }]);
+testBoundary('depends spare-device', [1, 0], (gpus) =>
   one({ container: { resources: { limits: { 'nvidia.com/gpu': gpus } } } }),
 );
 
 // Probes and hooks. By default, the liveness probe fails for the third time after 20 s.
-boundary('depends liveness', [21, 20], (delay) =>
+testBoundary('depends liveness', [21, 20], (delay) =>
   one({ container: { ...readyAfter(delay), livenessProbe: { httpGet } } }),
 );
-boundary('depends liveness', [18, 17], (delay) =>
+testBoundary('depends liveness', [18, 17], (delay) =>
   one({
     container: {
       ...readyAfter(delay),
@@ -122,42 +131,42 @@ boundary('depends liveness', [18, 17], (delay) =>
     },
   }),
 );
-boundary('fatal liveness', [31, 19], (startSeconds) => [
+testBoundary('fatal liveness', [31, 19], (startSeconds) => [
   one({ container: { livenessProbe: { httpGet } } }),
   { startSeconds },
 ]);
-boundary('outage early', [undefined, { httpGet }], (readinessProbe) => [
+testBoundary('outage early', [undefined, { httpGet }], (readinessProbe) => [
   one({ container: { readinessProbe } }),
   { startSeconds: 15 },
 ]);
-boundary('depends race', [0, 2], (seconds) =>
+testBoundary('depends race', [0, 2], (seconds) =>
   two({ container: { lifecycle: { preStop: { sleep: { seconds } } } } }),
 );
-boundary('depends slow-hook', ['30', '29'], (seconds) =>
+testBoundary('depends slow-hook', ['30', '29'], (seconds) =>
   one({ container: { lifecycle: { preStop: { exec: { command: ['sleep', seconds] } } } } }),
 );
-boundary('depends unready-addresses', [true, false], (publishNotReadyAddresses) =>
+testBoundary('depends unready-addresses', [true, false], (publishNotReadyAddresses) =>
   two({ service: { publishNotReadyAddresses }, container: { lifecycle: undefined } }),
 );
-boundary(
+testBoundary(
   'depends autoscaler',
   ['memory', 'cpu'],
   (resource) => one({ container: { resources: { requests: { [resource]: '1' } } } }) + autoscaler(2),
 );
 
 // Volumes.
-boundary(
+testBoundary(
   'fatal attached-elsewhere',
   [1, 0],
   (surge) => one({ ...mounting(disk), spec: rolling(surge, 1 - surge) }) + claim(),
 );
-boundary('outage host-path', ['/var/logbook', '/var/log/book'], (path) =>
+testBoundary('outage host-path', ['/var/logbook', '/var/log/book'], (path) =>
   one(mounting({ hostPath: { path } })),
 );
-boundary<object>('depends empty-database', [{ emptyDir: {} }, disk], (volume) =>
+testBoundary<object>('depends empty-database', [{ emptyDir: {} }, disk], (volume) =>
   one(mounting(volume, { image: 'postgres:17' })),
 );
-boundary('depends no-matching-volume', ['1025Mi', '1024Mi'], (storage) => {
+testBoundary('depends no-matching-volume', ['1025Mi', '1024Mi'], (storage) => {
   const local = { storageClassName: 'local' };
   const volume = object('v1', 'PersistentVolume', {
     ...local,
@@ -172,16 +181,16 @@ boundary('depends no-matching-volume', ['1025Mi', '1024Mi'], (storage) => {
   return storageClass + volume + claim(storage, local) + one(mounting(disk));
 });
 
-// References.
-boundary('fatal not-selected', ['wbe', 'web'], (name) => one({ service: { selector: { app: name } } }));
-boundary('fatal no-port-name', ['https', 'http'], (targetPort) =>
+// References to other objects, ports and keys.
+testBoundary('fatal not-selected', ['wbe', 'web'], (name) => one({ service: { selector: { app: name } } }));
+testBoundary('fatal no-port-name', ['https', 'http'], (targetPort) =>
   one({
     container: { ports: [{ name: 'http', containerPort: 8080 }] },
     service: { ports: [{ port: 80, targetPort }] },
   }),
 );
-boundary('depends undeclared-port', [8081, 8080], (port) => one({ service: { ports: [{ port }] } }));
-boundary(
+testBoundary('depends undeclared-port', [8081, 8080], (port) => one({ service: { ports: [{ port }] } }));
+testBoundary(
   'fatal wrong-port',
   [8080, 80],
   (number) =>
@@ -190,19 +199,19 @@ boundary(
       defaultBackend: { service: { name: 'web', port: { number } } },
     }),
 );
-boundary('fatal no-object', ['setings', 'settings'], (name) => reading(name, 'color'));
-boundary('fatal no-key', ['colors', 'color'], (key) => reading('settings', key));
+testBoundary('fatal no-object', ['setings', 'settings'], (name) => reading(name, 'color'));
+testBoundary('fatal no-key', ['colors', 'color'], (key) => reading('settings', key));
 
-// What rests on our guess is a warning.
+// A finding that depends on a guess, such as the number of nodes, is only a warning ('depends').
 const guessed = { guessesNodes: true };
-boundary('depends too-large-to-apply', [262_144, 261_800], (size) => one() + settings('a'.repeat(size)));
-boundary(
+testBoundary('depends too-large-to-apply', [262_144, 261_800], (size) => one() + settings('a'.repeat(size)));
+testBoundary(
   'depends anti-affinity',
   [true, false],
   (guessesNodes) => [app({ pod: avoiding('web'), spec: { replicas: 5 } }), { guessesNodes }],
   'fatal',
 );
-boundary(
+testBoundary(
   'depends ports',
   ['Deployment', 'DaemonSet'],
   (kind) => {
@@ -214,13 +223,13 @@ boundary(
 );
 const scaler = (name: string): string =>
   object('keda.sh/v1alpha1', 'ScaledObject', { scaleTargetRef: { name } });
-boundary(
+testBoundary(
   'depends budget',
   ['web', 'other'],
   (name) => [one() + budget({ minAvailable: 1 }) + scaler(name), guessed],
   'fatal',
 );
-boundary(
+testBoundary(
   'depends budget',
   ['99%', '100%'],
   (minAvailable) => one() + budget({ minAvailable }) + scaler('web'),
@@ -228,10 +237,10 @@ boundary(
 );
 const withShop = (custom: string): string =>
   one({ service: { selector: { app: 'shop' } } }).replace(/(Service\n.*\n.*)web/, '$1shop') + custom;
-boundary('depends not-selected', ['other', 'shop'], (name) =>
+testBoundary('depends not-selected', ['other', 'shop'], (name) =>
   withShop(object('argoproj.io/v1alpha1', 'Rollout', { template: { metadata: { labels: { app: name } } } })),
 );
-boundary(
+testBoundary(
   'depends not-selected',
   [true, false],
   (hasCustom) => withShop(hasCustom ? object('example.com/v1', 'Shop', {}) : ''),

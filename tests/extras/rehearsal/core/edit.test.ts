@@ -20,16 +20,19 @@ test.for([
   expect(edit(text, field, value)?.manifest).toBe(`kind: A\n---\nkind: B\n${expected}`);
 });
 
-test('an edit has a diff, and stops at an alias', () => {
+test('applyEdits returns a diff, and refuses to edit through a YAML alias', () => {
   expect(edit('a: 1\nb: 1\n', 'a', 2)?.diff).toEqual(['-a: 1', '+a: 2']);
   expect(edit('a: &x { c: 1 }\nb: *x\n', 'b.c', 2)).toBeUndefined();
 });
 
-test.for(['\n', ''])('removing the last line adds none, if the file ends with %j', (end) => {
-  expect(edit(`a: 1\nb: 1${end}`, 'b')?.diff).toEqual(['-b: 1']);
-});
+test.for(['\n', ''])(
+  'the diff for removing the last line has no added line, if the file ends with %j',
+  (end) => {
+    expect(edit(`a: 1\nb: 1${end}`, 'b')?.diff).toEqual(['-b: 1']);
+  },
+);
 
-test('a link has the setup, and no values of Secrets', async () => {
+test('a rehearsal link includes the setup, but not the values of Secrets', async () => {
   const manifest = 'kind: Secret\nmetadata: { name: a }\nstringData: { password: hunter2 } # hunter2\n';
   const setup = { ...defaultSetup, nodes: 4 };
   const { fragment, hadSecrets } = await encodeRehearsalLink({ manifest, setup });
@@ -42,7 +45,7 @@ test('a link has the setup, and no values of Secrets', async () => {
   );
 });
 
-test('a link of version 1 opens', async () => {
+test('a rehearsal link in format version 1 can still be decoded', async () => {
   const json = '{"manifest":"kind: Pod","nodes":4,"startSeconds":15,"sigterm":"lingers"}';
   expect(await decodeRehearsalLink(`#rehearsal1.${await pack(json)}`)).toEqual({
     manifest: 'kind: Pod',

@@ -1,5 +1,5 @@
 // @module-tag slow
-/** Manifests with several workloads, and the input that a rehearsal refuses. */
+/** Tests rehearsals of manifests with several workloads, and the input that a rehearsal rejects. */
 import { expect, test } from 'vitest';
 import { splitIntoGroups } from '../../../../src/extras/rehearsal/core/groups.ts';
 import { buildPlan } from '../../../../src/extras/rehearsal/core/plan.ts';
@@ -8,7 +8,8 @@ import { defaultSetup, type RehearsalReport } from '../../../../src/extras/rehea
 import { formatReport } from '../../../../src/extras/rehearsal/core/report-text.ts';
 import { app, avoiding, budget, labels, object } from './manifests.ts';
 
-const quick = (text: string): Promise<RehearsalReport> => rehearse(text, defaultSetup, { isQuick: true });
+const rehearseQuickly = (text: string): Promise<RehearsalReport> =>
+  rehearse(text, defaultSetup, { isQuick: true });
 const mail: typeof app = (changes) => app({ name: 'mail', ...changes });
 const claiming = (claimName: string) => ({
   pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName } }] },
@@ -29,7 +30,7 @@ test.for([
   ['a host port', app(onPort(80)) + inShop(mail(onPort(80))), app(onPort(80)) + mail(onPort(81))],
   ['a port of the host’s network', app(onHost) + mail(onHost), app(onHost) + mail()],
   ['an affinity', app() + mail({ pod: avoiding('web') }), app() + mail({ pod: avoiding('mail') })],
-] as const)('workloads stay together if they share %s', ([, ...texts]) => {
+] as const)('workloads are rehearsed in one group if they share %s', ([, ...texts]) => {
   const names = texts.map((text) =>
     splitIntoGroups(buildPlan(text, defaultSetup)).map(({ subjects }) =>
       subjects.map(({ name }) => name).join(),
@@ -38,18 +39,18 @@ test.for([
   expect(names).toEqual([['web,mail'], ['web', 'mail']]);
 });
 
-test('a neighbor changes nothing in a workload’s report', async () => {
+test('an unrelated workload doesn’t change another workload’s report', async () => {
   const web = app({
     spec: { replicas: 2 },
     container: { readinessProbe: { httpGet: { port: 8080 }, initialDelaySeconds: 20 } },
   });
   const slow = mail({ container: { lifecycle: { preStop: { sleep: { seconds: 29 } } } } });
-  const [alone] = (await quick(web)).workloads;
+  const [alone] = (await rehearseQuickly(web)).workloads;
   expect(alone?.findings).toMatchObject([{ id: 'unprotected', rank: 'outage' }]);
-  expect((await quick(web + slow)).workloads[0]).toEqual(alone);
+  expect((await rehearseQuickly(web + slow)).workloads[0]).toEqual(alone);
 });
 
-test('workloads that only start one by one get a finding', async () => {
+test('two workloads that can each start alone, but not together, get a finding', async () => {
   const common = { storageClassName: '', accessModes: ['ReadWriteOnce'] };
   const volume = object('v1', 'PersistentVolume', {
     ...common,
@@ -59,19 +60,19 @@ test('workloads that only start one by one get a finding', async () => {
   const user = (name: string): string =>
     app({ name, spec: { replicas: 1 }, ...claiming(name) }) +
     object('v1', 'PersistentVolumeClaim', { ...common, resources: { requests: { storage: '1Gi' } } }, name);
-  const { workloads } = await quick(volume + user('web') + user('mail'));
+  const { workloads } = await rehearseQuickly(volume + user('web') + user('mail'));
   expect(workloads.map(({ findings }) => findings.some(({ events }) => events.includes('start')))).toEqual([
     false,
     true,
   ]);
 });
 
-test('the text has each rule once, with its workloads, and says what was assumed', async () => {
+test('the text report lists each rule once, with its workloads, and states its assumptions', async () => {
   const changes = {
     spec: { replicas: 1, strategy: { type: 'Recreate' } },
     container: { readinessProbe: { httpGet: { port: 81 } } },
   };
-  const text = formatReport(await quick(app(changes) + mail(changes)));
+  const text = formatReport(await rehearseQuickly(app(changes) + mail(changes)));
   expect(text.match(/^###.*|^Deployment.*|No old Pod is left|accept: \w+/gm)).toEqual([
     '### `Recreate` stops every old Pod first.',
     'No old Pod is left',
@@ -117,10 +118,10 @@ test('a CronJob by itself is valid, and so is JSON with an escaped emoji', async
   const json = String.raw`{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"data":{"a":"\ud83d\ude00 \\ud83d"}}`;
   const text = `${cronJob(1)}---\n${json}`;
   expect(buildPlan(text, defaultSetup).manifest.objects[1]).toMatchObject({ data: { a: '😀 \\ud83d' } });
-  expect(formatReport(await quick(text))).toMatch(/^We played no event/);
+  expect(formatReport(await rehearseQuickly(text))).toMatch(/^We played no event/);
 });
 
-test('a rehearsal says what it’s doing', async () => {
+test('a rehearsal reports its progress through onStatus', async () => {
   const statuses = new Set<string>();
   await rehearse(app() + mail(), defaultSetup, { isQuick: true, onStatus: (status) => statuses.add(status) });
   expect(statuses).toContain('Playing the events for group 2 of 2: a rollout');

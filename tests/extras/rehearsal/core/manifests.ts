@@ -1,4 +1,4 @@
-/** Small manifests for the rehearsal. Without changes, `app()` gets through all four events. */
+/** Builds manifests for rehearsal tests. A plain `app()` survives a start, rollout, drain and node loss. */
 import { stringify } from 'yaml';
 
 export const labels = { app: 'web' };
@@ -31,12 +31,17 @@ export function app({
     lifecycle: { preStop: { sleep: { seconds: 3 } } },
     ...container,
   };
-  const own = { app: name };
-  const template = { metadata: { labels: own }, spec: { containers: [server], ...pod } };
+  const appLabels = { app: name };
+  const template = { metadata: { labels: appLabels }, spec: { containers: [server], ...pod } };
   const replicas = kind === 'DaemonSet' ? undefined : 3;
   return (
-    object('apps/v1', kind, { replicas, selector: { matchLabels: own }, template, ...spec }, name) +
-    object('v1', 'Service', { selector: own, ports: [{ port: 80, targetPort: 8080 }], ...service }, name)
+    object('apps/v1', kind, { replicas, selector: { matchLabels: appLabels }, template, ...spec }, name) +
+    object(
+      'v1',
+      'Service',
+      { selector: appLabels, ports: [{ port: 80, targetPort: 8080 }], ...service },
+      name,
+    )
   );
 }
 
@@ -61,7 +66,7 @@ export const avoiding = (name: string): object => ({
   },
 });
 
-/** Files by path. The base is fine, but with the one replica of `prod`, its budget blocks a drain. */
+/** Kustomize files by path. The base is fine, but `prod` has one replica, so its PDB blocks a drain. */
 export const overlays: Readonly<Record<string, string>> = {
   'base/app.yaml': app() + budget({ minAvailable: 1 }),
   'base/kustomization.yaml': 'resources: [app.yaml]',

@@ -1,5 +1,5 @@
 // @module-tag slow
-/** One manifest for each class of fault, and healthy ones that look like them. */
+/** Rehearses one manifest for each class of fault, and similar healthy ones. */
 import { expect, test } from 'vitest';
 import { rehearse } from '../../../../src/extras/rehearsal/core/rehearse.ts';
 import {
@@ -13,8 +13,9 @@ import { pasted, rightsOnPods } from '../../../explain/story/manifests.ts';
 import { app, budget, labels, object } from './manifests.ts';
 import { rehearseUntilFix } from './rehearse-until.ts';
 
-const quick = (text: string, setup = defaultSetup): Promise<RehearsalReport> =>
+const rehearseQuickly = (text: string, setup = defaultSetup): Promise<RehearsalReport> =>
   rehearse(text, setup, { isQuick: true });
+/** Returns the outcomes of the start, rollout, drain and node loss, such as 'ok stuck ok ok'. */
 const endingsOf = (report: RehearsalReport, index = 0): string =>
   (worstFirst(report)[index]?.results ?? []).map(({ ending }) => String(ending)).join(' ');
 const idsOf = (report: RehearsalReport): string[] =>
@@ -134,24 +135,24 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
 ];
 
 test.for(cases)('%s', async ([, manifest, endings, ids]) => {
-  const report = await quick(manifest);
+  const report = await rehearseQuickly(manifest);
   expect([endingsOf(report), idsOf(report)]).toEqual([endings, ids]);
 });
 
-test('the number of nodes and the app are the reader’s', async () => {
+test('a rehearsal uses the setup’s node count, SIGTERM behavior and startup time', async () => {
   const manifest = app({ container: { ...hostPort, lifecycle: undefined } }) + one;
-  expect(endingsOf(await quick(manifest, { ...defaultSetup, nodes: 4, sigterm: 'lingers' }))).toBe(
+  expect(endingsOf(await rehearseQuickly(manifest, { ...defaultSetup, nodes: 4, sigterm: 'lingers' }))).toBe(
     'ok ok ok ok',
   );
-  const late = await quick(app({ container: { readinessProbe: undefined } }), {
+  const late = await rehearseQuickly(app({ container: { readinessProbe: undefined } }), {
     ...defaultSetup,
     startSeconds: 15,
   });
   expect(idsOf(late)).toEqual(['early']);
 });
 
-test('with one node, no line of the manifest gets the blame for an outage', async () => {
-  const report = await quick(app(), { ...defaultSetup, nodes: 1 });
+test('with one node, an outage is attributed to the node count, not the manifest', async () => {
+  const report = await rehearseQuickly(app(), { ...defaultSetup, nodes: 1 });
   expect([endingsOf(report), idsOf(report)]).toEqual(['ok ok outage never-recovers', ['one node']]);
 });
 
@@ -164,33 +165,38 @@ test.for<[object, string]>([
     },
     'one control-plane node',
   ],
-])('if our cluster is why Pod %# stays down, an assumption says so', async ([pod, assumption]) => {
-  const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
-  const spec = { replicas: 1, strategy: { type: 'Recreate' } };
-  const report = await quick(app({ pod, spec }) + object('v1', 'PersistentVolumeClaim', claim));
-  expect(endingsOf(report)).toMatch(/never-recovers$/);
-  expect(report.assumptions).toContainEqual(expect.stringContaining(assumption));
-});
+])(
+  'the report says if a Pod only stays down because of the simulated cluster’s layout (%#)',
+  async ([pod, assumption]) => {
+    const claim = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+    const spec = { replicas: 1, strategy: { type: 'Recreate' } };
+    const report = await rehearseQuickly(app({ pod, spec }) + object('v1', 'PersistentVolumeClaim', claim));
+    expect(endingsOf(report)).toMatch(/never-recovers$/);
+    expect(report.assumptions).toContainEqual(expect.stringContaining(assumption));
+  },
+);
 
-test('an outage’s last shot keeps the Pods as they were when it began', async () => {
-  const report = await quick(app({ pod: together, spec: { replicas: 2, strategy: { type: 'Recreate' } } }));
-  const kept = report.workloads[0]?.results.map(({ shots }) => shots.at(-1)?.evidence) ?? [];
-  expect(kept.map((evidence) => evidence?.words)).toEqual([
+test('an outage’s last snapshot shows the Pods as they were when it began', async () => {
+  const report = await rehearseQuickly(
+    app({ pod: together, spec: { replicas: 2, strategy: { type: 'Recreate' } } }),
+  );
+  const finalEvidence = report.workloads[0]?.results.map(({ shots }) => shots.at(-1)?.evidence) ?? [];
+  expect(finalEvidence.map((evidence) => evidence?.words)).toEqual([
     undefined,
     'The old Pods stopped first',
     'The last ready Pod was evicted',
     expect.stringMatching(/^All Pods were on node-\d$/),
   ]);
-  expect(kept[1]?.fleet.pods.map(({ state }) => state)).toEqual(['stopping', 'stopping']);
+  expect(finalEvidence[1]?.fleet.pods.map(({ state }) => state)).toEqual(['stopping', 'stopping']);
 });
 
 test('a blocked drain doesn’t count against another workload', async () => {
-  const report = await quick(app({ name: 'other' }) + app() + budget({ maxUnavailable: 0 }));
+  const report = await rehearseQuickly(app({ name: 'other' }) + app() + budget({ maxUnavailable: 0 }));
   expect(worstFirst(report).map(({ name }) => name)).toEqual(['web', 'other']);
   expect([endingsOf(report), endingsOf(report, 1)]).toEqual(['ok ok blocked ok', 'ok ok ok ok']);
 });
 
-test('a disk that one replica has doesn’t get a second one as its fix', async () => {
+test('a second replica isn’t suggested for a single replica with a persistent volume', async () => {
   const report = await rehearse(
     app({ pod: disk, spec: { replicas: 1 } }) + budget({ minAvailable: 1 }),
     defaultSetup,
@@ -199,7 +205,7 @@ test('a disk that one replica has doesn’t get a second one as its fix', async 
   expect(idsOf(report)).toContain('budget');
 });
 
-test('the first example is mended fix by fix, and keeps its comment', async () => {
+test('applying the suggested fixes in turn repairs the first example, and keeps its comment', async () => {
   let manifest = rehearsalExamples[0]?.manifest ?? '';
   const seen: string[] = [];
   for (let round = 0; round < 3; round++) {
@@ -212,6 +218,6 @@ test('the first example is mended fix by fix, and keeps its comment', async () =
     'ok loses-requests blocked ok',
     'ok loses-requests loses-requests ok',
   ]);
-  expect(endingsOf(await quick(manifest))).toBe('ok ok ok ok');
+  expect(endingsOf(await rehearseQuickly(manifest))).toBe('ok ok ok ok');
   expect(manifest).toContain('# Never two on one node.');
 });

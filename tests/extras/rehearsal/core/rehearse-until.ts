@@ -1,4 +1,4 @@
-/** Ends a rehearsal when a test has seen enough. The last event, a node's loss, simulates many minutes. */
+/** Stops a rehearsal early to save time, because its last event (a node's loss) simulates many minutes. */
 import { rehearse } from '../../../../src/extras/rehearsal/core/rehearse.ts';
 import {
   defaultSetup,
@@ -33,6 +33,6 @@ export const hasPlayed =
   ({ workloads }) =>
     workloads.every(({ results }) => results.some(({ event }) => event === last));
 
-/** Leaves out the fixes for all but the most urgent finding. */
+/** Rehearses until the most urgent finding has a suggested fix, and skips the search for other fixes. */
 export const rehearseUntilFix = (text: string): Promise<RehearsalReport> =>
   rehearseUntil(({ workloads }) => workloads[0]?.findings[0]?.fix !== undefined, text, { isQuick: false });

@@ -15,7 +15,7 @@ function read(folder: string, files = overlays): Promise<Sources> {
   );
 }
 
-test('an overlay is built, and its lines lead back to the patch and the base', async () => {
+test('readSources builds a Kustomize overlay, and maps its lines back to the patch and the base', async () => {
   const { text, locate } = await read('/prod');
   for (const [wanted, source] of [
     ['  replicas: 1', 'prod/patch.yaml'],
@@ -26,13 +26,13 @@ test('an overlay is built, and its lines lead back to the patch and the base', a
   }
 });
 
-test('the folder above stands for its only overlay, and is refused if there are two', async () => {
+test('a parent folder resolves to its only overlay, and is rejected if it has two', async () => {
   const { 'staging/kustomization.yml': _, ...files } = overlays;
   expect((await read('', files)).text).toBe((await read('/prod')).text);
   await expect(read('')).rejects.toMatchObject({ folders: ['prod', 'staging'] });
 });
 
-test('generators get their files', async () => {
+test('a configMapGenerator can read its files and envs', async () => {
   const { text } = await read('', {
     'kustomization.yaml': '\ufeffconfigMapGenerator:\r\n- {name: a, files: [key=a.conf], envs: [.env]}',
     'a.conf': 'a: [',
@@ -46,7 +46,7 @@ test.for([
   'resources: [.]',
   'helmCharts: [{name: a}]',
   'resources: [https://example.com/base]',
-])('what we cannot build is refused: %s', (text) =>
+])('a kustomization that can’t be built is rejected: %s', (text) =>
   expect(read('/prod', { ...overlays, 'prod/kustomization.yaml': text })).rejects.toThrow(
     'kubectl kustomize',
   ),

@@ -1,5 +1,5 @@
 // @module-tag slow
-/** Faults that a lucky run would hide, and fixes that would pass all four events and still do harm. */
+/** Tests that a rehearsal finds faults that a lucky run would hide, and never suggests a harmful fix. */
 import { describe, expect, test } from 'vitest';
 import { buildPlan } from '../../../../src/extras/rehearsal/core/plan.ts';
 import { rehearse } from '../../../../src/extras/rehearsal/core/rehearse.ts';
@@ -16,7 +16,7 @@ import { preferring } from '../../../engine/scheduler/preferring.ts';
 import { app, autoscaler, budget, labels, object } from './manifests.ts';
 import { hasPlayed, rehearseUntil, rehearseUntilFix } from './rehearse-until.ts';
 
-async function first(
+async function rehearseFirstWorkload(
   text: string,
   setup: Partial<RehearsalSetup> = {},
   isQuick = true,
@@ -24,11 +24,11 @@ async function first(
   const { workloads } = await rehearse(text, { ...defaultSetup, ...setup }, { isQuick });
   return workloads[0] ?? expect.unreachable();
 }
-async function firstAfter(event: EventName, text: string): Promise<WorkloadReport> {
+async function rehearseThrough(event: EventName, text: string): Promise<WorkloadReport> {
   return (await rehearseUntil(hasPlayed(event), text)).workloads[0] ?? expect.unreachable();
 }
 const fixFor = async (text: string) => (await rehearseUntilFix(text)).workloads[0]?.findings[0]?.fix;
-const loud = ({ findings }: WorkloadReport): string[] =>
+const majorFindings = ({ findings }: WorkloadReport): string[] =>
   findings.filter(({ rank }) => rank !== 'quiet').map((each) => `${each.rank} ${ruleOf(each)}`);
 
 const single = { replicas: 1 };
@@ -60,8 +60,8 @@ describe('a ReadWriteOnce disk', () => {
   test.for([
     ['a rollout', mounting(disk) + claim(), 'rollout'],
     ['a second replica', mounting(disk, { replicas: 2 }) + claim(), 'start'],
-  ] as const)('can stop %s, even with one node in each zone', async ([, text, event]) => {
-    expect((await firstAfter(event, text)).results).toContainEqual(
+  ] as const)('can block %s, even with one node in each zone', async ([, text, event]) => {
+    expect((await rehearseThrough(event, text)).results).toContainEqual(
       expect.objectContaining({ event, ending: 'stuck', sentence: expect.stringContaining('can get stuck') }),
     );
   });
@@ -74,8 +74,10 @@ describe('a ReadWriteOnce disk', () => {
     ],
     ['a local class', mounting(disk) + claim({ storageClassName: 'local-path' })],
     ['an NFS class', mounting(disk) + claim({ storageClassName: 'nfs-client' })],
-  ] as const)('stops nothing with %s', async ([, text]) => {
-    expect((await firstAfter('rollout', text)).results.map(({ ending }) => ending)).not.toContain('stuck');
+  ] as const)('blocks nothing with %s', async ([, text]) => {
+    expect((await rehearseThrough('rollout', text)).results.map(({ ending }) => ending)).not.toContain(
+      'stuck',
+    );
   });
 });
 
@@ -146,32 +148,40 @@ test.for<[string, string, string[], Partial<RehearsalSetup>?]>([
   ['a claim that needs --namespace', mounting(disk) + inShop(claim()), ['depends claim']],
   ['a Service outside the namespace that’s created', shop + inShop(probed({})), ['fatal not-selected']],
 ])('%s', async ([, text, findings, setup]) => {
-  expect(loud(await first(text, setup))).toEqual(findings);
+  expect(majorFindings(await rehearseFirstWorkload(text, setup))).toEqual(findings);
 });
 
-test('a liveness probe that only kills the slower app is a warning', async () => {
-  expect(loud(await first(probed({ livenessProbe: { httpGet, periodSeconds: 2 } }), {}, false))).toEqual([
-    'depends liveness',
-  ]);
+test('a liveness probe that would only kill a slow-starting app is a warning', async () => {
+  expect(
+    majorFindings(
+      await rehearseFirstWorkload(probed({ livenessProbe: { httpGet, periodSeconds: 2 } }), {}, false),
+    ),
+  ).toEqual(['depends liveness']);
 });
 
-test('the slower app’s outage is a warning with its own cause', async () => {
-  expect(loud(await first(probed({ readinessProbe: undefined }), {}, false))).toEqual(['depends early']);
+test('an outage that only a slow-starting app would have is a warning with its own cause', async () => {
+  expect(
+    majorFindings(await rehearseFirstWorkload(probed({ readinessProbe: undefined }), {}, false)),
+  ).toEqual(['depends early']);
 });
 
-test('a hook that we can’t run gets no verdict, and doesn’t rule out a budget’s fix', async () => {
+test('a preStop hook that can’t be simulated gets no verdict, and a PDB fix is still suggested', async () => {
   const hooked = app({
     container: { lifecycle: { preStop: { exec: { command: ['nginx', '-s', 'quit'] } } } },
   });
-  const { results } = await first(hooked + budget({ maxUnavailable: 1 }), { sigterm: 'lingers' });
+  const { results } = await rehearseFirstWorkload(hooked + budget({ maxUnavailable: 1 }), {
+    sigterm: 'lingers',
+  });
   expect(results.map(({ ending }) => ending)).toEqual(['ok', null, null, 'ok']);
   const fix = await fixFor(hooked + budget({ maxUnavailable: 0 }));
   expect(fix?.diff).toContain('+  maxUnavailable: 1');
 });
 
-test('it says that a NetworkPolicy wasn’t checked', async () => {
+test('the report says that a NetworkPolicy wasn’t checked', async () => {
   const policy = object('networking.k8s.io/v1', 'NetworkPolicy', { podSelector: {} });
-  expect(formatFootnote(await firstAfter('start', probed({}) + policy))).toContain('the NetworkPolicy `web`');
+  expect(formatFootnote(await rehearseThrough('start', probed({}) + policy))).toContain(
+    'the NetworkPolicy `web`',
+  );
 });
 
 test('the namespace’s placeholder has one value everywhere, and a variable’s name isn’t a placeholder', () => {
@@ -186,21 +196,21 @@ test('the namespace’s placeholder has one value everywhere, and a variable’s
   expect(new Set(manifest.guesses.flatMap(({ variables }) => variables))).toEqual(new Set(['NS']));
 });
 
-test('an autoscaler without its target isn’t sent to an unrelated workload', () => {
+test('the fix for an autoscaler with a missing target doesn’t suggest an unrelated workload', () => {
   const scaleTargetRef = { kind: 'Deployment', name: 'checkout' };
   const text =
     app() + app({ name: 'mail' }) + object('autoscaling/v2', 'HorizontalPodAutoscaler', { scaleTargetRef });
   expect(buildPlan(text, defaultSetup).mismatches[0]?.fixes[0]).toContain('comes from somewhere else');
 });
 
-test('without a Service, it says that requests weren’t checked', async () => {
+test('without a Service, the report says that requests weren’t checked', async () => {
   expect(
-    formatFootnote(await firstAfter('start', withoutService(app()) + budget({ maxUnavailable: 1 }))),
+    formatFootnote(await rehearseThrough('start', withoutService(app()) + budget({ maxUnavailable: 1 }))),
   ).toMatch(/We didn't check requests/);
 });
 
-test('with a claim from another file, it says that the disk wasn’t checked', async () => {
-  expect(formatFootnote(await firstAfter('start', mounting(disk)))).toMatch(
+test('if a PersistentVolumeClaim is missing, the report says that its disk wasn’t checked', async () => {
+  expect(formatFootnote(await rehearseThrough('start', mounting(disk)))).toMatch(
     /We didn't check whether the disk of the claim `web`/,
   );
 });
@@ -209,7 +219,7 @@ test('a canary has no outage while the stable Pods answer', async () => {
   const track = (name: string, spec: object): string =>
     withoutService(app({ name, spec })).replace(/^( +)app: (\w+)$/gm, '$1app: web\n$1track: $2');
   const service = object('v1', 'Service', { selector: labels, ports: [{ port: 8080 }] });
-  const canary = await first(
+  const canary = await rehearseFirstWorkload(
     track('canary', recreate) + track('stable', {}) + service + budget({ minAvailable: 2 }),
   );
   expect(canary.results.map(({ ending }) => ending)).toEqual(['ok', 'ok', 'ok', 'ok']);
@@ -248,7 +258,7 @@ describe('a fix', () => {
     );
   });
 
-  test('copies spec.selector, without the version', () => {
+  test('copies spec.selector, without the Pod’s version label', () => {
     const [plan, subject] = planned(app().replace('  labels:\n', '  labels:\n        version: v1\n'));
     const fixes = JSON.stringify([remedies.addBudget(plan, subject), remedies.spreadOut(subject)]);
     expect(fixes.match(/"matchLabels":.*?}/g)).toEqual(Array(2).fill('"matchLabels":{"app":"web"}'));
@@ -257,7 +267,7 @@ describe('a fix', () => {
   test.for([
     [{ app: 'wbe' }, 1],
     [{ ...labels, color: 'green' }, 0],
-  ] as const)('only changes a selector with a slip: %j', ([selector, offered]) => {
+  ] as const)('only changes a selector that has a typo: %j', ([selector, offered]) => {
     const place = { document: 1, path: ['spec', 'selector'] };
     expect(remedies.selectPods(...planned(app({ service: { selector } })), place)).toHaveLength(offered);
   });
@@ -268,11 +278,11 @@ describe('a fix', () => {
     [app({ spec: { replicas: 2 } }), 1],
     [app({ kind: 'StatefulSet', spec: { replicas: 2 } }), 0],
     [app({ kind: 'StatefulSet' }), 1],
-  ] as const)('keeps a budget that protects data, an only Pod or a quorum (%#)', ([text, offered]) => {
+  ] as const)('doesn’t relax a PDB that protects data, a single Pod or a quorum (%#)', ([text, offered]) => {
     expect(remedies.allowOneDisruption(planned(text)[1], 2)).toHaveLength(offered);
   });
 
-  test('adds its sleep to the grace period', () => {
+  test('that adds a preStop sleep also extends the grace period', () => {
     const [, subject] = planned(
       app({ pod: { terminationGracePeriodSeconds: 6 }, container: { lifecycle: undefined } }),
     );
@@ -284,6 +294,6 @@ describe('a fix', () => {
 });
 
 test('a preferred node affinity that the scheduler can’t parse stops the first start', async () => {
-  const report = await first(app({ pod: preferring('Gt', '16Gi') }));
-  expect([report.results[0]?.ending, loud(report)]).toEqual(['stuck', ['fatal invalid-preference']]);
+  const report = await rehearseFirstWorkload(app({ pod: preferring('Gt', '16Gi') }));
+  expect([report.results[0]?.ending, majorFindings(report)]).toEqual(['stuck', ['fatal invalid-preference']]);
 });
