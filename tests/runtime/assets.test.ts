@@ -1,4 +1,7 @@
-/** The files of the runtime, when only some of them can be had. */
+/**
+ * Tests loading the runtime's files when only some are available. A "part" is an engine chunk that loads on
+ * demand, and on-demand.js bundles all of them.
+ */
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
 import { createAssetLoader } from '../../src/runtime/assets.ts';
@@ -6,11 +9,11 @@ import { projectFiles } from '../../src/runtime/webcontainer/project.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
 
-/** A site that has only these files. */
-function loadFrom(files: Readonly<Record<string, string>>, asked: string[] = []) {
+/** Returns an asset loader for a fake site with only these files. Logs each request in `requested`. */
+function loadFrom(files: Readonly<Record<string, string>>, requested: string[] = []) {
   vi.stubGlobal('fetch', async (url: URL) => {
     const name = url.pathname.slice('/runtime/'.length);
-    asked.push(name);
+    requested.push(name);
     const text = files[name];
     if (text === undefined) throw new TypeError('Failed to fetch');
     return new Response(text);
@@ -25,18 +28,18 @@ test('a WebContainer gets the whole engine in three requests', async () => {
     'first-run.json': '{}',
     'on-demand.js': `onePodParts=${JSON.stringify(parts)}`,
   };
-  const asked: string[] = [];
-  const files = await projectFiles('engine', loadFrom({ ...parts, ...packs }, asked));
+  const requested: string[] = [];
+  const files = await projectFiles('engine', loadFrom({ ...parts, ...packs }, requested));
   expect(files['engine/99.js']).toBe('part()');
-  expect(asked.sort()).toEqual(Object.keys(packs));
+  expect(requested.sort()).toEqual(Object.keys(packs));
 });
 
-test('a part that was only saved with all the others is found there', async () => {
+test("a part that can't be fetched by itself is read from on-demand.js", async () => {
   const load = loadFrom({ 'first-run.json': '{}', 'on-demand.js': 'onePodParts={"parser.js":"parse()"}' });
   expect(await load('parser.js')).toBe('parse()');
 });
 
-test('a saved book uses its own parts, even if the server has newer ones', async () => {
+test("a book that's saved for offline use loads its saved parts, even if the server has newer ones", async () => {
   vi.stubGlobal('navigator', { serviceWorker: { controller: {} } });
   const load = loadFrom({
     'first-run.json': '{}',
@@ -55,18 +58,18 @@ test.each([
   const texts = Object.fromEntries(
     Array.from({ length: parts }, (_, index) => [`${index}.js`, `part(${index})`]),
   );
-  const asked: string[] = [];
+  const requested: string[] = [];
   const all = `onePodParts=${JSON.stringify(texts)}`;
-  const load = loadFrom({ ...texts, 'first-run.json': '{}', 'on-demand.js': all }, asked);
+  const load = loadFrom({ ...texts, 'first-run.json': '{}', 'on-demand.js': all }, requested);
   for (const [name, text] of Object.entries(texts)) {
     expect(await load(name)).toBe(text);
     await setImmediate();
   }
-  expect(asked.length).toBeLessThan(40);
-  expect(asked.includes('on-demand.js')).toBe(asksForAll);
+  expect(requested.length).toBeLessThan(40);
+  expect(requested.includes('on-demand.js')).toBe(asksForAll);
 });
 
-test('without the file with all parts, any number of them come one by one', async () => {
+test('if on-demand.js is unavailable, every part is fetched separately', async () => {
   const texts = Object.fromEntries(
     Array.from({ length: 50 }, (_, index) => [`${index}.js`, `part(${index})`]),
   );

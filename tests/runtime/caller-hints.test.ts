@@ -8,7 +8,10 @@ test.each([
   ['program.ts', 'webhook a.example.com', 'Use `await cluster.sleep'],
   ['webhook.ts', 'webhook a.example.com', 'Move the hook'],
   ['controller.ts', 'controller/web', 'requeueAfter'],
-])('a timer in %s, called by %s, gets a hint that works there', (file, process, advice) => {
-  const error = { name: 'NotAvailable', message: '', hint: "Use `await cluster.sleep('2s')`.", file };
-  expect(withCallerHint(error, process).hint).toContain(advice);
-});
+])(
+  'the error for a timer in %s, called by %s, suggests an alternative that works there',
+  (file, process, advice) => {
+    const error = { name: 'NotAvailable', message: '', hint: "Use `await cluster.sleep('2s')`.", file };
+    expect(withCallerHint(error, process).hint).toContain(advice);
+  },
+);

@@ -4,7 +4,7 @@ import { startCellHost } from '../../src/runtime/host/cell-host.ts';
 import type { RunMessage } from '../../src/runtime/protocol.ts';
 
 function newHost() {
-  // The host takes over the console, the date and random numbers.
+  // The cell host replaces console, Date, crypto and Math.random, so restore them after the test.
   const { random } = Math;
   onTestFinished(() => void Object.assign(Math, { random }));
   vi.stubGlobal('Date', Date);
@@ -24,7 +24,7 @@ test('only a program’s first 20 errors reach the page', () => {
   expect(posted).toMatchObject(messages.slice(0, 20).map((message) => ({ output: { error: { message } } })));
 });
 
-test('a released program never gets past its next checkpoint', async () => {
+test('after release(), a program stops at its next checkpoint', async () => {
   const { host, posted, run, release } = newHost();
   void run(async () => {
     for (let day = 0; day < 30; day++) await host.checkpoint?.();
@@ -34,7 +34,7 @@ test('a released program never gets past its next checkpoint', async () => {
   expect(posted).toEqual([{ type: 'checkpoint' }]);
 });
 
-test('a realm isn’t idle while its program’s simulation goes on', async () => {
+test("release() returns false while the program's simulation is still running", async () => {
   const { host, run, release } = newHost();
   await run(async () => {});
   const step = host.macrotask();

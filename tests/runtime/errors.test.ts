@@ -8,7 +8,7 @@ import {
   syntaxSentence,
 } from '../../src/runtime/errors/errors.ts';
 
-/** One call, `score` in cell.ts called from its top level, as three engines write it. */
+/** The same stack trace in the formats of three JavaScript engines. */
 const stacks = {
   V8: `RangeError: no score
     at Object.score (cell:///cell.ts:3:40)
@@ -27,7 +27,7 @@ module code@cell:///cell.ts:7:1
 const inCell = (url: string) => (url.startsWith('cell:///') ? url.slice('cell:///'.length) : undefined);
 
 for (const [engine, stack] of Object.entries(stacks)) {
-  test(`reads a stack of ${engine}`, () => {
+  test(`parseStack parses a stack trace from ${engine}`, () => {
     expect(parseStack(stack)).toEqual([
       { url: 'cell:///cell.ts', line: 3, column: 40 },
       { url: 'blob:null/0c5e', line: 1, column: 2044 },
@@ -36,14 +36,14 @@ for (const [engine, stack] of Object.entries(stacks)) {
   });
 }
 
-test('the position is that of the innermost frame of the reader', () => {
+test("positionOf returns the innermost frame in the reader's code", () => {
   const stack =
     'Error: x\n    at run (blob:null/0c5e:1:2)\n    at new Cluster (blob:null/0c5e:1:9)\n    at cell:///cell.ts:4:7';
   expect(positionOf(stack, inCell)).toEqual({ file: 'cell.ts', line: 4, column: 7 });
   expect(positionOf(undefined, inCell)).toEqual({});
 });
 
-test('whatever is thrown becomes words', () => {
+test('cellErrorFrom converts any thrown value to an error with a message', () => {
   const hinted = Object.assign(new Error('nginx is still Pending'), { hint: 'See the filters.', stack: '' });
   const position = { file: 'cell.ts', line: 2, column: 1 };
   const calledAt = Object.assign(new Error(), { stack: 'Error\n    at cell:///cell.ts:2:1' });
@@ -85,12 +85,12 @@ test('whatever is thrown becomes words', () => {
   for (const [value, error] of thrown) expect(cellErrorFrom(value, inCell)).toEqual(error);
 });
 
-test('a parser says one sentence, without the position that stands beside it', () => {
+test("syntaxSentence strips the file name and position from a parser's message", () => {
   expect(syntaxSentence('Error transforming cell.ts: Unexpected token (3:5)')).toBe('Unexpected token.');
   expect(syntaxSentence('Unterminated string constant (1:11)')).toBe('Unterminated string constant.');
 });
 
-test('as a line of a terminal', () => {
+test("errorText formats an error's position, message and hint for a terminal", () => {
   expect(errorText({ name: 'Error', message: 'm', file: 'a.ts', line: 3, column: 1, hint: 'h' })).toBe(
     'a.ts:3:1 Error: m\n  h',
   );

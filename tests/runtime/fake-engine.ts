@@ -1,7 +1,7 @@
 /**
- * The part of the engine that a runtime deals with, and nothing else: the door, a Cluster that makes events and takes
- * commands, and a chunk that is loaded on demand. The contract of the runtimes is tested on it, so that it holds
- * whatever the engine does; the book's own cells are run on the real one.
+ * A minimal fake of the engine, with only what a runtime uses: the `host` callbacks, a Cluster that emits
+ * events and runs commands, and a chunk that loads on demand. The runtimes' contract tests use it, so that
+ * they don't depend on the real engine's behavior.
  */
 import { type Level, shared } from './fake-shared.ts';
 
@@ -34,7 +34,7 @@ export const host = {
   macrotask: nextMacrotask,
 };
 
-/** The platform's own, taken before a host hides them; for tests of what holds when nothing is hidden. */
+/** The real network APIs, saved before the runtime hides them, so that tests can check the sandbox itself. */
 const { fetch, XMLHttpRequest, WebSocket, EventSource, Worker } = globalThis;
 const { importScripts } = globalThis as { importScripts?: (url: string) => void };
 export const platform = { fetch, XMLHttpRequest, WebSocket, EventSource, Worker, importScripts };
@@ -84,7 +84,7 @@ export class Cluster {
     return { stdout: `ran ${line}\n`, stderr: '', exitCode: 0 };
   }
 
-  /** As the scheduler does: what a plugin throws is told, and scheduling goes on with what it makes of it. */
+  /** Calls the plugin. If it throws, reports the error to the host once per node, and returns 0. */
   #score(plugin: ScorePlugin): number {
     try {
       return plugin.score('nginx', 'node-1');
@@ -94,7 +94,7 @@ export class Cluster {
     }
   }
 
-  /** What a prompt asks: lines only, and nothing to complete. */
+  /** Handles a request from the page's terminal. Only supports command lines, and not tab completion. */
   prompt(request: { line: string }): Promise<{ stdout: string; stderr: string; exitCode: number }> {
     return this.kubectl(request.line);
   }

@@ -1,3 +1,3 @@
-/** What the fake engine and its chunk both use, so that the build makes a file of it that both import. */
+/** A module that fake-engine.ts and fake-chunk.ts both import, so that the bundler creates a shared chunk. */
 export type Level = { name: string };
 export const shared: Level = { name: 'shared by engine and chunk' };

@@ -1,6 +1,6 @@
 /**
- * A fork is equal to the unedited run, byte for byte, up to its event, and goes on with the edited hooks. Programs are
- * functions here that get the engine's names; in the sandbox they are modules.
+ * Tests `fork`, which repeats a run up to a given event, and then continues with the edited program's hooks.
+ * Here, a program is a function that takes the Cluster class. In the sandbox, it's a module.
  */
 import { afterEach, describe, expect, test } from 'vitest';
 import * as engine from '#engine';
@@ -11,10 +11,10 @@ import { typeAt } from './typed.ts';
 
 type Program = (Cluster_: typeof Cluster) => Promise<unknown>;
 
-const kept = { ...host };
-afterEach(() => void Object.assign(host, kept));
+const originalHost = { ...host };
+afterEach(() => void Object.assign(host, originalHost));
 
-async function forked(original: Program, edited: Program, request: ForkRequest) {
+async function runFork(original: Program, edited: Program, request: ForkRequest) {
   const shown: string[] = [];
   let created: Cluster | undefined;
   host.output = (_view, text) => void shown.push(text);
@@ -29,7 +29,7 @@ async function forked(original: Program, edited: Program, request: ForkRequest) 
   return { shown, cluster: created as Cluster };
 }
 
-async function unedited(program: Program): Promise<Cluster> {
+async function runWithoutFork(program: Program): Promise<Cluster> {
   let created: Cluster | undefined;
   host.clusterCreated = (cluster) => {
     created = cluster;
@@ -38,7 +38,7 @@ async function unedited(program: Program): Promise<Cluster> {
   return created as Cluster;
 }
 
-const labels = (team: string): MutatingHook => {
+const createLabelHook = (team: string): MutatingHook => {
   let count = 0;
   return {
     name: 'add-team.example.com',
@@ -56,7 +56,7 @@ const labels = (team: string): MutatingHook => {
 const addTeam =
   (...teams: string[]): Program =>
   async (Cluster_) => {
-    const cluster = new Cluster_({ admission: { mutating: teams.map(labels) } });
+    const cluster = new Cluster_({ admission: { mutating: teams.map(createLabelHook) } });
     for (const name of ['ann', 'bea', 'cat']) await cluster.kubectl(`run ${name} --image nginx`);
     await cluster.until({ pod: 'cat', phase: 'Running' });
     engine.display(cluster.pod('cat')?.metadata.labels);
@@ -97,23 +97,23 @@ const controlled =
   };
 
 const cases: [name: string, original: Program, edited: Program][] = [
-  ['a hook that answers something else', addTeam('web'), addTeam('data')],
-  ['a hook that is new', addTeam(), addTeam('data')],
-  ['a hook that is gone', addTeam('web'), addTeam()],
-  ['a plugin that scores otherwise', scored('node-1', 5), scored('node-2', 5)],
+  ['a changed hook', addTeam('web'), addTeam('data')],
+  ['an added hook', addTeam(), addTeam('data')],
+  ['a removed hook', addTeam('web'), addTeam()],
+  ['a changed score plugin', scored('node-1', 5), scored('node-2', 5)],
   ['a plugin with another weight', scored('node-1', 5), scored('node-1', 0.5)],
   ['another order of the queue', queued(false), queued(true)],
   ['a controller that writes something else', controlled('web'), controlled('data')],
 ];
 
 for (const [some, options] of fewThenSlow(cases, 2))
-  describe.each(some)('run from here: %s', options, (_name, original, edited) => {
-    test('is byte-equal up to there, at whatever position, and goes on as edited', async () => {
-      const before = String((await unedited(original)).trace).split('\n');
-      const whole = String((await unedited(edited)).trace);
+  describe.each(some)('forking with %s', options, (_name, original, edited) => {
+    test('the trace is identical up to the fork at any position, and then follows the edited program', async () => {
+      const before = String((await runWithoutFork(original)).trace).split('\n');
+      const whole = String((await runWithoutFork(edited)).trace);
       for (const quarter of fewUnlessSoak([0, 2, 4, 1, 3], 3)) {
         const position = Math.max(1, Math.floor((before.length * quarter) / 4));
-        const { cluster } = await forked(original, edited, { position, commands: [] });
+        const { cluster } = await runFork(original, edited, { position, commands: [] });
         const after = String(cluster.trace).split('\n');
         expect(after.slice(0, position)).toEqual(before.slice(0, position));
         if (quarter === 0) expect(after.join('\n')).toBe(whole);
@@ -122,8 +122,8 @@ for (const [some, options] of fewThenSlow(cases, 2))
     });
   });
 
-describe('run from here', () => {
-  test('swaps faults at the moment, and changes nothing before', async () => {
+describe('fork', () => {
+  test('applies the edited faults from the fork on, and changes nothing before it', async () => {
     const program =
       (faults?: readonly Fault[]): Program =>
       async (Cluster_) => {
@@ -133,9 +133,9 @@ describe('run from here', () => {
         await cluster.kubectl('run bea --image busybox');
         await cluster.sleep('40s');
       };
-    const before = await unedited(program());
+    const before = await runWithoutFork(program());
     const position = before.trace.ofKind('command.started')[1]?.id ?? 0;
-    const { cluster } = await forked(program(), program([{ registry: 'docker.io' }]), {
+    const { cluster } = await runFork(program(), program([{ registry: 'docker.io' }]), {
       position,
       commands: [],
     });
@@ -145,12 +145,12 @@ describe('run from here', () => {
     expect([before, cluster].map((each) => each.pod('bea')?.status?.phase)).toEqual(['Running', 'Pending']);
   });
 
-  test('gives the hooks of both cells their own memory, and shows only what the edited one shows', async () => {
-    const before = await unedited(addTeam('web'));
+  test("keeps the two programs' hook state separate, and only shows the edited program's output", async () => {
+    const before = await runWithoutFork(addTeam('web'));
     const second = before.trace.events.find(
       (event) => event.kind === 'command.started' && event.data.line.includes('bea'),
     );
-    const { cluster, shown } = await forked(addTeam('web'), addTeam('data'), {
+    const { cluster, shown } = await runFork(addTeam('web'), addTeam('data'), {
       position: second?.id ?? 0,
       commands: [],
     });
@@ -160,10 +160,10 @@ describe('run from here', () => {
     expect(shown[0]).toContain('data-2');
   });
 
-  test('types again what was typed at the prompt', async () => {
-    const before = await unedited(addTeam('web'));
+  test('replays the commands that were typed in the terminal', async () => {
+    const before = await runWithoutFork(addTeam('web'));
     const commands = await typeAt(before, ['run dan --image nginx', 'sleep 5s', 'get pods']);
-    const { cluster } = await forked(addTeam('web'), addTeam('data'), {
+    const { cluster } = await runFork(addTeam('web'), addTeam('data'), {
       position: before.trace.length - 10,
       commands,
     });
@@ -174,13 +174,13 @@ describe('run from here', () => {
   test.each<[string, Program, RegExp]>([
     [
       'other cluster options',
-      (Cluster_) => new Cluster_({ nodes: 2, admission: { mutating: [labels('web')] } }).sleep('1s'),
+      (Cluster_) => new Cluster_({ nodes: 2, admission: { mutating: [createLabelHook('web')] } }).sleep('1s'),
       /changed the cluster's `nodes`/,
     ],
     [
-      'an earlier command that is another',
+      'a change to an earlier command',
       async (Cluster_) => {
-        const cluster = new Cluster_({ admission: { mutating: [labels('web')] } });
+        const cluster = new Cluster_({ admission: { mutating: [createLabelHook('web')] } });
         await cluster.kubectl('run other --image nginx');
       },
       /affects what happens before this moment: `kubectl run other --image nginx` at 0 ms/,
@@ -188,7 +188,7 @@ describe('run from here', () => {
     [
       'a program that ends too early',
       async (Cluster_) => {
-        const cluster = new Cluster_({ admission: { mutating: [labels('web')] } });
+        const cluster = new Cluster_({ admission: { mutating: [createLabelHook('web')] } });
         await cluster.kubectl('run ann --image nginx');
       },
       /ends before this moment/,
@@ -196,13 +196,14 @@ describe('run from here', () => {
     ['no Cluster', async () => {}, /doesn't create a Cluster/],
     [
       'two Clusters',
-      async (Cluster_) => [1, 2].map(() => new Cluster_({ admission: { mutating: [labels('web')] } })),
+      async (Cluster_) =>
+        [1, 2].map(() => new Cluster_({ admission: { mutating: [createLabelHook('web')] } })),
       /more than one Cluster/,
     ],
-  ])('refuses %s in words', async (_name, edited, words) => {
-    const length = (await unedited(addTeam('web'))).trace.length;
-    await expect(forked(addTeam('web'), edited, { position: length - 5, commands: [] })).rejects.toThrow(
-      words,
+  ])('rejects %s with an explanation', async (_name, edited, message) => {
+    const length = (await runWithoutFork(addTeam('web'))).trace.length;
+    await expect(runFork(addTeam('web'), edited, { position: length - 5, commands: [] })).rejects.toThrow(
+      message,
     );
   });
 });

@@ -47,7 +47,7 @@ test.each(cases)('%o', (value, text) => {
   expect(formatValue(value)).toBe(text);
 });
 
-test('what is too long for a line is written over several, and lists end', () => {
+test('a long value is split over several lines, and a long list is truncated', () => {
   expect(formatValue({ image: 'x'.repeat(70), port: 80 })).toBe(
     `{\n  image: '${'x'.repeat(70)}',\n  port: 80\n}`,
   );
@@ -105,6 +105,6 @@ test.each<unknown[]>([
   expect(formatArguments(values)).toBe(format(...values));
 });
 
-test('strings given directly are printed as they are', () => {
+test('a string argument is printed without quotes', () => {
   expect(formatArguments(['phase', 'Running', { a: 'b' }])).toBe("phase Running { a: 'b' }");
 });

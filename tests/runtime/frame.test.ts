@@ -1,4 +1,6 @@
-/** Which worker the sandbox's frame gives to a run, and what it tells the page. The tests play the workers. */
+/**
+ * Tests how the sandbox's iframe assigns workers to runs, and what it reports to the page, with fake workers.
+ */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { RunMessage } from '../../src/runtime/protocol.ts';
 import type { FrameToPage, FrameToWorker, WorkerToFrame } from '../../src/runtime/sandbox/messages.ts';
@@ -8,7 +10,7 @@ class FakeWorker {
   state: 'idle' | 'dirty' | 'looping' | 'terminated' = 'idle';
 
   postMessage({ type }: FrameToWorker): void {
-    if (type === 'run') given.push(this);
+    if (type === 'run') assignedWorkers.push(this);
     if (this.state === 'looping') return;
     if (type === 'engine') this.say({ type: 'ready' });
     if (type === 'ping') this.say({ type: 'pong', activity: 'simulating' });
@@ -27,18 +29,18 @@ class FakeWorker {
 
 const FRAME = '../../src/runtime/sandbox/frame';
 const mocks = {
-  page: { postToPage: (message: FrameToPage) => told.push(message) },
+  page: { postToPage: (message: FrameToPage) => pageMessages.push(message) },
   program: { linkProgram: async () => [], createProgramUrls: async () => ({}) },
   chunks: { chunkUrl: async () => '', codeFormat: async () => ({ startWorker: () => new FakeWorker() }) },
 };
 const ENDED: RunMessage = { type: 'ended', exitCode: 0 };
 let frame: typeof import('../../src/runtime/sandbox/frame/runs.ts');
-let given: FakeWorker[];
-let told: FrameToPage[];
+let assignedWorkers: FakeWorker[];
+let pageMessages: FrameToPage[];
 let visits = 0;
 
 beforeEach(async () => {
-  [given, told] = [[], []];
+  [assignedWorkers, pageMessages] = [[], []];
   vi.stubGlobal('WORKER_SCRIPT', '');
   for (const [name, mock] of Object.entries(mocks)) vi.doMock(`${FRAME}/${name}.ts`, () => mock);
   // Each test gets a new frame. `vi.resetModules` would make other test files load their modules again.
@@ -57,7 +59,7 @@ afterEach(() => {
 async function start(run: number, reusesWorker = true): Promise<FakeWorker> {
   void frame.startRun({ type: 'run', run, program: { files: {}, entry: 'a.ts' }, past: {}, reusesWorker });
   await vi.runAllTimersAsync();
-  return given.at(-1) as FakeWorker;
+  return assignedWorkers.at(-1) as FakeWorker;
 }
 
 test.each<RunMessage>([ENDED, { type: 'checkpoint' }])('a worker is reused after $type', async (message) => {
@@ -65,7 +67,7 @@ test.each<RunMessage>([ENDED, { type: 'checkpoint' }])('a worker is reused after
   worker.send(message);
   void frame.stopRun(1, false);
   await start(2);
-  expect(given.map((each) => each === worker)).toEqual([true, true]);
+  expect(assignedWorkers.map((each) => each === worker)).toEqual([true, true]);
   expect(worker.state).toBe('idle');
 });
 
@@ -100,7 +102,7 @@ test('a run keeps its worker for the terminal until it’s stopped', async () =>
   expect(worker.state).toBe('idle');
 });
 
-test('Run neither takes a used worker, nor passes on its own', async () => {
+test('a run with reusesWorker off gets a new worker, which is terminated afterward', async () => {
   const used = await start(1);
   used.send(ENDED);
   frame.endRun(1);
@@ -115,14 +117,14 @@ test('a worker is replaced after 100 programs', async () => {
     (await start(run)).send(ENDED);
     frame.endRun(run);
   }
-  expect(given.findIndex((worker) => worker !== given[0])).toBe(100);
+  expect(assignedWorkers.findIndex((worker) => worker !== assignedWorkers[0])).toBe(100);
 });
 
 test('a run that’s ended before it has a worker never starts', async () => {
   const starting = start(1);
   frame.endRun(1);
   await starting;
-  expect(given).toEqual([]);
+  expect(assignedWorkers).toEqual([]);
 });
 
 test.each([
@@ -133,7 +135,7 @@ test.each([
   worker.send({ type: 'checkpoint' });
   worker.state = state;
   await Promise.all([frame.stopRun(1, true), vi.runAllTimersAsync()]);
-  expect([told.at(-1), worker.state]).toEqual([{ type: 'stopped', run: 1, activity }, 'terminated']);
+  expect([pageMessages.at(-1), worker.state]).toEqual([{ type: 'stopped', run: 1, activity }, 'terminated']);
 });
 
 test.each<[RunMessage, number]>([
@@ -142,5 +144,5 @@ test.each<[RunMessage, number]>([
 ])('a flood of %j ends the run', async (message, relayed) => {
   const worker = await start(1);
   for (let count = 0; count < 6_000; count++) worker.send(message);
-  expect(told.slice(relayed)).toEqual([{ type: 'flooded', run: 1 }]);
+  expect(pageMessages.slice(relayed)).toEqual([{ type: 'flooded', run: 1 }]);
 });

@@ -19,7 +19,7 @@ function errorOf(files: Record<string, string>): unknown {
   return undefined;
 }
 
-test('modules come after those that they import, and lines stay', () => {
+test('link orders modules after their imports, and preserves line numbers', () => {
   const modules = linked({
     'cell.ts':
       "import type { ScorePlugin } from '#engine';\nimport { b } from './lib/b.ts';\nb satisfies\n  number;\nb;",
@@ -34,14 +34,14 @@ test('modules come after those that they import, and lines stay', () => {
   );
 });
 
-test('a dynamic import of the engine and of a sibling is linked too', () => {
+test('a dynamic import of the engine is linked', () => {
   const [module] = linked({ 'cell.ts': "const { Cluster } = await import('#engine');" });
   expect(module && relink(module, () => 'blob:null/1')).toBe(
     'const { Cluster } = await import("blob:null/1");',
   );
 });
 
-test('what is wrong with an import is said at its place', () => {
+test('import errors have a message and a source position', () => {
   const cases: [Record<string, string>, unknown][] = [
     [
       { 'cell.ts': "import { Cluster, ScorePlugin as P } from '#engine';" },
@@ -125,7 +125,7 @@ test('what is wrong with an import is said at its place', () => {
   for (const [files, error] of cases) expect(errorOf(files)).toEqual(error);
 });
 
-test('a column of a stripped line is found again in the line as it was written', () => {
+test('originalColumn maps a column in type-stripped code back to the source', () => {
   const source = 'const f: number = weigh(pod as Pod); throw new RangeError(pod.name as string);';
   const js = 'const f = weigh(pod ); throw new RangeError(pod.name );';
   for (const word of ['const', 'weigh', 'throw', 'RangeError', 'name']) {
@@ -135,7 +135,7 @@ test('a column of a stripped line is found again in the line as it was written',
   expect(originalColumn('a;', 'b', 2)).toBe(3);
 });
 
-test("the engine's files are linked to blobs, and ask for those that they import on demand", () => {
+test('relinkChunk turns static imports into blob URLs, and dynamic imports into loader calls', () => {
   const js =
     'import{a}from"./engine-chunk-A.js";export const cel=()=>import("./engine-cel-B.js").then(x=>x);export{a};';
   expect(relinkChunk(js, 'load', (name) => `blob:${name}`)).toBe(
@@ -149,7 +149,7 @@ test("the engine's files are linked to blobs, and ask for those that they import
   expect(chunkImports(others)).toEqual(['engine-a.js', 'engine-b.js']);
 });
 
-test('imports are found with their specifiers, whatever else is called import', () => {
+test('readModule finds imports and their specifiers, and ignores other uses of the word import', () => {
   const imports: [string, string, string | undefined, string][] = [
     ["import './a.ts';", 'static', './a.ts', "import './a.ts'"],
     ["import * as a from 'a'", 'static', 'a', "import * as a from 'a'"],
@@ -161,21 +161,21 @@ test('imports are found with their specifiers, whatever else is called import', 
     ['f(import.meta.url)', 'meta', undefined, 'import.meta'],
   ];
   for (const [js, kind, specifier, text] of imports) {
-    const [found] = readModule(js).imports;
-    expect([found?.kind, found?.specifier, js.slice(found?.start, found?.end)]).toEqual([
-      kind,
-      specifier,
-      text,
-    ]);
+    const [parsedImport] = readModule(js).imports;
+    expect([
+      parsedImport?.kind,
+      parsedImport?.specifier,
+      js.slice(parsedImport?.start, parsedImport?.end),
+    ]).toEqual([kind, specifier, text]);
     if (specifier === undefined) continue;
     const quoted = kind === 'dynamic' ? `'${specifier}'` : specifier;
-    expect(js.slice(found?.specifierStart, found?.specifierEnd)).toBe(quoted);
+    expect(js.slice(parsedImport?.specifierStart, parsedImport?.specifierEnd)).toBe(quoted);
   }
   const none = "a.import.b; ({ import: 1 }); /import 'a'/.test(`import 'b'`); // import 'c'";
   expect(readModule(none).imports).toEqual([]);
 });
 
-test('exports are found by name', () => {
+test('readModule lists the exported names', () => {
   const exports: [string, string[]][] = [
     ['export const a = () => { var x; }, b = [1, 2];const c = 1', ['a', 'b']],
     ['export let a, b\nlet c = 1', ['a', 'b']],
@@ -189,7 +189,7 @@ test('exports are found by name', () => {
   for (const [js, names] of exports) expect(readModule(js).exports, js).toEqual(names);
 });
 
-test('a module becomes a script that parses and does nothing', () => {
+test('wrapForSyntaxCheck turns a module into a valid script with the same line numbers', () => {
   const js =
     "import {\n a } from 'x';\nexport const b = import.meta.url;\nexport default function c() {}\nexport { b as d };\nexport default 1;\nawait a;";
   const { script, prefixLength } = wrapForSyntaxCheck(js);

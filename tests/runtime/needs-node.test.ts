@@ -19,17 +19,17 @@ test.each([
   ["/*\nimport fs from 'node:fs';\n*/ f(); // import('yaml')", []],
   ["export const port = 'node:http';", []],
   ["export const nodes = 3;\nconst from = 'node-1';", []],
-])('%j imports %j from outside', (text, expected) => {
+])('the external imports of %j are %j', (text, expected) => {
   expect(outsideImports({ 'a.ts': text })).toEqual(expected);
   expect(needsNode({ 'a.ts': text })).toBe(expected.length > 0);
 });
 
-test('one file of a program is enough', () => {
+test('a program needs Node.js if any of its files does', () => {
   const files = { 'a.ts': "import './b.ts';", 'b.ts': "import { readFileSync } from 'node:fs';" };
   expect(needsNode(files)).toBe(true);
 });
 
-test('long texts without imports take no time', () => {
+test('needsNode scans a very long file in under a second of CPU time', () => {
   const started = process.cpuUsage();
   expect(needsNode({ 'a.ts': `import ${'a, '.repeat(100_000)}\n${'export '.repeat(50_000)}` })).toBe(false);
   expect(process.cpuUsage(started).user, 'microseconds of CPU time').toBeLessThan(1_000_000);

@@ -28,18 +28,18 @@ test.each([
   ["import * as yours from './plugin.ts';\nconst plugin = mine();", 'mixed'],
   ["import * as yours from './plugin.ts';\nimport { plugin } from './mine.ts';", 'mixed'],
   [`${IMPORT}\nconst mine = { name: 'Mine', score: () => 1 };`, 'mixed'],
-])('%j is of the kind %s', (first, kind) => {
+])('parseCard classifies %j as %s', (first, kind) => {
   expect(parseCard(joinFiles({ first, others }))).toMatchObject({ kind, ruleFile: 'plugin.ts' });
 });
 
-test('the book’s programs only try out their rule', () => {
+test('parseCard classifies the book’s plugin and hook programs as `rule`', () => {
   for (const name of ['score', 'filter', 'mutate', 'validate'])
     expect(parseCard(readCardText(`workbench/${name}.ts`)).kind, name).toBe('rule');
   for (const name of ['score', 'filter', 'mutating-admission'])
     expect(parseCard(readCardText(`steps/${name}.ts`)).kind, name).toBe('rule');
 });
 
-test('a comment doesn’t use a YAML file', () => {
+test("a YAML file that's only named in a comment doesn't count as used", () => {
   const first = "kubectl('apply -f a.yaml'); // or 'b.yaml'";
   expect(parseCard(joinFiles({ first, others })).used).toEqual(['a.yaml']);
 });
@@ -56,7 +56,7 @@ test.each([
   expect(parseCard(joinFiles({ first: `f('${text}');`, others })).used).toEqual(used);
 });
 
-test('only real imports get another path', () => {
+test('withImportPaths rewrites imports, but not similar text in strings', () => {
   expect(withImportPaths(`import 'a'; log("from 'a'"); import('b');`, (path) => path + path)).toBe(
     `import 'aa'; log("from 'a'"); import('bb');`,
   );

@@ -9,7 +9,7 @@ const place = (source: string, readerCode: string) => {
   return line === undefined ? undefined : `${line}:${column}`;
 };
 
-test('a plugin or hook is found where the program names it', () => {
+test('an error about a plugin or hook points to where the program names it', () => {
   expect(place("const a = {\n  name: 'Nobody',\n};", 'Nobody')).toBe('2:3');
   expect(place('class A {\n  readonly name = "Nobody";\n}', 'Nobody')).toBe('2:12');
   expect(place("const h = { name: 'add-team.example.com' };", 'add-team.example.com')).toBe('1:13');
@@ -17,7 +17,7 @@ test('a plugin or hook is found where the program names it', () => {
   expect(place("const a = { name: 'Somebody' };", 'Nobody')).toBeUndefined();
 });
 
-test('what no file names keeps the place that it came with, and the name is taken away', () => {
+test('an error keeps its position if no file names the plugin, and always loses its readerCode field', () => {
   const program = { files: { 'cell.ts': "const a = { name: 'A' };" }, entry: 'cell.ts' };
   const error = { name: 'E', message: 'm', file: 'cell.ts', line: 7, column: 2 };
   expect(placeReaderCode({ ...error, readerCode: 'B' }, program)).toEqual(error);
@@ -35,12 +35,12 @@ const Other = { name: 'Other', score: () => 1 };
 const lineOf = (message: string, readerCode: string): number | undefined =>
   placeReaderCode({ name: 'Error', message, readerCode }, { entry: 'a.ts', files: { 'a.ts': source } }).line;
 
-test('the method that the message names', () => {
+test('an error points to the plugin method that its message names', () => {
   expect(lineOf('plugin "Quiet" returns an invalid score 500', 'Quiet')).toBe(4);
   expect(lineOf('Quiet: filter returned 3', 'Quiet')).toBe(3);
 });
 
-test('the only method, if the message names none', () => {
+test("an error that names no method points to the plugin's only method", () => {
   const only = `const Only = {
   name: 'Only',
   score: (pod, node) => node.pods.filter(() => true).length,
@@ -50,7 +50,7 @@ new Cluster({ scheduler: { score: [{ plugin: Only }] } });`;
   expect(placeReaderCode(error, { entry: 'a.ts', files: { 'a.ts': only } }).line).toBe(3);
 });
 
-test('the name, if the message names no method of several, or one that the plugin lacks', () => {
+test("an error points to the plugin's name if the method is ambiguous or missing", () => {
   expect(lineOf("Quiet doesn't return.", 'Quiet')).toBe(2);
   expect(lineOf('Quiet: permit answered 3', 'Quiet')).toBe(2);
 });

@@ -26,7 +26,7 @@ test.each([
   [{ type: 'entering', name: 'Quiet' }],
   [{ type: 'ended', exitCode: 0 }],
   [{ type: 'command-result', id: 1, result: { stdout: '', stderr: '', exitCode: 0 } }],
-])('%j is a message', (message) => {
+])('validateRunMessage accepts %j', (message) => {
   expect(validateRunMessage(message)).toEqual(message);
 });
 
@@ -44,11 +44,11 @@ test.each([
   [{ type: 'trace', events: { length: 1 } }],
   [{ type: 'ended', exitCode: '0' }],
   [{ type: 'command-result', id: 1, result: null }],
-])('%j is none', (message) => {
+])('validateRunMessage rejects %j', (message) => {
   expect(validateRunMessage(message)).toBeUndefined();
 });
 
-test('whatever is posted, nothing is thrown', () => {
+test('validateRunMessage never throws on arbitrary input', () => {
   fc.assert(
     fc.property(
       fc.anything({ withBigInt: true, withNullPrototype: true, withSparseArray: true }),

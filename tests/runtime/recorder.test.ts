@@ -8,7 +8,9 @@ import { placeForgottenAwait } from '../../src/runtime/errors/forgotten-await.ts
 import { startCellHost } from '../../src/runtime/host/cell-host.ts';
 import type { CallAnswer, CallQuestion, RunMessage } from '../../src/runtime/protocol.ts';
 
-/** Runs a program on the real engine, as a runtime does. */
+/**
+ * Runs a program on the real engine. Returns its outputs, and `ask`, which queries its recorded plugin calls.
+ */
 async function run(program: () => Promise<unknown>) {
   const before = { ...host };
   const { random } = Math;
@@ -48,7 +50,7 @@ async function schedule(plugin: AnyPlugin): Promise<string> {
   return JSON.stringify(cluster.trace.events);
 }
 
-test('a call has its arguments from before the plugin changed them, and the trace stays the same', async () => {
+test("a call's arguments are recorded before the plugin changes them, and recording doesn't affect the trace", async () => {
   const plugin: AnyPlugin = {
     name: 'Yours',
     filter: (_pod, node) => void (node.requested.ephemeralStorage += 7),
@@ -68,17 +70,17 @@ test('a call has its arguments from before the plugin changed them, and the trac
   expect(score?.returned?.root).toBe('14');
 });
 
-test('a spread of an argument has the fields that its opened call shows', async () => {
+test('a recorded argument has the same fields as a spread copy of it', async () => {
   const spread: Record<string, string[]> = {};
   const filter: AnyPlugin['filter'] = (pod, node, state) => {
     for (const [path, value] of Object.entries({ pod, node, state, 'state.podRequests': state.podRequests }))
       spread[path] = Object.keys({ ...value }).filter((key) => key !== 'position');
   };
   const { ask } = await run(() => schedule({ name: 'Yours', filter }));
-  const given = (await ask({ index: 0 })).details?.given;
+  const args = (await ask({ index: 0 })).details?.given;
   expect(spread['state.podRequests']).toEqual(['milliCpu', 'memory']);
   for (const [path, keys] of Object.entries(spread))
-    expect(given?.objects[read(given, path) as number]?.fields.map(([name]) => name).sort()).toEqual(
+    expect(args?.objects[read(args, path) as number]?.fields.map(([name]) => name).sort()).toEqual(
       keys.sort(),
     );
 });
@@ -114,7 +116,7 @@ test('overlapping calls of an async hook keep their own logs', async () => {
   }
 });
 
-test('each day has its own calls, and logging every argument is no error', async () => {
+test('calls are recorded separately for each busy day, and too much logging is truncated without an error', async () => {
   let count = 0;
   const plugin: AnyPlugin = {
     name: 'Yours',
@@ -162,12 +164,12 @@ test('a value table survives a cycle, and counts the fields that it leaves out',
   expect(table.objects[1]?.omitted).toBe(2);
 });
 
-test('a malformed answer counts as empty', () => {
+test('validateCallAnswer returns an empty object for malformed input', () => {
   const details = { given: { root: 3, objects: [] }, logs: [], omittedLogs: 0 };
   expect(validateCallAnswer({ list: { calls: 1 }, details })).toEqual({});
 });
 
-test('crypto follows the seed', async () => {
+test('crypto returns the same random values in every run', async () => {
   const program = async () => console.log(crypto.randomUUID(), ...crypto.getRandomValues(new Uint32Array(1)));
   const { outputs } = await run(program);
   expect(outputs).toMatchObject([{ text: expect.stringMatching(/^[\da-f-]{36} [1-9]\d+$/) }]);
@@ -187,7 +189,7 @@ test.each([
   });
 });
 
-test('a message names the call that logged it, and the list says which calls have logs', async () => {
+test('a log message names the call that logged it, and the call list marks calls with logs', async () => {
   const score: AnyPlugin['score'] = (_pod, { name }) => {
     if (name === 'node-2') console.log('here');
     return 0;
@@ -204,7 +206,7 @@ test('a message names the call that logged it, and the list says which calls hav
   expect(calls.filter(({ hasLogs }) => hasLogs).map(({ input }) => input)).toEqual(['node-2']);
 });
 
-test('the calls of each day say on which day the first one logged', () => {
+test('the call list names the first busy day on which a call logged something', () => {
   const recorder = new Recorder({ position: () => 0, process: () => undefined });
   const label = { callee: 'Yours', method: 'score', object: 'web', input: 'node-1' };
   for (const day of [1, 2, 3]) {
@@ -217,7 +219,7 @@ test('the calls of each day say on which day the first one logged', () => {
 test.each([
   [1.5, 'a score has to be a whole number.'],
   [500, 'it has to be from 0 to 100.'],
-])('the error for a score of %d has the rule as a field', async (score, rule) => {
+])('the error for a score of %d describes valid scores in its `expected` field', async (score, rule) => {
   const { outputs } = await run(() => schedule({ name: 'Yours', score: () => score }));
   expect(outputs.find((output) => output.kind === 'error')?.error.expected).toContain(rule);
 });

@@ -1,4 +1,6 @@
-/** A write at an earlier moment: the run is the same up to there, and goes on with the command alone. */
+/**
+ * Tests `rewind`, which repeats a run up to an event and stops the program, so that commands continue there.
+ */
 import { afterEach, expect, test } from 'vitest';
 import { Cluster, display, host } from '#engine';
 import { rewind } from '../../src/runtime/replay/rewind.ts';
@@ -6,8 +8,8 @@ import type { RewindRequest } from '../../src/runtime/replay/typed-commands.ts';
 import { joinCommandSegments } from '../../src/runtime/replay/typed-program.ts';
 import { typeAt } from './typed.ts';
 
-const kept = { ...host };
-afterEach(() => void Object.assign(host, kept));
+const originalHost = { ...host };
+afterEach(() => void Object.assign(host, originalHost));
 
 async function program(): Promise<void> {
   new Cluster({ nodes: 1 });
@@ -18,7 +20,7 @@ async function program(): Promise<void> {
   await cluster.kubectl('run bea --image nginx');
 }
 
-async function ran(run: () => Promise<void>): Promise<{ cluster: Cluster; shown: string[] }> {
+async function captureRun(run: () => Promise<void>): Promise<{ cluster: Cluster; shown: string[] }> {
   const shown: string[] = [];
   const created: Cluster[] = [];
   host.clusterCreated = (cluster) => void created.push(cluster);
@@ -27,17 +29,17 @@ async function ran(run: () => Promise<void>): Promise<{ cluster: Cluster; shown:
   return { cluster: created.at(-1) as Cluster, shown };
 }
 
-const rewound = (stretches: RewindRequest['stretches']) =>
-  ran(() => rewind(host, program, { cluster: 2, stretches }));
+const runRewind = (stretches: RewindRequest['stretches']) =>
+  captureRun(() => rewind(host, program, { cluster: 2, stretches }));
 
 const lines = (cluster: Cluster): string[] => String(cluster.trace).split('\n');
 
-test('up to the moment the run is the same, byte for byte, and then only what is typed happens', async () => {
-  const { cluster: before } = await ran(program);
+test('a rewound run is identical up to the chosen event, and then only runs typed commands', async () => {
+  const { cluster: before } = await captureRun(program);
   const length = before.trace.length;
   for (const share of [0, 0.3, 0.6]) {
     const position = Math.floor(length * share);
-    const { cluster, shown } = await rewound([{ commands: [], position }]);
+    const { cluster, shown } = await runRewind([{ commands: [], position }]);
     expect(shown).toEqual([]);
     const at = before.trace.event(Math.max(1, position))?.at;
     expect(cluster.now).toBe(at);
@@ -50,20 +52,20 @@ test('up to the moment the run is the same, byte for byte, and then only what is
   }
 });
 
-test('a fork of a fork, among what was typed: a cell does the same', async () => {
-  const { cluster: before } = await ran(program);
+test('a run can be rewound twice between typed commands, and the joined commands reproduce its trace', async () => {
+  const { cluster: before } = await captureRun(program);
   const commands = await typeAt(before, ['run cat --image nginx', 'sleep 60s', 'delete pod cat']);
   const slept = before.trace.events.find(({ at }) => at > (commands[1]?.startedAt ?? 0) + 20_000_000);
   const first = { commands, position: slept?.id ?? 0 };
-  const { cluster: once } = await rewound([first]);
+  const { cluster: once } = await runRewind([first]);
   const more = await typeAt(once, ['delete pod ann', 'sleep 30s']);
   expect([once.pod('ann'), once.pod('cat')?.status?.phase]).toEqual([undefined, 'Running']);
   const second = { commands: more, position: once.trace.length - 10 };
-  const { cluster: twice } = await rewound([first, second]);
+  const { cluster: twice } = await runRewind([first, second]);
   const last = await typeAt(twice, ['get pods']);
   expect(lines(twice).slice(0, second.position)).toEqual(lines(once).slice(0, second.position));
 
-  // One line after the other does it too, to the microsecond.
+  // Running the joined commands in one sequence gives the same trace, to the microsecond.
   const across = joinCommandSegments([first, second], last);
   expect(across?.map(({ line }) => line)).toEqual([
     'run cat --image nginx',
@@ -72,11 +74,11 @@ test('a fork of a fork, among what was typed: a cell does the same', async () =>
     '30s',
     'get pods',
   ]);
-  const { cluster: plain } = await rewound([{ commands: across ?? [], position: twice.trace.length }]);
+  const { cluster: plain } = await runRewind([{ commands: across ?? [], position: twice.trace.length }]);
   expect(lines(plain)).toEqual(lines(twice));
   expect(joinCommandSegments([{ commands: [], position: 50 }], last)).toBeUndefined();
 });
 
-test('a run that does not come to the event again says so', async () => {
-  await expect(rewound([{ commands: [], position: 100_000 }])).rejects.toThrow('doesn’t reach that event');
+test('rewind fails if the run never reaches the requested event', async () => {
+  await expect(runRewind([{ commands: [], position: 100_000 }])).rejects.toThrow('doesn’t reach that event');
 });

@@ -9,36 +9,36 @@ afterEach(() => void vi.useRealTimers());
 
 function newRun(patienceMs = 0) {
   const messages: RunMessage[] = [];
-  const told: string[] = [];
+  const calls: string[] = [];
   const state = createRunState(
     { files: { 'cell.ts': "const plugin = {\n  name: 'Quiet',\n};" }, entry: 'cell.ts' },
     { timeoutMs: 5_000, patienceMs, onMessage: (message) => messages.push(message) },
     {
       command: (id, request) =>
-        told.push(
+        calls.push(
           `command ${id} ${'line' in request ? request.line : request.kind === 'pace' ? request.verdict : ''}`,
         ),
-      stop: () => told.push('stop'),
-      end: () => told.push('end'),
+      stop: () => calls.push('stop'),
+      end: () => calls.push('end'),
     },
   );
-  return { state, messages, told };
+  return { state, messages, calls };
 }
 
-test('time is counted from when reader code starts, not from the click', async () => {
-  const { state, told } = newRun();
+test("the time limit starts when the reader's code does", async () => {
+  const { state, calls } = newRun();
   await vi.advanceTimersByTimeAsync(60_000);
-  expect(told).toEqual([]);
+  expect(calls).toEqual([]);
   state.started();
   await vi.advanceTimersByTimeAsync(5_000);
-  expect(told).toEqual(['stop']);
+  expect(calls).toEqual(['stop']);
 });
 
-test('a realm that does not even stop is ended by force, and the reader is told', async () => {
-  const { state, messages, told } = newRun();
+test('a program that ignores the request to stop is killed, and the timeout is reported once', async () => {
+  const { state, messages, calls } = newRun();
   state.started();
   await vi.advanceTimersByTimeAsync(6_000);
-  expect(told).toEqual(['stop', 'end']);
+  expect(calls).toEqual(['stop', 'end']);
   expect(await state.run.exit).toBe(124);
   expect(messages).toHaveLength(1);
   state.message({ type: 'entering', name: 'late' });
@@ -47,19 +47,19 @@ test('a realm that does not even stop is ended by force, and the reader is told'
 });
 
 test('a program that ended has no time limit, and a command has its own', async () => {
-  const { state, told } = newRun();
+  const { state, calls } = newRun();
   state.started();
   state.message({ type: 'ended', exitCode: 0 });
   await vi.advanceTimersByTimeAsync(60_000);
-  expect(told).toEqual([]);
+  expect(calls).toEqual([]);
   const answer = state.run.kubectl('get pods');
   await vi.advanceTimersByTimeAsync(5_000);
-  expect(told).toEqual(['command 1 get pods', 'stop']);
+  expect(calls).toEqual(['command 1 get pods', 'stop']);
   state.stopped('looping');
   expect((await answer).exitCode).toBe(124);
 });
 
-test('a program that was getting somewhere gets no blame, but an offer of more time', async () => {
+test("a timeout during a simulation reports the cluster's time, and offers a longer limit", async () => {
   const { state, messages } = newRun();
   state.started();
   const event = { id: 1, step: 15, actor: 'kubelet', kind: 'pod.bound', basis: '', source: '', data: {} };
@@ -74,7 +74,7 @@ test('a program that was getting somewhere gets no blame, but an offer of more t
   });
 });
 
-test('a busy thread that still tells the cluster’s time isn’t an endless loop', async () => {
+test('a busy thread that still reports the cluster’s time isn’t treated as an endless loop', async () => {
   const { state, messages } = newRun();
   state.started();
   await vi.advanceTimersByTimeAsync(4_800);
@@ -86,14 +86,14 @@ test('a busy thread that still tells the cluster’s time isn’t an endless loo
   });
 });
 
-/** Reports progress once a second, until the run is told to stop. Returns how many seconds that took. */
+/** Reports progress once a second, until the run is asked to stop. Returns how many seconds that took. */
 async function progressUntilStopped(
-  { state, told }: ReturnType<typeof newRun>,
+  { state, calls }: ReturnType<typeof newRun>,
   eventsAt: (second: number) => number | undefined,
 ): Promise<number> {
   state.started();
   let second = 0;
-  while (told.length === 0) {
+  while (calls.length === 0) {
     await vi.advanceTimersByTimeAsync(1_000);
     const events = eventsAt(++second);
     if (events !== undefined) state.message({ type: 'clock', now: second * 60_000_000, events });
@@ -106,50 +106,55 @@ test.each<[string, (second: number) => number | undefined, number, string]>([
   ['makes progress', () => 100, 120, 'Stopped after 120 s, when the cluster was at 2 h. It was still busy.'],
   ['then loops', (second) => (second <= 20 ? 100 : undefined), 25, "Stopped after 5 s: the program didn't"],
   ['fills the memory', (second) => second * 50_000, 15, 'Stopped after 15 s, when the cluster was at 15 min'],
-])('a slow simulation that %s', async (_, eventsAt, seconds, words) => {
-  const run = newRun(120_000);
-  expect(await progressUntilStopped(run, eventsAt)).toBe(seconds);
-  expect(run.messages).toMatchObject([{ output: { error: { message: expect.stringContaining(words) } } }]);
-});
+])(
+  'a slow simulation that %s is stopped at the right time, with the right message',
+  async (_, eventsAt, seconds, message) => {
+    const run = newRun(120_000);
+    expect(await progressUntilStopped(run, eventsAt)).toBe(seconds);
+    expect(run.messages).toMatchObject([
+      { output: { error: { message: expect.stringContaining(message) } } },
+    ]);
+  },
+);
 
 test('progress after a program’s end starts no time limit', async () => {
-  const { state, told } = newRun(120_000);
+  const { state, calls } = newRun(120_000);
   state.started();
   state.message({ type: 'ended', exitCode: 0 });
   state.message({ type: 'clock', now: 1, events: 1 });
   await vi.advanceTimersByTimeAsync(60_000);
-  expect(told).toEqual([]);
+  expect(calls).toEqual([]);
 });
 
-test('while the realm waits for a file of the engine, no time is counted', async () => {
-  const { state, told } = newRun();
+test('the time limit pauses while an engine file loads', async () => {
+  const { state, calls } = newRun();
   state.started();
   await vi.advanceTimersByTimeAsync(4_000);
   state.loading();
   await vi.advanceTimersByTimeAsync(60_000);
-  expect(told).toEqual([]);
+  expect(calls).toEqual([]);
   state.loaded();
   await vi.advanceTimersByTimeAsync(999);
-  expect(told).toEqual([]);
+  expect(calls).toEqual([]);
   // Waiting for a file gives a program no more time than it had left.
   await vi.advanceTimersByTimeAsync(1);
-  expect(told).toEqual(['stop']);
+  expect(calls).toEqual(['stop']);
 });
 
-test('a command whose realm waits for a file has all of its time after that', async () => {
-  const { state, told } = newRun();
+test("a command's time limit pauses while an engine file loads", async () => {
+  const { state, calls } = newRun();
   state.message({ type: 'ended', exitCode: 0 });
   void state.run.kubectl('get pods');
   state.loading();
   await vi.advanceTimersByTimeAsync(60_000);
   state.loaded();
   await vi.advanceTimersByTimeAsync(4_999);
-  expect(told).toEqual(['command 1 get pods']);
+  expect(calls).toEqual(['command 1 get pods']);
   await vi.advanceTimersByTimeAsync(1);
-  expect(told).toEqual(['command 1 get pods', 'stop']);
+  expect(calls).toEqual(['command 1 get pods', 'stop']);
 });
 
-test('what is about a plugin by its name is shown at the line that names it', async () => {
+test("a plugin's errors and timeouts point to the line that names it", async () => {
   const { state, messages } = newRun();
   const error = { name: 'TypeError', message: 'NaN', readerCode: 'Quiet' };
   state.message({ type: 'output', output: { kind: 'error', error } });
@@ -165,7 +170,7 @@ test('what is about a plugin by its name is shown at the line that names it', as
   ]);
 });
 
-test('a program that runs out of time is told its limit in seconds', async () => {
+test('the timeout message gives the limit in seconds', async () => {
   const { state, messages } = newRun();
   state.started();
   await vi.advanceTimersByTimeAsync(5_000);
@@ -175,22 +180,22 @@ test('a program that runs out of time is told its limit in seconds', async () =>
   ]);
 });
 
-test('commands go one after the other', async () => {
-  const { state, told } = newRun();
+test('commands run one at a time', async () => {
+  const { state, calls } = newRun();
   state.message({ type: 'ended', exitCode: 0 });
   state.run.kubectl('first');
   state.run.kubectl('second');
   await vi.advanceTimersByTimeAsync(1);
-  expect(told).toEqual(['command 1 first']);
+  expect(calls).toEqual(['command 1 first']);
   state.message({ type: 'command-result', id: 1, result: { stdout: '', stderr: '', exitCode: 0 } });
   await vi.advanceTimersByTimeAsync(1);
-  expect(told).toEqual(['command 1 first', 'command 2 second']);
+  expect(calls).toEqual(['command 1 first', 'command 2 second']);
 });
 
 const progress = (streams: boolean) => ({ now: 1 as Micros, streams, stdout: '', stderr: '' });
 
-test('a command that tells of itself is no loop: whoever watches it decides how long it goes on', async () => {
-  const { state, told } = newRun();
+test('a command that reports progress runs past the time limit, until its progress handler interrupts it', async () => {
+  const { state, calls } = newRun();
   state.started();
   state.message({ type: 'ended', exitCode: 0 });
   let asked = 0;
@@ -203,21 +208,21 @@ test('a command that tells of itself is no loop: whoever watches it decides how 
     state.message({ type: 'command-progress', id: 1, progress: progress(true) });
     await vi.advanceTimersByTimeAsync(4_900);
   }
-  expect(told).toEqual([
+  expect(calls).toEqual([
     'command 1 get pods -w',
     'command 1 go on',
     'command 1 go on',
     'command 1 interrupt',
   ]);
-  // Nobody can keep one that does not answer any more.
+  // Once the command stops reporting progress, the time limit applies again.
   await vi.advanceTimersByTimeAsync(5_000);
-  expect(told.at(-1)).toBe('stop');
+  expect(calls.at(-1)).toBe('stop');
   state.stopped('looping');
   expect((await answer).exitCode).toBe(124);
 });
 
-test('what streams is interrupted where nobody watches, what only takes long goes on', async () => {
-  const { state, told } = newRun();
+test('without a progress handler, a streaming command is interrupted, but a slow one continues', async () => {
+  const { state, calls } = newRun();
   state.message({ type: 'ended', exitCode: 0 });
   void state.run.kubectl('get pods -w');
   await vi.advanceTimersByTimeAsync(1);
@@ -225,11 +230,11 @@ test('what streams is interrupted where nobody watches, what only takes long goe
     state.message({ type: 'command-progress', id: 1, progress: progress(streams) });
     await vi.advanceTimersByTimeAsync(1);
   }
-  expect(told.slice(1)).toEqual(['command 1 go on', 'command 1 interrupt']);
+  expect(calls.slice(1)).toEqual(['command 1 go on', 'command 1 interrupt']);
 });
 
-test('what is completed while a command runs waits for its end', async () => {
-  const { state, told } = newRun();
+test('tab completion waits for the running command to finish', async () => {
+  const { state, calls } = newRun();
   state.message({ type: 'ended', exitCode: 0 });
   const completions = { from: 4, candidates: [{ text: 'pods' }] };
   const asked = state.run.complete('get p', []);
@@ -240,15 +245,17 @@ test('what is completed while a command runs waits for its end', async () => {
   await vi.advanceTimersByTimeAsync(1);
   const later = state.run.complete('get p', []);
   await vi.advanceTimersByTimeAsync(1);
-  expect(told).toEqual(['command 1 get p', 'command 2 get pods']);
+  expect(calls).toEqual(['command 1 get p', 'command 2 get pods']);
   state.message({ type: 'command-result', id: 2, result: { stdout: '', stderr: '', exitCode: 0 } });
   await vi.advanceTimersByTimeAsync(1);
-  expect(told.at(-1)).toBe('command 3 get p');
+  expect(calls.at(-1)).toBe('command 3 get p');
   state.message({ type: 'completions', id: 3, completions });
   expect(await later).toEqual(completions);
 });
 
-/** What the page gets from this text, one character at a time. */
+/**
+ * Feeds terminal output to the page's parser, one character at a time. Returns the messages and other text.
+ */
 function readByPage(text: string): { received: unknown[]; others: string[] } {
   const [received, others]: [unknown[], string[]] = [[], []];
   const read = readFromNode(
@@ -261,7 +268,7 @@ function readByPage(text: string): { received: unknown[]; others: string[] } {
 
 const exited = { type: 'exited' as const, run: 1, exitCode: 0, printed: 'größe=… ~\n@one-pod \u0001' };
 
-test('a message survives a terminal: in pieces, with broken lines and escape sequences, beside other text', () => {
+test('a message from Node.js is parsed despite line wraps, escape sequences and other terminal output', () => {
   const line = lineFromNode(exited);
   expect(line).toMatch(/^\n[ -~]*\n$/);
   const broken = line.replace(/.{20}/g, '$&\u001b[0K\r\n');
@@ -271,7 +278,7 @@ test('a message survives a terminal: in pieces, with broken lines and escape seq
   });
 });
 
-test('what a terminal echoes is no message for the page, and no output, even within a message', () => {
+test("the terminal's echo of the page's input is ignored, even in the middle of a message", () => {
   const [echo, line] = [lineToNode({ type: 'ping', run: 1 }), lineFromNode(exited)];
   expect(readByPage(echo + line.slice(0, 30) + echo + line.slice(30))).toEqual({
     received: [exited],
@@ -279,7 +286,7 @@ test('what a terminal echoes is no message for the page, and no output, even wit
   });
 });
 
-test('a damaged message leaves the next one alone', () => {
+test("a damaged message doesn't affect the next one", () => {
   const line = lineFromNode(exited);
   expect(readByPage(line.replace('"run"', '') + line)).toEqual({
     received: [exited],
@@ -288,13 +295,13 @@ test('a damaged message leaves the next one alone', () => {
 });
 
 test('each checkpoint restarts the time limit, but only 100 times', async () => {
-  const { state, told } = newRun();
+  const { state, calls } = newRun();
   state.started();
   for (let day = 0; day <= 100; day++) {
     await vi.advanceTimersByTimeAsync(4_000);
     state.message({ type: 'checkpoint' });
   }
-  expect(told).toEqual([]);
+  expect(calls).toEqual([]);
   await vi.advanceTimersByTimeAsync(1_000);
-  expect(told).toEqual(['stop']);
+  expect(calls).toEqual(['stop']);
 });

@@ -1,4 +1,4 @@
-/** A module that's converted to a classic script does what it does as a module in Node.js. */
+/** Checks that a module that's converted to a classic script behaves as the original does in Node.js. */
 import { globSync, readFileSync } from 'node:fs';
 import { createContext, runInContext } from 'node:vm';
 import { expect, test } from 'vitest';
@@ -17,7 +17,7 @@ function asScripts(convert: (js: string) => string, library: string, main: strin
 
 function asModules(library: string, main: string): Promise<unknown> {
   const url = (js: string): string => `data:text/javascript;base64,${Buffer.from(js).toString('base64')}`;
-  // The comment gives each case its own instance of the library.
+  // Append `main` as a comment, so that each case gets a different URL and a new instance of the library.
   return import(url(main.replaceAll('blob:lib', url(`${library}\n/* ${main} */`))));
 }
 
@@ -42,13 +42,13 @@ test.each([
   ],
   ['', 'export const text = `\nexport default 1\n`, o = { import: 1, export: 2 }, p = o.export;'],
   ['', 'export default [typeof import.meta, typeof (function () { return this })()];\r\n'],
-])('a program: %j, %j', async (library, main) => {
+])('converting to scripts preserves the exports: %j, %j', async (library, main) => {
   expect(plain(await asScripts(convertProgramModule, library, main))).toEqual(
     plain(await asModules(library, main)),
   );
 });
 
-test('a built file', async () => {
+test('convertBuiltModule handles minified imports and exports', async () => {
   const library = 'var $=1,t=`export{a}`;export{$ as n,t};';
   const main = 'import"blob:lib";import{n as $e,t}from"blob:lib";export{$e as default,t};\n';
   expect(plain(await asScripts(convertBuiltModule, library, main))).toEqual({
@@ -62,7 +62,7 @@ test('an error keeps its line and column', async () => {
   expect(JSON.stringify(await asScripts(convertProgramModule, counter, main))).toContain('blob:main:3:18');
 });
 
-test('the engine exports no variable that changes, since its chunks import constants', () => {
+test('the engine has no `export let` or `export var`, because converted chunks copy their imports', () => {
   const files = globSync('src/{engine,explain}/**/*.ts');
   expect(files.filter((file) => /^export (?:let|var) /m.test(readFileSync(file, 'utf8')))).toEqual([]);
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { withSeed } from '../../src/runtime/replay/seed.ts';
 
-test('a program is begun with a file that gives the seed, beside its entry', () => {
+test('withSeed adds an entry file that sets the seed before it imports the program', () => {
   expect(withSeed({ files: { 'content/cells/a.ts': 'a' }, entry: 'content/cells/a.ts' }, 7)).toEqual({
     files: {
       'content/cells/a.ts': 'a',

@@ -96,7 +96,7 @@ test('a port is taken until its server closes, and only in its own run', async (
   expect(await send('http://localhost:9443')).toEqual({ failure: 'refused' });
 });
 
-test('an error names what’s missing', async () => {
+test('using an unsupported Node.js feature gives an error that names it', async () => {
   const { http, send } = newRun();
   const link = (text: string) =>
     linkWithNode({ files: { 'a.ts': text }, entry: 'a.ts' }, { values: [], types: [] }, async () => '');

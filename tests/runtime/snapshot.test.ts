@@ -24,7 +24,7 @@ test.each([
   'order.push(1)',
   'order.pop()?.weight',
   'order[0].weight++',
-])('a second run has the result of the first: %s', (code) => {
+])('restore() undoes the side effects of %s', (code) => {
   const { run, prepare, restore } = newRealm();
   const first = run(code);
   expect(run(code)).not.toBe(first);
@@ -39,7 +39,7 @@ test.each([
   'Object.freeze(Math)',
   'Object.defineProperty(globalThis, "n", { value: 1 })',
   'Object.setPrototypeOf(Status.prototype, null)',
-])('a realm can’t be restored after %s', (code) => {
+])('restore() returns false after %s', (code) => {
   const { run, prepare, restore } = newRealm();
   run(code);
   expect(restore()).toBe(false);

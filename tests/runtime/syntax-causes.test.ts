@@ -1,4 +1,4 @@
-/** A mistake in a program is reported on the line that has it. */
+/** Checks that a syntax error is reported on the line that causes it, with a helpful message. */
 import { describe, expect, test } from 'vitest';
 import { CellException } from '../../src/runtime/errors/errors.ts';
 import { link } from '../../src/runtime/link/link.ts';
@@ -16,7 +16,7 @@ function errorOf(text: string): CellError | undefined {
   }
 }
 
-/** The addition starts on line 5. */
+/** Returns a program with `addition` inserted into an object literal, starting on line 5. */
 const programWith = (addition: string): string => `import { Cluster } from '#engine';
 
 const shop = {
@@ -47,9 +47,9 @@ describe.each([
     ['  probe: { port: 80 }', 'A comma is missing'],
     ['  probe:\n    httpGet:\n      path: /\n      port: 80', 'looks like YAML'],
     ['  ports:\n  - name: web\n    containerPort: 80', 'looks like YAML'],
-  ])('%j is a mistake on its first line', (addition, words) => {
+  ])('the syntax error in %j is reported on its first line', (addition, message) => {
     const error = errorOf(convert(programWith(addition)));
-    expect(error).toMatchObject({ name: 'SyntaxError', line: 5, message: expect.stringContaining(words) });
+    expect(error).toMatchObject({ name: 'SyntaxError', line: 5, message: expect.stringContaining(message) });
   });
 
   test.each([
@@ -74,7 +74,7 @@ describe.each([
   });
 });
 
-test('a name of the engine that is not imported comes with its import', () => {
+test('the error for a missing engine import suggests the line to add', () => {
   expect(errorOf("const plugin = {\n  filter: (pod: object) => Status.unschedulable('full'),\n};")).toEqual({
     name: 'ReferenceError',
     message: "Status isn't imported.",

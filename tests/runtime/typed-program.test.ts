@@ -1,4 +1,4 @@
-/** What was typed at a prompt, made a cell: run by itself, it gives the same trace. */
+/** Tests `appendCommands`, which turns commands that were typed in the terminal into lines of a program. */
 import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
@@ -7,7 +7,7 @@ import type { TypedCommand } from '../../src/runtime/replay/typed-commands.ts';
 import { appendCommands, clusterVariable } from '../../src/runtime/replay/typed-program.ts';
 import { runCell } from '../content/run-cell.ts';
 
-// Inside the project, because a cell finds '#engine' through the package it lies in.
+// The folder must be inside the project, because '#engine' is resolved through our package.json.
 const cache = resolve(import.meta.dirname, '../../.cache');
 mkdirSync(cache, { recursive: true });
 const folder = mkdtempSync(join(cache, 'typed-program-'));
@@ -17,7 +17,9 @@ const entry = 'cluster.ts';
 const program = (source: string) => ({ files: { [entry]: source }, entry });
 const fresh = program("import { Cluster } from '#engine';\n\nconst cluster = new Cluster();\n");
 
-/** Types the commands; a watch is stopped when it has been asked `seconds` times. */
+/**
+ * Runs commands in the cluster's terminal. Interrupts each one after its `seconds` progress reports, if set.
+ */
 async function typedSession(
   cluster: Cluster,
   requests: readonly (Exclude<PromptRequest, { kind: 'complete' }> & { seconds?: number })[],
@@ -41,7 +43,7 @@ async function typedSession(
   return commands;
 }
 
-test('the cell that a typed session becomes has its trace, byte for byte', async () => {
+test('a program with the typed commands appended gives the same trace as the terminal session', async () => {
   const cluster = new Cluster();
   const commands = await typedSession(cluster, [
     { kind: 'kubectl', line: 'run nginx --image nginx' },
@@ -54,9 +56,9 @@ test('the cell that a typed session becomes has its trace, byte for byte', async
     { kind: 'kubectl', line: 'wait --for=condition=Ready pod/nginx --timeout=1h', seconds: 7 },
     { kind: 'kubectl', line: 'get events' },
   ]);
-  const made = appendCommands(fresh, commands);
+  const extended = appendCommands(fresh, commands);
   const file = join(folder, entry);
-  writeFileSync(file, made?.files[entry] ?? '');
+  writeFileSync(file, extended?.files[entry] ?? '');
   const { error, events } = await runCell(file);
   expect(error).toBeUndefined();
   expect(events.map((event) => JSON.stringify(event))).toEqual(
@@ -64,9 +66,9 @@ test('the cell that a typed session becomes has its trace, byte for byte', async
   );
 });
 
-test('a command line becomes a line of the program, with what it read and when it was stopped', () => {
+test('each command becomes a statement that includes its stdin and its interruption time', () => {
   const base = { startedAt: 0 as Micros, endedAt: 90_000_000 as Micros, exitCode: 0 };
-  const made = appendCommands(fresh, [
+  const extended = appendCommands(fresh, [
     { ...base, kind: 'kubectl', line: "run a --image nginx -l 'a=b'" },
     { ...base, kind: 'kubectl', line: 'apply -f -', stdin: `a: \`\${b}\`\n` },
     { ...base, kind: 'kubectl', line: 'exec -it a -- sh', stdin: 'cat\n\x04exit\n' },
@@ -74,7 +76,7 @@ test('a command line becomes a line of the program, with what it read and when i
     { ...base, kind: 'sleep', line: '1m' },
     { ...base, kind: 'kubectl', line: 'get podz', exitCode: 1 },
   ]);
-  expect(made?.files[entry]).toBe(`import { Cluster, display } from '#engine';
+  expect(extended?.files[entry]).toBe(`import { Cluster, display } from '#engine';
 
 const cluster = new Cluster();
 
@@ -91,7 +93,7 @@ display((await cluster.kubectl('get podz')).stderr);
 `);
 });
 
-test('the last Cluster of a program is the one that lines name; one in no variable cannot be', () => {
+test('appended commands use the last Cluster, which must be in a top-level variable', () => {
   expect(clusterVariable('const a = new Cluster();\nlet b: Cluster = new Cluster({});')).toBe('b');
   expect(appendCommands(program('new Cluster();'), [])).toBeUndefined();
   expect(clusterVariable('if (true) {\n  const a = new Cluster();\n}')).toBeUndefined();
@@ -108,9 +110,9 @@ test.each([
   ["import { Cluster, display as show } from '#engine';", 'as show, display }'],
 ])('display is imported once after %j', (imports, expected) => {
   const at = 0 as Micros;
-  const made = appendCommands(program(`${imports}\nconst cluster = new Cluster();`), [
+  const extended = appendCommands(program(`${imports}\nconst cluster = new Cluster();`), [
     { kind: 'kubectl', line: 'get pods', startedAt: at, endedAt: at, exitCode: 0 },
   ]);
-  expect(made?.files[entry]).toContain(expected);
-  expect(made?.files[entry]).not.toMatch(/^import \{ display \}/);
+  expect(extended?.files[entry]).toContain(expected);
+  expect(extended?.files[entry]).not.toMatch(/^import \{ display \}/);
 });

@@ -1,8 +1,10 @@
-/** What the page keeps of commands that were typed at a prompt. */
+/** A test helper that runs terminal commands, and records them as the page does. */
 import type { Cluster, PromptAnswer } from '#engine';
 import type { TypedCommand } from '../../src/runtime/replay/typed-commands.ts';
 
-/** Types lines at a cluster's prompt: for kubectl, or `sleep 5s`. */
+/**
+ * Runs lines in a cluster's terminal. A line is either kubectl's arguments or a sleep, such as `sleep 5s`.
+ */
 export async function typeAt(cluster: Cluster, lines: readonly string[]): Promise<TypedCommand[]> {
   const typed: TypedCommand[] = [];
   for (const text of lines) {

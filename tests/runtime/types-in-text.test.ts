@@ -8,7 +8,7 @@ import { linkWithoutTypes, withoutTypes } from '../../src/runtime/link/without-t
 
 const root = resolve(import.meta.dirname, '../..');
 
-test('types become blanks, and everything else stays in its place', () => {
+test('withoutTypes replaces types with spaces, and keeps all other code in its position', () => {
   const source = `import { Cluster, type Pod } from '#engine';
 const pods = new Map<string, Pod>();
 const a: { b: string } = { b: 'x: y' } as const satisfies object; // c: number
@@ -37,7 +37,7 @@ const { e } = await import('./e.ts');`;
   ]);
 });
 
-test('a text that is more than types and JavaScript has to be parsed', () => {
+test('findTypeRanges returns undefined for code that needs the full parser', () => {
   for (const text of [
     'enum A { B }',
     'class A { constructor(private b: 1) {} }',
@@ -47,7 +47,7 @@ test('a text that is more than types and JavaScript has to be parsed', () => {
     expect(findTypeRanges(text), text).toBeUndefined();
 });
 
-test('every program of the book, and every file that it swaps in, runs without a parser', () => {
+test('every program in the book, and every built-in plugin, can run without the parser', () => {
   const files = globSync(
     ['content/cells/**/*.ts', 'src/engine/{scheduler,apiserver/admission}/plugins/*.ts'],
     { cwd: root, exclude: ['**/check.ts', '**/near-miss-*'] },
@@ -57,7 +57,7 @@ test('every program of the book, and every file that it swaps in, runs without a
     expect(findTypeRanges(readFileSync(join(root, file), 'utf8')), file).toBeDefined();
 });
 
-test('the modules are those that the parser finds, in the same order', () => {
+test('linkWithoutTypes returns the same modules as link, in the same order', () => {
   const files = {
     'cell.ts': "import { b } from './lib/b.ts';\nimport { Cluster } from '#engine';\nlet a: number = b;",
     'lib/b.ts': "export * from '../c.ts';\nexport const b: number = 1;",
@@ -68,8 +68,8 @@ test('the modules are those that the parser finds, in the same order', () => {
   );
   const program = { files, entry: 'cell.ts' };
   const parsed = link(program, { engine: { values: ['Cluster'], types: [] } });
-  const words = (js: string) => js.replace(/\s+/g, ' ').replaceAll(' ;', ';').replaceAll(' =', '=');
+  const normalizeSpaces = (js: string) => js.replace(/\s+/g, ' ').replaceAll(' ;', ';').replaceAll(' =', '=');
   const relinked = (modules: typeof parsed) =>
-    modules.map((module) => [module.file, words(relink(module, (target) => `blob:${target}`))]);
+    modules.map((module) => [module.file, normalizeSpaces(relink(module, (target) => `blob:${target}`))]);
   expect(relinked(linkWithoutTypes(program, types))).toEqual(relinked(parsed));
 });

@@ -15,7 +15,7 @@ test.each([
   ['link.checkVisibility?.()', []],
   ['flags.changed()', []],
   ['AbortSignal.timeout(1); answer.json(); pods.toSorted(); /(?<=a)b/', []],
-])('the script %s', (code, names) => {
+])('in the script %s, the features that are too new are %j', (code, names) => {
   expect([
     ...(tooNewInBundle({ code, other: 'class Flags { changed() {} }' }).get('code')?.keys() ?? []),
   ]).toEqual(names);
@@ -32,10 +32,10 @@ test.each([
   ['a { -webkit-user-select: none; user-select: none }', []],
   ['@supports (field-sizing: content) { a { field-sizing: content } }', []],
   ['a:has(b) { color: color-mix(in oklab, red, blue); height: 1dvh }', []],
-])('the style sheet %s', (text, names) => {
+])('in the style sheet %s, the features that are too new are %j', (text, names) => {
   expect([...tooNewInStyles(text).keys()]).toEqual(names);
 });
 
-test('the README names the versions that are checked', () => {
+test('the README names the oldest supported browser versions', () => {
   expect(readFileSync('README.md', 'utf8')).toContain(oldestBrowsersText);
 });

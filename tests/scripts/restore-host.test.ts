@@ -3,7 +3,7 @@ import { Cluster, host } from '#engine';
 
 const SETUP = '../restore-host.ts';
 
-test('a test file doesn’t get the files, hooks, stubs and clock of the file before', async () => {
+test('the test setup resets the engine’s host, global stubs and fake timers between test files', async () => {
   const before = { host: { ...host }, Date, fetch };
   Object.assign(host, { files: { 'left.yaml': '' }, seed: 7, note: () => {}, send: null });
   new Cluster();

@@ -6,14 +6,14 @@ import { noteFor } from '../../src/runtime/webcontainer/untried-note.ts';
 
 const docs = readFileSync(resolve(import.meta.dirname, '../../docs/runtimes.md'), 'utf8');
 
-test('the report goes into docs/runtimes.md, in place of the last one', () => {
+test('the smoke test’s report replaces the previous one in docs/runtimes.md', () => {
   const twice = withSmokeResult(withSmokeResult(docs, 'The first report'), 'The second report');
   expect(twice).toContain('-->\nThe second report\n<!--');
   expect(twice).not.toContain('The first report');
   expect(twice.split('<!-- smoke')[0]).toBe(docs.split('<!-- smoke')[0]);
 });
 
-test('docs that have no place for it are not written', () => {
+test('withSmokeResult throws if the docs lack the report’s markers', () => {
   expect(() => withSmokeResult('# Runtimes', '')).toThrow('has lost the place of the result');
 });
 
@@ -22,11 +22,11 @@ test.each([
   ['https://example.org/one-pod', 'https://example.org/one-pod/'],
   ['https://example.org/one-pod/lab/', 'https://example.org/one-pod/'],
   ['example.org/playground', 'https://example.org/'],
-])('the address %s', (address, site) => {
+])('siteAt normalizes %s to %s', (address, site) => {
   expect(siteAt(address)).toBe(site);
 });
 
-test('the book only drops its warning after a test that passed', () => {
+test('the book only drops its WebContainer warning after the smoke test has passed', () => {
   expect(noteFor('untried')).toContain('haven’t tried');
   expect(noteFor('failed')).toContain('failed');
   expect(noteFor('passed')).toBe('');

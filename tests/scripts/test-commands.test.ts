@@ -12,17 +12,17 @@ import type { Shell } from '../../scripts/testing/shell.ts';
 import { SLOW_TAG, slowTestFiles } from '../../scripts/testing/suites.ts';
 
 const files = ['tests/map/map.test.ts', 'tests/e2e/map.spec.ts', 'tests/e2e/journeys/step.spec.ts'];
-const stagesOf = (command: Command, words: readonly string[], hasBrowser = true) =>
-  planOf(command, selectionOf(words, files), hasBrowser).parts.flat(2);
+const stagesOf = (command: Command, args: readonly string[], hasBrowser = true) =>
+  planOf(command, selectionOf(args, files), hasBrowser).parts.flat(2);
 
-/** The lines that a command would run. */
-async function linesOf(command: Command, ...words: readonly string[]): Promise<string[]> {
+/** Returns the shell commands that an npm script would run with these arguments. */
+async function linesOf(command: Command, ...args: readonly string[]): Promise<string[]> {
   const lines: string[] = [];
   const shell: Shell = async (line) => {
     lines.push(line.filter((word) => !/^--(?:silent|reporter|outputFile)/.test(word)).join(' '));
     return { succeeded: true, output: '' };
   };
-  for (const stage of stagesOf(command, words)) await stage.run(shell);
+  for (const stage of stagesOf(command, args)) await stage.run(shell);
   return lines;
 }
 
@@ -42,7 +42,7 @@ test('the slow tests are exactly those that npm test leaves out', async () => {
   ]);
 });
 
-test('a file has slow tests if it names the tag, which no helper does for it', () => {
+test('slowTestFiles finds the files that mention the tag, and no helper adds the tag unnoticed', () => {
   expect(slowTestFiles()).toEqual(
     expect.arrayContaining([
       'tests/cli/package.test.ts',
@@ -64,7 +64,7 @@ test('a shard runs its part of each kind of test', async () => {
   expect(tests.map((line) => line.includes('--shard=2/3'))).toEqual([true, true, true]);
 });
 
-test('a soak shuffles each half of its files in one worker, and its browser tests', async () => {
+test('npm run soak runs each half of its files shuffled in one worker, and shuffles its browser tests', async () => {
   const lines = await linesOf('soak', '--shard=2/3');
   expect(lines.filter((line) => line.startsWith('vitest'))).toEqual(
     ['3/6', '4/6'].map((half) =>
@@ -74,13 +74,13 @@ test('a soak shuffles each half of its files in one worker, and its browser test
   expect(lines.filter((line) => /^playwright.* --shuffle=\d/.test(line))).toHaveLength(2);
 });
 
-test('a name without a file is looked for in both kinds of test', { tags: ['slow'] }, () => {
-  const found = (...words: string[]) => withNamedBrowserTests(selectionOf(words, files));
-  expect(found('-t', 'the Lab starts, and its terminal')).toMatchObject({
+test('-t without a file searches both Vitest and Playwright tests', { tags: ['slow'] }, () => {
+  const select = (...args: string[]) => withNamedBrowserTests(selectionOf(args, files));
+  expect(select('-t', 'the Lab starts, and its terminal')).toMatchObject({
     node: ['.test.ts'],
     browser: ['tests/e2e/journeys/lab.spec.ts'],
   });
-  expect(found('map', '-t', 'nosuchname')).toMatchObject({ node: ['map'], browser: [] });
+  expect(select('map', '-t', 'nosuchname')).toMatchObject({ node: ['map'], browser: [] });
 });
 
 test.each<[Command, string[], string[]]>([
@@ -104,8 +104,8 @@ test.each<[Command, string[], string[]]>([
     ['tests/e2e/journeys'],
     ['npm run build -- --outDir .cache/small-book', 'playwright test tests/e2e/journeys'],
   ],
-])('npm run %s -- %j runs just that', async (command, words, lines) => {
-  expect(await linesOf(command, ...words)).toEqual(lines);
+])('npm run %s -- %j runs only the selected tests', async (command, args, lines) => {
+  expect(await linesOf(command, ...args)).toEqual(lines);
 });
 
 test.each([
@@ -114,8 +114,8 @@ test.each([
   [['map', '-t', '('], 'Invalid regular expression'],
   [['map', '-t'], '-t needs the name of a test.'],
   [['--shard=4/3'], '--shard needs a part and the number of parts'],
-])('%j is an error', (words, message) => {
-  expect(() => selectionOf(words, files)).toThrow(message);
+])('the arguments %j are rejected', (args, message) => {
+  expect(() => selectionOf(args, files)).toThrow(message);
 });
 
 test('without a browser, npm test runs the rest and says how to get one, and the slow tests fail', async () => {
@@ -132,12 +132,12 @@ test('without a browser, npm test runs the rest and says how to get one, and the
 });
 
 describe.runIf(process.platform === 'linux')('.ci/run', () => {
-  /** @param quick the shell commands that stand in for `npm test` */
+  /** Runs .ci/run with a fake npm. `quick` is the shell code that stands in for `npm test`. */
   function runWith(quick: string): { lines: string[]; status: number | null } {
     const bin = mkdtempSync(join(tmpdir(), 'one-pod-ci-'));
     onTestFinished(() => rmSync(bin, { recursive: true }));
     const npm = `case "$2" in test) ${quick};; test:slow) echo 5 passed, 0 failed;; esac`;
-    // Stand-ins, so that nothing is installed.
+    // Fake these commands, so that the script installs nothing.
     for (const [name, script] of Object.entries({ npm, npx: '', 'apt-get': '' }))
       writeFileSync(join(bin, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
     const env = { PATH: [bin, process.env['PATH']].join(delimiter) };
@@ -149,12 +149,12 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
     ['echo 7 passed, 0 failed, 2 skipped', '12 passed, 0 failed', 0],
     ['echo 7 passed, 2 failed; exit 1', '7 passed, 2 failed', 1],
     ['echo Killed; exit 137', '0 passed, 1 failed', 1],
-  ])('only adds the slow tests to a quick run that passes: %s', (quick, lastLine, expected) => {
+  ])('runs the slow tests only if npm test passes: %s', (quick, lastLine, expected) => {
     const { lines, status } = runWith(quick);
     expect([lines.at(-1), status]).toEqual([lastLine, expected]);
   });
 
-  test('ends with a quick test’s failure', () => {
+  test('ends its log with the failure if npm test fails', () => {
     const failure = '  failed; alone: npm run lint';
     const { lines } = runWith(`echo '${failure}'; echo 7 passed, 1 failed; exit 1`);
     expect(lines.slice(-4)).toEqual([

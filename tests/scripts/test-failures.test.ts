@@ -13,7 +13,7 @@ const LOOP = "test('loops', () => { for (;;); });";
 const CHAIN = "test('chains', async () => { for (;;) await null; });";
 const PASS = "test('passes', () => {});";
 
-/** Writes a configuration, and a file for each text. Returns the argument that selects them. */
+/** Writes a temporary project with a test file for each of `texts`. Returns its `--config` argument. */
 function project(config: string, texts: readonly string[]): string {
   mkdirSync(join(root, '.cache'), { recursive: true });
   const folder = mkdtempSync(join(root, '.cache/failing-'));
@@ -34,7 +34,7 @@ const vitestProject = (texts: readonly string[], limitMs = 60_000): string =>
     texts,
   );
 
-test('Vitest ends and names a loop and an endless chain of microtasks, and goes on', async () => {
+test('Vitest kills and reports tests with an endless loop or microtask chain, and runs the rest', async () => {
   const config = vitestProject([`vi.useFakeTimers(); describe('a', () => { ${LOOP} });`, CHAIN, PASS], 3_000);
   const log = await logOf(nodeTests(STAGE, [config]));
   expect(log).toContain("0.test.ts -t 'a > loops'");
@@ -42,7 +42,7 @@ test('Vitest ends and names a loop and an endless chain of microtasks, and goes 
   expect(log).toMatch(/\n1 passed, 2 failed.*\n$/);
 });
 
-test('so does Playwright', async () => {
+test('Playwright kills and reports tests with an endless loop or microtask chain, and runs the rest', async () => {
   const config = project(
     `import { watchWorker } from '../../scripts/testing/playwright-watchdog.ts';
     watchWorker(5_000);
@@ -61,7 +61,7 @@ test.each([
   expect(log).toMatch(/Error: Broken.*\n0 passed, 1\d failed[^\n]*\n$/s);
 });
 
-test('a failure’s name selects its test', async () => {
+test('the -t pattern that’s printed for a failure reruns only that test', async () => {
   const config = vitestProject([
     `describe('a (b)', () => { test("isn't\\nso", () => expect(1).toBe(2)); ${PASS} });`,
   ]);
@@ -71,16 +71,19 @@ test('a failure’s name selects its test', async () => {
   );
 });
 
-test.skipIf(process.platform === 'win32')('a shuffled run’s command repeats its order', async () => {
-  const texts = [...'abcdefgh'].map(
-    (letter) => `test('leaks', () => {
+test.skipIf(process.platform === 'win32')(
+  'the command that’s printed after a shuffled run reproduces its order',
+  async () => {
+    const texts = [...'abcdefgh'].map(
+      (letter) => `test('leaks', () => {
       globalThis.seen = (globalThis.seen ?? '') + '${letter}';
       if (seen.length === 8) throw new Error('Order: ' + seen);
     });`,
-  );
-  const words = [vitestProject(texts), '--maxWorkers=1', '--sequence.shuffle.files', '--sequence.seed=7'];
-  const log = await logOf(nodeTests(STAGE, words));
-  const [order, command] = [/Order: \w{8}/.exec(log)?.[0], /in the same order.*?: (.+)/.exec(log)?.[1]];
-  expect(order).toMatch(/: (?!abcdefgh)/);
-  expect(() => execSync(command ?? '', { stdio: 'pipe' })).toThrow(order);
-});
+    );
+    const args = [vitestProject(texts), '--maxWorkers=1', '--sequence.shuffle.files', '--sequence.seed=7'];
+    const log = await logOf(nodeTests(STAGE, args));
+    const [order, command] = [/Order: \w{8}/.exec(log)?.[0], /in the same order.*?: (.+)/.exec(log)?.[1]];
+    expect(order).toMatch(/: (?!abcdefgh)/);
+    expect(() => execSync(command ?? '', { stdio: 'pipe' })).toThrow(order);
+  },
+);

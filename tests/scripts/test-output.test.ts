@@ -1,4 +1,4 @@
-/** What a run prints, and when it stops. */
+/** Tests what the runner behind `npm test` prints, and when it stops early. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { none, type Outcome, oneCheck } from '../../scripts/testing/counts.ts';
 import { showProgress } from '../../scripts/testing/progress.ts';
@@ -41,7 +41,7 @@ test('selecting no test is a failure', async () => {
   expect(await logOf(stage({ left: 4 }))).toMatch(/No test matches.*\n0 passed, 1 failed\n$/s);
 });
 
-test('the ten slowest files are added up over all stages', async () => {
+test('the list of the ten slowest files sums each file’s time over all stages', async () => {
   const times = [...'abcdefghijkl'].map((file, index) => [file, index * 1_000] as const);
   const log = await logOf(stage({ passed: 1, times }), stage({ times: [['c', 10_000]] }));
   expect(log.match(/(?<= s {2})\w/g)?.join('')).toBe('clkjihgfed');

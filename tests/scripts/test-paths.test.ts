@@ -19,10 +19,10 @@ test.each([
   ['content/cells/plugins/node-name.ts', 'own', 'content/plugin-cells'],
   ['content/mysteries/refused.yaml', 'sweeps', 'extras/mysteries/core/solve'],
   ['README.md', 'near', 'build/book/readme'],
-] as const)('%s has, as %s, %s', (path, kind, name) => {
-  const found = belongingTo(path, files)?.[kind] ?? [];
-  expect(found).toContain(`tests/${name}.test.ts`);
-  expect(found.filter((file) => !files.includes(file))).toEqual([]);
+] as const)('for %s, the tests in the group "%s" include %s', (path, kind, name) => {
+  const matches = belongingTo(path, files)?.[kind] ?? [];
+  expect(matches).toContain(`tests/${name}.test.ts`);
+  expect(matches.filter((file) => !files.includes(file))).toEqual([]);
 });
 
 test.each([
@@ -31,7 +31,7 @@ test.each([
   ['content/steps/score.mdx', 'content/steps/score.mdx: claims', 'content/steps/bind.mdx: claims'],
   ['content/cells/handoff/gather/hints.md', 'handoff/gather > solves', 'handoff/gather-more > solves'],
   ['content/mysteries/refused.yaml', 'refused > starts unsolved', 'a long file is refused'],
-])('%s has the case "%s", but not "%s"', (path, own, other) => {
+])('%s selects the test "%s", but not "%s"', (path, selected, other) => {
   const cases = new RegExp(belongingTo(path, files)?.cases?.join('|') ?? '');
-  expect([cases.test(own), cases.test(other)]).toEqual([true, false]);
+  expect([cases.test(selected), cases.test(other)]).toEqual([true, false]);
 });

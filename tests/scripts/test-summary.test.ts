@@ -41,7 +41,7 @@ test('tests that belong to another command are counted apart from skipped ones',
   expect(inWords(engine)).toBe('0 passed, 0 failed, 1 skipped, 2 left out');
 });
 
-test('no test, and nothing that chooses tests, reads the calendar or a diff', () => {
+test('neither the tests nor their selection depend on the date or on git diff', () => {
   const files = globSync(['tests/**/*.ts', 'scripts/test.ts', 'scripts/testing/*', '*.config.ts'], {
     cwd: root,
   });
@@ -49,7 +49,7 @@ test('no test, and nothing that chooses tests, reads the calendar or a diff', ()
   expect(files.filter((file) => calendarOrDiff.test(readFileSync(join(root, file), 'utf8')))).toEqual([]);
 });
 
-/** The browser tests that Playwright lists when the clock says this date. */
+/** Returns Playwright's list of tests, with the clock set to `date`. */
 async function listedOn(date: string): Promise<string> {
   const clock = `import { mock } from 'node:test'; mock.timers.enable({ apis: ['Date'], now: new Date('${date}') });`;
   const preload = `data:text/javascript,${encodeURIComponent(clock)}`;
@@ -61,7 +61,7 @@ async function listedOn(date: string): Promise<string> {
 }
 
 test('the same tests are listed whatever the date', { tags: ['slow'] }, async () => {
-  // One after the other, because both write to Playwright's cache of compiled files.
+  // Run these in sequence, because both write to Playwright's cache of compiled files.
   const first = await listedOn('2027-01-04');
   const second = await listedOn('2028-06-21');
   expect(first).toMatch(/Total: \d{3,} tests/);

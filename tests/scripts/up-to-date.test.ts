@@ -49,7 +49,7 @@ test.each(['docs/serve.md', 'docs/kubelet.md', 'LICENSE'])(
   },
 );
 
-test('a build is out of date when one of its files is gone or changed, and not for one beside them', () => {
+test('a build is out of date if an output file is changed or deleted, but not if one is added', () => {
   write('dist/from-file/page.js', 'made later');
   expect(isCurrent()).toBe(true);
   write('dist/index.html', 'changed by hand');

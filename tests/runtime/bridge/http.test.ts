@@ -1,4 +1,4 @@
-/** The API server over HTTP, by Node's own fetch, and the replay of what it took in. */
+/** Tests the simulated API server over HTTP with Node's fetch, and the replay of the requests it received. */
 import { request } from 'node:http';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster, type ClusterOptions } from '#engine';
@@ -32,7 +32,7 @@ const nginx = (name = 'nginx') => ({
   spec: { containers: [{ name: 'nginx', image: 'nginx' }] },
 });
 
-/** The events of a watch, one after the other, as their chunks arrive. */
+/** Yields a watch's events as they arrive. */
 async function* eventsOf(response: Response): AsyncGenerator<{
   type: string;
   object: { kind: string; metadata: { name: string }; status?: { phase: string } };
@@ -48,7 +48,7 @@ async function* eventsOf(response: Response): AsyncGenerator<{
   }
 }
 
-const status = async (response: Response) => {
+const readStatus = async (response: Response) => {
   const body = (await response.json()) as { kind: string; reason: string; code: number; message: string };
   expect(body.kind).toBe('Status');
   expect(body.code).toBe(response.status);
@@ -56,7 +56,7 @@ const status = async (response: Response) => {
 };
 
 describe('requests', () => {
-  test('create, get, list, patch and delete, as kube-apiserver answers them', async () => {
+  test('create, get, list, patch and delete respond as in kube-apiserver', async () => {
     const { send } = await serve();
     const created = await send('POST', pods, nginx());
     expect(created.status).toBe(201);
@@ -76,7 +76,7 @@ describe('requests', () => {
     expect((await send('GET', `${pods}/nginx`)).status).toBe(404);
   });
 
-  test('a body and an answer in YAML', async () => {
+  test('requests and responses can be YAML', async () => {
     const { send } = await serve();
     const text = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: colors\ndata:\n  sky: "<blue>"\n';
     const path = '/api/v1/namespaces/default/configmaps';
@@ -94,7 +94,7 @@ describe('requests', () => {
     expect((await send('DELETE', `${path}/colors`, 'gracePeriodSeconds: 0\n', yaml)).status).toBe(200);
   });
 
-  test('a body and an answer in protobuf', async () => {
+  test('requests and responses can be protobuf', async () => {
     const { server, send } = await serve();
     const path = '/api/v1/namespaces/default/configmaps';
     const map = { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'colors' }, data: { sky: 'blue' } };
@@ -107,50 +107,53 @@ describe('requests', () => {
     await send('DELETE', `${path}/colors`);
     const headers = { 'content-type': protobuf };
     const again = await fetch(`${server.url}${path}`, { method: 'POST', headers, body: bytes });
-    expect(await status(again)).toMatchObject({
+    expect(await readStatus(again)).toMatchObject({
       code: 500,
       message: 'resourceVersion should not be set on objects to be created',
     });
   });
 
-  test('what is refused is a Status: 404, 409, 415, 422, 405, 406', async () => {
+  test('a rejected request gets a Status object with the right code', async () => {
     const { send } = await serve();
-    expect(await status(await send('GET', `${pods}/absent`))).toMatchObject({
+    expect(await readStatus(await send('GET', `${pods}/absent`))).toMatchObject({
       code: 404,
       reason: 'NotFound',
     });
     await send('POST', pods, nginx());
-    expect(await status(await send('POST', pods, nginx()))).toMatchObject({
+    expect(await readStatus(await send('POST', pods, nginx()))).toMatchObject({
       code: 409,
       reason: 'AlreadyExists',
     });
     const invalid = { ...nginx('two'), spec: { containers: [] } };
-    expect(await status(await send('POST', pods, invalid))).toMatchObject({ code: 422, reason: 'Invalid' });
-    expect(await status(await send('POST', pods, '{}', { 'content-type': 'text/html' }))).toMatchObject({
+    expect(await readStatus(await send('POST', pods, invalid))).toMatchObject({
+      code: 422,
+      reason: 'Invalid',
+    });
+    expect(await readStatus(await send('POST', pods, '{}', { 'content-type': 'text/html' }))).toMatchObject({
       code: 415,
     });
-    expect(await status(await send('PUT', pods, nginx()))).toMatchObject({ code: 405 });
-    expect(await status(await send('GET', pods, undefined, { accept: 'image/png' }))).toMatchObject({
+    expect(await readStatus(await send('PUT', pods, nginx()))).toMatchObject({ code: 405 });
+    expect(await readStatus(await send('GET', pods, undefined, { accept: 'image/png' }))).toMatchObject({
       code: 406,
     });
-    expect(await status(await send('GET', '/api/v9/pods'))).toMatchObject({ code: 404 });
-    expect(await status(await send('POST', pods, '{"kind":'))).toMatchObject({ code: 400 });
+    expect(await readStatus(await send('GET', '/api/v9/pods'))).toMatchObject({ code: 404 });
+    expect(await readStatus(await send('POST', pods, '{"kind":'))).toMatchObject({ code: 400 });
   });
 
-  test('a body of more than 3 MiB is refused, and the server goes on', async () => {
+  test('a body over 3 MiB gets a 413, and the server keeps working', async () => {
     const { send } = await serve();
     const large = {
       ...nginx(),
       metadata: { name: 'large', annotations: { text: 'x'.repeat(4 * 1024 * 1024) } },
     };
-    expect(await status(await send('POST', pods, large))).toMatchObject({
+    expect(await readStatus(await send('POST', pods, large))).toMatchObject({
       code: 413,
       message: 'Request entity too large: limit is 3145728',
     });
     expect((await send('GET', pods)).status).toBe(200);
   });
 
-  test('discovery, health and version answer', async () => {
+  test('the discovery, health and version endpoints respond', async () => {
     const { send } = await serve();
     expect(await (await send('GET', '/healthz')).text()).toBe('ok');
     expect(await (await send('GET', '/version')).json()).toMatchObject({ gitVersion: 'v1.36.4' });
@@ -159,7 +162,7 @@ describe('requests', () => {
     expect(await head.text()).toBe('');
   });
 
-  test('many clients at once each get their own answer, and all Pods start by themselves', async () => {
+  test('concurrent clients each get their own response, and all their Pods are created', async () => {
     const { send } = await serve();
     const names = Array.from({ length: 20 }, (_, index) => `pod-${index}`);
     const created = await Promise.all(
@@ -174,11 +177,11 @@ describe('requests', () => {
   });
 });
 
-describe('who calls', () => {
+describe('authentication', () => {
   const whoAmI = { apiVersion: 'authentication.k8s.io/v1', kind: 'SelfSubjectReview' };
   const reviews = '/apis/authentication.k8s.io/v1/selfsubjectreviews';
 
-  test('loopback without credentials is the administrator', async () => {
+  test('a loopback request without credentials authenticates as the administrator', async () => {
     const { send } = await serve();
     expect(await (await send('POST', reviews, whoAmI)).json()).toMatchObject({
       status: {
@@ -187,7 +190,7 @@ describe('who calls', () => {
     });
   });
 
-  test('a token of a service account is that account; one that is none is 401', async () => {
+  test("a service account's token authenticates as that account, and an invalid token gets a 401", async () => {
     const { send } = await serve();
     const asked = await send('POST', '/api/v1/namespaces/default/serviceaccounts/default/token', {
       apiVersion: 'authentication.k8s.io/v1',
@@ -199,18 +202,20 @@ describe('who calls', () => {
     expect(await (await send('POST', reviews, whoAmI, { authorization })).json()).toMatchObject({
       status: { userInfo: { username: 'system:serviceaccount:default:default' } },
     });
-    expect(await status(await send('GET', pods, undefined, { authorization }))).toMatchObject({ code: 403 });
+    expect(await readStatus(await send('GET', pods, undefined, { authorization }))).toMatchObject({
+      code: 403,
+    });
     const forged = { authorization: 'Bearer forged' };
-    expect(await status(await send('GET', pods, undefined, forged))).toMatchObject({
+    expect(await readStatus(await send('GET', pods, undefined, forged))).toMatchObject({
       code: 401,
       reason: 'Unauthorized',
     });
   });
 
-  test("a page of another origin, or with a name of its own for this machine, can't use it", async () => {
+  test('cross-origin and DNS rebinding requests get a 403', async () => {
     const { send, server } = await serve();
     const foreign = await send('POST', pods, nginx(), { origin: 'https://example.com' });
-    expect(await status(foreign)).toMatchObject({ code: 403, reason: 'Forbidden' });
+    expect(await readStatus(foreign)).toMatchObject({ code: 403, reason: 'Forbidden' });
     const code = await new Promise((resolve) => {
       const { port } = new URL(server.url);
       request(
@@ -227,7 +232,7 @@ describe('who calls', () => {
 });
 
 describe('watches', () => {
-  test('events arrive while it is open, from ADDED to Running', async () => {
+  test("a watch streams a Pod's events, from ADDED until it's Running", async () => {
     const { send } = await serve();
     const watch = await send('GET', `${pods}?watch=true`);
     expect(watch.status).toBe(200);
@@ -245,10 +250,10 @@ describe('watches', () => {
   test('a watch that is refused answers with a Status', async () => {
     const { send } = await serve();
     const refused = await send('GET', `${pods}?watch=true&resourceVersion=x`);
-    expect(await status(refused)).toMatchObject({ code: 500 });
+    expect(await readStatus(refused)).toMatchObject({ code: 500 });
   });
 
-  test('a client that goes away ends its watch, and no other', async () => {
+  test("a client's disconnect closes only its own watch", async () => {
     const { cluster, server, send } = await serve();
     const closed = () => cluster.trace.ofKind('watch.closed').length;
     const leaving = new AbortController();
@@ -262,7 +267,7 @@ describe('watches', () => {
     expect(closed()).toBe(1);
   });
 
-  test('timeoutSeconds ends it from the other side', async () => {
+  test('the server closes a watch after timeoutSeconds', async () => {
     const { send } = await serve();
     const watch = await send('GET', `${pods}?watch=true&timeoutSeconds=1`);
     expect(await watch.text()).toBe('');
@@ -278,7 +283,7 @@ describe('watches', () => {
 });
 
 describe('replay', () => {
-  test('a run that was served replays byte for byte from what came in, kept as JSON', async () => {
+  test("replaying a server's requests from JSON gives an identical trace", async () => {
     const options: ClusterOptions = { seed: 7, nodes: 2 };
     const prepare = async () => {
       const cluster = new Cluster(options);
@@ -293,10 +298,10 @@ describe('replay', () => {
     await send('POST', pods, { nonsense: true });
     await server.close();
     started.length = 0;
-    const kept = JSON.parse(JSON.stringify(server.injections));
+    const savedInjections = JSON.parse(JSON.stringify(server.injections));
 
     const again = await prepare();
-    const { ended } = await again.serve({ replay: kept });
+    const { ended } = await again.serve({ replay: savedInjections });
     await ended;
     expect(again.now).toBe(cluster.now);
     expect(String(again.trace)).toBe(String(cluster.trace));

@@ -1,4 +1,4 @@
-/** kubectl as a process of its own, against the API server over HTTP. */
+/** Runs our kubectl as a separate process, against the simulated API server over HTTP. */
 // @module-tag slow
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -37,22 +37,23 @@ function kubectl(words: readonly string[], environment: Record<string, string> =
   });
 }
 
-const line = (text: string, environment?: Record<string, string>) => kubectl(text.split(' '), environment);
+const kubectlLine = (text: string, environment?: Record<string, string>) =>
+  kubectl(text.split(' '), environment);
 
 describe('kubectl over HTTP', () => {
-  test('run, wait, get and delete, from the first to the last state of a Pod', async () => {
-    expect(await line('run nginx --image nginx')).toEqual({
+  test("run, wait, get, edit and delete work through a Pod's whole life", async () => {
+    expect(await kubectlLine('run nginx --image nginx')).toEqual({
       exitCode: 0,
       stdout: 'pod/nginx created\n',
       stderr: '',
     });
-    expect(await line('wait --for=condition=Ready pod/nginx')).toMatchObject({
+    expect(await kubectlLine('wait --for=condition=Ready pod/nginx')).toMatchObject({
       stdout: 'pod/nginx condition met\n',
     });
-    const { stdout } = await line('get pods');
+    const { stdout } = await kubectlLine('get pods');
     expect(stdout).toMatch(/^NAME +READY +STATUS +RESTARTS +AGE\nnginx +1\/1 +Running +0 +\d+s\n$/);
-    expect((await line('get pod nginx -o jsonpath={.spec.nodeName}')).stdout).toMatch(/^node-\d$/);
-    const edited = await line('edit pod nginx --output-patch', {
+    expect((await kubectlLine('get pod nginx -o jsonpath={.spec.nodeName}')).stdout).toMatch(/^node-\d$/);
+    const edited = await kubectlLine('edit pod nginx --output-patch', {
       KUBE_EDITOR: 'sed -i s/run:.nginx/run:\\ web/',
     });
     expect(edited).toEqual({
@@ -60,11 +61,11 @@ describe('kubectl over HTTP', () => {
       stdout: 'Patch: {"metadata":{"labels":{"run":"web"}}}\npod/nginx edited\n',
       stderr: '',
     });
-    expect(await line('delete pod nginx --now')).toMatchObject({
+    expect(await kubectlLine('delete pod nginx --now')).toMatchObject({
       exitCode: 0,
       stdout: 'pod "nginx" deleted from default namespace\n',
     });
-    expect(await line('get pods')).toEqual({
+    expect(await kubectlLine('get pods')).toEqual({
       exitCode: 0,
       stdout: '',
       stderr: 'No resources found in default namespace.\n',
@@ -77,14 +78,14 @@ describe('kubectl over HTTP', () => {
     ['run nginx', 'error: required flag(s) "image" not set\n'],
     ['fly', 'error: unknown command "fly" for "kubectl"\n'],
   ])('kubectl %s fails with 1, and says why on stderr', async (words, why) => {
-    const { exitCode, stdout, stderr } = await line(words);
+    const { exitCode, stdout, stderr } = await kubectlLine(words);
     expect({ exitCode, stdout }).toEqual({ exitCode: 1, stdout: '' });
     expect(stderr.startsWith(why), stderr).toBe(true);
   });
 
   test('get -w prints each change as it comes, until the process is interrupted', async () => {
     const environment = { ...process.env, KUBERNETES_MASTER: server.url };
-    await line('run before --image nginx');
+    await kubectlLine('run before --image nginx');
     const watching = spawn(process.execPath, [command, 'get', 'pods', '-w', '--no-headers'], {
       env: environment,
     });
@@ -93,42 +94,42 @@ describe('kubectl over HTTP', () => {
       seen += part;
     });
     const exit = once(watching, 'exit');
-    await expect.poll(() => seen).toContain('before'); // It watches from here on.
-    await line('run watched --image nginx');
+    await expect.poll(() => seen).toContain('before'); // The watch has started.
+    await kubectlLine('run watched --image nginx');
     await expect.poll(() => seen).toMatch(/watched +0\/1 +Pending(?:.|\n)*watched +1\/1 +Running/);
     expect(watching.exitCode).toBeNull();
     watching.kill('SIGINT');
     expect(await exit).toEqual([null, 'SIGINT']);
-    await line('delete pod before watched --now');
+    await kubectlLine('delete pod before watched --now');
   });
 
   describe('with a running Pod', () => {
     const started: ChildProcess[] = [];
-    /** `typed` makes stdin look like a terminal. */
-    function start(words: string, typed = false) {
+    /** Starts kubectl in the background. `isTerminal` makes its stdin look like a terminal. */
+    function start(words: string, isTerminal = false) {
       const asTerminal = 'data:text/javascript,Object.assign(process.stdin,{isTTY:true,setRawMode(){}})';
       const child = spawn(
         process.execPath,
-        [...(typed ? ['--import', asTerminal] : []), command, ...words.split(' ')],
+        [...(isTerminal ? ['--import', asTerminal] : []), command, ...words.split(' ')],
         { env: { ...process.env, KUBERNETES_MASTER: server.url } },
       );
       started.push(child);
       let screen = '';
       for (const stream of [child.stdout, child.stderr]) stream.on('data', (part) => (screen += part));
-      const shows = async (pattern: RegExp) => {
+      const waitForOutput = async (pattern: RegExp) => {
         await expect.poll(() => screen).toMatch(pattern);
       };
-      return { stdin: child.stdin, shows, exitCode: once(child, 'close').then(([code]) => code) };
+      return { stdin: child.stdin, waitForOutput, exitCode: once(child, 'close').then(([code]) => code) };
     }
     beforeAll(async () => {
-      await line('run web --image nginx');
-      await line('wait --for=condition=Ready pod/web');
+      await kubectlLine('run web --image nginx');
+      await kubectlLine('wait --for=condition=Ready pod/web');
     });
     afterAll(() => {
       for (const child of started) child.kill();
     });
 
-    test('exec keeps the streams apart, and ends with the exit code', async () => {
+    test("exec separates stdout from stderr, and exits with the command's code", async () => {
       expect(await kubectl(['exec', 'web', '--', 'sh', '-c', 'hostname; echo no >&2; exit 3'])).toEqual({
         stdout: 'web\n',
         stderr: 'no\ncommand terminated with exit code 3\n',
@@ -137,30 +138,32 @@ describe('kubectl over HTTP', () => {
     });
 
     test.each(['exec -it web -- sh', 'run shell -it --image busybox'])(
-      '%s shows each line, and its answer',
+      '%s echoes typed input and prints its output',
       async (words) => {
-        const { stdin, shows, exitCode } = start(words, true);
-        await shows(/# $/);
+        const { stdin, waitForOutput, exitCode } = start(words, true);
+        await waitForOutput(/# $/);
         stdin.write('echo $((6 * 7))\r');
-        await shows(/# echo \$\(\(6 \* 7\)\)\r\n42\r\n/);
+        await waitForOutput(/# echo \$\(\(6 \* 7\)\)\r\n42\r\n/);
         stdin.write('exit\r');
         expect(await exitCode).toBe(0);
       },
     );
 
-    test('run -i --rm attaches, passes a pipe on, and deletes the Pod', async () => {
-      const { stdin, shows, exitCode } = start('run once -i --rm --restart=Never --image busybox -- rev');
+    test('run -i --rm attaches, forwards piped input, and deletes the Pod', async () => {
+      const { stdin, waitForOutput, exitCode } = start(
+        'run once -i --rm --restart=Never --image busybox -- rev',
+      );
       stdin.end('abc\n');
-      await shows(/cba\npod "once" deleted/);
+      await waitForOutput(/cba\npod "once" deleted/);
       expect(await exitCode).toBe(0);
     });
 
-    test('cp copies a folder there and back', async () => {
+    test('cp copies a folder into a Pod and back', async () => {
       const folder = mkdtempSync(join(tmpdir(), 'one-pod-kubectl-'));
       mkdirSync(join(folder, 'site/de'), { recursive: true });
       writeFileSync(join(folder, 'site/de/index.html'), 'Grüße\n');
-      expect(await line(`cp ${folder}/site web:/tmp/site`)).toMatchObject({ exitCode: 0 });
-      expect(await line(`cp web:/tmp/site ${folder}/back`)).toMatchObject({ exitCode: 0 });
+      expect(await kubectlLine(`cp ${folder}/site web:/tmp/site`)).toMatchObject({ exitCode: 0 });
+      expect(await kubectlLine(`cp web:/tmp/site ${folder}/back`)).toMatchObject({ exitCode: 0 });
       expect(readFileSync(join(folder, 'back/de/index.html'), 'utf8')).toBe('Grüße\n');
       rmSync(folder, { recursive: true });
     });
@@ -168,33 +171,33 @@ describe('kubectl over HTTP', () => {
     test('port-forward leads to nginx, and logs -f shows the request', async () => {
       const log = start('logs -f web');
       const port = await freePort('127.0.0.1');
-      await start(`port-forward web ${port}:80`).shows(/Forwarding from 127.0.0.1/);
+      await start(`port-forward web ${port}:80`).waitForOutput(/Forwarding from 127.0.0.1/);
       const page = () => fetch(`http://127.0.0.1:${port}/`).then((response) => response.text());
       expect(await page()).toContain('Welcome to nginx!');
-      await log.shows(/"GET \/ HTTP\/1.1" 200/);
+      await log.waitForOutput(/"GET \/ HTTP\/1.1" 200/);
     });
 
     test('logs -f ends when the container does', async () => {
-      await line('run brief --image nginx');
-      await line('wait --for=condition=Ready pod/brief');
-      const { shows, exitCode } = start('logs -f brief');
-      await shows(/start worker process/);
-      await line('delete pod brief');
+      await kubectlLine('run brief --image nginx');
+      await kubectlLine('wait --for=condition=Ready pod/brief');
+      const { waitForOutput, exitCode } = start('logs -f brief');
+      await waitForOutput(/start worker process/);
+      await kubectlLine('delete pod brief');
       expect(await exitCode).toBe(0);
     });
 
     test('port-forward ends if nothing listens in the Pod', async () => {
       const port = await freePort('127.0.0.1');
-      const { shows, exitCode } = start(`port-forward web ${port}:81`);
-      await shows(/Forwarding from/);
+      const { waitForOutput, exitCode } = start(`port-forward web ${port}:81`);
+      await waitForOutput(/Forwarding from/);
       await expect(fetch(`http://127.0.0.1:${port}/`)).rejects.toThrow();
-      await shows(/connection refused.*\nerror: lost connection to pod/);
+      await waitForOutput(/connection refused.*\nerror: lost connection to pod/);
       expect(await exitCode).toBe(1);
     });
 
     test('proxy serves the API', async () => {
       const port = await freePort('127.0.0.1');
-      await start(`proxy --port ${port}`).shows(/Starting to serve/);
+      await start(`proxy --port ${port}`).waitForOutput(/Starting to serve/);
       const pod = () => fetch(`http://127.0.0.1:${port}/api/v1/namespaces/default/pods/web`);
       expect(await (await pod()).json()).toMatchObject({ metadata: { name: 'web' } });
       const watch = await fetch(`http://127.0.0.1:${port}/api/v1/namespaces/default/pods?watch=true`);
@@ -210,35 +213,39 @@ describe('kubectl over HTTP', () => {
     const file = join(folder, 'colors.yaml');
     const map = (name: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`;
     writeFileSync(file, map('from-a-file'));
-    expect(await line(`create -f ${file}`)).toMatchObject({ stdout: 'configmap/from-a-file created\n' });
+    expect(await kubectlLine(`create -f ${file}`)).toMatchObject({
+      stdout: 'configmap/from-a-file created\n',
+    });
     const child = spawn(process.execPath, [command, 'create', '-f', '-'], {
       env: { ...process.env, KUBERNETES_MASTER: server.url },
     });
     child.stdin.end(map('from-stdin'));
     expect(await text(child.stdout)).toBe('configmap/from-stdin created\n');
     writeFileSync(file, Buffer.from(`\ufeff${map('from-windows').replaceAll('\n', '\r\n')}`, 'utf16le'));
-    expect(await line(`create -f ${file}`)).toMatchObject({ stdout: 'configmap/from-windows created\n' });
-    const { exitCode, stderr } = await line('create -f absent.yaml');
+    expect(await kubectlLine(`create -f ${file}`)).toMatchObject({
+      stdout: 'configmap/from-windows created\n',
+    });
+    const { exitCode, stderr } = await kubectlLine('create -f absent.yaml');
     expect(exitCode).toBe(1);
     expect(stderr).toContain('absent.yaml');
     rmSync(folder, { recursive: true });
   });
 
-  test("flags behind -- are the program's own", async () => {
-    expect(await line('run reloading --image nginx -- nginx -s reload')).toEqual({
+  test("flags after -- aren't parsed as kubectl's flags", async () => {
+    expect(await kubectlLine('run reloading --image nginx -- nginx -s reload')).toEqual({
       stdout: 'pod/reloading created\n',
       stderr: '',
       exitCode: 0,
     });
   });
 
-  test('a word of the shell stays one word, whatever is in it', async () => {
+  test('an argument with spaces and shell characters is passed on unchanged', async () => {
     const { stderr } = await kubectl(['get', 'pods', '-l', "it's $HOME; ok"]);
     expect(stderr).toContain("it's $HOME; ok");
   });
 
   test.each([['--server', 'SERVER'], ['-s', 'SERVER'], ['--server=SERVER']])(
-    '%s %s says where the server is, before the environment does',
+    '%s %s overrides the server in KUBERNETES_MASTER',
     async (...flag) => {
       const words = flag.map((word) => word.replace('SERVER', server.url.replace('http://', '')));
       const elsewhere = await serveListener();
@@ -253,18 +260,18 @@ describe('kubectl over HTTP', () => {
     },
   );
 
-  test('a refused connection: the words of kubectl, and 1', async () => {
+  test("a refused connection prints the real kubectl's message, and exits with 1", async () => {
     const refused = new URL('refused-connections.ts', import.meta.url);
-    expect(await line('get pods', { NODE_OPTIONS: `--import ${refused}` })).toEqual({
+    expect(await kubectlLine('get pods', { NODE_OPTIONS: `--import ${refused}` })).toEqual({
       exitCode: 1,
       stdout: '',
       stderr: `The connection to the server ${server.url.replace('http://', '')} was refused - did you specify the right host or port?\n`,
     });
   });
 
-  test('an address that this kubectl cannot speak to is refused in words', async () => {
+  test('an HTTPS address is rejected with an explanation', async () => {
     const address = server.url.replace('http:', 'https:');
-    const { exitCode, stderr } = await line(`get pods --server ${address}`);
+    const { exitCode, stderr } = await kubectlLine(`get pods --server ${address}`);
     expect(exitCode).toBe(1);
     expect(stderr).toBe(
       `error: this kubectl can't connect to ${address}. Use an address like http://HOST:PORT.\n`,

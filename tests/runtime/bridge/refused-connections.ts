@@ -1,4 +1,7 @@
-/** Loaded before a command: Node refuses each of its connections, as if no server listened, and sends nothing. */
+/**
+ * Preload this with `--import` to make every HTTP connection fail with ECONNREFUSED, without sending
+ * anything.
+ */
 import { Agent } from 'node:http';
 import { Socket } from 'node:net';
 

@@ -1,4 +1,7 @@
-/** The two commands of the Lab as they are mounted there: built, in a folder of their own, on real Node. */
+/**
+ * Tests `one-pod` and `kubectl`, the commands in the WebContainer of the book's Lab page. They're built into
+ * a temporary folder with the same layout, and run in real Node.js.
+ */
 // @module-tag slow
 import { type ChildProcess, execFile, spawn } from 'node:child_process';
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
@@ -17,8 +20,8 @@ import { linkCommands, writePreloads } from '../webcontainer/standin/machine.ts'
 const isPosix = process.platform !== 'win32';
 
 let folder: string;
-/** The environment of the stand-in's processes. */
-let standIn: NodeJS.ProcessEnv;
+/** The environment variables that make a local process behave as in a WebContainer. */
+let standInEnv: NodeJS.ProcessEnv;
 const running: ChildProcess[] = [];
 
 beforeAll(async () => {
@@ -51,15 +54,15 @@ function onePod(...words: string[]) {
   return child;
 }
 
-/** Its address, once it listens. */
-async function address({ stdout }: ChildProcess): Promise<string> {
-  let said = '';
+/** Waits until a `one-pod` process listens, and returns its URL. */
+async function waitForUrl({ stdout }: ChildProcess): Promise<string> {
+  let output = '';
   for await (const part of stdout ?? []) {
-    said += part;
-    const found = /listens on (\S+)/.exec(said);
-    if (found?.[1]) return found[1];
+    output += part;
+    const match = /listens on (\S+)/.exec(output);
+    if (match?.[1]) return match[1];
   }
-  throw new Error(`one-pod ended without listening: ${said}`);
+  throw new Error(`one-pod ended without listening: ${output}`);
 }
 
 const kubectl = (server: string, ...words: string[]) =>
@@ -73,11 +76,11 @@ const kubectl = (server: string, ...words: string[]) =>
 const run = promisify(execFile);
 
 /** Starts a cluster, and returns a function that runs a line in a shell with a WebContainer's commands. */
-async function labWith(env: NodeJS.ProcessEnv): Promise<(line: string) => Promise<string>> {
+async function startLab(env: NodeJS.ProcessEnv): Promise<(line: string) => Promise<string>> {
   await writeFile(join(folder, 'cluster.ts'), "import { Cluster } from '#engine';\nnew Cluster();\n");
   const child = spawn('one-pod', ['--port', '0'], { cwd: folder, env });
   running.push(child);
-  const options = { cwd: folder, env: { ...env, KUBERNETES_MASTER: await address(child) } };
+  const options = { cwd: folder, env: { ...env, KUBERNETES_MASTER: await waitForUrl(child) } };
   return async (line) => (await run('sh', ['-c', line], options)).stdout;
 }
 
@@ -99,7 +102,7 @@ test.runIf(isPosix)('the Lab has the tools that a WebContainer lacks, on pipes a
 test.each(['the order of tasks', 'a quick then'])(
   'a step and the Lab work in a Node.js that lacks %s',
   async (lack) => {
-    const env = { ...standIn, STAND_IN_LACKS: lack };
+    const env = { ...standInEnv, STAND_IN_LACKS: lack };
     const step = `const { host } = await import('#engine');
 host.clusterCreated = (cluster) => process.once('beforeExit', () => console.log(JSON.stringify(cluster.trace.events)));
 process.argv[1] = (await import('node:path')).resolve('content/cells/steps/mutating-admission.ts');
@@ -127,7 +130,7 @@ await new Cluster({ nodes: 1 }).kubectl('create configmap menu --from-literal a=
     await writeFile(join(folder, 'menu.ts'), inUtf16(program));
     await writeFile(join(folder, 'menu.yaml'), inUtf16(manifest).swap16());
     await writeFile(join(folder, 'patch.json'), inUtf16('{"data":{"c":"thé"}}'));
-    const server = await address(onePod('menu.ts', '--port', '0'));
+    const server = await waitForUrl(onePod('menu.ts', '--port', '0'));
     await kubectl(server, 'apply', '-f', 'menu.yaml');
     expect(
       await kubectl(server, ...'patch cm menu --patch-file patch.json -o jsonpath={.data}'.split(' ')),
@@ -139,11 +142,11 @@ await new Cluster({ nodes: 1 }).kubectl('create configmap menu --from-literal a=
 await new Cluster({ nodes: 1 }).kubectl('apply -f soup.yaml');`;
     await writeFile(join(folder, 'soup.ts'), program);
     await writeFile(join(folder, 'soup.yaml'), 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: soup}\n');
-    const server = await address(onePod('soup.ts', '--port', '0'));
+    const server = await waitForUrl(onePod('soup.ts', '--port', '0'));
     expect(await kubectl(server, 'get', 'cm', 'soup', '-o', 'name')).toBe('configmap/soup\n');
   });
 
-  test('runs a program and then serves the cluster that it made, with the hooks that it has', async () => {
+  test('runs a program, and then serves its cluster with its admission hooks', async () => {
     await writeFile(
       join(folder, 'team.ts'),
       `import { Cluster, type MutatingHook, patched } from '#engine';
@@ -158,7 +161,7 @@ await cluster.kubectl('run first --image nginx');
 `,
     );
     await writeFile(join(folder, 'names.ts'), "export const team: string = 'blue';\n");
-    const server = await address(onePod('team.ts', '--port', '0'));
+    const server = await waitForUrl(onePod('team.ts', '--port', '0'));
     expect(await kubectl(server, 'run', 'second', '--image', 'nginx')).toBe('pod/second created\n');
     const shown = await kubectl(server, 'get', 'pods', '-L', 'team', '--no-headers');
     expect(shown).toMatch(/^first .* blue\nsecond .* blue\n$/);
@@ -167,7 +170,7 @@ await cluster.kubectl('run first --image nginx');
   test.runIf(isPosix)('is interrupted with 0, and its watches end', async () => {
     await writeFile(join(folder, 'cluster.ts'), "import { Cluster } from '#engine';\nnew Cluster();\n");
     const child = onePod('--port', '0');
-    const server = await address(child);
+    const server = await waitForUrl(child);
     const watch = await fetch(`${server}/api/v1/pods?watch=true`);
     child.kill('SIGINT');
     const exit = new Promise((resolve) => child.on('exit', resolve));
@@ -192,18 +195,18 @@ await cluster.kubectl('run first --image nginx');
       'export {};\n',
       "empty.ts doesn't create a cluster. Add a line such as `const cluster = new Cluster();`.\n",
     ],
-  ])('%s: says what is wrong, and ends with 1', async (file, program, words) => {
+  ])('prints the error for %s, and exits with 1', async (file, program, message) => {
     if (program !== undefined) await writeFile(join(folder, file), program);
     const child = onePod(file, '--port', '0');
     const exit = new Promise((resolve) => child.on('exit', resolve));
-    expect(await text(child.stderr)).toBe(words);
+    expect(await text(child.stderr)).toBe(message);
     expect(await exit).toBe(1);
   });
 });
 
-test('a page that starts one-pod is told that the port is taken', async () => {
+test('one-pod prints a port-taken status for the page if its port is in use', async () => {
   await writeFile(join(folder, 'twice.ts'), "import { Cluster } from '#engine';\nnew Cluster();\n");
-  const { port } = new URL(await address(onePod('twice.ts', '--port', '0')));
+  const { port } = new URL(await waitForUrl(onePod('twice.ts', '--port', '0')));
   const options = { cwd: folder, env: { ...process.env, [REPORTS_STATUS]: '1' } };
   const { stdout } = spawn(process.execPath, ['bin/one-pod', 'twice.ts', '--port', port], options);
   expect(await text(stdout)).toBe(`${statusLine({ type: 'port-taken' })}\n`);

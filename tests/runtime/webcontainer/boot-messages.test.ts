@@ -23,11 +23,11 @@ test.each<[string, Partial<BootFacts>, string]>([
   ['Brave', { browser: 'Brave' }, 'Brave’s Shields may be blocking it.'],
   ['any other browser', {}, 'Allow third-party cookies for this page'],
   ['a key that may be refused', {}, key],
-])('a boot that takes long, with %s', (_case, change, words) => {
-  expect(describeLikelyCause({ ...facts, ...change })).toContain(words);
+])('the message for a slow boot names the likely cause: %s', (_case, change, expected) => {
+  expect(describeLikelyCause({ ...facts, ...change })).toContain(expected);
 });
 
-test('the key isn’t the cause where it isn’t needed, or once StackBlitz has answered', () => {
+test('the API key isn’t blamed if it isn’t needed, or once StackBlitz has connected', () => {
   const local = { ...facts, origin: 'http://localhost:4321' };
   expect(describeLikelyCause(local)).not.toContain('key');
   expect(describeLikelyCause({ ...local, hasKey: true })).toContain(
@@ -45,8 +45,8 @@ test.each([
   ['Failed to register a ServiceWorker: The user denied permission', 'Allow third-party cookies'],
   ['Invalid API key', `StackBlitz refused this site: “Invalid API key.” ${key}`],
   ['Something else!', 'StackBlitz says: “Something else!”'],
-])('an error that says “%s”', (message, words) => {
-  expect(describeContainerError(message, facts)).toContain(words);
+])('describeContainerError explains “%s”', (message, expected) => {
+  expect(describeContainerError(message, facts)).toContain(expected);
 });
 
 const policies = {
@@ -59,19 +59,22 @@ test.each([
   ['plain HTTP', false, policies, 'Browsers only allow WebContainers on HTTPS'],
   ['a server without the headers', true, {}, 'two headers that this server doesn’t send'],
   ['a browser that ignores them', true, policies, 'This browser doesn’t support WebContainers.'],
-])('what’s missing with %s', async (_case, isSecureContext, headers, words) => {
-  vi.stubGlobal('crossOriginIsolated', false);
-  vi.stubGlobal('isSecureContext', isSecureContext);
-  vi.stubGlobal('location', new URL('https://book.example/'));
-  vi.stubGlobal('fetch', async () => new Response(null, { headers }));
-  expect(await findUnsupportedReason()).toContain(words);
-});
+])(
+  'findUnsupportedReason explains what’s missing with %s',
+  async (_case, isSecureContext, headers, expected) => {
+    vi.stubGlobal('crossOriginIsolated', false);
+    vi.stubGlobal('isSecureContext', isSecureContext);
+    vi.stubGlobal('location', new URL('https://book.example/'));
+    vi.stubGlobal('fetch', async () => new Response(null, { headers }));
+    expect(await findUnsupportedReason()).toContain(expected);
+  },
+);
 
 test.each([
   ['iOS', { userAgent: 'Mozilla/5.0 (iPhone; CPU iPhone OS 26_0 like Mac OS X)', maxTouchPoints: 5 }],
   ['iOS', { userAgent: 'Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7)', maxTouchPoints: 5 }],
   ['other', { userAgent: 'Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7)', maxTouchPoints: 0 }],
   ['Brave', { userAgent: 'Chrome', maxTouchPoints: 0, brave: { isBrave: () => Promise.resolve(true) } }],
-])('%s is recognized', async (browser, navigator) => {
+])('browserOf detects %s', async (browser, navigator) => {
   expect(await browserOf(navigator)).toBe(browser);
 });

@@ -1,12 +1,15 @@
-/** StackBlitz's client for unit tests: it boots a container when the test says so. tests/runtime/webcontainer/standin has one that runs programs. */
+/**
+ * A fake of @webcontainer/api for unit tests, whose boot finishes when the test says so. It runs no programs.
+ * For a stand-in that does, see standin/.
+ */
 import { vi } from 'vitest';
 import { type FromNode, lineFromNode, readToNode } from '../../../src/runtime/webcontainer/lines.ts';
 import { SELF_TEST_PRINTS } from '../../../src/runtime/webcontainer/self-test.ts';
 
-/** One container at a time, as with the real client, and an event for internal errors. */
+/** A fake of the `WebContainer` class. Like the real one, it allows only one container at a time. */
 export class FakeClient {
   readonly booted: FakeContainer[] = [];
-  #answer: () => void = () => {};
+  #resolveBoot: () => void = () => {};
 
   readonly boot = async (): Promise<FakeContainer> => {
     if (this.booted.some(({ isTornDown }) => !isTornDown))
@@ -14,27 +17,27 @@ export class FakeClient {
     const container = new FakeContainer();
     this.booted.push(container);
     await new Promise<void>((resolve) => {
-      this.#answer = resolve;
+      this.#resolveBoot = resolve;
     });
     return container;
   };
 
-  /** The boot that's under way succeeds. */
+  /** Completes the pending boot. `prepare` can modify the container first. */
   async answer(prepare: (container: FakeContainer) => void = () => {}): Promise<void> {
     await vi.advanceTimersByTimeAsync(0);
     this.booted.slice(-1).forEach(prepare);
-    this.#answer();
+    this.#resolveBoot();
     await vi.advanceTimersByTimeAsync(0);
   }
 }
 
-/** Which of its processes answer: all, none, or only those of the plain path. */
+/** Which Node.js processes respond. With `plain`, one-program.js does, but the shared runner.js doesn't. */
 type Answers = 'all' | 'none' | 'plain';
 
 export class FakeContainer {
   isTornDown = false;
   answers: Answers = 'all';
-  /** The commands that are running, or have been killed. */
+  /** Every command that has been spawned. */
   readonly spawned: { readonly command: string; isKilled: boolean; exit(code: number): void }[] = [];
   readonly fs = { rm: async (): Promise<void> => {}, writeFile: async (): Promise<void> => {} };
   fail: (error: { message: string }) => void = () => {};
@@ -49,21 +52,24 @@ export class FakeContainer {
     this.isTornDown = true;
   }
 
-  /** Every program prints what the self-test expects. Like npm, Node.js never ends by itself, or closes its output. */
+  /**
+   * Fakes a process. Every program prints the self-test's expected output. Node.js and npm never exit or
+   * close their output by themselves.
+   */
   async spawn(name: string, args: readonly string[]) {
     const command = { command: [name, ...args].join(' '), isKilled: false, exit(_code: number) {} };
     this.spawned.push(command);
     const output = new TransformStream<string, string>();
     const writer = output.writable.getWriter();
-    const say = (message: FromNode): void => void writer.write(lineFromNode(message));
+    const send = (message: FromNode): void => void writer.write(lineFromNode(message));
     const answer = (run: number): void => {
       const output = { kind: 'log', level: 'log', text: SELF_TEST_PRINTS } as const;
-      say({ type: 'started', run });
-      say({ type: 'message', run, message: { type: 'output', output } });
-      say({ type: 'message', run, message: { type: 'ended', exitCode: 0 } });
+      send({ type: 'started', run });
+      send({ type: 'message', run, message: { type: 'output', output } });
+      send({ type: 'message', run, message: { type: 'ended', exitCode: 0 } });
     };
     const receive = readToNode(({ type, run }) => type === 'run' && this.answers === 'all' && answer(run));
-    if (args[0] === 'engine/runner.js') say({ type: 'ready' });
+    if (args[0] === 'engine/runner.js') send({ type: 'ready' });
     if (args[0] === 'engine/one-program.js' && this.answers !== 'none') answer(Number(args[1]));
     let exited: (exitCode: number) => void = () => {};
     const exit = new Promise<number>((resolve) => {
@@ -83,7 +89,9 @@ export class FakeContainer {
   }
 }
 
-/** A page that can have a WebContainer, with this client. Modules that were imported before know nothing of it. */
+/**
+ * Stubs the globals of a page that supports WebContainers, using `client`. Import the tested code afterward.
+ */
 export async function pageWith(client: FakeClient): Promise<void> {
   vi.useFakeTimers();
   vi.resetModules();
@@ -93,7 +101,7 @@ export async function pageWith(client: FakeClient): Promise<void> {
   vi.stubGlobal('navigator', { userAgent: '', maxTouchPoints: 0, onLine: true });
   vi.stubGlobal('addEventListener', () => {});
   vi.stubGlobal('document', new EventTarget());
-  // It loads once, and from then on without waiting for a file.
+  // Preload the module, so that later imports resolve without real I/O.
   await import('@webcontainer/api');
 }
 

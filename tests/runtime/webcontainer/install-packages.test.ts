@@ -2,7 +2,7 @@ import { builtinModules } from 'node:module';
 import { expect, test } from 'vitest';
 import { packagesOf } from '../../../src/runtime/webcontainer/install-packages.ts';
 
-test('a package is named once, without the file in it', () => {
+test('packagesOf lists each package once, without subpaths', () => {
   const imports = [
     'yaml',
     'yaml/util',
@@ -13,7 +13,7 @@ test('a package is named once, without the file in it', () => {
   expect(packagesOf(imports)).toEqual(['yaml', '@kubernetes/client-node']);
 });
 
-test('Node’s own modules need no package, however they’re written', () => {
-  const own = builtinModules.filter((name) => !name.startsWith('_'));
-  expect(packagesOf([...own, 'fs/promises', 'node:test'])).toEqual([]);
+test('packagesOf ignores built-in modules, with or without the node: prefix', () => {
+  const builtIns = builtinModules.filter((name) => !name.startsWith('_'));
+  expect(packagesOf([...builtIns, 'fs/promises', 'node:test'])).toEqual([]);
 });

@@ -1,4 +1,6 @@
-/** The page's one WebContainer, with a client that's told when to boot. tests/e2e/page-container.spec.ts has it in a browser. */
+/**
+ * Tests the page's shared WebContainer with a fake client. tests/e2e/page-container.spec.ts uses a browser.
+ */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ContainerState } from '../../../src/runtime/webcontainer/page-container.ts';
 import { FakeClient, leavePage, pageWith } from './fake-client.ts';
@@ -16,14 +18,14 @@ beforeEach(async () => {
 });
 afterEach(leavePage);
 
-/** What a reader is told if it doesn't start. */
-const wordsOf = (booting: Promise<unknown>): Promise<string> =>
+/** Resolves to the error message of a failed boot, or to '' if it succeeds. */
+const errorMessageOf = (booting: Promise<unknown>): Promise<string> =>
   booting.then(
     () => '',
     (error: Error) => error.message,
   );
 
-test('everything that needs it shares one boot', async () => {
+test('all callers of pageContainer share one boot', async () => {
   const both = Promise.all([page.pageContainer(), page.pageContainer()]);
   await client.answer();
   const [first, second] = await both;
@@ -33,7 +35,7 @@ test('everything that needs it shares one boot', async () => {
 });
 
 test('the page waits for 60 s and says what’s happening, and uses a container that boots later', async () => {
-  const words = wordsOf(page.pageContainer());
+  const errorMessage = errorMessageOf(page.pageContainer());
   await vi.advanceTimersByTimeAsync(14_000);
   expect(states.at(-1)).toMatchObject({
     kind: 'starting',
@@ -46,14 +48,14 @@ test('the page waits for 60 s and says what’s happening, and uses a container 
   });
   await vi.advanceTimersByTimeAsync(1_000);
   expect(states.at(-1)?.kind).toBe('late');
-  expect(await words).toMatch(/didn’t start within 60 s\..* third-party cookies/);
+  expect(await errorMessage).toMatch(/didn’t start within 60 s\..* third-party cookies/);
   await client.answer();
   expect(states.at(-1)).toEqual({ kind: 'running' });
   expect(await page.pageContainer()).toBe(client.booted[0]);
   expect(client.booted).toHaveLength(1);
 });
 
-test('an internal error is told, and a restart brings a new container', async () => {
+test('an internal error is reported, and a restart boots a new container', async () => {
   const booting = page.pageContainer();
   await client.answer();
   await booting;

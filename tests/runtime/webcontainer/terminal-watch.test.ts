@@ -2,7 +2,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Pace } from '../../../src/runtime/protocol.ts';
 import { watchTerminal } from '../../../src/runtime/webcontainer/terminal-watch.ts';
 
-test('the timeout pauses while the page answers, and resumes afterward', async () => {
+test('watchTerminal pauses its timeout while the page handles a progress report', async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const onSilence = vi.fn();

@@ -1,4 +1,4 @@
-/** Programs in Node.js whose container stops answering: each of them ends, with words for the reader. */
+/** Checks that a run ends with a clear error, or recovers, when its WebContainer stops responding. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import {
   type CellRuntime,
@@ -42,7 +42,7 @@ const errors = () =>
     message.type === 'output' && message.output.kind === 'error' ? [message.output.error.message] : [],
   );
 
-test('a container that never takes the book’s files ends the run', async () => {
+test('a run fails if the container doesn’t mount the book’s files within 60 s', async () => {
   run = newRun();
   await client.answer((container) => {
     container.mount = () => new Promise(() => {});
@@ -54,7 +54,7 @@ test('a container that never takes the book’s files ends the run', async () =>
 const commandsOf = ({ spawned }: FakeContainer): string[] =>
   spawned.map(({ command, isKilled }) => `${command}${isKilled ? ' (killed)' : ''}`);
 
-test('Node.js never answers', async () => {
+test('a run fails if Node.js doesn’t respond within 30 s', async () => {
   await start('none');
   await vi.advanceTimersByTimeAsync(40_000);
   expect(await run.exit).toBe(exitCodes.failed);
@@ -63,7 +63,7 @@ test('Node.js never answers', async () => {
   ]);
 });
 
-test('the fast path doesn’t answer its self-test, so each program gets a process', async () => {
+test('if the shared runner fails its self-test, each program gets its own process', async () => {
   const container = await start('plain');
   await vi.advanceTimersByTimeAsync(11_000);
   expect(await run.exit).toBe(exitCodes.ok);
@@ -98,7 +98,7 @@ test('a crash is reported, although the output stays open', async () => {
   expect(errors()).toEqual(['Node.js exited with code 7, and your program stopped.']);
 });
 
-test('the container has an internal error while Node.js starts', async () => {
+test('a run fails if the container has an internal error while Node.js starts', async () => {
   const container = await start('none');
   container.fail({ message: 'The kernel is gone' });
   await vi.advanceTimersByTimeAsync(0);
@@ -106,7 +106,7 @@ test('the container has an internal error while Node.js starts', async () => {
   expect(errors()).toEqual(['The WebContainer has a problem. StackBlitz says: “The kernel is gone.”']);
 });
 
-test('a program that was stopped before it began leaves Node.js alone', async () => {
+test('stopping a program before it starts doesn’t kill the shared runner', async () => {
   const container = await start();
   container.answers = 'none';
   await start();

@@ -21,7 +21,7 @@ type Behavior = keyof typeof behaviors;
 
 let lastState: RunState;
 
-/** Each program prints where it runs. */
+/** Creates a fake runtime whose programs print its `kind`, and then follow `behavior`. */
 const runtimeThat = (kind: CellRuntime['kind'], behavior: Behavior) =>
   ({
     kind,
@@ -48,9 +48,9 @@ function start(container: Behavior, sandbox: Behavior) {
     { files: { 'a.ts': '' }, entry: 'a.ts' },
     {
       timeoutMs: 5_000,
-      onMessage: (said) =>
-        said.type === 'output' &&
-        printed.push(said.output.kind === 'error' ? said.output.error.name : said.output.text),
+      onMessage: (message) =>
+        message.type === 'output' &&
+        printed.push(message.output.kind === 'error' ? message.output.error.name : message.output.text),
     },
   );
   return { run, printed, health };
@@ -67,7 +67,7 @@ test.each<[Behavior, Behavior, string[], number, boolean]>([
   ['throws', 'throws', ['sandbox'], 1, false],
   ['hangs', 'hangs', ['sandbox', 'TimedOut'], 124, false],
 ])(
-  'a run that %s in the container, and %s in the sandbox',
+  'a run that %s in the container, and %s in the sandbox, prints %j',
   async (container, sandbox, output, exitCode, hasFailed) => {
     const { run, printed, health } = start(container, sandbox);
     await vi.advanceTimersByTimeAsync(20_000);
@@ -80,7 +80,7 @@ test.each<[Behavior, Behavior, string[], number, boolean]>([
   },
 );
 
-test('only three slow runs in a row turn the container off', async () => {
+test('the container is only disabled after three consecutive runs that hang', async () => {
   const health = new AbortController();
   let behavior: Behavior;
   const container = {
@@ -97,7 +97,7 @@ test('only three slow runs in a row turn the container off', async () => {
   expect(seen).toEqual(['sandbox', 'sandbox', 'webcontainer', 'sandbox', 'sandbox', 'off']);
 });
 
-test('Stop keeps the output so far, and repeats nothing', async () => {
+test('stopping a run keeps its output, and doesn’t retry it in the sandbox', async () => {
   const { run, printed, health } = start('hangs', 'works');
   await vi.advanceTimersByTimeAsync(10);
   run.kill();
@@ -116,7 +116,7 @@ test('an internal error moves the run to the sandbox at once', async () => {
   expect([printed, await run.exit]).toEqual([['sandbox'], 0]);
 });
 
-test('a container that’s silent for 3 s during a command is given up, but an idle one isn’t', async () => {
+test('a container is disabled after 3 s of silence during a command, but not while it’s idle', async () => {
   const { run, health } = start('works', 'works');
   await vi.advanceTimersByTimeAsync(20_000);
   const result = run.kubectl('get pods');
@@ -126,7 +126,7 @@ test('a container that’s silent for 3 s during a command is given up, but an i
   expect([health.signal.aborted, (await result).exitCode, run.isOutOfTime]).toEqual([true, 143, undefined]);
 });
 
-test('a command that’s stuck in the reader’s hook times out, and isn’t worth repeating', async () => {
+test('a command that’s stuck in the reader’s hook times out without disabling the container', async () => {
   const { run, health } = start('works', 'works');
   const result = run.kubectl('run web --image nginx');
   await vi.advanceTimersByTimeAsync(10);

@@ -1,6 +1,6 @@
 /**
- * The Node side of the stand-in (headless.ts): files in a temporary folder and real processes. For tests only: it
- * runs what it is told to, so it listens on loopback and wants a token that the test made up.
+ * The Node.js backend of the WebContainer stand-in (headless.ts), with a temporary folder and real processes.
+ * It runs any command, so it's for tests only, listens on loopback and requires a random token.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -14,7 +14,10 @@ import { signalGroup } from '../../../process-group.ts';
 import { linkCommands, writePreloads } from './machine.ts';
 import { createTerminal, type Terminal } from './terminal.ts';
 
-/** Without `raw mode`, a process that asks for it gets no error. */
+/**
+ * A feature that a test can break in the stand-in (see known-faults.ts and odd-event-loop.ts). With `raw
+ * mode`, requests for raw mode are silently ignored.
+ */
 export type Lack = 'threads' | 'raw mode' | 'npm' | 'the same trace' | 'the order of tasks' | 'a quick then';
 
 /** A directory, or a file with its contents, as the client sends them. `b` marks a binary file. */
@@ -26,7 +29,7 @@ interface Session {
   /** The folder with the shell's commands. */
   path: string;
   nodeOptions: string;
-  /** Where its servers listen: in the tab each would have the ports to itself, here all tests share them. */
+  /** The API server's port. A real WebContainer has private ports, but here all tests share the machine's. */
   port: number;
   lacks: Lack | undefined;
   processes: Map<number, RunningProcess>;
@@ -38,30 +41,30 @@ interface RunningProcess {
 }
 
 export interface Bridge {
-  /** Whether the request was for the bridge. */
+  /** Handles a request under /bridge. Returns false for any other path. */
   handle(request: IncomingMessage, response: ServerResponse): Promise<boolean>;
-  /** Each process that was asked for: its command and first argument. */
+  /** The command and first argument of each process that was spawned. */
   readonly spawned: readonly string[];
-  /** Tells each container that it has an internal error. */
+  /** Emits an internal error in every container. */
   fail(message: string): void;
   close(): Promise<void>;
 }
 
 export function createBridge(token: string, lacks?: Lack): Bridge {
   const sessions = new Map<string, Session>();
-  /** Each stays open, for the internal errors of a container. */
+  /** The open responses that stream internal errors to the containers. */
   const errors = new Set<ServerResponse>();
 
   const session = (id: string): Session => {
-    const found = sessions.get(id);
-    if (!found) throw new Error(`no session ${id}`);
-    return found;
+    const existing = sessions.get(id);
+    if (!existing) throw new Error(`no session ${id}`);
+    return existing;
   };
-  const at = (id: string, file: string) => join(session(id).root, join('/', file));
+  const resolvePath = (id: string, file: string) => join(session(id).root, join('/', file));
 
   async function writeTree(id: string, path: string, tree: Tree): Promise<void> {
-    if ('f' in tree) return writeFile(at(id, path), tree.f.c ?? '', tree.f.b ? 'latin1' : 'utf8');
-    await mkdir(at(id, path), { recursive: true });
+    if ('f' in tree) return writeFile(resolvePath(id, path), tree.f.c ?? '', tree.f.b ? 'latin1' : 'utf8');
+    await mkdir(resolvePath(id, path), { recursive: true });
     await Promise.all(Object.entries(tree.d).map(([name, entry]) => writeTree(id, `${path}/${name}`, entry)));
   }
 
@@ -83,18 +86,19 @@ export function createBridge(token: string, lacks?: Lack): Bridge {
       });
       return { session: base, cwd: root, path };
     },
-    read: async (id: string, file: string) => (await readFile(at(id, file))).toString('base64'),
+    read: async (id: string, file: string) => (await readFile(resolvePath(id, file))).toString('base64'),
     async write(id: string, file: string, base64: string) {
-      await mkdir(dirname(at(id, file)), { recursive: true });
-      await writeFile(at(id, file), Buffer.from(base64, 'base64'));
+      await mkdir(dirname(resolvePath(id, file)), { recursive: true });
+      await writeFile(resolvePath(id, file), Buffer.from(base64, 'base64'));
     },
     mount: writeTree,
     async list(id: string, folder: string) {
-      const entries = await readdir(at(id, folder), { withFileTypes: true });
+      const entries = await readdir(resolvePath(id, folder), { withFileTypes: true });
       return entries.map((entry) => ({ name: entry.name, directory: entry.isDirectory() }));
     },
-    mkdir: async (id: string, folder: string) => void (await mkdir(at(id, folder), { recursive: true })),
-    rm: (id: string, file: string) => rm(at(id, file), { recursive: true, force: true }),
+    mkdir: async (id: string, folder: string) =>
+      void (await mkdir(resolvePath(id, folder), { recursive: true })),
+    rm: (id: string, file: string) => rm(resolvePath(id, file), { recursive: true, force: true }),
     kill: async (id: string, pid: number) => killGroup(session(id).processes.get(pid)?.child),
     stdin: async (id: string, pid: number, data: string) =>
       session(id).processes.get(pid)?.terminal.type(data),
@@ -126,7 +130,7 @@ export function createBridge(token: string, lacks?: Lack): Bridge {
       } else if (url.pathname === '/bridge/run') {
         spawned.push(`${body.spec.command} ${body.spec.args[0]}`);
         runProcess(session(body.session), body.spec, response);
-      } else response.end(JSON.stringify(await answer(methods, body)));
+      } else response.end(JSON.stringify(await callMethod(methods, body)));
       return true;
     },
     fail(message) {
@@ -139,7 +143,7 @@ export function createBridge(token: string, lacks?: Lack): Bridge {
   };
 }
 
-async function answer(
+async function callMethod(
   methods: Record<string, (...args: never[]) => Promise<unknown>>,
   { method, args }: { method: string; args: never[] },
 ): Promise<{ result: unknown } | { error: string }> {
@@ -157,26 +161,26 @@ interface ProcessSpec {
   env?: Record<string, string>;
 }
 
-/** The terminal breaks longer lines. */
+/** The terminal's width. Longer lines are wrapped, except in a shell. */
 const COLUMNS = 500;
 const ROW = new RegExp(`[^\\r\\n]{1,${COLUMNS}}`, 'g');
 
-/** Answers with lines of JSON: the process's number, its output as a terminal shows it, its exit code. */
+/** Spawns a process, and streams its PID, terminal output and exit code as lines of JSON. */
 function runProcess(
   { root, path, nodeOptions, port, lacks, processes }: Session,
   spec: ProcessSpec,
   response: ServerResponse,
 ): void {
-  const say = (line: unknown) => response.write(`${JSON.stringify(line)}\n`);
+  const sendLine = (line: unknown) => response.write(`${JSON.stringify(line)}\n`);
   const shell = spec.command === 'jsh';
   const reportsState = shell && spec.args.includes('--osc');
   const osc = (state: string): string => `\x1b]654;${state}\x07`;
-  const instead: Readonly<Record<string, readonly string[]>> = {
+  const substitutes: Readonly<Record<string, readonly string[]>> = {
     jsh: ['sh', '-i'],
     npm: ['node', join(import.meta.dirname, 'npm.ts'), ...spec.args],
   };
-  const command = instead[spec.command] ?? [spec.command, ...spec.args];
-  // A terminal is one stream. With a pipe each, stderr and stdout could overtake each other.
+  const command = substitutes[spec.command] ?? [spec.command, ...spec.args];
+  // Merge stderr into stdout, as a terminal does. Separate pipes could deliver the output out of order.
   const child = spawn('sh', ['-c', 'exec "$@" 2>&1', 'sh', ...command], {
     cwd: join(root, spec.cwd ?? ''),
     env: {
@@ -190,48 +194,50 @@ function runProcess(
       ...spec.env,
     },
     detached: true,
-    // Through the last one, a process sets its terminal's mode.
+    // File descriptor 3 carries terminal mode changes and heartbeats (see raw-mode.ts).
     stdio: ['pipe', 'pipe', 'ignore', 'pipe'],
   });
-  const showText = (text: string) => say({ bytes: Buffer.from(text).toString('base64') });
+  const showText = (text: string) => sendLine({ bytes: Buffer.from(text).toString('base64') });
   const show = (data: Buffer) => {
     const text = data.toString('latin1').replace(/(?<!\r)\n/g, '\r\n');
     const shown = shell ? text : text.replace(ROW, (row) => (row.length === COLUMNS ? `${row}\r\n` : row));
-    say({ bytes: Buffer.from(shown, 'latin1').toString('base64') });
+    sendLine({ bytes: Buffer.from(shown, 'latin1').toString('base64') });
   };
   const terminal = createTerminal(child, showText, { isShell: shell });
   child.stdout?.on('data', show);
-  let lastHeard = Date.now();
+  let lastHeartbeat = Date.now();
   child.stdio[3]?.on('data', (lines: Buffer) => {
-    lastHeard = Date.now();
+    lastHeartbeat = Date.now();
     for (const [mode] of lines.toString().matchAll(/raw|cooked/g))
       terminal.setRaw(mode === 'raw' && lacks !== 'raw mode');
   });
   child.on('spawn', () => {
     processes.set(child.pid ?? 0, { child, terminal });
-    say({ pid: child.pid });
+    sendLine({ pid: child.pid });
     if (reportsState) showText(osc('interactive'));
   });
   child.on('error', (error) => response.end(`${JSON.stringify({ error: error.message })}\n`));
   child.on('close', (code, signal) => {
     processes.delete(child.pid ?? 0);
-    // A process that's killed in an endless loop never exits (stackblitz/webcontainer-core#1121).
-    const isStuck = signal === 'SIGKILL' && spec.command === 'node' && Date.now() - lastHeard > 1_000;
-    if (!isStuck) say({ exit: code ?? 128 + (signal ? constants.signals[signal] : 0) });
-    // A browser only has six connections to this server.
+    // In a real WebContainer, a killed endless loop never exits (stackblitz/webcontainer-core#1121).
+    const isStuck = signal === 'SIGKILL' && spec.command === 'node' && Date.now() - lastHeartbeat > 1_000;
+    if (!isStuck) sendLine({ exit: code ?? 128 + (signal ? constants.signals[signal] : 0) });
+    // End the response anyway, because a browser only opens six connections to a server.
     response.end();
   });
 }
 
-/** A process and what it has started. */
+/** Kills a process and its children. */
 function killGroup(child: ChildProcess | undefined): void {
   if (child) signalGroup(child, 'SIGKILL');
 }
 
-/** Each process starts somewhere else. */
+/**
+ * A counter for choosing ports. It starts from the PID, so that parallel test processes try different ones.
+ */
 let portsTried = process.pid * 50;
 
-/** A program takes this port seconds later, so it's below the range that the system gives to other sockets meanwhile. */
+/** Finds a free port below the ephemeral range, so that the OS can't assign it before the program listens. */
 async function freePort(): Promise<number> {
   const port = 20_000 + (portsTried++ % 10_000);
   const server = createServer().listen(port, '127.0.0.1');

@@ -1,7 +1,7 @@
 /**
- * The frame that stands in for WebContainer's own in tests: it speaks the wire protocol of @webcontainer/api 1.6.4
- * (a message `init` with a port that carries the client's own Comlink 4.3.0) to the unmodified client, and passes the
- * work on to a real Node on this machine (bridge.ts). What it cannot show: the real boot, its Node, its network.
+ * A stand-in for StackBlitz's WebContainer iframe in tests. It speaks the protocol of the unmodified
+ * @webcontainer/api 1.6.4 (an `init` message with a port for Comlink 4.3.0), and forwards the work to local
+ * Node.js (bridge.ts). It can't test the real service's boot, Node.js implementation or network.
  */
 // @ts-expect-error The client's own Comlink, which has no types.
 import { Comlink } from '../../../../node_modules/@webcontainer/api/dist/vendor/index.js';
@@ -18,7 +18,7 @@ interface SpawnSpec {
   terminal?: { cols: number; rows: number };
 }
 
-/** Put into the page by servers.ts. */
+/** The token that bridge.ts requires. servers.ts defines it when it bundles this file. */
 declare const BRIDGE_TOKEN: string;
 
 const call = async <Result>(method: string, ...args: unknown[]): Promise<Result> => {
@@ -37,7 +37,9 @@ const fromBase64 = (text: string): Uint8Array => Uint8Array.from(atob(text), (ch
 const encoder = new TextEncoder();
 const decoder = new TextDecoder();
 
-/** The process as the client sees it; its output arrives as lines of JSON, for as long as it lives. */
+/**
+ * Starts a process through the bridge, and returns the client's handle to it. Streams its output to `output`.
+ */
 async function run(session: string, spec: SpawnSpec, output?: (bytes: Uint8Array | null) => void) {
   const response = await fetch(`/bridge/run?token=${BRIDGE_TOKEN}`, {
     method: 'POST',
@@ -50,7 +52,7 @@ async function run(session: string, spec: SpawnSpec, output?: (bytes: Uint8Array
     onExit,
     kill: () => call('kill', session, pid),
     write(text: string) {
-      typed = typed.then(() => call('stdin', session, pid, text)); // Requests may overtake each other.
+      typed = typed.then(() => call('stdin', session, pid, text)); // Queue writes to keep their order.
       return typed;
     },
     resize: () => {},
@@ -68,16 +70,16 @@ async function readProcess(response: Response) {
     async read(output?: (bytes: Uint8Array | null) => void): Promise<number> {
       for await (const line of lines) {
         if ('bytes' in line) for (const piece of piecesOf(fromBase64(line.bytes))) output?.(piece);
-        // Nothing says that the real service closes the stream, so this one never does.
+        // Never close the output stream, because the real service isn't documented to close it.
         if ('exit' in line) return line.exit;
       }
-      // The process was killed in an endless loop.
+      // No exit code means that the process was killed in an endless loop, so never resolve.
       return new Promise(() => {});
     },
   };
 }
 
-/** Cuts output near its start and its end, where a message has its marks, but not within a character. */
+/** Splits output 5 bytes from each end, to cut through a message's delimiters. Never splits a character. */
 function piecesOf(bytes: Uint8Array): Uint8Array[] {
   const cuts = [5, bytes.length - 5].filter((at) => bytes.length > 10 && (bytes[at] ?? 0) < 0x80);
   return [0, ...cuts].map((from, index) => bytes.slice(from, cuts[index]));
@@ -96,20 +98,23 @@ async function* linesOf<Line = ProcessLine>(response: Response): AsyncGenerator<
   }
 }
 
-/** Internal errors, for as long as the page listens. */
-async function tellErrors(tell: (detail: { message: string }) => void, signal: AbortSignal): Promise<void> {
+/** Passes the bridge's internal errors to `onError`, until `signal` aborts. */
+async function forwardErrors(
+  onError: (detail: { message: string }) => void,
+  signal: AbortSignal,
+): Promise<void> {
   const response = await fetch(`/bridge/errors?token=${BRIDGE_TOKEN}`, {
     method: 'POST',
     body: '{}',
     signal,
   });
-  for await (const { error } of linesOf<{ error: string }>(response)) tell({ message: error });
+  for await (const { error } of linesOf<{ error: string }>(response)) onError({ message: error });
 }
 
-/** There's only one at a time. */
+/** Whether a container is running. Only one can run at a time. */
 let isBooted = false;
 
-function instance(session: string, cwd: string, path: string) {
+function createInstance(session: string, cwd: string, path: string) {
   return {
     fs: () =>
       Comlink.proxy({
@@ -133,12 +138,12 @@ function instance(session: string, cwd: string, path: string) {
       run(session, spec, output),
     async loadFiles(payload: Uint8Array, options?: { mountPoints?: string }) {
       const at = options?.mountPoints ?? '/';
-      if (at !== '/') await call('list', session, at); // Mounting where nothing is fails, as it does there.
+      if (at !== '/') await call('list', session, at); // Fail on a missing folder, like the real service.
       await call('mount', session, at, JSON.parse(decoder.decode(payload)));
     },
     on(event: string, listener: (detail: { message: string }) => void) {
       const stopped = new AbortController();
-      if (event === 'error') void tellErrors(listener, stopped.signal);
+      if (event === 'error') void forwardErrors(listener, stopped.signal);
       return Comlink.proxy(() => stopped.abort());
     },
     teardown() {
@@ -156,7 +161,7 @@ const server = {
       'open',
       options,
     );
-    return Comlink.proxy(instance(session, cwd, path));
+    return Comlink.proxy(createInstance(session, cwd, path));
   },
 };
 

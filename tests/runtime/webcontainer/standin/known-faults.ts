@@ -1,4 +1,6 @@
-/** Loaded into each Node process and thread of the stand-in: what people have reported about real WebContainers. */
+/**
+ * Reproduces reported WebContainer bugs. It's preloaded into each process and thread of our local stand-in.
+ */
 import { existsSync } from 'node:fs';
 import { Server } from 'node:http';
 import https from 'node:https';
@@ -9,7 +11,7 @@ import threads, { Worker } from 'node:worker_threads';
 
 Object.defineProperty(process.versions, 'webcontainer', { value: '1' });
 
-// A thread only ends while it's idle, so one in an endless loop never does (stackblitz/core#3317).
+// terminate() only ends an idle thread, so one in an endless loop never ends (stackblitz/core#3317).
 const { terminate } = Worker.prototype;
 Worker.prototype.terminate = async function (this: Worker) {
   for (;;) {
@@ -27,7 +29,8 @@ registerHooks({
   },
 });
 
-// A WebSocket server can die (stackblitz/webcontainer-core#1880). It's rare, so a test asks for it with this file.
+// A WebSocket server can crash (stackblitz/webcontainer-core#1880). It's rare, so a test has to opt in by
+// creating the file `no-websockets`.
 const { emit } = Server.prototype;
 Server.prototype.emit = function (this: Server, event: string, ...args: unknown[]) {
   if (event !== 'upgrade' || !existsSync('no-websockets')) return Reflect.apply(emit, this, [event, ...args]);
@@ -35,7 +38,7 @@ Server.prototype.emit = function (this: Server, event: string, ...args: unknown[
   throw new Error('Failed to parse http message');
 } as typeof emit;
 
-// No source says that threads work as the fast path needs them to. A test asks for this.
+// Break worker threads if a test opts in. Our shared runner needs them, but they aren't documented to work.
 if (process.env['STAND_IN_LACKS'] === 'threads')
   Object.assign(threads, {
     Worker: function Worker() {
@@ -43,7 +46,7 @@ if (process.env['STAND_IN_LACKS'] === 'threads')
     },
   });
 
-// Tasks may run in another order (stackblitz/webcontainer-core#980). Another seed changes the trace, too.
+// A different task order could change a trace (stackblitz/webcontainer-core#980). Fake it with another seed.
 if (process.env['STAND_IN_LACKS'] === 'the same trace')
   registerHooks({
     load(url, context, nextLoad) {
@@ -53,7 +56,7 @@ if (process.env['STAND_IN_LACKS'] === 'the same trace')
     },
   });
 
-// There's no TLS handshake.
+// A WebContainer can't serve TLS.
 https.createServer = () => {
   throw new Error('TLS is not implemented');
 };

@@ -1,31 +1,34 @@
-/** What a process finds in the stand-in: a WebContainer's few commands, and a Node.js with its reported faults. */
+/** Sets up the WebContainer stand-in's environment: a PATH with few commands, and Node.js with known bugs. */
 import { existsSync } from 'node:fs';
 import { mkdir, readFile, symlink, writeFile } from 'node:fs/promises';
 import { delimiter, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { transform } from 'sucrase';
 
-/** A real one reportedly has these, and no grep, sed, awk or sleep (stackblitz/webcontainer-core#1013 and #1165). */
+/**
+ * The commands that a real WebContainer reportedly has. It lacks grep, sed, awk and sleep
+ * (stackblitz/webcontainer-core#1013 and #1165).
+ */
 const COMMANDS =
   'bash cat chmod clear cp curl echo env false getconf head hostname jq kill ln ls mkdir mv node npm npx ps pwd python3 rm rmdir sh sort tail touch true uptime which xxd'.split(
     ' ',
   );
 
-/** Returns a folder with those commands, as far as this machine has them. */
+/** Creates a folder with symlinks to the `COMMANDS` that this machine has, and returns its path. */
 export async function linkCommands(base: string): Promise<string> {
   const bin = join(base, 'bin');
   const folders = [dirname(process.execPath), ...(process.env.PATH ?? '').split(delimiter)];
   await mkdir(bin);
   for (const name of COMMANDS) {
-    const found = folders.map((folder) => join(folder, name)).find(existsSync);
-    if (found) await symlink(found, join(bin, name));
+    const target = folders.map((folder) => join(folder, name)).find(existsSync);
+    if (target) await symlink(target, join(bin, name));
   }
   return bin;
 }
 
 /**
- * Writes what each process loads first, and returns the options that load it. The files are JavaScript, because a process
- * takes four times as long to start if it has to strip types.
+ * Writes the preload scripts, and returns the NODE_OPTIONS that load them. They're compiled to JavaScript,
+ * because a process takes four times as long to start if it has to strip types.
  */
 export async function writePreloads(folder: string): Promise<string> {
   const options = ['raw-mode.ts', 'known-faults.ts', 'odd-event-loop.ts'].map(async (name) => {

@@ -1,4 +1,6 @@
-/** The stand-in's `npm install`, which needs no registry: it copies a package that this project has, or makes one up. */
+/**
+ * A fake, offline `npm install` for the WebContainer stand-in. Copies our node_modules' package, or stubs it.
+ */
 import { cpSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 

@@ -1,4 +1,7 @@
-/** Loaded into each Node process and thread of the stand-in: two reported quirks of the event loop, if a test asks for one. */
+/**
+ * Reproduces two reported quirks of a WebContainer's event loop, if a test opts in with STAND_IN_LACKS. It's
+ * preloaded into each process and thread of our local stand-in.
+ */
 
 const lacks = process.env['STAND_IN_LACKS'];
 
@@ -16,7 +19,8 @@ if (lacks === 'the order of tasks') {
       return task;
     },
     clearImmediate: (task: { run(): void }) => waiting.delete(task),
-    // No source says when a message arrives there, so this one comes between two microtasks.
+    // The timing of messages in a WebContainer is undocumented, so deliver them unusually early, as
+    // microtasks.
     MessageChannel: class {
       readonly port1: { onmessage?: () => void } = {};
       readonly port2 = { postMessage: () => queueMicrotask(() => this.port1.onmessage?.()) };

@@ -1,17 +1,17 @@
 /**
- * Loaded into each Node process of the stand-in before its own code: makes stdin look like the terminal that it is in a
- * WebContainer, and tells the bridge when the process sets raw mode. The bridge reads that from file descriptor 3.
+ * Preloaded into each Node.js process of the WebContainer stand-in. Makes stdin look like a terminal, as in a
+ * real WebContainer, and reports changes of raw mode to bridge.ts on file descriptor 3.
  */
 import { fstatSync, writeSync } from 'node:fs';
 import { isMainThread } from 'node:worker_threads';
 
-const BRIDGE = 3;
+const BRIDGE_FD = 3;
 
 function hasBridge(): boolean {
   try {
-    return fstatSync(BRIDGE).isSocket() || fstatSync(BRIDGE).isFIFO();
+    return fstatSync(BRIDGE_FD).isSocket() || fstatSync(BRIDGE_FD).isFIFO();
   } catch {
-    return false; // npm and others start processes without it.
+    return false; // Child processes, such as npm's, don't inherit the descriptor.
   }
 }
 
@@ -19,10 +19,10 @@ if (isMainThread && process.env['STAND_IN_TERMINAL'] && hasBridge()) {
   Object.assign(process.stdin, {
     isTTY: true,
     setRawMode(raw: boolean) {
-      writeSync(BRIDGE, raw ? 'raw\n' : 'cooked\n');
+      writeSync(BRIDGE_FD, raw ? 'raw\n' : 'cooked\n');
       return process.stdin;
     },
   });
-  // A process in an endless loop stops saying this.
-  setInterval(() => writeSync(BRIDGE, 'alive\n'), 250).unref();
+  // Send a heartbeat, so that the bridge can detect an endless loop.
+  setInterval(() => writeSync(BRIDGE_FD, 'alive\n'), 250).unref();
 }

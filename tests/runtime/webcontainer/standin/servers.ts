@@ -19,13 +19,13 @@ const types: Record<string, string> = {
   '.html': 'text/html',
 };
 
-/** What makes a page cross-origin isolated, which a WebContainer needs and the sandbox does not. */
+/** The headers for cross-origin isolation, which a WebContainer needs and the sandbox doesn't. */
 export const isolationHeaders = {
   'cross-origin-opener-policy': 'same-origin',
   'cross-origin-embedder-policy': 'require-corp',
 };
 
-/** A page with one script, and a folder of files; nothing else. */
+/** Serves a blank page that runs `script`, and the files in `folder`. */
 export function servePage(options: {
   script: string;
   folder: string;
@@ -48,14 +48,14 @@ export function servePage(options: {
 }
 
 export interface StandInOptions {
-  /** The only key that it accepts. Without it, a page needs none. */
+  /** The API key that clients must send. By default, no key is needed. */
   readonly key?: string;
-  /** What doesn't work in its containers. */
+  /** The feature to break in the containers. */
   readonly lacks?: Lack | undefined;
 }
 
 export interface StandIn extends TestServer {
-  /** Each container has an internal error. */
+  /** Emits an internal error in every container. */
   fail(message: string): void;
   readonly spawned: Bridge['spawned'];
 }
@@ -75,7 +75,7 @@ export async function serveStandIn({ key, lacks }: StandInOptions = {}): Promise
   const server = await listen(async (request, response) => {
     if (await bridge.handle(request, response)) return;
     const { pathname, searchParams } = new URL(request.url ?? '/', 'http://localhost');
-    // A site whose key is refused gets this answer, and nothing else that says so.
+    // The real service rejects a key with a plain 404, and no explanation.
     const isRefused = key !== undefined && searchParams.get('client_id') !== key;
     if (pathname !== '/headless' || isRefused) response.writeHead(404).end();
     else
@@ -94,7 +94,7 @@ export async function serveStandIn({ key, lacks }: StandInOptions = {}): Promise
   };
 }
 
-/** Counts what reaches it, by TCP or UDP, and answers every request, from any origin. */
+/** Starts a server that logs every HTTP request and UDP datagram in `hits`. It allows any origin. */
 export async function serveListener(): Promise<TestServer & { hits: string[] }> {
   const hits: string[] = [];
   const server = await listen((request, response) => {
@@ -117,7 +117,7 @@ export async function serveListener(): Promise<TestServer & { hits: string[] }> 
   };
 }
 
-/** Takes every request and never answers. */
+/** Starts a server that accepts requests and never responds. */
 export const serveSilence = (): Promise<TestServer> => listen(() => {});
 
 async function listen(
@@ -125,7 +125,7 @@ async function listen(
   connections?: string[],
 ): Promise<TestServer> {
   const server = createServer(handle);
-  // A WebSocket is an upgrade, which no handler above would see.
+  // Log WebSocket upgrades separately, because they bypass the request handler.
   server.on('upgrade', (request, socket) => {
     connections?.push(`upgrade ${request.url}`);
     socket.destroy();

@@ -1,13 +1,13 @@
 /**
- * The terminal that each process of the stand-in has, as in a WebContainer. It repeats what's typed and keeps a line until
- * Enter, at most as much of it as Linux does. A process that sets raw mode gets everything as it comes, but it's still
- * repeated, except below a shell. For a shell, it's also the line editor, which WebContainer's own shell has in itself.
+ * Emulates the terminal that each process has in a WebContainer. It echoes input, and buffers a line until
+ * Enter, up to Linux's length limit. In raw mode, input is passed on at once, and still echoed unless the
+ * process runs in a shell. For a shell, it also does the line editing that WebContainer's shell has built in.
  */
 import type { ChildProcess } from 'node:child_process';
 import { signalGroup } from '../../../process-group.ts';
 
 export interface Terminal {
-  /** Takes what a keyboard or a page sends. */
+  /** Sends keyboard input to the terminal. */
   type(text: string): void;
   setRaw(raw: boolean): void;
 }
@@ -18,7 +18,7 @@ const INTERRUPT = '\x03';
 const END = '\x04';
 const LINE_MAX = 4_095;
 
-/** `print` is told what the terminal shows of what's typed. */
+/** Creates a terminal for a process. `print` receives the echoed input. */
 export function createTerminal(
   child: ChildProcess,
   print: (text: string) => void,
@@ -28,7 +28,7 @@ export function createTerminal(
   let raw = false;
   let echo = '';
   const show = (text: string): void => void (echo += text);
-  // A process that has just been killed can't take its input, and a terminal drops it.
+  // Ignore errors from writing to a process that has just been killed, as a terminal would.
   child.stdin?.on('error', () => {});
   const press = (key: string): void => {
     if (key === '\r' || key === '\n') {
@@ -52,7 +52,7 @@ export function createTerminal(
   return {
     type(typed) {
       if (raw) child.stdin?.write(typed);
-      // An arrow or another key that a line editor would know.
+      // In a shell, ignore escape sequences such as arrow keys, which a real line editor would consume.
       else if (!isShell || !typed.startsWith(ESCAPE)) for (const key of typed) press(key);
       if (raw && !isShell) show(typed.replaceAll('\n', '\r\n'));
       if (echo) print(echo);
