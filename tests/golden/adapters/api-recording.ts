@@ -26,14 +26,14 @@ export interface Exchange {
 
 export interface RecordedKey {
   readonly key: string;
-  /** Base64. */
+  /** The bytes that etcd stores under the key, in base64. */
   readonly value?: string;
 }
 
 export interface RecordedCase {
   readonly name: string;
   readonly ns?: string;
-  /** Only if its answers are from another version than its file's. */
+  /** The Kubernetes version that the case was recorded with, if it differs from the file's. */
   readonly kubernetes?: string | undefined;
   readonly history?: string;
   readonly prepare?: readonly Exchange[];
@@ -56,18 +56,21 @@ export const connections: Readonly<Record<string, Connection>> = {
   none: { id: 4, certificate: undefined },
 };
 
-/** Every call of a webhook that the file has. */
+/** Returns all recorded webhook calls in the file. */
 export const callsOf = ({ cases }: RecordedFile): RecordedCall[] =>
   cases.flatMap(({ steps }) => steps.flatMap((step) => ('note' in step ? [] : (step.webhookCalls ?? []))));
 
-/** The value differs between runs, since there are times in it; the object in it is compared like any other. */
+/** Adds the decoded object to an etcd entry. The raw bytes can't be compared, as they contain timestamps. */
 export function withObject(recorded: RecordedKey): Json {
   const { value } = recorded;
   if (value === undefined) return { ...recorded };
   return { ...recorded, object: readObject(Uint8Array.from(Buffer.from(value, 'base64'))).object };
 }
 
-/** As the recorder wrote it, with a space after each comma and colon: some answers quote the text. */
+/**
+ * Serializes JSON as the Python recorder did, with a space after each comma and colon. The spacing matters,
+ * because some responses quote the request.
+ */
 export function pythonJson(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(pythonJson).join(', ')}]`;
   if (typeof value !== 'object' || value === null) return JSON.stringify(value);
@@ -75,7 +78,7 @@ export function pythonJson(value: unknown): string {
   return `{${fields.join(', ')}}`;
 }
 
-/** `{{name}}` of what was saved, and `{{repeat:c:n}}`. */
+/** Replaces `{{name}}` with a saved value, and `{{repeat:x:3}}` with `xxx`. */
 export function withTemplates<T>(value: T, saved: ReadonlyMap<string, string>): T {
   const text = JSON.stringify(value).replace(/\{\{([^{}]+)\}\}/g, (whole, name: string) => {
     const [repeat, character = '', count] = name.split(':');
@@ -91,7 +94,7 @@ export function withTemplates<T>(value: T, saved: ReadonlyMap<string, string>): 
 export const inNamespace = (request: RecordedRequest, { ns = '' }: RecordedCase): RecordedRequest =>
   JSON.parse(JSON.stringify(request).replaceAll('$NS', ns));
 
-/** Keeps the values that the request's `save` names. */
+/** Copies the response fields listed in the request's `save` into `saved`, for later `{{name}}` templates. */
 export function saveValues(
   { save = {} }: RecordedRequest,
   { body }: Answer,

@@ -1,6 +1,7 @@
 /**
- * The recorded node has cgroup v1, and ours have v2. As `artefacts` in golden/story/runc.json says, runc then attaches
- * the device rules as a BPF program instead of writing them to files. It does that after it has written the limits.
+ * Converts runc's system calls, which were recorded with cgroup v1, to the cgroup v2 that we simulate. With
+ * v2, runc attaches the device rules as a BPF program after it has written the limits, instead of writing
+ * them to files. See `artefacts` in tests/golden/recordings/story/runc.json.
  */
 interface Call {
   readonly process: string;
@@ -19,13 +20,13 @@ export function onCgroupV2<T extends Calls>(container: T): T {
     ...container,
     create: {
       ...create,
-      calls: asProgram(create.calls, ({ on = '' }) => /\/devices\.(allow|deny)$/.test(on)),
+      calls: replaceWithBpfCall(create.calls, ({ on = '' }) => /\/devices\.(allow|deny)$/.test(on)),
     },
-    order: asProgram(order, ({ step }) => step === 'device cgroup rules'),
+    order: replaceWithBpfCall(order, ({ step }) => step === 'device cgroup rules'),
   };
 }
 
-function asProgram<T extends Call>(calls: readonly T[], isRule: (call: T) => boolean): readonly T[] {
+function replaceWithBpfCall<T extends Call>(calls: readonly T[], isRule: (call: T) => boolean): readonly T[] {
   const rule = calls.find(isRule);
   if (!rule) return calls;
   const others = calls.filter((call) => !isRule(call));

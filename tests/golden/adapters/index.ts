@@ -14,7 +14,7 @@ import { streams } from './streams.ts';
 import { tieBreak } from './tie-break.ts';
 import { wire } from './wire.ts';
 
-/** Every set of recordings that the engine is held to. */
+/** The adapters that compare the engine with recordings of a real Kubernetes, one per file format. */
 export const adapters: readonly Adapter[] = [
   story,
   life,

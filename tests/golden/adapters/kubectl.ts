@@ -1,8 +1,9 @@
 /**
- * The recordings of golden/kubectl: the same command line and the same answers of the server have to give the same
- * requests, stdout, stderr and exit code. A transport plays the recorded answers; no engine but kubectl runs.
+ * Compares our kubectl with recordings of the real one. Given the same command line and server responses, it
+ * must produce the same requests, stdout, stderr and exit code. The responses are replayed, so no other part
+ * of the engine runs.
  *
- * Every request is compared, with its headers and the bytes of its body. kubectl/steady.ts lists what's left out.
+ * Every request is compared, including its headers and body. kubectl/normalize.ts lists what's ignored.
  */
 
 import { dirname } from 'node:path';
@@ -52,12 +53,12 @@ async function compareCase(recorded: KubectlCase, folder: string): Promise<Compa
     trace: new Trace(sim),
     shell: (script) => runInShell(script, environment),
     connect: async () => server,
-    kubeconfig: none,
+    kubeconfig: fallbackKubeconfig,
     machine: await machineOf(recorded, folder),
     files: before,
     env: recorded.env ?? {},
     stdin: recorded.stdin ?? '',
-    // A command that would go on forever is a mismatch.
+    // Interrupt at the recorded time. The 15-minute fallback turns a hanging command into a mismatch.
     interruptAfter: /\d\S*/.exec(recorded.signal ?? '')?.[0] ?? '15m',
   };
   const since = (parseRfc3339(recorded.now) ?? EPOCH_SECONDS) - EPOCH_SECONDS;
@@ -92,8 +93,8 @@ async function compareCase(recorded: KubectlCase, folder: string): Promise<Compa
   };
 }
 
-/** Where a kubectl without a kubeconfig looks. */
-const none: Kubeconfig = {
+/** The settings that kubectl uses if it has no kubeconfig. */
+const fallbackKubeconfig: Kubeconfig = {
   path: '',
   context: '',
   cluster: '',

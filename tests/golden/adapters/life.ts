@@ -1,4 +1,7 @@
-/** golden/life: part two's steps. The engine performs the same actions, and has to do the same things in the same order. */
+/**
+ * Compares the engine with recordings of a running Pod's life, such as rollouts and deletions. Given the same
+ * actions, the engine must make the same changes in the same order.
+ */
 import type { Adapter, Comparison } from '../adapter.ts';
 import { firstDifference } from '../difference.ts';
 import { compareChanges, compareOrder, compareRequests } from './life/compare.ts';
@@ -7,7 +10,10 @@ import { isRecording, type RecordedRun, type Recording } from './life/recording.
 
 type Aspect = (runs: readonly RecordedRun[], played: RecordedRun) => Comparison;
 
-/** The real runs may agree on a race by chance, so one of this many seeds has to match in every aspect at once. */
+/**
+ * How many seeds to try. The recorded runs may all have resolved a race the same way by chance, so it's
+ * enough if one seed passes all comparisons.
+ */
 const SEEDS = 5;
 
 export const life: Adapter = {
@@ -27,13 +33,13 @@ export const life: Adapter = {
         topic: `life-${recording.name}`,
         name,
         compare: async () =>
-          compare(recording.runs, await (matching ??= matchingRun(recording, Object.values(aspects)))),
+          compare(recording.runs, await (matching ??= findMatchingRun(recording, Object.values(aspects)))),
       };
   },
 };
 
-/** The first run that matches, or else the last one. */
-async function matchingRun(recording: Recording, aspects: readonly Aspect[]): Promise<RecordedRun> {
+/** Plays the scenario with each seed. Returns the first run that matches, or else the last one. */
+async function findMatchingRun(recording: Recording, aspects: readonly Aspect[]): Promise<RecordedRun> {
   for (let seed = 1; ; seed++) {
     const played = await play(recording, seed);
     const comparisons = aspects.map((compare) => compare(recording.runs, played));

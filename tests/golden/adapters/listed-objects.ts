@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../../src/engine/api/object.ts';
 import type { ListedResource } from '../../../src/engine/plugin-api/scheduling/framework.ts';
 
-/** What the recordings call the collections that the scheduler's informers hold. */
+/** Maps the keys in a recording to the resources that the scheduler's informers list. */
 const resources: Readonly<Record<string, ListedResource>> = {
   namespaces: 'namespaces',
   services: 'services',

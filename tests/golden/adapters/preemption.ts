@@ -1,4 +1,4 @@
-/** What the recordings say of preemption, asked of the engine's DefaultPreemption. */
+/** Runs the engine's DefaultPreemption, and returns its candidates and victims in the recordings' format. */
 import { objectKey } from '../../../src/engine/api/object.ts';
 import type {
   CycleState,

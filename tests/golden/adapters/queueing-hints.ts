@@ -1,6 +1,6 @@
 /**
- * Recordings of queueing hints: the events that each plugin registers, and for every pod and event whether the queue
- * tries the pod again and what the plugins that refused it answer. See golden/scheduler/queueinghints.json.
+ * Compares the scheduler's queueing hints with their recording (queueinghints.json): which events each plugin
+ * registers, which hint it gives for each rejected Pod and event, and whether the Pod is requeued.
  */
 
 import type { Node } from '../../../src/engine/api/generated/core-v1.ts';
@@ -23,7 +23,7 @@ import { schedulingBench } from './scheduling-bench.ts';
 interface RecordedEvent {
   readonly id: string;
   readonly action: 'Add' | 'Update' | 'Delete';
-  /** Empty for an update that derives no event. */
+  /** The resource that changed, or '' for an update that produces no cluster event. */
   readonly resource: EventResource | '';
   readonly derivedEvents?: readonly string[];
   readonly old?: KubeObject;
@@ -70,13 +70,21 @@ export const queueingHints: Adapter = {
       );
     }
     for (const event of hints.events)
-      yield caseOf(`event ${event.id}`, event.derivedEvents ?? [], derived(event).map(eventLabel));
+      yield caseOf(
+        `event ${event.id}`,
+        event.derivedEvents ?? [],
+        deriveClusterEvents(event).map(eventLabel),
+      );
     for (const { pod: podId, event: eventId, ...expected } of hints.results) {
       const pod = hints.pods.find(({ id }) => id === podId);
       const event = hints.events.find(({ id }) => id === eventId);
       if (!pod || !event) throw new Error(`${podId} / ${eventId}: there is no such pod or event`);
       const rejectors = pod.rejectedBy.flatMap((name) => plugins.get(name) ?? []);
-      yield caseOf(`${podId} / ${eventId}`, expected, answer(context.queue, pod.pod, rejectors, event));
+      yield caseOf(
+        `${podId} / ${eventId}`,
+        expected,
+        evaluateHints(context.queue, pod.pod, rejectors, event),
+      );
     }
   },
 };
@@ -99,8 +107,8 @@ function registeredBy(plugin: AnyPlugin | undefined): Registered[] {
   }));
 }
 
-/** The events that the scheduler makes of what has happened. */
-function derived({ action, resource, old: before, new: after }: RecordedEvent): ClusterEvent[] {
+/** Returns the cluster events that the scheduler derives from a change to an object. */
+function deriveClusterEvents({ action, resource, old: before, new: after }: RecordedEvent): ClusterEvent[] {
   if (action === 'Update' && before && after) {
     if (after.kind === 'Node') return nodeUpdateEvents(before as unknown as Node, after as unknown as Node);
     if (after.kind === 'Pod')
@@ -109,13 +117,13 @@ function derived({ action, resource, old: before, new: after }: RecordedEvent): 
   return resource === '' ? [] : [{ resource, action }];
 }
 
-function answer(
+function evaluateHints(
   queue: SchedulingQueue,
   pod: ReadonlyPod,
   rejectors: readonly AnyPlugin[],
   event: RecordedEvent,
 ): unknown {
-  const events = derived(event);
+  const events = deriveClusterEvents(event);
   const hints: Record<string, Record<string, string>> = {};
   for (const plugin of rejectors) {
     for (const one of events) {

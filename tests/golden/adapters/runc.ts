@@ -1,7 +1,7 @@
 /**
- * golden/story/runc.json: the system calls of `runc create` and `runc start` for containers given by their
- * config.json. The engine folds repeats and leaves out what only serves the Go runtime, so its calls have to come in
- * the recorded order, none of them anywhere else, and none of the steps that the recording names may be missing.
+ * Compares the system calls of `runc create` and `runc start` with recordings/story/runc.json. The engine
+ * merges repeated calls and omits those of the Go runtime. So its calls must be a subsequence of the recorded
+ * ones, and must include every step in the recording's `order`.
  */
 
 import type { OciSpec } from '../../../src/engine/runc/oci-spec.ts';
@@ -19,7 +19,7 @@ interface Call {
   readonly process: string;
   readonly call: string;
   readonly args?: string;
-  /** The file behind a descriptor. */
+  /** The path of the file that the call's file descriptor refers to. */
   readonly on?: string;
 }
 
@@ -50,15 +50,20 @@ export const runc: Adapter = {
   },
 };
 
-/** The init that waits in `create` becomes the program when `start` comes: one trace has both. */
+/**
+ * Compares the calls of `runc create`. They include the exec of the container's program, because the same
+ * init process waits for `runc start` and then becomes that program.
+ */
 function compareCreate({ 'config.json': spec, create, order }: RecordedContainer): Comparison {
   const container = containerOf(spec);
-  const made = [...createCalls(container), ...programCalls(container)];
+  const engineCalls = [...createCalls(container), ...programCalls(container)];
   return {
     expected: { outOfOrder: [], steps: order.map(({ step }) => step) },
     actual: {
-      outOfOrder: outOfOrder(made, create.calls),
-      steps: order.filter((step, index) => has(made, order, index)).map(({ step }) => step),
+      outOfOrder: outOfOrder(engineCalls, create.calls),
+      steps: order
+        .filter((step, index) => hasCallsInOrder(engineCalls, order, index))
+        .map(({ step }) => step),
     },
     confirms: ['runc.syscall'],
   };
@@ -69,25 +74,28 @@ function compareStart({ 'config.json': spec, start }: RecordedContainer): Compar
   return compareStartCalls([...startCalls(container), ...startedCalls(container)], start.calls);
 }
 
-/** The purpose of `runc start` is to open the exec FIFO and remove it, so it has to make each of those calls. */
-export function compareStartCalls(made: readonly SystemCall[], recorded: readonly Call[]): Comparison {
+/** Compares the calls of `runc start`. Its execve, and opening and removing the exec FIFO, are required. */
+export function compareStartCalls(engineCalls: readonly SystemCall[], recorded: readonly Call[]): Comparison {
   const isRequired = (call: string): boolean => call.startsWith('execve(') || call.includes('exec.fifo');
   const required = (calls: readonly string[]): string[] => calls.filter(isRequired).map(nameOf);
   return {
     expected: { outOfOrder: [], required: required(recorded.map(({ call, args }) => `${call}(${args})`)) },
-    actual: { outOfOrder: outOfOrder(made, recorded), required: required(made.map(({ call }) => call)) },
+    actual: {
+      outOfOrder: outOfOrder(engineCalls, recorded),
+      required: required(engineCalls.map(({ call }) => call)),
+    },
     confirms: ['runc.syscall'],
   };
 }
 
-/** The arguments that depend on config.json, as strace and the engine both write them. */
-const telling: Readonly<Record<string, RegExp>> = {
+/** Patterns that extract the arguments that depend on config.json, from strace's or the engine's calls. */
+const argumentPatterns: Readonly<Record<string, RegExp>> = {
   joined: /^setns\(.*(CLONE_NEW(?!NS)\w+)/,
   unshared: /^unshare\((CLONE_NEW.*)\)/,
   hostname: /^sethostname\("(.*)"/,
   dropped: /^prctl\(PR_CAPBSET_DROP, (\w+(?:\|\w+)?)/,
   groups: /^setgroups\(.*(\[.*\])/,
-  // Stage 2 always becomes root first.
+  // Ignore ID 0, because runc's init process (stage 2) always becomes root first.
   gid: /^setgid\(([1-9]\d*)/,
   uid: /^setuid\(([1-9]\d*)/,
   capabilities: /^capset\(.*effective=(?:1<<)?(\w+)/,
@@ -99,7 +107,7 @@ const telling: Readonly<Record<string, RegExp>> = {
 function compareArguments({ 'config.json': spec, create }: RecordedContainer): Comparison {
   const valuesIn = (calls: readonly string[]) =>
     Object.fromEntries(
-      Object.entries(telling).map(([name, pattern]) => [
+      Object.entries(argumentPatterns).map(([name, pattern]) => [
         name,
         [...new Set(calls.flatMap((call) => pattern.exec(call)?.[1] ?? []))],
       ]),
@@ -122,28 +130,28 @@ const containerOf = (spec: OciSpec) => ({
 
 const nameOf = (call: string): string => call.slice(0, call.indexOf('('));
 
-/** The engine's calls that the recording does not have after the one before. */
-function outOfOrder(made: readonly SystemCall[], recorded: readonly Call[]): string[] {
+/** Returns the engine's calls that are missing from the recording, or out of order. */
+function outOfOrder(engineCalls: readonly SystemCall[], recorded: readonly Call[]): string[] {
   let at = 0;
-  return made.flatMap(({ process, call }) => {
-    const found = recorded.findIndex(
+  return engineCalls.flatMap(({ process, call }) => {
+    const matchIndex = recorded.findIndex(
       (entry, index) => index >= at && entry.process === process && entry.call === nameOf(call),
     );
-    if (found < 0) return [`${process} ${call}`];
-    at = found + 1;
+    if (matchIndex < 0) return [`${process} ${call}`];
+    at = matchIndex + 1;
     return [];
   });
 }
 
-/** Whether the engine makes a step's call after those of all steps before it. */
-function has(made: readonly SystemCall[], order: readonly Call[], upTo: number): boolean {
+/** Whether the engine makes the calls from `order[0]` to `order[upTo]`, in that order. */
+function hasCallsInOrder(engineCalls: readonly SystemCall[], order: readonly Call[], upTo: number): boolean {
   let at = 0;
   for (const { process, call } of order.slice(0, upTo + 1)) {
-    const found = made.findIndex(
+    const matchIndex = engineCalls.findIndex(
       (entry, index) => index >= at && entry.process === process && nameOf(entry.call) === call,
     );
-    if (found < 0) return false;
-    at = found + 1;
+    if (matchIndex < 0) return false;
+    at = matchIndex + 1;
   }
   return true;
 }

@@ -1,6 +1,6 @@
 /**
- * Recordings of KubeSchedulerConfigurations: the completely defaulted one (default-config.yaml), and what the real
- * scheduler makes of others: the plugins at each extension point, or the message with which it refuses them.
+ * Compares how the engine and the real scheduler load a KubeSchedulerConfiguration: the defaults
+ * (default-config.yaml), and for other configurations, the plugins at each extension point or the error.
  */
 import { ApiClient } from '../../../src/engine/api/client/client.ts';
 import type { Handle } from '../../../src/engine/plugin-api/scheduling/framework.ts';
@@ -41,7 +41,7 @@ export const configurations: Adapter = {
       yield {
         topic: 'configurations',
         name: `${index}: ${config.split('\n').slice(2).join(' ').slice(0, 60)}`,
-        compare: () => ({ expected, actual: outcome(config) }),
+        compare: () => ({ expected, actual: tryLoading(config) }),
       };
     }
   },
@@ -51,10 +51,14 @@ const handle = {
   client: new ApiClient({ roundTrip: refuse, watch: refuse }, 'test'),
 } as unknown as Handle;
 
-function outcome(config: string): unknown {
+function tryLoading(config: string): unknown {
   try {
-    const made = makeProfiles(loadConfigurationText(config), {}, () => handle);
-    return { profiles: Object.fromEntries(made.map((profile) => [profile.schedulerName, listed(profile)])) };
+    const profiles = makeProfiles(loadConfigurationText(config), {}, () => handle);
+    return {
+      profiles: Object.fromEntries(
+        profiles.map((profile) => [profile.schedulerName, pluginsByExtensionPoint(profile)]),
+      ),
+    };
   } catch (error) {
     return { refused: (error as Error).message };
   }
@@ -75,7 +79,7 @@ const extensionPoints = [
   'PostBind',
 ];
 
-function listed({ order, plugins }: Profile): unknown {
+function pluginsByExtensionPoint({ order, plugins }: Profile): unknown {
   const weight = (name: string): number => plugins.find(({ plugin }) => plugin.name === name)?.weight ?? 0;
   return Object.fromEntries(
     extensionPoints.map((point) => {

@@ -1,4 +1,4 @@
-/** The input of a scheduler's case, for both the engine's adapter and the recorder. */
+/** The input of a recorded scheduling case. The engine's adapter and the recorder both use it. */
 import type { Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
 import type { SchedulerConfiguration } from '../../../src/engine/scheduler/configuration/scheduler-configuration.ts';
@@ -13,7 +13,7 @@ export interface RecordedInput {
   readonly pod: Pod;
 }
 
-/** No API server sees these objects, so this adds the fields that a scheduler can't do without. */
+/** Fills in each Pod's namespace, UID and schedulerName, as there's no API server here to default them. */
 export function completeInput<Input extends RecordedInput>(input: Input): Input {
   const { pod, pods = [], nominatedPods = [] } = input;
   return {

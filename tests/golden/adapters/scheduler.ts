@@ -1,6 +1,6 @@
 /**
- * Recordings of kube-scheduler's framework: one cluster and one pending pod each. The engine's real parts are put
- * together as the recorder put together the real ones, with one worker. See golden/scheduler/README.md.
+ * Compares the engine with recordings of kube-scheduler's framework. Each case has one cluster and one
+ * pending Pod, and was recorded without parallel workers. See recordings/scheduler/README.md.
  */
 
 import { deepFreeze } from '../../../src/engine/api/object.ts';
@@ -49,11 +49,11 @@ export const scheduler: Adapter = {
 async function compare({ input, expect }: RecordedCase): Promise<Comparison> {
   if (Object.keys(expect ?? {}).length === 0) throw new NotRecorded();
   const actual = await run(deepFreeze(completeInput(input)), expect);
-  return { expected: expect, actual, confirms: confirmed(expect) };
+  return { expected: expect, actual, confirms: confirmedEventKinds(expect) };
 }
 
-/** The events whose content the recording has as well. */
-function confirmed(expect: Json): EventKind[] {
+/** Returns the kinds of trace events whose content this case verifies. */
+function confirmedEventKinds(expect: Json): EventKind[] {
   const kinds: EventKind[] = [];
   if (expect.feasible !== undefined && expect.preFilterRejected === undefined) kinds.push('nodes.filtered');
   if (expect.preFilterRejected !== undefined || expect.preFilterNodes !== undefined)
@@ -85,7 +85,7 @@ async function run(input: RecordedInput & Json, expect: Json): Promise<Json> {
       ...order,
       nextStartNodeIndex: context.nextStartNodeIndex,
       numFeasibleNodesToFind: 0,
-      preEnqueue: plain(gate, true),
+      preEnqueue: statusToJson(gate, true),
     };
   }
   const state = new CycleState();
@@ -96,7 +96,7 @@ async function run(input: RecordedInput & Json, expect: Json): Promise<Json> {
     nextStartNodeIndex: context.nextStartNodeIndex,
     numFeasibleNodesToFind: numFeasibleNodesToFind(percentageOfNodesToScore, nodes.length),
   };
-  if (nodes.length > 0) out.preFilter = await preFilterAlone(context.framework, pod, nodes);
+  if (nodes.length > 0) out.preFilter = await runEachPreFilter(context.framework, pod, nodes);
   if (result.outcome === 'error') return { ...out, feasible: undefined, error: result.status.message };
   if (result.outcome === 'no-nodes') {
     return {
@@ -107,22 +107,22 @@ async function run(input: RecordedInput & Json, expect: Json): Promise<Json> {
   }
   const { diagnosis } = result;
   const { nodes: refused, absent } = diagnosis.nodeToStatus;
-  if (diagnosis.preFilterMessage !== '') out.preFilterRejected = plain(absent, true);
-  if (absent.reasons.length > 0) out.absentNodesStatus = plain(absent, true);
+  if (diagnosis.preFilterMessage !== '') out.preFilterRejected = statusToJson(absent, true);
+  if (absent.reasons.length > 0) out.absentNodesStatus = statusToJson(absent, true);
   if (refused.size > 0)
-    out.filter = Object.fromEntries([...refused].map(([node, status]) => [node, plain(status, true)]));
+    out.filter = Object.fromEntries([...refused].map(([node, status]) => [node, statusToJson(status, true)]));
   if (diagnosis.unschedulablePlugins.size > 0)
     out.unschedulablePlugins = [...diagnosis.unschedulablePlugins].sort();
   const narrowed = expect.preFilterNodes !== undefined;
   if (diagnosis.preFilterMessage === '') {
     const { nodeNames } = await bench.run(() => context.framework.runPreFilter(pod, nodes, new CycleState()));
     if (nodeNames) out.preFilterNodes = [...nodeNames].sort();
-    const all = await filterAlone(context.framework, pod, nodes);
+    const all = await runEachFilter(context.framework, pod, nodes);
     if (Object.keys(all).length > 0 && nodes.length <= 40) out.filterAll = all;
   }
   if (result.outcome === 'unfit') {
     if (refused.size > 0) out.evaluatedNodes = refused.size;
-    return { ...out, ...(await failure(bench, state, pod, result, expect)) };
+    return { ...out, ...(await finishFailedCycle(bench, state, pod, result, expect)) };
   }
   out.evaluatedNodes = result.evaluatedNodes;
   const feasible = result.feasible.map(({ name }) => name);
@@ -138,8 +138,10 @@ async function run(input: RecordedInput & Json, expect: Json): Promise<Json> {
   return out;
 }
 
-/** A whole failed cycle: what people read, and what preemption found. */
-async function failure(
+/**
+ * Runs PostFilter for a Pod that fits nowhere. Returns the FailedScheduling message and preemption result.
+ */
+async function finishFailedCycle(
   { context, run, handle }: SchedulingBench,
   state: CycleState,
   pod: ReadonlyPod,
@@ -177,13 +179,13 @@ function scoreFields({ nodes, plugins, totals }: ScoreTable): Json {
   return { scores: Object.fromEntries(scores), topScore, top };
 }
 
-/** A profile can turn a plugin off at one extension point, although the plugin has the method. */
+/** Returns the plugins that are enabled at an extension point, which can be fewer than implement it. */
 const pluginsAt = (framework: Framework, point: keyof AnyPlugin): AnyPlugin[] =>
   framework.plugins
     .map(({ plugin }) => plugin)
     .filter(({ name }) => framework.pluginsAt(point).includes(name));
 
-async function preFilterAlone(
+async function runEachPreFilter(
   framework: Framework,
   pod: ReadonlyPod,
   nodes: readonly NodeInfo[],
@@ -191,13 +193,13 @@ async function preFilterAlone(
   const out: Json = {};
   for (const plugin of pluginsAt(framework, 'preFilter')) {
     const answer = await plugin.preFilter?.(pod, nodes, new CycleState());
-    if (answer instanceof Status) out[plugin.name] = plain(answer);
+    if (answer instanceof Status) out[plugin.name] = statusToJson(answer);
     else out[plugin.name] = { code: 'Success', ...(answer && { nodes: [...answer.nodeNames].sort() }) };
   }
   return out;
 }
 
-async function filterAlone(
+async function runEachFilter(
   framework: Framework,
   pod: ReadonlyPod,
   nodes: readonly NodeInfo[],
@@ -212,13 +214,13 @@ async function filterAlone(
   for (const node of nodes) {
     for (const plugin of filters) {
       const status = await plugin.filter?.(pod, node, state);
-      if (status instanceof Status) (out[node.name] ??= {})[plugin.name] = plain(status);
+      if (status instanceof Status) (out[node.name] ??= {})[plugin.name] = statusToJson(status);
     }
   }
   return out;
 }
 
-const plain = ({ code, reasons, plugin }: Status, withPlugin = false): Json => ({
+const statusToJson = ({ code, reasons, plugin }: Status, withPlugin = false): Json => ({
   code,
   ...(reasons.length > 0 && { reasons }),
   ...(withPlugin && plugin !== '' && { plugin }),

@@ -1,4 +1,4 @@
-/** The scheduler's parts around a fixed set of objects, without an API server: what recordings and tests run. */
+/** A test harness that runs the scheduler on a fixed set of objects, without an API server. */
 import { ApiClient, type Transport } from '../../../src/engine/api/client/client.ts';
 import type { Node, Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../../../src/engine/api/object.ts';
@@ -24,11 +24,11 @@ export interface BenchOptions extends ReaderPlugins {
   readonly pods?: readonly DeepReadonly<Pod>[];
   readonly objects?: Partial<Record<ListedResource, readonly DeepReadonly<KubeObject>[]>>;
   readonly config?: SchedulerConfiguration;
-  /** What answers the plugins' requests. */
+  /** Handles the plugins' API requests. By default, they fail. */
   readonly roundTrip?: Transport['roundTrip'];
-  /** Whether a pod may reuse the ranking that an equal one got before it. */
+  /** Whether a Pod may reuse the node ranking of an identical Pod before it. */
   readonly opportunisticBatching?: boolean;
-  /** false: every plugin is asked about every node. */
+  /** Whether to use cached plugin results (the default). If false, every plugin runs on every node. */
   readonly fastPath?: boolean;
 }
 
@@ -36,7 +36,7 @@ export interface SchedulingBench {
   readonly context: SchedulingContext;
   readonly trace: Trace;
   readonly handle: Handle;
-  /** Runs something as a process of the simulation. */
+  /** Runs `body` as a process of the simulation. */
   run<T>(body: () => Promise<T>): Promise<T>;
 }
 
@@ -67,15 +67,15 @@ export function schedulingBench(options: BenchOptions): SchedulingBench {
     isPreempting: () => false,
     preempt: () => {},
   };
-  const remembered = options.fastPath === false ? undefined : cache.snapshot;
-  const [profile] = makeProfiles(configuration, options, () => handle, remembered);
+  const fastPathSnapshot = options.fastPath === false ? undefined : cache.snapshot;
+  const [profile] = makeProfiles(configuration, options, () => handle, fastPathSnapshot);
   if (!profile) throw new Error('a configuration has at least one profile');
   const { plugins, order, schedulerName } = profile;
   const framework: Framework = new Framework(
     sim,
     plugins,
     (nodeName) => queue.nominatedPods(nodeName),
-    remembered,
+    fastPathSnapshot,
     order,
   );
   const namespaces = options.objects?.namespaces ?? [];

@@ -1,6 +1,6 @@
 /**
- * Recordings of the scheduling cycle as a whole: the plugins at each extension point in their order, weights and
- * constants. See golden/scheduler/cycle-order.json. Its prose (`when`, `adaptivePercentage`) is not compared.
+ * Compares the scheduler's plugin order, score weights and constants with their recording (cycle-order.json).
+ * The recording's prose fields, `when` and `adaptivePercentage`, aren't compared.
  */
 
 import type { AnyPlugin } from '../../../src/engine/plugin-api/scheduling/framework.ts';
@@ -42,12 +42,12 @@ export const schedulingCycle: Adapter = {
   },
 };
 
-/** The constants that the recording names. Intervals are in seconds. */
+/** Returns the engine's values for the constants in the recording. Intervals are in seconds. */
 function engineConstants(): Readonly<Record<string, number>> {
   const { parallelism, percentageOfNodesToScore, podInitialBackoffSeconds, podMaxBackoffSeconds } =
     loadConfiguration();
   return {
-    // Of a hundred nodes and one all would be half, which is less than the least.
+    // For 101 nodes, the adaptive 50% is below the minimum, so this call returns the minimum.
     minFeasibleNodesToFind: numFeasibleNodesToFind(percentageOfNodesToScore, 101),
     parallelism,
     percentageOfNodesToScore,

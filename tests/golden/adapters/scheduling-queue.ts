@@ -1,4 +1,4 @@
-/** Recordings of the real scheduling queue, step by step with a fake clock. See golden/scheduler/queue.json. */
+/** Replays recorded operations (queue.json) on the scheduling queue, and compares its state after each. */
 
 import type { Node } from '../../../src/engine/api/generated/core-v1.ts';
 import { deepFreeze, type KubeObject } from '../../../src/engine/api/object.ts';
@@ -34,7 +34,7 @@ export const schedulingQueue: Adapter = {
       const expected = steps.map(({ op, now, state, popped }) => ({
         op,
         now,
-        state: withoutGone(state),
+        state: withoutUnqueuedPods(state),
         ...(popped !== undefined && { popped }),
       }));
       yield {
@@ -144,8 +144,8 @@ function apply(
   return undefined;
 }
 
-/** A pod that is nowhere is listed by the recorder for some steps more, or not: it says nothing about the queue. */
-const withoutGone = (state: Readonly<Record<string, { readonly queue: string }>>): unknown =>
+/** Drops the Pods that aren't in any queue, because the recorder lists them inconsistently. */
+const withoutUnqueuedPods = (state: Readonly<Record<string, { readonly queue: string }>>): unknown =>
   Object.fromEntries(Object.entries(state).filter(([, { queue }]) => queue !== 'none'));
 
 function stateOf(
@@ -155,15 +155,15 @@ function stateOf(
 ): unknown {
   return Object.fromEntries(
     [...pods].flatMap(([name, pod]) => {
-      const found = queue.find(pod.metadata.uid ?? '');
-      const info = found?.info ?? inFlight.get(name);
+      const entry = queue.find(pod.metadata.uid ?? '');
+      const info = entry?.info ?? inFlight.get(name);
       if (!info) return [];
-      const end = found && found.queue !== 'active' ? queue.backoffEnd(info) : undefined;
+      const end = entry && entry.queue !== 'active' ? queue.backoffEnd(info) : undefined;
       return [
         [
           name,
           {
-            queue: found?.queue ?? 'inFlight',
+            queue: entry?.queue ?? 'inFlight',
             attempts: info.attempts,
             unschedulableCount: info.unschedulableCount,
             timestamp: info.timestamp / 1e6,

@@ -1,4 +1,4 @@
-/** The recording of what the API server's TLS accepts and picks: versions, cipher suites, groups and protocols. */
+/** Compares the API server's TLS negotiation with a recording: versions, cipher suites, groups and ALPN. */
 import { type Choice, clientGoBuild, negotiate, offerOf } from '../../../src/engine/wire/tls/negotiation.ts';
 import { extensionTypes } from '../../../src/engine/wire/tls/parameters.ts';
 import type { Adapter, Comparison } from '../adapter.ts';
@@ -7,48 +7,51 @@ import { extensionOf, messageOf, type RecordedConnection } from './wire/recordin
 type Offer = Parameters<typeof negotiate>[0];
 type Attempts = readonly { readonly suite?: string; readonly group?: string; readonly result: string }[];
 
-const usual = offerOf(clientGoBuild, {}, '');
+const defaultOffer = offerOf(clientGoBuild, {}, '');
 
 /** `0x0017 secp256r1 (P-256)` becomes `secp256r1`. */
 const nameOf = (text = ''): string => text.replace(/^0x\w+ | \(.*/g, '');
 
-function result(offer: Partial<Offer>, describe = (_: Choice) => 'accepted'): string {
+function tryNegotiating(offer: Partial<Offer>, describe = (_: Choice) => 'accepted'): string {
   try {
-    return describe(negotiate({ ...usual, ...offer }));
+    return describe(negotiate({ ...defaultOffer, ...offer }));
   } catch (error) {
     return `refused: ${(error as Error).message}`;
   }
 }
 
-const oneByOne = (attempts: Attempts, offer: (name: string) => Partial<Offer>): Comparison => ({
+const compareAttempts = (attempts: Attempts, offer: (name: string) => Partial<Offer>): Comparison => ({
   expected: attempts,
   actual: attempts.map((attempt) => ({
     ...attempt,
-    result: result(offer(nameOf(attempt.suite ?? attempt.group))),
+    result: tryNegotiating(offer(nameOf(attempt.suite ?? attempt.group))),
   })),
 });
 
 const comparisons: Readonly<Record<string, (recorded: never) => Comparison>> = {
-  alpnChosen: (expected: string) => ({ expected, actual: negotiate(usual).protocol }),
-  groupsOneByOne: (attempts: Attempts) => oneByOne(attempts, (group) => ({ groups: [group] })),
+  alpnChosen: (expected: string) => ({ expected, actual: negotiate(defaultOffer).protocol }),
+  groupsOneByOne: (attempts: Attempts) => compareAttempts(attempts, (group) => ({ groups: [group] })),
   tls12Suites: (attempts: Attempts) =>
-    oneByOne(attempts, (suite) => ({ versions: ['TLS 1.2'], cipherSuites: [suite] })),
+    compareAttempts(attempts, (suite) => ({ versions: ['TLS 1.2'], cipherSuites: [suite] })),
   serverChoosesAmongClassicGroups: (group: string) => ({
     expected: nameOf(group),
-    actual: negotiate({ ...usual, groups: usual.groups.filter((name) => !name.includes('MLKEM')) }).group,
+    actual: negotiate({
+      ...defaultOffer,
+      groups: defaultOffer.groups.filter((name) => !name.includes('MLKEM')),
+    }).group,
   }),
   versions: (expected: Record<string, string>) => ({
     expected,
     actual: Object.fromEntries(
       Object.keys(expected).map((version) => [
         version,
-        result({ versions: [version] }, ({ cipherSuite }) => `accepted, ${cipherSuite}`),
+        tryNegotiating({ versions: [version] }, ({ cipherSuite }) => `accepted, ${cipherSuite}`),
       ]),
     ),
   }),
 };
 
-function handshake(connection: RecordedConnection): Comparison {
+function compareHandshake(connection: RecordedConnection): Comparison {
   const {
     supported_versions,
     supported_groups,
@@ -84,7 +87,7 @@ export const serverTls: Adapter = {
     ('tls12Suites' in content || 'groupsOneByOne' in content),
   *cases(content) {
     for (const [name, recorded] of Object.entries(content as object)) {
-      const compare = recorded?.tlsRecords ? handshake : comparisons[name];
+      const compare = recorded?.tlsRecords ? compareHandshake : comparisons[name];
       if (compare) yield { topic: 'server-tls', name, compare: () => compare(recorded as never) };
     }
   },

@@ -1,7 +1,7 @@
 /**
- * golden/story: whole runs as timelines. The engine plays what was typed again, at the same times, and what does not
- * vary from run to run is compared, each as a case of its own. What a recording does not have (a log level that shows
- * no scores) is no case. If the engine can't play a recording, all its cases differ.
+ * Compares the engine with recorded timelines of a whole cluster (recordings/story). It replays the commands
+ * at their recorded times. Each aspect of the run, such as API writes or CRI calls, is a separate case,
+ * unless the recording lacks that data. If the engine can't replay a recording, all its cases fail.
  */
 import type { Adapter, Comparison } from '../adapter.ts';
 import { firstDifference } from '../difference.ts';
@@ -37,8 +37,8 @@ import { bindings, logged, scores } from './story/scheduler-cases.ts';
 type Aspect = (played: Played) => Comparison;
 
 /**
- * A real kubelet waits for random times, so a recording is one of many possible runs. The engine has to have that run, too:
- * one of this many seeds has to match it in every aspect at once.
+ * How many seeds to try. A real kubelet waits for random times, so a recording is one of many possible runs.
+ * One of the seeds must reproduce it in every aspect.
  */
 const SEEDS = 300;
 
@@ -57,7 +57,7 @@ export const story: Adapter = {
         topic: recording.name,
         name,
         async compare() {
-          closest ??= closestRun(recording, Object.values(aspects));
+          closest ??= findClosestRun(recording, Object.values(aspects));
           const { played, seeds } = await closest;
           return { ...compare(played), seeds };
         },
@@ -68,7 +68,7 @@ export const story: Adapter = {
 function aspectsOf(recording: Recording): Record<string, Aspect> {
   const has = (kind: string): boolean => entriesOf(recording, kind).length > 0;
   const isOneChange = !has('action') && !commandsOf(recording).slice(1).some(isChange);
-  // The recorder's watch stands in for the kubelet's, unless the kubelet had none for a while.
+  // We compare the kubelet's watch with the recorder's, which only works if it was never interrupted.
   const losesWatch = entriesOf(recording, 'action').some(({ action }) =>
     /kubelet|apiserver|node/.test(String(action)),
   );
@@ -100,8 +100,8 @@ interface ClosestRun {
   readonly seeds: NonNullable<Comparison['seeds']>;
 }
 
-async function closestRun(recording: Recording, aspects: readonly Aspect[]): Promise<ClosestRun> {
-  const judged = async (seed: number) => {
+async function findClosestRun(recording: Recording, aspects: readonly Aspect[]): Promise<ClosestRun> {
+  const playAndCompare = async (seed: number) => {
     const played = await play(recording, seed, speedOf(seed));
     const differing = aspects
       .map((compare) => compare(played))
@@ -109,14 +109,14 @@ async function closestRun(recording: Recording, aspects: readonly Aspect[]): Pro
     return { played, differences: differing.length };
   };
   let tried = 1;
-  let best = await judged(tried);
+  let best = await playAndCompare(tried);
   while (tried < SEEDS && best.differences > 0) {
-    const next = await judged(++tried);
+    const next = await playAndCompare(++tried);
     if (next.differences < best.differences) best = next;
   }
   return { played: best.played, seeds: { tried, matched: best.differences === 0 } };
 }
 
-/** A command that changes something, as far as kubectl's verbs tell. */
+/** Whether a kubectl command may change the cluster, judging by its verb. */
 const isChange = ({ argv }: { argv: readonly string[] }): boolean =>
   !['get', 'describe', 'logs'].includes(argv[1] ?? '');

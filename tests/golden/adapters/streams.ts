@@ -1,10 +1,10 @@
-/** golden/streams: logs, exec and port-forward on a real node. The engine has to give each command the same result. */
+/** Compares the engine's kubectl logs, exec and port-forward with recordings from a real node. */
 import { Cluster, type Fault } from '#engine';
 import type { Adapter } from '../adapter.ts';
 import { type Part, perform, type Recording, type Result } from './streams/perform.ts';
 
-/** By this many seconds, or lines of a clock that ticks once a second, a busy machine may differ. */
-const SLACK = 3;
+/** The tolerance for timing, in seconds or in `tick` lines, which a container prints once a second. */
+const TOLERANCE_SECONDS = 3;
 
 const faultOf: Readonly<Record<Part, Fault>> = {
   kubelet: { component: 'kubelet/node-1' },
@@ -27,9 +27,9 @@ export const streams: Adapter = {
         name: real.id,
         async compare() {
           const played = (await (playing ??= play(recording))).find(({ id }) => id === real.id) as Result;
-          const [expected, actual] = [comparable(real, pattern), comparable(played, pattern)];
+          const [expected, actual] = [normalizeResult(real, pattern), normalizeResult(played, pattern)];
           for (const key of ['seconds', 'ticks'] as const)
-            if (Math.abs(expected[key] - actual[key]) <= SLACK) actual[key] = expected[key];
+            if (Math.abs(expected[key] - actual[key]) <= TOLERANCE_SECONDS) actual[key] = expected[key];
           return { expected, actual };
         },
       };
@@ -60,7 +60,7 @@ function play({ actions }: Recording): Promise<Result[]> {
   );
 }
 
-function comparable({ stdout, stderr, exitCode, seconds }: Result, pattern: string | undefined) {
+function normalizeResult({ stdout, stderr, exitCode, seconds }: Result, pattern: string | undefined) {
   const chosen = (text: string): string =>
     pattern ? (text.match(new RegExp(pattern, 'g')) ?? []).join('\n') : text;
   const ticks = stdout.match(/tick\n/g)?.length ?? 0;

@@ -1,6 +1,6 @@
 /**
- * Recordings of who wins among equal nodes: the same pod again and again on three equal nodes. Rows in which several
- * workers or an extender bring chance in are no recordings of a rule. See golden/scheduler/tiebreak.json.
+ * Compares how the scheduler breaks ties, by repeatedly scheduling one Pod on three identical nodes. Skips
+ * the recorded rows (in tiebreak.json) that are random because of parallel workers or an extender.
  */
 import type { Node, Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import { CycleState } from '../../../src/engine/plugin-api/scheduling/framework.ts';
@@ -32,7 +32,7 @@ export const tieBreak: Adapter = {
       yield {
         topic: 'tiebreak',
         name: row.name,
-        compare: async () => ({ expected, actual: await choices(row.runs, movesOn) }),
+        compare: async () => ({ expected, actual: await scheduleRepeatedly(row.runs, movesOn) }),
       };
     }
   },
@@ -54,7 +54,7 @@ const plainPod: Pod = {
   status: {},
 };
 
-async function choices(runs: number, startMovesOn: boolean): Promise<unknown> {
+async function scheduleRepeatedly(runs: number, startMovesOn: boolean): Promise<unknown> {
   const { context, run } = schedulingBench({ nodes: ['n1', 'n2', 'n3'].map(equalNode) });
   const chosen: string[] = [];
   await run(async () => {

@@ -1,6 +1,6 @@
 /**
- * The recordings of golden/wire. The engine's kubectl runs the recorded command, its bytes are read back, and what's the
- * same in every run is compared. The recorded headers also have to compress to the recorded bytes.
+ * Compares kubectl's network traffic with recordings/wire. It runs the recorded command, parses the captured
+ * bytes, and compares the deterministic parts. The recorded headers must also compress to the recorded bytes.
  */
 import type { Wire } from '#engine';
 import { HpackEncoder } from '../../../src/engine/wire/http2/hpack-encoder.ts';
@@ -26,7 +26,7 @@ export const wire: Adapter = {
 };
 
 function compare(recording: WireRecording, recorded: RecordedConnection, wires: readonly Wire[]): Comparison {
-  const own = wires[recording.connections.indexOf(recorded)];
+  const engineWire = wires[recording.connections.indexOf(recorded)];
   const stable = (connection: RecordedConnection) =>
     stableParts(connection, recorded, recording.terminatedByRecorder);
   const blocks = (recorded.http2 ?? []).filter(({ headers, hpackHex }) => headers && hpackHex);
@@ -36,16 +36,20 @@ function compare(recording: WireRecording, recorded: RecordedConnection, wires: 
       ...stable(recorded),
       hpack: blocks.map(({ hpackHex }) => hpackHex),
     },
-    actual: { connections: wires.length, ...(own && stable(record(own))), hpack: compressed(blocks) },
+    actual: {
+      connections: wires.length,
+      ...(engineWire && stable(record(engineWire))),
+      hpack: encodeHeaderBlocks(blocks),
+    },
     confirms: ['connection.opened'],
   };
 }
 
-function compressed(blocks: readonly RecordedFrame[]): string[] {
+function encodeHeaderBlocks(blocks: readonly RecordedFrame[]): string[] {
   const encoders = { client: new HpackEncoder(), server: new HpackEncoder() };
   return blocks.map(({ dir, headers = [], hpackHex = '' }) => {
     const encoder = encoders[dir];
-    // Which block confirms the table's size depends on when the peer's settings arrive.
+    // Copy the recording's HPACK table size update (0x20–0x3f), as its position depends on timing.
     if (/^[23]/.test(hpackHex)) encoder.resize(encoder.table.capacity);
     return Buffer.from(encoder.encode(headers)).toString('hex');
   });

@@ -14,9 +14,9 @@ export async function machineOf(recorded: KubectlCase, folder: string): Promise<
   ];
   const responses = new Map<string, ApiResponse>();
   for (const path of paths) {
-    // The only record of a cached response's version is the request that asks whether it's still good.
-    const asked = requests.find((request) => request.path.startsWith(`${path}?`));
-    const { 'If-None-Match': etag, 'If-Modified-Since': modified } = asked?.headers ?? {};
+    // A cached response's ETag and date are only recorded in the request that revalidates it.
+    const revalidation = requests.find((request) => request.path.startsWith(`${path}?`));
+    const { 'If-None-Match': etag, 'If-Modified-Since': modified } = revalidation?.headers ?? {};
     const body = await referenced(folder, `discovery/${path.slice(1).replaceAll('/', '-')}.json`);
     responses.set(path, {
       status: 200,
@@ -40,13 +40,13 @@ export async function machineOf(recorded: KubectlCase, folder: string): Promise<
   };
 }
 
-const inPod = {
+const serviceAccountFiles = {
   '/var/run/secrets/kubernetes.io/serviceaccount/token': 'abcdef.0123456789abcdef',
   '/var/run/secrets/kubernetes.io/serviceaccount/namespace': 'default',
   '/var/run/secrets/kubernetes.io/serviceaccount/ca.crt': 'subject=CN=ca',
 };
 
-/** The files of a case, and those that every case had. */
+/** Returns a case's files, plus the certificates and keys that were present for every recording. */
 export const filesOf = ({ files = {}, kubeconfig, env = {}, name }: KubectlCase): Record<string, string> => ({
   ...Object.fromEntries(
     ['ca', 'other-ca', 'admin', 'jane', 'old-admin', 'stranger'].flatMap((owner) => [
@@ -54,7 +54,7 @@ export const filesOf = ({ files = {}, kubeconfig, env = {}, name }: KubectlCase)
       [`~/.kube/pki/${owner}.key`, `key=CN=${owner}`],
     ]),
   ),
-  ...(env.KUBERNETES_SERVICE_HOST && !name.endsWith('-env-only') && inPod),
+  ...(env.KUBERNETES_SERVICE_HOST && !name.endsWith('-env-only') && serviceAccountFiles),
   ...(kubeconfig !== undefined && { '~/.kube/config': kubeconfig }),
   ...files,
 });

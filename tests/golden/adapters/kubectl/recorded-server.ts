@@ -1,4 +1,4 @@
-/** Answers kubectl's requests as a recording does. */
+/** A fake API server that answers kubectl's requests with recorded responses. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
@@ -20,7 +20,7 @@ import { endedStream } from '../ended-stream.ts';
 import type { Chunk, KubectlCase, RecordedRequest } from './recording.ts';
 import { steadyHeaders, steadyTarget } from './steady.ts';
 
-/** A request as it's compared. A body in protobuf is in base64. */
+/** A request in the form that gets compared. A protobuf body is encoded as base64. */
 export interface Seen {
   readonly line: string;
   readonly headers: readonly string[];
@@ -37,27 +37,27 @@ export class RecordedServer implements Transport {
   readonly requests: Seen[] = [];
   readonly #sim: Simulation;
   readonly #folder: string;
-  readonly #left: RecordedRequest[];
-  /** For each watch, the events that wait for a later request. */
+  readonly #unusedRequests: RecordedRequest[];
+  /** For each watch, the unsent events. Each is held until the server has received `requests` requests. */
   readonly #waiting: { readonly requests: number; readonly send: () => void }[][] = [];
-  /** Why an upgraded connection failed. The recordings have only what kubectl printed of it. */
+  /** The error of an upgraded connection, such as exec's. It's taken from kubectl's recorded stderr. */
   readonly #streamError: string | undefined;
   /** All headers of each response. The recordings have them only where `-v=8` printed them. */
-  readonly #logged: readonly string[];
+  readonly #loggedHeaders: readonly string[];
 
   constructor(sim: Simulation, { requests, stderr }: KubectlCase, folder: string) {
     this.#sim = sim;
     this.#folder = folder;
-    this.#left = [...requests];
+    this.#unusedRequests = [...requests];
     this.#streamError = /Internal error occurred: error sending request: .*/.exec(stderr)?.[0];
-    this.#logged = Array.from(
+    this.#loggedHeaders = Array.from(
       stderr.matchAll(/"Response" .*headers=<\n((?:\t.*\n)*)/g),
       ([, lines = '']) => lines,
     );
   }
 
   async roundTrip(request: ApiRequest): Promise<ApiResponse> {
-    const recorded = this.#take(request);
+    const recorded = this.#consumeRecorded(request);
     const { status, injected = '', chunks } = recorded;
     const delay = /delayed by ([\d.]+m?s)/.exec(injected)?.[1];
     if (delay) await this.#sim.sleep(delay);
@@ -77,11 +77,11 @@ export class RecordedServer implements Transport {
   }: RecordedRequest): Promise<unknown> {
     if (responseBodyBase64) return new Uint8Array(Buffer.from(responseBodyBase64, 'base64'));
     if (typeof responseBody !== 'string') return referenced(this.#folder, responseBody.ref);
-    return responseContentType?.startsWith('text/') ? responseBody : json(responseBody);
+    return responseContentType?.startsWith('text/') ? responseBody : parseIfJson(responseBody);
   }
 
   #headersOf({ n, responseHeaders, responseContentType = '' }: RecordedRequest): ApiResponse['headers'] {
-    const logged = this.#logged[n - 1]?.match(/(?<=\t).+/g)?.map((line) => line.split(/: (.*)/));
+    const logged = this.#loggedHeaders[n - 1]?.match(/(?<=\t).+/g)?.map((line) => line.split(/: (.*)/));
     const headers: Record<string, string[]> = {};
     for (const [name = '', value = ''] of logged ??
       Object.entries({ 'Content-Type': responseContentType, ...responseHeaders }))
@@ -90,12 +90,12 @@ export class RecordedServer implements Transport {
   }
 
   async watch<T extends KubeObject>(request: ApiRequest): Promise<Watch<T>> {
-    const recorded = this.#take(request);
+    const recorded = this.#consumeRecorded(request);
     const { status, responseBody, responseBodyDecoded } = recorded;
-    // An injected answer is in one piece.
+    // A response that the recorder injected has a single body instead of chunks.
     const whole = { chunks: [{ data: String(responseBody ?? '') }] as readonly Chunk[], closedBy: 'server' };
     const { chunks = [], closedBy } = responseBody ? whole : recorded;
-    if (status >= 400) throw statusError(json(String(responseBody ?? responseBodyDecoded)));
+    if (status >= 400) throw statusError(parseIfJson(String(responseBody ?? responseBodyDecoded)));
     const events = new Channel<WatchEvent<T>>(this.#sim, 'recorded watch');
     const waiting = chunks.flatMap(({ data, decoded = '', afterRequest = 0 }) =>
       // The decoded form of a protobuf frame is one event, on any number of lines.
@@ -105,7 +105,7 @@ export class RecordedServer implements Transport {
     );
     if (closedBy === 'server') waiting.push({ requests: 0, send: () => events.close() });
     this.#waiting.push(waiting);
-    this.#release();
+    this.#sendDueEvents();
     const stop = (): void => {
       waiting.length = 0;
       events.close();
@@ -113,14 +113,17 @@ export class RecordedServer implements Transport {
     return { events, stop, headers: this.#headersOf(recorded) };
   }
 
-  /** In their order: what has to wait keeps back what comes after it. */
-  #release(): void {
+  /** Sends the watch events that are due, in order. An event that isn't due holds back the later ones. */
+  #sendDueEvents(): void {
     for (const waiting of this.#waiting)
       while (waiting[0] && waiting[0].requests <= this.requests.length) waiting.shift()?.send();
   }
 
-  /** The first recorded request with this method and path, and if possible this query. Its other parts are compared at the end. */
-  #take(request: ApiRequest): RecordedRequest {
+  /**
+   * Logs the request for later comparison, and consumes the first recorded request with the same method and
+   * path, preferring one with the same query. Returns status 599 if there's none.
+   */
+  #consumeRecorded(request: ApiRequest): RecordedRequest {
     const { method, path, headers, repeatedHeaders, bodyBytes } = request;
     const line = `${method} ${steadyTarget(requestTarget(request))}`;
     this.requests.push({
@@ -128,40 +131,43 @@ export class RecordedServer implements Transport {
       headers: steadyHeaders({ ...headers, ...repeatedHeaders }),
       body: bodyBytes ? Buffer.from(bodyBytes).toString('base64') : (requestBody(request) ?? ''),
     });
-    this.#release();
-    const alike = this.#left.filter((each) => each.method === method && each.path.split('?')[0] === path);
-    const found = alike.find((each) => seen(each).line === line) ?? alike[0];
-    if (found) this.#left.splice(this.#left.indexOf(found), 1);
-    return found ?? { n: 0, method, path, headers: {}, status: 599 };
+    this.#sendDueEvents();
+    const alike = this.#unusedRequests.filter(
+      (each) => each.method === method && each.path.split('?')[0] === path,
+    );
+    const match = alike.find((each) => seen(each).line === line) ?? alike[0];
+    if (match) this.#unusedRequests.splice(this.#unusedRequests.indexOf(match), 1);
+    return match ?? { n: 0, method, path, headers: {}, status: 599 };
   }
 }
 
-const documents = new Map<string, unknown>();
+const documentCache = new Map<string, unknown>();
 
 /**
- * A response that the recordings share: from their folder, or else from this repository's. The OpenAPI documents are too
- * large to keep here, so without them, the engine's own stand in.
+ * Loads a response body that several recordings share, from `folder` or else from this repository. The real
+ * OpenAPI documents are too large to commit, so the engine's are the fallback.
  */
 export async function referenced(folder: string, ref: string): Promise<unknown> {
   const path = [folder, join(import.meta.dirname, '../../recordings/kubectl')]
     .map((root) => join(root, ref))
     .find(existsSync);
   const key = path ?? ref;
-  if (!documents.has(key)) documents.set(key, path ? contentOf(path) : await ownDocument(ref));
-  return documents.get(key);
+  if (!documentCache.has(key))
+    documentCache.set(key, path ? contentOf(path) : await buildOpenApiDocument(ref));
+  return documentCache.get(key);
 }
 
 const contentOf = (path: string): unknown =>
-  path.endsWith('.pb') ? new Uint8Array(readFileSync(path)) : json(readFileSync(path, 'utf8'));
+  path.endsWith('.pb') ? new Uint8Array(readFileSync(path)) : parseIfJson(readFileSync(path, 'utf8'));
 
-async function ownDocument(ref: string): Promise<unknown> {
-  const own = new Documents(builtIn());
+async function buildOpenApiDocument(ref: string): Promise<unknown> {
+  const openApi = new Documents(builtIn());
   const name = /openapi-v3-(.*)\.json/.exec(ref)?.[1]?.replaceAll('-', '/');
-  if (name) return own.version3(name);
-  return ref.endsWith('.pb') ? toProtobuf(await own.version2()) : undefined;
+  if (name) return openApi.version3(name);
+  return ref.endsWith('.pb') ? toProtobuf(await openApi.version2()) : undefined;
 }
 
-function json(text: string): unknown {
+function parseIfJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -1,4 +1,4 @@
-/** The format of golden/kubectl. */
+/** The format of the files in tests/golden/recordings/kubectl. */
 
 export interface Chunk {
   readonly data?: string;
@@ -9,7 +9,7 @@ export interface Chunk {
 }
 
 export interface RecordedRequest {
-  /** Its number. */
+  /** The request's position in the case, starting at 1. */
   readonly n: number;
   readonly method: string;
   readonly path: string;
@@ -18,14 +18,14 @@ export interface RecordedRequest {
   /** JSON of an object that was sent in protobuf. */
   readonly bodyDecoded?: string;
   readonly bodyBase64?: string;
-  /** 0 if there was no answer. `injected` says why. */
+  /** The HTTP status, or 0 if there was no response. In that case, `injected` describes the fault. */
   readonly status: number;
   readonly injected?: string;
   readonly responseContentType?: string;
   readonly responseBodyBase64?: string;
   readonly responseHeaders?: Readonly<Record<string, string | readonly string[]>>;
   readonly responseBody?: string | { readonly ref: string };
-  /** JSON of the object that was answered in protobuf. */
+  /** The response as JSON, if the server sent it as protobuf. */
   readonly responseBodyDecoded?: string;
   readonly chunks?: readonly Chunk[];
   readonly closedBy?: 'server' | 'client';
@@ -45,9 +45,9 @@ export interface KubectlCase {
   readonly stdin?: string;
   readonly files?: Readonly<Record<string, string>>;
   readonly env?: Readonly<Record<string, string>>;
-  /** `SIGINT after 1.2s`. */
+  /** The signal that was sent to kubectl, such as `SIGINT after 1.2s`. */
   readonly signal?: string;
-  /** The clock when kubectl started. */
+  /** The time at which kubectl started, in RFC 3339. */
   readonly now: string;
   /** Files that the command has written. */
   readonly filesAfter?: Readonly<Record<string, string>>;

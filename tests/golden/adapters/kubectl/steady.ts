@@ -1,14 +1,14 @@
-/** Takes out what differs between two runs of the real kubectl. Both sides of a comparison go through it. */
+/** Normalizes whatever differs between two runs of the real kubectl, in both recorded and actual output. */
 import type { KubectlCase } from './recording.ts';
 
-/** The random time limits of watches, and the order of the terms that select events. */
+/** Masks a watch's random timeout in a URL, and sorts the terms of a field selector for Events. */
 export const steadyTarget = (target: string): string =>
   (target.includes('allowWatchBookmarks')
     ? target.replace(/(timeout(?:Seconds)?=)[^&"]*/g, '$1<random>')
     : target
   ).replace(/(?<=fieldSelector=)involvedObject[^&"]*/, (terms) => terms.split('%2C').sort().join('%2C'));
 
-/** Without those that frame the body, which is compared itself. */
+/** Returns sorted header lines, without random values or the headers that only frame the body. */
 export function steadyHeaders(headers: Readonly<Record<string, string | readonly string[]>>): string[] {
   return Object.entries(headers)
     .map(([name, value]) => `${name.toLowerCase()}: ${[value].flat().join(', ')}`)
@@ -17,7 +17,7 @@ export function steadyHeaders(headers: Readonly<Record<string, string | readonly
     .sort();
 }
 
-/** The temporary files of `diff`. */
+/** Removes the temporary folders and timestamps that `kubectl diff` prints, and sorts unordered lines. */
 export const steadyStdout = (stdout: string, recorded: KubectlCase): string =>
   inSteadyOrder(
     stdout.replace(/\S*\/(LIVE|MERGED)-[^/]+(\S+)(\t.*)?/g, '$1$2').split(/^/m),
@@ -25,7 +25,10 @@ export const steadyStdout = (stdout: string, recorded: KubectlCase): string =>
     recorded,
   ).join('');
 
-/** Where kubectl walks a Go map, as for `label --list`, a case's `unstable` says that this part has no fixed order. */
+/**
+ * Sorts the items if the case's `unstable` note says that this part has no fixed order. That happens where
+ * kubectl iterates over a Go map, as in `label --list`.
+ */
 export function inSteadyOrder<T>(
   items: readonly T[],
   part: 'stdout' | 'stderr' | 'requests',
@@ -35,12 +38,12 @@ export function inSteadyOrder<T>(
   return isShuffled ? items.toSorted((a, b) => (JSON.stringify(a) < JSON.stringify(b) ? -1 : 1)) : items;
 }
 
-/** The recorder's authority isn't part of the recordings. */
+/** Blanks a kubeconfig's CA certificate, which the recordings don't include. */
 export const steadyFile = (text: string): string =>
   text.replace(/("certificate-authority-data":)"[^"]*"/, '$1""');
 
-/** What a case's `unstable` may mention, and how that part of stderr is made steady. */
-const unstableParts: readonly (readonly [mention: string, part: RegExp, steady: string])[] = [
+/** Replacements for stderr. Each only applies if the case's `unstable` note contains `mention`. */
+const unstableParts: readonly (readonly [mention: string, part: RegExp, replacement: string])[] = [
   [
     'reflector.go',
     /^.reflector\.go.*(context deadline exceeded|context canceled|watch ended with error).*\n/gm,
@@ -56,7 +59,7 @@ const unstableParts: readonly (readonly [mention: string, part: RegExp, steady: 
 
 export function steadyStderr(stderr: string, recorded: KubectlCase): string {
   const { unstable = '' } = recorded;
-  const steady = stderr
+  const normalized = stderr
     .replace(/^([IWEF])\d{4} [\d:.]{15}\s+\d+ /gm, '$1')
     .replace(/(?<=illiseconds=)\d+/g, '0')
     .replace(/(?<=totalItems=\d+ duration=")[^"]*/g, '0s')
@@ -73,7 +76,7 @@ export function steadyStderr(stderr: string, recorded: KubectlCase): string {
     .reduce(
       (text, [mention, part, replacement]) =>
         unstable.includes(mention) ? text.replace(part, replacement) : text,
-      steady,
+      normalized,
     )
     .split(/^/m);
   return inSteadyOrder(lines, 'stderr', recorded).join('');

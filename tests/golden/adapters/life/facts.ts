@@ -13,14 +13,14 @@ export interface Fact {
 /** Fields whose values are names or addresses. Only whether they're set is compared. */
 const masked = new Set(['owner', 'node', 'ip', 'clusterIP']);
 
-/** The changes since the first action. */
+/** Returns every change in a run, starting at the scenario's first action. */
 export function factsOf({ timeline }: RecordedRun): Fact[] {
-  const names = steadyNames(timeline);
+  const names = assignStableNames(timeline);
   const values = new Map<string, string>();
   const states = new Map<string, State>();
   const facts: Fact[] = [];
   for (const entry of timeline) {
-    const say = (about: string, field: string, value: unknown): void => {
+    const recordChange = (about: string, field: string, value: unknown): void => {
       const name = names.get(about) ?? about.split('/')[0];
       const subject = `${name} ${field}`;
       const text = String(masked.has(field) ? value !== undefined : (value ?? false));
@@ -29,32 +29,36 @@ export function factsOf({ timeline }: RecordedRun): Fact[] {
       if (entry.at >= 0)
         facts.push({ subject, value: text, pod: about.startsWith('Pod/') ? name : undefined, entry });
     };
-    const sayAll = (key: string, state: State, each: (field: string) => void): void => {
+    const visitFields = (key: string, state: State, each: (field: string) => void): void => {
       for (const field of Object.keys({ ...states.get(key), ...state })) each(field);
       states.set(key, state);
     };
     if (entry.kind === 'object') {
       const { object, state } = entry;
-      say(object, 'exists', state !== null);
+      recordChange(object, 'exists', state !== null);
       if (!state) continue;
       if (object.startsWith('EndpointSlice/'))
-        sayAll(object, state, (pod) =>
-          say(`Pod/${pod}`, 'endpoint', state[pod] === '' ? 'not ready' : state[pod]),
+        visitFields(object, state, (pod) =>
+          recordChange(`Pod/${pod}`, 'endpoint', state[pod] === '' ? 'not ready' : state[pod]),
         );
-      else sayAll(object, state, (field) => say(object, field, state[field]));
+      else visitFields(object, state, (field) => recordChange(object, field, state[field]));
     } else if (entry.kind === 'rules') {
       const state = Object.fromEntries(entry.pods.map((pod) => [pod, true]));
-      sayAll('rules', state, (pod) => say(`Pod/${pod}`, 'rule', state[pod]));
-      say('Service', 'rejects', entry.pods.length === 0);
-    } else if (entry.kind === 'signal') say(`Pod/${entry.pod}`, 'signal', entry.signal);
-    else if (entry.kind === 'node' && entry.what !== 'port closed') say(`Pod/${entry.pod}`, entry.what, true);
-    else if (entry.kind === 'kubelet') say('kubelet', 'stopped', entry.what === 'stop');
+      visitFields('rules', state, (pod) => recordChange(`Pod/${pod}`, 'rule', state[pod]));
+      recordChange('Service', 'rejects', entry.pods.length === 0);
+    } else if (entry.kind === 'signal') recordChange(`Pod/${entry.pod}`, 'signal', entry.signal);
+    else if (entry.kind === 'node' && entry.what !== 'port closed')
+      recordChange(`Pod/${entry.pod}`, entry.what, true);
+    else if (entry.kind === 'kubelet') recordChange('kubelet', 'stopped', entry.what === 'stop');
   }
   return facts;
 }
 
-/** Numbers Pods and ReplicaSets as they're created. Pods from before the first action are numbered as they're deleted. */
-function steadyNames(timeline: readonly Entry[]): Map<string, string> {
+/**
+ * Gives Pods and ReplicaSets stable names, such as `pod-1`, in order of creation. Pods that existed before
+ * the first action are numbered in order of deletion.
+ */
+function assignStableNames(timeline: readonly Entry[]): Map<string, string> {
   const changes = timeline.filter((entry) => entry.kind === 'object');
   const old = changes.filter(({ at }) => at < 0).map(({ object }) => object);
   const deleted = changes

@@ -2,7 +2,7 @@
 import { type Action, SERVICE } from './recording.ts';
 
 export interface Operator {
-  /** Runs in the scenario's namespace, and resolves with the output. Rejects if the command fails. */
+  /** Runs kubectl in the scenario's namespace, and resolves with its output. Rejects if it fails. */
   kubectl(line: string, stdin?: string): Promise<string>;
   sleep(seconds: number): Promise<void>;
   request(address: string): Promise<void>;

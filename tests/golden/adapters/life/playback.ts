@@ -1,4 +1,4 @@
-/** Performs a scenario on the engine, and reads from the trace what the recorder would have noted. */
+/** Performs a scenario on the engine, and converts the trace to the format of a recorded run. */
 import { Cluster } from '#engine';
 import type { KubeObject } from '../../../../src/engine/api/object.ts';
 import { type Operator, perform } from './perform.ts';
@@ -75,22 +75,22 @@ export async function play({ given, actions, runs }: Recording, seed: number): P
   await operator.kubectl(`create namespace ${NAMESPACE}`);
   await operator.sleep(1);
   await perform(given, operator);
-  // A real kubectl takes a while to start, so the scene is set before the first action.
+  // Let the setup settle, as it does on a real cluster while kubectl starts up.
   await operator.sleep(1);
   const start = cluster.now / 1_000;
   await perform(actions, operator);
-  const timeline = [...observed(cluster), ...noted]
+  const timeline = [...readObservations(cluster), ...noted]
     .map((entry) => ({ ...entry, at: entry.at - start }))
     .sort((a, b) => a.at - b.at);
   return { requests, timeline };
 }
 
-function observed({ trace }: Cluster): Entry[] {
+function readObservations({ trace }: Cluster): Entry[] {
   const entries: Entry[] = [];
   const objects = new Map<string, string>();
   const containers = new Map<string, string>();
   const nameOf = (key = ''): string => key.replace(`${NAMESPACE}/`, '');
-  const stored = (key: string, revision: number, object: KubeObject): Observation | undefined => {
+  const observeWrite = (key: string, revision: number, object: KubeObject): Observation | undefined => {
     const { name, namespace } = object.metadata ?? {};
     const state = (namespace === NAMESPACE || name === NODE) && stateOf(object);
     if (!state) return undefined;
@@ -98,7 +98,7 @@ function observed({ trace }: Cluster): Entry[] {
     return { kind: 'object', object: `${object.kind}/${name}`, revision, state };
   };
   for (const { kv } of trace.untraced) {
-    const observation = stored(kv.key, kv.modRevision, kv.value as KubeObject);
+    const observation = observeWrite(kv.key, kv.modRevision, kv.value as KubeObject);
     if (observation) entries.push({ at: 0, ...observation });
   }
   for (const event of trace) {
@@ -106,7 +106,7 @@ function observed({ trace }: Cluster): Entry[] {
       if (observation) entries.push({ at: event.at / 1_000, ...observation });
     };
     if (event.kind === 'etcd.put')
-      note(stored(event.data.key, event.data.revision, event.data.value as KubeObject));
+      note(observeWrite(event.data.key, event.data.revision, event.data.value as KubeObject));
     else if (event.kind === 'etcd.deleted') {
       const object = objects.get(event.data.key);
       if (object) note({ kind: 'object', object, revision: event.data.revision, state: null });

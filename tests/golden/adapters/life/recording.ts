@@ -1,13 +1,13 @@
 /** The format of tests/golden/recordings/life. The recorder and the player share it. */
 import type { KubeObject } from '../../../../src/engine/api/object.ts';
 
-/** Requests go to the Service with this name. */
+/** The name of the Service that receives a scenario's HTTP requests. */
 export const SERVICE = 'web';
 export const REQUESTS_PER_SECOND = 20;
 export const TIMEOUT_SECONDS = 2;
 
 export type Action =
-  /** `$POD` stands for the first Pod that `kubectl get pods` lists. */
+  /** A kubectl command line, in which `$POD` stands for the first Pod that `kubectl get pods` lists. */
   | { readonly kubectl: string }
   | { readonly create: KubeObject }
   | { readonly sleep: number }
@@ -16,7 +16,7 @@ export type Action =
 
 export interface Scenario {
   readonly name: string;
-  /** These set the scene. The order of what happens during them isn't compared. */
+  /** The setup actions. What happens during them isn't compared. */
   readonly given: readonly Action[];
   readonly actions: readonly Action[];
 }
@@ -32,7 +32,7 @@ export interface RecordedRun {
   readonly timeline: readonly Entry[];
 }
 
-/** `at` is in milliseconds since the first of the `actions`. */
+/** An observation with its time, in milliseconds since the first of the scenario's `actions`. */
 export type Entry = { readonly id?: string; readonly at: number } & Observation;
 
 export type Outcome = 'answered' | 'refused' | 'timed out' | 'reset';
@@ -54,10 +54,10 @@ export type Observation =
 
 export interface ObjectChange {
   readonly kind: 'object';
-  /** Such as `Pod/web-1`. */
+  /** The object's kind and name, such as `Pod/web-1`. */
   readonly object: string;
   readonly revision: number;
-  /** null once it's gone. */
+  /** The object's recorded fields, or null if it was deleted. */
   readonly state: State | null;
 }
 

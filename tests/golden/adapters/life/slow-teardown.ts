@@ -24,7 +24,7 @@ export function slowTeardown(cluster: Cluster, run: RecordedRun): void {
   };
 }
 
-/** For each Pod, from its last signal until its network was removed. */
+/** Returns, for each Pod, the time from its last signal until its network was removed. */
 function teardownSpansMs({ timeline }: RecordedRun): number[] {
   return timeline.flatMap((removed) => {
     if (removed.kind !== 'node' || removed.what !== 'network removed') return [];

@@ -1,4 +1,4 @@
-/** Cuts an object down to the fields that part two is about. */
+/** Reduces an object to the fields that the recordings in tests/golden/recordings/life track. */
 
 import type { Node, Pod, Service } from '../../../../src/engine/api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../../../src/engine/api/generated/discovery-v1.ts';
@@ -6,7 +6,7 @@ import type { KubeObject } from '../../../../src/engine/api/object.ts';
 import type { Deployment, ReplicaSet } from '../../../../src/engine/api/types/apps-v1.ts';
 import type { State } from './recording.ts';
 
-/** undefined for a kind that isn't recorded. */
+/** Returns the object's tracked fields, or undefined for a kind that isn't recorded. */
 export function stateOf(object: KubeObject): State | undefined {
   switch (object.kind) {
     case 'Pod':
@@ -43,7 +43,7 @@ function podState({ metadata, spec, status }: Pod): State {
   };
 }
 
-/** For each Pod, the conditions that are true. */
+/** Maps each Pod's name to its endpoint conditions that are true, such as 'ready serving'. */
 function sliceState({ endpoints }: EndpointSlice): State {
   const entries = (endpoints ?? []).map(({ targetRef, conditions }): [string, string] => [
     targetRef?.name ?? '',

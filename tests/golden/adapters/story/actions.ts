@@ -1,4 +1,4 @@
-/** What an operator did, which a recording has as a sentence. */
+/** Replays a manual action, which a recording describes in a sentence such as "stop the kubelet". */
 import type { Cluster } from '#engine';
 import type { Recording } from './recording.ts';
 
@@ -18,17 +18,17 @@ const components: readonly (readonly [RegExp, string])[] = [
 
 const processes = /\b(pause|sandbox|container|(containerd[- ])?shim|nginx)\b(?! runtime)/;
 
-/** Rejects if the engine can't do it. */
+/** Performs the action on the cluster. Rejects if the sentence isn't understood, or the action fails. */
 export async function act(cluster: Cluster, action: string, recording: Recording): Promise<void> {
   const sentence = action.toLowerCase();
-  // What follows in parentheses or after a colon only explains it.
+  // Ignore any explanation in parentheses, or after a colon or semicolon.
   const [clause = ''] = sentence.split(/[(;:]/);
   const restarts = /\b(restart|reboot)/.test(clause);
   const starts = restarts || /\bstart|\b(back|restore)|ended by itself/.test(clause);
   const stops = restarts || (!starts && /\b(stop|kill|remove|delete|move)|sig(kill|term)/.test(clause));
   if (!starts && !stops) throw cannotPlay(action);
   if (/\bcni\b/.test(clause)) return moveCni(cluster, clause, starts);
-  // The sentence is about whatever it names first.
+  // The target is the first component or process that the sentence names.
   const [, name] =
     [[processes, 'process'] as const, ...components]
       .filter(([words]) => words.test(clause))
@@ -41,14 +41,17 @@ export async function act(cluster: Cluster, action: string, recording: Recording
 
 const cannotPlay = (action: string): Error => new Error(`can't play the action "${action}"`);
 
-/** Takes a plugin or the configuration away, or puts back whatever was taken. */
-async function moveCni(cluster: Cluster, clause: string, isBack: boolean): Promise<void> {
+/** Disables a CNI plugin or the CNI configuration by renaming its file, or restores it. */
+async function moveCni(cluster: Cluster, clause: string, shouldRestore: boolean): Promise<void> {
   const plugin = /\b(ptp|host-local|portmap|loopback)\b/.exec(clause)?.[1];
   const path = plugin ? `/opt/cni/bin/${plugin}` : '/etc/cni/net.d/10-kindnet.conflist';
-  await onNode(cluster, isBack ? `mv ${path}.off ${path}` : `mv ${path} ${path}.off`);
+  await onNode(cluster, shouldRestore ? `mv ${path}.off ${path}` : `mv ${path} ${path}.off`);
 }
 
-/** Sends a signal to the shim, pause or the first container, in the Pod that the sentence names or else the first one. */
+/**
+ * Sends a signal to a Pod's shim, pause process or container. Unless the sentence says otherwise, it sends
+ * SIGKILL to the first container of the first Pod.
+ */
 async function kill(cluster: Cluster, sentence: string, { pods }: Recording): Promise<void> {
   const words = sentence.split(/[^\w-]+/);
   const { name, namespace } = pods.find((pod) => words.includes(pod.name)) ?? pods[0] ?? {};

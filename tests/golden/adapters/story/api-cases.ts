@@ -1,4 +1,7 @@
-/** What of a recording passed through the API server: requests, stored and watched Pods, Events. */
+/**
+ * Compares a replay's API server activity with the recording: requests, Pod states and Events. Most items are
+ * grouped into lanes (see lanes.ts), and their order is only compared within a lane.
+ */
 import type { Comparison } from '../../adapter.ts';
 import { compareLanes } from './lanes.ts';
 import type { Played } from './playback.ts';
@@ -25,8 +28,9 @@ interface Write {
 }
 
 /**
- * Left out: heartbeats; streams, which write nothing; a component's write to an object that is just gone, which is a race; and what the recordings have
- * only some of, which is Events that count up, ResourceSlices, and what controllers write besides Pods and Nodes.
+ * Whether to compare a write. Skips heartbeats, streams such as exec, and writes that raced with a deletion.
+ * Also skips what was only partly recorded: repeated Events, ResourceSlices, and controllers' writes to
+ * anything but Pods and Nodes.
  */
 const isCompared = ({ user, verb, resource, status }: Omit<Write, 'at'>): boolean =>
   (/^(kubernetes-admin|system:kube-scheduler|system:node:.*)$/.test(user) ||
@@ -37,7 +41,7 @@ const isCompared = ({ user, verb, resource, status }: Omit<Write, 'at'>): boolea
   !(resource === 'events' && verb === 'patch') &&
   !(status === 404 && user.startsWith('system:'));
 
-/** A kubelet that starts warns about the recorded machine: its cgroup v1, and sometimes a disk that isn't measured yet. */
+/** Whether an Event is a kubelet's warning about the recording machine: cgroup v1 or an unmeasured disk. */
 const isAboutMachine = (reason: unknown): boolean =>
   reason === 'CgroupV1' || reason === 'InvalidDiskCapacity';
 
@@ -75,9 +79,9 @@ function engineWrites({ cluster: { trace } }: Played): Write[] {
   });
 }
 
-/** User, verb, resource, status code and flow of every write; in lanes, a writing goroutine each. */
+/** Compares each write's user, verb, resource, status and FlowSchema, with one lane per writing goroutine. */
 export function apiWrites(played: Played): Comparison {
-  // Events and Nodes have goroutines of their own, and a token is asked for while a volume is mounted.
+  // Separate goroutines write Events, write Nodes, and request tokens (while mounting a volume).
   const inLane = ({ at, ...write }: Write) => ({
     at,
     lane: /^(events|nodes|serviceaccounts\/token)$/.test(write.resource)
@@ -94,14 +98,14 @@ export function apiWrites(played: Played): Comparison {
 }
 
 /**
- * Every write in the order of arrival, of all writers together. For one Pod that is run it was the same in 58 of 60
- * runs (timings.json, writeOrder).
+ * Compares the overall order of all writes. For a single `kubectl run`, the real order was the same in 58 of
+ * 60 runs (`writeOrder` in timings.json).
  */
 export function apiWriteOrder(played: Played): Comparison {
-  const shown = ({ user, verb, resource }: Write): string => `${user} ${verb} ${resource}`;
+  const formatWrite = ({ user, verb, resource }: Write): string => `${user} ${verb} ${resource}`;
   return {
-    expected: recordedWrites(played.recording).map(shown),
-    actual: engineWrites(played).map(shown),
+    expected: recordedWrites(played.recording).map(formatWrite),
+    actual: engineWrites(played).map(formatWrite),
     confirms: ['request.audited'],
   };
 }
@@ -113,23 +117,25 @@ interface PodState {
   readonly object: Json;
 }
 
-/** Every state of a Pod that was stored, in the order of revisions. */
+/** Compares every stored version of each Pod, in order. */
 export function podStates({ recording, cluster }: Played): Comparison {
-  const made: PodState[] = [];
+  const engineStates: PodState[] = [];
   for (const { at, kind, data } of cluster.trace.ofKind('etcd.put', 'etcd.deleted')) {
     const name = /^\/registry\/pods\/[^/]+\/(.*)$/.exec(data.key)?.[1];
     if (name === undefined) continue;
-    const last = made.findLast((state) => state.name === name)?.object;
+    const last = engineStates.findLast((state) => state.name === name)?.object;
     const state =
       kind === 'etcd.put'
         ? { type: data.version === 1 ? 'ADDED' : 'MODIFIED', object: data.value as Json }
         : { type: 'DELETED', object: last ?? {} };
-    made.push({ at: at / 1_000, name, ...state });
+    engineStates.push({ at: at / 1_000, name, ...state });
   }
-  return compareLanes(recording, recordedStates(recording).map(podLane), made.map(podLane), ['etcd.put']);
+  return compareLanes(recording, recordedStates(recording).map(podLane), engineStates.map(podLane), [
+    'etcd.put',
+  ]);
 }
 
-/** The Pods as the kubelet's watch brings them: from the moment on when they are bound. */
+/** Compares the Pod events on the kubelet's watch, which only sees a Pod once it's bound. */
 export function watchEvents({ recording, cluster }: Played): Comparison {
   const bound = new Set<string>();
   const expected = recordedStates(recording)
@@ -158,7 +164,10 @@ const podLane = ({ at, name, type, object }: PodState) => {
   return { at, lane: name, what: { type, object: steadyObject(steadyWaiting({ ...object, metadata })) } };
 };
 
-/** In the shorter recordings only the first event has the whole object, later ones the parts that changed. */
+/**
+ * Returns the full Pod for each recorded watch event. Shorter recordings only have the whole object in the
+ * first event, and the changed parts in later ones.
+ */
 function recordedStates(recording: Recording): PodState[] {
   const last = new Map<string, Json>();
   return (entriesOf(recording, 'watch-event') as (Entry & PodState & { object?: Json })[]).map((entry) => {
@@ -175,7 +184,7 @@ export const statusPatchesOf = (recording: Recording): RecordedRequest[] =>
     ({ verb, resource, status }) => verb === 'patch' && resource === 'pods/status' && status !== 404,
   );
 
-/** The bodies of the patches of a Pod's status, in lanes, a Pod each. */
+/** Compares the bodies of Pod status patches, with one lane per Pod. */
 export function statusPatches({ recording, cluster }: Played): Comparison {
   const gone = new Set(
     cluster.trace
@@ -197,17 +206,17 @@ export function statusPatches({ recording, cluster }: Played): Comparison {
   return compareLanes(recording, expected, actual, ['request.sent', 'status.generated']);
 }
 
-interface Told {
+interface ReportedEvent {
   readonly at: number;
   readonly by: string;
   readonly about: string;
   readonly what: Json;
 }
 
-/** Events as they are watched, counting up when they repeat; in lanes of who tells them about which Pod. */
+/** Compares the creations and updates of Events, with one lane per reporting component and object. */
 export function events({ recording, cluster }: Played): Comparison {
   const expected = entriesOf(recording, 'event').map(
-    ({ at, source, about, fieldPath, type, reason, message, watch }): Told => ({
+    ({ at, source, about, fieldPath, type, reason, message, watch }): ReportedEvent => ({
       at,
       by: String(source),
       about: String(about),
@@ -217,7 +226,7 @@ export function events({ recording, cluster }: Played): Comparison {
   const actual = cluster.trace
     .ofKind('etcd.put')
     .filter(({ data }) => data.key.startsWith('/registry/events/'))
-    .map(({ at, data: { value, version } }): Told => {
+    .map(({ at, data: { value, version } }): ReportedEvent => {
       const event = value as Json;
       const about = event['involvedObject'] as Json;
       return {
@@ -233,28 +242,33 @@ export function events({ recording, cluster }: Played): Comparison {
         },
       };
     });
-  // Other Pods of the recorded cluster may have let the scheduler try again.
+  // Unrelated Pods may have caused scheduler retries, so ignore whether its Events are new or updated.
   const triedAgain = hasRetries(recording);
-  const inLane = ({ at, by, about, what }: Told) => ({
+  const inLane = ({ at, by, about, what }: ReportedEvent) => ({
     at,
     lane: `${by} ${about} ${goroutineOf(what)}`.trimEnd(),
     what: triedAgain && by === 'default-scheduler' ? { ...what, watch: undefined } : what,
   });
-  return compareLanes(recording, compared(expected).map(inLane), compared(actual).map(inLane), ['etcd.put']);
+  return compareLanes(
+    recording,
+    selectComparedEvents(expected).map(inLane),
+    selectComparedEvents(actual).map(inLane),
+    ['etcd.put'],
+  );
 }
 
-/** Each of a Pod's containers is stopped by a goroutine of its own, and each volume is mounted by one. */
+/** Names the goroutine behind an Event. There's one for stopping each container and mounting each volume. */
 function goroutineOf({ message, fieldPath }: Json): string {
   if (String(message).startsWith('Stopping container')) return String(fieldPath);
   return /^MountVolume.SetUp failed for (volume "[^"]*")/.exec(String(message))?.[1] ?? '';
 }
 
 /**
- * Events about Pods, and the kubelet's about its Node. A kubelet that starts says those from several goroutines, so each
- * counts once, in any order.
+ * Selects the Events about Pods, and the kubelet's about its Node. A starting kubelet emits the latter from
+ * several goroutines, so each is compared once, in any order.
  */
-function compared(told: readonly Told[]): Told[] {
-  const aboutNode = told.filter(
+function selectComparedEvents(reported: readonly ReportedEvent[]): ReportedEvent[] {
+  const aboutNode = reported.filter(
     ({ by, about, what }) =>
       by === 'kubelet' &&
       about.startsWith('Node/') &&
@@ -262,12 +276,12 @@ function compared(told: readonly Told[]): Told[] {
       !isAboutMachine(what['reason']),
   );
   return [
-    ...told.filter(({ about }) => about.startsWith('Pod/')),
+    ...reported.filter(({ about }) => about.startsWith('Pod/')),
     ...aboutNode.map((each) => ({ ...each, about: `${each.about} ${each.what['reason']}` })),
   ];
 }
 
-/** Keys and versions of what was written, without heartbeats; in lanes, a key each. */
+/** Compares the etcd versions written for Pods and Events, with one lane per key. */
 export function etcdWrites({ recording, cluster }: Played): Comparison {
   const write = (at: number, key: string, version: unknown) => ({
     at,
@@ -278,15 +292,15 @@ export function etcdWrites({ recording, cluster }: Played): Comparison {
   const hasEvents = entriesOf(recording, 'etcd-write').some(({ key }) =>
     String(key).startsWith('/registry/events/'),
   );
-  const own = hasEvents ? /^\/registry\/(pods|events)\// : /^\/registry\/pods\//;
+  const comparedKeys = hasEvents ? /^\/registry\/(pods|events)\// : /^\/registry\/pods\//;
   return compareLanes(
     recording,
     entriesOf(recording, 'etcd-write')
-      .filter(({ key }) => own.test(String(key)))
+      .filter(({ key }) => comparedKeys.test(String(key)))
       .map(({ at, key, type, version }) => write(at, String(key), type === 'PUT' ? version : undefined)),
     cluster.trace
       .ofKind('etcd.put', 'etcd.deleted')
-      .filter(({ data }) => own.test(data.key))
+      .filter(({ data }) => comparedKeys.test(data.key))
       .map(({ at, data }) => write(at / 1_000, data.key, 'version' in data ? data.version : undefined)),
     ['etcd.put'],
   );

@@ -3,13 +3,13 @@ import type { Cluster } from '#engine';
 import type { CommandResult } from '../../../../src/engine/kubectl/terminal/terminal.ts';
 import { commandsOf, type RecordedCommand, type Recording } from './recording.ts';
 
-/** Whether a signal or `timeout` ended it. */
+/** Whether a signal or `timeout` ended the command. */
 export const wasInterrupted = ({ exit, argv }: RecordedCommand): boolean =>
   exit === null || exit < 0 || (!argv.includes('--') && [124, 130, 137, 143].includes(exit));
 
 /**
- * kubectl runs on the workstation. The recorded machine was also the node, so any other program runs there,
- * unless it uses a forwarded port.
+ * Runs the command: kubectl on the workstation, and other programs on the node, because the recording machine
+ * was both. A program that uses a forwarded port also runs on the workstation.
  */
 export function run(
   cluster: Cluster,
@@ -25,7 +25,7 @@ export function run(
   );
   const isLocal = forwards && /\b(localhost|127\.0\.0\.1)\b/.test(line);
   if (!/\bkubectl\b/.test(line) && !isLocal) return cluster.ssh('node-1', line);
-  // A line with a semicolon goes to the workstation's shell.
+  // The trailing semicolon makes `cluster.kubectl` run the line in the workstation's shell.
   return cluster.kubectl(isLocal ? `${line};` : line, {
     ...(stdin && { stdin }),
     interruptAfter: wasInterrupted(command) ? `${Math.ceil(ms)}ms` : '10m',

@@ -1,10 +1,13 @@
-/** Replaces what chance decided in a recording with what it decided in the engine's run. */
+/** Replaces a recording's random values, such as generated Pod names, with those of the engine's run. */
 import type { Cluster, Pod } from '#engine';
 import { entriesOf, type Recording } from './recording.ts';
 
-type Version = Partial<Pick<Pod, 'metadata' | 'status'>> & { readonly name?: unknown };
+type PodVersion = Partial<Pick<Pod, 'metadata' | 'status'>> & { readonly name?: unknown };
 
-function versionsOf(recording: Recording, { trace }: Cluster): [recorded: Version[], own: Version[]] {
+function versionsOf(
+  recording: Recording,
+  { trace }: Cluster,
+): [recorded: PodVersion[], actual: PodVersion[]] {
   return [
     entriesOf(recording, 'watch-event').map((entry) => ({
       ...entry,
@@ -18,42 +21,45 @@ function versionsOf(recording: Recording, { trace }: Cluster): [recorded: Versio
   ];
 }
 
-/** Pairs the values that `pick` finds, in the order in which they first appear. */
-function paired(
-  [recorded, own]: readonly [Version[], Version[]],
-  pick: (version: Version) => string | undefined,
+/** Pairs each recorded value that `pick` returns with the engine's, in order of first appearance. */
+function pairValues(
+  [recorded, actual]: readonly [PodVersion[], PodVersion[]],
+  pick: (version: PodVersion) => string | undefined,
 ): [string, string][] {
-  const valuesIn = (versions: Version[]) => [...new Set(versions.flatMap((each) => pick(each) || []))];
-  const made = valuesIn(own);
-  return valuesIn(recorded).map((value, index) => [value, made[index] ?? value]);
+  const valuesIn = (versions: PodVersion[]) => [...new Set(versions.flatMap((each) => pick(each) || []))];
+  const engineValues = valuesIn(actual);
+  return valuesIn(recorded).map((value, index) => [value, engineValues[index] ?? value]);
 }
 
-function replaced<T>(part: T, pairs: readonly [string, string][]): T {
+function replaceValues<T>(part: T, pairs: readonly [string, string][]): T {
   if (pairs.length === 0) return part;
-  const own = new Map(pairs);
-  const values = new RegExp(`(${[...own.keys()].join('|').replaceAll('.', '\\.')})(?![0-9a-z])`, 'g');
-  return JSON.parse(JSON.stringify(part).replace(values, (value) => own.get(value) ?? value));
+  const replacements = new Map(pairs);
+  const values = new RegExp(
+    `(${[...replacements.keys()].join('|').replaceAll('.', '\\.')})(?![0-9a-z])`,
+    'g',
+  );
+  return JSON.parse(JSON.stringify(part).replace(values, (value) => replacements.get(value) ?? value));
 }
 
-/** Pods with generated names are matched in the order in which they were created. */
+/** Replaces generated Pod names in `part` with the engine's, matching the Pods in order of creation. */
 export const withEngineNames = <T>(part: T, recording: Recording, cluster: Cluster): T =>
-  replaced(
+  replaceValues(
     part,
-    paired(versionsOf(recording, cluster), ({ metadata }) => metadata?.generateName && metadata.name),
+    pairValues(versionsOf(recording, cluster), ({ metadata }) => metadata?.generateName && metadata.name),
   );
 
-/** Also the addresses, uids and container ids of the Pods, which someone copied into a command. */
+/** Replaces the Pod names, IP addresses, UIDs and container IDs in a recorded command with the engine's. */
 export function withEngineValues<T>(command: T, recording: Recording, cluster: Cluster): T {
   const named = withEngineNames(recording, recording, cluster);
-  const [recorded, own] = versionsOf(named, cluster);
-  const picks: ((version: Version) => string | undefined)[] = [
+  const [recorded, actual] = versionsOf(named, cluster);
+  const picks: ((version: PodVersion) => string | undefined)[] = [
     ({ status }) => status?.podIP,
     ({ metadata }) => metadata?.uid,
     ({ status }) => status?.containerStatuses?.[0]?.containerID?.replace('containerd://', ''),
   ];
   const pairs = [...new Set(recorded.map(({ name }) => name))].flatMap((name) => {
-    const ofPod = (versions: Version[]) => versions.filter((version) => version.name === name);
-    return picks.flatMap((pick) => paired([ofPod(recorded), ofPod(own)], pick));
+    const ofPod = (versions: PodVersion[]) => versions.filter((version) => version.name === name);
+    return picks.flatMap((pick) => pairValues([ofPod(recorded), ofPod(actual)], pick));
   });
-  return replaced(withEngineNames(command, recording, cluster), pairs);
+  return replaceValues(withEngineNames(command, recording, cluster), pairs);
 }

@@ -1,27 +1,30 @@
-/** What of a recording kubectl printed. */
+/** Compares kubectl's output in a replay with the recording. */
 import type { Comparison } from '../../adapter.ts';
 import { wasInterrupted } from './commands.ts';
 import { compareLanes, type Happened } from './lanes.ts';
 import type { Played } from './playback.ts';
 import { steadyOutput } from './steady-output.ts';
 
-/** What each command printed and how it ended, without the lines of its log. */
+/** Compares each command's stdout, stderr and exit code, ignoring kubectl's log lines. */
 export function commands({ results }: Played): Comparison {
-  const shown = (stdout: string, stderr: string, exitCode: number | null) => ({
+  const normalizeResult = (stdout: string, stderr: string, exitCode: number | null) => ({
     stdout: steadyOutput(stdout),
     stderr: steadyOutput(stderr.replace(/^[IWE]\d{4} .*\n(?:(?![a-z]|Error|The ).*\n)*/gm, '')),
     exitCode,
   });
   return {
-    expected: results.map(({ command: { stdout, stderr, exit } }) => shown(stdout, stderr, exit)),
+    expected: results.map(({ command: { stdout, stderr, exit } }) => normalizeResult(stdout, stderr, exit)),
     actual: results.map(({ command, result: { stdout, stderr, exitCode } }) =>
-      shown(stdout, stderr, wasInterrupted(command) ? command.exit : exitCode),
+      normalizeResult(stdout, stderr, wasInterrupted(command) ? command.exit : exitCode),
     ),
     confirms: results.length > 0 ? ['command.finished'] : [],
   };
 }
 
-/** The lines of `kubectl get -w`, in a lane for each object. Writes that change no column are left to `podStates`. */
+/**
+ * Compares the lines of `kubectl get -w`, in order for each object. Skips a line that repeats the previous
+ * one, because `comparePodStates` covers changes that no column shows.
+ */
 export function watchLines({ recording, watched }: Played): Comparison {
   const inLanes = (lines: readonly { readonly command: string; readonly line: string }[]): Happened[] => {
     const last = new Map<string, string>();

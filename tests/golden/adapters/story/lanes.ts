@@ -1,6 +1,6 @@
 /**
- * How two lists of what happened are compared. Order within one goroutine is exact; between goroutines it is a race,
- * so what several of them do is compared in lanes: one a writer, a Pod, a container, a network interface.
+ * Compares a recorded list of events with the engine's. Order is only deterministic within a goroutine, so
+ * the events are grouped into lanes (such as one per Pod or container), and compared lane by lane.
  */
 import type { EventKind } from '../../../../src/engine/trace/events.ts';
 import type { Comparison } from '../../adapter.ts';
@@ -13,7 +13,9 @@ export interface Happened {
   readonly what: unknown;
 }
 
-/** What the engine does this long before a recording ends may have come after its end in the real cluster. */
+/**
+ * Extra engine events this close to the recording's end are ignored, as the real ones may have come later.
+ */
 const CUT_OFF_MS = 1_000;
 
 export function compareLanes(
@@ -22,29 +24,29 @@ export function compareLanes(
   actual: readonly Happened[],
   confirms: readonly EventKind[] = [],
 ): Comparison {
-  const once = hasRetries(recording);
+  const deduplicate = hasRetries(recording);
   const end = endOf(recording) - CUT_OFF_MS;
-  const recorded = inLanes(expected, once);
-  const made = inLanes(actual, once);
-  for (const [lane, items] of Object.entries(made)) {
-    const kept = recorded[lane]?.length ?? 0;
-    while (items.length > kept && (items.at(-1)?.at ?? 0) > end) items.pop();
-    if (items.length === 0) delete made[lane];
+  const recorded = groupByLane(expected, deduplicate);
+  const engineLanes = groupByLane(actual, deduplicate);
+  for (const [lane, items] of Object.entries(engineLanes)) {
+    const recordedCount = recorded[lane]?.length ?? 0;
+    while (items.length > recordedCount && (items.at(-1)?.at ?? 0) > end) items.pop();
+    if (items.length === 0) delete engineLanes[lane];
   }
   return {
     expected: withoutTimes(recorded),
-    actual: withoutTimes(made),
+    actual: withoutTimes(engineLanes),
     confirms: expected.length > 0 ? confirms : [],
   };
 }
 
-/** `once`: only the first of equal items, since how often something is tried again is left to chance. */
-function inLanes(items: readonly Happened[], once: boolean): Record<string, Happened[]> {
+/** Groups items by lane. `deduplicate` drops repeated items, because the number of retries is random. */
+function groupByLane(items: readonly Happened[], deduplicate: boolean): Record<string, Happened[]> {
   const lanes: Record<string, Happened[]> = {};
   const seen = new Set<string>();
   for (const item of items) {
     const text = `${item.lane} ${JSON.stringify(sortedKeys(item.what))}`;
-    if (once && seen.has(text)) continue;
+    if (deduplicate && seen.has(text)) continue;
     seen.add(text);
     (lanes[item.lane] ??= []).push(item);
   }

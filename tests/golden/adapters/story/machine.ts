@@ -1,6 +1,6 @@
 /**
- * Makes the engine's node as slow as the recorded one was. That decides races, such as whether PLEG sees a container
- * before it ends. Only the machine's own delays are copied. Grace periods, back-offs and probes are up to the engine.
+ * Makes the engine's node as slow as the recorded one. That decides races, such as whether the kubelet sees a
+ * container before it exits. Only the machine's delays are copied, not grace periods, back-offs or probes.
  */
 import type { Cluster } from '#engine';
 import type { Components } from '../../../../src/engine/cluster/components.ts';
@@ -21,21 +21,21 @@ const usualMs = {
   StopPodSandbox: 66,
 };
 
-/** From a Pod's creation to its sandbox. */
+/** The engine's usual time from a Pod's creation to RunPodSandbox, mostly spent waiting for volumes. */
 const USUAL_VOLUMES_MS = 350;
-/** A Pod that took longer was waiting for something, such as a node or a ConfigMap. */
+/** The longest delay to copy. A slower Pod was waiting for something else, such as a node or a ConfigMap. */
 const VOLUMES_DELAY_MS_MAX = 1_000;
 
 type Method = keyof typeof usualMs;
 type Call = (request: Json) => Promise<Json>;
 
-interface Pace {
-  /** The call has its effect between these times. They count from its start. */
+interface CallTiming {
+  /** The range of times, from the start of a CRI call, in which the call takes effect. */
   readonly earliestMs: number;
   readonly latestMs: number;
 }
 
-/** Gives calls names that are the same in each run, by the order of the sandboxes and the containers in each. */
+/** Gives CRI calls names that are the same in every run, based on their order instead of random IDs. */
 class CallNames {
   readonly #ids = new Map<unknown, string>();
   readonly #counts = new Map<string, number>();
@@ -53,7 +53,7 @@ class CallNames {
   }
 }
 
-/** The recorded cluster had one real node. */
+/** Returns the kubelet of node-1, the only real node in the recorded cluster. */
 export function kubeletOf(cluster: Cluster): Kubelet | undefined {
   return privateField<Components>(cluster, '#components').kubelets.find(({ nodeName }) => nodeName === NODE);
 }
@@ -72,13 +72,13 @@ export function slowDown(cluster: Cluster, recording: Recording, random: RandomS
 function slowRuntime(kubelet: Kubelet, recording: Recording, random: RandomStream): void {
   const { runtime } = kubelet.options;
   const calls = runtime as unknown as Record<Method, Call>;
-  const paces = pacesOf(recording);
+  const timings = readCallTimings(recording);
   const names = new CallNames();
   for (const method of Object.keys(usualMs) as Method[]) {
     const call = calls[method].bind(runtime);
     calls[method] = async (request) => {
       const name = names.next(method, request);
-      const { earliestMs = 0, latestMs = 0 } = paces.get(name) ?? {};
+      const { earliestMs = 0, latestMs = 0 } = timings.get(name) ?? {};
       const effectMs = earliestMs + random.below(Math.floor(latestMs - earliestMs) + 1);
       await wait(kubelet, effectMs - usualMs[method]);
       try {
@@ -92,10 +92,10 @@ function slowRuntime(kubelet: Kubelet, recording: Recording, random: RandomStrea
   }
 }
 
-function pacesOf(recording: Recording): Map<string, Pace> {
+function readCallTimings(recording: Recording): Map<string, CallTiming> {
   const names = new CallNames();
   const runc = entriesOf(recording, 'runc');
-  const paces = new Map<string, Pace>();
+  const timings = new Map<string, CallTiming>();
   for (const call of entriesOf(recording, 'cri-call')) {
     const method = String(call['method']);
     if (!(method in usualMs)) continue;
@@ -104,20 +104,20 @@ function pacesOf(recording: Recording): Map<string, Pace> {
     names.answered(name, response);
     const id = request['containerId'] ?? request['podSandboxId'] ?? response?.['podSandboxId'];
     const ms = Number(call['ms']);
-    const own = runc
+    const runcCalls = runc
       .filter(({ at, argv }) => at >= call.at && at <= call.at + ms && (argv as unknown[]).includes(id))
       .map((entry) => ({ ...entry, at: entry.at - call.at }));
-    paces.set(name, paceOf(method, own, ms));
+    timings.set(name, estimateTiming(method, runcCalls, ms));
   }
-  return paces;
+  return timings;
 }
 
-/** @param runc the calls to runc during this call, with times that count from its start */
-function paceOf(method: string, runc: readonly Entry[], ms: number): Pace {
+/** Estimates when a CRI call took effect. `runc` has its calls to runc, with times relative to its start. */
+function estimateTiming(method: string, runc: readonly Entry[], ms: number): CallTiming {
   const startOf = (word: string): number | undefined =>
     runc.find(({ argv }) => (argv as unknown[]).includes(word))?.at;
   if (method === 'StopContainer') {
-    // From the first signal until runc cleans up, it's the program that takes its time.
+    // Leave out the time from the first signal until runc's cleanup, which depends on the program.
     const delayMs = (runc[0]?.at ?? 0) + ms - (startOf('--all') ?? ms);
     return { earliestMs: delayMs, latestMs: delayMs };
   }
@@ -126,7 +126,10 @@ function paceOf(method: string, runc: readonly Entry[], ms: number): Pace {
   return { earliestMs: startOf('start') ?? runc.at(-1)?.at ?? ms, latestMs: ms };
 }
 
-/** The kubelet's volume loops come by at any time, which shifts a Pod's sandbox and its probes. */
+/**
+ * Delays each Pod's volume mounts as in the recording. The real kubelet's volume loops poll at arbitrary
+ * times, which shifts a Pod's sandbox and its probes.
+ */
 function slowVolumes(kubelet: Kubelet, recording: Recording): void {
   const delays = new Map<unknown, number>();
   for (const { at, method, request } of entriesOf(recording, 'cri-call')) {
@@ -146,8 +149,9 @@ function slowVolumes(kubelet: Kubelet, recording: Recording): void {
 }
 
 /**
- * The Node authorizer learns about a Pod from a watch, so it can be later than the kubelet. It then refuses the GET before
- * the Pod's first status write, and that status may never be written. This repeats those refusals.
+ * Replays the 403s that the kubelet got from the Node authorizer. The authorizer can learn about a Pod later
+ * than the kubelet. It then denies the GET before the first status write, so that status may never be
+ * written.
  */
 export function delayAuthorizer(cluster: Cluster, recording: Recording): void {
   const reads = requestsOf(recording).filter(
@@ -166,7 +170,7 @@ export function delayAuthorizer(cluster: Cluster, recording: Recording): void {
     const index = refusals.findIndex(({ uri }) => request.method === 'GET' && uri === request.path);
     const [refusal] = index < 0 ? [] : refusals.splice(index, 1);
     if (!refusal) return roundTrip(request);
-    // A real kubelet tries again with any Pod's next status, and other Pods of the recorded node aren't replayed.
+    // Trigger the retry here. The real one came with another Pod's status, and those Pods aren't replayed.
     sim.after(micros(Math.round(refusal.lateMs * 1_000)), () => {
       for (const { uid, pod } of workers.values())
         if (refusal.uri.endsWith(`/${pod.metadata.name}`)) statuses.retry(uid);

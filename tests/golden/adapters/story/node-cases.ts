@@ -1,12 +1,15 @@
-/** What of a recording happened on the node: CRI, CNI, runc, the registry, the kubelet's loops. */
+/**
+ * Compares a replay's node activity with the recording: CRI, CNI, runc, the registry and the kubelet's loops.
+ * Items are grouped into lanes (see lanes.ts), and their order is only compared within a lane.
+ */
 import type { Comparison } from '../../adapter.ts';
 import { compareLanes, type Happened } from './lanes.ts';
 import type { Played } from './playback.ts';
 import { entriesOf, type Json, type Recording } from './recording.ts';
 import { steadyNetwork } from './steady.ts';
 
-/** Calls that only look are made by polling loops, too, and garbage is collected once a minute: their times vary. */
-const varying =
+/** The CRI methods to ignore, because polling and garbage collection call them at varying times. */
+const ignoredMethods =
   /^(List.*|PodSandboxStatus|ContainerStatus|Remove.*|Version|Status|ImageFsInfo|.*Stats|.*RuntimeConfig|ContainerStats)$/;
 
 interface CriCall {
@@ -16,10 +19,10 @@ interface CriCall {
   readonly response: Json | null | undefined;
 }
 
-/** Those of the recording, and those of the engine. */
+/** Returns the CRI calls as `[recorded, actual]`. */
 function callsOf({ recording, cluster: { trace } }: Played): [CriCall[], CriCall[]] {
   const answers = new Map(trace.ofKind('cri.answered').map(({ cause, data }) => [cause, data.response]));
-  // A stopped containerd has no socket, so the recorder never saw those calls.
+  // Skip calls to a stopped containerd. It has no socket, so the recorder never saw them.
   const refused = new Set(
     trace
       .ofKind('cri.answered')
@@ -37,7 +40,10 @@ function callsOf({ recording, cluster: { trace } }: Played): [CriCall[], CriCall
   return [entriesOf(recording, 'cri-call') as unknown as CriCall[], actual];
 }
 
-/** For both, what each id stands for: `web 0` is a Pod's first sandbox, and `web 0 nginx 1` a restarted container in it. */
+/**
+ * Maps container IDs to stable names, as `[recorded, actual]`. For example, `web 0` is a Pod's first sandbox,
+ * and `web 0 nginx 1` is a restarted container in it.
+ */
 function containerNames(played: Played): [Map<unknown, string>, Map<unknown, string>] {
   const namesIn = (calls: readonly CriCall[]): Map<unknown, string> => {
     const names = new Map<unknown, string>();
@@ -53,7 +59,7 @@ function containerNames(played: Played): [Map<unknown, string>, Map<unknown, str
   return [namesIn(expected), namesIn(actual)];
 }
 
-/** The calls to the runtime in their order, in lanes, a Pod each; containers that are stopped together, one each. */
+/** Compares CRI calls, with one lane per Pod. Containers stop in parallel, so each stop has its own lane. */
 export function criCalls(played: Played): Comparison {
   const [expected, actual] = callsOf(played);
   return compareLanes(played.recording, criLanes(expected), criLanes(actual), ['cri.called', 'cri.answered']);
@@ -61,7 +67,7 @@ export function criCalls(played: Played): Comparison {
 
 function criLanes(calls: readonly CriCall[]): Happened[] {
   const owners = new Map<string, { pod: string; container: string }>();
-  // What collects garbage stops a sandbox once more before it removes it.
+  // Only keep each sandbox's first stop, because garbage collection stops it again before removing it.
   const stopped = new Set<unknown>();
   return calls.flatMap(({ at, method, request, response }) => {
     const { config, podSandboxId, containerId, image, timeout } = request as {
@@ -75,11 +81,11 @@ function criLanes(calls: readonly CriCall[]): Happened[] {
     let owner = owners.get(containerId ?? podSandboxId ?? '');
     if (method === 'RunPodSandbox') owner = { pod: name, container: '' };
     if (method === 'CreateContainer') owner = { pod: owner?.pod ?? '', container: name };
-    // A look at an image on nobody's behalf is only in some recordings.
+    // Only keep image calls that are made for a Pod. The others are missing from some recordings.
     if (image?.annotations) owner = { pod: 'images', container: image.image ?? '' };
-    const made = response?.['podSandboxId'] ?? response?.['containerId'];
-    if (made && owner) owners.set(String(made), owner);
-    if (!owner || varying.test(method) || (method === 'StopPodSandbox' && stopped.has(podSandboxId)))
+    const createdId = response?.['podSandboxId'] ?? response?.['containerId'];
+    if (createdId && owner) owners.set(String(createdId), owner);
+    if (!owner || ignoredMethods.test(method) || (method === 'StopPodSandbox' && stopped.has(podSandboxId)))
       return [];
     if (method === 'StopPodSandbox') stopped.add(podSandboxId);
     const { pod, container } = owner;
@@ -97,7 +103,7 @@ interface CniCall {
   readonly stdout: unknown;
 }
 
-/** The calls to CNI plugins with their configuration and result; in lanes, an interface of a sandbox each. */
+/** Compares the calls to CNI plugins, with their input and output. Each sandbox interface has a lane. */
 export function cniCalls({ recording, cluster }: Played): Comparison {
   const answers = cluster.trace.ofKind('cni.answered');
   const actual = cluster.trace.ofKind('cni.called').map(({ id, at, data }) => ({
@@ -116,7 +122,7 @@ export function cniCalls({ recording, cluster }: Played): Comparison {
 function cniLanes(calls: readonly CniCall[]): Happened[] {
   const sandboxes = numbered(calls.map(({ env }) => env['CNI_CONTAINERID'] ?? ''));
   const gone = new Set<string>();
-  // What collects garbage takes the network of a sandbox down once more.
+  // Only keep the first DEL, because garbage collection tears a sandbox's network down again.
   const first = calls.filter(({ plugin, command, env }) => {
     const del = `${env['CNI_CONTAINERID']} ${plugin}`;
     return command !== 'DEL' || (!gone.has(del) && gone.add(del));
@@ -139,7 +145,7 @@ interface RuncCall {
   readonly argv: readonly string[];
 }
 
-/** The calls to runc: operation, flags and signal; in lanes, a container each. */
+/** Compares the operation, flags and signal of each call to runc, with one lane per container. */
 export function runcCalls(played: Played): Comparison {
   const { recording, cluster } = played;
   const [recordedNames, names] = containerNames(played);
@@ -167,7 +173,7 @@ const recordedRunc = (recording: Recording): RuncCall[] =>
 const containerOf = ({ argv }: Pick<RuncCall, 'argv'>): string =>
   argv.find((word) => /^[0-9a-f]{64}$/.test(word)) ?? '';
 
-/** What the PLEG saw start and die, in lanes, a container each. */
+/** Compares the container starts and exits that the kubelet's PLEG (Pod Lifecycle Event Generator) saw. */
 export function plegEvents(played: Played): Comparison {
   const { recording, cluster } = played;
   const [recordedNames, names] = containerNames(played);
@@ -188,18 +194,18 @@ export function plegEvents(played: Played): Comparison {
   return compareLanes(recording, expected, actual, ['pleg.event']);
 }
 
-/** Ids by the order in which they first come. */
+/** Numbers the IDs from 1, in order of first appearance. */
 const numbered = (ids: readonly string[]): Map<string, number> =>
   new Map([...new Set(ids)].map((id, index) => [id, index + 1]));
 
-/** What reaches the kubelet's sync loop from the API, a lane a Pod. */
+/** Compares the Pod updates that the kubelet's sync loop gets from the API server, with one lane per Pod. */
 export function kubeletUpdates({ recording, cluster }: Played): Comparison {
-  const own = new Set(recording.pods.map(({ namespace, name }) => `${namespace}/${name}`));
+  const recordedPods = new Set(recording.pods.map(({ namespace, name }) => `${namespace}/${name}`));
   const expected = entriesOf(recording, 'kubelet-log').flatMap(({ at, message, fields }) => {
     const operation = /^SyncLoop (ADD|UPDATE|RECONCILE|DELETE|REMOVE)$/.exec(String(message))?.[1];
     const pods = (fields as { pods?: string[] } | undefined)?.pods ?? [];
     return operation
-      ? pods.filter((pod) => own.has(pod)).map((pod) => ({ at, lane: pod, what: operation }))
+      ? pods.filter((pod) => recordedPods.has(pod)).map((pod) => ({ at, lane: pod, what: operation }))
       : [];
   });
   const actual = cluster.trace
@@ -209,7 +215,7 @@ export function kubeletUpdates({ recording, cluster }: Played): Comparison {
   return compareLanes(recording, expected, actual, ['kubelet.pod']);
 }
 
-/** What containerd asks of the registry. Digests are not the recorded ones. */
+/** Compares containerd's requests to the registry. Digests are masked, because the engine's differ. */
 export function registryRequests({ recording, cluster }: Played): Comparison {
   const request = (at: number, method: unknown, uri: string): Happened => ({
     at,

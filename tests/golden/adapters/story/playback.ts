@@ -1,4 +1,4 @@
-/** Plays a recording again: a cluster like the recorded one, with its commands and its operator's actions at their times. */
+/** Replays a recording's commands and manual actions at their times, on a cluster like the recorded one. */
 import { Cluster } from '#engine';
 import type { NodeOptions } from '../../../../src/engine/cluster/node-options.ts';
 import { PAUSE_IMAGE } from '../../../../src/engine/containerd/containerd.ts';
@@ -19,7 +19,7 @@ import {
 } from './recording.ts';
 
 export interface Played {
-  /** With its times on the cluster's clock. */
+  /** The recording, with its times and generated Pod names adjusted to match `cluster`. */
   readonly recording: Recording;
   readonly cluster: Cluster;
   readonly results: readonly { readonly command: RecordedCommand; readonly result: CommandResult }[];
@@ -27,15 +27,17 @@ export interface Played {
   readonly watched: ReadonlyMap<string, string>;
 }
 
-/** The cluster has run for a while, so its loops are at any point of their rounds. */
+/**
+ * The wait before the first command. A random extra wait varies the phase of the cluster's periodic loops.
+ */
 const LEAD_MS = 1_000;
 const LEAD_SPREAD_MS = 10_000;
-/** The garbage collector's round is longer. It only shows while containerd is stopped. */
+/** The period of the kubelet's garbage collection, whose phase only matters while containerd is stopped. */
 const GARBAGE_ROUND_MS = 60_000;
 /** The engine's kubectl takes about this long to send its first request. */
 const USUAL_START_UP_MS = 70;
 const START_UP_MS_MAX = 1_000;
-/** Recorded times are rounded. */
+/** Two commands only count as concurrent if they overlap this long, because recorded times are rounded. */
 const OVERLAP_MS_MIN = 5;
 
 /**
@@ -44,11 +46,9 @@ const OVERLAP_MS_MIN = 5;
  */
 export type Speed = 'usual' | 'slow kubectl' | 'recorded';
 
-/**
- * Rejects if the recording has something that the engine can't do.
- */
+/** Replays the recording on a new cluster. Rejects if it has an action that the engine can't perform. */
 export async function play(original: Recording, seed = 1, speed: Speed = 'usual'): Promise<Played> {
-  const recording = delayed(
+  const recording = shiftTimes(
     original,
     LEAD_MS +
       (seed > 1
@@ -58,7 +58,7 @@ export async function play(original: Recording, seed = 1, speed: Speed = 'usual'
   const cluster = new Cluster({
     seed,
     nodes: nodesOf(recording),
-    images: { 'node-1': imagesAtHand(recording) },
+    images: { 'node-1': findPreloadedImages(recording) },
   });
   if (killsSingleProcesses(recording))
     await cluster.ssh('node-1', "sed -i 's/OOMKill: false/OOMKill: true/' /var/lib/kubelet/config.yaml");
@@ -124,7 +124,10 @@ const stopsRuntime = (recording: Recording): boolean =>
     /\b(containerd|runtime)\b(?![- ]shim)/.test(String(action)),
   );
 
-/** With cgroup v1, a container with a memory limit has no `memory.oom.group`. On v2, that's a setting of the kubelet. */
+/**
+ * Whether an OOM kill on the recorded node only hit one process, as with cgroup v1 (no `memory.oom.group`).
+ * The engine has cgroup v2, where that needs a kubelet setting.
+ */
 const killsSingleProcesses = (recording: Recording): boolean =>
   entriesOf(recording, 'cri-call').some(({ method, request }) => {
     const text = method === 'CreateContainer' ? JSON.stringify((request as Json)['config']) : '';
@@ -143,10 +146,10 @@ function latenessMs({ at, ms = 0 }: Entry, recording: Recording, speed: Speed, r
   return random.below(Math.floor(Math.min(startUpMs, START_UP_MS_MAX)) + 1);
 }
 
-const delayed = (recording: Recording, ms: number): Recording => ({
+const shiftTimes = (recording: Recording, ms: number): Recording => ({
   ...recording,
   durationMs: recording.durationMs + ms,
-  // A watch may have gone on after the recording.
+  // Drop the lines that a watch printed after the recording's end.
   kubectlWatch: (recording.kubectlWatch ?? []).filter(({ at }) => at <= endOf(recording)),
   timeline: recording.timeline.map((entry) => ({ ...entry, at: entry.at + ms })),
 });
@@ -156,8 +159,8 @@ async function sleepUntil(cluster: Cluster, atMs: number): Promise<void> {
   if (left > 0) await cluster.sleep(`${left}us`);
 }
 
-/** The README: one real node, and a control-plane that is a Node object with the usual taint. */
-const usualNodes: readonly NodeOptions[] = [
+/** The nodes of most recordings: one real node, and a control plane that's only a tainted Node object. */
+const defaultNodes: readonly NodeOptions[] = [
   {
     name: 'control-plane',
     cpu: '2',
@@ -173,7 +176,7 @@ const usualNodes: readonly NodeOptions[] = [
 ];
 
 function nodesOf({ setup }: Recording): readonly NodeOptions[] {
-  return setup?.nodes?.map(nodeOptionsOf) ?? usualNodes;
+  return setup?.nodes?.map(nodeOptionsOf) ?? defaultNodes;
 }
 
 function nodeOptionsOf(node: Json): NodeOptions {
@@ -194,8 +197,8 @@ function nodeOptionsOf(node: Json): NodeOptions {
   };
 }
 
-/** Images that the node held: what was asked for and found, unless the recording has the node fetch it. */
-function imagesAtHand(recording: Recording): string[] {
+/** Infers the images that the node already had: those that were requested and found without a download. */
+function findPreloadedImages(recording: Recording): string[] {
   const fetched = entriesOf(recording, 'registry-request').flatMap(
     ({ url }) => /\/v2\/(?:library\/)?([^?]+)\/blobs\//.exec(String(url))?.[1] ?? [],
   );

@@ -1,4 +1,4 @@
-/** The form of golden/story: one timeline a file. Its README says what each kind of entry carries. */
+/** The format of recordings/story, which has one timeline per file. Its README describes the entries. */
 
 export interface Entry {
   readonly id: string;
@@ -12,7 +12,7 @@ export interface Entry {
 
 export interface RecordedCommand extends Entry {
   readonly argv: readonly string[];
-  /** Null or negative if a signal ended it. */
+  /** The exit code, which is null or negative if a signal ended the command. */
   readonly exit: number | null;
   readonly ms?: number;
   readonly stdin?: string;
@@ -39,7 +39,7 @@ export interface Recording {
   readonly pods: readonly { readonly name: string; readonly namespace: string }[];
   readonly timeline: readonly Entry[];
   readonly kubectlWatch?: readonly { readonly at: number; readonly command: string; readonly line: string }[];
-  /** Only where the cluster was made for this recording; elsewhere it is one worker and a control-plane. */
+  /** The cluster's nodes, if they differ from the default of one worker and one control plane. */
   readonly setup?: { readonly nodes?: readonly Json[] };
 }
 
@@ -48,31 +48,37 @@ export function isRecording(content: unknown): content is Recording {
   return Array.isArray(timeline) && Array.isArray(pods) && typeof durationMs === 'number';
 }
 
-/** What cgroup v1 says for "no limit", read back into the status (README: what is special to this machine). */
+/** Whether the memory limit is cgroup v1's value for "no limit", which the kubelet copies into the status. */
 export const isNoLimit = (limits: unknown): boolean =>
   (limits as Json | null | undefined)?.['memory'] === '9007199254740988Ki';
 
 const CONSEQUENCE_MS_MAX = 1_000;
 
-/** The recording without the patches that only say so, without what came of them, and as if they had not counted. */
+/**
+ * Removes an artifact of the recording machine's cgroup v1: status patches that only report the limits read
+ * back from the cgroup. Also removes the entries that they caused, and renumbers the etcd versions.
+ */
 export function withoutReadBackLimits(recording: Recording): Recording {
-  const gone = new Set<unknown>();
+  const removedIds = new Set<unknown>();
   for (const { id, resource, request } of requestsOf(recording)) {
     const status = (request as { status?: Json } | undefined)?.status;
-    if (resource === 'pods/status' && status && Object.keys(status).join() === 'resources') gone.add(id);
+    if (resource === 'pods/status' && status && Object.keys(status).join() === 'resources')
+      removedIds.add(id);
   }
-  for (let known = -1; known < gone.size; ) {
-    known = gone.size;
+  for (let known = -1; known < removedIds.size; ) {
+    known = removedIds.size;
     for (const { id, kind, cause, at } of recording.timeline) {
       const before =
-        kind !== 'api-request' && gone.has(cause) && recording.timeline.find((entry) => entry.id === cause);
-      // What came much later has a reason of its own, such as a probe.
-      if (before && at - before.at < CONSEQUENCE_MS_MAX) gone.add(id);
+        kind !== 'api-request' &&
+        removedIds.has(cause) &&
+        recording.timeline.find((entry) => entry.id === cause);
+      // Keep an entry that came much later, because it has another cause, such as a probe.
+      if (before && at - before.at < CONSEQUENCE_MS_MAX) removedIds.add(id);
     }
   }
-  const written = recording.timeline.filter(({ id, kind }) => kind === 'etcd-write' && gone.has(id));
-  const timeline = withEarlierResources(recording.timeline, gone)
-    .filter(({ id }) => !gone.has(id))
+  const written = recording.timeline.filter(({ id, kind }) => kind === 'etcd-write' && removedIds.has(id));
+  const timeline = withEarlierResources(recording.timeline, removedIds)
+    .filter(({ id }) => !removedIds.has(id))
     .map((entry) => {
       const { kind, createRevision, version } = entry;
       if (kind !== 'etcd-write' || typeof version !== 'number') return entry;
@@ -84,8 +90,8 @@ export function withoutReadBackLimits(recording: Recording): Recording {
   return { ...recording, timeline };
 }
 
-/** What the kubelet read back also isn't in the later states of a Pod: they keep the resources from before. */
-function withEarlierResources(timeline: readonly Entry[], gone: ReadonlySet<unknown>): Entry[] {
+/** Undoes the removed patches in a Pod's later watch events, by restoring its earlier `status.resources`. */
+function withEarlierResources(timeline: readonly Entry[], removedIds: ReadonlySet<unknown>): Entry[] {
   const known = new Map<unknown, { readonly recorded: string; readonly kept: Resources }>();
   return timeline.map((entry) => {
     const status = entry['status'] as { resources?: Resources } | undefined;
@@ -97,8 +103,9 @@ function withEarlierResources(timeline: readonly Entry[], gone: ReadonlySet<unkn
     const { memory: _, ...others } = resources.limits ?? {};
     const limits = { ...others, ...(memory !== undefined && { memory }) };
     const isReadBack = isNoLimit(resources.limits) && Object.keys(limits).length > 0;
-    const own = isReadBack ? { ...resources, limits } : resources;
-    const kept = before && (gone.has(entry.id) || before.recorded === recorded) ? before.kept : own;
+    const corrected = isReadBack ? { ...resources, limits } : resources;
+    const kept =
+      before && (removedIds.has(entry.id) || before.recorded === recorded) ? before.kept : corrected;
     known.set(entry['name'], { recorded, kept });
     return { ...entry, status: { ...status, resources: kept } };
   });
@@ -109,14 +116,14 @@ interface Resources {
 }
 
 /**
- * Whether something was tried again in the recording, so that the same was told twice: how often differs from run to
- * run, since waits are random.
+ * Whether the recording has a repeated Pod Event, which indicates retries. Their number varies between runs,
+ * because the waits are random.
  */
 export function hasRetries(recording: Recording): boolean {
-  const told = entriesOf(recording, 'event')
+  const eventTexts = entriesOf(recording, 'event')
     .filter(({ about }) => String(about).startsWith('Pod/'))
     .map(({ about, fieldPath, reason, message }) => `${about} ${fieldPath} ${reason} ${message}`);
-  return new Set(told).size < told.length;
+  return new Set(eventTexts).size < eventTexts.length;
 }
 
 export const entriesOf = (recording: Recording, kind: string): Entry[] =>

@@ -1,4 +1,4 @@
-/** What of a recording the scheduler logged. */
+/** Compares the scheduler's decisions in a replay with the recorded scheduler's log. */
 import type { Comparison } from '../../adapter.ts';
 import type { Played } from './playback.ts';
 import { entriesOf, type Json, type Recording } from './recording.ts';
@@ -9,7 +9,7 @@ export function logged(recording: Recording, message: string): { fields: Json }[
     .map((entry) => ({ fields: entry['fields'] as Json }));
 }
 
-/** To which node each Pod was bound, and how many nodes were looked at and found feasible. */
+/** Compares each Pod's node, and the numbers of evaluated and feasible nodes. */
 export function bindings({ recording, cluster }: Played): Comparison {
   return {
     expected: logged(recording, 'Successfully bound pod to node').map(({ fields }) => ({
@@ -24,7 +24,7 @@ export function bindings({ recording, cluster }: Played): Comparison {
   };
 }
 
-/** Weighted score by node and plugin, and the totals, as the scheduler logs them at -v=10. */
+/** Compares each node's weighted and total scores, which the real scheduler logs at -v=10. */
 export function scores({ recording, cluster }: Played): Comparison {
   const expected: Record<string, number> = {};
   for (const { fields } of logged(recording, 'Plugin scored node for pod'))

@@ -1,4 +1,6 @@
-/** What kubectl prints, without what golden/story/README.md says not to compare. */
+/**
+ * Normalizes kubectl's output by masking what varies between runs, as listed in recordings/story/README.md.
+ */
 import { withoutMirror } from './steady.ts';
 
 const volatile: readonly (readonly [RegExp, string])[] = [
@@ -15,9 +17,9 @@ const volatile: readonly (readonly [RegExp, string])[] = [
   [/\b\d+#\d+:/g, '(pid):'],
   [/Image size: \d+/g, 'Image size: (bytes)'],
   [/resourceVersion: "\d+"/g, 'resourceVersion: (number)'],
-  // What the API server adds to a `generateName`.
+  // The random suffix that the API server adds to a `generateName`.
   [/-[bcdfghj-np-tv-xz24-9]{5}\b/g, '-(suffix)'],
-  // The recorded machine, and what had happened to it before.
+  // Details of the recording machine and its history.
   [/default-scheduler-(node-1|control-plane)/g, 'default-scheduler-(host)'],
   [/^( +(Machine ID|System UUID|Boot ID|Kernel Version):).*/gm, '$1'],
   [/^Capacity:\n( .*\n)+|\+unknown$|^.* RegisteredNode .*\n/gm, ''],
@@ -33,10 +35,10 @@ export function steadyOutput(text: string): string[] {
     .reduce((steady, [pattern, name]) => steady.replace(pattern, name), withoutMirror(text))
     .split('\n')
     .map((line) => line.trimEnd());
-  // Their `ps` has other columns, and their nginx another user and number of workers. That leaves the commands.
+  // For `ps`, only keep the commands. The recorded images have other columns, users and worker counts.
   if (lines[0]?.startsWith('PID USER'))
     return [...new Set(lines.slice(1).map((line) => line.replace(/^ ?\d+ \S+ (\d+:\d\d )?/, '')))].sort();
-  // Events are sorted by their times, and how often something was tried is left to chance.
+  // Sort and deduplicate Events, because their order and the number of retries depend on timing.
   const events = lines.indexOf('Events:');
   return events < 0 ? lines : [...lines.slice(0, events), ...[...new Set(lines.slice(events))].sort()];
 }

@@ -1,4 +1,4 @@
-/** What differs from run to run is replaced by its name; golden/story/README.md lists it. */
+/** Replaces values that vary between runs with placeholders like `(uid)`. See recordings/story/README.md. */
 import { isNoLimit, type Json } from './recording.ts';
 
 const volatileKeys = new Set([
@@ -17,7 +17,7 @@ const volatileKeys = new Set([
   'ip',
 ]);
 
-/** A copy in which each volatile value is replaced by its key, and random suffixes by a fixed one. */
+/** Returns a deep copy with placeholders for varying values, and without managedFields. */
 export function steadyObject(value: unknown, key = ''): unknown {
   if (value === null || value === undefined) return value;
   if (volatileKeys.has(key)) return `(${key})`;
@@ -32,8 +32,8 @@ export function steadyObject(value: unknown, key = ''): unknown {
 }
 
 /**
- * A patch of a Pod's status. A transition that falls into the same second as the one before it is not in the patch,
- * so these times are left out; and so are resources that are empty or what cgroup v1 reads back for that.
+ * Normalizes a Pod status patch. Drops lastTransitionTime, which a patch omits if it's in the same second as
+ * the previous one. Also drops resources that are empty, or only have cgroup v1's value for "no limit".
  */
 export function steadyPatch(patch: unknown): unknown {
   const text = JSON.stringify(patch, (key, value) => {
@@ -45,14 +45,14 @@ export function steadyPatch(patch: unknown): unknown {
   return steadyObject(JSON.parse(text));
 }
 
-/** The recorded node pulls from a mirror on the same machine, and the engine's from the registry itself. */
+/** Masks the registry's address in an error message, because the recorded node pulled from a local mirror. */
 export const withoutMirror = (text: string): string =>
   text.replace(
     /Head "https?:\/\/[^/]+([^"?]*)[^"]*": dial tcp [\d.:]+:/g,
     'Head "(registry)$1": dial tcp (registry):',
   );
 
-/** Durations and ids in the text of an Event or a status. */
+/** Masks durations, IDs and addresses in the text of an Event or a status. */
 export const steadyMessage = (message: string): string =>
   withoutMirror(message)
     .replace(/[0-9a-f]{64}/g, '(id)')
@@ -63,7 +63,7 @@ export const steadyMessage = (message: string): string =>
     .replace(/\b(\d+m)?\d+(\.\d+)?(ms|s)\b/g, '(span)')
     .replace(/Image size: \d+/, 'Image size: (bytes)');
 
-/** What a CNI plugin reads and writes: addresses, the names of veths and of namespaces differ. */
+/** Masks the addresses, veth names and network namespaces in a CNI plugin's input or output. */
 export function steadyNetwork(value: unknown): unknown {
   if (value === undefined || value === null) return null;
   const text = JSON.stringify(value)
@@ -74,7 +74,7 @@ export function steadyNetwork(value: unknown): unknown {
   return JSON.parse(text);
 }
 
-/** A Pod that is deleted while its image or container is in back-off: in which part of the cycle is left to chance. */
+/** Masks a deleted Pod's back-off reason, as timing decides between ErrImagePull and ImagePullBackOff. */
 export function steadyWaiting(pod: Json): Json {
   const { deletionTimestamp } = pod['metadata'] as { deletionTimestamp?: string };
   if (deletionTimestamp === undefined) return pod;

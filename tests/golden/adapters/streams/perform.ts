@@ -1,13 +1,13 @@
-/** The format of golden/streams, and how its actions are performed on a real cluster or on the engine. */
+/** Defines the format of recordings/streams, and performs its actions on a real cluster or the engine. */
 
 export type Part = 'kubelet' | 'containerd' | 'network' | 'kube-apiserver';
 
 export interface Action {
-  /** Only an action with an id has its result recorded. */
+  /** The name of the action's result. Without it, the result isn't recorded. */
   readonly id?: string;
   readonly kubectl?: string;
   readonly stdin?: string;
-  /** kubectl runs during the next actions, and gets Ctrl-C after this many seconds. */
+  /** Runs kubectl in the background, and sends it Ctrl-C after this many seconds. */
   readonly background?: number;
   /** Waits for the commands in the background. */
   readonly join?: true;

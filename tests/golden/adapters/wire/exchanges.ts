@@ -4,12 +4,13 @@ import { framesOf } from './frames.ts';
 import { groupFrames, type RecordedConnection, type RecordedFrame } from './recording.ts';
 
 export interface RecordedMessage {
+  /** When the first frame was sent, in microseconds. */
   readonly us: number;
   readonly headers: Readonly<Record<string, string>>;
-  /** With those that are there more than once. */
+  /** All headers in order, including repeated ones. */
   readonly allHeaders: readonly Header[];
   readonly data: readonly RecordedFrame[];
-  /** Undefined if it was too long to be recorded, or isn't text. */
+  /** The body's text, or undefined if it's binary or was too long to record. */
   readonly body: string | undefined;
 }
 
@@ -20,7 +21,7 @@ export interface RecordedExchange {
   readonly query: URLSearchParams;
   readonly request: RecordedMessage;
   readonly response: RecordedMessage;
-  /** When the client reset the stream, or else when the connection was closed. */
+  /** When the client reset the stream, or else when the connection was closed, in microseconds. */
   readonly cancelledAt: number;
 }
 
@@ -30,8 +31,8 @@ export function exchangesOf(connection: RecordedConnection): RecordedExchange[] 
     ({ stream }) => stream,
   );
   return [...streams.values()].map((frames) => {
-    const request = joined(frames.filter(({ dir }) => dir === 'client'));
-    const response = joined(frames.filter(({ dir }) => dir === 'server'));
+    const request = joinFrames(frames.filter(({ dir }) => dir === 'client'));
+    const response = joinFrames(frames.filter(({ dir }) => dir === 'server'));
     const { ':method': method = '', ':path': target = '' } = request.headers;
     const [path = '', search] = target.split('?');
     const cancelledAt =
@@ -51,7 +52,7 @@ export function objectIn<T = Record<string, unknown>>({
   }
 }
 
-function joined(frames: readonly RecordedFrame[]): RecordedMessage {
+function joinFrames(frames: readonly RecordedFrame[]): RecordedMessage {
   const headers = frames.flatMap((frame) => frame.headers ?? []);
   const data = frames.filter(({ frame }) => frame === 'DATA');
   return {

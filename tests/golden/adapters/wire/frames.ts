@@ -1,10 +1,10 @@
-/** The frames of a recorded connection. HTTP/1.1 is turned into frames, so the rest only has to know one form. */
+/** Reads a recorded connection as HTTP/2 frames. HTTP/1.1 is converted, so callers only handle one format. */
 import { isUtf8 } from 'node:buffer';
 import type { Side } from '../../../../src/engine/wire/capture/fields.ts';
 import type { Header } from '../../../../src/engine/wire/http2/header-table.ts';
 import type { RecordedConnection, RecordedFrame } from './recording.ts';
 
-/** What one side sent, as bytes. */
+/** Reads, in order, the bytes that the client or the server sent on an HTTP/1.1 connection. */
 export class Sent {
   readonly dir: Side;
   /** Whether the recording has lost the bytes that weren't UTF-8. Each of them is 0xff here. */
@@ -14,24 +14,24 @@ export class Sent {
   #offset = 0;
 
   constructor({ http1 = [] }: RecordedConnection, dir: Side) {
-    const own = http1.filter((piece) => piece.dir === dir);
-    const parts = own.map(({ hex, text }) =>
+    const pieces = http1.filter((piece) => piece.dir === dir);
+    const parts = pieces.map(({ hex, text }) =>
       hex === undefined
         ? Buffer.from(Buffer.from(text).toString('latin1').replaceAll('\xef\xbf\xbd', '\xff'), 'latin1')
         : Buffer.from(hex, 'hex'),
     );
     let end = 0;
     this.dir = dir;
-    this.isLossy = own.some(({ hex, text }) => hex === undefined && text.includes('\ufffd'));
+    this.isLossy = pieces.some(({ hex, text }) => hex === undefined && text.includes('\ufffd'));
     this.#bytes = Buffer.concat(parts);
-    this.#pieces = parts.map(({ length }, index) => ({ end: (end += length), us: own[index]?.us ?? 0 }));
+    this.#pieces = parts.map(({ length }, index) => ({ end: (end += length), us: pieces[index]?.us ?? 0 }));
   }
 
   get rest(): Buffer {
     return this.#bytes.subarray(this.#offset);
   }
 
-  /** When the next byte was sent. */
+  /** When the next byte was sent, in microseconds. */
   get us(): number {
     return this.#pieces.find(({ end }) => end > this.#offset)?.us ?? 0;
   }
@@ -42,7 +42,7 @@ export class Sent {
     return taken;
   }
 
-  /** The text in front of the separator. */
+  /** Consumes everything through the next separator, and returns the text before it. */
   takeUntil(separator: string): string {
     const end = this.rest.indexOf(separator);
     return String(this.take(end < 0 ? Infinity : end + separator.length)).replace(separator, '');
@@ -50,7 +50,7 @@ export class Sent {
 }
 
 export function framesOf(connection: RecordedConnection): readonly RecordedFrame[] {
-  // A body that isn't text is as good as missing, unless its bytes are there.
+  // Drop a binary body that was garbled as text, unless the recording also has its raw bytes.
   const readable = ({ body, ...frame }: RecordedFrame): RecordedFrame =>
     body === undefined || (body.includes('\ufffd') && !frame.hex) ? frame : { ...frame, body };
   return (
@@ -59,7 +59,7 @@ export function framesOf(connection: RecordedConnection): readonly RecordedFrame
   );
 }
 
-/** Stops where the connection switches to another protocol. */
+/** Converts HTTP/1.1 messages to frames, until the connection upgrades to another protocol. */
 export function* http1Frames(sent: Sent): Generator<RecordedFrame> {
   const { dir } = sent;
   for (let stream = 1; sent.rest.length > 0; stream += 2) {

@@ -1,4 +1,4 @@
-/** The files that a recorded command line names, worked out from what kubectl sent. */
+/** Reconstructs a recorded command's input files, such as `-f pod.yaml`, from what kubectl sent. */
 import { join } from 'node:path';
 import type { KubeObject } from '../../../../src/engine/api/object.ts';
 import { applyMergePatch } from '../../../../src/engine/api/patch/json-patch.ts';
@@ -22,7 +22,7 @@ export function valuesOf(argv: readonly string[], ...names: readonly string[]): 
   });
 }
 
-/** By name. Standard input is `-`. */
+/** Returns each input file's text by name. Standard input has the name `-`. */
 export async function inputFiles(
   argv: readonly string[],
   exchanges: readonly RecordedExchange[],
@@ -33,7 +33,7 @@ export async function inputFiles(
   const [verbatim] = valuesOf(argv, '--raw').length > 0 ? names : valuesOf(argv, '--patch-file');
   if (verbatim) return { [verbatim]: sent };
   if (names.length === 0) return dataFiles(argv, sent);
-  const objects = (await objectsOf(exchanges, standIns)).map((object) => JSON.stringify(object));
+  const objects = (await reconstructObjects(exchanges, standIns)).map((object) => JSON.stringify(object));
   // One object for each file, and the rest for the last one.
   const texts = names.map((_, index) =>
     objects.slice(index, index + 1 < names.length ? index + 1 : undefined),
@@ -43,7 +43,9 @@ export async function inputFiles(
   );
 }
 
-/** What `--from-file` and `--from-env-file` put into a ConfigMap or a Secret. */
+/**
+ * Reconstructs the files for `--from-file` and `--from-env-file` from the ConfigMap or Secret that was sent.
+ */
 function dataFiles(argv: readonly string[], sent: string): Files {
   const [sources, variables] = [valuesOf(argv, '--from-file'), valuesOf(argv, '--from-env-file')];
   if (sources.length + variables.length === 0 || !sent.startsWith('k8s\0')) return {};
@@ -64,8 +66,11 @@ function dataFiles(argv: readonly string[], sent: string): Files {
   ]);
 }
 
-/** The objects of a manifest: as kubectl sent them, or else as it last applied or named them. */
-async function objectsOf(exchanges: readonly RecordedExchange[], standIns: StandIns): Promise<KubeObject[]> {
+/** Reconstructs a manifest's objects from request bodies, last-applied annotations, or just their names. */
+async function reconstructObjects(
+  exchanges: readonly RecordedExchange[],
+  standIns: StandIns,
+): Promise<KubeObject[]> {
   const objects = new Map<string, KubeObject>();
   for (const exchange of exchanges.filter(({ path }) => /^\/apis?\/.+\/.+/.test(path))) {
     const { method, path, request, response } = exchange;
@@ -80,15 +85,20 @@ async function objectsOf(exchanges: readonly RecordedExchange[], standIns: Stand
     if (!object) continue;
     const key = `${object.kind} ${object.metadata.name}`;
     const before = objects.get(key);
-    // `replace` asks for the version that its file doesn't have, and `diff` only sends the changes.
+    // `kubectl replace` only fetches an object first if its file has no resourceVersion, and `kubectl diff`
+    // only sends a patch.
     if (method === 'PUT' && before) objects.set(key, withoutVersion(object));
     else if (method === 'PATCH' && sent && !whole) objects.set(key, patched(before ?? object, sent));
-    else if (whole || !before) objects.set(key, whole ?? named(object));
+    else if (whole || !before) objects.set(key, whole ?? withIdentityOnly(object));
   }
   return [...objects.values()];
 }
 
-const named = ({ apiVersion, kind, metadata: { name = '', namespace } }: KubeObject): KubeObject => ({
+const withIdentityOnly = ({
+  apiVersion,
+  kind,
+  metadata: { name = '', namespace },
+}: KubeObject): KubeObject => ({
   apiVersion,
   kind,
   metadata: { name, ...(namespace && { namespace }) },

@@ -17,7 +17,7 @@ import { RecordedServer } from './recorded-server.ts';
 import type { WireRecording } from './recording.ts';
 import { certificateOf, serverNameOf, surroundingsOf } from './surroundings.ts';
 
-/** The time until the engine's kubectl sends its first request, and a little more, so it can finish by itself. */
+/** Extra time before kubectl is interrupted. It covers startup, plus a margin so that kubectl can finish. */
 const START_MICROS = millis(300);
 
 export async function play(recording: WireRecording): Promise<Wire[]> {
@@ -28,7 +28,7 @@ export async function play(recording: WireRecording): Promise<Wire[]> {
   const apiServer = new RecordedServer(sim, exchanges, recording.argv);
   const network = new Network(sim, trace, apiServer);
   const env = Object.fromEntries((recording.env ?? []).map((pair) => pair.split(/=(.*)/s)));
-  const surroundings = await surroundingsOf(recording, env, exchanges, apiServer.standIns);
+  const environment = await surroundingsOf(recording, env, exchanges, apiServer.standIns);
 
   const { host } = new URL(server);
   const machine: Machine = {
@@ -45,18 +45,18 @@ export async function play(recording: WireRecording): Promise<Wire[]> {
   const runKubectl = async () => {
     const words = recording.argv.slice(1).map((word) => `'${word.replaceAll("'", `'\\''`)}'`);
     await kubectl(words.join(' '), {
-      ...{ sim, trace, env, machine, ...surroundings },
+      ...{ sim, trace, env, machine, ...environment },
       kubeconfig: { ...kubeconfig, server },
       connect: (used) => network.dial('kubectl', used.certificate, { ...used, env }),
       shell: () => Promise.reject(new Error('Every word is quoted, so no line needs a shell.')),
-      // port-forward returns with its ports open, and `ports.use` presses Ctrl-C.
+      // Don't interrupt port-forward here. It returns with its ports open, and `ports` sends Ctrl-C below.
       ...(!exchanges.some(({ path }) => path.endsWith('/portforward')) && {
         interruptAfter: micros(Math.max(0, closedAt - (exchanges[0]?.request.us ?? 0)) + START_MICROS),
       }),
     });
     await apiServer.ports?.use(sim);
   };
-  // The recording is all we know about another program, so its requests are sent as they are.
+  // We only simulate kubectl, so for any other client, resend its recorded requests unchanged.
   const runProgram = async () => {
     for (const connection of connections) {
       const certificate = certificateOf(connection) ? parseCertificate(certificateOf(connection)) : undefined;
@@ -84,14 +84,14 @@ export async function play(recording: WireRecording): Promise<Wire[]> {
 }
 
 function requestOf({ method, path, query, request: { headers, body } }: RecordedExchange): ApiRequest {
-  const own = Object.entries(headers).filter(
+  const programHeaders = Object.entries(headers).filter(
     ([name]) => !/^(:|host$|content-length$|accept-encoding$)/.test(name),
   );
   return {
     method: method as ApiRequest['method'],
     path,
     query: Object.fromEntries(query),
-    headers: Object.fromEntries(own),
+    headers: Object.fromEntries(programHeaders),
     ...(body && { bodyText: body }),
   };
 }

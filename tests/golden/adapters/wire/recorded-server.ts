@@ -1,4 +1,4 @@
-/** An API server that answers with the recorded objects, since a recording doesn't say what was in its cluster. */
+/** A fake API server that replays recorded responses, as a recording doesn't include its cluster's state. */
 import {
   type ApiRequest,
   type ApiResponse,
@@ -17,8 +17,8 @@ import { RecordedPorts, recordedProcess } from './recorded-streams.ts';
 import type { RecordedFrame } from './recording.ts';
 import { StandIns } from './stand-ins.ts';
 
-/** The engine has to come up with these by itself. */
-const addedByTheWire =
+/** The response headers that aren't replayed, because the engine must generate them itself. */
+const generatedHeaders =
   /^(:|x-kubernetes-pf-|cache-control: no-cache, private$|(audit-id|content-length|transfer-encoding|date):)/;
 
 const lengthOf = (data: readonly RecordedFrame[]): number =>
@@ -29,7 +29,7 @@ export class RecordedServer implements RequestHandler {
   /** The other end of a port-forward, once kubectl has asked for it. */
   ports: RecordedPorts | undefined;
   readonly #sim: Simulation;
-  readonly #left: RecordedExchange[];
+  readonly #unusedExchanges: RecordedExchange[];
   readonly #sentBodies = new Map<{ body: unknown }, string | Uint8Array>();
   /** For each watch, in order: its frames, if some of their bodies are missing. */
   readonly #watches: (readonly RecordedFrame[] | undefined)[] = [];
@@ -37,12 +37,12 @@ export class RecordedServer implements RequestHandler {
   constructor(sim: Simulation, exchanges: readonly RecordedExchange[], argv: readonly string[]) {
     this.standIns = new StandIns(exchanges, argv);
     this.#sim = sim;
-    this.#left = [...exchanges];
+    this.#unusedExchanges = [...exchanges];
   }
 
   async handle(request: ApiRequest): Promise<ApiResponse> {
     const sim = this.#sim;
-    const exchange = this.#take(request);
+    const exchange = this.#consumeRecorded(request);
     if (!exchange || exchange.response.headers['content-type']?.includes('APIGroupDiscoveryList'))
       return sim.load(() => this.standIns.own(request));
     const { headers, allHeaders, body, data } = exchange.response;
@@ -51,9 +51,9 @@ export class RecordedServer implements RequestHandler {
     if (status === 101) return { status: 200, headers: {}, body: (this.ports = new RecordedPorts(exchange)) };
     const sent: Record<string, string[]> = {};
     for (const [name, value] of allHeaders)
-      if (!addedByTheWire.test(`${name}: ${value}`)) (sent[name] ??= []).push(value);
+      if (!generatedHeaders.test(`${name}: ${value}`)) (sent[name] ??= []).push(value);
     if (request.query?.['follow'] && status === 200)
-      return { status, headers: sent, body: this.#log(exchange.response) };
+      return { status, headers: sent, body: this.#replayLogs(exchange.response) };
     const type = headers['content-type'] ?? '';
     const object = type.includes('json') ? objectIn({ body }) : undefined;
     const known = body && type.includes('protobuf') ? Buffer.from(body) : body;
@@ -73,7 +73,7 @@ export class RecordedServer implements RequestHandler {
   }
 
   async watch<T extends KubeObject>(request: ApiRequest): Promise<Watch<T>> {
-    const exchange = this.#take(request);
+    const exchange = this.#consumeRecorded(request);
     const { us = 0, headers = {}, data = [], body } = exchange?.response ?? {};
     if (Number(headers[':status']) >= 400) throw statusError(JSON.parse(body ?? '{}'));
     this.#watches.push(body === undefined ? data : undefined);
@@ -85,14 +85,14 @@ export class RecordedServer implements RequestHandler {
       return lines.filter((line) => line.startsWith('{"type"')).map((line) => JSON.parse(line));
     };
     const batches = await this.#sim.load(() => Promise.all(data.map(eventsIn)));
-    const events = this.#channel({ us, data }, batches as WatchEvent<T>[][]);
+    const events = this.#replayOnChannel({ us, data }, batches as WatchEvent<T>[][]);
     return { events, stop: () => events.close() };
   }
 
-  /** What kubectl had in its cache. Only the requests that ask whether it's still good show that. */
+  /** Reconstructs kubectl's HTTP cache from the recorded conditional requests, such as If-None-Match. */
   async cachedResponses(): Promise<Map<string, ApiResponse>> {
     const responses = new Map<string, ApiResponse>();
-    for (const { path, request } of this.#left) {
+    for (const { path, request } of this.#unusedExchanges) {
       const { accept = '', 'if-none-match': etag, 'if-modified-since': modified } = request.headers;
       if (!etag && !modified) continue;
       const { body } = await this.standIns.own({ method: 'GET', path, headers: { accept } });
@@ -102,7 +102,10 @@ export class RecordedServer implements RequestHandler {
     return responses;
   }
 
-  /** Once kubectl has read the objects, the responses get their recorded bytes, or at least as many. */
+  /**
+   * Replaces the logged response bodies with the recorded bytes, or with filler of the same length. Call this
+   * after kubectl has read the responses.
+   */
   useRecordedBodies(logs: readonly ConnectionLog[]): void {
     for (const [response, body] of this.#sentBodies) response.body = body;
     const watches = logs
@@ -114,14 +117,14 @@ export class RecordedServer implements RequestHandler {
     }
   }
 
-  #log(response: RecordedMessage) {
+  #replayLogs(response: RecordedMessage) {
     const pieces = response.data.map((frame) => (frame.length ? [pieceOf(frame)] : []));
-    const output = this.#channel(response, pieces);
+    const output = this.#replayOnChannel(response, pieces);
     return { output, close: () => output.close() };
   }
 
-  /** Each batch arrives when its frame did. */
-  #channel<T>(
+  /** Returns a channel that delivers `batches[i]` at the recorded time of frame `i`. */
+  #replayOnChannel<T>(
     { us: start, data }: Pick<RecordedMessage, 'us' | 'data'>,
     batches: readonly T[][],
   ): Channel<T> {
@@ -134,9 +137,9 @@ export class RecordedServer implements RequestHandler {
     return channel;
   }
 
-  #take({ method, path }: ApiRequest): RecordedExchange | undefined {
-    const at = this.#left.findIndex((each) => each.method === method && each.path === path);
-    return at < 0 ? undefined : this.#left.splice(at, 1)[0];
+  #consumeRecorded({ method, path }: ApiRequest): RecordedExchange | undefined {
+    const at = this.#unusedExchanges.findIndex((each) => each.method === method && each.path === path);
+    return at < 0 ? undefined : this.#unusedExchanges.splice(at, 1)[0];
   }
 }
 
@@ -145,7 +148,7 @@ const pieceOf = ({ body, length = 0 }: RecordedFrame): OutputPiece => ({
   text: body ?? 'x'.repeat(length),
 });
 
-/** The recorded frames take the place of a watch's events. Their times matter, because silence leads to a PING. */
+/** Replaces a watch's logged events with the recorded frames. Their times matter, as idling causes a PING. */
 function replaceEvents(replies: Exchange['replies'], data: readonly RecordedFrame[]): void {
   const [[startedAt] = [0], ...rest] = replies;
   const ending = rest.filter(([, reply]) => typeof reply === 'string');

@@ -1,4 +1,4 @@
-/** A container that does what the recorded one did, for exec, attach and port-forward. */
+/** Replays the container's side of a recorded exec, attach or port-forward. */
 import { isUtf8 } from 'node:buffer';
 import type { ApiResponse } from '../../../../src/engine/api/client/client.ts';
 import type { OutputPiece, PortForwarder } from '../../../../src/engine/api/client/pod-streams.ts';
@@ -12,7 +12,10 @@ import { micros } from '../../../../src/engine/sim/time.ts';
 import type { RecordedExchange } from './exchanges.ts';
 import { type StreamMessage, streamMessages } from './stream-messages.ts';
 
-/** All that one side sent on a lane. If that isn't UTF-8, it's in the form that wire/streams/stream-parts.ts describes. */
+/**
+ * Returns everything that the client or server sent on a channel (`lane`), such as 'stdout'. If that isn't
+ * valid UTF-8, bytes from 0x80 up become U+DC80 to U+DCFF, as in wire/streams/stream-parts.ts.
+ */
 export function textOn(messages: readonly StreamMessage[], dir: string, lane: string): string {
   const latin1 = messages
     .flatMap((each) => (each.isData && each.dir === dir && each.lane === lane ? each.text : []))
@@ -62,7 +65,7 @@ export class RecordedPorts implements PortForwarder<Listener> {
     return error ? { error } : { listener: { text: () => textOn(this.#messages, 'server', `data ${id}`) } };
   }
 
-  /** Does what the person did: connects to the local port, and presses Ctrl-C in the end. */
+  /** Replays the user's side: connects to the local port at the recorded times, and finally sends Ctrl-C. */
   async use(sim: Simulation): Promise<void> {
     const { connection, response } = this.#exchange;
     const startedAt = sim.now;

@@ -1,6 +1,6 @@
 /**
- * Records one of the engine's connections in the format of golden/wire. It reads TLS from the bytes, with Node's crypto,
- * and ignores how the engine has labeled them.
+ * Converts one of the engine's connections to the format of recordings/wire. It decrypts and parses the TLS
+ * bytes independently, with Node's crypto, instead of trusting the engine's labels.
  */
 import { createDecipheriv, X509Certificate } from 'node:crypto';
 import type { Frame, TrafficKeys, Wire } from '#engine';
@@ -65,7 +65,9 @@ export function readRecords(
   };
 }
 
-/** The content of a record, followed by its type. Throws if the tag is wrong. */
+/**
+ * Decrypts a TLS record, and returns its content followed by its type byte. Throws if the GCM tag is wrong.
+ */
 export function decrypt(
   bytes: Uint8Array,
   { key, iv }: Pick<TrafficKeys, 'key' | 'iv'>,
@@ -113,7 +115,7 @@ class Reader {
     return this.take(size).readUIntBE(0, size);
   }
 
-  /** What follows a length of `size` bytes. */
+  /** Reads a length prefix of `size` bytes, and returns a reader for the data that it covers. */
   sized(size: number): Reader {
     return new Reader(this.take(this.number(size)));
   }
@@ -125,26 +127,26 @@ class Reader {
   }
 }
 
-const code = (reader: Reader) => `0x${reader.take(2).toString('hex')}`;
+const readHexCode = (reader: Reader) => `0x${reader.take(2).toString('hex')}`;
 
-const messages: Record<number, (body: Reader) => Omit<HandshakeMessage, 'length'>> = {
+const messageParsers: Record<number, (body: Reader) => Omit<HandshakeMessage, 'length'>> = {
   1: (body) => ({
     message: 'ClientHello',
-    legacyVersion: code(new Reader(body.take(34))),
+    legacyVersion: readHexCode(new Reader(body.take(34))),
     sessionIdLength: body.sized(1).rest.length,
-    cipherSuites: body.sized(2).list(code),
+    cipherSuites: body.sized(2).list(readHexCode),
     compressionMethods: body.sized(1).rest.toString('hex'),
-    extensions: extensions(body, 'client'),
+    extensions: readExtensions(body, 'client'),
   }),
   2: (body) => ({
     message: 'ServerHello',
-    legacyVersion: code(body),
+    legacyVersion: readHexCode(body),
     random: `(${body.take(32).length} bytes)`,
     sessionIdEchoLength: body.sized(1).rest.length,
-    cipherSuite: code(new Reader(body.take(3))),
-    extensions: extensions(body, 'server'),
+    cipherSuite: readHexCode(new Reader(body.take(3))),
+    extensions: readExtensions(body, 'server'),
   }),
-  8: (body) => ({ message: 'EncryptedExtensions', extensions: extensions(body, 'server') }),
+  8: (body) => ({ message: 'EncryptedExtensions', extensions: readExtensions(body, 'server') }),
   11: (body) => {
     body.sized(1);
     const certificates = body.sized(3).list((entry) => {
@@ -162,11 +164,11 @@ const messages: Record<number, (body: Reader) => Omit<HandshakeMessage, 'length'
   13: (body) => ({
     message: 'CertificateRequest',
     contextLength: body.sized(1).rest.length,
-    extensions: extensions(body, 'server'),
+    extensions: readExtensions(body, 'server'),
   }),
   15: (body) => ({
     message: 'CertificateVerify',
-    algorithm: code(body),
+    algorithm: readHexCode(body),
     signatureLength: body.sized(2).rest.length,
   }),
   20: () => ({ message: 'Finished' }),
@@ -175,10 +177,10 @@ const messages: Record<number, (body: Reader) => Omit<HandshakeMessage, 'length'
 function readMessage(reader: Reader): HandshakeMessage {
   const type = reader.number(1);
   const body = reader.sized(3);
-  return { length: body.rest.length, ...(messages[type]?.(body) ?? { message: String(type) }) };
+  return { length: body.rest.length, ...(messageParsers[type]?.(body) ?? { message: String(type) }) };
 }
 
-const extensions = (body: Reader, from: Side): Extension[] =>
+const readExtensions = (body: Reader, from: Side): Extension[] =>
   body.sized(2).list((reader) => {
     const type = reader.number(2);
     const content = reader.sized(2);
@@ -186,22 +188,22 @@ const extensions = (body: Reader, from: Side): Extension[] =>
     return { type, length, value: length === 0 ? '' : extensionValue(type, content, from) };
   });
 
-/** The bytes of DER in front of the text of a name with one short attribute. */
+/** The number of DER header bytes before the text in an X.509 name with one short attribute. */
 const NAME_HEADER_BYTES = 13;
 
 function extensionValue(type: number, content: Reader, from: Side): unknown {
-  const share = (reader: Reader) => ({ group: code(reader), bytes: reader.sized(2).rest.length });
+  const share = (reader: Reader) => ({ group: readHexCode(reader), bytes: reader.sized(2).rest.length });
   switch (type) {
     case 0:
       return content.rest.subarray(5).toString();
     case 10:
     case 13:
     case 50:
-      return content.sized(2).list(code);
+      return content.sized(2).list(readHexCode);
     case 16:
       return content.sized(2).list((reader) => reader.sized(1).rest.toString());
     case 43:
-      return (from === 'client' ? content.sized(1) : content).list(code);
+      return (from === 'client' ? content.sized(1) : content).list(readHexCode);
     case 47:
       return content.sized(2).list((reader) => `CN=${reader.sized(2).rest.subarray(NAME_HEADER_BYTES)}`);
     case 51:

@@ -1,4 +1,4 @@
-/** The format of golden/wire, as far as the adapter reads it. The folder's README explains the fields. */
+/** The fields that we read from the files in recordings/wire. That folder's README explains them. */
 import type { Side } from '../../../../src/engine/wire/capture/fields.ts';
 import type { Header } from '../../../../src/engine/wire/http2/header-table.ts';
 
@@ -44,7 +44,7 @@ export interface RecordedFrame {
   readonly headers?: readonly Header[];
   readonly hpackHex?: string;
   readonly body?: string;
-  /** The body's bytes. Only our own recorders write them. */
+  /** The body's raw bytes. Only recordings made by this repository's recorders have them. */
   readonly hex?: string;
   readonly sha256?: string;
   readonly errorCode?: number;
@@ -54,9 +54,9 @@ export interface RecordedFrame {
 export interface RecordedText {
   readonly dir: Side;
   readonly us?: number;
-  /** A byte that isn't UTF-8 is U+FFFD here. */
+  /** The data as text, in which each byte that isn't valid UTF-8 has become U+FFFD. */
   readonly text: string;
-  /** Only our own recorders write this. */
+  /** The raw bytes. Only recordings made by this repository's recorders have them. */
   readonly hex?: string;
 }
 
@@ -74,7 +74,7 @@ export interface WireRecording {
   readonly env: readonly string[] | null;
   readonly server: string;
   readonly discoveryCacheWarm: boolean;
-  /** Otherwise, the records weren't decrypted. */
+  /** Whether the recorder terminated TLS. If not, the records weren't decrypted. */
   readonly terminatedByRecorder: boolean;
   readonly connections: readonly RecordedConnection[];
 }

@@ -1,4 +1,4 @@
-/** The parts of a connection that are the same in every run, according to the README of golden/wire. */
+/** Extracts the parts of a connection that are the same in every run. See recordings/wire/README.md. */
 import { createHash } from 'node:crypto';
 import type { Header } from '../../../../src/engine/wire/http2/header-table.ts';
 import { framesOf } from './frames.ts';
@@ -11,10 +11,13 @@ import {
 } from './recording.ts';
 import { stableStream } from './stable-stream.ts';
 
-/** A Finished message with its record's type and tag. */
+/** The length of the encrypted TLS record for a Finished message, including its type byte and GCM tag. */
 const FINISHED_BYTES = 53;
 
-/** @param recorded decides what can be compared: it may not be decrypted, and it leaves out long bodies */
+/**
+ * Returns the parts of `connection` that can be compared with `recorded`, which may be encrypted or lack long
+ * bodies.
+ */
 export function stableParts(
   connection: RecordedConnection,
   recorded: RecordedConnection,
@@ -40,7 +43,7 @@ export function stableParts(
   if (stream?.hasEnded) return { handshake, streams, stream };
   // The first alert ends the connection. Whether the other side gets to send one, too, is a race.
   const [alert] = tlsRecords.flatMap(({ dir, alert }) => (alert ? `${dir} ${alert}` : []));
-  // So is whether kubectl closes a watch over HTTP/1.1 before it exits.
+  // Whether kubectl closes an HTTP/1.1 watch before it exits is also a race.
   const isRace =
     recorded.http1 &&
     framesOf(recorded).at(-1)?.flagNames?.includes('END_STREAM') !== true &&
@@ -50,7 +53,7 @@ export function stableParts(
   return { handshake, streams, stream, alert: isRace ? undefined : alert, closed: ending };
 }
 
-/** When a side confirms the other's settings depends on when they arrive. */
+/** Names the group in which a frame's order is fixed. SETTINGS ACKs get their own, as their timing varies. */
 const laneOf = ({ dir, stream = 0, frame, flagNames }: RecordedFrame): string =>
   `${dir} ${frame === 'SETTINGS' && flagNames?.includes('ACK') ? 'ACK' : stream}`;
 
@@ -65,19 +68,19 @@ function stableMessage({ extensions, certificates, ...rest }: HandshakeMessage):
     extensions: (extensions ?? []).map(({ type, length, value }) => ({ type, length, value })),
     certificates: (certificates ?? []).map(({ derLength, publicKey }) => ({ derLength, publicKey })),
   };
-  // `0x001d x25519`: only the number is on the wire.
+  // Shorten labels such as `0x001d x25519` to the number, which is all that's on the wire.
   return JSON.parse(JSON.stringify(message).replace(/"(0x\w{4}) [^"]*"/g, '"$1"'));
 }
 
-/** DATA frames in a row count as one. */
+/** Returns the comparable fields of a stream's frames, after merging consecutive DATA frames. */
 function stableFrames(frames: readonly RecordedFrame[], recordedData: readonly RecordedFrame[]): unknown[] {
   const hasBodies = recordedData.every(({ body }) => body !== undefined);
-  // A request in protobuf has no text, but its hash says as much.
+  // A protobuf request has no recorded text, so compare its hash instead.
   const hasHash =
     !hasBodies && recordedData.length === 1 && recordedData[0]?.dir === 'client' && recordedData[0].sha256;
   const joined: RecordedFrame[] = [];
   for (const frame of frames) {
-    // The server resets a stream that it has ended if the request's body is still on its way.
+    // Ignore a server's RST_STREAM after END_STREAM. It's only sent if the request body is still in transit.
     if (
       frame.dir === 'server' &&
       frame.frame === 'RST_STREAM' &&
@@ -119,22 +122,23 @@ function stableFrames(frames: readonly RecordedFrame[], recordedData: readonly R
   );
 }
 
-/** Their values differ from run to run, or from cluster to cluster. */
-const varying =
+/** The headers whose values vary between runs or clusters. Only their lengths are compared. */
+const varyingHeaders =
   /^(kubectl-session|sec-websocket-(key|accept)|audit-id|date|last-modified|expires|x-kubernetes-pf-\w+-uid)$/;
 
-/** client-go picks the timeout of an informer's watch at random, and the order of the fields that select events. */
+/** Masks a watch's timeout and sorts an Event field selector, both of which are random in client-go. */
 const stablePath = (path: string): string =>
   path
     .replace(/(timeout=\w+&)?timeoutSeconds=\d+/, 'timeoutSeconds')
     .replace(/involvedObject\.[^&]*/, (selector) => selector.split('%2C').sort().join('%2C'));
 
-/** `rollout restart` sends the time, and `debug` makes up a name. */
+/** Masks the timestamp from `kubectl rollout restart`, and the random container name from `kubectl debug`. */
 const stableBody = (body: string): string => body.replace(/(restartedAt":"|"debugger-)[^"]*/g, '$1');
 
 function stableHeaders(headers: readonly Header[]): string[] {
   const lines = headers.map(
-    ([name, value]) => `${name}: ${varying.test(name) ? `${value.length} characters` : stablePath(value)}`,
+    ([name, value]) =>
+      `${name}: ${varyingHeaders.test(name) ? `${value.length} characters` : stablePath(value)}`,
   );
   const isPseudo = (line: string) => line.startsWith(':');
   return [...lines.filter(isPseudo), ...lines.filter((line) => !isPseudo(line)).sort()];

@@ -5,13 +5,13 @@ import type { RecordedConnection } from './recording.ts';
 import { isLossy, type StreamMessage, streamMessages } from './stream-messages.ts';
 
 export interface StableStream {
-  /** What each side sent on each channel. How the data was split doesn't count. */
+  /** What each side sent on each channel, with consecutive data messages merged. */
   readonly lanes: Readonly<Record<string, unknown[]>>;
-  /** Whether one side said that it's done. What follows is a race: the other's answer, the alerts, and kubectl's exit. */
+  /** Whether one side ended the stream. The reply, TLS alerts and kubectl's exit then come in any order. */
   readonly hasEnded: boolean;
 }
 
-/** Undefined if the recorded connection didn't switch protocols. */
+/** Returns a stream's comparable parts, or undefined if the recorded connection didn't switch protocols. */
 export function stableStream(
   connection: RecordedConnection,
   recorded: RecordedConnection,
@@ -23,7 +23,7 @@ export function stableStream(
   const closer = forwards ? 'client' : 'server';
   const close = all.find(({ dir, lane }) => dir === closer && lane === 'close');
   const failure = all.find(({ isData, lane }) => isData && lane.startsWith('error '));
-  const counts = (message: StreamMessage): boolean => {
+  const isCompared = (message: StreamMessage): boolean => {
     const { dir, lane, isData } = message;
     if (isLossy(recorded)) return lane === 'error' && isData;
     if (lane === 'close') return message === close;
@@ -31,7 +31,7 @@ export function stableStream(
     return !(failure && dir === 'client' && isData && lane === failure.lane.replace('error', 'data'));
   };
   const lanes: Record<string, StreamMessage[]> = {};
-  for (const message of all.filter(counts)) {
+  for (const message of all.filter(isCompared)) {
     const messages = (lanes[`${message.dir} ${message.lane}`] ??= []);
     const before = message.isData && messages.at(-1)?.isData ? messages.pop() : undefined;
     messages.push({ ...message, text: (before?.text ?? '') + message.text });
@@ -39,20 +39,23 @@ export function stableStream(
   const isSpdy = exchange.method === 'POST';
   return {
     lanes: Object.fromEntries(
-      Object.entries(lanes).map(([lane, messages]) => [lane, messages.map((each) => content(each, isSpdy))]),
+      Object.entries(lanes).map(([lane, messages]) => [
+        lane,
+        messages.map((each) => comparableContent(each, isSpdy)),
+      ]),
     ),
     hasEnded: isLossy(recorded) ? forwards || 'server error' in lanes : close !== undefined,
   };
 }
 
-function content({ lane, text, isData }: StreamMessage, isSpdy: boolean): unknown {
-  // An archive also has the owners and times of someone's files.
+function comparableContent({ lane, text, isData }: StreamMessage, isSpdy: boolean): unknown {
+  // For a tar archive (from `kubectl cp`), only compare names and contents, not owners or timestamps.
   if (lane === 'stdin' && isData && text.slice(257, 262) === 'ustar')
     return unpackTar(Buffer.from(text, 'latin1').toString())?.flatMap(({ kind, name, text }) =>
       kind === 'file' ? { name, text } : [],
     );
   if (lane !== 'error' || !isData || !isSpdy) return text;
-  // Over SPDY, the container runtime writes the Status, in its own words.
+  // Over SPDY, the container runtime writes the Status, so ignore its message.
   const { status, reason } = JSON.parse(text);
   return { status, reason };
 }

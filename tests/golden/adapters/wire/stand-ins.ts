@@ -1,6 +1,6 @@
 /**
- * Objects in place of those that a recording has left out, because they were long or binary. They only have to make
- * kubectl go on as it did, so they get their names, UIDs and versions from its later requests.
+ * Creates substitutes for response bodies that were too long or binary to record. They only have to make
+ * kubectl behave as it did, so their names, UIDs and versions come from its later requests.
  */
 import { Cluster } from '#engine';
 import type { ApiRequest, ApiResponse } from '../../../../src/engine/api/client/client.ts';
@@ -8,9 +8,10 @@ import type { KubeList, KubeObject, WatchEvent } from '../../../../src/engine/ap
 import { objectIn, type RecordedExchange } from './exchanges.ts';
 import type { RecordedFrame } from './recording.ts';
 
-/** The collection, the namespace and the name in a path. */
+/** Captures the collection, namespace and name in an API path. */
 const RESOURCE = /^(\/(?:api|apis\/[^/]+)\/[^/]+(?:\/namespaces\/([^/]+))?\/[^/]+)(?:\/([^/]+))?/;
 
+/** If kubectl stopped a watch this soon after an event, we assume it was waiting for that event. */
 const REACTION_MICROS = 300_000;
 
 export class StandIns {
@@ -23,7 +24,7 @@ export class StandIns {
     this.#all = exchanges;
   }
 
-  /** What a new cluster says. */
+  /** Sends the request to a new simulated cluster, and returns its response. */
   own(request: ApiRequest): Promise<ApiResponse> {
     return this.#cluster.request({ ...request, managedFields: true });
   }
@@ -44,15 +45,15 @@ export class StandIns {
       continue: next?.get('continue') ?? '',
     };
     const paths = later.flatMap(({ path }) => {
-      const [object = '', own, , name] = RESOURCE.exec(path) ?? [];
-      return own === collection && name ? object : [];
+      const [object = '', parentCollection, , name] = RESOURCE.exec(path) ?? [];
+      return parentCollection === collection && name ? object : [];
     });
     const items = await Promise.all([...new Set(paths)].map((path) => this.object(path, exchange)));
     const list = status < 400 ? (body as object) : { ...(await this.#list(collection)), items };
     return { ...list, metadata, ...(items.length > 0 && { items }) };
   }
 
-  /** The object at a path, as it might have been at the time of an exchange. */
+  /** Returns a plausible object for an API path, at the time of `exchange`. */
   async object(path: string, exchange: RecordedExchange): Promise<KubeObject> {
     const [whole = '', collection = '', namespace, name = ''] = RESOURCE.exec(path) ?? [];
     const seen = this.#all
@@ -68,8 +69,8 @@ export class StandIns {
       .map((selector) => /involvedObject\.uid=([\da-f-]{36})/.exec(selector)?.[1])
       .find(Boolean);
     const metadata = { name, ...(namespace && { namespace }), uid: uid ?? 'stand-in', resourceVersion: '1' };
-    const own = await this.own({ method: 'GET', path: whole });
-    if (own.status === 200) return { ...(own.body as KubeObject), metadata };
+    const simulated = await this.own({ method: 'GET', path: whole });
+    if (simulated.status === 200) return { ...(simulated.body as KubeObject), metadata };
     const type = { apiVersion, kind: kind.replace(/List$/, '') };
     const containers = later.flatMap(
       ({ path, query }) => (path.startsWith(`${whole}/`) && query.get('container')) || [],
@@ -80,7 +81,10 @@ export class StandIns {
     } as KubeObject;
   }
 
-  /** For a frame of an informer's watch. The last one has what kubectl waited for, if kubectl stopped right after it. */
+  /**
+   * Creates watch events for a frame whose body wasn't recorded. The last such frame gets the state that
+   * kubectl was waiting for, if kubectl stopped right after it.
+   */
   async events(exchange: RecordedExchange, frame: RecordedFrame): Promise<WatchEvent[]> {
     const { path, query, response, cancelledAt } = exchange;
     if (!query.has('sendInitialEvents')) return [];
