@@ -1,6 +1,7 @@
 /** `one-pod book`: runs the workshop server with the copy of the book that's in the npm package. */
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { MIN_NODE_VERSION } from '../../runtime/node-version.ts';
 import { parseOptions } from '../../workshop/pack/options.ts';
 import { addPackAttribute, createZip, PACK_FILE, readPackFiles } from '../../workshop/pack/pack-zip.ts';
 import { runWorkshop, type Workshop } from '../../workshop/pack/workshop.ts';
@@ -52,5 +53,7 @@ const zipPackage = async (root: string): Promise<Buffer> =>
   createZip({
     ...(await readPackFiles(root, ['LICENSE', 'package.json', 'lib'])),
     'serve.mjs': Buffer.from("process.argv.splice(2, 0, 'book');\nawait import('./lib/one-pod.js');\n"),
-    'README.txt': Buffer.from('To open the book, run this with Node 22.18 or later:\n\n  node serve.mjs\n'),
+    'README.txt': Buffer.from(
+      `To open the book, run this with Node ${MIN_NODE_VERSION} or later:\n\n  node serve.mjs\n`,
+    ),
   });

@@ -8,6 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { filesIn } from '../../cli/site/book-files.ts';
 import { unpackParts } from '../../cli/site/unpack-parts.ts';
 import { UsageError, UserError } from '../../cli/user-error.ts';
+import { MIN_NODE_VERSION } from '../../runtime/node-version.ts';
 import { parseOptions } from './options.ts';
 import { createZip, readPackFiles } from './pack-zip.ts';
 import { runWorkshop } from './workshop.ts';
@@ -18,7 +19,7 @@ const usage = `Serves the book to a room.
 
   --port    where to listen; if that port is in use, the server takes the next free one
   --host    listen on localhost and this address only; 127.0.0.1 keeps other computers out
-  --class   adds the class view, and your own mysteries from the folder “mysteries” (Node 22.18 or later)`;
+  --class   adds the class view, and your own mysteries from the folder “mysteries” (Node ${MIN_NODE_VERSION} or later)`;
 
 async function start(args: string[]): Promise<void> {
   if (args.includes('--help')) return console.log(usage);

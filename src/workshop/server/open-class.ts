@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import type { BookFiles } from '../../cli/site/book-files.ts';
 import { serverAddressesOf } from '../../cli/site/lan-addresses.ts';
 import type { RunningServer } from '../../cli/site/site-server.ts';
+import { MIN_NODE_VERSION } from '../../runtime/node-version.ts';
 import type { Catalog } from '../agenda/catalog.ts';
 import type { ClassContents } from '../protocol/contents.ts';
 import { ClassRequests } from './class-requests.ts';
@@ -38,7 +39,9 @@ interface NotOpened {
 export async function openClassInFolder(folder: string, book: BookFiles): Promise<OpenedClass | NotOpened> {
   const sqlite = await loadSqlite();
   if (!sqlite)
-    return { error: `The class view needs Node 22.18 or later, and this is ${process.versions.node}.` };
+    return {
+      error: `The class view needs Node ${MIN_NODE_VERSION} or later, and this is ${process.versions.node}.`,
+    };
   const file = join(folder, 'class.sqlite');
   try {
     const contents = JSON.parse(String(await book.read('class/contents.json'))) as ClassContents;

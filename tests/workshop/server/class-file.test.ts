@@ -109,7 +109,7 @@ test('a second server says where the first one is, and can start after it has st
   const book = filesIn(join(folder, 'book'));
   for (const [address, port, url] of [
     ['127.0.0.1', 4321, 'http://localhost:4321/'],
-    ['192.0.2.7', 5000, 'http://192.0.2.7:5000/'],
+    ['192.0.2.7', 5000, 'http://localhost:5000/'],
   ] as const) {
     const first = await openClassInFolder(folder, book);
     if ('error' in first) throw new Error(first.error);

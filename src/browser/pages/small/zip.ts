@@ -1,6 +1,7 @@
 /** Packs the reader's small control plane into a zip file, as a project that plain Node.js can run. */
 import { strToU8, zipSync } from 'fflate';
 import type { Files } from '../../../runtime/card-text.ts';
+import { MIN_NODE_VERSION } from '../../../runtime/node-version.ts';
 import { withoutImportFolder } from '../../../runtime/scan-code.ts';
 
 const KUBECONFIG = `# Points kubectl at serve.ts.
@@ -19,7 +20,7 @@ current-context: small`;
 const PACKAGE = {
   private: true,
   type: 'module',
-  engines: { node: '^22.18 || >=23.6' },
+  engines: { node: `^${MIN_NODE_VERSION} || >=23.6` },
   scripts: { start: 'node serve.ts', test: 'node --test', check: 'tsc' },
   devDependencies: { '@types/node': '^24', typescript: '^6' },
 };

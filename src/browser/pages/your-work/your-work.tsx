@@ -3,6 +3,7 @@
 import { render, type VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { countOfKind } from '../../../explain/progress-keys.ts';
+import { MIN_NODE_VERSION } from '../../../runtime/node-version.ts';
 import { ButtonsWithDeleteAll } from '../../base/dom/delete-all.tsx';
 import { isServedByClassServer } from '../../base/dom/has-class.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
@@ -97,7 +98,8 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
             download the book
           </a>
           . If Chrome blocks the download because this address doesn’t use HTTPS, press Keep. Unzip the book,
-          run <code>node serve.mjs</code> with Node.js 22.18 or later, and open your file under “Your work”.
+          run <code>node serve.mjs</code> with Node.js {MIN_NODE_VERSION} or later, and open your file under
+          “Your work”.
         </p>
       )}
       {contents && <WorkList contents={contents} places={places} onRestore={restore} />}
