@@ -19,6 +19,7 @@ import type { KubectlEnvironment } from '../kubectl/session.ts';
 import { localPorts } from '../kubectl/terminal/local-ports.ts';
 import type { CommandOptions, Terminal } from '../kubectl/terminal/terminal.ts';
 import { ConnectionError } from '../linux/network.ts';
+import { notesOf } from '../sim/notes.ts';
 import { Simulation } from '../sim/simulation.ts';
 import { formatDuration, type Micros } from '../sim/time.ts';
 import { Trace } from '../trace/trace.ts';
@@ -82,7 +83,8 @@ export async function kubectlInThePast(
       usedNetwork = true;
       throw new ConnectionError('unreachable');
     });
-    return kubectl(line, environment);
+    const [result, notes] = await notesOf(sim).atPrompt(() => kubectl(line, environment));
+    return withNotes(result, notes);
   };
   // Some programs, such as ssh, don't expect a cluster without a network, and throw.
   const result = await sim.call('kubectl', run).catch((error: unknown) => {
@@ -96,6 +98,12 @@ export async function kubectlInThePast(
   if (result && !usedNetwork && localPorts(sim).size === 0) return { ...result, ...needs };
   const stderr = `error: you're looking at an earlier moment of the run (${formatDuration(at)}), where no program is running. Go to the end of the run and try again\n`;
   return { stdout: '', stderr, exitCode: 1, ...needs };
+}
+
+/** Adds the simulator's own notes below a command's output. */
+export function withNotes<Result extends CommandResult>(result: Result, notes: readonly string[]): Result {
+  const text = notes.map((note) => `${note}\n`).join('');
+  return { ...result, stderr: result.stderr + text, ...(result.screen && { screen: result.screen + text }) };
 }
 
 /** Fills etcd with the objects as they were after `position` events, each at its original revision. */

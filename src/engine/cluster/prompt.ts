@@ -167,22 +167,14 @@ async function answerInThePast(
   { trace, now }: PromptCluster,
   context: Completed,
 ): Promise<PromptAnswer> {
-  const { kubectlInThePast } = await import('./past.ts');
+  const { kubectlInThePast, withNotes } = await import('./past.ts');
   const result = await kubectlInThePast(line, position, trace, {
     ...(stdin !== undefined && { stdin }),
     files: { ...context.files, ...files },
     env: { ...context.env, ...env },
   });
-  const notes = explainMissingObjects(line, result, trace, context)
-    .map((note) => `${note}\n`)
-    .join('');
-  return {
-    ...result,
-    stderr: result.stderr + notes,
-    ...(result.screen && { screen: result.screen + notes }),
-    startedAt: now,
-    endedAt: now,
-  };
+  const notes = explainMissingObjects(line, result, trace, context);
+  return { ...withNotes(result, notes), startedAt: now, endedAt: now };
 }
 
 /** Returns notes about objects that a command would find on a real cluster, but not on this one. */
