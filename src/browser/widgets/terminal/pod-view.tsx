@@ -67,11 +67,13 @@ function Document({ lines, file, name, step }: DocumentProps): ComponentChildren
   );
 }
 
-/** Keeps the key fields, the step's own lines, and their parents. A parent that lost lines ends in "…". */
+/** Keeps the key fields, the step's and the reader's lines, and their parents. A shortened parent ends in "…". */
 function shorten(lines: readonly DocumentLine[], step: number): DocumentLine[] {
   const isWithin = (line: DocumentLine, parent: DocumentLine): boolean =>
     line.path.startsWith(`${parent.path}.`);
-  const wanted = lines.filter((line) => line.step === step || KEY_FIELD.test(line.path));
+  const wanted = lines.filter(
+    (line) => line.step === step || line.author.role === 'reader' || KEY_FIELD.test(line.path),
+  );
   const isNeeded = (line: DocumentLine): boolean => {
     // A list item has no line of its own, so keep its first field, which has the dash.
     const path = /^ *- \S+:/.test(line.text) ? line.path.replace(/\.[^.]*$/, '') : line.path;
