@@ -87,9 +87,9 @@ test('a step copes with Safari and its keyboard', async ({ page }) => {
   const [card, closeUp] = [cell(page, 'steps/score.ts'), await closeUpOf(page)];
 
   await test.step('the terminal’s prompt stays above the keyboard', async () => {
-    // In the lesson, its bar stays when the header leaves, because it has the Pod's status.
+    // At the card, its bar leaves with the header, so it covers no code, and comes back with it.
     await page.evaluate(() => scrollBy(0, 100));
-    await expect(terminalOf(page).locator('.pod-status')).toBeInViewport();
+    await expect(terminalOf(page)).not.toBeInViewport();
     await page.evaluate(() => scrollBy(0, -100));
     await terminalOf(page).getByRole('button', { name: 'kubectl terminal' }).tap();
     const prompt = terminalOf(page).locator('textarea');

@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { closeUpOf, liveCloseUp, setControl } from './close-up-controls.ts';
 import { asReader, everythingFetched, expect, test } from './fixtures.ts';
 import { openMap, playerOf, score } from './run-column.ts';
-import { jumpToEnd, kubectl, lastAnswer } from './terminal.ts';
+import { kubectl, lastAnswer } from './terminal.ts';
 
 // A picture then cuts to the end of each new run.
 test.use({ ...asReader, reducedMotion: 'reduce' });
@@ -100,7 +100,6 @@ test('during a slow run, the control moves in the next frame, and only the newes
   await expect(closeUp.locator('.close-up-caption')).toContainText('node-3');
 
   await test.step('the terminal and the map follow a move', async () => {
-    await jumpToEnd(page);
     await kubectl(page, 'get pods -o wide');
     await expect(lastAnswer(page)).toContainText('node-3');
 

@@ -1,6 +1,6 @@
 /** The terminal: commands against the cluster of the page's run, in the sandbox. Its editor is in terminal-editor.spec.ts. */
 import { cell, outputOf, run } from './cell-card.ts';
-import { closeUpOf } from './close-up-controls.ts';
+import { liveCloseUp } from './close-up-controls.ts';
 import { expect, phone, test } from './fixtures.ts';
 import { button, goToEvent, openMap, score, scrubberOf } from './run-column.ts';
 import {
@@ -191,7 +191,7 @@ test('a command goes on for a long time', async ({ page }) => {
 
 test('the picture, the Pod’s status and the terminal share one moment', async ({ page }) => {
   await page.goto('3-handoff/bind/');
-  const closeUp = await closeUpOf(page);
+  const closeUp = await liveCloseUp(page);
   const status = terminalOf(page).locator('.pod-status');
 
   await test.step('the status follows the text, and opens the document with this step’s lines', async () => {

@@ -1,1 +1,0 @@
-export { truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
