@@ -8,7 +8,7 @@ import { solutions } from '../../src/build/book/goal-solutions.ts';
 import { type BookStep, bookSteps } from '../../src/build/book/steps.ts';
 import { isSoak } from '../soak.ts';
 import { cell, editorOf, outputOf, run, runBy } from './cell-card.ts';
-import { closeUpOf, enlarge, expectWhole, liveCloseUp, setControl } from './close-up-controls.ts';
+import { closeUpOf, enlarge, expectWhole, liveCloseUp, setControl, sideOf } from './close-up-controls.ts';
 import { countRounds, runCell } from './downloaded.ts';
 import { expect, overflow, phone, test } from './fixtures.ts';
 import { readStep } from './read-step.ts';
@@ -107,7 +107,7 @@ async function expectEditor(page: Page, { name }: BookStep): Promise<void> {
   await page.getByRole('link', { name: 'Edit the code' }).click();
   await expect(editorOf(card)).toBeInViewport();
   await run(card);
-  await expect(closeUp).toContainText(runNameOf(name));
+  await expect(closeUp.locator('.close-up-name p')).toHaveText(runNameOf(name));
   await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
 }
 
@@ -116,7 +116,7 @@ async function expectAnswerInView(page: Page, { name }: BookStep): Promise<void>
   const card = cell(page, `steps/${name}.ts`);
   const controls = await closeUp.locator('[data-setting]').count();
   await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).click());
-  await expect(closeUp.locator('.close-up-name p')).toHaveText('Showing your changes.');
+  await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
   await expect(closeUp.locator('[data-setting]:visible')).toHaveCount(controls);
   await expect(closeUp.locator('.close-up-stage > svg')).toBeVisible();
   await expect(card.getByRole('button', { name: 'Make this change' })).toBeHidden();

@@ -1,8 +1,10 @@
 /** Following an edit: the row of later steps, and the notice on those steps. */
+
 import type { Locator, Page } from '@playwright/test';
 import { cell, codeOf, pageOf, rewrite, run } from './cell-card.ts';
 import { clockOf, closeUpOf, liveCloseUp, scrollToMiddle, sideOf } from './close-up-controls.ts';
 import { expect, test, violations } from './fixtures.ts';
+import { kubectl } from './terminal.ts';
 
 const WEBHOOK = 'steps/mutating-admission.ts';
 const SCORE = 'steps/score.ts';
@@ -33,6 +35,11 @@ test('the row shows an edit in later steps’ pictures, and follows further edit
   await expect(closeUp).toContainText('nginx requests 1.5 CPUs, and node-2 only has 1.');
   await expect(closeUp.locator('[data-outlines]')).toBeVisible();
   expect(await violations(page, { part: '#picture' })).toEqual([]);
+
+  await test.step('the Pod’s status and the terminal show that step’s moment', async () => {
+    await expect(page.locator('.pod-status')).toContainText('nginx is Pending');
+    await expect(await kubectl(page, 'get pods')).toContainText('Pending');
+  });
 
   await test.step('“Original” draws the same step without the edit', async () => {
     await sideOf(page, 'Original').click();
@@ -72,6 +79,8 @@ test('the affected steps remember an edit until it’s dismissed or reset', asyn
   await expect(noticeOf(page)).toBeHidden();
   await page.goto(pageOf('steps/cni-add.ts'));
   await expect(closeUp).toContainText('10.244.2.2');
+  await expect(page.locator('.pod-status')).toContainText(/node-2|running/);
+  await expect(await kubectl(page, 'get pods -o wide')).toContainText('node-2');
 
   await test.step('after Dismiss, opening the saved edit doesn’t bring it back', async () => {
     await noticeOf(page).getByRole('button', { name: 'Dismiss' }).click();

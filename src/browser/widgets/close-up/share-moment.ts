@@ -33,7 +33,8 @@ export function shareMoment(store: PageStore, runs: StepRuns, playback: Playback
       ...(laterStep && { when: 'Later' }),
       step: laterStep ?? step,
       run: sourceOf(scene.value)?.run,
-      section: runs.section.value,
+      // The card's cluster may stop before a later step's moment, so commands follow the picture, as in a lesson.
+      section: laterStep ? 'lesson' : runs.section.value,
     };
   });
 }
