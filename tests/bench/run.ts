@@ -2,8 +2,8 @@
  * `npm run bench [-- name]`: measures, and prints one JSON object with the figures of each bench under its name.
  * A bench that fails has its error there, and the exit code is 1. The build's own output goes to stderr.
  *
- * `--against FOLDER` also measures another built book, in `busy-day`, `close-up`, `first-edit`, `mutate`, `step-frames`
- * and `story`. `--book FOLDER` takes the place of this checkout's build. `--steps 14,27` chooses the steps for `close-up`
+ * `--against FOLDER` also measures another built book, in `busy-day`, `close-up`, `first-edit`, `mutate`,
+ * `later-steps`, `step-frames` and `story`. `--book FOLDER` takes the place of this checkout's build. `--steps 14,27` chooses the steps for `close-up`
  * and `step-frames`.
  */
 import { spawnSync } from 'node:child_process';
