@@ -6,7 +6,7 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { defineConfig } from '@playwright/test';
 import { findChromium } from './scripts/chromium.ts';
-import { freePort } from './scripts/free-port.ts';
+import { findFreePort } from './scripts/free-port.ts';
 import { watchWorker } from './scripts/testing/playwright-watchdog.ts';
 import { JOURNEYS } from './scripts/testing/suites.ts';
 import { countFileChange } from './src/build/prerender/file-changes.ts';
@@ -14,7 +14,7 @@ import { isSoak } from './tests/soak.ts';
 
 // Playwright reads this file again in every worker, which inherits the environment: the choices are made once.
 process.env.CHROMIUM_PATH ??= findChromium() ?? '';
-process.env.SITE_PORT ??= String(await freePort());
+process.env.SITE_PORT ??= String(await findFreePort());
 process.env.NODE_COMPILE_CACHE ??= join(import.meta.dirname, '.cache/compiled');
 
 // No test changes the book's files, so each worker reads them once.

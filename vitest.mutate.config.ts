@@ -1,6 +1,6 @@
 /** For `npm run mutate`. */
 import { defineConfig } from 'vitest/config';
-import { keptWorker } from './scripts/testing/kept-worker.ts';
+import { reusedWorkerPool } from './scripts/testing/kept-worker.ts';
 import usual from './vitest.config.ts';
 
 // Stryker has its own time limit for a mutant that never ends.
@@ -12,7 +12,7 @@ export default defineConfig({
       name: 'kept-worker',
       // Stryker overrides the option `pool`.
       configureVitest: ({ project }) =>
-        void Object.assign(project.config, { pool: keptWorker.name, poolRunner: keptWorker }),
+        void Object.assign(project.config, { pool: reusedWorkerPool.name, poolRunner: reusedWorkerPool }),
     },
   ],
   test: {

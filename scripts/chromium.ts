@@ -17,7 +17,7 @@ const commands = [
 ];
 
 /** Returns the default install paths of Chrome and Chromium on macOS and Windows, which aren't on PATH. */
-export function installedApps(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): string[] {
+export function defaultInstallPaths(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): string[] {
   const within = (folders: readonly (string | undefined)[], files: readonly string[]): string[] =>
     files.flatMap((file) => folders.flatMap((folder) => (folder ? [join(folder, file)] : [])));
   if (platform === 'darwin')
@@ -45,13 +45,15 @@ export function findChromium(environment: NodeJS.ProcessEnv = process.env): stri
   }
   const folders = [...(environment.PATH ?? '').split(delimiter), '/usr/bin'];
   const candidates = folders.flatMap((folder) => commands.map((command) => join(folder, command)));
-  return [...candidates, chromium.executablePath(), ...installedApps(environment, process.platform)].find(
-    isExecutable,
-  );
+  return [
+    ...candidates,
+    chromium.executablePath(),
+    ...defaultInstallPaths(environment, process.platform),
+  ].find(isExecutable);
 }
 
 /** Finds Chromium, or installs it with Playwright. If that fails and we're root, tries apt-get. */
-export function installedChromium(): string {
+export function findOrInstallChromium(): string {
   return findChromium() ?? installWithPlaywright() ?? installWithApt() ?? throwNotInstalled();
 }
 
@@ -89,4 +91,4 @@ function isExecutable(path: string): boolean {
   }
 }
 
-if (import.meta.main) console.log(installedChromium());
+if (import.meta.main) console.log(findOrInstallChromium());

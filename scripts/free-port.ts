@@ -1,7 +1,7 @@
 import { createServer } from 'node:net';
 
 /** Returns a TCP port that's currently unused. */
-export function freePort(host = 'localhost'): Promise<number> {
+export function findFreePort(host = 'localhost'): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = createServer();
     server.once('error', reject);

@@ -13,7 +13,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { KUBERNETES_VERSION } from '../src/engine/api/kubernetes-version.ts';
-import { builtIn } from '../src/engine/apiserver/discovery/discovery.ts';
+import { builtInResources } from '../src/engine/apiserver/discovery/discovery.ts';
 
 const [folder] = process.argv.slice(2);
 
@@ -86,7 +86,7 @@ function readSwaggerSchemas(): Readonly<Record<string, Schema>> {
 }
 
 function groupsAndVersions(): readonly string[] {
-  const versions = [...builtIn().keys()];
+  const versions = [...builtInResources().keys()];
   return versions.map((version) => (version === 'v1' ? 'api/v1' : `apis/${version}`));
 }
 
@@ -159,8 +159,8 @@ function writeParameters(): void {
 
 /** Precomputes the hashes that clients use to cache the documents. Hashing on request would be too slow. */
 async function writeHashes(): Promise<void> {
-  const { documentNames, Documents } = await import('../src/engine/apiserver/open-api/documents.ts');
-  const documents = new Documents(builtIn());
+  const { documentNames, OpenApiDocuments } = await import('../src/engine/apiserver/open-api/documents.ts');
+  const documents = new OpenApiDocuments(builtInResources());
   const lines: string[] = [];
   for (const name of documentNames()) {
     const text = JSON.stringify(await documents.version3(name)).replace(

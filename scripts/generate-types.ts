@@ -7,7 +7,7 @@
  * The types in src/engine/api/types are written by hand. They have no schema, or `#engine` exports them in another form.
  */
 import { writeFileSync } from 'node:fs';
-import { typeFiles } from './api-types/type-files.ts';
+import { generateTypeFiles } from './api-types/type-files.ts';
 
-for (const [name, text] of await typeFiles())
+for (const [name, text] of await generateTypeFiles())
   writeFileSync(new URL(`../src/engine/api/generated/${name}`, import.meta.url), text);

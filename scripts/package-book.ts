@@ -14,7 +14,7 @@ import { PACKAGE_FILE } from '../src/cli/book/tarball.ts';
 const BOOK = 'one-pod/book/';
 
 /** Builds the book unless `dist` is up to date, and returns the path of its workshop pack. */
-export function currentPack(): string {
+export function buildCurrentPack(): string {
   const { status } = spawnSync(process.execPath, [join(import.meta.dirname, 'astro.ts'), 'build'], {
     // Keep stdout clean, because scripts read the tarball's name from the output of `npm pack`.
     stdio: ['ignore', process.stderr, process.stderr],

@@ -33,8 +33,8 @@ if (!setsUpCheckout) {
   const book = process.env.ONE_POD_BOOK;
   if (book !== 'none') {
     const { ARCHIVE } = await import('../src/cli/book/archive.ts');
-    const { archiveOfPack, currentPack } = await import('./package-book.ts');
-    const pack = book ? resolve(process.env.INIT_CWD ?? '.', book) : currentPack();
+    const { archiveOfPack, buildCurrentPack } = await import('./package-book.ts');
+    const pack = book ? resolve(process.env.INIT_CWD ?? '.', book) : buildCurrentPack();
     // Log to stderr, because scripts read the tarball's name from the output of `npm pack`.
     console.error('Compressing the book for the package. This takes about a minute.');
     writeFileSync(resolve(root, 'lib', ARCHIVE), archiveOfPack(pack));

@@ -3,7 +3,7 @@ import { resolve } from 'node:path';
 import { chromium } from 'playwright';
 import sharp from 'sharp';
 import { serve } from '../src/cli/site/site-server.ts';
-import { installedChromium } from './chromium.ts';
+import { findOrInstallChromium } from './chromium.ts';
 
 const folder = resolve('dist');
 const site = await serve({
@@ -14,7 +14,7 @@ const site = await serve({
   isolation: true,
   strictPort: true,
 });
-const browser = await chromium.launch({ executablePath: installedChromium() });
+const browser = await chromium.launch({ executablePath: findOrInstallChromium() });
 try {
   const page = await browser.newPage({
     viewport: { width: 1366, height: 768 },

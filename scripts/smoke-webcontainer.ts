@@ -10,7 +10,7 @@ import { parseArgs } from 'node:util';
 import { chromium, type Page } from '@playwright/test';
 import { serve } from '../src/cli/site/site-server.ts';
 import { buildBook } from './build-book.ts';
-import { installedChromium } from './chromium.ts';
+import { findOrInstallChromium } from './chromium.ts';
 
 const root = resolve(import.meta.dirname, '..');
 const BEGIN = '<!-- smoke:webcontainer, written by npm run smoke:webcontainer -->';
@@ -37,7 +37,7 @@ export function withSmokeResult(docs: string, report: string): string {
 }
 
 /** Normalizes a pasted URL to the title page's: `example.org/lab` becomes `https://example.org/`. */
-export function siteAt(address: string): string {
+export function normalizeSiteUrl(address: string): string {
   const url = new URL(/^https?:/.test(address) ? address : `https://${address}`);
   const path = url.pathname.replace(/(?:lab|playground|check-webcontainers)\/?$/, '').replace(/\/?$/, '/');
   return `${url.origin}${path}`;
@@ -46,9 +46,9 @@ export function siteAt(address: string): string {
 async function main(): Promise<void> {
   const [address] = parseArgs({ allowPositionals: true }).positionals;
   const server = address === undefined ? await buildAndServe() : undefined;
-  const site = siteAt(address ?? server?.url ?? '');
+  const site = normalizeSiteUrl(address ?? server?.url ?? '');
   const browser = await chromium.launch({
-    executablePath: installedChromium(),
+    executablePath: findOrInstallChromium(),
     args: process.getuid?.() === 0 ? ['--no-sandbox'] : [],
   });
   const { report, hasPassed } = await smokeTest(await browser.newPage(), site);

@@ -4,9 +4,9 @@ import { resolve } from 'node:path';
 import { findChromium } from './chromium.ts';
 import { root } from './testing/counts.ts';
 import { withNamedBrowserTests } from './testing/named-browser-tests.ts';
-import { type Command, type Plan, planOf } from './testing/plans.ts';
+import { buildTestPlan, type Command, type TestPlan } from './testing/plans.ts';
 import { runPlan } from './testing/run-plan.ts';
-import { selectionOf } from './testing/selection.ts';
+import { parseSelection } from './testing/selection.ts';
 import { REPORTS } from './testing/stages.ts';
 import { testFiles } from './testing/suites.ts';
 
@@ -18,11 +18,11 @@ if (command === 'soak') process.env.SOAK ||= '5';
 process.env.CI = '1';
 process.env.NODE_COMPILE_CACHE ??= resolve(root, '.cache/compiled');
 
-function planOrExit(): Plan {
+function planOrExit(): TestPlan {
   const others = args.filter((arg) => arg !== '--soak' && arg !== '--slow');
   try {
-    const selection = withNamedBrowserTests(selectionOf(others, testFiles()));
-    return planOf(command, selection, findChromium() !== undefined);
+    const selection = withNamedBrowserTests(parseSelection(others, testFiles()));
+    return buildTestPlan(command, selection, findChromium() !== undefined);
   } catch (error) {
     console.error((error as Error).message);
     process.exit(2);

@@ -7,23 +7,23 @@ import { describe, expect, test } from 'vitest';
 import { completeLock, type Lock } from '../scripts/complete-lock.ts';
 import { browserImportsRunDownward } from '../scripts/lint/browser-structure.ts';
 import { sharingIsConfirmed } from '../scripts/lint/confirmed-sharing.ts';
-import { foldersImportWhatTheyMay, outOfOrder } from '../scripts/lint/engine-structure.ts';
+import { engineImportsAreAllowed, findOutOfOrderImports } from '../scripts/lint/engine-structure.ts';
 import {
   contentDoesNotImportThePage,
-  importsNameTheirFiles,
+  importsHaveExtensions,
   noImportCycles,
   pagesDoNotImportServers,
-  partsImportWhatTheyMay,
+  sourceImportsAreAllowed,
 } from '../scripts/lint/source-structure.ts';
 import {
   busyDayIsOnlyForOldWork,
   everyFileIsUsed,
+  genericNamesAreUnique,
   noUnfinishedWork,
-  oneWordOneMeaning,
+  noVagueFileNames,
   pluginsImportOnlyTheEngine,
   programsFitThePage,
   type SourceFile,
-  tellingNames,
 } from '../scripts/lint/tidy.ts';
 import { projectFiles } from './project-files.ts';
 
@@ -31,17 +31,17 @@ const root = resolve(import.meta.dirname, '..');
 const rules = {
   pagesDoNotImportServers,
   noUnfinishedWork,
-  oneWordOneMeaning,
-  tellingNames,
+  genericNamesAreUnique,
+  noVagueFileNames,
   busyDayIsOnlyForOldWork,
   pluginsImportOnlyTheEngine,
   programsFitThePage,
-  foldersImportWhatTheyMay,
-  partsImportWhatTheyMay,
+  engineImportsAreAllowed,
+  sourceImportsAreAllowed,
   contentDoesNotImportThePage,
   browserImportsRunDownward,
   noImportCycles,
-  importsNameTheirFiles,
+  importsHaveExtensions,
   everyFileIsUsed,
   sharingIsConfirmed,
 };
@@ -93,13 +93,13 @@ describe('the rules', () => {
   });
 
   test('a name that says nothing is refused, one that contains it is not', () => {
-    expect(tellingNames([file('src/engine/utils.ts'), file('src/engine/common-names.ts')])).toEqual([
+    expect(noVagueFileNames([file('src/engine/utils.ts'), file('src/engine/common-names.ts')])).toEqual([
       'src/engine/utils.ts:1: the name says nothing: name the concern (quantities.ts, selectors.ts)',
     ]);
   });
 
   test('a second meaning for a common word is refused', () => {
-    expect(oneWordOneMeaning([file('src/a.ts', 'type RunFacts = 1;\nexport interface Run {}')])).toEqual([
+    expect(genericNamesAreUnique([file('src/a.ts', 'type RunFacts = 1;\nexport interface Run {}')])).toEqual([
       'src/a.ts:2: Run is defined in src/engine/history/history.ts: import it, or find a more exact name',
     ]);
   });
@@ -134,7 +134,7 @@ describe('the rules', () => {
   });
 
   test('a component imports another one only where the real ones meet, and that goes for types too', () => {
-    const kubelet = (text: string) => foldersImportWhatTheyMay([file('src/engine/kubelet/kubelet.ts', text)]);
+    const kubelet = (text: string) => engineImportsAreAllowed([file('src/engine/kubelet/kubelet.ts', text)]);
     expect(kubelet(`import type { Etcd } from '../etcd/etcd.ts';`)).toEqual([
       'src/engine/kubelet/kubelet.ts:1: kubelet imports etcd, but may import sim, api, trace, display, plugin-api, linux (scripts/lint/engine-structure.ts)',
     ]);
@@ -145,18 +145,18 @@ describe('the rules', () => {
 
   test('the engine imports nothing from outside, and a new folder needs a place in the table', () => {
     const imports = (path: string, specifier: string) =>
-      foldersImportWhatTheyMay([file(path, `import '${specifier}';`)]);
+      engineImportsAreAllowed([file(path, `import '${specifier}';`)]);
     expect(imports('src/engine/sim/time.ts', '../../player/run.ts')).toHaveLength(1);
     expect(imports('src/engine/cloud-controller/routes.ts', '../api/client.ts')).toHaveLength(1);
   });
 
   test('no two folders of the engine can import each other, for each comes after what it imports', () => {
-    expect(outOfOrder()).toEqual([]);
-    expect(outOfOrder({ sim: ['api'], api: ['sim'] })).toEqual(['sim -> api']);
+    expect(findOutOfOrderImports()).toEqual([]);
+    expect(findOutOfOrderImports({ sim: ['api'], api: ['sim'] })).toEqual(['sim -> api']);
   });
 
   test('the parts of src import only what the table allows, in every kind of file', () => {
-    const findings = (path: string, text: string) => partsImportWhatTheyMay([file(path, text)]);
+    const findings = (path: string, text: string) => sourceImportsAreAllowed([file(path, text)]);
     expect(
       findings('src/runtime/a.ts', "import '#engine';\nimport type { B } from '../browser/b.ts';"),
     ).toEqual([
@@ -181,7 +181,7 @@ describe('the rules', () => {
     'src/%s may not import the workshop or an extra',
     (part) => {
       const text = "import '../workshop/b.ts';\nimport type { C } from '../extras/mysteries/c.ts';";
-      expect(partsImportWhatTheyMay([file(`src/${part}/a.ts`, text)])).toHaveLength(2);
+      expect(sourceImportsAreAllowed([file(`src/${part}/a.ts`, text)])).toHaveLength(2);
     },
   );
 
@@ -209,7 +209,7 @@ describe('the rules', () => {
 
   test('an import needs the whole name of its file', () => {
     const tree = [file('src/a.ts', "import './b';\nimport './b.js';\nimport './b.ts';"), file('src/b.ts')];
-    expect(importsNameTheirFiles(tree)).toEqual([
+    expect(importsHaveExtensions(tree)).toEqual([
       "src/a.ts:1: write the file's whole name, as in src/b.ts",
       "src/a.ts:2: write the file's whole name, as in src/b.ts",
     ]);

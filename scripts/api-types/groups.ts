@@ -3,7 +3,7 @@
  * OpenAPI schemas.
  */
 
-export interface Group {
+export interface ApiTypeGroup {
   /** The name of the generated file, without `.ts`. */
   readonly file: string;
   /** The prefix of the group's schema names, such as `io.k8s.api.core.v1`. */
@@ -11,14 +11,14 @@ export interface Group {
   readonly kinds: readonly string[];
 }
 
-const group = (name: string, version: string, kinds: readonly string[], module = 'api'): Group => ({
+const group = (name: string, version: string, kinds: readonly string[], module = 'api'): ApiTypeGroup => ({
   file: `${name}-${version}`,
   prefix: `io.k8s.${module}.${name}.${version}`,
   kinds,
 });
 
 /** The API groups to generate. A type that several groups use goes into the first group's file. */
-export const groups: readonly Group[] = [
+export const groups: readonly ApiTypeGroup[] = [
   group('core', 'v1', [
     ...['Binding', 'ConfigMap', 'Event', 'LimitRange', 'Namespace', 'Node', 'PersistentVolume'],
     ...['PersistentVolumeClaim', 'Pod', 'ResourceQuota', 'Secret', 'Service', 'ServiceAccount'],

@@ -1,7 +1,15 @@
 /** Turns the OpenAPI schemas of the kinds in groups.ts into TypeScript interfaces. */
 import { KUBERNETES_VERSION } from '../../src/engine/api/kubernetes-version.ts';
-import { withParts } from '../../src/engine/apiserver/open-api/schemas.ts';
-import { alwaysSet, anyValue, enumerated, type Group, groups, handWritten, nullable } from './groups.ts';
+import { loadSchemas } from '../../src/engine/apiserver/open-api/schemas.ts';
+import {
+  type ApiTypeGroup,
+  alwaysSet,
+  anyValue,
+  enumerated,
+  groups,
+  handWritten,
+  nullable,
+} from './groups.ts';
 
 interface Schema {
   readonly $ref?: string;
@@ -20,10 +28,10 @@ type Schemas = ReadonlyMap<string, Schema>;
 const HEADER = `/** Written by scripts/generate-types.ts from the schemas of Kubernetes ${KUBERNETES_VERSION}; do not edit. */`;
 
 /** Returns the source code of each generated file, by file name. */
-export async function typeFiles(): Promise<ReadonlyMap<string, string>> {
+export async function generateTypeFiles(): Promise<ReadonlyMap<string, string>> {
   const names = groups.flatMap(({ prefix, kinds }) => kinds.map((kind) => `${prefix}.${kind}`));
-  const schemas: Schemas = await withParts(names);
-  const owners = new Map<string, Group>();
+  const schemas: Schemas = await loadSchemas(names);
+  const owners = new Map<string, ApiTypeGroup>();
   return new Map(groups.map((group) => [`${group.file}.ts`, generateFile(group, schemas, owners)]));
 }
 
@@ -31,7 +39,7 @@ export async function typeFiles(): Promise<ReadonlyMap<string, string>> {
  * Generates one group's file. `owners` maps each schema to the group whose file declares it, and gains the
  * schemas that this group declares.
  */
-function generateFile(group: Group, schemas: Schemas, owners: Map<string, Group>): string {
+function generateFile(group: ApiTypeGroup, schemas: Schemas, owners: Map<string, ApiTypeGroup>): string {
   const imports = new Map<string, Set<string>>();
   const interfaces = new Map<string, string>();
 

@@ -109,7 +109,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-export const foldersImportWhatTheyMay: Rule = (files) =>
+export const engineImportsAreAllowed: Rule = (files) =>
   files.flatMap(({ path, text }) => {
     if (!path.startsWith(ENGINE) || !path.endsWith('.ts')) return [];
     const from = folderOf(path);
@@ -122,7 +122,9 @@ export const foldersImportWhatTheyMay: Rule = (files) =>
   });
 
 /** Returns `a -> b` for each folder `a` that may import a folder `b` that isn't earlier in the table. */
-export function outOfOrder(table: Readonly<Record<string, readonly string[]>> = mayImport): string[] {
+export function findOutOfOrderImports(
+  table: Readonly<Record<string, readonly string[]>> = mayImport,
+): string[] {
   const folders = Object.keys(table);
   return Object.entries(table).flatMap(([folder, imported]) =>
     imported

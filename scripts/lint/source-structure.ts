@@ -39,7 +39,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
 
 const isIn = (path: string, part: string): boolean => path === part || path.startsWith(`${part}/`);
 
-export const partsImportWhatTheyMay: Rule = (files) =>
+export const sourceImportsAreAllowed: Rule = (files) =>
   files.flatMap((file) => {
     const { path } = file;
     if (!isIn(path, 'src') || !isCode(path)) return [];
@@ -114,7 +114,7 @@ export const noImportCycles: Rule = (files) => {
 };
 
 /** Requires file extensions in imports, as Node.js does. Biome's rule for this adds ten seconds per run. */
-export const importsNameTheirFiles: Rule = (files) => {
+export const importsHaveExtensions: Rule = (files) => {
   const paths = new Set(files.map(({ path }) => path));
   return files
     .filter(({ path }) => isCode(path))

@@ -30,7 +30,7 @@ export const noUnfinishedWork: Rule = (files) =>
 const vagueNames = /^(?:utils?|helpers?|common|types|misc|shared|stuff|lib)\.\w+$/;
 
 /** Forbids vague file names, such as utils.ts. */
-export const tellingNames: Rule = (files) =>
+export const noVagueFileNames: Rule = (files) =>
   files
     .filter(({ path }) => vagueNames.test(posix.basename(path)))
     .map(({ path }) => `${path}:1: the name says nothing: name the concern (quantities.ts, selectors.ts)`);
@@ -50,7 +50,7 @@ const declaration = new RegExp(
   'gm',
 );
 
-export const oneWordOneMeaning: Rule = (files) =>
+export const genericNamesAreUnique: Rule = (files) =>
   files
     .filter(({ path }) => path.startsWith('src/'))
     .flatMap(({ path, text }) =>

@@ -4,9 +4,9 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { relative, resolve } from 'node:path';
-import { endedTestsIn } from './watchdog.ts';
+import { findKilledTests } from './watchdog.ts';
 
-export interface Counts {
+export interface TestCounts {
   passed: number;
   failed: number;
   /** Tests that can't run on this machine, such as those for a browser that isn't installed. */
@@ -15,38 +15,45 @@ export interface Counts {
   left: number;
 }
 
-export interface Outcome extends Counts {
+export interface StageOutcome extends TestCounts {
   /** One command for each failure, which runs it alone. */
-  again: readonly string[];
+  rerunCommands: readonly string[];
   /** Extra lines for the summary. */
   notes: readonly string[];
   /** The command that reruns a shuffled stage in the same order. */
-  inOrder?: string | undefined;
+  sameOrderCommand?: string | undefined;
   /** How long each test took. */
   times?: readonly (readonly [file: string, ms: number])[];
 }
 
 export const root = resolve(import.meta.dirname, '../..');
 
-export const none: Outcome = { passed: 0, failed: 0, skipped: 0, left: 0, again: [], notes: [] };
+export const emptyOutcome: StageOutcome = {
+  passed: 0,
+  failed: 0,
+  skipped: 0,
+  left: 0,
+  rerunCommands: [],
+  notes: [],
+};
 
 /** Returns the outcome of a stage that counts as a single test, such as lint. */
-export const oneCheck = (succeeded: boolean, again: string): Outcome =>
-  succeeded ? { ...none, passed: 1 } : { ...none, failed: 1, again: [again] };
+export const singleCheckOutcome = (succeeded: boolean, rerunCommand: string): StageOutcome =>
+  succeeded ? { ...emptyOutcome, passed: 1 } : { ...emptyOutcome, failed: 1, rerunCommands: [rerunCommand] };
 
-export const inWords = ({ passed, failed, skipped, left }: Counts): string =>
+export const formatCounts = ({ passed, failed, skipped, left }: TestCounts): string =>
   [
     `${passed} passed, ${failed} failed`,
     ...(skipped > 0 ? [`${skipped} skipped`] : []),
     ...(left > 0 ? [`${left} left out`] : []),
   ].join(', ');
 
-export function sumOf(all: readonly Counts[]): Counts {
-  const sum = (key: keyof Counts): number => all.reduce((total, counts) => total + counts[key], 0);
+export function sumOf(all: readonly TestCounts[]): TestCounts {
+  const sum = (key: keyof TestCounts): number => all.reduce((total, counts) => total + counts[key], 0);
   return { passed: sum('passed'), failed: sum('failed'), skipped: sum('skipped'), left: 0 };
 }
 
-export function slowestFiles(outcomes: readonly Outcome[]): string[] {
+export function slowestFiles(outcomes: readonly StageOutcome[]): string[] {
   const files = new Map<string, number>();
   for (const [file, ms] of outcomes.flatMap(({ times = [] }) => times))
     files.set(file, (files.get(file) ?? 0) + ms);
@@ -88,14 +95,14 @@ export function vitestOutcome(
   report: VitestReport | undefined,
   isAskedFor: TestFilter = () => true,
   output = '',
-): Outcome {
-  if (!report) return oneCheck(false, 'npm run test:engine');
+): StageOutcome {
+  if (!report) return singleCheckOutcome(false, 'npm run test:engine');
   const files = report.testResults.map((file) => ({
     ...file,
     name: relative(root, file.name).replaceAll('\\', '/'),
   }));
-  const ended = endedTestsIn(output);
-  const again = files.flatMap(({ name, assertionResults }) => {
+  const ended = findKilledTests(output);
+  const rerunCommands = files.flatMap(({ name, assertionResults }) => {
     const alone = `npm test -- ${name}`;
     const failures = [
       ...assertionResults.filter((result) => result.status === 'failed').map(nameOf),
@@ -106,7 +113,7 @@ export function vitestOutcome(
     return failures.map((test) => `${alone} -t ${quoteTestName(test)}`);
   });
   const unfinished = files.filter(
-    ({ name, status }) => status === 'failed' && !again.some((command) => command.includes(name)),
+    ({ name, status }) => status === 'failed' && !rerunCommands.some((command) => command.includes(name)),
   );
   const left = report.testResults
     .flatMap(({ assertionResults }) => assertionResults)
@@ -122,7 +129,7 @@ export function vitestOutcome(
     times: files.flatMap(({ name, assertionResults }) =>
       assertionResults.map(({ duration = 0 }) => [name, duration] as const),
     ),
-    ...countFailures(again, succeeded, 'npm run test:engine'),
+    ...countFailures(rerunCommands, succeeded, 'npm run test:engine'),
   };
 }
 
@@ -141,13 +148,13 @@ interface PlaywrightReport {
   suites: PlaywrightSuite[];
 }
 
-export function playwrightOutcome(succeeded: boolean, report: PlaywrightReport | undefined): Outcome {
+export function playwrightOutcome(succeeded: boolean, report: PlaywrightReport | undefined): StageOutcome {
   const all = 'npm run build && npm run test:site';
-  if (!report) return oneCheck(false, all);
+  if (!report) return singleCheckOutcome(false, all);
   const specs = report.suites.flatMap((suite) => specsOf(suite, []));
   const withStatus = (...wanted: string[]) =>
     specs.filter(({ tests }) => tests.some(({ status }) => wanted.includes(status)));
-  const again = withStatus('unexpected', 'flaky').map(
+  const rerunCommands = withStatus('unexpected', 'flaky').map(
     ({ file, line, title }) => `npm test -- tests/e2e/${file}:${line} -t ${quoteTestName(title)}`,
   );
   return {
@@ -163,7 +170,7 @@ export function playwrightOutcome(succeeded: boolean, report: PlaywrightReport |
       ({ file, line, title }) =>
         `Only passed on a retry, which counts as a failure: ${file}:${line} ${title}`,
     ),
-    ...countFailures(again, succeeded, all),
+    ...countFailures(rerunCommands, succeeded, all),
   };
 }
 
@@ -171,9 +178,9 @@ export function playwrightOutcome(succeeded: boolean, report: PlaywrightReport |
  * Counts the failures. If a run failed without a failed test (say, a file didn't load), that counts as one
  * failure, and `rerunAll` is the command to repeat it.
  */
-function countFailures(again: readonly string[], succeeded: boolean, rerunAll: string) {
-  const commands = again.length === 0 && !succeeded ? [rerunAll] : again;
-  return { failed: commands.length, again: commands };
+function countFailures(rerunCommands: readonly string[], succeeded: boolean, rerunAll: string) {
+  const commands = rerunCommands.length === 0 && !succeeded ? [rerunAll] : rerunCommands;
+  return { failed: commands.length, rerunCommands: commands };
 }
 
 /** Flattens a suite's tests, and prefixes each title with those of its `describe` blocks. */
@@ -188,11 +195,11 @@ function specsOf(
 }
 
 /** Escapes text for use in a regular expression. */
-export const escaped = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+export const escapeRegExp = (text: string): string => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
 /** A test's name as the regular expression that -t and -g take, quoted for a shell. */
 const quoteTestName = (name: string): string =>
-  `'${escaped(name).replaceAll("'", '.').replaceAll('\n', '\\n')}'`;
+  `'${escapeRegExp(name).replaceAll("'", '.').replaceAll('\n', '\\n')}'`;
 
 export function readReport<Report>(file: string): Report | undefined {
   return existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Report) : undefined;

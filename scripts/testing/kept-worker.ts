@@ -14,7 +14,7 @@ let thread: ThreadsPoolWorker | undefined;
 /** The listeners of the current run. */
 let events = new EventEmitter();
 
-export const keptWorker: PoolRunnerInitializer = {
+export const reusedWorkerPool: PoolRunnerInitializer = {
   name: 'kept',
   createPoolWorker(options): PoolWorker {
     const isFirst = !thread;

@@ -2,13 +2,13 @@
 import { posix } from 'node:path';
 
 /** The Node.js tests that are named after a file or folder. */
-export function namedAfter(path: string, testFiles: readonly string[]): string[] {
+export function testsNamedAfter(path: string, testFiles: readonly string[]): string[] {
   const mirror = path.replace(/^(?:src(?:\/|$)|tests(?:\/|$))?/, 'tests/').replace(/\.\w+$/, '');
   return testFiles.filter((file) => file.startsWith(mirror) && file.endsWith('.test.ts'));
 }
 
 /** Returns the tests named after `path`, or else those of the nearest parent folder that has any. */
 export function nearestTests(path: string, testFiles: readonly string[]): string[] {
-  const tests = namedAfter(path, testFiles);
+  const tests = testsNamedAfter(path, testFiles);
   return tests.length > 0 || !path.includes('/') ? tests : nearestTests(posix.dirname(path), testFiles);
 }

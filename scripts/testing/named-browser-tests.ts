@@ -1,9 +1,9 @@
 /** Asks Playwright which files have a test for `-t NAME`, so that the book is only built if one does. */
 import { spawnSync } from 'node:child_process';
 import { root } from './counts.ts';
-import type { Selection } from './selection.ts';
+import type { TestSelection } from './selection.ts';
 
-export function withNamedBrowserTests(selection: Selection): Selection {
+export function withNamedBrowserTests(selection: TestSelection): TestSelection {
   const { name, node, browser, sources } = selection;
   const isEverywhere = node.length + browser.length + sources.length === 0;
   if (name === undefined || (!isEverywhere && browser.length === 0)) return selection;

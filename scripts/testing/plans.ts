@@ -1,7 +1,7 @@
 /** What each of the three test commands runs, and in which order. */
 import { randomInt } from 'node:crypto';
 import { nameOf, type TestFilter } from './counts.ts';
-import type { Selection } from './selection.ts';
+import type { TestSelection } from './selection.ts';
 import {
   astroCheck,
   browserTests,
@@ -20,7 +20,7 @@ export type Command = 'test' | 'test:slow' | 'soak';
 /** Stages that run one after the other. */
 type StageSequence = readonly Stage[];
 
-export interface Plan {
+export interface TestPlan {
   /**
    * The phases, which run in order. A phase has two parallel sequences (one per core), or one for both cores.
    */
@@ -55,7 +55,7 @@ function halvesOf(shard = '1/1'): string[] {
   return [2 * part - 1, 2 * part].map((half) => `${half}/${2 * parts}`);
 }
 
-export function planOf(command: Command, selection: Selection, hasBrowser: boolean): Plan {
+export function buildTestPlan(command: Command, selection: TestSelection, hasBrowser: boolean): TestPlan {
   const { node, browser, sources, name, options, shard } = selection;
   const hasPaths = node.length + browser.length + sources.length > 0;
   if (hasPaths || name !== undefined) return selectedPlan(command, selection, hasBrowser);
@@ -63,7 +63,7 @@ export function planOf(command: Command, selection: Selection, hasBrowser: boole
   return wholePlan(command, shard, hasBrowser);
 }
 
-function selectedPlan(command: Command, selection: Selection, hasBrowser: boolean): Plan {
+function selectedPlan(command: Command, selection: TestSelection, hasBrowser: boolean): TestPlan {
   const { node, sources, name, options, shard } = selection;
   const { vitest, playwright } = runnerArgs(command, shard);
   const all = (key: 'own' | 'near' | 'sweeps' | 'cases' | 'step'): string[] => [
@@ -114,7 +114,7 @@ function selectedPlan(command: Command, selection: Selection, hasBrowser: boolea
   return { parts: [[row]], left };
 }
 
-function wholePlan(command: Command, shard: string | undefined, hasBrowser: boolean): Plan {
+function wholePlan(command: Command, shard: string | undefined, hasBrowser: boolean): TestPlan {
   const { vitest, playwright } = runnerArgs(command, shard);
   const inBrowser = (...stages: StageSequence): StageSequence =>
     hasBrowser ? stages : [withoutBrowser({ isFailure: command !== 'test' })];

@@ -1,17 +1,17 @@
 /** Runs a plan's stages, and prints their summary. Its last line is the sum: `N passed, N failed`. */
-import { inWords, type Outcome, slowestFiles, sumOf } from './counts.ts';
-import type { Plan } from './plans.ts';
+import { formatCounts, type StageOutcome, slowestFiles, sumOf } from './counts.ts';
+import type { TestPlan } from './plans.ts';
 import { type Screen, showProgress } from './progress.ts';
-import { shellFor } from './shell.ts';
+import { createShell } from './shell.ts';
 import type { Stage } from './stages.ts';
 
 /** A run stops after this many failures. Runners get the remaining number in $MAX_FAILURES. */
 const MAX_FAILURES = 10;
 
 /** Runs the plan, and returns whether everything passed. */
-export async function runPlan(plan: Plan, screen: Screen): Promise<boolean> {
+export async function runPlan(plan: TestPlan, screen: Screen): Promise<boolean> {
   const progress = showProgress(screen);
-  const outcomes: Outcome[] = [];
+  const outcomes: StageOutcome[] = [];
   const notes: string[] = [];
   let hasBuildFailed = false;
 
@@ -22,11 +22,11 @@ export async function runPlan(plan: Plan, screen: Screen): Promise<boolean> {
       return void notes.push(`${name.padEnd(16)} didn't run, because the build failed`);
     progress.stages.set(name, '');
     const started = performance.now();
-    const outcome = await run(shellFor(name, progress, { MAX_FAILURES: String(failuresLeft) }));
+    const outcome = await run(createShell(name, progress, { MAX_FAILURES: String(failuresLeft) }));
     progress.stages.delete(name);
     outcomes.push(outcome);
     hasBuildFailed ||= book === 'builds' && outcome.failed > 0;
-    const result = `${name.padEnd(16)} ${inWords(outcome)} (${((performance.now() - started) / 1000).toFixed(1)} s)`;
+    const result = `${name.padEnd(16)} ${formatCounts(outcome)} (${((performance.now() - started) / 1000).toFixed(1)} s)`;
     progress.print(result);
     const details = detailsOf(outcome).map((line) => `  ${line}`);
     if (details.length > 0) notes.push(result, ...details);
@@ -48,16 +48,23 @@ export async function runPlan(plan: Plan, screen: Screen): Promise<boolean> {
     );
     total.failed++;
   }
-  for (const lines of [plan.listsSlowest ? slowestFiles(outcomes) : [], plan.left, notes, [inWords(total)]])
+  for (const lines of [
+    plan.listsSlowest ? slowestFiles(outcomes) : [],
+    plan.left,
+    notes,
+    [formatCounts(total)],
+  ])
     if (lines.length > 0) progress.print(`\n${lines.join('\n')}`);
   return total.failed === 0;
 }
 
-function detailsOf({ notes, again, inOrder }: Outcome): string[] {
+function detailsOf({ notes, rerunCommands, sameOrderCommand }: StageOutcome): string[] {
   const soak = Number(process.env.SOAK) > 0 ? `, with SOAK=${process.env.SOAK}` : '';
   return [
     ...notes,
-    ...again.slice(0, MAX_FAILURES).map((command) => `failed; alone${soak}: ${command}`),
-    ...(inOrder && again.length > 0 ? [`failed; in the same order${soak}: ${inOrder}`] : []),
+    ...rerunCommands.slice(0, MAX_FAILURES).map((command) => `failed; alone${soak}: ${command}`),
+    ...(sameOrderCommand && rerunCommands.length > 0
+      ? [`failed; in the same order${soak}: ${sameOrderCommand}`]
+      : []),
   ];
 }

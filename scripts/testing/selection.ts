@@ -1,16 +1,16 @@
 /** Reads the arguments of `npm test -- FILE -t NAME`, and says what each of the two test runners should run. */
 import { relative, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { type Belonging, belongingTo } from './belonging.ts';
 import { root } from './counts.ts';
+import { findRelatedTests, type RelatedTests } from './related-tests.ts';
 
-export interface Selection {
+export interface TestSelection {
   /** The files for Vitest, or parts of their paths, as they were typed. */
   readonly node: readonly string[];
   /** The files for Playwright, or parts of their paths. */
   readonly browser: readonly string[];
   /** The tests of each path that isn't a test itself. */
-  readonly sources: readonly Belonging[];
+  readonly sources: readonly RelatedTests[];
   /** A regular expression for the names of tests. */
   readonly name: string | undefined;
   /** The shard to run, such as `2/4` for the second of four. */
@@ -28,10 +28,10 @@ const options = {
 /**
  * Parses the command line. `testFiles` are relative to the project's root. Throws if a path selects no test.
  */
-export function selectionOf(args: readonly string[], testFiles: readonly string[]): Selection {
+export function parseSelection(args: readonly string[], testFiles: readonly string[]): TestSelection {
   const { values, tokens } = parseArgs({ args: [...args], options, strict: false, tokens: true });
   const selection = { node: [] as string[], browser: [] as string[], options: [] as string[] };
-  const sources: Belonging[] = [];
+  const sources: RelatedTests[] = [];
   for (const [index, token] of tokens.entries()) {
     if (token.kind === 'option' && !(token.name in options))
       selection.options.push(token.inlineValue ? `${token.rawName}=${token.value}` : token.rawName);
@@ -41,7 +41,7 @@ export function selectionOf(args: readonly string[], testFiles: readonly string[
     if (files.some((file) => file.endsWith('.test.ts'))) selection.node.push(filter);
     if (files.some((file) => file.endsWith('.spec.ts'))) selection.browser.push(filter);
     if (files.length > 0) continue;
-    const source = belongingTo(relative(root, resolve(root, filter)).replaceAll('\\', '/'), testFiles);
+    const source = findRelatedTests(relative(root, resolve(root, filter)).replaceAll('\\', '/'), testFiles);
     const before = tokens[index - 1];
     const isValue = before?.kind === 'option' && before.value === undefined;
     if (source) sources.push(source);

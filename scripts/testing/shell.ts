@@ -22,7 +22,7 @@ const needsShell = process.platform === 'win32';
 const noise =
   /^\s*(?:RUN +v\d|JSON report written|\d+ (?:passed \(|skipped$)|Running tests with seed|WARNING: Some tests are still running)/;
 
-export function shellFor(stage: string, progress: Progress, variables: NodeJS.ProcessEnv): Shell {
+export function createShell(stage: string, progress: Progress, variables: NodeJS.ProcessEnv): Shell {
   return async ([command = '', ...args], { environment, isLive } = {}) => {
     const child = spawn(command, needsShell ? args.map((arg) => `"${arg}"`) : args, {
       stdio: ['ignore', 'pipe', 'pipe'],

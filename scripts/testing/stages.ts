@@ -2,12 +2,12 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import {
-  none,
-  type Outcome,
-  oneCheck,
+  emptyOutcome,
   playwrightOutcome,
   readReport,
   root,
+  type StageOutcome,
+  singleCheckOutcome,
   type TestFilter,
   vitestOutcome,
 } from './counts.ts';
@@ -18,7 +18,7 @@ export interface Stage {
   readonly name: string;
   /** Whether the stage builds the book or needs it. One that needs it is skipped if the build failed. */
   readonly book?: 'builds' | 'needs';
-  run(shell: Shell): Promise<Outcome>;
+  run(shell: Shell): Promise<StageOutcome>;
 }
 
 export const REPORTS = resolve(root, '.cache/test');
@@ -29,7 +29,10 @@ function scriptStage(name: string, ...args: readonly string[]): Stage {
   return {
     name,
     run: async (shell) =>
-      oneCheck((await shell(['npm', 'run', '--silent', ...args])).succeeded, `npm run ${args.join(' ')}`),
+      singleCheckOutcome(
+        (await shell(['npm', 'run', '--silent', ...args])).succeeded,
+        `npm run ${args.join(' ')}`,
+      ),
   };
 }
 
@@ -55,7 +58,7 @@ export const smallBuild: Stage = {
     const ONE_POD_PAGES = `^(${smallBookPages.join('|')})index.html`;
     const command = ['npm', 'run', '--silent', 'build', '--', '--outDir', SMALL_BOOK];
     const { succeeded } = await shell(command, { environment: { ONE_POD_PAGES } });
-    return oneCheck(succeeded, 'npm run build');
+    return singleCheckOutcome(succeeded, 'npm run build');
   },
 };
 
@@ -80,7 +83,7 @@ export function nodeTests(name: string, args: readonly string[], isAskedFor?: Te
       const reporters = [`--reporter=${reporterPath}`, '--reporter=json', `--outputFile.json=${report}`];
       const { succeeded, output } = await shell(['vitest', 'run', ...reporters, ...args], { isLive: true });
       const outcome = vitestOutcome(succeeded, readReport(report), isAskedFor, output);
-      return { ...outcome, inOrder: buildSameOrderCommand('test:engine', args) };
+      return { ...outcome, sameOrderCommand: buildSameOrderCommand('test:engine', args) };
     },
   };
 }
@@ -98,7 +101,7 @@ export function browserTests(name: string, args: readonly string[], folder = 'di
       const { succeeded } = await shell(command, { environment, isLive: true });
       return {
         ...playwrightOutcome(succeeded, readReport(report)),
-        inOrder: buildSameOrderCommand('test:site', args),
+        sameOrderCommand: buildSameOrderCommand('test:site', args),
       };
     },
   };
@@ -110,5 +113,8 @@ const HOW_TO_GET_A_BROWSER =
 /** Stands in for the browser tests on a machine without a browser. */
 export function withoutBrowser({ isFailure }: { isFailure: boolean }): Stage {
   const outcome = isFailure ? { failed: 1 } : { skipped: 1 };
-  return { name: 'browser', run: async () => ({ ...none, ...outcome, notes: [HOW_TO_GET_A_BROWSER] }) };
+  return {
+    name: 'browser',
+    run: async () => ({ ...emptyOutcome, ...outcome, notes: [HOW_TO_GET_A_BROWSER] }),
+  };
 }

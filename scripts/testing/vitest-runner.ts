@@ -1,14 +1,14 @@
 /** Extends Vitest's runner to report the current test to the watchdog, which kills a worker that hangs. */
 import { isMainThread } from 'node:worker_threads';
 import { type RunnerTask, type RunnerTestFile, TestRunner } from 'vitest';
-import { startWatchdog, type Watched } from './watchdog.ts';
+import { startWatchdog, type WatchedTest } from './watchdog.ts';
 
-type Watch = (watched: Watched) => void;
+type Watch = (watched: WatchedTest) => void;
 
 function startWatching(): Watch {
   // With --pool=threads, ending this process would end the whole run.
   if (!isMainThread) return () => {};
-  let current: Watched = { name: '', limitMs: 0 };
+  let current: WatchedTest = { name: '', limitMs: 0 };
   const report = startWatchdog(() => current);
   return (watched) => {
     current = watched;

@@ -6,7 +6,7 @@ import { writeSync } from 'node:fs';
 import { url as debuggerUrl } from 'node:inspector';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 
-export interface Watched {
+export interface WatchedTest {
   /** The test's name. For Vitest, that's the file and the titles, joined by ` > `. */
   readonly name: string;
   /** How long the test may block the event loop, or 0 for no limit. */
@@ -17,11 +17,11 @@ const TICK_MS = 1_000;
 const WATCHDOG = 'watchdog';
 
 /** The names of the tests that a watchdog has ended, from their runner's output. */
-export const endedTestsIn = (output: string): string[] =>
+export const findKilledTests = (output: string): string[] =>
   [...output.matchAll(/Ended after \d+ s without yielding: (.+)/g)].map(([, name = '']) => name);
 
 /** Starts the watchdog. Sends it `current()` as a heartbeat every second, and when the result is called. */
-export function startWatchdog(current: () => Watched): () => void {
+export function startWatchdog(current: () => WatchedTest): () => void {
   // Stay off in a debugger, where a breakpoint looks like a hang.
   if (debuggerUrl()) return () => {};
   const thread = new Worker(new URL(import.meta.url), { workerData: WATCHDOG, execArgv: [] });
@@ -33,10 +33,10 @@ export function startWatchdog(current: () => Watched): () => void {
 }
 
 function watch(): void {
-  let watched: Watched | undefined;
+  let watched: WatchedTest | undefined;
   // Counted in ticks, so that a laptop can sleep during a run.
   let silentMs = 0;
-  parentPort?.on('message', (message: Watched) => {
+  parentPort?.on('message', (message: WatchedTest) => {
     watched = message;
     silentMs = 0;
   });

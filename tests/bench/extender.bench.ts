@@ -4,8 +4,8 @@
  */
 import { strictEqual } from 'node:assert';
 import { nodeObject } from '../../src/engine/cluster/initial-objects.ts';
-import { listedCluster, podOn } from '../cli/listed-cluster.ts';
-import { recorded } from '../cli/recorded.ts';
+import { podOn, startListWatchServer } from '../cli/list-watch-server.ts';
+import { loadRecording } from '../cli/recorded.ts';
 import { startService } from '../cli/running-service.ts';
 import type { Bench } from './bench.ts';
 import { underLoad } from './under-load.ts';
@@ -22,7 +22,7 @@ export default {
 export const bench: Bench = {
   name: 'extender',
   async run() {
-    const [{ spec, status }] = recorded('extender')[0].pods;
+    const [{ spec, status }] = loadRecording('extender')[0].pods;
     let count = 0;
     const nextPod = () => ({
       ...podOn(undefined, `pod-${count}`),
@@ -30,7 +30,7 @@ export const bench: Bench = {
       status,
     });
     const nodes = names.map((name) => nodeObject({ name }, 0));
-    const { kubeconfig, podEvent, close } = await listedCluster({
+    const { kubeconfig, podEvent, close } = await startListWatchServer({
       nodes,
       pods: Array.from({ length: 150_000 }, nextPod),
     });

@@ -1,9 +1,9 @@
 /** How fast three etcd members commit, how their time and memory grow with the log, and how fast the checker is. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
-import { settingsOf } from '../../src/engine/etcd/members/settings.ts';
+import { resolveEtcdSettings } from '../../src/engine/etcd/members/settings.ts';
 import { seconds } from '../../src/engine/sim/time.ts';
-import { failures, seeds } from '../engine/etcd/checker/checker.ts';
+import { findFailures, seeds } from '../engine/etcd/checker/checker.ts';
 import * as implementation from '../engine/etcd/checker/implementation.ts';
 import { ManualClock } from '../engine/etcd/manual-clock.ts';
 import type { Bench, Measures } from './bench.ts';
@@ -24,7 +24,7 @@ export const bench: Bench = {
       measures[`${entries} entries: committed per second`] = Math.round((entries * 1_000) / ms);
     }
     const start = performance.now();
-    const [failure] = failures(implementation, seeds(1, SCHEDULES));
+    const [failure] = findFailures(implementation, seeds(1, SCHEDULES));
     if (failure) throw failure.violation;
     return {
       ...measures,
@@ -41,7 +41,7 @@ function commit(entries: number): { readonly ms: number; readonly bytes: number 
   const cluster = new implementation.EtcdCluster({
     clock,
     seed: 1,
-    settings: settingsOf({ members: 3 }),
+    settings: resolveEtcdSettings({ members: 3 }),
   });
   const client = new implementation.EtcdClient(cluster);
   let [sent, answered] = [0, 0];

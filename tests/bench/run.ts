@@ -63,9 +63,9 @@ console.log(JSON.stringify({ machine, ...results }, null, 2));
 /** Playwright only loads for the benches that use it, so the others don't pay for its heap. */
 async function launchedBrowser(): Promise<Browser> {
   const { chromium } = await import('@playwright/test');
-  const { installedChromium } = await import('../../scripts/chromium.ts');
+  const { findOrInstallChromium } = await import('../../scripts/chromium.ts');
   return chromium.launch({
-    executablePath: installedChromium(),
+    executablePath: findOrInstallChromium(),
     args: process.getuid?.() === 0 ? ['--no-sandbox'] : [],
   });
 }

@@ -1,16 +1,16 @@
 /** `one-pod webhook` with the book's add-team.ts, answering a real API server's request over TLS. */
 import { strictEqual } from 'node:assert';
-import { recorded } from '../cli/recorded.ts';
-import { cell, startService } from '../cli/running-service.ts';
+import { loadRecording } from '../cli/recorded.ts';
+import { readCellFile, startService } from '../cli/running-service.ts';
 import type { Bench } from './bench.ts';
 import { underLoad } from './under-load.ts';
 
 export const bench: Bench = {
   name: 'webhook',
   async run() {
-    const [{ path, request, response }] = recorded('webhook');
+    const [{ path, request, response }] = loadRecording('webhook');
     const [sent, expected] = [JSON.stringify(request), JSON.stringify(response)];
-    const webhook = await startService('webhook team.ts', { 'team.ts': cell('gate/add-team.ts') });
+    const webhook = await startService('webhook team.ts', { 'team.ts': readCellFile('gate/add-team.ts') });
     const review = async (): Promise<void> => strictEqual((await webhook.send(path, sent)).body, expected);
     try {
       return {

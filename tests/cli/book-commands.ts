@@ -5,9 +5,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
 import { workbenches } from '../../src/explain/workbenches.ts';
-import { type Outcome, runToEnd } from '../interop/real-programs.ts';
+import { type ProcessResult, runToEnd } from '../interop/real-programs.ts';
 import { signalGroup } from '../process-group.ts';
-import { cell, folderWith, listening, ROOT } from './running-service.ts';
+import { createTempFolder, ROOT, readCellFile, waitUntilListening } from './running-service.ts';
 
 /** Environment overrides, so that npm treats the reader's folder as separate from this project. */
 const outsideTheProject = { npm_config_local_prefix: undefined, npm_config_audit: 'false' };
@@ -20,7 +20,7 @@ export async function installPackage(
   command = 'npm pack "$BOOK" && npm install ./one-pod-*.tgz',
   book = 'none',
 ): Promise<string> {
-  const cwd = folderWith({ 'package.json': '{}' });
+  const cwd = createTempFolder({ 'package.json': '{}' });
   const { exitCode, stderr } = await runToEnd('sh', ['-ec', command], {
     cwd,
     env: { ...outsideTheProject, BOOK: ROOT, ONE_POD_BOOK: book },
@@ -32,11 +32,11 @@ export async function installPackage(
 export interface ReadersCluster {
   /** The path of the kubeconfig file. */
   readonly kubeconfig: string;
-  kubectl(line: string): Promise<Outcome>;
+  kubectl(line: string): Promise<ProcessResult>;
 }
 
 /** What each step tells the reader to look for, and the commands that fail. Only node-3 has no Pods. */
-export const promised = {
+export const expectedOutcomes = {
   'mutating-admission': { output: /^ +team: web$/m, failed: [] },
   'validating-admission': {
     output: /denied the request: We don't trust example.org/,
@@ -46,7 +46,7 @@ export const promised = {
   filter: { output: /^default +nginx .* node-3 /m, failed: [] },
 };
 
-export type StepName = keyof typeof promised;
+export type StepName = keyof typeof expectedOutcomes;
 
 /**
  * The test cluster's nodes. By default, the scheduler prefers the two large ones, although each has a Pod.
@@ -62,10 +62,13 @@ export const otherPods = ['node-1', 'node-2'].map(
 
 /** The file that a reader downloads. */
 const downloads: Readonly<Record<StepName, string>> = {
-  'mutating-admission': cell('workbench/mutate/webhook.ts'),
-  'validating-admission': cell('workbench/validate/starter-4-webhook.ts'),
-  score: cell('workbench/score/plugin.ts').replace('node.name === favorite', 'node.pods.length === 0'),
-  filter: cell('workbench/filter/plugin.ts').replace(
+  'mutating-admission': readCellFile('workbench/mutate/webhook.ts'),
+  'validating-admission': readCellFile('workbench/validate/starter-4-webhook.ts'),
+  score: readCellFile('workbench/score/plugin.ts').replace(
+    'node.name === favorite',
+    'node.pods.length === 0',
+  ),
+  filter: readCellFile('workbench/filter/plugin.ts').replace(
     "node.labels['disk'] === 'broken'",
     'node.pods.length > 0',
   ),
@@ -77,7 +80,7 @@ export const usesExtender = (step: StepName): boolean => step === 'score' || ste
  * Runs a workbench's commands against `cluster`, and checks their output. `download` has the reader's file,
  * and the flags that the page adds for it.
  */
-export async function followStep(
+export async function runWorkbenchCommands(
   step: StepName,
   folder: string,
   cluster: ReadersCluster,
@@ -103,7 +106,7 @@ export async function followStep(
     KUBECONFIG: cluster.kubeconfig,
   };
   const server = spawn('sh', ['-c', serve.replace('MY_IP', MY_IP)], { cwd: folder, env, detached: true });
-  await listening(server);
+  await waitUntilListening(server);
   onTestFinished(async () => {
     // Ctrl+C goes to the whole process group.
     signalGroup(server, 'SIGINT');
@@ -116,6 +119,6 @@ export async function followStep(
     output += stdout + stderr;
     if (exitCode !== 0) failed.push(line);
   }
-  expect(output).toMatch(promised[step].output);
-  expect(failed, output).toEqual(promised[step].failed);
+  expect(output).toMatch(expectedOutcomes[step].output);
+  expect(failed, output).toEqual(expectedOutcomes[step].failed);
 }

@@ -12,10 +12,10 @@ import { readArchive } from '../../src/cli/book/archive.ts';
 import { withTarball } from '../../src/cli/book/tarball.ts';
 import { filesIn } from '../../src/cli/site/book-files.ts';
 import { serve } from '../../src/cli/site/site-server.ts';
-import { folderWith, removeFolder } from './running-service.ts';
+import { createTempFolder, removeFolder } from './running-service.ts';
 
 test('the book archive has only the pages and the on-demand scripts from the workshop pack', async () => {
-  const folder = folderWith({});
+  const folder = createTempFolder({});
   onTestFinished(() => removeFolder(folder));
   const picture = Uint8Array.from({ length: 256 }, (_, byte) => byte);
   const files = {
@@ -43,7 +43,7 @@ test('the book archive has only the pages and the on-demand scripts from the wor
 });
 
 test('the installed package serves its own tarball, without the book or npm scripts', async () => {
-  const folder = folderWith({
+  const folder = createTempFolder({
     LICENSE: 'license',
     'package.json': '{"name":"one-pod","scripts":{"prepare":"build"}}',
   });

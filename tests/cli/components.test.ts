@@ -6,11 +6,15 @@ import { expect, test } from 'vitest';
 import { Simulation } from '../../src/engine/sim/simulation.ts';
 import { micros, seconds } from '../../src/engine/sim/time.ts';
 import { startKubelet, startScheduler } from './components.ts';
-import { recorded } from './recorded.ts';
-import { type Entry, recording, replaying } from './recorded-transport.ts';
+import { loadRecording } from './recorded.ts';
+import {
+  createRecordingTransport,
+  createReplayTransport,
+  type TransportEntry,
+} from './recorded-transport.ts';
 
 /** Summarizes the writes that bind a Pod or change its state, such as "nginx node-1" or "nginx Running". */
-function decisionsIn(entries: readonly Entry[]): string[] {
+function decisionsIn(entries: readonly TransportEntry[]): string[] {
   const decisions = entries.flatMap(({ method, path, sent }) => {
     const unschedulable = sent?.status?.conditions?.find(
       ({ reason }: { reason?: string }) => reason === 'Unschedulable',
@@ -26,12 +30,12 @@ test.each([
   ['scheduler', startScheduler, ['nginx node-1', 'picky Unschedulable', 'picky node-2']],
   ['kubelet', startKubelet, ['nginx Running', 'nginx Succeeded', 'nginx deleted']],
 ] as const)('our %s makes the writes that the real API server accepted', async (name, start, decisions) => {
-  const entries: Entry[] = recorded(name);
+  const entries: TransportEntry[] = loadRecording(name);
   const sim = new Simulation();
   const until = (at = 0) => sim.call('wait', () => sim.sleep(micros(at - sim.now)));
-  const replayed: Entry[] = [];
+  const replayed: TransportEntry[] = [];
   await until(entries[0]?.at);
-  await start(sim, recording(sim, replaying(sim, entries), replayed));
+  await start(sim, createRecordingTransport(sim, createReplayTransport(sim, entries), replayed));
   await until((entries.at(-1)?.at ?? 0) + seconds(5));
   expect(decisionsIn(entries)).toEqual(decisions);
   expect(decisionsIn(replayed)).toEqual(decisions);

@@ -3,19 +3,19 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest';
 import { Cluster } from '#engine';
 import { STOPPED_EXIT_CODE } from '../process-group.ts';
-import { listedCluster, podOn } from './listed-cluster.ts';
+import { podOn, startListWatchServer } from './list-watch-server.ts';
 import { sendRandomRequests } from './random-requests.ts';
-import { recorded } from './recorded.ts';
-import { cell, type Json, objectsIn, type RunningService, startService } from './running-service.ts';
+import { loadRecording } from './recorded.ts';
+import { type Json, objectsIn, type RunningService, readCellFile, startService } from './running-service.ts';
 
-const [{ nodes, pods }, ...exchanges] = recorded('extender');
+const [{ nodes, pods }, ...exchanges] = loadRecording('extender');
 
 test('the extender gives the recorded responses to a real scheduler, even if each binding arrives late', async () => {
   const waiting = pods.map((pod: Json) => ({ ...pod, spec: { ...pod.spec, nodeName: undefined } }));
-  const { kubeconfig, podEvent, close } = await listedCluster({ nodes, pods: waiting });
+  const { kubeconfig, podEvent, close } = await startListWatchServer({ nodes, pods: waiting });
   onTestFinished(close);
   const extender = await startService('extender two.ts', {
-    'two.ts': cell('handoff/two-a-node/solution.ts'),
+    'two.ts': readCellFile('handoff/two-a-node/solution.ts'),
     kubeconfig,
   });
   onTestFinished(async () => expect(await extender.stop()).toBe(STOPPED_EXIT_CODE));
@@ -53,10 +53,10 @@ describe('an extender that watches a cluster', () => {
     pods: [podOn('n1199', 'old')],
     namespaces: [{ metadata: { name: 'default', labels: { points: '14' } } }],
   };
-  let cluster: Awaited<ReturnType<typeof listedCluster>>;
+  let cluster: Awaited<ReturnType<typeof startListWatchServer>>;
   let extender: RunningService;
   beforeAll(async () => {
-    cluster = await listedCluster(lists);
+    cluster = await startListWatchServer(lists);
     extender = await startService('extender counter.ts', {
       'counter.ts': source,
       kubeconfig: cluster.kubeconfig,

@@ -9,17 +9,17 @@ import { listen } from '../../src/runtime/bridge/http.ts';
 import { HttpTransport } from '../../src/runtime/bridge/http-transport.ts';
 import { runToEnd } from '../interop/real-programs.ts';
 import {
-  followStep,
+  expectedOutcomes,
   installPackage,
   nodes,
   otherPods,
-  promised,
+  runWorkbenchCommands,
   type StepName,
   usesExtender,
 } from './book-commands.ts';
 import { realTimeSimulation, startScheduler } from './components.ts';
-import { kubeconfigOf } from './listed-cluster.ts';
-import { cell, type Json, objectsIn, ROOT, removeFolder } from './running-service.ts';
+import { kubeconfigOf } from './list-watch-server.ts';
+import { type Json, objectsIn, ROOT, readCellFile, removeFolder } from './running-service.ts';
 
 let folder: string;
 beforeAll(async () => {
@@ -32,7 +32,7 @@ const write = (file: string, content: string | Uint8Array): void =>
 const node = (...args: string[]) =>
   runToEnd(process.execPath, args, { cwd: folder, env: { KUBECONFIG: 'none' } });
 
-function onePod(line: string, program: string | Uint8Array = cell('retired/scores.ts')) {
+function onePod(line: string, program: string | Uint8Array = readCellFile('retired/scores.ts')) {
   write('a.ts', program);
   return node('node_modules/one-pod/lib/one-pod.js', ...line.split(' '));
 }
@@ -98,7 +98,7 @@ test('the package exports the engine, with types', async () => {
   });
 });
 
-test.each(Object.keys(promised) as StepName[])(
+test.each(Object.keys(expectedOutcomes) as StepName[])(
   'the workbench’s commands for %s work with the installed package',
   async (step) => {
     const cluster = new engine.Cluster({ nodes });
@@ -107,7 +107,7 @@ test.each(Object.keys(promised) as StepName[])(
     const server = usesExtender(step) ? await listen(cluster, { port: 0 }) : undefined;
     onTestFinished(() => server?.close());
     write('kubeconfig', server ? kubeconfigOf(server.url) : '');
-    await followStep(step, folder, {
+    await runWorkbenchCommands(step, folder, {
       kubeconfig: 'kubeconfig',
       async kubectl(line) {
         const [, file] = /-f (\S+)/.exec(line) ?? [];

@@ -7,7 +7,7 @@ import { micros } from '../../src/engine/sim/time.ts';
 import type { Json } from './running-service.ts';
 
 /** A recorded request with its response, or a watch event. */
-export interface Entry {
+export interface TransportEntry {
   readonly at: number;
   readonly method: string;
   readonly path: string;
@@ -16,7 +16,11 @@ export interface Entry {
   readonly body: Json;
 }
 
-export const recording = (sim: Simulation, transport: Transport, entries: Entry[]): Transport => ({
+export const createRecordingTransport = (
+  sim: Simulation,
+  transport: Transport,
+  entries: TransportEntry[],
+): Transport => ({
   async roundTrip(request) {
     const response = await transport.roundTrip(request);
     const { method, path, body: sent } = request;
@@ -41,7 +45,7 @@ export const recording = (sim: Simulation, transport: Transport, entries: Entry[
  * Creates a transport that replays `entries`, each no earlier than its recorded time. When a request's
  * responses run out, the last one is repeated.
  */
-export function replaying(sim: Simulation, entries: readonly Entry[]): Transport {
+export function createReplayTransport(sim: Simulation, entries: readonly TransportEntry[]): Transport {
   const unused = new Set(entries);
   const matching = (method: string, path: string) =>
     entries.filter((entry) => entry.method === method && entry.path === path);

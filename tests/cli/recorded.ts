@@ -7,7 +7,7 @@ type Name = 'webhook' | 'extender' | 'scheduler' | 'kubelet';
 
 const fileOf = (name: Name): string => join(import.meta.dirname, `recordings/${name}.jsonl`);
 
-export const recorded = (name: Name): Json[] =>
+export const loadRecording = (name: Name): Json[] =>
   readFileSync(fileOf(name), 'utf8')
     .trim()
     .split('\n')

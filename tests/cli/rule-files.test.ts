@@ -1,9 +1,9 @@
 // @module-tag slow
 /** Tests `one-pod extender` and `one-pod webhook` with the files that readers download from a workbench. */
 import { expect, onTestFinished, test } from 'vitest';
-import { listedCluster, podOn } from './listed-cluster.ts';
-import { recorded } from './recorded.ts';
-import { cell, objectsIn, onePod, startService } from './running-service.ts';
+import { podOn, startListWatchServer } from './list-watch-server.ts';
+import { loadRecording } from './recorded.ts';
+import { objectsIn, readCellFile, runOnePod, startService } from './running-service.ts';
 
 const fromWindows = (text: string): string => `\uFEFF${text.replaceAll('\n', '\r\n')}`;
 
@@ -31,12 +31,12 @@ const named = (name: string) => ({ metadata: { name } });
 test.each(['score/plugin.ts', 'score.ts'])(
   'the extender serves %s with its weight and a handle',
   async (file) => {
-    const { kubeconfig, close } = await listedCluster(
+    const { kubeconfig, close } = await startListWatchServer(
       { nodes: ['n0', 'n1', 'n2'].map(named), namespaces: [named('default')] },
       ['services'],
     );
     onTestFinished(close);
-    const files = { 'score/plugin.ts': PLUGIN, 'score.ts': cell('steps/score.ts'), kubeconfig };
+    const files = { 'score/plugin.ts': PLUGIN, 'score.ts': readCellFile('steps/score.ts'), kubeconfig };
     const extender = await startService(`extender ${file}`, files);
     onTestFinished(async () => void (await extender.stop()));
     expect(objectsIn(extender.printed)[0].extenders).toMatchObject([{ weight: 7 }]);
@@ -55,7 +55,7 @@ test.each(['score/plugin.ts', 'score.ts'])(
 
 test('a plugin factory’s weight defaults to 1, and a fractional weight is an error', async () => {
   const factory = "export const plugin = { name: 'Yours', create: () => ({ score: () => 1 }) };";
-  const run = (source: string) => onePod('extender plugin.ts --image mine', { 'plugin.ts': source });
+  const run = (source: string) => runOnePod('extender plugin.ts --image mine', { 'plugin.ts': source });
   expect((await run(factory)).stdout).toMatch(/prioritizeVerb: prioritize\s+weight: 1\n/);
   expect((await run(`${factory} export const weight = 2.5;`)).stderr).toContain(
     'The weight in plugin.ts is 2.5.',
@@ -64,7 +64,7 @@ test('a plugin factory’s weight defaults to 1, and a fractional weight is an e
 
 test('--weight overrides the file’s weight, also in the scheduler’s Pod', async () => {
   const run = (weight: string) =>
-    onePod(`extender plugin.ts --weight ${weight} --image mine`, { 'plugin.ts': PLUGIN });
+    runOnePod(`extender plugin.ts --weight ${weight} --image mine`, { 'plugin.ts': PLUGIN });
   expect((await run('3')).stdout).toMatch(/prioritizeVerb: prioritize\s+weight: 3\n.*--weight=3/s);
   expect((await run('0')).stderr).toContain('--weight must be a whole number from 1');
 });
@@ -80,7 +80,7 @@ test('the export `webhook` wins over another hook of the same name, and other ex
   });
   onTestFinished(async () => void (await webhook.stop()));
   expect(objectsIn(webhook.printed).map(({ kind }) => kind)).toEqual(['ValidatingWebhookConfiguration']);
-  const { response } = await webhook.post('/validate/yours.example.com', recorded('webhook')[0].request);
+  const { response } = await webhook.post('/validate/yours.example.com', loadRecording('webhook')[0].request);
   expect(response).toMatchObject({ allowed: false, status: { message: 'Some' } });
   await expect.poll(() => webhook.log.map(({ msg }) => msg).join()).toContain('Every exported webhook');
   expect(objectsIn(webhook.printed)[0].webhooks).toHaveLength(2);

@@ -10,17 +10,17 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { parseAllDocuments } from 'yaml';
 import { ONE_POD } from '../interop/our-api-server.ts';
-import { type Outcome, runToEnd } from '../interop/real-programs.ts';
+import { type ProcessResult, runToEnd } from '../interop/real-programs.ts';
 
 // biome-ignore lint/suspicious/noExplicitAny: any JSON
 export type Json = any;
 export type Files = Readonly<Record<string, string | Uint8Array>>;
 
 export const ROOT = resolve(import.meta.dirname, '../..');
-export const cell = (path: string): string => readFileSync(join(ROOT, 'content/cells', path), 'utf8');
+export const readCellFile = (path: string): string => readFileSync(join(ROOT, 'content/cells', path), 'utf8');
 export const objectsIn = (yaml: string): Json[] => parseAllDocuments(yaml).map((document) => document.toJS());
 
-export function folderWith(files: Files): string {
+export function createTempFolder(files: Files): string {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-cli-'));
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
@@ -35,8 +35,8 @@ export const removeFolder = (folder: string): void => rmSync(folder, { recursive
 const env = { ...process.env, KUBECONFIG: 'kubeconfig' };
 
 /** Runs `one-pod LINE` to completion, in a temporary folder with `files`. */
-export function onePod(line: string, files: Files = {}): Promise<Outcome> {
-  const cwd = folderWith(files);
+export function runOnePod(line: string, files: Files = {}): Promise<ProcessResult> {
+  const cwd = createTempFolder(files);
   return runToEnd(process.execPath, [ONE_POD, ...line.split(' ')], { cwd, env }).finally(() =>
     removeFolder(cwd),
   );
@@ -45,7 +45,9 @@ export function onePod(line: string, files: Files = {}): Promise<Outcome> {
 /**
  * Waits until a webhook or extender listens. Returns its URL, and a live list of its last 5,000 log lines.
  */
-export function listening(child: ChildProcessWithoutNullStreams): Promise<{ url: string; log: Json[] }> {
+export function waitUntilListening(
+  child: ChildProcessWithoutNullStreams,
+): Promise<{ url: string; log: Json[] }> {
   const log: Json[] = [];
   return new Promise((resolve, reject) => {
     child.once('close', () => reject(new Error(`The server ended: ${JSON.stringify(log)}`)));
@@ -61,10 +63,13 @@ export type RunningService = Awaited<ReturnType<typeof startService>>;
 
 /** Starts `webhook` or `extender` on a free port. */
 export async function startService(line: string, files: Files) {
-  const folder = folderWith(files);
+  const folder = createTempFolder(files);
   const child = spawn(process.execPath, [ONE_POD, ...line.split(' '), '--port=0'], { cwd: folder, env });
   const ended = once(child, 'close').finally(() => removeFolder(folder));
-  const [{ url, log }, [printed]] = await Promise.all([listening(child), once(child.stdout, 'data')]);
+  const [{ url, log }, [printed]] = await Promise.all([
+    waitUntilListening(child),
+    once(child.stdout, 'data'),
+  ]);
   const caFile = join(folder, '.one-pod/ca.crt');
   const agent = existsSync(caFile)
     ? new SecureAgent({ keepAlive: true, ca: readFileSync(caFile) })

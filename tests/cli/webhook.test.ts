@@ -4,15 +4,15 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { STOPPED_EXIT_CODE } from '../process-group.ts';
 import { sendRandomRequests } from './random-requests.ts';
-import { recorded } from './recorded.ts';
-import { cell, objectsIn, onePod, type RunningService, startService } from './running-service.ts';
+import { loadRecording } from './recorded.ts';
+import { objectsIn, type RunningService, readCellFile, runOnePod, startService } from './running-service.ts';
 
-const exchanges = recorded('webhook');
+const exchanges = loadRecording('webhook');
 
 describe("the book's add-team.ts", () => {
   let webhook: RunningService;
   beforeAll(async () => {
-    webhook = await startService('webhook add-team.ts', { 'add-team.ts': cell('gate/add-team.ts') });
+    webhook = await startService('webhook add-team.ts', { 'add-team.ts': readCellFile('gate/add-team.ts') });
   });
   afterAll(async () => expect(await webhook.stop()).toBe(STOPPED_EXIT_CODE));
   const [{ path, request, response }] = exchanges;
@@ -135,9 +135,9 @@ test("--image prints manifests with all of the program's files, and a certificat
   const files = {
     'hooks/My Hook.ts': '',
     'hooks/Add_Team.ts': "import './My Hook.ts'; import '../team.ts';",
-    'team.ts': cell('gate/add-team.ts'),
+    'team.ts': readCellFile('gate/add-team.ts'),
   };
-  const { stdout } = await onePod('webhook hooks/Add_Team.ts --image example.com/one-pod', files);
+  const { stdout } = await runOnePod('webhook hooks/Add_Team.ts --image example.com/one-pod', files);
   const [, , secret, deployment, , , configuration] = objectsIn(stdout);
   const { containers, volumes } = deployment.spec.template.spec;
   expect(containers[0].args[1]).toBe('/app/program/hooks/Add_Team.ts');
@@ -167,7 +167,7 @@ describe('a hook that queries the simulated cluster', () => {
 
   test('is rejected at startup, if the program itself triggers it', async () => {
     const files = { 'hook.ts': `${program} await cluster.kubectl('run nginx --image nginx');` };
-    const { stdout, stderr } = await onePod('webhook hook.ts --image example.com/one-pod', files);
+    const { stdout, stderr } = await runOnePod('webhook hook.ts --image example.com/one-pod', files);
     expect([stdout, stderr]).toEqual(['', expect.stringContaining("calls cluster.kubectl('get ingress')")]);
   });
 
@@ -182,7 +182,7 @@ describe('a hook that queries the simulated cluster', () => {
 });
 
 test('a syntax error inside a callback is reported on its line', async () => {
-  const { stderr } = await onePod('webhook hook.ts', {
+  const { stderr } = await runOnePod('webhook hook.ts', {
     'hook.ts': '[].map(({ spec }) => {\n  spec spec;\n});',
   });
   expect(stderr).toMatch(/hook.ts:2:\d+: SyntaxError/);

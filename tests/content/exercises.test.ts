@@ -13,10 +13,10 @@ import { answerFile } from '../../src/build/book/card-files.ts';
 import type { Check, CheckResult } from '../../src/explain/exercise/checks.ts';
 import { isSoak, slowUnless } from '../soak.ts';
 import { renameNodes } from './rename-nodes.ts';
-import { cells, programOf, runText } from './run-cell.ts';
+import { CELLS_FOLDER, programOf, runText } from './run-cell.ts';
 import { expectSentence } from './sentences.ts';
 
-const files = readdirSync(cells, { recursive: true, encoding: 'utf8' })
+const files = readdirSync(CELLS_FOLDER, { recursive: true, encoding: 'utf8' })
   .map((name) => name.replaceAll('\\', '/'))
   .sort();
 const exercises = files
@@ -74,7 +74,7 @@ describe.each(exercises)('%s', (stem) => {
       ? 'the starter fails, both solutions pass, each near miss gets a distinct message'
       : 'the solution passes';
     test(`with seed ${seed}: ${title}`, slowUnless(seed === 1 && quickExercises.includes(stem)), async () => {
-      const { check } = (await import(join(cells, `${stem}/check.ts`))) as { check: Check };
+      const { check } = (await import(join(CELLS_FOLDER, `${stem}/check.ts`))) as { check: Check };
       const failures = async (name: string): Promise<string[]> => {
         host.seed = seed;
         const { events, error, notes } = await runText(renameNodes(programOf(name), rename));

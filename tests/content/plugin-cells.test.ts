@@ -9,7 +9,7 @@ import { formatEvent } from '#engine';
 import { defaultPlugins } from '../../src/engine/scheduler/plugins/registry.ts';
 import { pluginFile, pluginText } from '../engine/scheduler/plugin-text.ts';
 import { fewThenSlow } from '../soak.ts';
-import { cells, runCell } from './run-cell.ts';
+import { CELLS_FOLDER, runCell } from './run-cell.ts';
 
 // The temporary folder must be inside the project, so that programs can resolve '#engine'.
 const cache = resolve(import.meta.dirname, '../../.cache');
@@ -20,7 +20,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 const names = defaultPlugins().map(({ plugin }) => plugin.name);
 
 test('the default plugins and their example programs match one to one', () => {
-  expect(readdirSync(join(cells, 'plugins')).sort()).toEqual(names.map(pluginFile).sort());
+  expect(readdirSync(join(CELLS_FOLDER, 'plugins')).sort()).toEqual(names.map(pluginFile).sort());
 });
 
 for (const [some, options] of fewThenSlow(names, 3))
@@ -28,7 +28,7 @@ for (const [some, options] of fewThenSlow(names, 3))
     const file = pluginFile(name);
     const swaps = new RegExp(`scheduler: \\{\\s+plugins: \\[\\{ plugin: ${name} \\}\\],?\\s+\\}`);
     const imports = `import { ${name} } from '../../../src/engine/scheduler/plugins/${file}';`;
-    const program = readFileSync(join(cells, 'plugins', file), 'utf8');
+    const program = readFileSync(join(CELLS_FOLDER, 'plugins', file), 'utf8');
     expect(program).toMatch(swaps);
     expect(program).toContain(imports);
     const write = (as: string, text: string): string => {

@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { Readable } from 'node:stream';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { Cluster } from '#engine';
-import { cells, runCell } from './run-cell.ts';
+import { CELLS_FOLDER, runCell } from './run-cell.ts';
 
 const pods = '/api/v1/namespaces/default/pods';
 /** An image that every policy accepts: it has a version tag, and it's from the allowed registry. */
@@ -83,7 +83,9 @@ test('webhook-server gives a team to a Pod without labels', async () => {
   const folder = mkdtempSync(join(cache, 'policies-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const path = join(folder, 'webhook-server.ts');
-  const [serverPart] = readFileSync(join(cells, 'gate/webhook-server.ts'), 'utf8').split('server.listen(');
+  const [serverPart] = readFileSync(join(CELLS_FOLDER, 'gate/webhook-server.ts'), 'utf8').split(
+    'server.listen(',
+  );
   writeFileSync(path, `${serverPart}export { server };`);
   const { server } = (await import(path)) as { server: Server };
 

@@ -15,7 +15,7 @@ import { rewind } from '../../src/runtime/replay/rewind.ts';
 import type { RewindRequest } from '../../src/runtime/replay/typed-commands.ts';
 import { validateRunMessage } from '../../src/runtime/run/received-message.ts';
 
-export const cells = resolve(import.meta.dirname, '../../content/cells');
+export const CELLS_FOLDER = resolve(import.meta.dirname, '../../content/cells');
 
 export interface CellRun {
   /** The output of `display` and `console.log`, as text. */
@@ -60,7 +60,7 @@ export async function runCell(
   rewound?: RewindRequest,
 ): Promise<CellRun> {
   if (file.endsWith('.yaml')) return runText(programOf(file));
-  const path = resolve(cells, fileOfCell(file));
+  const path = resolve(CELLS_FOLDER, fileOfCell(file));
   if (isSmallPart(`content/cells/${file}`) || needsNode({ [file]: readFileSync(path, 'utf8') }))
     return runAsBuilt(path);
   const shown: string[] = [];

@@ -13,7 +13,7 @@ import { readPartVariant } from '../../src/build/book/small.ts';
 import { runToEnd } from '../interop/real-programs.ts';
 import { FakeDocker } from './fake-docker.ts';
 import { serveDownload, unzipDownload } from './small-download.ts';
-import { followLastPage, lastPage, soon } from './small-last-page.ts';
+import { eventually, followLastPage, lastPage } from './small-last-page.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 
@@ -53,17 +53,17 @@ test('our kubectl can run, apply, label, scale and replace', async () => {
   expect(await kubectl(url, 'run nginx --image nginx')).toBe('pod/nginx created');
   expect(await kubectl(url, 'wait pod/nginx --for condition=Ready')).toBe('pod/nginx condition met');
   expect(await kubectl(url, `apply -f ${file}`)).toBe('replicaset.apps/web created');
-  await soon(async () => expect(await names()).toEqual(['nginx', 'web-1', 'web-2']));
+  await eventually(async () => expect(await names()).toEqual(['nginx', 'web-1', 'web-2']));
   expect(await kubectl(url, 'label pod web-1 app-')).toBe('pod/web-1 unlabeled');
-  await soon(async () => expect(await names()).toEqual(['nginx', 'web-1', 'web-2', 'web-3']));
+  await eventually(async () => expect(await names()).toEqual(['nginx', 'web-1', 'web-2', 'web-3']));
   expect(await kubectl(url, 'scale replicaset web --replicas 0')).toBe('replicaset.apps/web scaled');
-  await soon(async () => expect(await names()).toEqual(['nginx', 'web-1']));
+  await eventually(async () => expect(await names()).toEqual(['nginx', 'web-1']));
   writeFileSync(
     file,
     readFileSync(file, 'utf8').replace('replicas: 2', 'replicas: 1').replace('image: nginx', 'image: httpd'),
   );
   expect(await kubectl(url, `apply -f ${file}`)).toBe('replicaset.apps/web configured');
-  await soon(async () => expect(await names()).toEqual(['nginx', 'web-1', 'web-4']));
+  await eventually(async () => expect(await names()).toEqual(['nginx', 'web-1', 'web-4']));
   expect(await kubectl(url, 'get pods -l app=web -o jsonpath={..image}')).toBe('httpd');
   expect(await kubectl(url, `replace -f ${file}`)).toBe('replicaset.apps/web replaced');
 });
@@ -87,12 +87,14 @@ test('the server logs writes, exceptions and rejected promises, and keeps runnin
   });
   const { url, server } = await serveDownload({ folder });
   await createSet(url, replicaSet('miner', 1, { team: 'crypto' }));
-  await server.printed(/await missing.*there's no team "crypto"/);
+  await server.waitForOutput(/await missing.*there's no team "crypto"/);
   await create(url, 'odd', 'nginx');
-  await server.printed(/API server: .*TypeError.*\n.*admission.ts:\d+/);
+  await server.waitForOutput(/API server: .*TypeError.*\n.*admission.ts:\d+/);
   await create(url, 'nginx', 'nginx');
-  await server.printed(/custom: .*TypeError.*\n.*custom.ts:8/);
-  await server.printed(/4 kubectl: creates nginx.*5 scheduler: nginx → node-1.*6 node-1: nginx is Running/s);
+  await server.waitForOutput(/custom: .*TypeError.*\n.*custom.ts:8/);
+  await server.waitForOutput(
+    /4 kubectl: creates nginx.*5 scheduler: nginx → node-1.*6 node-1: nginx is Running/s,
+  );
   expect(await (await fetch(url)).text()).toContain('kubectl --context small run nginx');
 });
 
@@ -100,11 +102,11 @@ test('a runaway controller is paused until the next write, and its rejected writ
   const { url, server } = await serveDownload();
   await createSet(url, replicaSet('web', 1));
   await createSet(url, replicaSet('shop', 2, { app: 'web' }));
-  await server.printed(/controller: paused.*web also counts the Pods of shop/);
+  await server.waitForOutput(/controller: paused.*web also counts the Pods of shop/);
   await fetch(`${url}/apis/apps/v1/replicasets/shop`, { method: 'DELETE' });
   await createSet(url, replicaSet('miner', 1, { team: 'crypto' }));
-  await server.printed(/controller: refused: there's no team "crypto"/);
-  await soon(async () => expect(await rowsAt(url)).toEqual([expect.stringContaining('Running')]));
+  await server.waitForOutput(/controller: refused: there's no team "crypto"/);
+  await eventually(async () => expect(await rowsAt(url)).toEqual([expect.stringContaining('Running')]));
 });
 
 test('the download’s tests and type check pass, and both catch a mistake', async () => {
@@ -185,7 +187,7 @@ describe.runIf(process.platform !== 'win32')('with --docker', () => {
     const { url, server } = await serveDownload(options);
     const warned = await kubectl(url, 'run web --image late --port 8080 --env A=b -- --privileged');
     expect(warned).toContain('Warning: our kubelet ignores args, env');
-    await server.printed(/web is Running\n.*web: \+url/);
+    await server.waitForOutput(/web is Running\n.*web: \+url/);
     expect(await rowsAt(url)).toEqual(['web Running node-1 0 http://127.0.0.1:32768']);
     const name = expect.stringMatching(/^--name=small_web_\w+$/);
     const label = `--label=one-pod.server=${new URL(url).port}`;
@@ -203,7 +205,7 @@ describe.runIf(process.platform !== 'win32')('with --docker', () => {
       containers: [{ image: 'nginx', ports: [{ containerPort: '0.0.0.0:80:80' }] }],
     });
     const statuses = async () => (await rowsAt(url)).map((row) => row.split(' ')[1]);
-    await soon(async () =>
+    await eventually(async () =>
       expect(await statuses()).toEqual([
         'ImagePullBackOff',
         'CrashLoopBackOff',
@@ -226,7 +228,7 @@ describe.runIf(process.platform !== 'win32')('with --docker', () => {
     const { url, server } = await serveDownload(options);
     for (let n = 0; n < 12; n++) await create(url, `pod-${n}`, 'nginx');
     const count = async (status: string) => (await rowsAt(url)).filter((row) => row.includes(status)).length;
-    await soon(async () =>
+    await eventually(async () =>
       expect([await count('Running'), await count('TooManyContainers')]).toEqual([10, 2]),
     );
     expect(docker.containers()).toHaveLength(11);
@@ -239,7 +241,7 @@ describe.runIf(process.platform !== 'win32')('with --docker', () => {
     expect(docker.containers()).toHaveLength(11);
 
     void server.stop('SIGINT');
-    await server.printed(/Removing the containers/);
+    await server.waitForOutput(/Removing the containers/);
     await server.stop('SIGINT');
     expect(docker.containers()).toEqual([others]);
     docker.write({ id: 'left-over', label: `one-pod.server=${PORT}`, image: 'nginx' });

@@ -42,7 +42,7 @@ export async function serveDownload({
 }: ServeOptions = {}): Promise<ServedDownload> {
   const server = start(process.execPath, [join(folder, 'serve.ts'), ...flags], { PORT: '0', ...env });
   onTestFinished(async () => void (await server.stop('SIGINT')));
-  const [, url = ''] = await server.printed(/Listening at (http:\/\/127\.0\.0\.1:\d+)\n/);
+  const [, url = ''] = await server.waitForOutput(/Listening at (http:\/\/127\.0\.0\.1:\d+)\n/);
   const kubeconfig = join(folder, 'kubeconfig.yaml');
   writeFileSync(kubeconfig, readFileSync(kubeconfig, 'utf8').replace('http://127.0.0.1:8080', url));
   return { server, folder, url, kubeconfig };

@@ -21,7 +21,8 @@ const PRINTED = [
   /URL\n(?:web-\d +Running .*\n){6}web-7 +Pending +<none>/,
 ];
 
-export const soon = (assertion: () => unknown) => vi.waitFor(assertion, { timeout: 90_000, interval: 200 });
+export const eventually = (assertion: () => unknown) =>
+  vi.waitFor(assertion, { timeout: 90_000, interval: 200 });
 
 /** Runs the page's commands. The caller must have started the server, and pointed kubectl at it. */
 export async function followLastPage({ kubectl, docker, open }: ReadersMachine): Promise<void> {
@@ -38,14 +39,15 @@ export async function followLastPage({ kubectl, docker, open }: ReadersMachine):
     if (inner) await docker(`${outer} ${await docker(inner)}`);
     else if (/ (get|describe) /.test(line)) {
       const pattern = printed.shift() as RegExp;
-      await soon(async () => {
+      await eventually(async () => {
         const output = await kubectl(rest);
         expect(output).toMatch(pattern);
         const url = pattern.exec(output)?.[1];
         if (url) await open?.(url);
       });
     } else expect(await kubectl(rest)).toMatch(/ (created|deleted|scaled)/);
-    if (line.includes('delete pod nginx')) await soon(async () => expect(await docker('ps -aq')).toBe(''));
+    if (line.includes('delete pod nginx'))
+      await eventually(async () => expect(await docker('ps -aq')).toBe(''));
   }
   expect(printed).toEqual([]);
 }

@@ -8,13 +8,13 @@ import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { readCard } from '../../src/build/book/card-files.ts';
 import { contentIndex } from '../../src/build/book/content-index.ts';
 import type { Check } from '../../src/explain/exercise/checks.ts';
-import { cells, programFor, runText } from './run-cell.ts';
+import { CELLS_FOLDER, programFor, runText } from './run-cell.ts';
 
-const read = (file: string): string => readFileSync(join(cells, file), 'utf8');
+const read = (file: string): string => readFileSync(join(CELLS_FOLDER, file), 'utf8');
 
 /** Runs the exercise `key` with the answer `text`, and returns the messages of the failed checks. */
 async function failures(key: string, text: string): Promise<string[]> {
-  const { check } = (await import(join(cells, key.replace(/\.ts$/, '/check.ts')))) as { check: Check };
+  const { check } = (await import(join(CELLS_FOLDER, key.replace(/\.ts$/, '/check.ts')))) as { check: Check };
   const { events, error } = await runText(programFor(key, text));
   expect(error).toBeUndefined();
   return check(events).flatMap(({ passed, words }) => (passed ? [] : [words]));
@@ -45,7 +45,7 @@ describe('a reader’s YAML', () => {
     expect(await failures('life/no-endpoints.ts', text)).toEqual([]);
   });
 
-  const exercises = globSync('*/*.ts', { cwd: cells })
+  const exercises = globSync('*/*.ts', { cwd: CELLS_FOLDER })
     .map((file) => file.replaceAll('\\', '/'))
     .filter((file) => readCard(file).yaml);
 

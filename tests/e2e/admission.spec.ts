@@ -1,7 +1,7 @@
 /** The workbenches for admission. tests/browser/pictures/close-ups/admission-*.test.ts have the table's words. */
 import { Cluster } from '#engine';
 import { fileIn, withFile } from '../../src/runtime/card-text.ts';
-import { labeling } from '../engine/workbench/trial/trial.ts';
+import { labelingPolicy } from '../engine/workbench/trial/trial.ts';
 import { codeOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
@@ -98,7 +98,7 @@ test('the mutating workbench says what a policy or a hook did', async ({ page })
     await expect(card.locator('.cm-content')).toBeFocused();
     await page.keyboard.press('ControlOrMeta+a');
     await page.keyboard.insertText(
-      JSON.stringify(labeling("'a'", { matchConditions: [{ name: 'never', expression: 'false' }] })),
+      JSON.stringify(labelingPolicy("'a'", { matchConditions: [{ name: 'never', expression: 'false' }] })),
     );
     await expect(card).toContainText('We switched off our sample webhook');
     await expect(card.getByRole('tab', { name: 'mutate.ts' })).toHaveCount(0);

@@ -1,7 +1,7 @@
 /** Where programs run: the menu on a card, and what the card says if a WebContainer has problems. */
 import { resolve } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
-import { freePort } from '../../scripts/free-port.ts';
+import { findFreePort } from '../../scripts/free-port.ts';
 import { serve } from '../../src/cli/site/site-server.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, outputOf, pageOf, rewrite, run, runBy } from './cell-card.ts';
@@ -72,7 +72,7 @@ test('the choice holds on the next page, and an internal error offers a restart'
 });
 
 test('if StackBlitz can’t be reached, the card says so, and the program still runs', async ({ page }) => {
-  await containersAt(page, `http://localhost:${await freePort()}`);
+  await containersAt(page, `http://localhost:${await findFreePort()}`);
   await page.clock.install();
   const card = await open(page);
   const frame = await page.evaluateHandle(() => ({

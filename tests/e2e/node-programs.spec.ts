@@ -1,5 +1,5 @@
 import type { Locator, Page } from '@playwright/test';
-import { freePort } from '../../scripts/free-port.ts';
+import { findFreePort } from '../../scripts/free-port.ts';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { serveStandIn, type TestServer } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
@@ -34,7 +34,7 @@ async function open(page: Page, file: string): Promise<Locator> {
 /** The same, with another port: the stand-in's programs share this machine's with everything else. */
 async function openOnFreePort(page: Page, file: string): Promise<Locator> {
   const card = await open(page, file);
-  const port = String(await freePort());
+  const port = String(await findFreePort());
   await rewrite(card, (source) => source.replaceAll(/9443|8888/g, port));
   return card;
 }

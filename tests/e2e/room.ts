@@ -8,7 +8,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { type Browser, chromium, type Page } from '@playwright/test';
-import { installedChromium } from '../../scripts/chromium.ts';
+import { findOrInstallChromium } from '../../scripts/chromium.ts';
 import { openPage, type PageOptions } from './own-pages.ts';
 import { steady } from './ready-pages.ts';
 
@@ -105,7 +105,7 @@ export class Room {
   async #launch(): Promise<Browser> {
     // Playwright speaks to a browser through pipes, which a namespace of networks lets through.
     const wrapper = join(this.#folder, 'chromium');
-    const words = this.#inside([installedChromium()]).map((word) => `'${word}'`);
+    const words = this.#inside([findOrInstallChromium()]).map((word) => `'${word}'`);
     writeFileSync(wrapper, `#!/bin/sh\nexec ${words.join(' ')} "$@"\n`, { mode: 0o755 });
     const target = this.address ?? '127.0.0.1';
     const browser = await chromium.launch({

@@ -1,5 +1,5 @@
 import { expect, type Page, test } from '@playwright/test';
-import { freePort } from '../../scripts/free-port.ts';
+import { findFreePort } from '../../scripts/free-port.ts';
 import { findTypeRanges } from '../../src/runtime/link/types-in-text.ts';
 import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { soakUnless } from '../soak.ts';
@@ -57,7 +57,7 @@ for (const [place, kind, lacks] of [
 
     if (kind === 'webcontainer')
       test('has real timers, and the next run gets the ports of the last one', async () => {
-        const port = await freePort();
+        const port = await findFreePort();
         const source = `import { createServer } from 'node:http';
 await new Promise((resolve) => createServer((_, response) => response.end('42')).listen(${port}, resolve));
 await new Promise((resolve) => setTimeout(resolve, 1));

@@ -4,7 +4,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 
-export interface Asked {
+export interface ReceivedRequest {
   readonly path: string;
   readonly headers: IncomingMessage['headers'];
   // biome-ignore lint/suspicious/noExplicitAny: any JSON
@@ -16,10 +16,10 @@ export interface Asked {
  * the response itself, `answer` returns undefined.
  */
 export async function withServer(
-  answer: (asked: Asked, response: ServerResponse) => unknown,
-  body: (url: string, asked: readonly Asked[]) => Promise<void>,
+  answer: (asked: ReceivedRequest, response: ServerResponse) => unknown,
+  body: (url: string, asked: readonly ReceivedRequest[]) => Promise<void>,
 ): Promise<void> {
-  const all: Asked[] = [];
+  const all: ReceivedRequest[] = [];
   const server = createServer(async (request, response) => {
     const { url = '', headers } = request;
     const asked = { path: url, headers, body: JSON.parse(await text(request)) };

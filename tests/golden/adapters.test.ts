@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import type { SystemCall } from '../../src/engine/runc/system-calls.ts';
 import type { Comparison } from './adapter.ts';
 import { compareStartCalls } from './adapters/runc.ts';
-import { compareLanes, type Happened } from './adapters/story/lanes.ts';
+import { compareLanes, type LaneItem } from './adapters/story/lanes.ts';
 import { hasRetries, type Recording } from './adapters/story/recording.ts';
 import { firstDifference } from './difference.ts';
 
@@ -29,7 +29,7 @@ describe('runc start', () => {
 
 test('compareLanes detects a missing or extra container, even in a recording with retries', () => {
   const recording: Recording = read('scenarios/crash-exit1.json');
-  const started = (name: string): Happened => ({ at: 100, lane: `container ${name}`, what: 'start' });
+  const started = (name: string): LaneItem => ({ at: 100, lane: `container ${name}`, what: 'start' });
   const one = [started('app')];
   const two = [...one, started('sidecar')];
   expect(hasRetries(recording)).toBe(true);

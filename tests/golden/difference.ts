@@ -27,7 +27,7 @@ function isContainer(value: unknown): value is Record<string, unknown> {
 
 const MAX_CHARS_SHOWN = 600;
 
-export function printDifference({ path, expected, actual }: Difference, source = 'engine'): string {
+export function formatDifference({ path, expected, actual }: Difference, source = 'engine'): string {
   const [recorded = '', actualText = ''] = [expected, actual].map(
     (value) => JSON.stringify(value) ?? '(absent)',
   );

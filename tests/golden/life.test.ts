@@ -7,14 +7,17 @@ import { expect, test } from 'vitest';
 import type { Comparison } from './adapter.ts';
 import { compareChanges, compareOrder, compareRequests } from './adapters/life/compare.ts';
 import { play } from './adapters/life/playback.ts';
-import type { Entry, RecordedRun, Recording } from './adapters/life/recording.ts';
+import type { RecordedRun, Recording, TimelineEntry } from './adapters/life/recording.ts';
 import { firstDifference } from './difference.ts';
 
 const read = (name: string): Recording =>
   JSON.parse(readFileSync(`tests/golden/recordings/life/${name}.json`, 'utf8'));
 const matches = ({ expected, actual }: Comparison): boolean => !firstDifference(expected, actual);
 
-const mapTimeline = (run: RecordedRun, change: (entry: Entry) => Entry | Entry[]): RecordedRun => ({
+const mapTimeline = (
+  run: RecordedRun,
+  change: (entry: TimelineEntry) => TimelineEntry | TimelineEntry[],
+): RecordedRun => ({
   ...run,
   timeline: run.timeline.flatMap(change).sort((a, b) => a.at - b.at),
 });

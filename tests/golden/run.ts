@@ -18,9 +18,9 @@ import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
 import { type Adapter, type Comparison, type GoldenCase, NotRecorded } from './adapter.ts';
 import { adapters } from './adapters/index.ts';
-import { firstDifference, printDifference } from './difference.ts';
-import { factsOf, ownWords } from './own-words.ts';
+import { firstDifference, formatDifference } from './difference.ts';
 import { readRecording } from './read-recording.ts';
+import { factsOf, wordingDifferences } from './wording-differences.ts';
 
 const { values: options, positionals } = parseArgs({
   allowPositionals: true,
@@ -117,7 +117,8 @@ async function checkCase(golden: GoldenCase, file: string): Promise<void> {
     const { expected, actual, confirms, seeds } = await golden.compare();
     if (seeds) tallyOf(golden.topic).seeds = seeds;
     const exact = firstDifference(expected, actual);
-    const wording = exact && ownWords.find((each) => firstDifference(expected, factsOf(expected, each)));
+    const wording =
+      exact && wordingDifferences.find((each) => firstDifference(expected, factsOf(expected, each)));
     const difference = wording
       ? firstDifference(factsOf(expected, wording), factsOf(actual, wording))
       : exact;
@@ -126,7 +127,7 @@ async function checkCase(golden: GoldenCase, file: string): Promise<void> {
         ...(reworded.get(wording.reason) ?? []),
         `${golden.topic}/${golden.name}`,
       ]);
-    if (difference) failure = printDifference(difference);
+    if (difference) failure = formatDifference(difference);
     else for (const event of confirms ?? []) confirm(event, `${golden.topic}/${golden.name}`);
   } catch (error) {
     if (error instanceof NotRecorded)

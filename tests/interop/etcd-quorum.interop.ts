@@ -6,17 +6,17 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
-import { freePort } from '../../scripts/free-port.ts';
+import { findFreePort } from '../../scripts/free-port.ts';
 import { API_SERVER_PROGRAMS, startRealApiServer } from './real-api-server.ts';
-import { kubectl, needs, start } from './real-programs.ts';
+import { kubectl, skipUnlessInstalled, start } from './real-programs.ts';
 
 test('a write without an etcd quorum fails with the same errors as in real Kubernetes', {
   timeout: 300_000,
 }, async (context) => {
-  needs(context, ...API_SERVER_PROGRAMS);
+  skipUnlessInstalled(context, ...API_SERVER_PROGRAMS);
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-etcd-'));
   const urls = () =>
-    Promise.all([1, 2, 3].map(async () => `http://127.0.0.1:${await freePort('127.0.0.1')}`));
+    Promise.all([1, 2, 3].map(async () => `http://127.0.0.1:${await findFreePort('127.0.0.1')}`));
   const [clients, peers] = await Promise.all([urls(), urls()]);
   const members = peers.map((peer, index) =>
     start('etcd', [
@@ -33,7 +33,7 @@ test('a write without an etcd quorum fails with the same errors as in real Kuber
     await Promise.all(members.map((member) => member.stop()));
     rmSync(folder, { recursive: true });
   });
-  await members[0]?.printed(/ready to serve client requests/);
+  await members[0]?.waitForOutput(/ready to serve client requests/);
   const server = await startRealApiServer([`--etcd-servers-overrides=/pods#${clients.join(';')}`]);
   context.onTestFinished(server.stop);
   await kubectl(server.kubeconfig, 'create serviceaccount default');

@@ -4,14 +4,14 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { ARCHIVE, readArchive } from '../../src/cli/book/archive.ts';
 import { installPackage } from '../cli/book-commands.ts';
-import { cell, ROOT, removeFolder } from '../cli/running-service.ts';
-import { needs, runToEnd } from './real-programs.ts';
+import { ROOT, readCellFile, removeFolder } from '../cli/running-service.ts';
+import { runToEnd, skipUnlessInstalled } from './real-programs.ts';
 
 /** The only programs on the PATH during the install. Git's shell scripts need the last three. */
 const PROGRAMS = ['node', 'npm', 'git', 'sh', 'basename', 'sed', 'uname'];
 
 test('the package installs from a Git URL, without a compiler on the PATH', async (context) => {
-  needs(context, ...PROGRAMS);
+  skipUnlessInstalled(context, ...PROGRAMS);
   context.skip(!existsSync(join(ROOT, '.git')), "This folder isn't a Git checkout.");
   const cwd = await installPackage(
     `
@@ -26,7 +26,7 @@ test('the package installs from a Git URL, without a compiler on the PATH', asyn
   expect(readdirSync(join(cwd, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['one-pod']);
   const book = readArchive(readFileSync(join(cwd, 'node_modules/one-pod/lib', ARCHIVE)));
   expect(String(await book.read('index.html'))).toContain('One Pod');
-  writeFileSync(join(cwd, 'scores.ts'), cell('retired/scores.ts'));
+  writeFileSync(join(cwd, 'scores.ts'), readCellFile('retired/scores.ts'));
   const { stdout } = await runToEnd(
     process.execPath,
     ['node_modules/one-pod/lib/one-pod.js', 'trace', 'scores.ts'],

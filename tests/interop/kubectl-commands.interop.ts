@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { commandSuites, runSuite, serverFlags, source } from './command-suites.ts';
 import { startOurApiServer } from './our-api-server.ts';
 import { API_SERVER_PROGRAMS, startRealApiServer } from './real-api-server.ts';
-import { needs } from './real-programs.ts';
+import { skipUnlessInstalled } from './real-programs.ts';
 
 const suites = commandSuites();
 
@@ -12,7 +12,7 @@ if (suites.length === 0)
 
 for (const { name, usesInternet } of suites)
   test.concurrent(name, async (context) => {
-    needs(context, ...API_SERVER_PROGRAMS);
+    skipUnlessInstalled(context, ...API_SERVER_PROGRAMS);
     if (usesInternet) context.skip('It names a host on the internet.');
     if (name === 'run_swagger_tests')
       context.skip("It looks for Kubernetes' own API descriptions, which we don't copy.");

@@ -4,8 +4,8 @@
  */
 import { expect, type TestContext, test } from 'vitest';
 import type { NodeOptions } from '#engine';
-import { cell, type Json, onePod } from '../cli/running-service.ts';
-import { type RealCluster, realCluster } from './real-cluster.ts';
+import { type Json, readCellFile, runOnePod } from '../cli/running-service.ts';
+import { type RealCluster, startRealCluster } from './real-cluster.ts';
 import { kubectl } from './real-programs.ts';
 
 const ROLE = 'node-role.kubernetes.io/control-plane';
@@ -22,10 +22,13 @@ const unequalWorkers = [
 ];
 const manyWorkers = Array.from({ length: 200 }, (_, index) => ({ name: `node-${index + 1}` }));
 
-const files = { 'webhook.ts': cell('gate/add-team.ts'), 'extender.ts': cell('handoff/gather/solution.ts') };
+const files = {
+  'webhook.ts': readCellFile('gate/add-team.ts'),
+  'extender.ts': readCellFile('handoff/gather/solution.ts'),
+};
 
 async function startCluster(context: TestContext, nodes: readonly NodeOptions[]): Promise<RealCluster> {
-  const cluster = await realCluster(context, nodes);
+  const cluster = await startRealCluster(context, nodes);
   const flags = [`--kubeconfig=${cluster.kubeconfig}`, '--leader-elect=false'];
   cluster.start('kube-scheduler', ...flags);
   cluster.start(
@@ -37,7 +40,7 @@ async function startCluster(context: TestContext, nodes: readonly NodeOptions[])
 }
 
 async function install(cluster: RealCluster, line: string, program = files): Promise<void> {
-  await cluster.apply((await onePod(`${line} --image example.com/one-pod`, program)).stdout);
+  await cluster.apply((await runOnePod(`${line} --image example.com/one-pod`, program)).stdout);
 }
 
 /** Waits for a Deployment's rollout, and returns its Pods. */

@@ -12,7 +12,7 @@ export async function startOurApiServer(
   folder = mkdtempSync(join(tmpdir(), 'one-pod-serve-')),
 ): Promise<RunningApiServer & { readonly program: RunningProgram }> {
   const program = start(process.execPath, [ONE_POD, 'serve', '--port=0', `--data=${folder}`, ...flags]);
-  const [, url = ''] = await program.printed(/listening on (\S+)\n/);
+  const [, url = ''] = await program.waitForOutput(/listening on (\S+)\n/);
   return {
     url,
     folder,

@@ -5,8 +5,8 @@ import { issueClientCertificate, loadOrCreateAuthority } from '../../src/cli/ser
 import { HttpTransport } from '../../src/runtime/bridge/http-transport.ts';
 import { realTimeSimulation, startKubelet, startScheduler } from '../cli/components.ts';
 import { record } from '../cli/recorded.ts';
-import { type Entry, recording } from '../cli/recorded-transport.ts';
-import { type RealCluster, realCluster } from './real-cluster.ts';
+import { createRecordingTransport, type TransportEntry } from '../cli/recorded-transport.ts';
+import { type RealCluster, startRealCluster } from './real-cluster.ts';
 
 async function connect({ url, folder }: RealCluster, user: string, groups: string[] = []) {
   const authority = await loadOrCreateAuthority(folder);
@@ -16,16 +16,20 @@ async function connect({ url, folder }: RealCluster, user: string, groups: strin
     ...(await issueClientCertificate(authority, user, groups)),
   });
   const sim = await realTimeSimulation();
-  const entries: Entry[] = [];
-  return { sim, entries, transport: recording(sim, new HttpTransport(sim, url, agent), entries) };
+  const entries: TransportEntry[] = [];
+  return {
+    sim,
+    entries,
+    transport: createRecordingTransport(sim, new HttpTransport(sim, url, agent), entries),
+  };
 }
 
 /** Returns the requests that failed. A 404 is normal, such as for a Lease that doesn't exist yet. */
-const rejected = (entries: readonly Entry[]) =>
+const rejected = (entries: readonly TransportEntry[]) =>
   entries.filter(({ status = 200 }) => status >= 400 && status !== 404);
 
 test('our scheduler binds Pods and reports Events on the real API server', async (context) => {
-  const cluster = await realCluster(context, [
+  const cluster = await startRealCluster(context, [
     { name: 'node-1', cpu: '8' },
     { name: 'node-2', cpu: '1' },
   ]);
@@ -45,7 +49,7 @@ test('our scheduler binds Pods and reports Events on the real API server', async
 });
 
 test('our kubelet starts and stops a Pod on the real API server', async (context) => {
-  const cluster = await realCluster(context, [{ name: 'node-1' }]);
+  const cluster = await startRealCluster(context, [{ name: 'node-1' }]);
   await cluster.kubectl(`create configmap kube-root-ca.crt --from-file ${cluster.folder}/ca.crt`);
   const { sim, transport, entries } = await connect(cluster, 'system:node:node-1', ['system:nodes']);
   await startKubelet(sim, transport);

@@ -12,26 +12,26 @@ import {
 import { listen } from '../../src/cli/server/listen.ts';
 import { adviceFor } from '../browser/pages/workbench/run-plugin.ts';
 import {
-  followStep,
+  expectedOutcomes,
   installPackage,
   nodes,
   otherPods,
-  promised,
+  runWorkbenchCommands,
   type StepName,
   usesExtender,
 } from '../cli/book-commands.ts';
 import { record } from '../cli/recorded.ts';
 import {
-  cell,
   type Files,
   type Json,
   objectsIn,
-  onePod,
+  readCellFile,
   removeFolder,
+  runOnePod,
   startService,
 } from '../cli/running-service.ts';
 import { kubeconfigFor } from './real-api-server.ts';
-import { type RealCluster, realCluster } from './real-cluster.ts';
+import { type RealCluster, startRealCluster } from './real-cluster.ts';
 import { start } from './real-programs.ts';
 
 /** A pause for the API server to notice a new webhook. A reader takes longer than this to type a command. */
@@ -73,9 +73,9 @@ function startScheduler(cluster: RealCluster, config: string): Scheduler {
 }
 
 test("the real API server applies the patch and the failure policy of a reader's webhook", async (context) => {
-  const cluster = await realCluster(context);
+  const cluster = await startRealCluster(context);
   const { printed, exchanges } = await startRecorded('webhook team.ts', {
-    'team.ts': cell('gate/add-team.ts'),
+    'team.ts': readCellFile('gate/add-team.ts'),
   });
   await cluster.apply(printed);
   await sleep(TYPING_MS);
@@ -84,7 +84,7 @@ test("the real API server applies the patch and the failure policy of a reader's
     expect(await cluster.kubectl(`run ${pod} --image nginx -o jsonpath={.metadata.labels.team}`)).toBe('web');
   record('webhook', exchanges);
 
-  const broken = cell('gate/broken-hook.ts');
+  const broken = readCellFile('gate/broken-hook.ts');
   const runWith = async (source: string) => {
     await cluster.apply((await startRecorded('webhook team.ts', { 'team.ts': source })).printed);
     await sleep(TYPING_MS);
@@ -101,11 +101,11 @@ test("the real API server applies the patch and the failure policy of a reader's
 });
 
 test("the real scheduler obeys a reader's extender when seven Pods are pending at once", async (context) => {
-  const cluster = await realCluster(context, nodes);
+  const cluster = await startRealCluster(context, nodes);
   for (let number = 1; number <= 7; number++)
     await cluster.kubectl(`run pod-${number} --image nginx --overrides {"spec":{"schedulerName":"two"}}`);
   const files = {
-    'two.ts': cell('handoff/two-a-node/solution.ts'),
+    'two.ts': readCellFile('handoff/two-a-node/solution.ts'),
     kubeconfig: readFileSync(cluster.kubeconfig),
   };
   const { printed, exchanges } = await startRecorded('extender two.ts', files);
@@ -123,16 +123,16 @@ test("the real scheduler obeys a reader's extender when seven Pods are pending a
   record('extender', [{ nodes: await list('nodes'), pods }, ...exchanges]);
 });
 
-test.for(Object.keys(promised) as StepName[])(
+test.for(Object.keys(expectedOutcomes) as StepName[])(
   'the commands in %s.mdx work on a real cluster',
   async (step, context) => {
-    const cluster = await realCluster(context, nodes);
+    const cluster = await startRealCluster(context, nodes);
     await runStepCommands(cluster, step);
   },
 );
 
 test("with the workbench's commands, a plugin without a weight gets the workbench's weight of 3", async (context) => {
-  const cluster = await realCluster(context, nodes);
+  const cluster = await startRealCluster(context, nodes);
   const file =
     "export const plugin = { name: 'Yours', score: (_, node) => (node.name === 'node-3' ? 100 : 0) };";
   const { flags = '' } = await adviceFor('score', file);
@@ -151,13 +151,13 @@ test("with the workbench's commands, a plugin without a weight gets the workbenc
 async function runStepCommands(
   cluster: RealCluster,
   step: StepName,
-  customCode?: Parameters<typeof followStep>[3],
+  customCode?: Parameters<typeof runWorkbenchCommands>[3],
 ): Promise<string> {
   let scheduler: Scheduler | undefined;
   const folder = await installPackage();
   onTestFinished(() => removeFolder(folder));
   for (const line of otherPods) await cluster.shell(`kubectl ${line}`);
-  await followStep(
+  await runWorkbenchCommands(
     step,
     folder,
     {
@@ -202,11 +202,14 @@ async function runAsPod(cluster: RealCluster, manifests: string): Promise<Schedu
 }
 
 test('the real API server accepts the manifests for --image at the restricted security level', async (context) => {
-  const cluster = await realCluster(context);
+  const cluster = await startRealCluster(context);
   await cluster.kubectl('label namespace default pod-security.kubernetes.io/warn=restricted');
-  const files = { 'webhook.ts': cell('gate/add-team.ts'), 'extender.ts': cell('handoff/gather/solution.ts') };
+  const files = {
+    'webhook.ts': readCellFile('gate/add-team.ts'),
+    'extender.ts': readCellFile('handoff/gather/solution.ts'),
+  };
   for (const command of ['extender', 'webhook']) {
-    const { stdout } = await onePod(
+    const { stdout } = await runOnePod(
       `${command} ${command}.ts --image example.com/one-pod --namespace default`,
       files,
     );

@@ -3,12 +3,15 @@ import { onTestFinished } from 'vitest';
 import type { NodeOptions } from '#engine';
 import { nodeObject } from '../../src/engine/cluster/initial-objects.ts';
 import { API_SERVER_PROGRAMS, startRealApiServer } from './real-api-server.ts';
-import { kubectl, needs, pathOf, runToEnd, start } from './real-programs.ts';
+import { kubectl, pathOf, runToEnd, skipUnlessInstalled, start } from './real-programs.ts';
 
-export type RealCluster = Awaited<ReturnType<typeof realCluster>>;
+export type RealCluster = Awaited<ReturnType<typeof startRealCluster>>;
 
-export async function realCluster(context: Parameters<typeof needs>[0], nodes: readonly NodeOptions[] = []) {
-  needs(context, ...API_SERVER_PROGRAMS, 'kube-scheduler', 'kube-controller-manager');
+export async function startRealCluster(
+  context: Parameters<typeof skipUnlessInstalled>[0],
+  nodes: readonly NodeOptions[] = [],
+) {
+  skipUnlessInstalled(context, ...API_SERVER_PROGRAMS, 'kube-scheduler', 'kube-controller-manager');
   const server = await startRealApiServer([
     // No controller would remove the taint that this plugin gives new nodes.
     '--disable-admission-plugins=TaintNodesByCondition',

@@ -1,9 +1,9 @@
 /** Runs the real scheduler and controllers against our API server, with their usual permissions. */
 import { expect, onTestFinished, test } from 'vitest';
-import type { Address } from '../cli/serve/client.ts';
+import type { ServerAddress } from '../cli/serve/client.ts';
 import { kubeconfigFor } from './real-api-server.ts';
-import { kubectl, needs, start } from './real-programs.ts';
-import { serverForFlow } from './recorder.ts';
+import { kubectl, skipUnlessInstalled, start } from './real-programs.ts';
+import { startRecordedServer } from './recorder.ts';
 
 /** Flags for a longer leader election lease, because the default one can expire on a busy machine. */
 const LONG_LEASE = [
@@ -13,7 +13,7 @@ const LONG_LEASE = [
 ];
 const WATCH_ERRORS = /^.*(?:failed to watch|unable to decode|unexpected watch event|falling back).*$/gim;
 
-async function startComponent(name: string, server: Address, ...flags: string[]) {
+async function startComponent(name: string, server: ServerAddress, ...flags: string[]) {
   const kubeconfig = await kubeconfigFor(server, `system:${name}`);
   const program = start(name, [`--kubeconfig=${kubeconfig}`, '--secure-port=0', ...LONG_LEASE, ...flags]);
   onTestFinished(async ({ task }) => {
@@ -27,13 +27,13 @@ async function startComponent(name: string, server: Address, ...flags: string[])
           .join('\n'),
       );
   });
-  await program.printed(/successfully acquired lease/i);
+  await program.waitForOutput(/successfully acquired lease/i);
   return program;
 }
 
 test('the real kube-scheduler schedules Pods on our API server', async (context) => {
-  needs(context, 'kubectl', 'kube-scheduler');
-  const server = await serverForFlow('kube-scheduler', ['--without=scheduler']);
+  skipUnlessInstalled(context, 'kubectl', 'kube-scheduler');
+  const server = await startRecordedServer('kube-scheduler', ['--without=scheduler']);
   const run = kubectl.bind(null, server.kubeconfig);
   await run('run nginx --image nginx');
   expect(await run('get pod nginx -o jsonpath={.spec.nodeName}')).toBe('');
@@ -47,8 +47,8 @@ test('the real kube-scheduler schedules Pods on our API server', async (context)
 });
 
 test('the real kube-controller-manager runs Deployments, Services and Jobs on our API server', async (context) => {
-  needs(context, 'kubectl', 'kube-controller-manager');
-  const server = await serverForFlow('kube-controller-manager', ['--without=controllers']);
+  skipUnlessInstalled(context, 'kubectl', 'kube-controller-manager');
+  const server = await startRecordedServer('kube-controller-manager', ['--without=controllers']);
   const run = kubectl.bind(null, server.kubeconfig);
   await run('create deployment web --image=nginx --replicas=2');
   expect(await run('get replicasets -o name')).toBe('');

@@ -1,8 +1,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { kubectl, needs, start } from './real-programs.ts';
-import { serverForFlow } from './recorder.ts';
+import { kubectl, skipUnlessInstalled, start } from './real-programs.ts';
+import { startRecordedServer } from './recorder.ts';
 
 const settings = (data: object, more = {}) => ({
   input: JSON.stringify({
@@ -15,8 +15,8 @@ const settings = (data: object, more = {}) => ({
 });
 
 test('the real kubectl can apply, edit, inspect and delete objects on our API server', async (context) => {
-  needs(context, 'kubectl');
-  const run = kubectl.bind(null, (await serverForFlow('kubectl-objects')).kubeconfig);
+  skipUnlessInstalled(context, 'kubectl');
+  const run = kubectl.bind(null, (await startRecordedServer('kubectl-objects')).kubeconfig);
   expect(await run('version')).toContain('Server Version: v1.36.4');
   expect(await run('get nodes')).toMatch(/node-1 +Ready +<none> +\d+s/);
   expect(await run('explain pod.spec.nodeName')).toContain('in which node this pod is scheduled');
@@ -51,8 +51,8 @@ test('the real kubectl can apply, edit, inspect and delete objects on our API se
 });
 
 test('the real kubectl can run logs, exec, port-forward, cp and attach on our API server', async (context) => {
-  needs(context, 'kubectl');
-  const { kubeconfig, folder } = await serverForFlow('kubectl-containers');
+  skipUnlessInstalled(context, 'kubectl');
+  const { kubeconfig, folder } = await startRecordedServer('kubectl-containers');
   const run = kubectl.bind(null, kubeconfig);
   const inBackground = (line: string, env = {}) => {
     const program = start('kubectl', [`--kubeconfig=${kubeconfig}`, ...line.split(' ')], {
@@ -68,7 +68,7 @@ test('the real kubectl can run logs, exec, port-forward, cp and attach on our AP
   await expect(run(['exec', 'nginx', '--', 'sh', '-c', 'exit 3'])).rejects.toThrow('ended with 3');
   expect(await run('logs nginx')).toContain('ready for start up');
   const log = inBackground('logs -f nginx');
-  await log.printed(/ready for start up/);
+  await log.waitForOutput(/ready for start up/);
 
   // Without WebSockets, kubectl uses SPDY.
   for (const webSockets of ['true', 'false']) {
@@ -78,10 +78,10 @@ test('the real kubectl can run logs, exec, port-forward, cp and attach on our AP
     };
     const input = `héllo ${webSockets}\n`;
     expect(await run('exec -i nginx -- cat', { input, env })).toBe(input);
-    const [address] = await inBackground('port-forward nginx :80', env).printed(/127\.0\.0\.1:\d+/);
+    const [address] = await inBackground('port-forward nginx :80', env).waitForOutput(/127\.0\.0\.1:\d+/);
     expect(await (await fetch(`http://${address}/`)).text()).toContain('Welcome to nginx!');
   }
-  await log.printed(/"GET \/ HTTP\/1.1" 200/);
+  await log.waitForOutput(/"GET \/ HTTP\/1.1" 200/);
 
   writeFileSync(join(folder, 'there.txt'), 'copied text ✓\n');
   await run('cp there.txt nginx:/tmp/file.txt', { cwd: folder });

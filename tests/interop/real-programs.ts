@@ -24,7 +24,10 @@ export function whyUnavailable(...names: readonly string[]): string | undefined 
 }
 
 /** Skips a test, with the reason, unless all of these programs are installed. */
-export function needs(context: { skip(note: string): void }, ...names: readonly string[]): void {
+export function skipUnlessInstalled(
+  context: { skip(note: string): void },
+  ...names: readonly string[]
+): void {
   const why = whyUnavailable(...names);
   if (why) context.skip(why);
 }
@@ -34,7 +37,7 @@ export interface RunningProgram {
   /** Returns the latest output on stdout and stderr, up to `MAX_OUTPUT_CHARS`. */
   output(): string;
   /** Resolves when the output matches. Rejects if the program ends first. */
-  printed(pattern: RegExp): Promise<RegExpExecArray>;
+  waitForOutput(pattern: RegExp): Promise<RegExpExecArray>;
   /** Sends a signal, SIGKILL by default, and resolves with the exit code. */
   stop(signal?: NodeJS.Signals): Promise<number | null>;
 }
@@ -58,7 +61,7 @@ export function start(name: string, args: readonly string[], env: NodeJS.Process
   return {
     pid: child.pid as number,
     output: () => output,
-    printed: (pattern) =>
+    waitForOutput: (pattern) =>
       new Promise((resolve, reject) => {
         const checkOutput = (): void => {
           const match = pattern.exec(output);
@@ -77,7 +80,7 @@ export function start(name: string, args: readonly string[], env: NodeJS.Process
   };
 }
 
-export interface Outcome {
+export interface ProcessResult {
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number;
@@ -94,7 +97,7 @@ export function runToEnd(
   file: string,
   args: readonly string[],
   { input, env, cwd }: RunOptions = {},
-): Promise<Outcome> {
+): Promise<ProcessResult> {
   const options = { env: { ...process.env, ...env }, cwd, maxBuffer: 1 << 28, timeout: 590_000 };
   return new Promise((resolve) => {
     const child = execFile(file, args, options, (_, stdout, stderr) =>

@@ -11,7 +11,7 @@ import {
   loadOrCreateAuthority,
 } from '../../src/cli/server/certificates.ts';
 import { listen, type Request } from '../../src/cli/server/listen.ts';
-import { ADMINISTRATOR, type Address, Client, contentOf, objectIn } from '../cli/serve/client.ts';
+import { ADMINISTRATOR, Client, objectIn, readStream, type ServerAddress } from '../cli/serve/client.ts';
 import { isEndless, type RecordedRequest, recordingPath, STREAM_RESULT } from '../cli/serve/recording.ts';
 import { startOurApiServer } from './our-api-server.ts';
 import { kubeconfigFor } from './real-api-server.ts';
@@ -22,10 +22,10 @@ const RECORDED_HEADERS =
 /**
  * Runs our API server until the test ends. With RECORD=1, a passing test's requests are saved under `name`.
  */
-export async function serverForFlow(
+export async function startRecordedServer(
   name: string,
   flags: readonly string[] = [],
-): Promise<Address & { readonly kubeconfig: string }> {
+): Promise<ServerAddress & { readonly kubeconfig: string }> {
   const server = await startOurApiServer(flags);
   onTestFinished(async () => {
     await server.stop();
@@ -49,11 +49,11 @@ export async function serverForFlow(
 }
 
 class Recorder {
-  readonly #server: Address;
+  readonly #server: ServerAddress;
   readonly #clients = new Map<string, Promise<Client>>();
   readonly #requests: RecordedRequest[] = [];
 
-  constructor(server: Address) {
+  constructor(server: ServerAddress) {
     this.#server = server;
   }
 
@@ -68,7 +68,7 @@ class Recorder {
       request.headers,
     );
     const type = headers['content-type'] ?? '';
-    const content = isEndless(request.path) ? undefined : await contentOf(stream);
+    const content = isEndless(request.path) ? undefined : await readStream(stream);
     const { kind, metadata } = content ? objectIn(content, type) : {};
     const response = { status, type, kind, name: metadata?.name, uid: metadata?.uid };
     this.#requests.push({ ...request, ...(body.length > 0 && { body: body.toString('base64') }), response });

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { rehearse } from '../../src/extras/rehearsal/core/rehearse.ts';
 import { defaultSetup } from '../../src/extras/rehearsal/core/report.ts';
 import { app, budget, object } from '../extras/rehearsal/core/manifests.ts';
-import { realCluster } from './real-cluster.ts';
+import { startRealCluster } from './real-cluster.ts';
 
 const pod = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'web' } }] };
 const container = { volumeMounts: [{ name: 'data', mountPath: '/data' }] };
@@ -16,7 +16,7 @@ const claim = object('v1', 'PersistentVolumeClaim', {
 });
 
 test('server-side apply accepts the suggested fixes for a ReadWriteOnce volume, a disruption budget and a rollout strategy', async (context) => {
-  const cluster = await realCluster(context);
+  const cluster = await startRealCluster(context);
   await cluster.apply(app());
   await expect(cluster.apply(app({ spec: { strategy: { type: 'Recreate' } } }))).rejects.toThrow(
     'rollingUpdate: Forbidden',

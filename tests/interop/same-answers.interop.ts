@@ -5,7 +5,7 @@ import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { Cluster, type PatchOperation } from '#engine';
-import { freePort } from '../../scripts/free-port.ts';
+import { findFreePort } from '../../scripts/free-port.ts';
 import {
   issueServerCertificate,
   LOOPBACK_NAMES,
@@ -13,7 +13,7 @@ import {
 } from '../../src/cli/server/certificates.ts';
 import { listen } from '../../src/cli/server/listen.ts';
 import type { Json } from '../cli/running-service.ts';
-import { type RealCluster, realCluster } from './real-cluster.ts';
+import { type RealCluster, startRealCluster } from './real-cluster.ts';
 import { start } from './real-programs.ts';
 import { expressions, patches, profiles, weights } from './same-answers.ts';
 
@@ -74,12 +74,12 @@ function configure({ folder, kubeconfig }: RealCluster, config: object): string 
 
 test('scheduler profiles give the same errors and results as in the real scheduler', async (context) => {
   const nodes = [{ name: 'node-1' }, { name: 'node-2' }];
-  const real = await realCluster(context, nodes);
+  const real = await startRealCluster(context, nodes);
   for (const plugins of weights) {
     const config = { profiles: [{ plugins }] };
     const scheduler = start('kube-scheduler', ['--secure-port=0', configure(real, config)]);
     const [realMessage] = await scheduler
-      .printed(/Starting Kubernetes Scheduler|initializing profiles[^"\n]*/)
+      .waitForOutput(/Starting Kubernetes Scheduler|initializing profiles[^"\n]*/)
       .finally(scheduler.stop);
     const ours = await new Cluster({ scheduler: { config } })
       .sleep('1s')
@@ -104,7 +104,7 @@ test('scheduler profiles give the same errors and results as in the real schedul
 });
 
 test('CEL expressions are evaluated and type-checked as in real Kubernetes', async (context) => {
-  const [real, ours] = [await realCluster(context), new Cluster()];
+  const [real, ours] = [await startRealCluster(context), new Cluster()];
   const objects = expressions.flatMap((expression, index) => {
     const metadata = { name: `case-${index}` };
     const matchConstraints = {
@@ -146,10 +146,10 @@ test('CEL expressions are evaluated and type-checked as in real Kubernetes', asy
 });
 
 test("a webhook's patches have the same results as on the real API server", async (context) => {
-  const real = await realCluster(context);
+  const real = await startRealCluster(context);
   const patchFor = (name: string): PatchOperation[] => [patches[Number(name)] as PatchOperation];
   const tls = await issueServerCertificate(await loadOrCreateAuthority(real.folder), LOOPBACK_NAMES);
-  const server = await listen({ port: await freePort('127.0.0.1'), tls }, async (incoming, outgoing) => {
+  const server = await listen({ port: await findFreePort('127.0.0.1'), tls }, async (incoming, outgoing) => {
     const { request, ...review }: Json = await json(incoming);
     const patch = btoa(JSON.stringify(patchFor(request.name)));
     outgoing.setHeader('content-type', 'application/json');
@@ -204,6 +204,6 @@ test('TokenReviews give the same errors for invalid tokens as on the real API se
       '(UID)',
     );
   };
-  const real = await realCluster(context);
+  const real = await startRealCluster(context);
   expect(await reasons(new Cluster())).toBe(await reasons(real));
 });

@@ -9,11 +9,11 @@ import { Client } from '../../content/cells/small/client.ts';
 import { scheduler } from '../../content/cells/small/scheduler.ts';
 import { serveDownload } from '../content/small-download.ts';
 import { followLastPage } from '../content/small-last-page.ts';
-import { realCluster } from './real-cluster.ts';
-import { kubectl, needs, runToEnd, start } from './real-programs.ts';
+import { startRealCluster } from './real-cluster.ts';
+import { kubectl, runToEnd, skipUnlessInstalled, start } from './real-programs.ts';
 
 test("the real kubectl's common commands work on the small control plane", async (context) => {
-  needs(context, 'kubectl');
+  skipUnlessInstalled(context, 'kubectl');
   const { kubeconfig, folder } = await serveDownload();
   const run = (line: string, env = {}): Promise<string> => kubectl(kubeconfig, line, { cwd: folder, env });
   const edit = (file: string, from: string, to: string): void =>
@@ -27,10 +27,10 @@ test("the real kubectl's common commands work on the small control plane", async
     '-w',
   ]);
   onTestFinished(async () => void (await watch.stop()));
-  await watch.printed(/first +Running +node-1/);
+  await watch.waitForOutput(/first +Running +node-1/);
 
   expect(await run('run nginx --image nginx')).toBe('pod/nginx created\n');
-  await watch.printed(/nginx +Pending +<none>\nnginx +Pending +node-2\nnginx +Running +node-2\n/);
+  await watch.waitForOutput(/nginx +Pending +<none>\nnginx +Pending +node-2\nnginx +Running +node-2\n/);
   expect(await run('wait pod/nginx --for=condition=Ready')).toBe('pod/nginx condition met\n');
   expect(await run('get nodes')).toBe('NAME     STATUS\nnode-1   Ready\nnode-2   Ready\n');
   expect(await run('describe node node-2')).toMatch(/1 in total.*nginx/s);
@@ -43,11 +43,11 @@ test("the real kubectl's common commands work on the small control plane", async
   expect(await run('get po nginx')).toMatch(/^NAME +STATUS +NODE\nnginx +Running +node-2\n$/);
 
   expect(await run('apply -f web.yaml')).toBe('replicaset.apps/web created\n');
-  await watch.printed(/web-2 +Running/);
+  await watch.waitForOutput(/web-2 +Running/);
   edit('web.yaml', 'image: nginx', 'image: httpd');
   expect(await run('apply -f web.yaml')).toBe('replicaset.apps/web configured\n');
   expect(await run('scale replicaset web --replicas 3')).toBe('replicaset.apps/web scaled\n');
-  await watch.printed(/web-3 +Running/);
+  await watch.waitForOutput(/web-3 +Running/);
   expect(await run('get pods -l app=web -o jsonpath={..image}')).toBe('nginx nginx httpd');
   expect(await run('describe rs web')).toMatch(/3 desired/);
   expect(await run('get all')).toMatch(/pod\/nginx.*replicaset.apps\/web/s);
@@ -69,7 +69,7 @@ test("the real kubectl's common commands work on the small control plane", async
 });
 
 test('the small control plane runs nginx in a real Docker, and removes its containers on exit', async (context) => {
-  needs(context, 'kubectl', 'docker');
+  skipUnlessInstalled(context, 'kubectl', 'docker');
   const docker = (...args: string[]) => runToEnd('docker', args);
   if ((await docker('image', 'inspect', 'nginx')).exitCode !== 0)
     context.skip('Start Docker, and pull or import an image called nginx. This test pulls nothing.');
@@ -88,14 +88,14 @@ test('the small control plane runs nginx in a real Docker, and removes its conta
 });
 
 test("the small control plane's scheduler binds Pods on the real API server", async (context) => {
-  const cluster = await realCluster(context, [{ name: 'node-1' }, { name: 'node-2' }]);
+  const cluster = await startRealCluster(context, [{ name: 'node-1' }, { name: 'node-2' }]);
   const proxy = start('kubectl', [
     `--kubeconfig=${cluster.kubeconfig}`,
     'proxy',
     '--address=127.0.0.1',
     '--port=0',
   ]);
-  const [, address] = await proxy.printed(/Starting to serve on (\S+)\n/);
+  const [, address] = await proxy.waitForOutput(/Starting to serve on (\S+)\n/);
   const errors: unknown[] = [];
   const running = scheduler(new Client(`http://${address}`, fetch)).catch((error) => errors.push(error));
   onTestFinished(async () => void (await Promise.all([proxy.stop(), running])));

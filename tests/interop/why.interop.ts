@@ -18,10 +18,10 @@ import {
 } from './real-api-server.ts';
 import {
   kubectl,
-  needs,
   pathOf as programPath,
   type RunningProgram,
   runToEnd,
+  skipUnlessInstalled,
   start,
   whyUnavailable,
 } from './real-programs.ts';
@@ -36,7 +36,7 @@ let server: RunningApiServer;
 let scheduler: RunningProgram;
 let cluster: RealCluster;
 
-beforeEach((context) => needs(context, ...programs));
+beforeEach((context) => skipUnlessInstalled(context, ...programs));
 
 beforeAll(async () => {
   if (whyUnavailable(...programs)) return;

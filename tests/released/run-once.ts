@@ -1,5 +1,5 @@
 /** Runs each program once, however many releases have it in their saved work, embeds or classes. */
-import { KNOWN_DAYS_FILE, knownDaysText } from '../../src/engine/workbench/comparison/known-days.ts';
+import { KNOWN_DAYS_FILE, serializeKnownDays } from '../../src/engine/workbench/comparison/known-days.ts';
 import { readComparison } from '../../src/explain/questions/comparison.ts';
 import { joinFiles, splitFiles } from '../../src/runtime/card-text.ts';
 import { type CellRun, runText } from '../content/run-cell.ts';
@@ -37,7 +37,7 @@ export async function runOnce(text: string): Promise<SharedRun> {
   const run = { shown, error, events, untraced };
   runs.set(key, run);
   const comparison = readComparison(run);
-  if (comparison) Object.assign(knownDays, JSON.parse(knownDaysText(comparison)));
+  if (comparison) Object.assign(knownDays, JSON.parse(serializeKnownDays(comparison)));
   return run;
 }
 

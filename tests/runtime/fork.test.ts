@@ -7,7 +7,7 @@ import * as engine from '#engine';
 import { Cluster, type Fault, host, type MutatingHook, patched, type ScorePlugin } from '#engine';
 import { type ForkRequest, fork } from '../../src/runtime/replay/fork.ts';
 import { fewThenSlow, fewUnlessSoak } from '../soak.ts';
-import { typeAt } from './typed.ts';
+import { typeCommands } from './type-commands.ts';
 
 type Program = (Cluster_: typeof Cluster) => Promise<unknown>;
 
@@ -162,7 +162,7 @@ describe('fork', () => {
 
   test('replays the commands that were typed in the terminal', async () => {
     const before = await runWithoutFork(addTeam('web'));
-    const commands = await typeAt(before, ['run dan --image nginx', 'sleep 5s', 'get pods']);
+    const commands = await typeCommands(before, ['run dan --image nginx', 'sleep 5s', 'get pods']);
     const { cluster } = await runFork(addTeam('web'), addTeam('data'), {
       position: before.trace.length - 10,
       commands,

@@ -6,7 +6,7 @@ import { Cluster, display, host } from '#engine';
 import { rewind } from '../../src/runtime/replay/rewind.ts';
 import type { RewindRequest } from '../../src/runtime/replay/typed-commands.ts';
 import { joinCommandSegments } from '../../src/runtime/replay/typed-program.ts';
-import { typeAt } from './typed.ts';
+import { typeCommands } from './type-commands.ts';
 
 const originalHost = { ...host };
 afterEach(() => void Object.assign(host, originalHost));
@@ -43,10 +43,10 @@ test('a rewound run is identical up to the chosen event, and then only runs type
     expect(shown).toEqual([]);
     const at = before.trace.event(Math.max(1, position))?.at;
     expect(cluster.now).toBe(at);
-    const [typed] = await typeAt(cluster, ['run cat --image nginx']);
+    const [typed] = await typeCommands(cluster, ['run cat --image nginx']);
     expect(typed).toMatchObject({ startedAt: at, exitCode: 0 });
     expect(lines(cluster).slice(0, position)).toEqual(lines(before).slice(0, position));
-    await typeAt(cluster, ['sleep 30s']);
+    await typeCommands(cluster, ['sleep 30s']);
     expect(cluster.pod('cat')?.status?.phase).toBe('Running');
     expect(cluster.pod('bea')).toBeUndefined();
   }
@@ -54,15 +54,15 @@ test('a rewound run is identical up to the chosen event, and then only runs type
 
 test('a run can be rewound twice between typed commands, and the joined commands reproduce its trace', async () => {
   const { cluster: before } = await captureRun(program);
-  const commands = await typeAt(before, ['run cat --image nginx', 'sleep 60s', 'delete pod cat']);
+  const commands = await typeCommands(before, ['run cat --image nginx', 'sleep 60s', 'delete pod cat']);
   const slept = before.trace.events.find(({ at }) => at > (commands[1]?.startedAt ?? 0) + 20_000_000);
   const first = { commands, position: slept?.id ?? 0 };
   const { cluster: once } = await runRewind([first]);
-  const more = await typeAt(once, ['delete pod ann', 'sleep 30s']);
+  const more = await typeCommands(once, ['delete pod ann', 'sleep 30s']);
   expect([once.pod('ann'), once.pod('cat')?.status?.phase]).toEqual([undefined, 'Running']);
   const second = { commands: more, position: once.trace.length - 10 };
   const { cluster: twice } = await runRewind([first, second]);
-  const last = await typeAt(twice, ['get pods']);
+  const last = await typeCommands(twice, ['get pods']);
   expect(lines(twice).slice(0, second.position)).toEqual(lines(once).slice(0, second.position));
 
   // Running the joined commands in one sequence gives the same trace, to the microsecond.

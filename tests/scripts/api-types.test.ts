@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { typeFiles } from '../../scripts/api-types/type-files.ts';
+import { generateTypeFiles } from '../../scripts/api-types/type-files.ts';
 
 test("the API's generated types are up to date", async () => {
-  const files = await typeFiles();
+  const files = await generateTypeFiles();
   expect(files.get('core-v1.ts')).toContain('export interface Pod {');
   for (const [name, text] of files) {
     const stored = readFileSync(new URL(`../../src/engine/api/generated/${name}`, import.meta.url), 'utf8');

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { installedApps } from '../../scripts/chromium.ts';
+import { defaultInstallPaths } from '../../scripts/chromium.ts';
 
 test.each([
   ['darwin', {}, '/Applications/Google Chrome.app/Contents/MacOS/Google Chrome'],
@@ -8,5 +8,5 @@ test.each([
   ['win32', { PROGRAMFILES: 'C:/Program Files' }, 'C:/Program Files/Google/Chrome/Application/chrome.exe'],
   ['win32', { LOCALAPPDATA: 'D:/Local' }, 'D:/Local/Google/Chrome/Application/chrome.exe'],
 ] as const)('on %s with %j, a browser is looked for at %s', (platform, environment, path) => {
-  expect(installedApps(environment, platform)).toContain(join(path));
+  expect(defaultInstallPaths(environment, platform)).toContain(join(path));
 });

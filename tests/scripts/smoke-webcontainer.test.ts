@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { siteAt, withSmokeResult } from '../../scripts/smoke-webcontainer.ts';
+import { normalizeSiteUrl, withSmokeResult } from '../../scripts/smoke-webcontainer.ts';
 import { noteFor } from '../../src/runtime/webcontainer/untried-note.ts';
 
 const docs = readFileSync(resolve(import.meta.dirname, '../../docs/runtimes.md'), 'utf8');
@@ -22,8 +22,8 @@ test.each([
   ['https://example.org/one-pod', 'https://example.org/one-pod/'],
   ['https://example.org/one-pod/lab/', 'https://example.org/one-pod/'],
   ['example.org/playground', 'https://example.org/'],
-])('siteAt normalizes %s to %s', (address, site) => {
-  expect(siteAt(address)).toBe(site);
+])('normalizeSiteUrl normalizes %s to %s', (address, site) => {
+  expect(normalizeSiteUrl(address)).toBe(site);
 });
 
 test('the book only drops its WebContainer warning after the smoke test has passed', () => {

@@ -6,14 +6,14 @@ import { delimiter, join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { root } from '../../scripts/testing/counts.ts';
 import { withNamedBrowserTests } from '../../scripts/testing/named-browser-tests.ts';
-import { type Command, planOf } from '../../scripts/testing/plans.ts';
-import { selectionOf } from '../../scripts/testing/selection.ts';
+import { buildTestPlan, type Command } from '../../scripts/testing/plans.ts';
+import { parseSelection } from '../../scripts/testing/selection.ts';
 import type { Shell } from '../../scripts/testing/shell.ts';
 import { SLOW_TAG, slowTestFiles } from '../../scripts/testing/suites.ts';
 
 const files = ['tests/map/map.test.ts', 'tests/e2e/map.spec.ts', 'tests/e2e/journeys/step.spec.ts'];
 const stagesOf = (command: Command, args: readonly string[], hasBrowser = true) =>
-  planOf(command, selectionOf(args, files), hasBrowser).parts.flat(2);
+  buildTestPlan(command, parseSelection(args, files), hasBrowser).parts.flat(2);
 
 /** Returns the shell commands that an npm script would run with these arguments. */
 async function linesOf(command: Command, ...args: readonly string[]): Promise<string[]> {
@@ -75,7 +75,7 @@ test('npm run soak runs each half of its files shuffled in one worker, and shuff
 });
 
 test('-t without a file searches both Vitest and Playwright tests', { tags: ['slow'] }, () => {
-  const select = (...args: string[]) => withNamedBrowserTests(selectionOf(args, files));
+  const select = (...args: string[]) => withNamedBrowserTests(parseSelection(args, files));
   expect(select('-t', 'the Lab starts, and its terminal')).toMatchObject({
     node: ['.test.ts'],
     browser: ['tests/e2e/journeys/lab.spec.ts'],
@@ -115,7 +115,7 @@ test.each([
   [['map', '-t'], '-t needs the name of a test.'],
   [['--shard=4/3'], '--shard needs a part and the number of parts'],
 ])('the arguments %j are rejected', (args, message) => {
-  expect(() => selectionOf(args, files)).toThrow(message);
+  expect(() => parseSelection(args, files)).toThrow(message);
 });
 
 test('without a browser, npm test runs the rest and says how to get one, and the slow tests fail', async () => {

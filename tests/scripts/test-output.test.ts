@@ -1,19 +1,19 @@
 /** Tests what the runner behind `npm test` prints, and when it stops early. */
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { none, type Outcome, oneCheck } from '../../scripts/testing/counts.ts';
+import { emptyOutcome, type StageOutcome, singleCheckOutcome } from '../../scripts/testing/counts.ts';
 import { showProgress } from '../../scripts/testing/progress.ts';
 import type { Stage } from '../../scripts/testing/stages.ts';
 import { logOf } from './log-of.ts';
 
-const stage = (outcome: Partial<Outcome>): Stage => ({
+const stage = (outcome: Partial<StageOutcome>): Stage => ({
   name: 'tests',
-  run: async () => ({ ...none, ...outcome }),
+  run: async () => ({ ...emptyOutcome, ...outcome }),
 });
 
 test('a command’s output is only printed if it fails, and a log has no colors', async () => {
   const script = (code: string): Stage => ({
     name: 'check',
-    run: async (shell) => oneCheck((await shell(['node', '-e', code])).succeeded, 'again'),
+    run: async (shell) => singleCheckOutcome((await shell(['node', '-e', code])).succeeded, 'again'),
   });
   const log = await logOf(
     script("console.log('fine')"),

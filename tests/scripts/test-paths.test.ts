@@ -1,6 +1,6 @@
 /** Which tests `npm test -- PATH` finds for a path that isn't a test. */
 import { expect, test } from 'vitest';
-import { belongingTo } from '../../scripts/testing/belonging.ts';
+import { findRelatedTests } from '../../scripts/testing/related-tests.ts';
 import { testFiles } from '../../scripts/testing/suites.ts';
 
 const files = testFiles();
@@ -20,7 +20,7 @@ test.each([
   ['content/mysteries/refused.yaml', 'sweeps', 'extras/mysteries/core/solve'],
   ['README.md', 'near', 'build/book/readme'],
 ] as const)('for %s, the tests in the group "%s" include %s', (path, kind, name) => {
-  const matches = belongingTo(path, files)?.[kind] ?? [];
+  const matches = findRelatedTests(path, files)?.[kind] ?? [];
   expect(matches).toContain(`tests/${name}.test.ts`);
   expect(matches.filter((file) => !files.includes(file))).toEqual([]);
 });
@@ -32,6 +32,6 @@ test.each([
   ['content/cells/handoff/gather/hints.md', 'handoff/gather > solves', 'handoff/gather-more > solves'],
   ['content/mysteries/refused.yaml', 'refused > starts unsolved', 'a long file is refused'],
 ])('%s selects the test "%s", but not "%s"', (path, selected, other) => {
-  const cases = new RegExp(belongingTo(path, files)?.cases?.join('|') ?? '');
+  const cases = new RegExp(findRelatedTests(path, files)?.cases?.join('|') ?? '');
   expect([cases.test(selected), cases.test(other)]).toEqual([true, false]);
 });

@@ -4,7 +4,7 @@ import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { inWords, playwrightOutcome, root, vitestOutcome } from '../../scripts/testing/counts.ts';
+import { formatCounts, playwrightOutcome, root, vitestOutcome } from '../../scripts/testing/counts.ts';
 
 const spec = (title: string, status: string) => ({
   file: 'offline.spec.ts',
@@ -18,7 +18,7 @@ const reportWith = (...specs: ReturnType<typeof spec>[]) => ({
 
 test('a browser test that only passes on a retry is named, and counts as a failure', () => {
   const outcome = playwrightOutcome(true, reportWith(spec('saves', 'expected'), spec('reloads', 'flaky')));
-  expect(inWords(outcome)).toBe('1 passed, 1 failed');
+  expect(formatCounts(outcome)).toBe('1 passed, 1 failed');
   expect(outcome.notes).toEqual([expect.stringContaining('offline.spec.ts:7 reloads')]);
 });
 
@@ -38,7 +38,7 @@ test('tests that belong to another command are counted apart from skipped ones',
     },
     ({ tags }) => !tags?.includes('slow'),
   );
-  expect(inWords(engine)).toBe('0 passed, 0 failed, 1 skipped, 2 left out');
+  expect(formatCounts(engine)).toBe('0 passed, 0 failed, 1 skipped, 2 left out');
 });
 
 test('neither the tests nor their selection depend on the date or on git diff', () => {

@@ -10,11 +10,11 @@ import { loadConfigurationText } from '../../engine/scheduler/configuration/conf
 import { makeProfiles } from '../../engine/scheduler/configuration/configured-profiles.ts';
 import { defaultReferences } from '../../engine/scheduler/configuration/plugin-sets.ts';
 import type { SchedulerConfiguration } from '../../engine/scheduler/configuration/scheduler-configuration.ts';
-import { countAnew } from '../../engine/scheduler/fast-path/tallies.ts';
-import { points } from '../../engine/scheduler/framework/extension-points.ts';
+import { countAllNodes } from '../../engine/scheduler/fast-path/tallies.ts';
+import { extensionPoints } from '../../engine/scheduler/framework/extension-points.ts';
 import { Framework } from '../../engine/scheduler/framework/framework-runtime.ts';
 import { Simulation } from '../../engine/sim/simulation.ts';
-import { configurationIn, withoutPlugins } from '../../engine/workbench/comparison/configuration.ts';
+import { extractConfiguration, withoutPlugins } from '../../engine/workbench/comparison/configuration.ts';
 import { pluginUsesIn } from '../../engine/workbench/comparison/plugin-uses.ts';
 import { describeExtenderRefusal, describeInvalidWeight, isWeight } from '../../explain/extender-refusal.ts';
 import type { ProgramRun } from '../program.ts';
@@ -91,7 +91,7 @@ export function setUpPlugins(
 function readConfiguration(file: string): SchedulerConfiguration {
   try {
     const bytes = readFileSync(file);
-    const text = configurationIn(bytes.toString(bytes[0] === 0xff ? 'utf16le' : 'utf8'));
+    const text = extractConfiguration(bytes.toString(bytes[0] === 0xff ? 'utf16le' : 'utf8'));
     loadConfigurationText(text);
     return readYaml(text).value as SchedulerConfiguration;
   } catch (error) {
@@ -121,7 +121,9 @@ function findSchedulerOptions(program: ProgramRun, file: string): SchedulerOptio
 const isPlugin = (value: unknown): value is PluginOrFactory =>
   isObject(value) &&
   'name' in value &&
-  ['create', ...points.map(([, , method]) => method)].some((method) => typeof value[method] === 'function');
+  ['create', ...extensionPoints.map(([, , method]) => method)].some(
+    (method) => typeof value[method] === 'function',
+  );
 
 function throwUnavailable(what: string): never {
   throw new Error(`${what} isn't available in an extender.`);
@@ -135,7 +137,7 @@ function createHandle(view: ClusterView, framework: Framework): Handle {
     node: (name) => snapshot.get(name),
     nodesWithAffinity: () => snapshot.withAffinity,
     nodesWithRequiredAntiAffinity: () => snapshot.withRequiredAntiAffinity,
-    tally: (tally) => countAnew(tally, snapshot.list),
+    tally: (tally) => countAllNodes(tally, snapshot.list),
     list: (resource) => [...(view.store(resource)?.values() ?? [])],
     get: (resource, key) => view.store(resource)?.get(key),
     sleep: (span) => sleep(parseDuration(span) / 1_000),

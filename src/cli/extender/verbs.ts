@@ -55,7 +55,7 @@ export class ExtenderVerbs {
 
   async filter(args: ParsedExtenderArgs): Promise<ExtenderFilterResult> {
     const cycle = await this.#beginCycle(args);
-    const filter = this.#framework.filtering(args.pod, cycle.state);
+    const filter = this.#framework.createFilter(args.pod, cycle.state);
     const passed = new Set<string>();
     const [failed, unresolvable] = [new Map<string, string>(), new Map<string, string>()];
     for (const name of args.nodeNames) {

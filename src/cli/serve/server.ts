@@ -1,8 +1,8 @@
 /** Puts `one-pod serve` together: the cluster, its journal, the certificates, and the HTTPS server. */
 import { hkdfSync, randomInt } from 'node:crypto';
 import { join } from 'node:path';
-import { nodeOptions } from '../../engine/cluster/initial-objects.ts';
-import { firstState } from '../../engine/cluster/standalone/saved-state.ts';
+import { resolveNodeOptions } from '../../engine/cluster/initial-objects.ts';
+import { createInitialState } from '../../engine/cluster/standalone/saved-state.ts';
 import { startStandalone } from '../../engine/cluster/standalone/standalone.ts';
 import { type Micros, micros, seconds } from '../../engine/sim/time.ts';
 import { type Backend, handleApiRequest } from '../../runtime/bridge/answer.ts';
@@ -108,14 +108,14 @@ async function startCluster(options: ServeOptions, authority: KeyPair, environme
     controllers: !without.includes('controllers'),
     disabledAdmissionPlugins,
     sign,
-    written: (write) => journal?.append(write),
-    failed: report,
+    onWrite: (write) => journal?.append(write),
+    onError: report,
     log,
   });
   return { clients, journal };
 }
 
 async function newCluster({ nodes, without }: ServeOptions, now: Micros): Promise<SavedCluster> {
-  const all = without.includes('nodes') ? [] : nodeOptions(nodes);
-  return { ...(await firstState(all, randomSeed(), now)), kubelets: all.map(({ name }) => name) };
+  const all = without.includes('nodes') ? [] : resolveNodeOptions(nodes);
+  return { ...(await createInitialState(all, randomSeed(), now)), kubelets: all.map(({ name }) => name) };
 }

@@ -2,7 +2,7 @@
 import type { AdmissionRequest, KubeObject, MutatingHook, ReviewResponse } from '#engine';
 import { deepFreeze } from '../../engine/api/object.ts';
 import { ignoredField } from '../../engine/apiserver/admission/hook-call.ts';
-import { whyIgnored } from '../../engine/apiserver/admission/response-advice.ts';
+import { describeIgnoredField } from '../../engine/apiserver/admission/response-advice.ts';
 import type { ProgramRun } from '../program.ts';
 import { isObject, isStringList } from '../service/json.ts';
 import { selectExports } from '../service/select-exports.ts';
@@ -131,7 +131,7 @@ export async function callHook(
   const { allowed, patch, status, auditAnnotations } = response;
   const ignored = ignoredField(response);
   const warnings = ignored
-    ? [...(response.warnings ?? []), `${settings.name}: ${whyIgnored(ignored)}`]
+    ? [...(response.warnings ?? []), `${settings.name}: ${describeIgnoredField(ignored)}`]
     : response.warnings;
   if (!allowed) return { allowed: false, status, warnings, auditAnnotations };
   if (!settings.mutates || !patch?.length) return { allowed, warnings, auditAnnotations };

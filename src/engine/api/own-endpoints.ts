@@ -4,7 +4,7 @@ import type { Endpoints } from './generated/endpoints-v1.ts';
 
 const ADDRESS = '172.18.0.2';
 
-export const ownEndpoints: Endpoints = {
+export const apiServerEndpoints: Endpoints = {
   apiVersion: 'v1',
   kind: 'Endpoints',
   metadata: {
@@ -15,7 +15,7 @@ export const ownEndpoints: Endpoints = {
   subsets: [{ addresses: [{ ip: ADDRESS }], ports: [{ name: 'https', port: 6443, protocol: 'TCP' }] }],
 };
 
-export const ownEndpointSlice: EndpointSlice = {
+export const apiServerEndpointSlice: EndpointSlice = {
   apiVersion: 'discovery.k8s.io/v1',
   kind: 'EndpointSlice',
   metadata: {

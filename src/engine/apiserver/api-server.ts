@@ -22,7 +22,7 @@ import { TokenIssuer } from './auth/token-issuer.ts';
 import type { Connection } from './authenticators/authenticator.ts';
 import { authorizeBy } from './authorization.ts';
 import { authorizersInOrder } from './authorizers/registry.ts';
-import { metadataFor } from './endpoints/draft.ts';
+import { fillSystemMetadata } from './endpoints/draft.ts';
 import { handleRequest, handleWatch } from './handlers.ts';
 import type { MoreKinds, Server } from './request/request-context.ts';
 import type { RequestTotals } from './request/request-totals.ts';
@@ -135,7 +135,7 @@ export class ApiServer implements Server {
       resource.allocate?.(draft, this);
       if (status !== undefined) (draft as { status?: unknown }).status = status;
       resource.canonicalize?.(draft);
-      draft.metadata = metadataFor(this, draft.metadata);
+      draft.metadata = fillSystemMetadata(this, draft.metadata);
       this.storage.load(resource, draft);
     }
   }

@@ -41,7 +41,10 @@ export function attributesOf(user: UserInfo, info: RequestInfo): AuthorizerAttri
  * Builds the input for an extra permission check, such as whether `user` may impersonate another user. Fields
  * that are missing from `fields` are empty.
  */
-export function checkFor(user: UserInfo, fields: Partial<AuthorizerAttributes>): AuthorizerAttributes {
+export function buildPermissionCheck(
+  user: UserInfo,
+  fields: Partial<AuthorizerAttributes>,
+): AuthorizerAttributes {
   const empty = { path: '', verb: '', group: '', namespace: '', resource: '', subresource: '', name: '' };
   return { isResourceRequest: true, ...empty, user, fieldSelector: [], ...fields };
 }

@@ -8,10 +8,16 @@ import { type DeepReadonly, deepFreeze, type KubeObject, type ObjectMeta } from 
 import type { ReasonCause } from '../api/status.ts';
 import { pathSegmentErrors } from '../api/validation/names.ts';
 import { micros, rfc3339 } from '../sim/time.ts';
-import { type WriteRequestOptions, writeOptions } from './decoding/options.ts';
-import { admit, asSent, attributes, check, checkLists } from './endpoints/admit.ts';
-import { presenter } from './endpoints/answer.ts';
-import { metadataFor, setNamespace, wipeSystemMetadata } from './endpoints/draft.ts';
+import { parseWriteOptions, type WriteRequestOptions } from './decoding/options.ts';
+import {
+  admit,
+  buildAdmissionAttributes,
+  checkMetadataLists,
+  reportValidation,
+  restoreEmptyValues,
+} from './endpoints/admit.ts';
+import { createPresenter } from './endpoints/answer.ts';
+import { fillSystemMetadata, setNamespace, wipeSystemMetadata } from './endpoints/draft.ts';
 import { checkObjectCount, checkStoredSize } from './endpoints/limits.ts';
 import { Ownership, takeManagedFields } from './managed-fields/ownership.ts';
 import { writeOf } from './managed-fields/request-write.ts';
@@ -31,9 +37,9 @@ export async function create(
   subresource: Subresource | undefined,
 ): HandlerResponse {
   const { server, info, request } = context;
-  const present = await presenter(context, resource);
+  const present = await createPresenter(context, resource);
   const kind = subresource?.kind ?? resource;
-  const readOptions = () => writeOptions(request, 'CreateOptions');
+  const readOptions = () => parseWriteOptions(request, 'CreateOptions');
   const { draft, options } = context.codec.decode(request, kind, readOptions, context.warnings);
   const { dryRun } = options;
   context.emit('object.decoded', { object: request.body ?? draft });
@@ -41,7 +47,14 @@ export async function create(
   if (subresource) {
     subresource.defaults?.(draft);
     setNamespace(draft, resource, info.namespace);
-    const admissionAttributes = attributes(context, resource, 'CREATE', deepFreeze(draft), undefined, dryRun);
+    const admissionAttributes = buildAdmissionAttributes(
+      context,
+      resource,
+      'CREATE',
+      deepFreeze(draft),
+      undefined,
+      dryRun,
+    );
     const admitted = await admit(context, admissionAttributes, kind);
     subresource.prepareForCreate?.(admitted, context);
     await server.admission.validate({ ...admissionAttributes, object: deepFreeze(admitted) }, context);
@@ -54,7 +67,7 @@ export async function create(
     const { review } = await server.sim.load(() => import('./endpoints/review.ts'));
     return review(context, resource, resource.answer, draft, dryRun);
   }
-  await checkLists(context, draft);
+  await checkMetadataLists(context, draft);
   const given = takeManagedFields(draft);
   const defaulted = deepFreeze(draft);
   const write = writeOf(context, resource, { before: undefined, after: defaulted, given });
@@ -79,9 +92,16 @@ export async function createObject(
   context.emit('object.defaulted', { before: request.body ?? defaulted, object: defaulted });
 
   // Run mutating admission.
-  const admissionAttributes = attributes(context, resource, 'CREATE', defaulted, undefined, dryRun);
+  const admissionAttributes = buildAdmissionAttributes(
+    context,
+    resource,
+    'CREATE',
+    defaulted,
+    undefined,
+    dryRun,
+  );
   const admitted = await admit(context, admissionAttributes, resource);
-  const owned = await checkLists(context, admitted, ownership);
+  const owned = await checkMetadataLists(context, admitted, ownership);
   await resource.confirm?.(context, admitted);
 
   // Generate a name if needed, and fill in the other fields that the server sets.
@@ -100,7 +120,12 @@ export async function createObject(
     const kindErrors = validate(object);
     return kindErrors.length > 0 ? kindErrors : commonErrors(object);
   });
-  check(context, resource, object, errors.length > 0 ? await asSent(context, errors) : errors);
+  reportValidation(
+    context,
+    resource,
+    object,
+    errors.length > 0 ? await restoreEmptyValues(context, errors) : errors,
+  );
   context.warnings.push(...((await server.sim.complete(() => warnings?.(object))) ?? []));
 
   // Run the extra permission check, if any, and then validating admission. Either can reject the object.
@@ -110,8 +135,8 @@ export async function createObject(
     context,
   );
   if (!dryRun && (resourceVersion || '0') !== '0')
-    throw (await server.sim.load(() => import('./endpoints/versions.ts'))).versionOfNew();
-  const finalObject = context.codec.finished(resource.asRead?.(object) ?? object, resource);
+    throw (await server.sim.load(() => import('./endpoints/versions.ts'))).versionOnCreateError();
+  const finalObject = context.codec.finalize(resource.asRead?.(object) ?? object, resource);
   checkObjectCount(context, resource, finalObject);
   if (!dryRun) await checkStoredSize(context, finalObject);
   const stored = resource.storedAs ? resource.storedAs.toStorage(finalObject) : finalObject;
@@ -125,7 +150,7 @@ export async function createObject(
  */
 function withFreeName(server: Server, resource: Resource, requested: ObjectMeta): ObjectMeta {
   for (let attempt = 1; ; attempt++) {
-    const metadata = metadataFor(server, requested);
+    const metadata = fillSystemMetadata(server, requested);
     const { namespace = '', name = '' } = metadata;
     if (requested.name || attempt === NAME_ATTEMPTS_MAX || !server.storage.cached(resource, namespace, name))
       return metadata;

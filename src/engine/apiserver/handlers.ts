@@ -27,7 +27,7 @@ import { type RequestInfo, requestInfo } from './request/request-info.ts';
 import { countRequest } from './request/request-totals.ts';
 import type { Connect, Resource, Subresource } from './resource.ts';
 import { findResource } from './resources/registry.ts';
-import { methodNotAllowed, noSuchPath, refusal, respond, toStatus } from './responses.ts';
+import { buildErrorResponse, methodNotAllowed, noSuchPath, respond, toStatus } from './responses.ts';
 
 /** Simulated time that each request spends in `handlerChain`. `RESPONSE_MICROS` is for sending the response. */
 const CHAIN_MICROS = micros(300);
@@ -61,13 +61,13 @@ export async function handleRequest(
     response = respond(status, body, context.warnings, contentType);
   } catch (error) {
     server.failed?.(error);
-    response = refusal(error, context.warnings);
+    response = buildErrorResponse(error, context.warnings);
   }
   let encoded = response;
   const accept = request.headers?.accept;
   if (accept && /yaml|protobuf/.test(accept)) {
-    const { inAcceptedType } = await server.sim.load(() => import('./negotiation/media-types.ts'));
-    ({ plain: response, encoded } = inAcceptedType(request, response));
+    const { encodeResponse } = await server.sim.load(() => import('./negotiation/media-types.ts'));
+    ({ plain: response, encoded } = encodeResponse(request, response));
   }
   await server.sim.spend(RESPONSE_MICROS);
   recordResponse(context, response);
@@ -177,8 +177,10 @@ const reads: readonly string[] = ['get', 'list', 'watch'];
 async function serve(context: RequestContext): ReturnType<Connect> {
   const known = find(context) ?? (await findMore(context));
   if (!known) {
-    const { nonResource } = await context.server.sim.load(() => import('./discovery/non-resource.ts'));
-    return nonResource(context);
+    const { serveNonResourcePath } = await context.server.sim.load(
+      () => import('./discovery/non-resource.ts'),
+    );
+    return serveNonResourcePath(context);
   }
   const { resource, subresource } = await route(context, known);
   context.step = STEP.defaultingAndValidation;

@@ -100,7 +100,7 @@ export interface Resource<T extends KubeObject = KubeObject>
   readonly verbs?: readonly string[];
 
   /** Decodes a custom resource, using the schema in its CustomResourceDefinition. */
-  decodeOwn?: NonNullable<ExpectedKind['decodeOwn']>;
+  decodeCustomResource?: NonNullable<ExpectedKind['decodeCustomResource']>;
   addRequired?: NonNullable<ExpectedKind['addRequired']>;
   /** The kind of a custom resource's lists. */
   readonly listKind?: string;

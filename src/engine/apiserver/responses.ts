@@ -9,12 +9,12 @@ import { EtcdError } from '../etcd/etcd.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import type { Micros } from '../sim/time.ts';
 import { warningHeaders } from './filters/warning-recorder.ts';
-import { type Form, mediaTypes } from './negotiation/accepted-forms.ts';
+import { mediaTypes, type ResponseForm } from './negotiation/accepted-forms.ts';
 import type { Resource } from './resource.ts';
 import { etcdError } from './storage/storage.ts';
 
 /** The response for a non-resource path, such as /healthz. */
-export interface NonResourceAnswer {
+export interface NonResourceResponse {
   readonly status: number;
   readonly body: unknown;
   readonly contentType?: string;
@@ -41,15 +41,18 @@ export const noSuchPath = (): StatusError =>
 export type HandlerResponse = Promise<{ readonly status: number; readonly body: unknown }>;
 
 /** Converts an object or a list to the requested format, such as a Table (the columns of `kubectl get`). */
-export const inForm = (body: KubeObject | KubeList, form: Form | undefined, now: Micros): unknown =>
-  form && body.kind !== 'Status' ? form.show(body, now) : body;
+export const convertToFormat = (
+  body: KubeObject | KubeList,
+  form: ResponseForm | undefined,
+  now: Micros,
+): unknown => (form && body.kind !== 'Status' ? form.show(body, now) : body);
 
 /** Picks a format from the Accept header, or undefined for the plain object. May throw 406 Not Acceptable. */
 export async function negotiate(
   request: ApiRequest,
   resource: Resource,
   sim: Simulation,
-): Promise<Form | undefined> {
+): Promise<ResponseForm | undefined> {
   const first = request.headers?.accept?.split(',')[0];
   if (!first || mediaTypes.includes(first)) return undefined;
   const { formFor } = await sim.load(() => import('./negotiation/answer-forms.ts'));
@@ -69,7 +72,7 @@ export function respond(
 }
 
 /** Builds the response for a rejected request. */
-export function refusal(error: unknown, warnings: readonly string[] = []): ApiResponse {
+export function buildErrorResponse(error: unknown, warnings: readonly string[] = []): ApiResponse {
   const status = toStatus(error);
   // The real server sets no Content-Type on a timeout response, so Go's HTTP library picks text/plain.
   const isText = status.code === 504 && status.message?.includes('allotted');

@@ -55,7 +55,7 @@ export type MapEntry = Node & ListElement & { readonly key: Expression };
 export type StructField = Node & ListElement & { readonly name: string };
 
 /** An expression and the positions of its nodes in the text. */
-export interface Parsed {
+export interface ParsedExpression {
   readonly expression: Expression;
   readonly source: Source;
 }

@@ -86,9 +86,9 @@ export function formatType({ kind, name, parameters }: CelType): string {
 }
 
 /** Formats a type with its full name, as Go does: `google.protobuf.Timestamp` instead of `timestamp`. */
-export function printType(type: CelType): string {
+export function formatFullTypeName(type: CelType): string {
   if (type.parameters.length === 0) return type.name;
-  return `${type.name}(${type.parameters.map(printType).join(', ')})`;
+  return `${type.name}(${type.parameters.map(formatFullTypeName).join(', ')})`;
 }
 
 const simpleTypes = [BOOL, BYTES, DOUBLE, DURATION, DYN, INT, NULL, STRING, TIMESTAMP, UINT];

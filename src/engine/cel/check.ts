@@ -7,7 +7,7 @@ import {
   type Comprehension,
   type Expression,
   type NodeOf,
-  type Parsed,
+  type ParsedExpression,
   qualifiedName,
 } from './ast.ts';
 import {
@@ -31,7 +31,7 @@ import type { Overload } from './overload.ts';
 import { isDyn, isDynOrError, mostGeneral, Substitutions, unwrapOptional } from './type-substitutions.ts';
 import { typeOf } from './values.ts';
 
-export interface Checked extends Parsed {
+export interface CheckedExpression extends ParsedExpression {
   readonly type: CelType;
   readonly types: ReadonlyMap<number, CelType>;
   /** Maps the ID of an ident, select or struct node to the variable or type that it names. */
@@ -41,12 +41,12 @@ export interface Checked extends Parsed {
 }
 
 /** Type-checks an expression. Throws a CompileError that lists all errors. */
-export function check(parsed: Parsed, environment: Environment): Checked {
+export function check(parsed: ParsedExpression, environment: Environment): CheckedExpression {
   return new Checker(parsed, environment).run();
 }
 
 class Checker {
-  readonly #parsed: Parsed;
+  readonly #parsed: ParsedExpression;
   readonly #environment: Environment;
   readonly #types = new Map<number, CelType>();
   readonly #names = new Map<number, string>();
@@ -57,15 +57,15 @@ class Checker {
   #locals: ReadonlyMap<string, CelType> = new Map();
   #typeVariables = 0;
 
-  constructor(parsed: Parsed, environment: Environment) {
+  constructor(parsed: ParsedExpression, environment: Environment) {
     this.#parsed = parsed;
     this.#environment = environment;
     this.#issues = new Issues(parsed.source);
   }
 
-  run(): Checked {
+  run(): CheckedExpression {
     this.#check(this.#parsed.expression);
-    this.#issues.check();
+    this.#issues.throwIfAny();
     const types = new Map([...this.#types].map(([id, type]) => [id, this.#substitutions.apply(type, true)]));
     const type = types.get(this.#parsed.expression.id) ?? DYN;
     return { ...this.#parsed, type, types, names: this.#names, overloads: this.#overloads };
@@ -123,7 +123,7 @@ class Checker {
   }
 
   #error(id: number, message: string): CelType {
-    this.#issues.at(id, message);
+    this.#issues.reportAtNode(id, message);
     return ERROR;
   }
 
@@ -150,7 +150,7 @@ class Checker {
         return DYN;
       default:
         if (!isDynOrError(target))
-          this.#issues.at(id, `type '${formatType(target)}' does not support field selection`);
+          this.#issues.reportAtNode(id, `type '${formatType(target)}' does not support field selection`);
         return DYN;
     }
   }
@@ -271,7 +271,7 @@ class Checker {
       const fieldType = this.#structField(field.id, declaration.name, field.name);
       if (this.#substitutions.fits(fieldType, valueType)) continue;
       const [wanted, provided] = [formatType(fieldType), formatType(valueType)];
-      this.#issues.at(
+      this.#issues.reportAtNode(
         field.id,
         `expected type of field '${field.name}' is '${wanted}' but provided type is '${provided}'`,
       );
@@ -323,7 +323,7 @@ class Checker {
         return [DYN, DYN];
       default: {
         const message = `expression of type '${formatType(type)}' cannot be range of a comprehension`;
-        this.#issues.at(id, `${message} (must be list, map, or dynamic)`);
+        this.#issues.reportAtNode(id, `${message} (must be list, map, or dynamic)`);
         return [ERROR, ERROR];
       }
     }

@@ -1,11 +1,11 @@
 /** Compiles the text of an expression into a program. Source: cel/env.go, cel/validator.go, cel-go 0.26.0. */
 import { type Call, type NodeOf, walk } from './ast.ts';
 import { type CelType, isSameType } from './cel-type.ts';
-import { type Checked, check } from './check.ts';
+import { type CheckedExpression, check } from './check.ts';
 import type { Environment } from './environment.ts';
-import { type Program, program } from './evaluate.ts';
+import { createProgram, type Program } from './evaluate.ts';
 import { Issues } from './issues.ts';
-import { format, unprintable } from './library/format.ts';
+import { describeUnprintableType, format } from './library/format.ts';
 import { compileRegex } from './library/regex.ts';
 import { parseDuration, parseTimestamp } from './library/time.ts';
 import { parse } from './parse.ts';
@@ -15,7 +15,7 @@ import { CelError, type CelValue } from './values.ts';
 /** A type-checked expression. */
 export interface Compiled {
   readonly type: CelType;
-  readonly checked: Checked;
+  readonly checked: CheckedExpression;
   /** Builds the program. Throws an Error if a constant part of the expression can't be computed. */
   program(): Program;
 }
@@ -29,7 +29,7 @@ export function compile(text: string, environment: Environment): Compiled {
     checked,
     program() {
       try {
-        return program(checked, environment);
+        return createProgram(checked, environment);
       } catch (error) {
         if (error instanceof CelError) throw new Error(error.message);
         throw error;
@@ -39,7 +39,7 @@ export function compile(text: string, environment: Environment): Compiled {
 }
 
 /** Checks literal times, patterns and format strings, and that lists and maps don't mix types. */
-function checkLiterals(checked: Checked): void {
+function checkLiterals(checked: CheckedExpression): void {
   const issues = new Issues(checked.source);
   const nodes = [...walk(checked.expression)];
   const calls = nodes.filter((node) => node.kind === 'call');
@@ -52,14 +52,14 @@ function checkLiterals(checked: Checked): void {
     if (node.kind === 'map') checkMap(node, checked, issues);
   }
   for (const call of formats) checkFormat(call, checked, issues);
-  issues.check();
+  issues.throwIfAny();
 }
 
 function checkArgument({ name, args }: Call, issues: Issues): void {
   const isValid = literalChecks[name];
   const [argument] = args;
   if (!isValid || argument?.kind !== 'literal' || isValid(argument.value)) return;
-  issues.at(argument.id, `invalid ${name} argument`);
+  issues.reportAtNode(argument.id, `invalid ${name} argument`);
 }
 
 const literalChecks: Readonly<Record<string, (value: CelValue) => boolean>> = {
@@ -78,7 +78,7 @@ function isPattern(text: string): boolean {
   }
 }
 
-function checkList({ elements }: NodeOf<'list'>, { types }: Checked, issues: Issues): void {
+function checkList({ elements }: NodeOf<'list'>, { types }: CheckedExpression, issues: Issues): void {
   let first: CelType | undefined;
   for (const { optional, value } of elements) {
     const type = elementType(types.get(value.id), optional);
@@ -87,7 +87,7 @@ function checkList({ elements }: NodeOf<'list'>, { types }: Checked, issues: Iss
   }
 }
 
-function checkMap({ entries }: NodeOf<'map'>, { types }: Checked, issues: Issues): void {
+function checkMap({ entries }: NodeOf<'map'>, { types }: CheckedExpression, issues: Issues): void {
   const [first] = entries;
   if (!first) return;
   const keyType = types.get(first.key.id);
@@ -108,25 +108,28 @@ const elementType = (type: CelType | undefined, isOptional: boolean): CelType | 
  * Checks a call such as `'%d'.format([1])`, if the string and the list are literals. Stops at the first
  * error.
  */
-function checkFormat({ id, target, args: [args] }: Call, checked: Checked, issues: Issues): void {
+function checkFormat({ id, target, args: [args] }: Call, checked: CheckedExpression, issues: Issues): void {
   if (target?.kind !== 'literal' || typeof target.value !== 'string' || args?.kind !== 'list') return;
   let index = 0;
   for (const [, verb = ''] of target.value.matchAll(/%(?:\.\d*)?(.?)/gs)) {
     if (verb === '%') continue;
-    if (verb === '') return issues.at(id, 'unexpected end of string');
+    if (verb === '') return issues.reportAtNode(id, 'unexpected end of string');
     if (!'sdfebxXo'.includes(verb))
-      return issues.at(id, `could not parse formatting clause: unrecognized formatting clause "${verb}"`);
+      return issues.reportAtNode(
+        id,
+        `could not parse formatting clause: unrecognized formatting clause "${verb}"`,
+      );
     const argument = args.elements[index]?.value;
-    if (!argument) return issues.at(id, `index ${index} out of range`);
+    if (!argument) return issues.reportAtNode(id, `index ${index} out of range`);
     index++;
     const type = checked.types.get(argument.id);
     if (type?.kind === 'opaque' || type?.kind === 'struct')
-      return issues.at(argument.id, unprintable(type.name));
+      return issues.reportAtNode(argument.id, describeUnprintableType(type.name));
     const sample = type && samples[type.kind];
     // Allow a string for %f and %e, because it might be "NaN" or "Infinity".
     if (sample === undefined || (type?.kind === 'string' && 'fe'.includes(verb))) continue;
     const result = format(`%${verb}`, [sample]);
-    if (result instanceof CelError) return issues.at(argument.id, result.message);
+    if (result instanceof CelError) return issues.reportAtNode(argument.id, result.message);
   }
 }
 

@@ -10,11 +10,11 @@ export const LIST_COST = 10;
 export const MAP_COST = 30;
 export const STRUCT_COST = 40;
 
-export const TRAVERSAL = 0.1;
-export const REGEX = 0.25;
+export const TRAVERSAL_COST_FACTOR = 0.1;
+export const REGEX_COST_FACTOR = 0.25;
 
 /** The IDs of the overloads that compare two values, which stop at the end of the shorter value. */
-export const COMPARISON = /^((not_)?equals|(less|greater)(_equals)?_(string|bytes))$/;
+export const COMPARISON_OVERLOADS = /^((not_)?equals|(less|greater)(_equals)?_(string|bytes))$/;
 
 /** A library value, such as an IP address, that declares its own size for cost calculations. */
 export interface Sized {
@@ -117,7 +117,7 @@ function kubernetesCost(
 }
 
 function standardCost(id: string, first: CelValue, second: CelValue): number {
-  if (COMPARISON.test(id)) return traversal(Math.min(size(first), size(second)));
+  if (COMPARISON_OVERLOADS.test(id)) return traversal(Math.min(size(first), size(second)));
   switch (id) {
     case 'starts_with_string':
     case 'ends_with_string':
@@ -140,8 +140,9 @@ function standardCost(id: string, first: CelValue, second: CelValue): number {
   }
 }
 
-const traversal = (length: number): number => Math.ceil(length * TRAVERSAL);
-const regexCost = (text: number, pattern: number): number => traversal(1 + text) * Math.ceil(pattern * REGEX);
+const traversal = (length: number): number => Math.ceil(length * TRAVERSAL_COST_FACTOR);
+const regexCost = (text: number, pattern: number): number =>
+  traversal(1 + text) * Math.ceil(pattern * REGEX_COST_FACTOR);
 
 /** The cost of parsing a selector. Every two characters may be a requirement, which is a struct with a list. */
 function selectorCost(length: number): number {
@@ -153,13 +154,13 @@ function selectorCost(length: number): number {
 function pairwiseComparisonCost(list: CelValue): number {
   const [element] = Array.isArray(list) ? list : [];
   const isText = typeof element === 'string' || element instanceof Uint8Array;
-  return Math.floor(size(list) * size(list) * (isText ? 2 + TRAVERSAL : 2)) + 1 + LIST_COST;
+  return Math.floor(size(list) * size(list) * (isText ? 2 + TRAVERSAL_COST_FACTOR : 2)) + 1 + LIST_COST;
 }
 
 /** The cost of visiting a value and everything in it. */
 function traversalCost(value: CelValue): number {
-  if (typeof value === 'string') return Math.floor(utf8(value).length * TRAVERSAL);
-  if (value instanceof Uint8Array) return Math.floor(value.length * TRAVERSAL);
+  if (typeof value === 'string') return Math.floor(utf8(value).length * TRAVERSAL_COST_FACTOR);
+  if (value instanceof Uint8Array) return Math.floor(value.length * TRAVERSAL_COST_FACTOR);
   if (Array.isArray(value)) return value.reduce<number>((sum, each) => sum + traversalCost(each), 0);
   return value instanceof CelMap ? traversalCost(value.pairs()) : 1;
 }

@@ -4,7 +4,7 @@
  * k8s.io/apiserver/pkg/cel/library/cost.go, 1.36.4.
  */
 import { type CelType, DYN } from './cel-type.ts';
-import { COMPARISON, LIST_COST, REGEX, TRAVERSAL } from './cost.ts';
+import { COMPARISON_OVERLOADS, LIST_COST, REGEX_COST_FACTOR, TRAVERSAL_COST_FACTOR } from './cost.ts';
 import type { Overload } from './overload.ts';
 import type { CelValue } from './values.ts';
 
@@ -31,13 +31,13 @@ const FORMAT_PATTERN_LENGTH = 128;
 const smallTypes = ['net.IP', 'net.CIDR', 'kubernetes.Quantity', 'kubernetes.Semver'];
 
 /** Multiplies two costs or sizes. Zero times Infinity gives zero instead of NaN. */
-export const times = (a: number, b: number): number => (a === 0 || b === 0 ? 0 : a * b);
+export const multiplyCosts = (a: number, b: number): number => (a === 0 || b === 0 ? 0 : a * b);
 
 /** Multiplies a size by a cost factor. As in cel-go, an unbounded size counts as `UINT64_MAX`. */
 const scaled = (size: number, factor: number): number => Math.ceil(Math.min(size, UINT64_MAX) * factor);
-const traversal = (size: number): number => scaled(size, TRAVERSAL);
+const traversal = (size: number): number => scaled(size, TRAVERSAL_COST_FACTOR);
 const regexCost = (text: number, pattern: number): number =>
-  times(traversal(text + 1), scaled(pattern, REGEX));
+  multiplyCosts(traversal(text + 1), scaled(pattern, REGEX_COST_FACTOR));
 const isText = (type: CelType | undefined): boolean => type?.kind === 'string' || type?.kind === 'bytes';
 const integerOr = ({ literal }: Operand, otherwise: number): number =>
   typeof literal === 'bigint' ? Math.max(0, Number(literal)) : otherwise;
@@ -57,7 +57,7 @@ function estimateListCall(
   });
   if (/^list_.+_sort(ByAssociatedKeys)?$/.test(id)) {
     const { size } = args.length > 1 ? second : first;
-    return newList(size * size, isText(args.at(-1)?.parameters[0]) ? 2 + TRAVERSAL : 2);
+    return newList(size * size, isText(args.at(-1)?.parameters[0]) ? 2 + TRAVERSAL_COST_FACTOR : 2);
   }
   switch (id) {
     case 'list_slice': {
@@ -75,9 +75,9 @@ function estimateListCall(
       return newList(first.size * first.size, 2);
     case 'list_sets_contains_list':
     case 'list_sets_intersects_list':
-      return { cost: times(first.size, second.size) + 1 };
+      return { cost: multiplyCosts(first.size, second.size) + 1 };
     case 'list_sets_equivalent_list':
-      return { cost: 2 * times(first.size, second.size) + 1 };
+      return { cost: 2 * multiplyCosts(first.size, second.size) + 1 };
     default:
       return undefined;
   }
@@ -97,7 +97,9 @@ function estimateKubernetesCall(
     case 'indexOf':
     case 'lastIndexOf':
       return {
-        cost: item ? times(size, 1 + (isText(item) ? traversal(first.itemSize) : 0)) : traversal(size),
+        cost: item
+          ? multiplyCosts(size, 1 + (isText(item) ? traversal(first.itemSize) : 0))
+          : traversal(size),
       };
     case 'url':
     case 'lowerAscii':
@@ -106,11 +108,15 @@ function estimateKubernetesCall(
     case 'trim':
       return { cost: traversal(size), size };
     case 'replace':
-      return { cost: scaled(size, 2 * TRAVERSAL), size: sizeAfterReplacing(size, second, third.size) };
+      return {
+        cost: scaled(size, 2 * TRAVERSAL_COST_FACTOR),
+        size: sizeAfterReplacing(size, second, third.size),
+      };
     case 'split':
-      return { cost: scaled(size, 2 * TRAVERSAL), size: integerOr(third, size) };
+      return { cost: scaled(size, 2 * TRAVERSAL_COST_FACTOR), size: integerOr(third, size) };
     case 'join': {
-      const joined = (item ? times(size, first.itemSize) : 0) + times(second.size, Math.max(0, size - 1));
+      const joined =
+        (item ? multiplyCosts(size, first.itemSize) : 0) + multiplyCosts(second.size, Math.max(0, size - 1));
       return { cost: traversal(joined), size: joined };
     }
     case 'find':
@@ -126,7 +132,7 @@ function estimateKubernetesCall(
     case 'isSemver':
       return { cost: id === 'cidr_ip' ? 1 : traversal(size) };
     case 'ip.isCanonical':
-      return { cost: scaled(size, 2 * TRAVERSAL) };
+      return { cost: scaled(size, 2 * TRAVERSAL_COST_FACTOR) };
     case 'containsIP':
     case 'containsCIDR': {
       const masking = name === 'containsCIDR' ? traversal(ADDRESS_BYTES) + 1 : 0;
@@ -134,7 +140,7 @@ function estimateKubernetesCall(
       return { cost: traversal(2 * ADDRESS_BYTES) + masking + parsing };
     }
     case 'validate':
-      return { cost: traversal(second.size) * FORMAT_PATTERN_LENGTH * REGEX };
+      return { cost: traversal(second.size) * FORMAT_PATTERN_LENGTH * REGEX_COST_FACTOR };
     case '_==_':
       if (first.type.name !== second.type.name) return undefined;
       if (first.type.name === 'kubernetes.URL')
@@ -149,8 +155,8 @@ function estimateKubernetesCall(
 function sizeAfterReplacing(size: number, old: Operand, newSize: number): number {
   // Unless `old` is a literal, assume that it's empty, which inserts the replacement around every character.
   const shortest = typeof old.literal === 'string' ? old.size : 0;
-  if (shortest === 0) return times(size + 1, newSize) + size;
-  return newSize <= shortest ? size : times(Math.ceil(size / shortest), newSize);
+  if (shortest === 0) return multiplyCosts(size + 1, newSize) + size;
+  return newSize <= shortest ? size : multiplyCosts(Math.ceil(size / shortest), newSize);
 }
 
 function estimateStandardCall(
@@ -158,7 +164,7 @@ function estimateStandardCall(
   [first = absent, second = absent]: readonly Operand[],
 ): CallEstimate {
   const [{ size }, { size: other }] = [first, second];
-  if (COMPARISON.test(id)) return { cost: traversal(Math.min(size, other)) };
+  if (COMPARISON_OVERLOADS.test(id)) return { cost: traversal(Math.min(size, other)) };
   switch (id) {
     case 'string_format':
       return { cost: traversal(size) };

@@ -5,9 +5,9 @@
  */
 import type { Call, Comprehension, Expression } from './ast.ts';
 import { type CelType, DYN } from './cel-type.ts';
-import type { Checked } from './check.ts';
+import type { CheckedExpression } from './check.ts';
 import { LIST_COST, MAP_COST, STRUCT_COST } from './cost.ts';
-import { estimateCall, type Operand, times } from './estimate-call.ts';
+import { estimateCall, multiplyCosts, type Operand } from './estimate-call.ts';
 import { unwrapOptional } from './type-substitutions.ts';
 import { sizeOf } from './values.ts';
 
@@ -17,8 +17,8 @@ import { sizeOf } from './values.ts';
  */
 export type SizeAt = (path: readonly string[]) => number | undefined;
 
-export const estimateCost = (checked: Checked, sizeAt: SizeAt): number =>
-  new Estimator(checked, sizeAt).of(checked.expression).cost;
+export const estimateCost = (checked: CheckedExpression, sizeAt: SizeAt): number =>
+  new Estimator(checked, sizeAt).estimate(checked.expression).cost;
 
 /** The maximum sizes of the keys and values in a list or map that the expression builds. */
 interface EntrySizes {
@@ -47,16 +47,16 @@ const maxEntrySizes = (a: EntrySizes | undefined, b: EntrySizes | undefined): En
 const childPath = ({ path = [] }: ValueBounds, name: string): readonly string[] => [...path, name];
 
 class Estimator {
-  readonly #checked: Checked;
+  readonly #checked: CheckedExpression;
   readonly #sizeAt: SizeAt;
   #locals: ReadonlyMap<string, ValueBounds> = new Map();
 
-  constructor(checked: Checked, sizeAt: SizeAt) {
+  constructor(checked: CheckedExpression, sizeAt: SizeAt) {
     this.#checked = checked;
     this.#sizeAt = sizeAt;
   }
 
-  of(expression: Expression): Estimate {
+  estimate(expression: Expression): Estimate {
     const estimate = this.#estimateByKind(expression);
     const type = this.#typeOf(expression);
     const size =
@@ -82,24 +82,24 @@ class Estimator {
       case 'select': {
         const name = this.#checked.names.get(expression.id);
         if (name !== undefined) return { cost: 1, path: [name] };
-        const operand = this.of(expression.operand);
+        const operand = this.estimate(expression.operand);
         if (expression.testOnly) return { cost: operand.cost };
         const hasFields = ['map', 'struct', 'param'].includes(this.#typeOf(expression.operand).kind);
         return { cost: operand.cost + Number(hasFields), path: childPath(operand, expression.field) };
       }
       case 'list': {
-        const items = expression.elements.map(({ value }) => this.of(value));
+        const items = expression.elements.map(({ value }) => this.estimate(value));
         const entries = { key: 1, value: largest(items) };
         return { cost: LIST_COST + total(items), size: items.length, entries };
       }
       case 'map': {
-        const keys = expression.entries.map(({ key }) => this.of(key));
-        const values = expression.entries.map(({ value }) => this.of(value));
+        const keys = expression.entries.map(({ key }) => this.estimate(key));
+        const values = expression.entries.map(({ value }) => this.estimate(value));
         const entries = { key: largest(keys), value: largest(values) };
         return { cost: MAP_COST + total(keys) + total(values), size: keys.length, entries };
       }
       case 'struct':
-        return { cost: STRUCT_COST + total(expression.fields.map(({ value }) => this.of(value))) };
+        return { cost: STRUCT_COST + total(expression.fields.map(({ value }) => this.estimate(value))) };
       case 'call':
         return this.#call(expression);
       case 'comprehension':
@@ -110,7 +110,7 @@ class Estimator {
   #call(call: Call): Estimate {
     const overloads = this.#checked.overloads.get(call.id) ?? [];
     const nodes = call.target && overloads[0]?.isMember ? [call.target, ...call.args] : call.args;
-    const parts = nodes.map((node) => this.of(node));
+    const parts = nodes.map((node) => this.estimate(node));
     const [first = { cost: 0 }, second = first, third = second] = parts;
     const cost = total(parts);
     switch (call.name) {
@@ -153,7 +153,7 @@ class Estimator {
   }
 
   #comprehension(loop: Comprehension): Estimate {
-    const [range, init] = [this.of(loop.range), this.of(loop.init)];
+    const [range, init] = [this.estimate(loop.range), this.estimate(loop.init)];
     const isList = this.#typeOf(loop.range).kind === 'list';
     const key = { path: childPath(range, isList ? '@indices' : '@keys'), size: range.entries?.key };
     const value = { path: childPath(range, isList ? '@items' : '@values'), size: range.entries?.value };
@@ -161,12 +161,12 @@ class Estimator {
     const accumulating = new Map(outer).set(loop.accumulator, init);
     const inner = new Map(accumulating).set(loop.variable, isList && !loop.variable2 ? value : key);
     this.#locals = loop.variable2 ? inner.set(loop.variable2, value) : inner;
-    const [condition, step] = [this.of(loop.condition), this.of(loop.step)];
+    const [condition, step] = [this.estimate(loop.condition), this.estimate(loop.step)];
     this.#locals = accumulating;
-    const result = this.of(loop.result);
+    const result = this.estimate(loop.result);
     this.#locals = outer;
     const { size: rounds = Infinity } = range;
-    const cost = total([range, init, result]) + times(rounds, condition.cost + step.cost);
+    const cost = total([range, init, result]) + multiplyCosts(rounds, condition.cost + step.cost);
     // Macros such as `optMap` use a comprehension only to bind a variable. They name the loop variable
     // `#unused`.
     if (loop.variable === '#unused') return { cost, size: result.size, entries: result.entries };

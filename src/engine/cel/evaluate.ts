@@ -5,7 +5,7 @@
  */
 import type { Call, Comprehension, Expression, ListElement, NodeOf } from './ast.ts';
 import { type CelType, namedTypes } from './cel-type.ts';
-import type { Checked } from './check.ts';
+import type { CheckedExpression } from './check.ts';
 import { callCost, LIST_COST, MAP_COST, STRUCT_COST } from './cost.ts';
 import type { Environment } from './environment.ts';
 import { compileRegex } from './library/regex.ts';
@@ -14,11 +14,11 @@ import {
   CelError,
   CelMap,
   type CelValue,
+  formatForError,
   isEqual,
   noSuchKey,
   noSuchOverload,
   Optional,
-  shown,
   TypeValue,
   typeOf,
   Uint,
@@ -41,7 +41,7 @@ export interface Program {
 const PER_CALL_LIMIT = 1_000_000;
 
 /** Plans how to run an expression. Throws a CelError if a constant part can't be computed. */
-export function program(checked: Checked, environment: Environment): Program {
+export function createProgram(checked: CheckedExpression, environment: Environment): Program {
   const step = new Planner(checked, environment).plan(checked.expression);
   return {
     evaluate(activation) {
@@ -141,10 +141,10 @@ function checkPattern(pattern: string): void {
 }
 
 class Planner {
-  readonly #checked: Checked;
+  readonly #checked: CheckedExpression;
   readonly #environment: Environment;
 
-  constructor(checked: Checked, environment: Environment) {
+  constructor(checked: CheckedExpression, environment: Environment) {
     this.#checked = checked;
     this.#environment = environment;
   }
@@ -414,7 +414,7 @@ function literal(parts: readonly Item[], cost: number, build: Compute): Step {
 function unwrapOptionalValue(value: CelValue, what: string): CelValue | undefined {
   if (value instanceof CelError) return value;
   if (value instanceof Optional) return value.value;
-  return new CelError(`cannot initialize optional ${what} from non-optional value ${shown(value)}`);
+  return new CelError(`cannot initialize optional ${what} from non-optional value ${formatForError(value)}`);
 }
 
 const isHashable = (value: CelValue): boolean =>
@@ -547,7 +547,7 @@ function lookUpMember(value: CelValue, key: CelValue, mayBeMissing: boolean): Ce
       return mayBeMissing ? undefined : new CelError(`unsupported index type '${typeOf(key).name}' in list`);
     const member = index < 0 ? undefined : value[index];
     return member === undefined && !mayBeMissing
-      ? new CelError(`index out of bounds: ${shown(key)}`)
+      ? new CelError(`index out of bounds: ${formatForError(key)}`)
       : member;
   }
   return mayBeMissing ? undefined : noSuchKey(key);

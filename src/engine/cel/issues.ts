@@ -28,12 +28,12 @@ export class Issues {
   }
 
   /** Reports an issue at a node. */
-  at(id: number, message: string): void {
+  reportAtNode(id: number, message: string): void {
     this.report(this.source.positions.get(id), message);
   }
 
   mismatch(id: number, expected: CelType, actual: CelType): void {
-    this.at(id, `expected type '${formatType(expected)}' but found '${formatType(actual)}'`);
+    this.reportAtNode(id, `expected type '${formatType(expected)}' but found '${formatType(actual)}'`);
   }
 
   report(position: number | undefined, message: string): void {
@@ -47,7 +47,7 @@ export class Issues {
   }
 
   /** Throws a CompileError if any issues were reported. */
-  check(): void {
+  throwIfAny(): void {
     if (this.#all.length > 0) throw new CompileError(formatIssues(this.#all, this.source.text));
   }
 }

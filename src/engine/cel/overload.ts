@@ -34,7 +34,11 @@ export function overload(
 }
 
 /** The methods `isGreaterThan`, `isLessThan` and `compareTo` of a type. `compare` returns -1, 0 or 1. */
-export function comparisons<T>(id: string, type: string, compare: (a: T, b: T) => number): Overload[] {
+export function createComparisonOverloads<T>(
+  id: string,
+  type: string,
+  compare: (a: T, b: T) => number,
+): Overload[] {
   const method = (
     suffix: string,
     name: string,

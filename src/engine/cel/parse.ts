@@ -7,7 +7,7 @@ import {
   type Expression,
   type ListElement,
   type MapEntry,
-  type Parsed,
+  type ParsedExpression,
   type StructField,
 } from './ast.ts';
 import { isInt, isUint } from './integers.ts';
@@ -34,7 +34,7 @@ const binaryOperators: readonly (readonly string[])[] = [
 ];
 
 /** Parses a CEL expression into a syntax tree. Throws a CompileError if the expression isn't valid. */
-export function parse(text: string): Parsed {
+export function parse(text: string): ParsedExpression {
   return new Parser(text).parse();
 }
 
@@ -51,7 +51,7 @@ class Parser {
     this.#issues = new Issues({ text, positions: this.#positions });
   }
 
-  parse(): Parsed {
+  parse(): ParsedExpression {
     const { source } = this.#issues;
     const size = [...source.text].length;
     if (size > CODE_POINTS_MAX)
@@ -62,7 +62,7 @@ class Parser {
     this.#tokens = tokenize(source.text);
     const expression = this.#expression();
     if (this.#peek().kind !== 'end') this.#unexpected('an operator or the end of the expression');
-    this.#issues.check();
+    this.#issues.throwIfAny();
     return { expression, source };
   }
 
@@ -285,7 +285,7 @@ class Parser {
       return this.#checkHeight(expandMacro(this, call) ?? node, children(node));
     } catch (error) {
       if (!(error instanceof MacroError)) throw error;
-      this.#issues.at(error.at, error.message);
+      this.#issues.reportAtNode(error.at, error.message);
       return { id: call.id, kind: 'ident', name: '' };
     }
   }

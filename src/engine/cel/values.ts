@@ -111,21 +111,21 @@ export class CelError {
 }
 
 export const noSuchOverload = new CelError('no such overload');
-export const noSuchKey = (key: CelValue): CelError => new CelError(`no such key: ${shown(key)}`);
+export const noSuchKey = (key: CelValue): CelError => new CelError(`no such key: ${formatForError(key)}`);
 
 /** The contents of a map. Equal numbers such as `1`, `1u` and `1.0` are the same key. */
-export interface Entries {
+export interface CelMapEntries {
   readonly size: number;
   keys(): Iterable<CelValue>;
   get(key: CelValue): CelValue | undefined;
 }
 
 export class CelMap {
-  readonly entries: Entries;
+  readonly entries: CelMapEntries;
   /** A map type, or a struct type if the entries are a struct's fields. */
   readonly type: CelType;
 
-  constructor(entries: Entries, type: CelType = mapType(DYN, DYN)) {
+  constructor(entries: CelMapEntries, type: CelType = mapType(DYN, DYN)) {
     this.entries = entries;
     this.type = type;
   }
@@ -269,4 +269,5 @@ export function sizeOf(value: CelValue): number | undefined {
 }
 
 /** Formats a value for an error message, as Go would print it. */
-export const shown = (value: CelValue): string => String(value instanceof Uint ? value.value : value);
+export const formatForError = (value: CelValue): string =>
+  String(value instanceof Uint ? value.value : value);

@@ -9,13 +9,13 @@ import { openWatches } from '../apiserver/endpoints/handlers-read.ts';
 import type { Kubelet } from '../kubelet/kubelet.ts';
 import { STEP } from '../sim/step.ts';
 import { micros, millis, seconds } from '../sim/time.ts';
-import type { ClusterParts, Switch } from './parts.ts';
+import type { ClusterParts, ComponentSwitch } from './parts.ts';
 
 /** The first wait before a retry. It doubles with each try, and random jitter adds up to 100%. */
 const BACKOFF_MICROS = millis(800);
 const BACKOFF_MICROS_MAX = seconds(30);
 
-export const apiServerSwitch = ({ sim, network, kubelets }: ClusterParts): Switch => ({
+export const apiServerSwitch = ({ sim, network, kubelets }: ClusterParts): ComponentSwitch => ({
   step: STEP.tcpAndTls,
   stop() {
     network.refusal = new TransportError(`dial tcp ${apiServerAddress}: connect: connection refused`);

@@ -8,6 +8,7 @@ import {
   callback,
   duration,
   listOf,
+  noMisspelledKeys,
   number,
   object,
   objectWith,
@@ -16,15 +17,14 @@ import {
   recordOf,
   type Shape,
   shape,
-  spelledRight,
   string,
 } from '../api/validation/shapes.ts';
 import type { AdmissionOptions } from '../apiserver/admission/chain.ts';
 import type { HookRule } from '../apiserver/admission/hooks.ts';
 import type { EtcdOptions } from '../etcd/members/settings.ts';
 import type { Controller } from '../plugin-api/controllers/controller.ts';
-import { points } from '../scheduler/framework/extension-points.ts';
-import type { OwnPlugin } from '../scheduler/framework/profile.ts';
+import { extensionPoints } from '../scheduler/framework/extension-points.ts';
+import type { CustomPlugin } from '../scheduler/framework/profile.ts';
 import type { ClusterOptions } from './options.ts';
 
 const strings = listOf(string);
@@ -41,14 +41,14 @@ const nodes: Shape = (value, path) => {
   else shape('a number or a list', () => typeof value === 'number')(value, path);
 };
 
-const pluginMethods = [...points.map(([, , method]) => method), 'normalizeScore', 'unreserve'];
+const pluginMethods = [...extensionPoints.map(([, , method]) => method), 'normalizeScore', 'unreserve'];
 
 const schedulerPlugins = listOf((value, path) => {
   object(value, path);
   const { name, plugin } = value as { name?: unknown; plugin?: unknown };
   if (typeof name === 'string' && plugin === undefined)
     throw new TypeError(`${path} is the plugin ${name} itself. Wrap it in an object: { plugin: ${name} }.`);
-  options<OwnPlugin>({ plugin: spelledRight(pluginMethods), weight: number }, 'plugin')(value, path);
+  options<CustomPlugin>({ plugin: noMisspelledKeys(pluginMethods), weight: number }, 'plugin')(value, path);
 });
 
 const hookRule = options<HookRule>(
@@ -61,7 +61,7 @@ const selector = optional(options<LabelSelector>({ matchLabels: object, matchExp
 
 const hooks = listOf(
   all(
-    spelledRight([
+    noMisspelledKeys([
       'failurePolicy',
       'timeoutSeconds',
       'namespaceSelector',
@@ -109,7 +109,7 @@ const clusterOptions = options<ClusterOptions>({
   admission: options<AdmissionOptions>({
     mutating: hooks,
     validating: hooks,
-    plugins: listOf(spelledRight(['handles', 'admit', 'validate'])),
+    plugins: listOf(noMisspelledKeys(['handles', 'admit', 'validate'])),
     disabled: strings,
     podSecurity: shape('privileged, baseline or restricted', (level) =>
       /^(?:privileged|baseline|restricted)$/.test(`${level}`),
@@ -142,7 +142,7 @@ const clusterOptions = options<ClusterOptions>({
     },
     'rules',
   ),
-  authorizers: listOf(spelledRight(['authorize', 'rulesFor'])),
+  authorizers: listOf(noMisspelledKeys(['authorize', 'rulesFor'])),
   etcd: options<EtcdOptions>({
     members: anything,
     snapshotCount: anything,

@@ -177,7 +177,7 @@ export class Cluster implements Displayable {
     return this.#call(`cluster.request(${request.method} ${request.path})`, async () => {
       const transport = await this.#dial(client);
       if (requestInfo(request).verb !== 'watch') return transport.roundTrip(request);
-      return (await this.#sim.load(() => import('./on-demand.ts'))).wholeWatch(transport, request);
+      return (await this.#sim.load(() => import('./on-demand.ts'))).readWholeWatch(transport, request);
     });
   }
 
@@ -187,7 +187,7 @@ export class Cluster implements Displayable {
    */
   requests(filter: RequestFilter = {}): Promise<RequestLog> {
     checkArguments('requests', filter);
-    return this.#callOnDemand('requests(…)', ({ requestLogOf }) => requestLogOf(this.trace, filter));
+    return this.#callOnDemand('requests(…)', ({ readRequestLog }) => readRequestLog(this.trace, filter));
   }
 
   /**
@@ -359,8 +359,8 @@ export class Cluster implements Displayable {
   /** Lists every stored version of a Pod, with the component that wrote it and the changes to its status. */
   versions(pod: string): Promise<PodVersions> {
     checkArguments('versions', pod);
-    return this.#callOnDemand(`versions('${pod}')`, ({ podVersions }) =>
-      podVersions(this.trace, withNamespace(pod)),
+    return this.#callOnDemand(`versions('${pod}')`, ({ readPodVersions }) =>
+      readPodVersions(this.trace, withNamespace(pod)),
     );
   }
 
@@ -417,7 +417,7 @@ export class Cluster implements Displayable {
    */
   pulls(image: string): Promise<Pulls> {
     checkArguments('pulls', image);
-    return this.#callOnDemand(`pulls('${image}')`, ({ pullsOf }) => pullsOf(this.trace, image));
+    return this.#callOnDemand(`pulls('${image}')`, ({ readPulls }) => readPulls(this.trace, image));
   }
 
   /**
@@ -531,7 +531,7 @@ export class Cluster implements Displayable {
   #call<T>(name: string, body: () => Promise<T>): Promise<T> {
     this.#traceCallFromHook(name);
     return this.#sim.call(name, async () => {
-      await this.#components.started();
+      await this.#components.ensureStarted();
       return body();
     });
   }

@@ -9,7 +9,7 @@ import { logins, ROOT_HOME } from '../linux/ssh-client.ts';
 import type { Simulation } from '../sim/simulation.ts';
 
 /** What completion can look at: the cluster, and the user's files and environment variables. */
-export interface Completed extends Required<Pick<CommandOptions, 'files' | 'env'>> {
+export interface CompletionContext extends Required<Pick<CommandOptions, 'files' | 'env'>> {
   readonly sim: Simulation;
   readonly objects: ObjectLister;
 }
@@ -18,7 +18,7 @@ export interface Completed extends Required<Pick<CommandOptions, 'files' | 'env'
 export async function completeLine(
   line: string,
   files: readonly string[],
-  cluster: Completed,
+  cluster: CompletionContext,
 ): Promise<Completions> {
   const { sim, objects } = cluster;
   const [, host, command = ''] = /^\s*ssh\s+(?:(\S+)\s+)?(.*)$/s.exec(line) ?? [];
@@ -58,7 +58,7 @@ interface Contexts {
 }
 
 /** The namespace of the kubeconfig's current context. If several files are merged, the first to set something wins. */
-async function currentNamespace({ files, env }: Completed): Promise<string> {
+async function currentNamespace({ files, env }: CompletionContext): Promise<string> {
   const names = (env['KUBECONFIG'] || '~/.kube/config').split(':');
   const texts = names.flatMap(
     (name) => files[name.replace('/home/user/', '~/').replace(/^(~\/work|\.)\//, '')] ?? [],

@@ -19,12 +19,12 @@ import { Trace } from '../trace/trace.ts';
 import { Network } from '../wire/dial-tcp-tls.ts';
 import { startControllers } from './controllers.ts';
 import type { FaultChange } from './faults.ts';
-import { initialObjects, nodeAddressOf, nodeOptions, podCidrOf } from './initial-objects.ts';
+import { initialObjects, nodeAddressOf, podCidrOf, resolveNodeOptions } from './initial-objects.ts';
 import type { NodeOptions } from './node-options.ts';
 import type { ClusterOptions } from './options.ts';
 import type { ClusterParts } from './parts.ts';
 import { provideNetwork } from './provide-network.ts';
-import { watchFields } from './simulated/watch-fields.ts';
+import { watchForUnsimulatedFields } from './simulated/watch-fields.ts';
 
 export class Components implements ClusterParts {
   readonly sim: Simulation;
@@ -44,7 +44,7 @@ export class Components implements ClusterParts {
   /** Throws an Error if an option is wrong. */
   constructor(options: ClusterOptions) {
     const { admission = {}, authorizers = [], scheduler = {}, images = {}, standIns = {} } = options;
-    const nodes = nodeOptions(options.nodes, images, options.nodeLabels);
+    const nodes = resolveNodeOptions(options.nodes, images, options.nodeLabels);
     this.options = options;
     this.#nodes = nodes;
     const sim = (this.sim = new Simulation(options));
@@ -72,7 +72,7 @@ export class Components implements ClusterParts {
   }
 
   /** Starts the components once, and waits until they're up. Rejects if the startup failed. */
-  async started(): Promise<void> {
+  async ensureStarted(): Promise<void> {
     this.#startUp ??= this.sim.spawn('start-up', () => this.#start());
     await this.sim.join(this.#startUp);
     if (this.#startupError) throw this.#startupError;
@@ -109,9 +109,9 @@ export class Components implements ClusterParts {
       this.#startupError = error;
       return;
     }
-    sim.begin();
+    sim.resetClock();
     trace.paused = false;
-    watchFields(sim, trace);
+    watchForUnsimulatedFields(sim, trace);
     const notifyWrite = startControllers(
       trace,
       this.#nodes,
@@ -124,8 +124,8 @@ export class Components implements ClusterParts {
     const { faults, etcd, kubeSystem } = this.options;
     try {
       if (kubeSystem)
-        await (await sim.load(() => import('./kube-system/install.ts'))).install(this, notifyWrite);
-      if (etcd) await (await sim.load(() => import('./on-demand.ts'))).etcdOperator(this, etcd);
+        await (await sim.load(() => import('./kube-system/install.ts'))).installKubeSystem(this, notifyWrite);
+      if (etcd) await (await sim.load(() => import('./on-demand.ts'))).ensureEtcdOperator(this, etcd);
       if (faults) await this.changeFaults(faults);
     } catch (error) {
       this.#startupError = error;
@@ -139,7 +139,7 @@ export class Components implements ClusterParts {
   }
 
   #createClient(name: string, commonName: string, organizations: readonly string[] = []): ApiClient {
-    return new ApiClient(this.network.opened(name, { commonName, organizations }), name);
+    return new ApiClient(this.network.connectInstantly(name, { commonName, organizations }), name);
   }
 
   #createKubelet({ name: nodeName, images = [] }: NodeOptions, index: number, registry: Registry): Kubelet {

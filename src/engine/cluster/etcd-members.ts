@@ -2,7 +2,7 @@
 import type { EtcdControls } from '../etcd/members/controls.ts';
 import type { Operator } from '../etcd/members/operator.ts';
 import { runningMembers } from '../etcd/members/running.ts';
-import { type EtcdOptions, settingsOf } from '../etcd/members/settings.ts';
+import { type EtcdOptions, resolveEtcdSettings } from '../etcd/members/settings.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { activeFaults } from './active-faults.ts';
 import type { ClusterParts } from './parts.ts';
@@ -10,11 +10,11 @@ import type { ClusterParts } from './parts.ts';
 type EtcdParts = Pick<ClusterParts, 'sim' | 'trace' | 'etcd'>;
 
 /** Starts etcd's members once, with the first call's options. Throws an Error if an option is wrong. */
-export async function etcdOperator(parts: EtcdParts, options?: EtcdOptions): Promise<Operator> {
+export async function ensureEtcdOperator(parts: EtcdParts, options?: EtcdOptions): Promise<Operator> {
   const { sim, trace, etcd } = parts;
   const running = runningMembers(sim).operator;
   if (running) return running;
-  const settings = settingsOf(options);
+  const settings = resolveEtcdSettings(options);
   const { Operator } = await sim.load(() => import('../etcd/members/operator.ts'));
   const operator = new Operator(sim, trace, etcd, settings);
   runningMembers(sim).operator = operator;
@@ -30,7 +30,7 @@ export async function controlEtcd(
   method: keyof EtcdControls,
   args: readonly unknown[],
 ): Promise<unknown> {
-  const result = await (await etcdOperator(parts)).run(method, args);
+  const result = await (await ensureEtcdOperator(parts)).run(method, args);
   if (method === 'crash' || method === 'restart') {
     // Update the list of faults, which `cluster.start` and `cluster.stop` rely on.
     const component = String(args[0]);

@@ -7,7 +7,7 @@ import { runtimes } from '../containerd/tasks/task.ts';
 import { outageListeners } from '../sim/outage-listeners.ts';
 import { STEP, type Step } from '../sim/step.ts';
 import { activeFaults } from './active-faults.ts';
-import type { ClusterParts, Switch } from './parts.ts';
+import type { ClusterParts, ComponentSwitch } from './parts.ts';
 import { switchesOf } from './switches.ts';
 
 /** A part of the cluster that's broken or can't be reached. */
@@ -58,7 +58,7 @@ const without = (faults: readonly Fault[], others: readonly Fault[]): Fault[] =>
 export async function changeFaults(change: FaultChange, parts: ClusterParts): Promise<void> {
   const { sim, trace, kubelets } = parts;
   const switches = switchesOf(parts);
-  const switchOf = (fault: Fault): Switch | undefined => {
+  const switchOf = (fault: Fault): ComponentSwitch | undefined => {
     if ('component' in fault) return switches.get(fault.component);
     return 'image' in fault ? damagedImageSwitch(fault.image, parts) : undefined;
   };
@@ -81,7 +81,7 @@ export async function changeFaults(change: FaultChange, parts: ClusterParts): Pr
   for (const fault of ended) await switchOf(fault)?.start?.();
 }
 
-function damagedImageSwitch(image: string, { sim, kubelets }: ClusterParts): Switch {
+function damagedImageSwitch(image: string, { sim, kubelets }: ClusterParts): ComponentSwitch {
   // All nodes use the same registry.
   const node = runtimes(sim).get(`containerd/${kubelets[0]?.nodeName}`);
   const set = (isDamaged: boolean) => () => node && setDamaged(node.images.puller.registry, image, isDamaged);

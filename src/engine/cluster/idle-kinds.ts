@@ -7,18 +7,18 @@
 import { isDiskDriver, isZonalDriver } from '../api/attachable-volumes.ts';
 import type { DeepReadonly, KubeObject } from '../api/object.ts';
 import type { StorageClass } from '../api/types/storage-v1.ts';
-import { builtIn } from '../apiserver/discovery/discovery.ts';
+import { builtInResources } from '../apiserver/discovery/discovery.ts';
 import { controllers } from '../controllers/registry.ts';
 import { driverOfProvisioner } from '../plugin-api/scheduling/csi-migration.ts';
 import type { Trace } from '../trace/trace.ts';
-import { groupOf, idleKinds, idleNote, kindNameOf } from './idle-reasons.ts';
+import { describeIdleKind, groupOf, idleKinds, kindNameOf } from './idle-reasons.ts';
 
 type Stored = DeepReadonly<KubeObject>;
 
 /** Why nothing acts on this object's kind, or undefined if something does. `folder` is its etcd prefix. */
 function findIdleReason(object: Stored, folder: string): string | undefined {
   const group = groupOf(object);
-  const isBuiltIn = [...builtIn().keys()].some((apiVersion) => groupOf({ apiVersion }) === group);
+  const isBuiltIn = [...builtInResources().keys()].some((apiVersion) => groupOf({ apiVersion }) === group);
   if (!isBuiltIn) return 'that takes a program that watches these objects';
   const { name } = object.metadata;
   const named = { ...(object as KubeObject), metadata: { ...(name && { name }) } };
@@ -27,7 +27,7 @@ function findIdleReason(object: Stored, folder: string): string | undefined {
 }
 
 /** Returns a note for each idle kind whose first object was created after the event with the id `since`. */
-export function newIdleKinds({ events }: Pick<Trace, 'events'>, since: number): readonly string[] {
+export function describeNewIdleKinds({ events }: Pick<Trace, 'events'>, since: number): readonly string[] {
   const notes = new Map<string, string>();
   const seenKinds = new Set<string>();
   const parameters = new Set<string>();
@@ -51,7 +51,7 @@ export function newIdleKinds({ events }: Pick<Trace, 'events'>, since: number): 
     seenKinds.add(name);
     const [, , folder = ''] = data.key.split('/');
     const why = id > since && findIdleReason(object, folder);
-    if (why) notes.set(name, idleNote(object.kind, why));
+    if (why) notes.set(name, describeIdleKind(object.kind, why));
   }
   // A kind isn't idle if an admission policy uses it as its `paramKind`.
   for (const name of parameters) notes.delete(name);

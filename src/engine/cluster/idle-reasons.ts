@@ -32,7 +32,7 @@ export const partialUses: Readonly<Record<string, string>> = {
   ResourceClaim: 'Quotas count it, and a Pod that names it waits for it.',
 };
 
-export const idleNote = (kind: string, why: string): string =>
+export const describeIdleKind = (kind: string, why: string): string =>
   Object.hasOwn(partialUses, kind)
     ? `The ${kind} only works in part, because ${why}. ${partialUses[kind]}`
     : `Nothing acts on the ${kind}: ${why}.`;

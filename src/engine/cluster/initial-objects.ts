@@ -47,7 +47,7 @@ const recordedNodes: readonly NodeOptions[] = [
 ];
 
 /** Turns the options `nodes`, `images` and `nodeLabels` into a list of nodes. Throws an Error if one is wrong. */
-export function nodeOptions(
+export function resolveNodeOptions(
   nodes: number | readonly NodeOptions[] | undefined,
   images: Readonly<Record<string, readonly string[]>> = {},
   labels: Readonly<Record<string, NodeOptions['labels']>> = {},

@@ -27,7 +27,7 @@ export function startKubeProxies(
     const nodeName = nodeNameOf(node);
     if (kubeProxies(sim).has(nodeName)) continue;
     const name = `kube-proxy/${nodeName}`;
-    const transport = network.opened(name, { commonName: 'system:kube-proxy', organizations: [] });
+    const transport = network.connectInstantly(name, { commonName: 'system:kube-proxy', organizations: [] });
     const proxy = new KubeProxy({ sim, trace: node.trace, client: new ApiClient(transport, name), nodeName });
     kubeProxies(sim).set(nodeName, proxy);
     const start = sim.spawn(name, () => proxy.start(changedService));

@@ -1,11 +1,16 @@
 /** Stops and starts a node's kubelet, its containerd, or the whole machine. */
 import { CriError } from '../api/types/cri-v1.ts';
-import { destroyCgroup, halt, powerOff, recover } from '../containerd/tasks/container-faults.ts';
+import {
+  destroyCgroup,
+  haltContainerd,
+  powerOff,
+  recoverContainerd,
+} from '../containerd/tasks/container-faults.ts';
 import { type Node, runtimes } from '../containerd/tasks/task.ts';
 import type { Kubelet } from '../kubelet/kubelet.ts';
-import { stopKubelet, successorOf } from '../kubelet/node/restart.ts';
+import { startReplacementKubelet, stopKubelet } from '../kubelet/node/restart.ts';
 import { STEP } from '../sim/step.ts';
-import type { ClusterParts, Switch } from './parts.ts';
+import type { ClusterParts, ComponentSwitch } from './parts.ts';
 
 const NO_SOCKET =
   'connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"';
@@ -16,7 +21,7 @@ const NO_SOCKET =
  */
 const stopped = (name: string): string => `${name} stopped`;
 
-export function* nodeSwitches({ sim, kubelets }: ClusterParts): Iterable<[string, Switch]> {
+export function* nodeSwitches({ sim, kubelets }: ClusterParts): Iterable<[string, ComponentSwitch]> {
   for (const [index, { nodeName, name }] of kubelets.entries()) {
     const runtime = `containerd/${nodeName}`;
     const node = (): Node => runtimes(sim).get(runtime) as Node;
@@ -24,7 +29,9 @@ export function* nodeSwitches({ sim, kubelets }: ClusterParts): Iterable<[string
       let kubelet = kubelets[index] as Kubelet;
       if (sim.outages.has(stopped(name))) stopKubelet(kubelet);
       else if (kubelet.isStopped)
-        kubelet = kubelets[index] = successorOf(kubelet, hasRebooted, (uid) => destroyCgroup(node(), uid));
+        kubelet = kubelets[index] = startReplacementKubelet(kubelet, hasRebooted, (uid) =>
+          destroyCgroup(node(), uid),
+        );
       // Stopping containerd only makes CRI calls fail. Containers keep running under their Pod's shim
       // process.
       kubelet.cri.refusal = sim.outages.has(stopped(runtime))
@@ -40,10 +47,10 @@ export function* nodeSwitches({ sim, kubelets }: ClusterParts): Iterable<[string
       });
     const stopRuntime = (): void => {
       applyOutages();
-      halt(node());
+      haltContainerd(node());
     };
     const startRuntime = async (): Promise<void> => {
-      await sim.inStep(STEP.runPodSandbox, () => recover(node()));
+      await sim.inStep(STEP.runPodSandbox, () => recoverContainerd(node()));
       applyOutages();
     };
     const outages = [name, runtime, `kube-proxy/${nodeName}`, stopped(name), stopped(runtime)];

@@ -10,13 +10,13 @@ import type { Certificate } from '../wire/certificates/certificate.ts';
 import type { ProxyOptions } from '../wire/http/proxy.ts';
 import type { ClusterParts } from './parts.ts';
 
-export { podVersions } from '../apiserver/storage/pod-versions.ts';
-export { pullsOf } from '../containerd/images/pulls.ts';
+export { readPodVersions } from '../apiserver/storage/pod-versions.ts';
+export { readPulls } from '../containerd/images/pulls.ts';
 export { specOfContainer } from '../containerd/tasks/made-containers.ts';
-export { controlEtcd, etcdOperator } from './etcd-members.ts';
+export { controlEtcd, ensureEtcdOperator } from './etcd-members.ts';
 export { answerPrompt } from './prompt.ts';
-export { requestLogOf } from './request-log.ts';
-export { openWatchLog, wholeWatch } from './watch-log.ts';
+export { readRequestLog } from './request-log.ts';
+export { openWatchLog, readWholeWatch } from './watch-log.ts';
 
 /** Creates an object, and returns it as it was stored. Throws a StatusError if the API server rejects it. */
 export async function create<T extends KubeObject>(
@@ -43,8 +43,8 @@ export async function create<T extends KubeObject>(
 }
 
 export async function stored(parts: ClusterParts, key: string, revision?: number): Promise<StoredValue> {
-  const { storedValue } = await parts.sim.load(() => import('../apiserver/storage/stored-value.ts'));
-  return storedValue(parts.server, parts.etcd, key, revision);
+  const { readStoredValue } = await parts.sim.load(() => import('../apiserver/storage/stored-value.ts'));
+  return readStoredValue(parts.server, parts.etcd, key, revision);
 }
 
 export function systemCalls(trace: Trace, pod: string, key: string, container?: string): SystemCalls {

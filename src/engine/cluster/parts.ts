@@ -26,7 +26,7 @@ export interface ClusterParts {
 }
 
 /** Stops and starts one part of the cluster, such as the scheduler or a node. */
-export interface Switch {
+export interface ComponentSwitch {
   /** The step of the book that's blocked while this part is stopped. */
   readonly step: Step;
   /** The entries in `sim.outages` while this part is stopped. The default is the part's name. */

@@ -10,12 +10,12 @@ import { standInsOf } from '../sim/stand-ins.ts';
 import { type Micros, parseDuration, seconds } from '../sim/time.ts';
 import type { Trace } from '../trace/trace.ts';
 import { changesMachine, hasChangeSince } from './command-changes.ts';
-import type { Completed } from './complete-line.ts';
-import { newIdleKinds } from './idle-kinds.ts';
+import type { CompletionContext } from './complete-line.ts';
+import { describeNewIdleKinds } from './idle-kinds.ts';
 import { METRICS_NOTE, METRICS_WAIT, metricsManifest, needsMetricsServer } from './metrics-on-demand.ts';
 import { looksAtKubeSystem, NO_KUBE_SYSTEM } from './no-kube-system.ts';
-import { newStandIns } from './stand-in-images.ts';
-import { needsNewKubelet, needsNewRules, RULES_WAIT } from './wait-for-rules.ts';
+import { describeNewStandIns } from './stand-in-images.ts';
+import { RULES_WAIT, shouldWaitForKubelet, shouldWaitForKubeProxy } from './wait-for-rules.ts';
 
 /** What the kubectl prompt on the page can ask a cluster to do. */
 export type PromptRequest =
@@ -78,7 +78,7 @@ export async function answerPrompt(
   request: PromptRequest,
   pace: Terminal['pace'],
   cluster: PromptCluster,
-  context: Completed,
+  context: CompletionContext,
 ): Promise<PromptAnswer | Completions> {
   if (request.kind === 'complete') {
     const { completeLine } = await import('./complete-line.ts');
@@ -92,7 +92,7 @@ export async function answerPrompt(
   const earlier = needsMetrics ? await installMetricsServer(cluster) : [];
   if (
     !pausesCluster &&
-    [needsNewRules, needsNewKubelet].some((needs) => needs(line, cluster.trace, cluster.now))
+    [shouldWaitForKubeProxy, shouldWaitForKubelet].some((needs) => needs(line, cluster.trace, cluster.now))
   )
     earlier.push(await wait(RULES_WAIT, cluster));
   const startedAt = cluster.now;
@@ -120,7 +120,7 @@ export async function answerPrompt(
   };
   const resume = pausesCluster ? context.sim.pausePendingWork(PAUSE_LIMIT) : undefined;
   const before = cluster.trace.events.at(-1)?.id ?? 0;
-  const [result, notSimulatedNotes] = await notesOf(context.sim).atPrompt(() =>
+  const [result, notSimulatedNotes] = await notesOf(context.sim).runAtPrompt(() =>
     request.kind === 'sleep'
       ? sleep(request.span, cluster, onProgress)
       : cluster.kubectl(request.line, {
@@ -137,8 +137,8 @@ export async function answerPrompt(
   const sentences =
     request.kind === 'kubectl'
       ? [
-          ...newIdleKinds(trace, before),
-          ...(standInsOf(context.sim).options.healthy ? [] : newStandIns(trace, before, programs)),
+          ...describeNewIdleKinds(trace, before),
+          ...(standInsOf(context.sim).options.healthy ? [] : describeNewStandIns(trace, before, programs)),
           ...notSimulatedNotes,
           ...explainMissingObjects(line, result, trace, context),
         ]
@@ -165,7 +165,7 @@ async function answerInThePast(
   { line, stdin, files, env }: Extract<PromptRequest, { kind: 'kubectl' }>,
   position: number,
   { trace, now }: PromptCluster,
-  context: Completed,
+  context: CompletionContext,
 ): Promise<PromptAnswer> {
   const { kubectlInThePast, withNotes } = await import('./past.ts');
   const result = await kubectlInThePast(line, position, trace, {
@@ -182,7 +182,7 @@ const explainMissingObjects = (
   line: string,
   result: CommandResult,
   trace: Trace,
-  { sim }: Completed,
+  { sim }: CompletionContext,
 ): string[] => [
   ...(componentPrograms(sim).size === 0 && looksAtKubeSystem(line) ? [NO_KUBE_SYSTEM] : []),
   ...(looksForCustomWebhookConfig(line, result, trace) ? [CUSTOM_WEBHOOK_NOTE] : []),

@@ -51,7 +51,7 @@ const rowOf = ({ user = 'unknown', method, path, status }: LoggedRequest): Table
   status === undefined ? { text: '' } : { text: String(status), tone: status < 400 ? 'good' : 'bad' },
 ];
 
-export function requestLogOf(events: Iterable<TraceEvent>, filter: RequestFilter): RequestLog {
+export function readRequestLog(events: Iterable<TraceEvent>, filter: RequestFilter): RequestLog {
   const senders = new Map<number | undefined, string>();
   const requests = new Map<number, LoggedRequest>();
   const add = (request: number, facts: Partial<LoggedRequest>): void => {

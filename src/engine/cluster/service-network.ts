@@ -18,7 +18,7 @@ import { nodesOf } from '../containerd/node/routing.ts';
 import { connectInside, portForward } from '../containerd/tasks/exec.ts';
 import { nodeNameOf, podKey, runtimes, systemd } from '../containerd/tasks/task.ts';
 import { type DnsRecords, lookUp } from '../coredns/names.ts';
-import { iptablesOf } from '../kube-proxy/iptables.ts';
+import { buildIptables } from '../kube-proxy/iptables.ts';
 import { routeTo } from '../kube-proxy/routes.ts';
 import type { ServiceRule } from '../kube-proxy/rules.ts';
 import type { ClusterNetwork } from '../linux/cluster-network.ts';
@@ -64,7 +64,7 @@ async function startNetwork(sim: Simulation, network: Network): Promise<ClusterN
     if (!sim.outages.has(`kube-proxy/${node}`)) await sim.join(start);
   // The cluster has no roles for CoreDNS and the network's agent, so they read with the rights of an administrator.
   const agent = new ApiClient(
-    network.opened('kindnet', { commonName: 'kindnet', organizations: ['system:masters'] }),
+    network.connectInstantly('kindnet', { commonName: 'kindnet', organizations: ['system:masters'] }),
     'kindnet',
   );
   const { cause } = sim;
@@ -128,7 +128,7 @@ async function startNetwork(sim: Simulation, network: Network): Promise<ClusterN
       return {
         tls: true,
         // A Pod has no client certificate, so only its token identifies it.
-        http: (request) => sendText(network.opened(`pod/${request.client}`, undefined), request),
+        http: (request) => sendText(network.connectInstantly(`pod/${request.client}`, undefined), request),
       };
     },
     route: (address, port, from) => {
@@ -143,7 +143,7 @@ async function startNetwork(sim: Simulation, network: Network): Promise<ClusterN
       const isExternal = from.node !== node;
       return routeTo(sim, rulesOn(node), { node, client: from.address, isExternal, address, port, isLocal });
     },
-    iptables: (node) => iptablesOf(rulesOn(node)),
+    iptables: (node) => buildIptables(rulesOn(node)),
     allows: (connection) => {
       const toApiServer = API_SERVERS.includes(`${connection.to}:${connection.port}`);
       if (policies.policies.size === 0) return true;

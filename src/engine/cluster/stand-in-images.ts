@@ -1,6 +1,6 @@
 /** Notes for the kubectl prompt about images that the engine can't run, and replaces with a placeholder. */
 import { fullImageName, imageReference, parseReference } from '../api/image-reference.ts';
-import { exists } from '../containerd/images/image-names.ts';
+import { imageExists } from '../containerd/images/image-names.ts';
 import { hasStandInProgram, isKnownApp } from '../containerd/images/image-programs.ts';
 import { isInCatalog, originalOf } from '../containerd/images/registry.ts';
 import type { Trace } from '../trace/trace.ts';
@@ -26,7 +26,7 @@ const WORKLOADS =
   /^\/registry\/(pods|deployments|replicasets|controllers|statefulsets|daemonsets|jobs|cronjobs)\//;
 
 /** Returns a note for each unknown image that first appears after the event with the id `since`. */
-export function newStandIns(
+export function describeNewStandIns(
   { events }: Pick<Trace, 'events'>,
   since: number,
   /**
@@ -59,7 +59,7 @@ function describeStandIn(image: string): string[] {
       : [`On this page, ${repository.replace('library/', "Docker's ")} stands in for ${image}.`];
   }
   return [
-    exists(reference)
+    imageExists(reference)
       ? `This page can't run ${image}, so a stand-in takes its place. Everyday commands work in it. Its own program accepts any arguments, passes its probes, needs almost no memory, and runs until it's stopped.`
       : `This page can't ask a registry about ${image}. The name looks like a mistake, so pulling it will fail.`,
   ];

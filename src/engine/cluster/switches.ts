@@ -4,18 +4,18 @@
 
 import { STEP } from '../sim/step.ts';
 import { apiServerSwitch } from './api-server-switch.ts';
-import { etcdMemberNames, etcdOperator } from './etcd-members.ts';
+import { ensureEtcdOperator, etcdMemberNames } from './etcd-members.ts';
 import { nodeSwitches } from './node-switches.ts';
-import type { ClusterParts, Switch } from './parts.ts';
+import type { ClusterParts, ComponentSwitch } from './parts.ts';
 
-export function switchesOf(parts: ClusterParts): Map<string, Switch> {
-  const switches = new Map<string, Switch>();
+export function switchesOf(parts: ClusterParts): Map<string, ComponentSwitch> {
+  const switches = new Map<string, ComponentSwitch>();
   switches.set('kube-scheduler', { step: STEP.filter });
   for (const name of etcdMemberNames(parts.sim))
     switches.set(name, {
       step: STEP.etcd,
-      stop: async () => (await etcdOperator(parts)).stop(name),
-      start: async () => (await etcdOperator(parts)).start(name),
+      stop: async () => (await ensureEtcdOperator(parts)).stop(name),
+      start: async () => (await ensureEtcdOperator(parts)).start(name),
     });
 
   switches.set('kube-apiserver', apiServerSwitch(parts));
@@ -37,7 +37,7 @@ export function switchesOf(parts: ClusterParts): Map<string, Switch> {
  * Makes a machine's switch also stop and start the control plane components. This is needed without the
  * `kubeSystem` option, because they then don't run in the machine's containers.
  */
-const withControlPlane = (machine: Switch, apiServer: Switch): Switch => ({
+const withControlPlane = (machine: ComponentSwitch, apiServer: ComponentSwitch): ComponentSwitch => ({
   step: machine.step,
   outages: [...(machine.outages ?? []), 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'],
   async stop() {

@@ -13,7 +13,11 @@ const CONNECTS = /\b(curl|wget|nc|exec|run|iptables-save)\b/;
 const SERVICE_KEY = /^\/registry\/(services\/specs|endpointslices)\//;
 
 /** Whether a line may connect to a Service, and a Service or an EndpointSlice has only just changed. */
-export function needsNewRules(line: string, { events }: Pick<Trace, 'events'>, now: Micros): boolean {
+export function shouldWaitForKubeProxy(
+  line: string,
+  { events }: Pick<Trace, 'events'>,
+  now: Micros,
+): boolean {
   if (!CONNECTS.test(line)) return false;
   const change = events.findLast(
     ({ kind, data }) => (kind === 'etcd.put' || kind === 'etcd.deleted') && SERVICE_KEY.test(data.key),
@@ -24,7 +28,7 @@ export function needsNewRules(line: string, { events }: Pick<Trace, 'events'>, n
 const ASKS_KUBELET = /\b(logs|exec|attach|cp|port-forward)\b/;
 
 /** Whether a line may connect to a kubelet, and one has only just started. */
-export function needsNewKubelet(line: string, { events }: Pick<Trace, 'events'>, now: Micros): boolean {
+export function shouldWaitForKubelet(line: string, { events }: Pick<Trace, 'events'>, now: Micros): boolean {
   const start = ASKS_KUBELET.test(line) && events.findLast(({ kind }) => kind === 'kubelet.started');
   return Boolean(start && now - start.at < seconds(2));
 }

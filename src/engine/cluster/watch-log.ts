@@ -1,7 +1,7 @@
 /** The result of `cluster.watch`: a watch that keeps its events. This file loads on demand. */
 
 import type { ApiRequest, ApiResponse, Transport, Watch } from '../api/client/client.ts';
-import { piecesOf, send } from '../api/client/open-body.ts';
+import { readChunks, send } from '../api/client/open-body.ts';
 import type { Pod } from '../api/generated/core-v1.ts';
 import type { KubeObject, WatchEvent } from '../api/object.ts';
 import type { ApiStatus } from '../api/status.ts';
@@ -113,7 +113,7 @@ function describeEvent(type: WatchEvent['type'], object: KubeObject): string {
  * Handles a watch sent with `cluster.request`. Waits for it to end, and returns a body with one line per
  * event.
  */
-export async function wholeWatch(transport: Transport, request: ApiRequest): Promise<ApiResponse> {
+export async function readWholeWatch(transport: Transport, request: ApiRequest): Promise<ApiResponse> {
   const { open, ...response } = await send(transport, request);
   if (!open) return response;
   if (!Number(request.query?.timeoutSeconds)) {
@@ -121,6 +121,6 @@ export async function wholeWatch(transport: Transport, request: ApiRequest): Pro
     throw new Error("A watch stays open. Add timeoutSeconds: '10' to the query, or use cluster.watch(path).");
   }
   let body = '';
-  for await (const line of piecesOf(open)) body += line;
+  for await (const line of readChunks(open)) body += line;
   return { ...response, body };
 }

@@ -3,7 +3,7 @@
  * Source: the output of containernetworking/plugins 1.9.1.
  */
 import { rangeSize, withoutPrefix } from '../linux/network-stack.ts';
-import { type Cni, environment, type SandboxNetwork } from './cni.ts';
+import { buildCniEnvironment, type Cni, type SandboxNetwork } from './cni.ts';
 import { networkOf, subnetOf } from './node-network.ts';
 import type { CniPlugins } from './plugin.ts';
 
@@ -52,5 +52,5 @@ function formatGoRoute(range: string): string {
 /** Runs CHECK on each plugin. Rejects with the error of the first plugin that finds a difference. */
 export async function checkNetwork(cni: Cni, sandbox: SandboxNetwork): Promise<void> {
   for (const config of cni.configs(sandbox))
-    await cni.invoke(plugins, config.type, config, environment('CHECK', sandbox, 'eth0'));
+    await cni.invoke(plugins, config.type, config, buildCniEnvironment('CHECK', sandbox, 'eth0'));
 }

@@ -106,7 +106,7 @@ export class Cni implements CniState {
   async add(sandbox: SandboxNetwork): Promise<CniResult> {
     const configs = this.configs(sandbox);
     let failure: unknown;
-    const addLoopback = () => this.call(addPlugins, LOOPBACK, environment('ADD', sandbox, 'lo'));
+    const addLoopback = () => this.call(addPlugins, LOOPBACK, buildCniEnvironment('ADD', sandbox, 'lo'));
     const lo = this.#sim.spawn(`cni loopback ${sandbox.id.slice(0, 12)}`, async () => {
       await addLoopback().catch((error) => (failure = error));
     });
@@ -115,7 +115,7 @@ export class Cni implements CniState {
     let result: CniResult | undefined;
     for (const config of configs) {
       const input = { ...config, ...(result && { prevResult: result }) };
-      result = await this.call(addPlugins, input, environment('ADD', sandbox, 'eth0'));
+      result = await this.call(addPlugins, input, buildCniEnvironment('ADD', sandbox, 'eth0'));
     }
     // endregion
     await this.#sim.join(lo);
@@ -162,7 +162,7 @@ export class Cni implements CniState {
   }
 }
 
-export function environment(
+export function buildCniEnvironment(
   command: 'ADD' | 'DEL' | 'CHECK',
   { id, netns, pod }: SandboxNetwork,
   interfaceName: string,

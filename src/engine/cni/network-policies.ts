@@ -48,7 +48,7 @@ export function isAllowed(tables: PolicyTables, connection: Connection): boolean
   const passes = (subject: End, peer: End, type: Direction): boolean => {
     const policies = policiesFor(tables, subject, type);
     const allows = ({ ports, peers }: Rule, namespace = ''): boolean =>
-      (!ports?.length || ports.some((port) => isPort(port, connection, to))) &&
+      (!ports?.length || ports.some((port) => matchesPort(port, connection, to))) &&
       (!peers?.length || peers.some((each) => matchesPeer(tables, each, peer, namespace)));
     if (policies.length === 0) return true;
     return policies.some((policy) =>
@@ -84,7 +84,7 @@ const rulesOf = ({ spec }: Policy, type: Direction): readonly Rule[] =>
     : spec?.egress?.map(({ ports, to }) => ({ ports, peers: to }))) ?? [];
 
 /** Whether a rule's port matches the connection. A named port is looked up in the destination Pod. */
-export function isPort(
+export function matchesPort(
   rule: DeepReadonly<NetworkPolicyPort>,
   connection: Pick<Connection, 'port' | 'protocol'>,
   { pod }: End,

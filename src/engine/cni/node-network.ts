@@ -1,8 +1,8 @@
 /** The namespaces, veth pairs and routes that ptp has set up on a node. Source: containernetworking/plugins 1.9.1. */
 import {
-  addressText,
   addressValue,
   DEFAULT_ROUTE,
+  formatIpv4,
   NetworkStack,
   rangeSize,
   withoutPrefix,
@@ -64,7 +64,7 @@ function connect(host: NetworkStack, { interfaces = [], ips = [], routes = [] }:
 
 /** Returns an address's subnet: `10.244.1.2/24` becomes `10.244.1.0/24`. */
 export const subnetOf = (address: string): string =>
-  address.replace(/[^/]+/, addressText(addressValue(address) - (addressValue(address) % rangeSize(address))));
+  address.replace(/[^/]+/, formatIpv4(addressValue(address) - (addressValue(address) % rangeSize(address))));
 
 /** Finds the Pod address and port that portmap forwards a TCP `hostPort` to. */
 export function forwardedPort(

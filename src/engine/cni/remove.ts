@@ -1,5 +1,5 @@
 /** CNI DEL: removes a sandbox's network by running the plugins in reverse order. It's safe to repeat. */
-import { type Cni, environment, LOOPBACK, type SandboxNetwork } from './cni.ts';
+import { buildCniEnvironment, type Cni, LOOPBACK, type SandboxNetwork } from './cni.ts';
 import { networkOf } from './node-network.ts';
 import type { CniPlugins, CniState } from './plugin.ts';
 
@@ -25,9 +25,9 @@ const plugins: CniPlugins = {
 /** Runs DEL on each plugin, and clears the sandbox's network details. Rejects if a plugin fails. */
 export async function removeNetwork(cni: Cni, sandbox: SandboxNetwork): Promise<void> {
   const configs = cni.configs(sandbox);
-  await cni.call(plugins, LOOPBACK, environment('DEL', sandbox, 'lo'));
+  await cni.call(plugins, LOOPBACK, buildCniEnvironment('DEL', sandbox, 'lo'));
   for (const config of configs.reverse())
-    await cni.call(plugins, config, environment('DEL', sandbox, 'eth0'));
+    await cni.call(plugins, config, buildCniEnvironment('DEL', sandbox, 'eth0'));
   sandbox.netns = '';
   delete sandbox.result;
 }

@@ -9,7 +9,7 @@ import { memoized } from '../sim/memoized.ts';
 import { micros, millis } from '../sim/time.ts';
 import type { ImageStore } from './images/image-store.ts';
 import { type Descriptor, digestOf, type RegistryImage } from './images/registry.ts';
-import { answerHead, damaged, type Puller } from './images/registry-errors.ts';
+import { answerHead, digestMismatchError, type Puller } from './images/registry-errors.ts';
 
 /** How many layers are downloaded in parallel. This is containerd's `max_concurrent_downloads` setting. */
 const CONCURRENT_DOWNLOADS = 3;
@@ -65,7 +65,7 @@ async function download(
   await sim.spend(micros(REQUEST_MICROS + size / DOWNLOAD_BYTES_PER_MICRO));
   const content = registry.blobs.get(digest) ?? '';
   emitAsRegistry('registry.answered', { uri, status: 200, bytes: size, mediaType });
-  if (digestOf(content) !== digest) throw damaged(image, wanted, content);
+  if (digestOf(content) !== digest) throw digestMismatchError(image, wanted, content);
   return content;
 }
 // endregion

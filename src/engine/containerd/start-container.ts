@@ -36,7 +36,7 @@ export async function startContainer(
   emit('container.state', { ...identityOf(task), state: 'running' });
 
   // The simulator starts processes lazily. A `hostPID` container can see them all, so start them all now.
-  if (config.linux.securityContext.namespaceOptions.pid === 'NODE') kernel?.runEverything(node);
+  if (config.linux.securityContext.namespaceOptions.pid === 'NODE') kernel?.startAllProcesses(node);
   else kernel?.runPrograms(node, sandbox);
   await sim.spend(TASK_DONE_MICROS);
   return {};

@@ -17,7 +17,7 @@ import type { Simulation } from '../sim/simulation.ts';
 import { UNTRACED } from '../trace/trace.ts';
 import type { ControllerContext } from './controller-context.ts';
 import { EventRecorder } from './event-recorder.ts';
-import { DEFAULT_RATE_LIMIT, rateLimited } from './rate-limit.ts';
+import { DEFAULT_RATE_LIMIT, withRateLimit } from './rate-limit.ts';
 import { type Controller, controllers } from './registry.ts';
 import { SharedInformers } from './shared-informers.ts';
 import { WorkQueue } from './work-queue.ts';
@@ -77,7 +77,7 @@ export class ControllerManager {
     const groups = ['system:serviceaccounts', 'system:serviceaccounts:kube-system'];
     if (isAddOn) groups.push('system:masters');
     const user = account.includes(':') ? account : `system:serviceaccount:kube-system:${account}`;
-    const client = rateLimited(sim, connect(NAME, user, groups), rateLimit);
+    const client = withRateLimit(sim, connect(NAME, user, groups), rateLimit);
     return {
       sim,
       client,

@@ -60,7 +60,7 @@ interface ClaimOptions<T> {
 }
 
 /** Returns the objects that belong to the owner. Adopts orphans that match, and releases objects that no longer do. */
-export async function claimed<T extends KubeObject>(
+export async function claimObjects<T extends KubeObject>(
   client: ApiClient,
   owner: ObjectWithSelector,
   candidates: Iterable<T>,

@@ -28,12 +28,12 @@ export class Expectations {
     this.#expected.set(owner, { creations, deletions: new Set(deletions), since: this.#sim.now });
   }
 
-  created(owner: string, count = 1): void {
+  creationObserved(owner: string, count = 1): void {
     const expected = this.#expected.get(owner);
     if (expected) expected.creations -= count;
   }
 
-  deleted(owner: string, pod: string): void {
+  deletionObserved(owner: string, pod: string): void {
     this.#expected.get(owner)?.deletions.delete(pod);
   }
 

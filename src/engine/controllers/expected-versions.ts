@@ -16,26 +16,26 @@ export class ExpectedVersions {
   readonly #expected = new Map<string, Expected>();
 
   /** Expects a write to show up in the cache, unless it's already there. */
-  wrote(owner: string, object: KubeObject, cache: ReadonlyMap<string, KubeObject>): void {
+  expectWrite(owner: string, object: KubeObject, cache: ReadonlyMap<string, KubeObject>): void {
     const key = objectKey(object);
     const cached = cache.get(key);
     const version = versionOf(object);
     if (!cached || versionOf(cached) < version) this.#expected.set(key, { owner, version });
   }
 
-  deletes(owner: string, object: KubeObject): void {
+  expectDeletion(owner: string, object: KubeObject): void {
     this.#expected.set(objectKey(object), { owner, version: Number.POSITIVE_INFINITY });
   }
 
   /** Notes that a version has reached the cache. Returns whether the controller was expecting it. */
-  saw(object: KubeObject): boolean {
+  observe(object: KubeObject): boolean {
     const key = objectKey(object);
     const expected = this.#expected.get(key);
     if (expected && expected.version <= versionOf(object)) this.#expected.delete(key);
     return expected !== undefined;
   }
 
-  sawDeletion(object: KubeObject): boolean {
+  observeDeletion(object: KubeObject): boolean {
     return this.#expected.delete(objectKey(object));
   }
 

@@ -26,7 +26,7 @@ export class NewestVersions<T extends KubeObject> {
   }
 
   /** Remembers an object that the controller has just written, and returns it. */
-  keep(written: T): T {
+  recordWrite(written: T): T {
     this.#written.set(objectKey(written), written);
     return written;
   }

@@ -18,7 +18,11 @@ const PREFIX_MAX = 253;
 export const podsPath = (namespace: string | undefined): string => `/api/v1/namespaces/${namespace}/pods`;
 
 /** Builds a Pod from a template. Without `name`, the API server adds a random suffix to the owner's name. */
-export function podOf(template: PodTemplateSpec | undefined, owner: KubeObject, name?: string): Pod {
+export function buildPodFromTemplate(
+  template: PodTemplateSpec | undefined,
+  owner: KubeObject,
+  name?: string,
+): Pod {
   const { labels, annotations, finalizers } = template?.metadata ?? {};
   const prefix = `${owner.metadata.name}-`;
   const generateName = prefix.length <= PREFIX_MAX ? prefix : owner.metadata.name;

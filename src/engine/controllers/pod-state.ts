@@ -26,7 +26,7 @@ export function readySince(pod: Pod): Micros | undefined {
 }
 
 /** How much longer the Pod has to stay ready to count as available. It's undefined if the Pod isn't ready. */
-export function untilAvailable(pod: Pod, minReadySeconds: number, now: Micros): Micros | undefined {
+export function timeUntilAvailable(pod: Pod, minReadySeconds: number, now: Micros): Micros | undefined {
   // Fast path: most workloads don't set minReadySeconds, and parsing each Pod's timestamp would dominate a
   // sync.
   if (minReadySeconds === 0) return isReady(pod) ? (0 as Micros) : undefined;

@@ -18,7 +18,7 @@ export interface RateLimit {
 export const DEFAULT_RATE_LIMIT: RateLimit = { qps: 20, burst: 30 };
 
 /** Wraps a client so that its requests wait for the rate limit. Watches are exempt. */
-export function rateLimited(sim: Simulation, client: ApiClient, { qps, burst }: RateLimit): ApiClient {
+export function withRateLimit(sim: Simulation, client: ApiClient, { qps, burst }: RateLimit): ApiClient {
   const { transport, userAgent } = client;
   const interval = seconds(1) / qps;
   /**

@@ -1,4 +1,4 @@
-import { untilAccepted } from '../api/client/retry.ts';
+import { retryWithBackoff } from '../api/client/retry.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import type { Micros } from '../sim/time.ts';
 
@@ -9,7 +9,7 @@ export function repeat(sim: Simulation, name: string, span: Micros, work: () => 
     for (;;) {
       await sim.sleep(span);
       sim.cause = undefined;
-      await untilAccepted(sim, name, async () => work());
+      await retryWithBackoff(sim, name, async () => work());
     }
   });
 }

@@ -34,7 +34,7 @@ interface Discovered {
 const headers = { accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' };
 
 /** Asks the API server for all resources that support `delete`. */
-export async function deletableResources(client: ApiClient): Promise<readonly ServedResource[]> {
+export async function discoverDeletableResources(client: ApiClient): Promise<readonly ServedResource[]> {
   const resources: ServedResource[] = [];
   for (const path of ['/api', '/apis']) {
     const { items } = await client.request<GroupDiscoveryList>({ method: 'GET', path, headers });

@@ -29,7 +29,7 @@ export interface WorkQueueOptions {
   /** The delay after a key's first failure, and the longest delay. */
   readonly backoff?: { readonly first?: Micros; readonly max: Micros };
   /** Called with the delay whenever a failed key is scheduled for a retry. */
-  readonly retrying?: (key: string, after: Micros) => void;
+  readonly onRetry?: (key: string, after: Micros) => void;
 }
 
 /** Makes the queue retry a sync. The delay is `after`, or else the queue's back-off. */
@@ -153,7 +153,7 @@ export class WorkQueue {
     const { first, max } = { ...BACKOFF, ...backoff };
     const keyBackoff = Math.min(first * (1 << Math.min(failures, 20)), max);
     const after = micros(Math.max(keyBackoff, this.#retryAt - sim.now));
-    this.#options.retrying?.(key, after);
+    this.#options.onRetry?.(key, after);
     this.addAfter(key, after);
   }
 }

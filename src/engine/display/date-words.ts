@@ -7,7 +7,7 @@ const MONTHS = 'January February March April May June July August September Octo
 );
 
 /** Formats a virtual time as "Monday, November 23, 2026, at 21:24 UTC". */
-export function dateInWords(at: Micros): string {
+export function formatLongDate(at: Micros): string {
   const [year, month, day, hour, minute] = rfc3339(at).split(/\D/);
   const weekday = WEEKDAYS[Math.floor((EPOCH_SECONDS + at / 1_000_000) / 86_400) % 7];
   return `${weekday}, ${MONTHS[Number(month) - 1]} ${Number(day)}, ${year}, at ${hour}:${minute} UTC`;

@@ -185,7 +185,7 @@ export class Etcd {
     const { response, events } = this.store.apply(transaction);
     for (const { type, kv } of events) {
       if (type === 'DELETE') this.#emit('etcd.deleted', { key: kv.key, revision: kv.modRevision });
-      else this.#emit('etcd.put', storedAs(kv));
+      else this.#emit('etcd.put', toPutEventData(kv));
     }
     if (events.length > 0) this.notify(events, response.revision);
     return response;
@@ -204,7 +204,7 @@ export class Etcd {
 }
 
 /** Converts a stored key and value to the data of an `etcd.put` trace event. */
-export function storedAs(kv: KeyValue): EventData['etcd.put'] {
+export function toPutEventData(kv: KeyValue): EventData['etcd.put'] {
   const { key, value, createRevision, modRevision, version, lease } = kv;
   return { key, revision: modRevision, createRevision, version, value, ...(lease && { lease }) };
 }

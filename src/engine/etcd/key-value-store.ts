@@ -74,9 +74,9 @@ export class EtcdError extends Error {
   override readonly name = 'EtcdError';
 }
 
-export const compacted = (): EtcdError =>
+export const compactedError = (): EtcdError =>
   new EtcdError('etcdserver: mvcc: required revision has been compacted');
-export const futureRevision = (): EtcdError =>
+export const futureRevisionError = (): EtcdError =>
   new EtcdError('etcdserver: mvcc: required revision is a future revision');
 
 /** Throws an EtcdError if the transaction attaches a key to a lease that doesn't exist. */
@@ -116,8 +116,8 @@ export class KeyValueStore {
 
   range(request: RangeRequest): RangeResponse {
     const at = request.revision || this.revision;
-    if (at > this.revision) throw futureRevision();
-    if (at < this.compactedRevision) throw compacted();
+    if (at > this.revision) throw futureRevisionError();
+    if (at < this.compactedRevision) throw compactedError();
     const kvs: KeyValue[] = [];
     let count = 0;
     for (const key of this.#keysIn(request)) {

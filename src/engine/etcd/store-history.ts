@@ -1,9 +1,9 @@
 /** Reads, compacts and copies a store's history. Most simulations never do, so this file loads on demand. */
-import { compacted, futureRevision, KeyValueStore, type StoreEvent } from './key-value-store.ts';
+import { compactedError, futureRevisionError, KeyValueStore, type StoreEvent } from './key-value-store.ts';
 
 /** The changes after a revision. Throws an EtcdError if some of them have been compacted. */
 export function eventsAfter({ history, compactedRevision }: KeyValueStore, revision: number): StoreEvent[] {
-  if (revision < compactedRevision) throw compacted();
+  if (revision < compactedRevision) throw compactedError();
   return history.slice(history.findLastIndex(({ kv }) => kv.modRevision <= revision) + 1);
 }
 
@@ -19,8 +19,8 @@ export function byRevision(events: readonly StoreEvent[]): Map<number, StoreEven
 
 /** Forgets every version that isn't visible at this revision or later. */
 export function compactStore(store: KeyValueStore, revision: number): void {
-  if (revision <= store.compactedRevision) throw compacted();
-  if (revision > store.revision) throw futureRevision();
+  if (revision <= store.compactedRevision) throw compactedError();
+  if (revision > store.revision) throw futureRevisionError();
   store.compactedRevision = revision;
   store.history = store.history.filter(({ kv }) => kv.modRevision > revision);
   for (const [key, versions] of store.versions) {

@@ -16,7 +16,7 @@ const REJECT = '-j REJECT --reject-with icmp-port-unreachable';
 const comment = (text: string): string => `-m comment --comment "${text}"`;
 
 /** Builds the chains of the `filter` and `nat` tables. */
-export function iptablesOf(rules: readonly ServiceRule[]): Record<string, Chains> {
+export function buildIptables(rules: readonly ServiceRule[]): Record<string, Chains> {
   const filter = filterChains();
   const nat = natChains();
   for (const rule of rules) {

@@ -13,7 +13,7 @@ import { STEP } from '../sim/step.ts';
 import { type Micros, millis, seconds } from '../sim/time.ts';
 import { type Emit, type Trace, UNTRACED } from '../trace/trace.ts';
 import { BoundedFrequencyRunner } from './bounded-frequency-runner.ts';
-import { type Place, rulesFor, type ServiceRule } from './rules.ts';
+import { buildServiceRules, type ProxyNode, type ServiceRule } from './rules.ts';
 
 const MIN_SYNC_PERIOD = seconds(1);
 /**
@@ -35,7 +35,7 @@ export class KubeProxy {
   readonly #sim: Simulation;
   readonly #emit: Emit;
   readonly #client: ApiClient;
-  #node: Place;
+  #node: ProxyNode;
   readonly #services: Informer<Service>;
   readonly #slices: Informer<EndpointSlice>;
   readonly #runner: BoundedFrequencyRunner;
@@ -81,7 +81,8 @@ export class KubeProxy {
   #watch(): void {
     const sync = (): void => this.#runner.run();
     const serviceChanged = (before: Service[], after: Service[]): void => {
-      if (!deepEqual(rulesFor(before, [], this.#node), rulesFor(after, [], this.#node))) sync();
+      if (!deepEqual(buildServiceRules(before, [], this.#node), buildServiceRules(after, [], this.#node)))
+        sync();
     };
     this.#services.handle({
       added: (service) => serviceChanged([], [service]),
@@ -123,6 +124,6 @@ export class KubeProxy {
   }
 
   #rulesOf(services: readonly Service[]): readonly ServiceRule[] {
-    return deepFreeze(rulesFor(services, [...this.#slices.store.values()], this.#node));
+    return deepFreeze(buildServiceRules(services, [...this.#slices.store.values()], this.#node));
   }
 }

@@ -37,17 +37,17 @@ export interface ServiceRule {
 }
 
 /** The node that the rules are for. */
-export interface Place {
+export interface ProxyNode {
   readonly name: string;
   readonly zone?: string | undefined;
 }
 
 type Slices = readonly DeepReadonly<EndpointSlice>[];
 
-export function rulesFor(
+export function buildServiceRules(
   services: readonly DeepReadonly<Service>[],
   slices: Slices,
-  node: Place,
+  node: ProxyNode,
 ): ServiceRule[] {
   const slicesOf = new Map<string, Slices>();
   for (const slice of slices) {
@@ -62,7 +62,7 @@ export function rulesFor(
  * Builds one rule for each port of a Service. A headless or ExternalName Service has no cluster IP, and gets
  * none.
  */
-function rulesOfService(service: DeepReadonly<Service>, slices: Slices, node: Place): ServiceRule[] {
+function rulesOfService(service: DeepReadonly<Service>, slices: Slices, node: ProxyNode): ServiceRule[] {
   const { spec = {}, status } = service;
   const { clusterIP, externalIPs = [], ports = [] } = spec;
   if (!clusterIP || clusterIP === 'None') return [];
@@ -120,7 +120,7 @@ function usableEndpoints(all: readonly Candidate[]): RuleEndpoint[] {
  * Filters the endpoints by their `trafficDistribution` hints. Hints only apply if every ready endpoint has
  * one, and at least one names this node or its zone.
  */
-function filterByHints(all: readonly Candidate[], { name, zone }: Place): readonly Candidate[] {
+function filterByHints(all: readonly Candidate[], { name, zone }: ProxyNode): readonly Candidate[] {
   const ready = all.filter(isReady);
   for (const [kind, location] of [
     ['forNodes', name],

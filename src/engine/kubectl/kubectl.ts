@@ -10,8 +10,8 @@
  */
 import { type Micros, millis } from '../sim/time.ts';
 import { clientConfig } from './clientcmd/client-config.ts';
-import { invocationOf } from './command-line/invocation.ts';
-import { shellWords } from './command-line/shell-words.ts';
+import { parseInvocation } from './command-line/invocation.ts';
+import { splitShellWords } from './command-line/shell-words.ts';
 import { RestClient } from './rest/rest-client.ts';
 import { type KubectlEnvironment, Session } from './session.ts';
 import type { CommandResult } from './terminal/terminal.ts';
@@ -30,7 +30,7 @@ export async function kubectl(line: string, environment: KubectlEnvironment): Pr
   const emit = environment.trace.emitter('kubectl');
   const trimmed = line.trim();
   const whole = /^kubectl(\s|$)/.test(trimmed) ? trimmed : `kubectl ${trimmed}`.trim();
-  const words = shellWords(whole);
+  const words = splitShellWords(whole);
   if (!words || /^(\w+=|k )/.test(trimmed)) return environment.shell(trimmed);
   const startedAt = environment.sim.now;
   emit('command.started', { line: whole });
@@ -52,12 +52,12 @@ async function execute(
   let failure: Omit<CommandResult, 'stdout'> | undefined;
   let stopPacing: (() => void) | undefined;
   try {
-    const invocation = await invocationOf(words, environment, sim);
+    const invocation = await parseInvocation(words, environment, sim);
     session = new Session(environment, invocation, emit, (newSession) => new RestClient(newSession));
     session.clientConfig = await clientConfig(session);
     if (environment.terminal || environment.interruptAfter !== undefined) {
-      const { pace } = await sim.load(() => import('./terminal/pacing.ts'));
-      stopPacing = pace(session, startedAt);
+      const { startPacing } = await sim.load(() => import('./terminal/pacing.ts'));
+      stopPacing = startPacing(session, startedAt);
     }
     await invocation.body(session);
   } catch (error) {

@@ -11,7 +11,7 @@ import type { Session } from './session.ts';
 const HOME = '/home/user';
 const WORKING_DIRECTORY = `${HOME}/work`;
 
-const isDefaultPath = (path: string): boolean => absolute(path) === `${HOME}/.kube/config`;
+const isDefaultPath = (path: string): boolean => absolutePath(path) === `${HOME}/.kube/config`;
 
 /** The files that a command can read, by absolute path. */
 export class Files {
@@ -21,23 +21,23 @@ export class Files {
     this.#texts = new Map(
       Object.entries(files)
         .filter(([name]) => !name.endsWith('/'))
-        .map(([name, text]) => [absolute(name), text]),
+        .map(([name, text]) => [absolutePath(name), text]),
     );
   }
 
   has(path: string): boolean {
-    return this.#texts.has(absolute(path));
+    return this.#texts.has(absolutePath(path));
   }
 
   /** Throws a CommandError if the file doesn't exist. */
   read(path: string): string {
-    const text = this.#texts.get(absolute(path));
+    const text = this.#texts.get(absolutePath(path));
     if (text === undefined) throw new CommandError(`open ${path}: no such file or directory`);
     return text;
   }
 }
 
-export function absolute(path: string, folder: string = WORKING_DIRECTORY): string {
+export function absolutePath(path: string, folder: string = WORKING_DIRECTORY): string {
   const expanded = path.replace(/^~\//, `${HOME}/`);
   const from = expanded.startsWith('/') ? expanded : `${folder}/${expanded}`;
   const parts: string[] = [];
@@ -48,7 +48,7 @@ export function absolute(path: string, folder: string = WORKING_DIRECTORY): stri
   return `/${parts.join('/')}`;
 }
 
-export interface Loaded {
+export interface LoadedKubeconfig {
   /** The path of each loaded file. Paths keep the spelling from `--kubeconfig` or `KUBECONFIG`. */
   readonly names: readonly string[];
   /** The contents of each file. */
@@ -60,7 +60,7 @@ export interface Loaded {
  * Loads the file that `--kubeconfig` names, which has to exist. Without that flag, it loads the files in `KUBECONFIG`
  * and skips the missing ones. Without either, it loads `~/.kube/config`. Throws a CommandError.
  */
-export async function loadConfig(session: Session, files: Files): Promise<Loaded> {
+export async function loadConfig(session: Session, files: Files): Promise<LoadedKubeconfig> {
   const { environment, flags } = session;
   // region: precedence
   const explicit = flags.get('kubeconfig');
@@ -82,10 +82,11 @@ export async function loadConfig(session: Session, files: Files): Promise<Loaded
 
 async function readConfig(name: string, files: Files, session: Session): Promise<Config | undefined> {
   const { kubeconfig, sim } = session.environment;
-  const path = absolute(name);
-  if (!files.has(path)) return isDefaultPath(path) && kubeconfig.context ? configOf(kubeconfig) : undefined;
+  const path = absolutePath(name);
+  if (!files.has(path))
+    return isDefaultPath(path) && kubeconfig.context ? buildDefaultConfig(kubeconfig) : undefined;
   return sim.load(async () =>
-    (await import('./clientcmd/config-decoding.ts')).parseConfig(session, shownPath(name), files.read(path)),
+    (await import('./clientcmd/config-decoding.ts')).parseConfig(session, expandHome(name), files.read(path)),
   );
 }
 
@@ -107,7 +108,7 @@ function merge(configs: readonly Config[]): Config {
 // endregion
 
 /** Builds the default `~/.kube/config`. To replace that file, pass your own in `CommandOptions.files`. */
-export function configOf({ context, cluster, server, user, certificate }: Kubeconfig): Config {
+export function buildDefaultConfig({ context, cluster, server, user, certificate }: Kubeconfig): Config {
   const credentials = certificate && {
     'client-certificate-data': base64(
       `subject=O=${certificate.organizations.join(', O=')}, CN=${certificate.commonName}\n`,
@@ -125,4 +126,4 @@ export function configOf({ context, cluster, server, user, certificate }: Kubeco
 }
 
 /** A file's name as it appears in messages, with `~` expanded. */
-export const shownPath = (name: string): string => name.replace(/^~/, HOME);
+export const expandHome = (name: string): string => name.replace(/^~/, HOME);

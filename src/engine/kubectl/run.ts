@@ -8,14 +8,14 @@ import { imageReference } from '../api/image-reference.ts';
 import { deepFreeze, type KubeObject } from '../api/object.ts';
 import { propagationOf } from './cmd/delete-options.ts';
 import { parseAnnotations, parseEnv, parseLabels, parsePort } from './cmd/run-values.ts';
-import { type DryRun, dryRunNote, dryRunOf } from './command-line/dry-run.ts';
+import { type DryRun, dryRunNote, parseDryRun } from './command-line/dry-run.ts';
 import { type FlagSpecs, type Flags, quote } from './command-line/flags.ts';
 import { CommandError, usageError } from './errors/errors.ts';
-import { outputFlags, printerFor } from './printers/output.ts';
+import { loadPrinter, outputFlags } from './printers/output.ts';
 import { type Printable, printedName } from './printers/printable.ts';
-import { recorded } from './resource/change-cause.ts';
+import { withChangeCause } from './resource/change-cause.ts';
 import { typeOfKind } from './resource/discovery.ts';
-import { checkSegment, escaped } from './rest/path-segment.ts';
+import { checkSegment, escapePathSegment } from './rest/path-segment.ts';
 import type { Session } from './session.ts';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -26,9 +26,9 @@ export async function run(session: Session): Promise<void> {
 
   // 1. Check the flags. Without `--namespace`, the namespace comes from the kubeconfig.
   if (!flags.changed('image')) throw new CommandError('required flag(s) "image" not set');
-  const dryRun = dryRunOf(session);
+  const dryRun = parseDryRun(session);
   const { namespace } = session;
-  const printer = await printerFor(session, {});
+  const printer = await loadPrinter(session, {});
   checkRun(session, dryRun);
 
   // 2. Build the Pod.
@@ -43,7 +43,7 @@ export async function run(session: Session): Promise<void> {
       ? pod
       : await session.request<KubeObject>({
           method: 'POST',
-          path: `/api/v1/namespaces/${escaped(namespace)}/pods`,
+          path: `/api/v1/namespaces/${escapePathSegment(namespace)}/pods`,
           query: { ...(dryRun === 'server' && { dryRun: 'All' }), ...(manager && { fieldManager: manager }) },
           body: pod,
         });
@@ -100,7 +100,7 @@ async function finalizePod(session: Session, generated: Json, dryRun: DryRun): P
   // Look up the Pod kind, as kubectl does. This only sends requests if the discovery cache is empty.
   await typeOfKind(session, 'Pod');
   const overrides = flags.get('overrides') && (await sim.load(() => import('./resource/overrides.ts')));
-  const pod = recorded(session, overrides ? overrides.overridden(generated, flags) : generated);
+  const pod = withChangeCause(session, overrides ? overrides.applyOverrides(generated, flags) : generated);
   if (dryRun === 'client') return withNamespace(flags.get('namespace'), pod);
   checkSegment('namespace', session.namespace);
   if (!flags.on('save-config')) return pod;

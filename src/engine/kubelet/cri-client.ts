@@ -52,7 +52,7 @@ export class CriClient {
     return this.#context.options.runtime[method](request);
   }
 
-  note<M extends CriMethod>(method: M, request: CriRequest<M>, response: CriResponse<M>): void {
+  traceCall<M extends CriMethod>(method: M, request: CriRequest<M>, response: CriResponse<M>): void {
     const service = 'RuntimeService';
     this.#context.emit('cri.called', { service, method, request: deepFreeze(request) });
     this.#emitAsRuntime('cri.answered', { service, method, response: deepFreeze(response), micros: 0 });

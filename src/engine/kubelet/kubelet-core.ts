@@ -12,7 +12,7 @@ import type { Simulation } from '../sim/simulation.ts';
 import type { Emit, Trace } from '../trace/trace.ts';
 
 /** A message for the sync loop: either a change to a Pod in the API server, or a request to sync a Pod again. */
-export type Update =
+export type SyncLoopUpdate =
   | { readonly operation: 'ADD' | 'UPDATE' | 'RECONCILE' | 'DELETE' | 'REMOVE'; readonly pod: ReadonlyPod }
   | { readonly operation: 'PLEG' | 'SYNC'; readonly uid: string };
 
@@ -46,7 +46,7 @@ export interface KubeletCore {
   readonly random: RandomStream;
   readonly isStopped: boolean;
   readonly client: ApiClient;
-  readonly updates: Channel<Update>;
+  readonly updates: Channel<SyncLoopUpdate>;
   readonly staticPods?: StaticPodSource;
   whileRunning<T>(ask: () => Promise<T>): Promise<T>;
 }

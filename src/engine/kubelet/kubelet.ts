@@ -18,11 +18,11 @@ import { STEP } from '../sim/step.ts';
 import type { Emit } from '../trace/trace.ts';
 import { CriClient } from './cri-client.ts';
 import { ImageManager } from './images/image-manager.ts';
-import type { KubeletOptions, StaticPodSource, Update } from './kubelet-core.ts';
+import type { KubeletOptions, StaticPodSource, SyncLoopUpdate } from './kubelet-core.ts';
 import { Pleg } from './pleg.ts';
 import { PodWorker } from './pod-worker.ts';
 import { EventRecorder } from './status/events.ts';
-import { gatesHaveMoved } from './status/readiness-gates.ts';
+import { needsReadinessUpdate } from './status/readiness-gates.ts';
 import { StatusManager } from './status-manager.ts';
 import { VolumeManager } from './volumes/volume-manager.ts';
 import type { WorkerContext } from './worker-context.ts';
@@ -44,7 +44,7 @@ export class Kubelet implements WorkerContext {
   readonly volumes: VolumeManager;
   readonly podInformer: Informer<Pod>;
   readonly serviceInformer: Informer<Service>;
-  readonly updates: Channel<Update>;
+  readonly updates: Channel<SyncLoopUpdate>;
   readonly workers: Map<string, PodWorker> = new Map();
   readonly emit: Emit;
   node!: DeepReadonly<Node>;
@@ -114,7 +114,7 @@ export class Kubelet implements WorkerContext {
     this.startSyncLoop();
     sim.spawn(`${name} housekeeping`, async () => {
       await sim.sleep('10s');
-      (await sim.load(() => import('./node/housekeeping.ts'))).keepHouse(this);
+      (await sim.load(() => import('./node/housekeeping.ts'))).startHousekeeping(this);
     });
     await this.podInformer.start();
   }
@@ -146,7 +146,7 @@ export class Kubelet implements WorkerContext {
     }
   }
 
-  #handle(update: Update): void {
+  #handle(update: SyncLoopUpdate): void {
     const { sim, emit, workers } = this;
     if (!('pod' in update)) {
       const worker = workers.get(update.uid);
@@ -175,7 +175,7 @@ export class Kubelet implements WorkerContext {
       started.update('create', pod);
     } else if (worker.finished) {
       if (operation === 'DELETE') this.statuses.retry(uid);
-    } else if (operation !== 'RECONCILE' || gatesHaveMoved(pod)) {
+    } else if (operation !== 'RECONCILE' || needsReadinessUpdate(pod)) {
       worker.update('update', pod);
     }
   }

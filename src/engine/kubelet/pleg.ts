@@ -75,7 +75,7 @@ export class Pleg {
    * Waits for a poll of the runtime that starts after `time`, so that `status()` returns newer data.
    * Source: `podCache.GetNewerThan`.
    */
-  async newerThan(time: number): Promise<void> {
+  async waitForNewerThan(time: number): Promise<void> {
     while (this.relistedAt <= time)
       await this.#context.sim.block<void>('the PLEG to look again', (wake) => this.#waiting.push(wake));
   }
@@ -138,8 +138,8 @@ export class Pleg {
     this.#listed = uid === undefined && changed.length === 0 ? listed : undefined;
     emit('pleg.checked', { ...(uid && { pod: names.get(uid) ?? '' }), changed: changed.length });
     if (changed.length === 0) return;
-    cri.note('ListPodSandbox', request, sandboxes);
-    cri.note('ListContainers', request, containers);
+    cri.traceCall('ListPodSandbox', request, sandboxes);
+    cri.traceCall('ListContainers', request, containers);
     for (const [pod, seen] of changed) {
       const ids = (items: readonly { readonly id: string; readonly labels: Labels }[]): string[] =>
         items.filter(({ labels }) => labels[UID] === pod).map(({ id }) => id);

@@ -12,7 +12,7 @@ import type { ManagedPod } from './pods/managed-pod.ts';
 import { Allocation } from './pods/resize.ts';
 import { Probes } from './prober/probes.ts';
 import { syncPod } from './sync-pod.ts';
-import type { Ending, UpdateType, WorkerContext } from './worker-context.ts';
+import type { PodFailure, UpdateType, WorkerContext } from './worker-context.ts';
 
 /** The delay between a Pod's arrival in the sync loop and its first sync. */
 const START_MICROS = millis(4);
@@ -24,7 +24,7 @@ export class PodWorker implements ManagedPod {
   terminating = false;
   /** Whether all of the Pod's containers have stopped, and its volumes are gone. */
   finished = false;
-  ending: Ending | undefined;
+  ending: PodFailure | undefined;
   cancelDeadline: Cancel | undefined;
   readonly firstSeen: string;
   readonly allocation: Allocation;
@@ -71,7 +71,7 @@ export class PodWorker implements ManagedPod {
       let type = await this.#work.receive();
       while (this.#work.length > 0) type = await this.#work.receive();
       this.#cancelRetry?.();
-      if (type !== 'update' || !this.#wasIdle) await pleg.newerThan(this.#changedAt);
+      if (type !== 'update' || !this.#wasIdle) await pleg.waitForNewerThan(this.#changedAt);
       if (this.terminating || !type) return this.#terminate();
       await this.#sync(type);
     }

@@ -100,7 +100,7 @@ export class StatusManager {
       // After a slow GET, don't write this status if a newer one is waiting.
       if (sim.now - began > seconds(1) && entry !== this.entries.get(uid)) return;
       await sim.spend(REQUEST_DELAY_MICROS);
-      const patch = createStatusPatch(stored.status, merged(stored.status, entry.status));
+      const patch = createStatusPatch(stored.status, mergePodStatus(stored.status, entry.status));
       if (Object.keys(patch).length > 0) {
         await client.patch(`${path}/status`, 'application/strategic-merge-patch+json', {
           metadata: { uid },
@@ -128,7 +128,7 @@ export class StatusManager {
 const RETRY_MICROS = seconds(10);
 
 /** Merges the kubelet's status (`own`) with what other components wrote to the API server (`stored`). */
-export function merged(
+export function mergePodStatus(
   stored: DeepReadonly<PodStatus>,
   own: DeepReadonly<PodStatus>,
 ): DeepReadonly<PodStatus> {

@@ -8,15 +8,15 @@ import type { PodSandboxConfig } from '../api/types/cri-v1.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
 import { STEP } from '../sim/step.ts';
 import { millis } from '../sim/time.ts';
-import { containerConfig } from './containers/container-config.ts';
+import { generateContainerConfig } from './containers/container-config.ts';
 import { StartError } from './containers/start-error.ts';
 import { removeSuperseded } from './node/superseded-containers.ts';
 import { checkActiveDeadline } from './pods/active-deadline.ts';
 import { admitPod } from './pods/admission.ts';
 import type { ManagedPod } from './pods/managed-pod.ts';
-import { podActions } from './pods/pod-actions.ts';
-import { sandboxConfig } from './pods/sandbox-config.ts';
-import { isTrue } from './status/pod-status.ts';
+import { computePodActions } from './pods/pod-actions.ts';
+import { generateSandboxConfig } from './pods/sandbox-config.ts';
+import { isConditionTrue } from './status/pod-status.ts';
 import { dropStaleAddress, reportSandboxReady, reportStatus } from './status/report-status.ts';
 import { readySandbox } from './status/status.ts';
 import type { WorkerContext } from './worker-context.ts';
@@ -61,13 +61,18 @@ export async function syncPod(
   // 4. Note the restart count (`attempt`) that each container would get. Decide what to stop and start.
   for (const { metadata } of runtime.containers)
     worker.nextAttempts.set(metadata.name, (metadata.attempt ?? 0) + 1);
-  if (isTrue(statuses.get(pod), 'AllContainersRestarting')) {
+  if (isConditionTrue(statuses.get(pod), 'AllContainersRestarting')) {
     const { removeAllContainers } = await sim.load(() => import('./pods/start-over.ts'));
     await removeAllContainers(kubelet, pod, runtime);
     worker.update('update');
     return true;
   }
-  const { kill, start } = podActions(allocation.pod, runtime, probes, allocation.needRestart());
+  const { kill, start } = computePodActions(
+    allocation.pod,
+    runtime,
+    probes,
+    allocation.containersToRestart(),
+  );
   if (kill === 'pod') {
     const { killSandbox } = await sim.load(() => import('./pods/start-over.ts'));
     await killSandbox(kubelet, pod, runtime, start.length > 0);
@@ -82,7 +87,7 @@ export async function syncPod(
   const ready = readySandbox(runtime);
   const last = runtime.sandboxes.at(-1);
   const attempt = (last?.metadata.attempt ?? 0) + (last && !ready ? 1 : 0);
-  const config = sandboxConfig(kubelet, pod, worker.firstSeen, attempt);
+  const config = generateSandboxConfig(kubelet, pod, worker.firstSeen, attempt);
   const id = ready?.id ?? (await createPodSandbox(kubelet, worker, config));
 
   // 6. Start the containers in order. If a container fails to start, the next one is still tried.
@@ -111,7 +116,7 @@ async function createPodSandbox(
     const checks =
       (resourceClaims || setHostnameAsFQDN || dnsConfig || runtimeClassName) &&
       (await sim.load(() => import('./pods/sandbox-requirements.ts')));
-    const request = checks ? await checks.sandboxRequest(kubelet, worker.pod, config) : { config };
+    const request = checks ? await checks.buildSandboxRequest(kubelet, worker.pod, config) : { config };
     const { podSandboxId } = await cri.call('RunPodSandbox', request);
     const { status } = await cri.call('PodSandboxStatus', { podSandboxId });
     // Cache the new sandbox now. The containers need its IP before the kubelet next polls the runtime.
@@ -138,11 +143,21 @@ async function startContainer(
   const imageRef = await images.ensure(worker, container, sandbox.config);
   const { image } = await cri.call('ImageStatus', { image: { image: container.image ?? '' } });
   if (container.securityContext?.runAsNonRoot ?? pod.spec.securityContext?.runAsNonRoot)
-    (await sim.load(() => import('./containers/run-as-non-root.ts'))).refuseRoot(pod, container, image);
+    (await sim.load(() => import('./containers/run-as-non-root.ts'))).verifyRunAsNonRoot(
+      pod,
+      container,
+      image,
+    );
   await sim.sleep(CREATE_CONTAINER_MICROS);
 
   sim.step = STEP.createContainer;
-  const config = await containerConfig(kubelet, pod, container, imageRef, worker.nextAttempts.get(name) ?? 0);
+  const config = await generateContainerConfig(
+    kubelet,
+    pod,
+    container,
+    imageRef,
+    worker.nextAttempts.get(name) ?? 0,
+  );
   const request = { podSandboxId: sandbox.id, config, sandboxConfig: sandbox.config };
   const { containerId } = await cri.call('CreateContainer', request);
   events.record(pod, 'Normal', 'Created', 'Container created', name);

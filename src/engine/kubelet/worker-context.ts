@@ -54,14 +54,14 @@ export interface Worker {
   readonly pod: ReadonlyPod;
   readonly terminating: boolean;
   finished: boolean;
-  ending: Ending | undefined;
+  ending: PodFailure | undefined;
   readonly pullBackOffs: Map<string, PullBackOff>;
-  readonly allocation: { readonly pod: ReadonlyPod; readonly canGoOn: boolean };
+  readonly allocation: { readonly pod: ReadonlyPod; readonly canResumeResize: boolean };
   update(type: UpdateType): void;
 }
 
 /** The reason that the kubelet fails a Pod, such as an eviction or an exceeded deadline. */
-export interface Ending {
+export interface PodFailure {
   readonly reason: string;
   readonly message: string;
   readonly graceSeconds?: number;

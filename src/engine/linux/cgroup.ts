@@ -19,7 +19,7 @@ const writableFiles: Readonly<Record<string, readonly [string, RegExp]>> = {
 };
 
 /** A process, as its cgroup sees it. */
-export interface Member {
+export interface CgroupMember {
   readonly hostPid: number;
   readonly memory: number;
   killForMemory(): void;
@@ -27,7 +27,7 @@ export interface Member {
 
 export class Cgroup {
   readonly path: string;
-  readonly members: Set<Member> = new Set();
+  readonly members: Set<CgroupMember> = new Set();
   /** The memory in use, in bytes, including that of descendant cgroups. */
   memory = 0;
   /** The number of processes that the OOM killer has killed in this cgroup and its descendants. */

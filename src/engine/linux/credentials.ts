@@ -72,7 +72,12 @@ export const isCapable = ({ capabilities, hostId }: User, capability: string): b
  * Throws unless the user may make a system call. The seccomp filter is checked first, and then the
  * capability that the call needs, if any.
  */
-export function permit(user: User, call: string, capability?: string, args: readonly number[] = []): void {
+export function checkSystemCall(
+  user: User,
+  call: string,
+  capability?: string,
+  args: readonly number[] = [],
+): void {
   if (user.seccomp) applySeccompFilter(user.seccomp, call, args);
   if (capability && !isCapable(user, capability)) throw new Errno('EPERM');
 }
@@ -83,7 +88,7 @@ function applySeccompFilter(profile: SeccompProfile, call: string, args: readonl
     errnoRet: profile.defaultErrnoRet,
   };
   if (/KILL|TRAP/.test(action)) throw new BadSystemCall();
-  if (action === 'SCMP_ACT_ERRNO') throw Errno.numbered(errnoRet);
+  if (action === 'SCMP_ACT_ERRNO') throw Errno.fromNumber(errnoRet);
 }
 
 const applies = (

@@ -4,7 +4,7 @@ import { millis } from '../sim/time.ts';
 import { Errno } from './errno.ts';
 import { type Device, type Directory, directory, file, link, place, ZEROS } from './files.ts';
 import { diskOf } from './machine.ts';
-import { discard, type Input, nothing } from './streams.ts';
+import { discard, emptyInput, type Input } from './streams.ts';
 
 /** A device file, in the format of the OCI runtime spec's `config.json`. */
 export interface DeviceFile {
@@ -57,7 +57,7 @@ export function device(parts: Partial<Omit<Device, 'kind'>> = {}): Device {
 }
 
 /** Creates a /dev directory with the default devices, plus `extraDevices`. */
-export function devices(
+export function createDevDirectory(
   sim: Simulation,
   nodeName: string,
   extraDevices: readonly DeviceFile[] = [],
@@ -140,7 +140,7 @@ function driver(sim: Simulation, nodeName: string, path: string | undefined): Pa
     case undefined:
       return { input: fail('ENXIO'), output: fail('ENXIO') };
     default:
-      return { input: () => nothing, output: () => discard };
+      return { input: () => emptyInput, output: () => discard };
   }
 }
 

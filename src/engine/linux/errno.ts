@@ -37,7 +37,7 @@ export class Errno extends Error {
   }
 
   /** Returns the error with this number, or EPERM if the number is unknown. */
-  static numbered(number: number): Errno {
+  static fromNumber(number: number): Errno {
     const codes = Object.keys(errors) as Errno['code'][];
     return new Errno(codes.find((code) => errors[code][0] === number) ?? 'EPERM');
   }

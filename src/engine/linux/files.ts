@@ -151,14 +151,14 @@ const LINKS_MAX = 40;
 
 type FindOptions = { readonly follow?: boolean };
 
-export interface Found {
+export interface ResolvedPath {
   /** The path with all links resolved. */
   readonly path: string;
   readonly node: FileNode;
 }
 
 /** Looks up a path, or throws an Errno. With `follow: false`, a symbolic link at the end isn't followed. */
-export function find(root: Directory, path: string, options?: FindOptions): Found {
+export function find(root: Directory, path: string, options?: FindOptions): ResolvedPath {
   const found = walk(root, path, options);
   if (typeof found === 'string') throw new Errno(found);
   return found;
@@ -174,8 +174,12 @@ export function nodeAt(root: Directory, path: string, options?: FindOptions): Fi
  * Resolves a path, following symbolic links. Returns an error code instead of throwing, because Errors are
  * slow to create, and most lookups in a `$PATH` search fail.
  */
-function walk(root: Directory, path: string, { follow = true }: FindOptions = {}): Found | Errno['code'] {
-  let found: Found = { path: '/', node: root };
+function walk(
+  root: Directory,
+  path: string,
+  { follow = true }: FindOptions = {},
+): ResolvedPath | Errno['code'] {
+  let found: ResolvedPath = { path: '/', node: root };
   const rest = absolutePath(path).split('/').filter(Boolean);
   for (let links = 0; rest.length > 0; ) {
     const name = rest.shift() as string;

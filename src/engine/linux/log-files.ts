@@ -28,7 +28,7 @@ export interface LogLine {
   readonly isPartial: boolean;
 }
 
-export const logLinesIn = (log: string): LogLine[] =>
+export const parseLogLines = (log: string): LogLine[] =>
   Array.from(
     log.matchAll(/^(\S+) (stdout|stderr) ([FP]) ([^\n]*)/gm),
     ([, time = '', stream = '', tag, text = '']) => ({ time, stream, text, isPartial: tag === 'P' }),

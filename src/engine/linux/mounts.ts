@@ -2,7 +2,7 @@
 
 import { notesOf, notSimulated } from '../sim/notes.ts';
 import type { Simulation } from '../sim/simulation.ts';
-import { isCapable, permit, type User } from './credentials.ts';
+import { checkSystemCall, isCapable, type User } from './credentials.ts';
 import { ROOT_DISK } from './devices.ts';
 import { countWrite } from './disk-space.ts';
 import { Errno, errnoOf } from './errno.ts';
@@ -14,12 +14,12 @@ import {
   type Directory,
   directory,
   type FileNode,
-  type Found,
   file,
   find,
   nodeAt,
   parentOf,
   place,
+  type ResolvedPath,
   SETGID,
   type SymbolicLink,
   writeText,
@@ -95,7 +95,7 @@ export class MountNamespace {
   }
 
   /** Returns the view of the files that a process has after chroot(2) to `path`. */
-  below(path: string): MountNamespace {
+  chroot(path: string): MountNamespace {
     const { path: real, node } = this.find(path);
     if (node.kind !== 'directory') throw new Errno('ENOTDIR');
     if (real === '/') return this;
@@ -106,7 +106,7 @@ export class MountNamespace {
     return inner;
   }
 
-  find(path: string, options?: { readonly follow?: boolean }): Found {
+  find(path: string, options?: { readonly follow?: boolean }): ResolvedPath {
     const [, folder, name] = MISSING_IN_PROC.exec(path) ?? [];
     if (folder && this.exists(folder))
       notesOf(this.#sim).add(notSimulated(`${folder}/${name}`, "It's missing here."), `/proc/${name}`);
@@ -120,7 +120,7 @@ export class MountNamespace {
   /** Opens a file or device for reading. */
   open(path: string, user: User): Input {
     const node = this.#readable(path, user);
-    if (node.kind === 'device') return opened(node, user).input?.() ?? new TextInput('');
+    if (node.kind === 'device') return checkDeviceAccess(node, user).input?.() ?? new TextInput('');
     if (node.kind !== 'file') return new TextInput('');
     const text = new TextInput(node.text);
     let blocks = (node.zeros ?? 0) / ZEROS.length;
@@ -142,7 +142,7 @@ export class MountNamespace {
   /** Opens a file for writing, and creates it if needed. Truncates the file unless `append` is set. */
   create(path: string, user: User, append = false): Output {
     const node = this.#writable(path, user);
-    if (node.kind === 'device') return opened(node, user).output?.() ?? { write: () => {} };
+    if (node.kind === 'device') return checkDeviceAccess(node, user).output?.() ?? { write: () => {} };
     if (node.kind !== 'file') throw new Errno('EISDIR');
     if (!append) {
       writeText(node, '', this.#sim.now, false);
@@ -171,7 +171,7 @@ export class MountNamespace {
   }
 
   makeDirectory(path: string, user: User, parents = false): void {
-    permit(user, 'mkdir');
+    checkSystemCall(user, 'mkdir');
     if (this.exists(path)) {
       if (parents && this.find(path).node.kind === 'directory') return;
       throw new Errno('EEXIST');
@@ -195,7 +195,7 @@ export class MountNamespace {
 
   remove(path: string, user: User): void {
     const { node } = find(this.root, path, { follow: false });
-    permit(user, node.kind === 'directory' ? 'rmdir' : 'unlink');
+    checkSystemCall(user, node.kind === 'directory' ? 'rmdir' : 'unlink');
     if (this.#mounts.some((mount) => `${mount.path}/`.startsWith(`${path}/`))) throw new Errno('EBUSY');
     const parent = this.#writableParent(path, user);
     if (parent.remove) parent.remove(baseName(path));
@@ -212,7 +212,7 @@ export class MountNamespace {
   /**
    * Returns the node at a path, for the caller to change its metadata. Throws if the user may not do that.
    */
-  change(path: string, user: User): FileNode {
+  findForUpdate(path: string, user: User): FileNode {
     const { path: real, node } = this.find(path);
     this.#checkWritable(real);
     if (!isCapable(user, 'FOWNER') && node.uid !== user.uid) throw new Errno('EPERM');
@@ -230,7 +230,7 @@ export class MountNamespace {
       node.uid === user.uid &&
       (uid ?? node.uid) === node.uid &&
       [node.gid, user.gid, ...user.groups].includes(gid ?? node.gid);
-    permit(user, 'chown', isOwn ? undefined : 'CHOWN');
+    checkSystemCall(user, 'chown', isOwn ? undefined : 'CHOWN');
     node.uid = uid ?? node.uid;
     node.gid = gid ?? node.gid;
   }
@@ -292,7 +292,7 @@ const sourceOf = (type: string): string => (type === 'ext4' ? ROOT_DISK : type);
  * Returns the device, or throws EPERM if the user may not open it. Simulates the cgroup device controller,
  * which runc attaches as an eBPF program.
  */
-export function opened(device: Device, { hasAllDevices }: User): Device {
+export function checkDeviceAccess(device: Device, { hasAllDevices }: User): Device {
   if (device.isRestricted && !hasAllDevices) throw new Errno('EPERM');
   return device;
 }

@@ -31,7 +31,7 @@ export const addressValue = (address: string): number =>
     .split('.')
     .reduce((value, part) => value * 256 + Number(part), 0);
 
-export const addressText = (value: number): string =>
+export const formatIpv4 = (value: number): string =>
   [24, 16, 8, 0].map((shift) => (value >>> shift) & 255).join('.');
 
 /** How many addresses a range has. */
@@ -109,7 +109,11 @@ const HOPS_MAX = 64;
  * Routes a packet hop by hop, and returns where it ends up.
  * @param neighbor Finds the owner of an address on the network between the nodes.
  */
-export function follow(from: NetworkStack, address: string, neighbor: (address: string) => Arrival): Arrival {
+export function routePacket(
+  from: NetworkStack,
+  address: string,
+  neighbor: (address: string) => Arrival,
+): Arrival {
   let here = from;
   for (let hops = 0; hops < HOPS_MAX; hops++) {
     if (here.owns(address)) return here;

@@ -122,7 +122,7 @@ export class ConnectionError extends Error {
   }
 }
 
-export interface Resolved {
+export interface ResolvedName {
   readonly name: string;
   /** The name's addresses. Empty if the DNS server didn't answer. */
   readonly addresses: readonly string[];
@@ -159,7 +159,7 @@ export interface NetworkNamespace {
   readonly stack?: NetworkStack;
   readonly ports: Ports;
   /** Resolves a name to its fully qualified form and its addresses. Undefined if there's no such name. */
-  resolve(name: string, wait: Wait): Promise<Resolved | undefined>;
+  resolve(name: string, wait: Wait): Promise<ResolvedName | undefined>;
   /** Asks a DNS server, without looking at /etc/hosts. Undefined for a machine that has no DNS. */
   ask?(question: DnsQuestion, wait: Wait): Promise<DnsResult>;
   /** Connects to an address. Rejects with a ConnectionError if the connection fails. */

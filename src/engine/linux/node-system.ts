@@ -1,7 +1,7 @@
 /** What's on a node's disk before any Pod arrives. */
 import type { Simulation } from '../sim/simulation.ts';
 import { standInsOf } from '../sim/stand-ins.ts';
-import { device, devices, nodeDevices } from './devices.ts';
+import { createDevDirectory, device, nodeDevices } from './devices.ts';
 import { systemLayer, systemPrograms } from './distributions.ts';
 import { errnoOf } from './errno.ts';
 import { type Directory, directory, type FileNode, file, makeDirectories, nodeAt, place } from './files.ts';
@@ -37,7 +37,7 @@ export function systemDisk(sim: Simulation, nodeName: string): Directory {
   place(disk, '/etc/hostname', file(`${nodeName}\n`));
   place(disk, '/var/lib/kubelet/config.yaml', file(KUBELET_CONFIG));
   place(disk, '/var/lib/kubelet/kubeadm-flags.env', file(KUBELET_FLAGS));
-  place(disk, '/dev', devices(sim, nodeName, nodeDevices));
+  place(disk, '/dev', createDevDirectory(sim, nodeName, nodeDevices));
   for (const [path, type] of Object.entries(standInsOf(sim).options.hostPaths ?? {}))
     errnoOf(() => nodeAt(disk, path) ?? place(disk, path, emptyFile(type)));
   return disk;

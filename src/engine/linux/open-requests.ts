@@ -34,7 +34,7 @@ export class OpenRequests {
    * Wraps a handler for use as a Listener's `http`. If the server exits or the handler throws before it has
    * answered, the connection is reset.
    */
-  tie(handle: Handler): (request: HttpRequest, wait?: Wait) => Promise<HttpResponse> {
+  wrapHandler(handle: Handler): (request: HttpRequest, wait?: Wait) => Promise<HttpResponse> {
     const server = this.#server;
     const { sim } = server;
     return async (request, wait = (...what) => sim.block(...what)) => {
@@ -71,7 +71,7 @@ export class OpenRequests {
   }
 
   /** Waits until all open requests are answered, one of the `signals` arrives, or `limit` has passed. */
-  async finish(signals: readonly number[], limit?: Micros): Promise<void> {
+  async drain(signals: readonly number[], limit?: Micros): Promise<void> {
     if (this.#open.size === 0) return;
     const server = this.#server;
     await server.wait<void>('its requests to end', (wake) => {

@@ -17,7 +17,15 @@ import type { NetworkNamespace } from './network.ts';
 import { PidNamespace } from './pid-namespace.ts';
 import type { PseudoTerminal } from './pseudo-terminal.ts';
 import { endsByDefault, SIGKILL, SIGPIPE, SIGSYS } from './signals.ts';
-import { BrokenPipe, discard, type Input, LineReader, nothing, type Output, type Wait } from './streams.ts';
+import {
+  BrokenPipe,
+  discard,
+  emptyInput,
+  type Input,
+  LineReader,
+  type Output,
+  type Wait,
+} from './streams.ts';
 
 export { PidNamespace };
 
@@ -79,7 +87,7 @@ export class ProcessGroup {
   /** The exit code of the first process, once it has ended. */
   exitCode: number | undefined;
   /** Listeners that are called with the exit code of the first process. */
-  readonly whenOver: ((exitCode: number) => void)[] = [];
+  readonly exitListeners: ((exitCode: number) => void)[] = [];
   readonly #listeners = new Set<readonly [output: Output, errors: Output]>();
 
   constructor(parts: GroupParts) {
@@ -124,7 +132,7 @@ export class ProcessGroup {
   }
 
   /** Wraps an output so that attached clients get its text too. `which` is 0 for stdout, and 1 for stderr. */
-  shared(output: Output, which: 0 | 1): Output {
+  teeToListeners(output: Output, which: 0 | 1): Output {
     return {
       write: async (text, wait) => {
         for (const pair of this.#listeners) await pair[which].write(text, wait);
@@ -208,7 +216,7 @@ export class LinuxProcess {
     this.environment = options.environment;
     this.cwd = options.cwd;
     this.user = options.user;
-    const { input = nothing, output = discard, errors = discard } = options;
+    const { input = emptyInput, output = discard, errors = discard } = options;
     this.input = LineReader.of(input);
     this.output = output;
     this.errors = errors;
@@ -312,7 +320,7 @@ export class LinuxProcess {
   }
 
   /** Writes to standard error. */
-  async complain(text: string): Promise<void> {
+  async printError(text: string): Promise<void> {
     await this.#write(this.errors, `${text}\n`);
   }
 
@@ -324,7 +332,7 @@ export class LinuxProcess {
 
   /** Prints a program's error message, and returns its exit status. */
   async fail(message: string, status = 1): Promise<number> {
-    await this.complain(message);
+    await this.printError(message);
     return status;
   }
 
@@ -385,7 +393,7 @@ export class LinuxProcess {
   }
 
   /** Like `run`, for a process that no caller waits for. An error ends this process instead of the simulation. */
-  async runAlone(body: (process: LinuxProcess) => Promise<number>): Promise<number> {
+  async runDetached(body: (process: LinuxProcess) => Promise<number>): Promise<number> {
     try {
       return await this.run(body);
     } catch (error) {

@@ -12,7 +12,7 @@ export interface PseudoTerminal {
 }
 
 /** Opens a terminal with the lowest free number. Returns the options for a process that runs on it. */
-export function onTerminal(
+export function openTerminal(
   root: Directory,
   keyboard: Input,
   output: Output,

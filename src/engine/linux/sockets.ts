@@ -1,6 +1,6 @@
 /** Opens sockets, with the kernel's permission checks. Source: ip(7), icmp(7), raw(7). */
 
-import { isCapable, permit } from './credentials.ts';
+import { checkSystemCall, isCapable } from './credentials.ts';
 import { Errno } from './errno.ts';
 import { type Listener, LOOPBACK } from './network.ts';
 import { OpenRequests } from './open-requests.ts';
@@ -13,15 +13,15 @@ const AF_INET = 2;
  * @param hosts what the program was told to listen on, such as `localhost` or `0.0.0.0`, with commas between several
  */
 export function bind({ user, network }: LinuxProcess, port: number, hosts = ''): Listener['addresses'] {
-  permit(user, 'socket', undefined, [AF_INET]);
-  permit(user, 'bind');
+  checkSystemCall(user, 'socket', undefined, [AF_INET]);
+  checkSystemCall(user, 'bind');
   const lowest = Number(network.stack?.sysctls.get('net.ipv4.ip_unprivileged_port_start') ?? 0);
   if (port > 0 && port < lowest && !isCapable(user, 'NET_BIND_SERVICE')) throw new Errno('EACCES');
   if (network.ports.has(port)) throw new Errno('EADDRINUSE');
-  const addresses = addressesOf(hosts, network.address);
+  const addresses = parseListenAddresses(hosts, network.address);
   if (addresses?.some((each) => !each.startsWith('127.') && each !== network.address))
     throw new Errno('EADDRNOTAVAIL');
-  permit(user, 'listen');
+  checkSystemCall(user, 'listen');
   return addresses;
 }
 
@@ -29,7 +29,7 @@ export function bind({ user, network }: LinuxProcess, port: number, hosts = ''):
  * Parses a list of hosts to listen on into IPv4 addresses, or undefined for a wildcard. Pods have no IPv6, so
  * `::1` becomes 127.0.0.1. Any hostname but `localhost` resolves to `podAddress`.
  */
-export function addressesOf(hosts: string, podAddress: string): Listener['addresses'] {
+export function parseListenAddresses(hosts: string, podAddress: string): Listener['addresses'] {
   const all = hosts.replace(/[[\]]/g, '').split(/[,\s]+/);
   if (all.some((host) => ['', '*', '0', '0.0.0.0', '::'].includes(host))) return undefined;
   return all.map((host) =>
@@ -52,7 +52,7 @@ export async function serve(
   stopSeconds = 0,
 ): Promise<number> {
   const requests = new OpenRequests(process);
-  const wrapped = { ...listener, ...(listener.http && { http: requests.tie(listener.http) }) };
+  const wrapped = { ...listener, ...(listener.http && { http: requests.wrapHandler(listener.http) }) };
   for (const port of ports) process.network.ports.set(port, { ...wrapped, hostPid: process.hostPid });
   try {
     const status = await process.waitForSignal(stopSignals);
@@ -66,8 +66,8 @@ export async function serve(
 
 /** Throws an Errno if the process can't open connections. */
 export function openClientSocket({ user }: LinuxProcess): void {
-  permit(user, 'socket', undefined, [AF_INET]);
-  permit(user, 'connect');
+  checkSystemCall(user, 'socket', undefined, [AF_INET]);
+  checkSystemCall(user, 'connect');
 }
 
 /**
@@ -78,5 +78,5 @@ export function openPingSocket({ user, network }: LinuxProcess, raw: boolean): v
   const range = network.stack?.sysctls.get('net.ipv4.ping_group_range') ?? '1 0';
   const [low = 1, high = 0] = range.split(/\s+/).map(Number);
   const isInRange = [user.gid, ...user.groups].some((gid) => gid >= low && gid <= high);
-  permit(user, 'socket', raw || !isInRange ? 'NET_RAW' : undefined, [AF_INET]);
+  checkSystemCall(user, 'socket', raw || !isInRange ? 'NET_RAW' : undefined, [AF_INET]);
 }

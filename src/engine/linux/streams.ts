@@ -23,7 +23,7 @@ export async function* chunksOf(input: Input, wait: Wait): AsyncGenerator<string
   for (let text = await input.read(wait); text !== undefined; text = await input.read(wait)) yield text;
 }
 
-export const nothing: Input = { read: async () => undefined };
+export const emptyInput: Input = { read: async () => undefined };
 
 export const discard: Output = { takesAnyAmount: true, write: () => {} };
 
@@ -31,7 +31,7 @@ export const discard: Output = { takesAnyAmount: true, write: () => {} };
 export const TEXT_LENGTH_MAX: number = 32 * 1_048_576;
 
 /** An output that collects text in a string, such as for `$(…)` or the response to a request. */
-export class Collected implements Output {
+export class StringOutput implements Output {
   text = '';
 
   write(text: string): void {

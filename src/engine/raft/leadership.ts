@@ -94,8 +94,8 @@ export class Leadership<Data, State> {
     const progress = this.progress.get(from);
     if (!progress) return;
     progress.recentActive = true;
-    if (rejectHint) progress.rejected(index, this.#log.findConflictByTerm(rejectHint).index);
-    else progress.acknowledged(index);
+    if (rejectHint) progress.handleRejection(index, this.#log.findConflictByTerm(rejectHint).index);
+    else progress.handleAck(index);
     this.#maybeCommit();
     if (from === this.#config.id) return;
     this.#sendMissing(from, progress);

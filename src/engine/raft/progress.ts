@@ -1,6 +1,6 @@
 import type { HeartbeatContext } from './messages.ts';
 
-export type Flow =
+export type ReplicationState =
   /** The leader doesn't know where the logs match, so it sends one MsgApp and waits. */
   | { readonly state: 'StateProbe'; sent: boolean }
   /** The leader sends without waiting. `inflights` has the last index of each unanswered MsgApp. */
@@ -16,7 +16,7 @@ export class Progress {
   next: number;
   /** The commit index in the last MsgApp. */
   sentCommit = 0;
-  flow: Flow = { state: 'StateProbe', sent: false };
+  flow: ReplicationState = { state: 'StateProbe', sent: false };
   /** Whether the member has answered since the leader last checked its quorum. */
   recentActive = false;
   /** The newest heartbeat that the member has answered. */
@@ -46,7 +46,7 @@ export class Progress {
     this.flow.inflights.push(this.next - 1);
   }
 
-  acknowledged(index: number): void {
+  handleAck(index: number): void {
     if (index < this.match) return;
     this.match = index;
     this.next = Math.max(this.next, index + 1);
@@ -62,7 +62,7 @@ export class Progress {
   /**
    * Handles a rejected MsgApp: the logs differ at `index`, and may match at `hint`. Ignores stale rejections.
    */
-  rejected(index: number, hint: number): void {
+  handleRejection(index: number, hint: number): void {
     const { state } = this.flow;
     const isCurrent = state === 'StateProbe' ? index === this.next - 1 : index > this.match;
     if (isCurrent && state !== 'StateSnapshot') this.becomeProbe(Math.min(index, hint + 1));

@@ -22,8 +22,8 @@ export async function bindingCycle(
 ): Promise<void> {
   const { framework, queue, emit, writer, recorder } = context;
   const failed = async (status: Status): Promise<void> => {
-    const { bindingFailed } = await context.sim.load(() => import('./scheduling-failure.ts'));
-    return bindingFailed(context, queued, [pod, node, state], status);
+    const { handleBindingFailure } = await context.sim.load(() => import('./scheduling-failure.ts'));
+    return handleBindingFailure(context, queued, [pod, node, state], status);
   };
   // region: binding-cycle
   const work = await framework.runPreBindPreFlights(pod, node, state);

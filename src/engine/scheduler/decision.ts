@@ -1,7 +1,7 @@
 /** Reads from the trace how the scheduler chose a node for a Pod. */
 import type { TableCell, View } from '../display/display.ts';
 import type { EventData, EventKind, TraceEvent } from '../trace/events.ts';
-import { keptRules } from './framework/shared-rules.ts';
+import { sharedRuleWarnings } from './framework/shared-rules.ts';
 import type { NodeRefusal } from './trace-events.ts';
 
 /** The score that a plugin gave a node. */
@@ -158,7 +158,7 @@ export function decisionOf(
   const winner = failed ? undefined : selected?.node;
   const why = failed?.message ?? whyChosen(selected, scored);
   const { custom } = dataOf(cycle, 'cycle.started') ?? {};
-  return new Decision(key, nodes, winner, why, keptRules(swapped), undefined, custom);
+  return new Decision(key, nodes, winner, why, sharedRuleWarnings(swapped), undefined, custom);
 }
 
 /** The nodes that Filter never checked, because PreFilter had ruled them out. */

@@ -103,7 +103,7 @@ async function findNodesThatPassFilters(
       : 1;
   const feasible: NodeInfo[] = [];
   framework.enterFilters();
-  const filter = framework.filtering(pod, state);
+  const filter = framework.createFilter(pod, state);
   for (let offset = 0; offset < nodes.length; offset++) {
     const node = nodes[(context.nextStartNodeIndex + offset) % nodes.length];
     if (!node) continue;

@@ -42,16 +42,16 @@ export async function scheduleOne(context: SchedulingContext, queued: QueuedPodI
   const result = await schedulePod(context, state, pod);
   await sim.sleep(SCHEDULING_CYCLE_MICROS);
   if (result.outcome !== 'scheduled') {
-    const { failureOf, handleSchedulingFailure } = await loadFailureHandlers(context);
-    return handleSchedulingFailure(context, queued, await failureOf(context, state, pod, result));
+    const { diagnoseFailure, handleSchedulingFailure } = await loadFailureHandlers(context);
+    return handleSchedulingFailure(context, queued, await diagnoseFailure(context, state, pod, result));
   }
 
   const assumed = assume(context, queued, result.node);
   emit('pod.assumed', { pod: objectKey(pod), node: result.node });
   const refusal = await reserveAndPermit(context, assumed, result.node, state);
   if (refusal) {
-    const { placementRefused } = await loadFailureHandlers(context);
-    return placementRefused(context, queued, [assumed, result.node, state], refusal);
+    const { handlePlacementRejection } = await loadFailureHandlers(context);
+    return handlePlacementRejection(context, queued, [assumed, result.node, state], refusal);
   }
   sim.spawn(`kube-scheduler binding ${objectKey(pod)}`, () =>
     bindingCycle(context, queued, assumed, result.node, state),

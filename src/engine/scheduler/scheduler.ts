@@ -24,11 +24,11 @@ import type { Emit, Trace } from '../trace/trace.ts';
 import { SchedulerCache } from './cache/cache.ts';
 import { UNFINISHED, WatchedObjects } from './cache/watched-resources.ts';
 import type { SchedulerConfiguration } from './configuration/scheduler-configuration.ts';
-import { defaultSetup, type Setup } from './configuration/setup.ts';
+import { defaultSetup, type SchedulerSetup } from './configuration/setup.ts';
 import { type Decision, decisionOf } from './decision.ts';
 import { EventRecorder } from './event-recorder.ts';
 import type { Extenders } from './extenders/extenders.ts';
-import { countAnew } from './fast-path/tallies.ts';
+import { countAllNodes } from './fast-path/tallies.ts';
 import { Framework } from './framework/framework-runtime.ts';
 import { type Profile, type ReaderPlugins, registeredEvents } from './framework/profile.ts';
 import { Preemption } from './preemption/preemption.ts';
@@ -67,7 +67,7 @@ export class Scheduler {
   #profiles!: () => Profile[];
   /** The scheduling context (plugins, cache, queue) for each `schedulerName`. */
   readonly #contexts = new Map<string, SchedulingContext>();
-  #setup!: Setup;
+  #setup!: SchedulerSetup;
   #extenders: Extenders | undefined;
   /** Maps a Pod's uid to the index in the node list at which that Pod's latest search began. */
   readonly #startNodeIndex = new Map<string, number>();
@@ -94,7 +94,7 @@ export class Scheduler {
   }
 
   /** Creates the queue and the profiles. A profile is a set of plugins with its own `schedulerName`. */
-  #configure(setup: Setup): void {
+  #configure(setup: SchedulerSetup): void {
     this.#setup = setup;
     const options = this.#options;
     const { sim, client } = options;
@@ -157,8 +157,8 @@ export class Scheduler {
   async start(): Promise<void> {
     const { config } = this.#options;
     if (config !== undefined) {
-      const { configured } = await this.#sim.load(() => import('./configuration/configured.ts'));
-      const [setup, extenders] = await configured(this.#sim, config);
+      const { loadSchedulerSetup } = await this.#sim.load(() => import('./configuration/configured.ts'));
+      const [setup, extenders] = await loadSchedulerSetup(this.#sim, config);
       this.#extenders = extenders;
       this.#configure(setup);
     }
@@ -233,7 +233,7 @@ export class Scheduler {
 
   async #run(): Promise<void> {
     for (;;) {
-      await this.#sim.outages.over('kube-scheduler');
+      await this.#sim.outages.waitUntilUp('kube-scheduler');
       const queued = this.#queue.pop();
       if (queued) {
         this.#sim.cause = queued.cause || undefined;
@@ -272,7 +272,7 @@ export class Scheduler {
     this.#armedFlushes.add(name);
     this.#sim.after(micros(period - (this.#sim.now % period)), () => {
       this.#sim.spawn(`kube-scheduler ${name}`, async () => {
-        await this.#sim.outages.over('kube-scheduler');
+        await this.#sim.outages.waitUntilUp('kube-scheduler');
         this.#armedFlushes.delete(name);
         flush();
         this.#queueChanged();
@@ -413,7 +413,7 @@ export class Scheduler {
       node: (name) => snapshot.get(name),
       nodesWithAffinity: () => snapshot.withAffinity,
       nodesWithRequiredAntiAffinity: () => snapshot.withRequiredAntiAffinity,
-      tally: (tally) => countAnew(tally, snapshot.list),
+      tally: (tally) => countAllNodes(tally, snapshot.list),
       list: (resource) => [...(this.#store(resource)?.values() ?? [])],
       get: (resource, key) => this.#store(resource)?.get(key),
       sleep: (span) => sim.timer(span),

@@ -25,7 +25,7 @@ const NO_NODES_MESSAGE = 'no nodes available to schedule pods';
 type Placement = readonly [pod: ReadonlyPod, node: string, state: CycleState];
 
 /** Handles a rejection by a Reserve or Permit plugin. */
-export async function placementRefused(
+export async function handlePlacementRejection(
   context: SchedulingContext,
   queued: QueuedPodInfo,
   placement: Placement,
@@ -36,7 +36,7 @@ export async function placementRefused(
 }
 
 /** Handles a failed binding. The room that the Pod had reserved may now help other Pods. */
-export async function bindingFailed(
+export async function handleBindingFailure(
   context: SchedulingContext,
   queued: QueuedPodInfo,
   placement: Placement,
@@ -60,7 +60,7 @@ async function release(context: SchedulingContext, [pod, node, state]: Placement
 type Failure = readonly [status: Status, diagnosis: Diagnosis | undefined, nominatedNode: string | undefined];
 
 /** Explains why no node was found. If no node fits, it runs PostFilter, which may preempt other Pods. */
-export async function failureOf(
+export async function diagnoseFailure(
   { framework, emit }: Pick<SearchContext, 'framework' | 'emit'>,
   state: CycleState,
   pod: ReadonlyPod,
@@ -96,7 +96,7 @@ function singleNodeFailure(status: Status, node: string): Failure {
 }
 
 /** The trace event for a failed cycle. */
-export function failedCycle(pod: ReadonlyPod, [status, diagnosis]: Failure): EventData['cycle.failed'] {
+export function cycleFailedEvent(pod: ReadonlyPod, [status, diagnosis]: Failure): EventData['cycle.failed'] {
   // The trace also names a plugin that failed with an error, although the queue doesn't track that plugin.
   const named = new Set(diagnosis?.unschedulablePlugins);
   if (!status.rejected && status.plugin !== '') named.add(status.plugin);
@@ -123,7 +123,7 @@ export async function handleSchedulingFailure(
   const [status, diagnosis, nominatedNodeName] = failure;
   const { pod: tried } = queued;
   const uid = tried.metadata.uid ?? '';
-  emit('cycle.failed', failedCycle(tried, failure));
+  emit('cycle.failed', cycleFailedEvent(tried, failure));
   const live = livePod(tried);
   const isStillPending = live !== undefined && !live.spec.nodeName;
   // The Pod has been replaced by another Pod with the same name.
@@ -137,7 +137,7 @@ export async function handleSchedulingFailure(
   if (nominatedNodeName !== undefined) queue.nominate(pod, nominatedNodeName);
   const note = truncateNote(status.message);
   recorder.event(pod, undefined, 'Warning', 'FailedScheduling', 'Scheduling', note);
-  await (await writer()).unscheduled(pod, reasonOf(status), status.message, nominatedNodeName);
+  await (await writer()).markUnscheduled(pod, reasonOf(status), status.message, nominatedNodeName);
 }
 
 /** The longest `note` that the API server accepts in an Event. */

@@ -21,7 +21,7 @@ export class StatusWriter {
   }
 
   /** Sets PodScheduled=False, and the nominated node if given. Like kube-scheduler, it ignores API errors. */
-  async unscheduled(pod: ReadonlyPod, reason: string, message: string, nodeName?: string): Promise<void> {
+  async markUnscheduled(pod: ReadonlyPod, reason: string, message: string, nodeName?: string): Promise<void> {
     const status = this.withCondition(pod, { type: 'PodScheduled', status: 'False', reason, message });
     await errorCodeOf(() =>
       this.patch(pod, nodeName === undefined ? status : withNominatedNode(status, nodeName)),

@@ -13,12 +13,12 @@ import type { ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
 import { Trace } from '../trace/trace.ts';
 import type { SchedulerCache } from './cache/cache.ts';
 import { compareDecisions, type Decision, decisionOf } from './decision.ts';
-import { countAnew } from './fast-path/tallies.ts';
+import { countAllNodes } from './fast-path/tallies.ts';
 import { Framework } from './framework/framework-runtime.ts';
 import type { Profile } from './framework/profile.ts';
 import { schedulePod } from './schedule-one.ts';
 import type { SearchContext } from './scheduling-context.ts';
-import { failedCycle, failureOf } from './scheduling-failure.ts';
+import { cycleFailedEvent, diagnoseFailure } from './scheduling-failure.ts';
 
 /** A change to one node. Anything you leave out stays the same. */
 export interface NodeChange {
@@ -125,7 +125,7 @@ async function runCycle(pod: ReadonlyPod, basis: WhatIfBasis): Promise<Decision>
   const state = CycleState.of(pod, handle);
   const result = await schedulePod(context, state, pod);
   if (result.outcome !== 'scheduled')
-    context.emit('cycle.failed', failedCycle(pod, await failureOf(context, state, pod, result)));
+    context.emit('cycle.failed', cycleFailedEvent(pod, await diagnoseFailure(context, state, pod, result)));
   const decision = decisionOf(trace.events, key, framework.swapped, cache.snapshot.names);
   if (!decision) throw new Error(`the cycle of ${key} has ended without a decision`);
   return decision;
@@ -152,7 +152,7 @@ function createReadOnlyHandle(basis: WhatIfBasis, pod: ReadonlyPod, framework: (
     node: (name) => snapshot.get(name),
     nodesWithAffinity: () => snapshot.withAffinity,
     nodesWithRequiredAntiAffinity: () => snapshot.withRequiredAntiAffinity,
-    tally: (tally) => countAnew(tally, snapshot.list),
+    tally: (tally) => countAllNodes(tally, snapshot.list),
     list,
     get: (resource, objectKey) => {
       if (resource === 'nodes') return snapshot.get(objectKey)?.node;

@@ -33,7 +33,7 @@ export class Arrivals {
     this.#recorded = new Set(recorded.map(({ message }) => (message as RecordedArrival).id));
   }
 
-  get any(): boolean {
+  get hasPending(): boolean {
     return this.#awaited.length > 0;
   }
 

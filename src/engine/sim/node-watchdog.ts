@@ -8,7 +8,7 @@ export interface Watchdog {
   enter(name: string): void;
   leave(): void;
   /** Signals to the watchdog that the main thread isn't stuck. */
-  showLife(): void;
+  heartbeat(): void;
 }
 
 /** The part of Node's worker_threads module that this file uses. */
@@ -64,7 +64,7 @@ setInterval(() => {
 let watchdog: Watchdog | undefined;
 
 /** Starts the watchdog on the first call. Returns undefined outside the main thread of Node.js. */
-export function nodeWatchdog(): Watchdog | undefined {
+export function startNodeWatchdog(): Watchdog | undefined {
   // A WebContainer may have neither threads nor an inspector. Its page stops the process.
   if (node?.versions?.webcontainer) return undefined;
   const threads = node?.getBuiltinModule?.('node:worker_threads') as Threads | undefined;
@@ -83,7 +83,7 @@ export function nodeWatchdog(): Watchdog | undefined {
       showLife();
     },
     leave: () => shared.set([0], 1),
-    showLife,
+    heartbeat: showLife,
   };
   return watchdog;
 }

@@ -21,7 +21,7 @@ export class Notes {
    * Runs a command for the interactive prompt, and returns its result with the notes added since the previous
    * command. Notes aren't printed while the command runs.
    */
-  async atPrompt<T>(run: () => Promise<T>): Promise<[result: T, notes: string[]]> {
+  async runAtPrompt<T>(run: () => Promise<T>): Promise<[result: T, notes: string[]]> {
     const notes = (this.#forPrompt ??= []);
     this.#isPrompting = true;
     try {

@@ -22,7 +22,7 @@ export class Outages {
   }
 
   /** Blocks until the named component works again. */
-  async over(name: string): Promise<void> {
+  async waitUntilUp(name: string): Promise<void> {
     while (this.has(name))
       await this.#sim.block<void>(`${name} to be back`, (wake) => this.#waiting.push(() => wake(undefined)));
   }

@@ -365,7 +365,7 @@ export class Simulation {
       const fail = once(reject);
       const call: OutsideCall = {
         name,
-        meanwhile: this.#arrivals?.any,
+        meanwhile: this.#arrivals?.hasPending,
         madeAt,
         fail: (error) => fail(attachCallSite(madeAt, error)),
       };
@@ -378,7 +378,7 @@ export class Simulation {
   }
 
   /** Resets the clock to 0. Pending timers keep their remaining time. */
-  begin(): void {
+  resetClock(): void {
     const shift = this.#now;
     this.#now = 0 as Micros;
     for (const timer of this.#timers) timer.at = (timer.at - shift) as Micros;
@@ -426,7 +426,7 @@ export class Simulation {
    * Runs a custom plugin or hook, which may be sync or async. If the custom code gets stuck waiting for something
    * outside the simulation, this method rejects with a NeverSettledError.
    */
-  readerCode<T>(name: string, run: () => T | PromiseLike<T>): T | Promise<T> {
+  runReaderCode<T>(name: string, run: () => T | PromiseLike<T>): T | Promise<T> {
     host.entering(name);
     const result = run();
     if (!isThenable(result)) return result;
@@ -471,7 +471,7 @@ export class Simulation {
    * virtual clock moves only while a newer `Simulation.call` is in progress.
    * `begin` must never reject. It must resolve with plain data, because the value may be saved for a replay.
    */
-  async arrival<T>(waitsFor: string, begin: () => Promise<T>): Promise<T> {
+  async waitForOutside<T>(waitsFor: string, begin: () => Promise<T>): Promise<T> {
     const { Arrivals } = await this.load(() => import('./arrivals.ts'));
     const arrivals = (this.#arrivals ??= new Arrivals(this.#replay, ARRIVALS));
     return this.block<T>(waitsFor, (wake) => {

@@ -5,7 +5,7 @@ import type { Micros } from './time.ts';
  * Returns the result of `body`, or undefined if it takes longer than `limit`. In that case, `body` keeps running, and
  * its result or error is dropped.
  */
-export async function within<T>(
+export async function withTimeout<T>(
   sim: Simulation,
   limit: Micros,
   body: () => Promise<T>,

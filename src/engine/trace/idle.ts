@@ -12,7 +12,7 @@ export interface IdleWork {
 }
 
 /** Finds the runs of consecutive events that were caused by periodic work. */
-export function idleWork(events: readonly TraceEvent[]): IdleWork {
+export function findIdleWork(events: readonly TraceEvent[]): IdleWork {
   const idle = new Set<number>();
   const stretches = new Map<number, number>();
   const folded = new Set<number>();

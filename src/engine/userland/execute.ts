@@ -2,7 +2,7 @@
 
 import { ownValue } from '../api/own-value.ts';
 import { componentPrograms } from '../linux/component-programs.ts';
-import { permit } from '../linux/credentials.ts';
+import { checkSystemCall } from '../linux/credentials.ts';
 import { errnoOf } from '../linux/errno.ts';
 import { interpreterOf, isScript } from '../linux/execve.ts';
 import { baseName, Errno, nodeAt } from '../linux/files.ts';
@@ -36,7 +36,7 @@ import { dockerEntrypoint } from './servers/nginx-entrypoint.ts';
 import { nodeStandIn } from './servers/node.ts';
 import { unknownServer } from './servers/unknown-server.ts';
 import { noteReadOnlyFolders } from './servers/written-folders.ts';
-import { noteFlag, noteFlags } from './simulated-flags.ts';
+import { noteUnsimulatedFlag, noteUnsimulatedFlags } from './simulated-flags.ts';
 import { test } from './test-expression.ts';
 
 /** The programs by name. Each export of the modules that are spread here is a program with that name. */
@@ -85,7 +85,7 @@ const programs: Readonly<Record<string, Program>> = {
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 /** Returns the path of a program's file, if it exists. A name without a slash is searched for in `$PATH`. */
-export function locate(process: LinuxProcess, name: string): string | undefined {
+export function findExecutable(process: LinuxProcess, name: string): string | undefined {
   const { group, environment } = process;
   const candidates = name.includes('/')
     ? [process.path(name)]
@@ -96,7 +96,7 @@ export function locate(process: LinuxProcess, name: string): string | undefined 
 async function which(process: LinuxProcess, names: readonly string[]): Promise<number> {
   let status = 0;
   for (const name of names) {
-    const path = locate(process, name);
+    const path = findExecutable(process, name);
     if (path) await process.print(`${path}\n`);
     else status = 1;
   }
@@ -108,7 +108,7 @@ async function which(process: LinuxProcess, names: readonly string[]): Promise<n
  * that don't exist.
  */
 export function isUnsimulated(process: LinuxProcess): boolean {
-  const path = locate(process, process.name);
+  const path = findExecutable(process, process.name);
   if (path === undefined) return !process.name.includes('/');
   const { node, path: real } = process.files.find(path);
   const isBinary = node.kind === 'file' && node.text === '' && (node.mode & 0o111) !== 0;
@@ -121,14 +121,14 @@ export function isUnsimulated(process: LinuxProcess): boolean {
  */
 export async function execute(process: LinuxProcess): Promise<number> {
   const [name = '', ...args] = process.argv;
-  const path = locate(process, name);
+  const path = findExecutable(process, name);
   if (path === undefined) {
     if (!process.group.mayHave(name)) throw new NotExecutable('ENOENT', name);
     return runStandIn(process, args, 'may be');
   }
   const { node, path: real } = process.files.find(path);
   if (node.kind !== 'file' || (node.mode & 0o111) === 0) throw new NotExecutable('EACCES', name);
-  const refused = errnoOf(() => permit(process.user, 'execve'));
+  const refused = errnoOf(() => checkSystemCall(process.user, 'execve'));
   if (refused) throw new NotExecutable(refused.code, name);
   if (isScript(node)) return runScript(process, node.text, [name.includes('/') ? name : path, ...args]);
   const base = path.split('/').pop() ?? '';
@@ -150,7 +150,7 @@ function runScript(process: LinuxProcess, script: string, argv: readonly string[
   if (node && (node.kind !== 'file' || (node.mode & 0o111) === 0))
     throw new NotExecutable('EACCES', process.name);
   const name = baseName(path);
-  if (!node && !locate(process, name))
+  if (!node && !findExecutable(process, name))
     process.notSimulated(
       `whether ${process.group.image.repository.replace('library/', '')} has ${path}`,
       `If it doesn't, ${argv[0]} fails with "no such file or directory".`,
@@ -207,7 +207,7 @@ const isServer = (process: LinuxProcess, main: LinuxProcess | undefined): boolea
 /** The entrypoint of an unknown image. Many images have none, so arguments that start with a command run as one. */
 function standInEntrypoint(process: LinuxProcess, args: readonly string[]): Promise<number> {
   const [first = ''] = args;
-  const path = first && locate(process, first);
+  const path = first && findExecutable(process, first);
   // The web servers need files that only their own images have.
   if (!path && Object.hasOwn(programs, first) && !/nginx|httpd/.test(first))
     return runAndReportErrors(process, programs[first] as Program, args.slice(1));
@@ -224,7 +224,7 @@ async function runAndReportErrors(
   program: Program,
   args: readonly string[],
 ): Promise<number> {
-  noteFlags(process, args);
+  noteUnsimulatedFlags(process, args);
   const caller = baseName(process.name);
   try {
     return await program(process, args);
@@ -237,7 +237,7 @@ async function runAndReportErrors(
     }
     if (!(error instanceof UsageError || error instanceof Errno || error instanceof ConnectionError))
       throw error;
-    if (error instanceof UnknownOption) noteFlag(process, error.flag);
+    if (error instanceof UnknownOption) noteUnsimulatedFlag(process, error.flag);
     if (!(error instanceof NotExecutable)) return process.fail(`${process.name}: ${error.message}`, 1);
     const what = describeExecFailure(caller, error.program.replace('\r', '\\r'), isBusybox(process));
     return process.fail(`${caller}: ${what}: ${error.message}`, error.code === 'ENOENT' ? 127 : 126);

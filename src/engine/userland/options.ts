@@ -1,5 +1,5 @@
 /** Reads a program's options, as getopt does. */
-export interface Options {
+export interface ParsedOptions {
   /** Each flag's value, keyed by its letter or long name. A flag without a value maps to an empty string. */
   readonly flags: ReadonlyMap<string, string>;
   readonly operands: readonly string[];
@@ -25,7 +25,11 @@ export class UnknownOption extends UsageError {
  * @param letters the short flags, with a colon after each that takes a value, such as `qn:`
  * @param long the long flags that take a value, as in `--max-time 5`
  */
-export function readOptions(args: readonly string[], letters: string, long: readonly string[] = []): Options {
+export function readOptions(
+  args: readonly string[],
+  letters: string,
+  long: readonly string[] = [],
+): ParsedOptions {
   const flags = new Map<string, string>();
   const operands: string[] = [];
   const rest = [...args];

@@ -33,7 +33,7 @@ export async function forEachOperand(
       await each(operand, process.path(operand));
     } catch (error) {
       if (!(error instanceof Errno)) throw error;
-      await process.complain(`${process.name}: ${describeError(operand, error)}`);
+      await process.printError(`${process.name}: ${describeError(operand, error)}`);
       status = 1;
     }
   }
@@ -58,7 +58,7 @@ export function daemonize(process: LinuxProcess, body: (daemon: LinuxProcess) =>
   if (process === process.group.main) return;
   const daemon = process.fork({});
   process.sim.spawn(`process ${daemon.pid} of ${process.group.hostname}`, async () => {
-    await daemon.runAlone(body);
+    await daemon.runDetached(body);
   });
 }
 
@@ -108,8 +108,10 @@ export const users: Readonly<Record<number, string>> = {
 export const userName = (id: number): string => users[id] ?? String(id);
 
 /** Looks up a host name, and returns its first address. */
-export const addressOf = async ({ network, wait }: LinuxProcess, host: string): Promise<string | undefined> =>
-  (await network.resolve(host, wait))?.addresses[0];
+export const resolveHost = async (
+  { network, wait }: LinuxProcess,
+  host: string,
+): Promise<string | undefined> => (await network.resolve(host, wait))?.addresses[0];
 
 export const linesOf = (text: string): string[] => {
   const lines = text.split('\n');
@@ -117,12 +119,12 @@ export const linesOf = (text: string): string[] => {
   return lines;
 };
 
-export const joined = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
+export const joinLines = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 
 /** Formats rows as aligned columns. */
-export function columns(rows: readonly (readonly string[])[], gap = 1): string {
+export function formatColumns(rows: readonly (readonly string[])[], gap = 1): string {
   const widths =
     rows[0]?.map((_, index) => Math.max(...rows.map((row) => row[index]?.length ?? 0)) + gap) ?? [];
   const padded = (cell: string, index: number): string => cell.padEnd(widths[index] ?? 0);
-  return joined(rows.map((row) => row.map(padded).join('').trimEnd()));
+  return joinLines(rows.map((row) => row.map(padded).join('').trimEnd()));
 }

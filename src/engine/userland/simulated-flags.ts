@@ -56,16 +56,16 @@ export const simulatedFlags: Readonly<Record<string, string>> = {
   xargs: '-n: -I: -L: -0 -r …',
 };
 
-export function noteFlags(process: LinuxProcess, args: readonly string[]): void {
+export function noteUnsimulatedFlags(process: LinuxProcess, args: readonly string[]): void {
   const program = baseName(process.name);
   const [, list] = Object.entries(simulatedFlags).find(([names]) => names.split(' ').includes(program)) ?? [];
   if (list === undefined) return;
   // What follows sed's -i is a suffix for the backup.
   const words = program === 'sed' ? args.map((word) => word.replace(/^(-[nEr]*i).+/, '$1')) : args;
-  for (const flag of findUnknownFlags(words, list.split(' '))) noteFlag(process, flag);
+  for (const flag of findUnknownFlags(words, list.split(' '))) noteUnsimulatedFlag(process, flag);
 }
 
-export const noteFlag = (process: LinuxProcess, flag: string): void =>
+export const noteUnsimulatedFlag = (process: LinuxProcess, flag: string): void =>
   process.notSimulated(`the flag ${flag} of ${baseName(process.name)}`, 'A real one may behave differently.');
 
 function findUnknownFlags(args: readonly string[], known: readonly string[]): string[] {

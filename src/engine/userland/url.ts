@@ -1,6 +1,6 @@
 /** Reads the URLs that programs are given. */
 
-export interface Target {
+export interface ParsedUrl {
   readonly host: string;
   readonly port: number;
   readonly path: string;
@@ -9,7 +9,7 @@ export interface Target {
 }
 
 /** Parses a URL such as `http://web:8080/index.html`. The scheme is optional. */
-export function parseUrl(url: string): Target {
+export function parseUrl(url: string): ParsedUrl {
   const [, scheme = 'http', host = '', port, path = '/'] =
     /^(?:(https?):\/\/)?(?:[^/@]*@)?(\[[^\]]*\]|[^:/?]*)(?::(\d+))?([/?].*)?$/.exec(url) ?? [];
   return {

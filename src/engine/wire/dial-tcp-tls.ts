@@ -8,7 +8,7 @@ import type { Connection } from '../apiserver/authenticators/authenticator.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { type Micros, micros, millis } from '../sim/time.ts';
 import type { Emit, Trace } from '../trace/trace.ts';
-import { type ConnectionLog, type DialOptions, logged } from './capture/connection-log.ts';
+import { type ConnectionLog, type DialOptions, withConnectionLog } from './capture/connection-log.ts';
 import { type RequestHandler, transportOf } from './http-round-trip.ts';
 
 /** How long the TCP dial and the TLS handshake take. Source: `kubectl -v=9` in golden/story/nginx.json. */
@@ -69,12 +69,12 @@ export class Network {
       ...proxy,
       ...(log.tls?.insecure && { insecure: true }),
     });
-    return logged(transport, log, this.#sim);
+    return withConnectionLog(transport, log, this.#sim);
     // endregion
   }
 
   /** Like `dial`, but skips the simulated handshake, so no time passes. Control plane components use this. */
-  opened(client: string, certificate: ClientCertificate | undefined): Transport {
+  connectInstantly(client: string, certificate: ClientCertificate | undefined): Transport {
     return this.#transport(this.#open(certificate), this.#trace.emitter(client), client);
   }
 

@@ -35,7 +35,7 @@ export function transportOf(
   const waitForRecovery = (): Promise<void> | undefined => {
     const { outages } = sim;
     const component = outages.has(client) ? client : 'kube-apiserver';
-    return outages.has(component) ? outages.over(component) : undefined;
+    return outages.has(component) ? outages.waitUntilUp(component) : undefined;
   };
   // region: send
   const send = async (request: ApiRequest): Promise<ApiRequest & { readonly id: number }> => {

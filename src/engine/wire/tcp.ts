@@ -9,7 +9,7 @@ import {
   field,
   group,
   join,
-  type Labeled,
+  type LabeledBytes,
   peerOf,
   type Side,
   uint,
@@ -58,7 +58,7 @@ class Endpoint {
   }
 
   /** Returns a field with the sequence number of the next byte that this endpoint will send. */
-  sequence(name: string): Labeled {
+  sequence(name: string): LabeledBytes {
     const number = (this.firstSequence + this.sent) >>> 0;
     return uint(name, 4, number, `${number} (start + ${this.sent})`);
   }
@@ -94,7 +94,7 @@ export class TcpConnection {
   }
 }
 
-function ipHeader(sender: Endpoint, receiver: Endpoint, length: number): Labeled {
+function ipHeader(sender: Endpoint, receiver: Endpoint, length: number): LabeledBytes {
   const before = [
     uint('version and header length', 1, 0x45, `IPv4, ${HEADER_BYTES} bytes`),
     uint('type of service', 1, 0),
@@ -118,7 +118,7 @@ function tcpHeader(
   receiver: Endpoint,
   flags: readonly TcpFlag[],
   payload: Uint8Array,
-): Labeled {
+): LabeledBytes {
   const options = group('options', tcpOptions(sender, receiver, flags));
   const length = HEADER_BYTES + options.bytes.length;
   const bits = flags.reduce((all, flag) => all | flagBits[flag], 0);
@@ -147,7 +147,7 @@ function tcpHeader(
   return group('TCP header', [...before, sum, ...after], flags.join(', '));
 }
 
-function tcpOptions(sender: Endpoint, receiver: Endpoint, flags: readonly TcpFlag[]): Labeled[] {
+function tcpOptions(sender: Endpoint, receiver: Endpoint, flags: readonly TcpFlag[]): LabeledBytes[] {
   const option = (name: string, kind: number, size: number, ...values: number[]) => {
     const header = Uint8Array.of(kind, 2 + size * values.length);
     return field(name, concat([header, ...values.map((value) => bigEndian(size, value))]), values.join(', '));
@@ -166,7 +166,7 @@ function tcpOptions(sender: Endpoint, receiver: Endpoint, flags: readonly TcpFla
 }
 
 /** Computes the Internet checksum (RFC 1071). */
-function checksum(bytes: Uint8Array): Labeled {
+function checksum(bytes: Uint8Array): LabeledBytes {
   let sum = bytes.reduce((total, byte, at) => total + (at % 2 === 0 ? byte << 8 : byte), 0);
   while (sum > 0xffff) sum = (sum & 0xffff) + (sum >>> 16);
   return uint('checksum', 2, sum ^ 0xffff, `0x${(sum ^ 0xffff).toString(16).padStart(4, '0')}`);

@@ -1,8 +1,8 @@
 /** The public API for inspecting a connection's bytes, which capture.ts computes. */
 import type { Displayable, View } from '../display/display.ts';
 import type { Side } from './capture/fields.ts';
-import { type Captured, type Listing, listingOf } from './capture/listing.ts';
-import { pcapng } from './capture/pcapng.ts';
+import { buildListing, type Captured, type Listing } from './capture/listing.ts';
+import { encodePcapng } from './capture/pcapng.ts';
 import { type Frame, FrameDecoder } from './http2/frame-decoder.ts';
 import type { Packet } from './tcp.ts';
 import type { TrafficKeys } from './tls/key-schedule.ts';
@@ -52,12 +52,12 @@ export class Wire implements Displayable {
 
   /** Returns the connection as a pcapng file for Wireshark, including the TLS keys. */
   pcapng(): Uint8Array {
-    return pcapng(this.packets, this.#captured.keyLog);
+    return encodePcapng(this.packets, this.#captured.keyLog);
   }
 
   /** What the byte viewer shows, as plain data. */
   toJSON(): Listing {
-    return listingOf(this.#captured);
+    return buildListing(this.#captured);
   }
 
   view(): View {

@@ -1,7 +1,7 @@
 /** `column -t`: aligns the words of lines. Source: the manual of util-linux. */
 import type { LinuxProcess } from '../linux/process.ts';
 import { readOptions, UsageError } from '../userland/options.ts';
-import { joined, linesOf, readAll } from '../userland/program.ts';
+import { joinLines, linesOf, readAll } from '../userland/program.ts';
 
 export async function column(process: LinuxProcess): Promise<number> {
   try {
@@ -20,11 +20,11 @@ export async function column(process: LinuxProcess): Promise<number> {
         .map((cell, at) => cell.padEnd(widths[at] ?? 0))
         .join('  ')
         .trimEnd();
-    await process.print(joined(rows.map(aligned)));
+    await process.print(joinLines(rows.map(aligned)));
     return status;
   } catch (error) {
     if (!(error instanceof UsageError)) throw error;
-    await process.complain(`column: ${error.message}`);
+    await process.printError(`column: ${error.message}`);
     return 1;
   }
 }

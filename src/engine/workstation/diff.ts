@@ -8,14 +8,14 @@ import type { LinuxProcess } from '../linux/process.ts';
 export async function diff(process: LinuxProcess, defaultFormat: 'unified' | 'normal'): Promise<number> {
   const names = process.argv.slice(1).filter((word) => word !== '-u');
   if (names.length !== 2) {
-    await process.complain("Usage: diff [-u] FILE1 FILE2\nOther flags aren't simulated on this page.");
+    await process.printError("Usage: diff [-u] FILE1 FILE2\nOther flags aren't simulated on this page.");
     return 2;
   }
   const texts: string[] = [];
   for (const name of names) {
     const text = await read(process, name);
     if (text === undefined) {
-      await process.complain(`diff: can't open '${name}': No such file`);
+      await process.printError(`diff: can't open '${name}': No such file`);
       return 2;
     }
     texts.push(text.replace(/\n$/, ''));

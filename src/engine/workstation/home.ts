@@ -12,20 +12,20 @@ import {
   makeDirectories,
   place,
 } from '../linux/files.ts';
-import { Collected, TextInput } from '../linux/streams.ts';
+import { StringOutput, TextInput } from '../linux/streams.ts';
 
 export const HOME = '/home/user';
 export const WORK: string = `${HOME}/work`;
 
 type Files = NonNullable<CommandOptions['files']>;
 
-export function machineWith(programs: readonly string[], files: Files): Directory {
+export function createWorkstationRoot(programs: readonly string[], files: Files): Directory {
   const nullDevice = {
     ...file(''),
     kind: 'device' as const,
     mode: 0o666,
     input: () => new TextInput(''),
-    output: () => new Collected(),
+    output: () => new StringOutput(),
   };
   const root = directory([
     ['bin', directory(programs.map((name) => [name, executable()]))],
@@ -55,7 +55,7 @@ export function writeFiles(root: Directory, files: Files): void {
  * Returns all files outside /bin, keyed by names such as `pod.yaml` or `~/.kube/config`. An empty folder's
  * name ends with a slash.
  */
-export function filesAtHome(root: Directory): Record<string, string> {
+export function readUserFiles(root: Directory): Record<string, string> {
   const files: Record<string, string> = {};
   const visit = (node: FileNode, path: string): void => {
     const add = (name: string, text: string): void => {

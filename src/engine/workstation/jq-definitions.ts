@@ -1,10 +1,10 @@
-import { type Filter, parseFilter } from './jq-parser.ts';
+import { type JqFilter, parseFilter } from './jq-parser.ts';
 
 /**
  * The built-in functions that are written in jq itself, keyed by `name/arity`. `f` and `g` are their
  * arguments.
  */
-export const definitions: ReadonlyMap<string, Filter> = new Map(
+export const definitions: ReadonlyMap<string, JqFilter> = new Map(
   Object.entries({
     'all/1': 'map(f) | all',
     'all/2': '[f | g] | all',

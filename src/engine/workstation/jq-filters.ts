@@ -1,7 +1,7 @@
 /** Runs jq's filters. Source: the manual of jq 1.7. */
 import { definitions } from './jq-definitions.ts';
-import { add, checked, functions, keysOf, list, shown } from './jq-functions.ts';
-import { assignments, type Filter, identity } from './jq-parser.ts';
+import { add, checkStringInput, describeValue, functions, keysOf, list } from './jq-functions.ts';
+import { assignments, identity, type JqFilter } from './jq-parser.ts';
 import { field, LENGTH_MAX, type Path, valueAt, withoutPaths, withValueAt } from './jq-paths.ts';
 import { compare, type Json, textOf, typeOf } from './jq-values.ts';
 
@@ -12,18 +12,18 @@ type Variables = Readonly<Record<string, Json | Bound>>;
 
 /** A closure: a filter with the variables in its scope. */
 interface Bound {
-  readonly filter: Filter;
+  readonly filter: JqFilter;
   readonly variables: Variables;
 }
 
-type Call = Extract<Filter, { kind: 'call' }>;
-type Binary = Extract<Filter, { kind: 'binary' }>;
+type Call = Extract<JqFilter, { kind: 'call' }>;
+type Binary = Extract<JqFilter, { kind: 'binary' }>;
 
 export const isTrue = (value: Json): boolean => value !== false && value !== null && value !== undefined;
 
 /** Runs a filter on one input, and returns all its outputs. */
-export function run(filter: Filter, input: Json, variables: Variables): Json[] {
-  const of = (inner: Filter, value = input): Json[] => run(inner, value, variables);
+export function runFilter(filter: JqFilter, input: Json, variables: Variables): Json[] {
+  const of = (inner: JqFilter, value = input): Json[] => runFilter(inner, value, variables);
   switch (filter.kind) {
     case 'identity':
       return [input];
@@ -49,7 +49,7 @@ export function run(filter: Filter, input: Json, variables: Variables): Json[] {
     case 'reduce':
       return of(filter.start).map((start) =>
         of(filter.source).reduce(
-          (sum, item) => run(filter.step, sum, { ...variables, [filter.name]: item }).at(-1) ?? null,
+          (sum, item) => runFilter(filter.step, sum, { ...variables, [filter.name]: item }).at(-1) ?? null,
           start,
         ),
       );
@@ -88,7 +88,7 @@ export function run(filter: Filter, input: Json, variables: Variables): Json[] {
       return of(filter.condition).flatMap((value) => of(isTrue(value) ? filter.then : filter.otherwise));
     case 'bind':
       return of(filter.value).flatMap((value) =>
-        run(filter.body, input, { ...variables, [filter.name]: value }),
+        runFilter(filter.body, input, { ...variables, [filter.name]: value }),
       );
     case 'binary':
       return assignments.includes(filter.operator)
@@ -97,7 +97,9 @@ export function run(filter: Filter, input: Json, variables: Variables): Json[] {
     case 'call': {
       if (filter.name === 'path' && filter.args[0]) return pathsOf(filter.args[0], input, variables);
       const bound = resolveCall(filter, variables);
-      return bound ? run(bound.filter, input, bound.variables) : call(filter.name, filter.args, input, of);
+      return bound
+        ? runFilter(bound.filter, input, bound.variables)
+        : call(filter.name, filter.args, input, of);
     }
   }
 }
@@ -115,8 +117,8 @@ function resolveCall({ name, args }: Call, variables: Variables): Bound | undefi
 }
 
 /** Returns the paths of the values that a filter selects, like jq's `path(f)`. */
-function pathsOf(filter: Filter, input: Json, variables: Variables): Path[] {
-  const pathsInInput = (inner: Filter): Path[] => pathsOf(inner, input, variables);
+function pathsOf(filter: JqFilter, input: Json, variables: Variables): Path[] {
+  const pathsInInput = (inner: JqFilter): Path[] => pathsOf(inner, input, variables);
   const below = (paths: readonly Path[], more: (value: Json) => readonly Path[]): Path[] =>
     paths.flatMap((path) => more(valueAt(input, path)).map((rest) => [...path, ...rest]));
   const children = (value: Json): Path[] => (list(value).length > 0 ? keysOf(value).map((key) => [key]) : []);
@@ -128,7 +130,7 @@ function pathsOf(filter: Filter, input: Json, variables: Variables): Path[] {
       return [[], ...below(inner, (value) => pathsOf(filter, value, variables))];
     }
     case 'field': {
-      const keys = run(filter.key, input, variables);
+      const keys = runFilter(filter.key, input, variables);
       return below(pathsInInput(filter.of), (value) =>
         keys.filter((key) => field(value, key) !== undefined).map((key) => [key]),
       );
@@ -142,7 +144,7 @@ function pathsOf(filter: Filter, input: Json, variables: Variables): Path[] {
         return [];
       }
     case 'if':
-      return run(filter.condition, input, variables).flatMap((value) =>
+      return runFilter(filter.condition, input, variables).flatMap((value) =>
         pathsInInput(isTrue(value) ? filter.then : filter.otherwise),
       );
     case 'binary':
@@ -153,10 +155,10 @@ function pathsOf(filter: Filter, input: Json, variables: Variables): Path[] {
     case 'call': {
       const bound = resolveCall(filter, variables);
       if (bound) return pathsOf(bound.filter, input, bound.variables);
-      if (/^(select|empty)$/.test(filter.name)) return run(filter, input, variables).map(() => []);
+      if (/^(select|empty)$/.test(filter.name)) return runFilter(filter, input, variables).map(() => []);
     }
   }
-  const [result = null] = run(filter, input, variables);
+  const [result = null] = runFilter(filter, input, variables);
   throw new Error(`Invalid path expression with result ${JSON.stringify(result)}`);
 }
 
@@ -175,8 +177,8 @@ function runAssignment({ operator, left, right }: Binary, input: Json, variables
     }, input);
     return withoutPaths(whole, removed);
   };
-  if (operator === '|=') return [changed((old) => run(right, old, variables)[0])];
-  return run(right, input, variables).map((value) =>
+  if (operator === '|=') return [changed((old) => runFilter(right, old, variables)[0])];
+  return runFilter(right, input, variables).map((value) =>
     changed((old) => {
       if (operator === '//=') return isTrue(old) ? old : value;
       return operator === '=' ? value : applyOperator(operator.slice(0, -1), old, value);
@@ -187,7 +189,7 @@ function runAssignment({ operator, left, right }: Binary, input: Json, variables
 const recursed = (value: Json): Json[] =>
   typeof value === 'object' && value !== null ? [value, ...list(value).flatMap(recursed)] : [value];
 
-type RunFilter = (filter: Filter, value?: Json) => Json[];
+type RunFilter = (filter: JqFilter, value?: Json) => Json[];
 
 function binary({ operator, left, right }: Binary, of: RunFilter): Json[] {
   if (operator === '|') return of(left).flatMap((value) => of(right, value));
@@ -233,7 +235,7 @@ function applyOperator(operator: string, a: Json, b: Json): Json {
       if (typeof a === 'string' && typeof b === 'string') return a.split(b);
   }
   if (typeof a !== 'number' || typeof b !== 'number')
-    throw new Error(`${shown(a)} and ${shown(b)} cannot be calculated with ${operator}`);
+    throw new Error(`${describeValue(a)} and ${describeValue(b)} cannot be calculated with ${operator}`);
   if (operator === '-') return a - b;
   if (operator === '*') return a * b;
   return operator === '/' ? a / b : a % b;
@@ -247,7 +249,7 @@ const deepMerge = (a: Json, b: Json): Json =>
 /**
  * Calls a built-in function. Those that take filters are handled here, and the rest are in jq-functions.ts.
  */
-function call(name: string, args: readonly Filter[], input: Json, of: RunFilter): Json[] {
+function call(name: string, args: readonly JqFilter[], input: Json, of: RunFilter): Json[] {
   const [filter = identity] = args;
   const keyed = (): { readonly item: Json; readonly key: Json }[] =>
     list(input)
@@ -290,5 +292,5 @@ function call(name: string, args: readonly Filter[], input: Json, of: RunFilter)
       (lists, arg) => lists.flatMap((values) => of(arg).map((value) => [...values, value])),
       [[]],
     )
-    .map((values) => builtin(checked(name, input), ...values));
+    .map((values) => builtin(checkStringInput(name, input), ...values));
 }

@@ -8,7 +8,7 @@ import { compare, type Json, textOf, typeOf } from './jq-values.ts';
 type Entries = Readonly<Record<string, Json>>;
 type Function = (input: Json, ...args: Json[]) => Json;
 
-export const shown = (value: Json): string => {
+export const describeValue = (value: Json): string => {
   const text = JSON.stringify(value) ?? 'null';
   return `${typeOf(value)} (${text.length > 11 ? `${text.slice(0, 10)}...` : text})`;
 };
@@ -16,11 +16,11 @@ export const shown = (value: Json): string => {
 export const list = (value: Json): readonly Json[] => {
   if (Array.isArray(value)) return value;
   if (typeOf(value) === 'object') return Object.values(value as Entries);
-  throw new Error(`Cannot iterate over ${value === null ? 'null (null)' : shown(value)}`);
+  throw new Error(`Cannot iterate over ${value === null ? 'null (null)' : describeValue(value)}`);
 };
 
 export function keysOf(value: Json): (string | number)[] {
-  if (typeof value !== 'object' || value === null) throw new Error(`${shown(value)} has no keys`);
+  if (typeof value !== 'object' || value === null) throw new Error(`${describeValue(value)} has no keys`);
   return Array.isArray(value) ? [...value.keys()] : Object.keys(value);
 }
 
@@ -28,10 +28,10 @@ const entriesOf = (value: Json): Json[] =>
   keysOf(value).map((key) => ({ key, value: valueAt(value, [key]) }));
 
 /** Throws if the function needs a string and its input isn't one. */
-export function checked(name: string, input: Json): Json {
+export function checkStringInput(name: string, input: Json): Json {
   if (typeof input === 'string') return input;
   if (/^(test|g?sub)$/.test(name))
-    throw new Error(`${shown(input)} cannot be matched, as it is not a string`);
+    throw new Error(`${describeValue(input)} cannot be matched, as it is not a string`);
   if (/^(starts|ends)with$/.test(name)) throw new Error(`${name}() requires string inputs`);
   if (name === 'split') throw new Error('split input and separator must be strings');
   return input;
@@ -93,7 +93,7 @@ export const add = (a: Json, b: Json): Json => {
   if (a === null || a === undefined) return b;
   if (b === null || b === undefined) return a;
   if (Array.isArray(a) && Array.isArray(b)) return [...a, ...b];
-  if (typeOf(a) !== typeOf(b)) throw new Error(`${shown(a)} and ${shown(b)} cannot be added`);
+  if (typeOf(a) !== typeOf(b)) throw new Error(`${describeValue(a)} and ${describeValue(b)} cannot be added`);
   return typeOf(a) === 'object' ? { ...(a as object), ...(b as object) } : (a as number) + (b as number);
 };
 
@@ -130,7 +130,7 @@ export const functions: Readonly<Record<string, Function>> = {
   tostring: textOf,
   tonumber: (input) => {
     const number = Number(input);
-    if (Number.isNaN(number)) throw new Error(`${shown(input)} cannot be parsed as a number`);
+    if (Number.isNaN(number)) throw new Error(`${describeValue(input)} cannot be parsed as a number`);
     return number;
   },
   tojson: (input) => JSON.stringify(input),

@@ -1,27 +1,32 @@
 /**
  * Parses the subset of jq's language that's commonly used on kubectl's output. Source: the manual of jq 1.7.
  */
-export type Filter =
+export type JqFilter =
   | { readonly kind: 'identity' | 'recurse' }
   | { readonly kind: 'literal'; readonly value: unknown }
   | { readonly kind: 'variable'; readonly name: string }
-  | { readonly kind: 'text'; readonly parts: readonly (string | Filter)[]; readonly format: string }
-  | { readonly kind: 'field'; readonly of: Filter; readonly key: Filter }
-  | { readonly kind: 'slice'; readonly of: Filter; readonly from?: Filter; readonly to?: Filter }
-  | { readonly kind: 'each' | 'list' | 'negate'; readonly of: Filter }
-  | { readonly kind: 'try'; readonly of: Filter; readonly handler?: Filter }
+  | { readonly kind: 'text'; readonly parts: readonly (string | JqFilter)[]; readonly format: string }
+  | { readonly kind: 'field'; readonly of: JqFilter; readonly key: JqFilter }
+  | { readonly kind: 'slice'; readonly of: JqFilter; readonly from?: JqFilter; readonly to?: JqFilter }
+  | { readonly kind: 'each' | 'list' | 'negate'; readonly of: JqFilter }
+  | { readonly kind: 'try'; readonly of: JqFilter; readonly handler?: JqFilter }
   | {
       readonly kind: 'reduce';
-      readonly source: Filter;
+      readonly source: JqFilter;
       readonly name: string;
-      readonly start: Filter;
-      readonly step: Filter;
+      readonly start: JqFilter;
+      readonly step: JqFilter;
     }
-  | { readonly kind: 'object'; readonly entries: readonly (readonly [key: Filter, value: Filter])[] }
-  | { readonly kind: 'call'; readonly name: string; readonly args: readonly Filter[] }
-  | { readonly kind: 'binary'; readonly operator: string; readonly left: Filter; readonly right: Filter }
-  | { readonly kind: 'if'; readonly condition: Filter; readonly then: Filter; readonly otherwise: Filter }
-  | { readonly kind: 'bind'; readonly value: Filter; readonly name: string; readonly body: Filter };
+  | { readonly kind: 'object'; readonly entries: readonly (readonly [key: JqFilter, value: JqFilter])[] }
+  | { readonly kind: 'call'; readonly name: string; readonly args: readonly JqFilter[] }
+  | { readonly kind: 'binary'; readonly operator: string; readonly left: JqFilter; readonly right: JqFilter }
+  | {
+      readonly kind: 'if';
+      readonly condition: JqFilter;
+      readonly then: JqFilter;
+      readonly otherwise: JqFilter;
+    }
+  | { readonly kind: 'bind'; readonly value: JqFilter; readonly name: string; readonly body: JqFilter };
 
 const token =
   /\s*(?:#[^\n]*\s*)*("(?:\\\((?:[^()"]|"(?:[^"\\]|\\.)*"|\([^()]*\))*\)|\\.|[^"\\])*"|\d+(?:\.\d+)?(?:e[+-]?\d+)?|\.\.|\.[A-Za-z_]\w*|\$\w+|@\w+|[A-Za-z_]\w*|\/\/=?|[=!<>|+*/%-]=|[.[\]{}(),:;|?+*/%<>=-])/iy;
@@ -43,14 +48,18 @@ const operators = [
 /** The first level in `operators` that binds more tightly than a comma. */
 const IN_OBJECT = 2;
 
-export const identity: Filter = { kind: 'identity' };
-const literal = (value: unknown): Filter => ({ kind: 'literal', value });
+export const identity: JqFilter = { kind: 'identity' };
+const literal = (value: unknown): JqFilter => ({ kind: 'literal', value });
 
 /** The filter for a word such as `.name`. */
-const fieldOf = (of: Filter, word: string): Filter => ({ kind: 'field', of, key: literal(word.slice(1)) });
+const fieldOf = (of: JqFilter, word: string): JqFilter => ({
+  kind: 'field',
+  of,
+  key: literal(word.slice(1)),
+});
 
 /** Parses a jq program. Throws an Error if its syntax is invalid. */
-export function parseFilter(text: string): Filter {
+export function parseFilter(text: string): JqFilter {
   if (text.trim() === '') return identity;
   const words: string[] = [];
   token.lastIndex = 0;
@@ -88,7 +97,7 @@ class Parser {
       throw new Error(`syntax error, unexpected '${this.#tokens[0] ?? 'end of file'}', expecting '${word}'`);
   }
 
-  filter(level = 0): Filter {
+  filter(level = 0): JqFilter {
     const levelOperators = operators[level];
     if (!levelOperators) return this.#postfix();
     let left = this.filter(level + 1);
@@ -107,13 +116,13 @@ class Parser {
   }
 
   /** Reads a filter and the word that closes it. */
-  #until(closer: string): Filter {
+  #until(closer: string): JqFilter {
     const filter = this.filter();
     this.#expect(closer);
     return filter;
   }
 
-  #postfix(): Filter {
+  #postfix(): JqFilter {
     let filter = this.#term();
     for (;;) {
       if (/^\.[A-Za-z_]/.test(this.#tokens[0] ?? ''))
@@ -127,7 +136,7 @@ class Parser {
     }
   }
 
-  #index(of: Filter): Filter {
+  #index(of: JqFilter): JqFilter {
     if (this.#accept(']')) return { kind: 'each', of };
     const from = this.#tokens[0] === ':' ? undefined : this.filter();
     if (this.#accept(':')) {
@@ -136,10 +145,10 @@ class Parser {
       return { kind: 'slice', of, ...(from && { from }), ...(to && { to }) };
     }
     this.#expect(']');
-    return { kind: 'field', of, key: from as Filter };
+    return { kind: 'field', of, key: from as JqFilter };
   }
 
-  #term(): Filter {
+  #term(): JqFilter {
     const word = this.#tokens.shift();
     if (word === undefined) throw new Error('syntax error, unexpected end of file');
     if (word === '.') {
@@ -167,7 +176,7 @@ class Parser {
     if (word === 'true' || word === 'false') return literal(word === 'true');
     if (word === 'null') return literal(null);
     if (!/^[A-Za-z_]/.test(word)) throw new Error(`syntax error, unexpected '${word}'`);
-    const args: Filter[] = [];
+    const args: JqFilter[] = [];
     if (this.#accept('(')) {
       do args.push(this.filter());
       while (this.#accept(';'));
@@ -176,7 +185,7 @@ class Parser {
     return { kind: 'call', name: word, args };
   }
 
-  #reduction(): Filter {
+  #reduction(): JqFilter {
     const source = this.#postfix();
     this.#expect('as');
     const name = this.#tokens.shift() ?? '';
@@ -185,12 +194,12 @@ class Parser {
   }
 
   /** Parses a value in an object literal. It ends at a comma, but may contain pipes. */
-  #entry(): Filter {
+  #entry(): JqFilter {
     const left = this.filter(IN_OBJECT);
     return this.#accept('|') ? { kind: 'binary', operator: '|', left, right: this.#entry() } : left;
   }
 
-  #condition(): Filter {
+  #condition(): JqFilter {
     const condition = this.#until('then');
     const then = this.filter();
     if (this.#accept('elif')) return { kind: 'if', condition, then, otherwise: this.#condition() };
@@ -199,8 +208,8 @@ class Parser {
     return { kind: 'if', condition, then, otherwise };
   }
 
-  #object(): Filter {
-    const entries: (readonly [Filter, Filter])[] = [];
+  #object(): JqFilter {
+    const entries: (readonly [JqFilter, JqFilter])[] = [];
     while (!this.#accept('}')) {
       const word = this.#tokens[0] ?? '';
       if (word.startsWith('$')) entries.push([literal(word.slice(1)), this.#term()]);
@@ -214,7 +223,7 @@ class Parser {
   }
 
   /** Parses a string literal, which may interpolate filters with `\(…)`. */
-  #text(word: string, format = '@text'): Filter {
+  #text(word: string, format = '@text'): JqFilter {
     const parts = word
       .slice(1, -1)
       .split(/\\\(((?:[^()"]|"(?:[^"\\]|\\.)*"|\([^()]*\))*)\)/)

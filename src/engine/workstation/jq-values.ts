@@ -1,6 +1,6 @@
 /** JSON values as jq compares and prints them. */
 import { sortedKeys } from '../api/encoding/go-values.ts';
-import { sorted } from '../kubectl/printers/sorted-entries.ts';
+import { withSortedKeys } from '../kubectl/printers/sorted-entries.ts';
 
 export type Json = unknown;
 
@@ -37,6 +37,6 @@ export function compare(a: Json, b: Json): number {
 export const textOf = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
 /** Formats a value as JSON. An empty `indent` puts it on one line. */
-export function printed(value: Json, indent: string, sortsKeys: boolean): string {
-  return JSON.stringify(sortsKeys ? sorted(value) : value, null, indent);
+export function formatJson(value: Json, indent: string, sortsKeys: boolean): string {
+  return JSON.stringify(sortsKeys ? withSortedKeys(value) : value, null, indent);
 }

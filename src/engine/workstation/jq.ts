@@ -1,9 +1,9 @@
 /** `jq`: filters JSON. Source: the manual of jq 1.7. */
 import type { LinuxProcess } from '../linux/process.ts';
 import { readAll } from '../userland/program.ts';
-import { isTrue, run } from './jq-filters.ts';
-import { type Filter, parseFilter } from './jq-parser.ts';
-import { type Json, printed } from './jq-values.ts';
+import { isTrue, runFilter } from './jq-filters.ts';
+import { type JqFilter, parseFilter } from './jq-parser.ts';
+import { formatJson, type Json } from './jq-values.ts';
 
 /** Parses one JSON value, or several in a row, as `kubectl get -w -o json` prints them. */
 function parseJsonStream(text: string): Json[] {
@@ -38,7 +38,7 @@ export async function jq(process: LinuxProcess): Promise<number> {
       try {
         variables[`$${name}`] = word === '--arg' ? value : JSON.parse(value);
       } catch {
-        await process.complain('jq: invalid JSON text passed to --argjson');
+        await process.printError('jq: invalid JSON text passed to --argjson');
         return 2;
       }
     } else if (Object.hasOwn(long, word) && long[word]) letters.add(long[word]);
@@ -46,11 +46,11 @@ export async function jq(process: LinuxProcess): Promise<number> {
     else operands.push(word);
   }
   const [text = '.', ...files] = operands;
-  let filter: Filter;
+  let filter: JqFilter;
   try {
     filter = parseFilter(text);
   } catch (error) {
-    await process.complain(`jq: error: ${(error as Error).message}\njq: 1 compile error`);
+    await process.printError(`jq: error: ${(error as Error).message}\njq: 1 compile error`);
     return 3;
   }
   let last: Json;
@@ -61,22 +61,22 @@ export async function jq(process: LinuxProcess): Promise<number> {
     if (status !== 0) return 2;
     const values = input.trim() ? parseJsonStream(input) : [];
     const inputs = letters.has('n') ? [null] : letters.has('s') ? [values] : values;
-    for (const value of inputs.flatMap((each) => run(filter, each, variables))) {
+    for (const value of inputs.flatMap((each) => runFilter(filter, each, variables))) {
       last = value;
       const isRaw = letters.has('r') || letters.has('j');
       const shownValue =
         isRaw && typeof value === 'string'
           ? value
-          : printed(value ?? null, letters.has('c') || letters.has('j') ? '' : '  ', letters.has('S'));
+          : formatJson(value ?? null, letters.has('c') || letters.has('j') ? '' : '  ', letters.has('S'));
       await process.print(letters.has('j') ? shownValue : `${shownValue}\n`);
     }
   } catch (error) {
     if (!(error instanceof Error) || error.name !== 'Error') {
       if (!(error instanceof SyntaxError)) throw error;
-      await process.complain(`jq: parse error: Invalid JSON text`);
+      await process.printError(`jq: parse error: Invalid JSON text`);
       return 2;
     }
-    await process.complain(`jq: error (at <stdin>:0): ${error.message}`);
+    await process.printError(`jq: error (at <stdin>:0): ${error.message}`);
     return 5;
   }
   return letters.has('e') && !isTrue(last) ? 1 : 0;

@@ -10,7 +10,7 @@ import type { Directory } from '../linux/files.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 import { SIGINT } from '../linux/signals.ts';
 import { BrokenPipe } from '../linux/streams.ts';
-import { filesAtHome, writeFiles } from './home.ts';
+import { readUserFiles, writeFiles } from './home.ts';
 
 /** Matches the arguments that make kubectl read standard input, such as `-f -`, `--from-file=-` or `-it`. */
 const readsInput = /^(-f=?|--\S+=)?(-|\/dev\/stdin)$|^-[a-z]*i[a-z]*$|^--(stdin|interactive)/;
@@ -70,7 +70,7 @@ export async function runKubectl(
     {
       ...environment,
       env: Object.fromEntries(process.environment),
-      files: { ...filesAtHome(home), ...(process.files.root !== home && namedFiles(process, args)) },
+      files: { ...readUserFiles(home), ...(process.files.root !== home && namedFiles(process, args)) },
       ...(environment.echo && {
         echo(text: string): void {
           unseen += text;

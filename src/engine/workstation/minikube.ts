@@ -16,7 +16,7 @@ export async function minikube(
   const service = args.find((word) => !word.startsWith('-'));
   const isForNode = command === 'node' && (args[0] === 'stop' || args[0] === 'start');
   if (!isForNode && command !== 'ip' && (command !== 'service' || service === undefined)) {
-    await process.complain(
+    await process.printError(
       "This page doesn't have minikube, but you can use minikube ip, minikube service NAME --url, and minikube node stop or start.",
     );
     return 1;
@@ -35,7 +35,7 @@ export async function minikube(
     return 0;
   } catch (error) {
     if (!(error instanceof ConnectionError)) throw error;
-    await process.complain(`minikube: ${error.message}`);
+    await process.printError(`minikube: ${error.message}`);
     return 1;
   }
 }

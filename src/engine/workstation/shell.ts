@@ -6,27 +6,27 @@
 import { toYaml } from '../api/encoding/yaml.ts';
 import { configObject } from '../kubectl/clientcmd/config-object.ts';
 import { verbNames } from '../kubectl/command-line/verbs.ts';
-import { PATIENCE_MICROS } from '../kubectl/errors/wait-limit.ts';
-import { configOf } from '../kubectl/load-kubeconfig.ts';
+import { WAIT_LIMIT_MICROS } from '../kubectl/errors/wait-limit.ts';
+import { buildDefaultConfig } from '../kubectl/load-kubeconfig.ts';
 import type { KubectlEnvironment, Session } from '../kubectl/session.ts';
-import { pace } from '../kubectl/terminal/pacing.ts';
+import { startPacing } from '../kubectl/terminal/pacing.ts';
 import { withScreen } from '../kubectl/terminal/screen.ts';
 import type { CommandResult } from '../kubectl/terminal/terminal.ts';
 import { MountNamespace } from '../linux/mounts.ts';
 import { LinuxProcess, PidNamespace, ProcessGroup } from '../linux/process.ts';
 import { SIGINT } from '../linux/signals.ts';
-import { Collected, TextInput } from '../linux/streams.ts';
+import { StringOutput, TextInput } from '../linux/streams.ts';
 import { type PerSimulation, perSimulation } from '../sim/per-simulation.ts';
 import { execute, isUnsimulated } from '../userland/execute.ts';
 import { Shell } from '../userland/shell/shell.ts';
 import { column } from './column.ts';
 import { diff } from './diff.ts';
-import { filesAtHome, HOME, machineWith, WORK } from './home.ts';
+import { createWorkstationRoot, HOME, readUserFiles, WORK } from './home.ts';
 import { jq } from './jq.ts';
 import { runKubectl } from './kubectl-process.ts';
 import { minikube } from './minikube.ts';
 import { workstationNetwork } from './network.ts';
-import { programs, whyNotHere } from './programs.ts';
+import { describeMissingProgram, programs } from './programs.ts';
 import { ssh } from './ssh.ts';
 import { vi } from './vi.ts';
 
@@ -57,7 +57,7 @@ const ON_THE_INTERNET = /^https?:\/\/([\w-]+\.)+(com|dev|io|net|org|sh)(\/|$)/;
 async function refuseDownload(process: LinuxProcess): Promise<number> {
   const url = process.argv.find((word) => ON_THE_INTERNET.test(word)) ?? '';
   const name = /\/\/.+\/([\w.-]+)$/.exec(url)?.[1] ?? 'FILE';
-  await process.complain(
+  await process.printError(
     `curl: (6) This page can't reach the internet. Open ${url} in another tab, type vi ${name} here, and paste the text.`,
   );
   return 6;
@@ -69,12 +69,12 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
   const files: Record<string, string> = {
     // kubectl knows the administrator's kubeconfig without reading it. Other programs need the file.
     ...(kubeconfig.context &&
-      line.includes('.kube') && { [kubeconfig.path]: toYaml(configObject(configOf(kubeconfig))) }),
+      line.includes('.kube') && { [kubeconfig.path]: toYaml(configObject(buildDefaultConfig(kubeconfig))) }),
     ...inputFiles,
   };
-  const root = machineWith(programs, files);
-  const namesBefore = Object.keys(filesAtHome(root));
-  const output = new Collected();
+  const root = createWorkstationRoot(programs, files);
+  const namesBefore = Object.keys(readUserFiles(root));
+  const output = new StringOutput();
   const turns: Session['turns'] = [];
   const errors = {
     text: '',
@@ -86,7 +86,12 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
   let login: CommandResult['login'];
   const kubectl = (process: LinuxProcess, args: readonly string[]): Promise<number> => {
     const isTyped = terminal !== undefined && environment.stdin === undefined && process.input === keyboard;
-    const inner = { sim, ...others, files: filesAtHome(root), env: Object.fromEntries(process.environment) };
+    const inner = {
+      sim,
+      ...others,
+      files: readUserFiles(root),
+      env: Object.fromEntries(process.environment),
+    };
     const editing = { ...inner, shell: (script: string) => runInShell(script, inner) };
     const isOnScreen = (stream: unknown): boolean => stream === output || stream === errors;
     const redirections = {
@@ -132,7 +137,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
       if (name === 'ssh') return ssh(process, { execute: executeOnNode, onLogin: (next) => (login = next) });
       if (name === 'minikube') return minikube(process, (args) => kubectl(process, args));
       if (name === 'diff') return diff(process, 'unified');
-      return isUnsimulated(process) ? process.fail(whyNotHere(name), 127) : execute(process);
+      return isUnsimulated(process) ? process.fail(describeMissingProgram(name), 127) : execute(process);
     },
     pids,
   });
@@ -165,8 +170,8 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
   let timedOut = false;
   const cancelTimer =
     terminal || interruptAfter !== undefined
-      ? pace(paced, sim.now)
-      : sim.after(PATIENCE_MICROS, () => {
+      ? startPacing(paced, sim.now)
+      : sim.after(WAIT_LIMIT_MICROS, () => {
           timedOut = true;
           stop();
         });
@@ -184,7 +189,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
   });
   cancelTimer();
   history(sim).last = { exitCode, commandId: lastCommand()?.id };
-  const after = filesAtHome(root);
+  const after = readUserFiles(root);
   const written = Object.entries(after).filter(([name, text]) => files[name] !== text);
   const removed = namesBefore.filter((name) => !Object.hasOwn(after, name));
   // Report variables that were unset as empty, which kubectl treats the same way.

@@ -64,8 +64,8 @@ export async function ssh(process: LinuxProcess, terminal: SshTerminal): Promise
   const isOpen = login !== undefined && !login.hasEnded && result.exitCode !== SSH_FAILED;
   terminal.onLogin(isOpen ? { host, sign: promptOf(host, login) } : undefined);
   await process.print(result.stdout);
-  if (result.stderr) await process.complain(result.stderr.trimEnd());
-  if (login?.hasEnded) await process.complain(`logout\nConnection to ${host} closed.`);
+  if (result.stderr) await process.printError(result.stderr.trimEnd());
+  if (login?.hasEnded) await process.printError(`logout\nConnection to ${host} closed.`);
   return result.exitCode;
 }
 

@@ -7,7 +7,11 @@ import type { Container, Service, ServiceSpec } from '../../engine/api/generated
 import { fullImageName, imageReference, parseReference } from '../../engine/api/image-reference.ts';
 import { parseAddress } from '../../engine/api/ip-address.ts';
 import { deepCopy, type KubeObject } from '../../engine/api/object.ts';
-import { exists, isMistypedHost, isPlausible } from '../../engine/containerd/images/image-names.ts';
+import {
+  imageExists,
+  isMistypedHost,
+  isPlausibleDigest,
+} from '../../engine/containerd/images/image-names.ts';
 import { PRIVATE } from '../../engine/containerd/images/registry-errors.ts';
 import { code, formatNamed } from '../words.ts';
 import { type Assume, type Assumption, createAssumptionList } from './assumption.ts';
@@ -63,10 +67,10 @@ function isInOurRegistry(image: string): boolean {
   const [reference, digest] = [parseReference(image), image.split('@')[1]];
   return (
     imageReference.test(image) &&
-    exists(reference) &&
+    imageExists(reference) &&
     !isMistypedHost(reference.registry) &&
     reference.registry !== PRIVATE.registry &&
-    (!digest || isPlausible(digest))
+    (!digest || isPlausibleDigest(digest))
   );
 }
 

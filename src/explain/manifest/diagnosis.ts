@@ -5,7 +5,7 @@
 
 import type { Pod } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
-import { readKinds } from '../../engine/workbench/export/fields.ts';
+import { exportKinds } from '../../engine/workbench/export/fields.ts';
 import { Analysis } from '../why/analysis.ts';
 import { type Cause, createCause, withClue } from '../why/causes/cause.ts';
 import { clue } from '../why/causes/clue.ts';
@@ -19,7 +19,7 @@ import { findWellFormed, templatesOf } from './templates.ts';
 export function buildClusterExport(stored: readonly KubeObject[]): ClusterExport {
   const cluster = new ClusterExport();
   cluster.add(stored);
-  for (const { resource } of readKinds.values()) cluster.complete.add(resource);
+  for (const { resource } of exportKinds.values()) cluster.complete.add(resource);
   return cluster;
 }
 

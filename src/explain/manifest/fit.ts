@@ -12,7 +12,7 @@
 import type { Cluster, ClusterOptions } from '#engine';
 import type { PersistentVolume } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
-import { nodeOptions } from '../../engine/cluster/initial-objects.ts';
+import { resolveNodeOptions } from '../../engine/cluster/initial-objects.ts';
 import { type Assumption, createAssumptionList } from './assumption.ts';
 import { addRequiredLabels, assignZones, nodeSelectorTermsOf } from './node-labels.ts';
 import { enlargeNodes } from './node-size.ts';
@@ -69,7 +69,7 @@ export function fitCluster(objects: readonly KubeObject[], options: FitOptions =
       return terms ? [{ terms, place: { document, path: ['spec', 'nodeAffinity'] } }] : [];
     }),
   ];
-  const zoned = assignZones(nodeOptions(workers), templates, demands, zones, assume);
+  const zoned = assignZones(resolveNodeOptions(workers), templates, demands, zones, assume);
   const nodes = enlargeNodes(addRequiredLabels(zoned, templates, demands, assume), templates, assume);
 
   const references = templates.flatMap(referencesOf);

@@ -6,7 +6,7 @@ import type { ClusterOptions } from '#engine';
 import type { Container, PersistentVolume } from '../../engine/api/generated/core-v1.ts';
 import { imageReference, parseReference } from '../../engine/api/image-reference.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
-import { exists } from '../../engine/containerd/images/image-names.ts';
+import { imageExists } from '../../engine/containerd/images/image-names.ts';
 import { isStandIn } from '../../engine/containerd/images/image-programs.ts';
 import { isInCatalog } from '../../engine/containerd/images/registry.ts';
 import { typosOf } from '../../engine/containerd/images/typos.ts';
@@ -233,7 +233,7 @@ export function isMistypedImage(image: string): boolean {
   const reference = { ...parseReference(image), tag: 'latest' };
   const [, folder = '', name = ''] = /^(.*\/)?(.*)$/.exec(reference.repository) ?? [];
   return (
-    exists(reference) ||
+    imageExists(reference) ||
     typosOf(name).some((meant) => isInCatalog({ ...reference, repository: folder + meant }))
   );
 }
@@ -246,7 +246,7 @@ export function isLocalImage({ image = '', imagePullPolicy }: Container): boolea
   if (!imageReference.test(image) || image.includes('@')) return false;
   const reference = parseReference(image);
   const policy = imagePullPolicy ?? (reference.tag === 'latest' ? 'Always' : 'IfNotPresent');
-  return exists(reference) ? policy === 'Never' : policy !== 'Always' && !isMistypedImage(image);
+  return imageExists(reference) ? policy === 'Never' : policy !== 'Always' && !isMistypedImage(image);
 }
 
 export function assumeLocalImages(templates: readonly WorkloadTemplate[], assume: Assume): string[] {

@@ -1,5 +1,5 @@
 /** Builds the notes that accompany a story: what didn't work, and what the simulation only imitates. */
-import { idleKinds, idleNote, kindNameOf } from '../../engine/cluster/idle-reasons.ts';
+import { describeIdleKind, idleKinds, kindNameOf } from '../../engine/cluster/idle-reasons.ts';
 import { desiredPodCount } from '../manifest/workloads.ts';
 import { describeClue } from '../why/causes/clue-text.ts';
 import { code, formatList } from '../words.ts';
@@ -15,7 +15,7 @@ export function buildNotes(outcome: DocumentOutcome): string[] {
     .find(({ last }) => last.reason === 'FailedCreate' && last.involvedObject?.uid === owner?.metadata.uid);
   const idle = attempts.flatMap(({ stored }) => {
     const why = stored && idleKinds[kindNameOf(stored.last)];
-    return why ? [idleNote(stored.last.kind, why)] : [];
+    return why ? [describeIdleKind(stored.last.kind, why)] : [];
   });
   const isShort = family.pods.length > 0 && family.pods.length < wanted;
   return [

@@ -4,7 +4,7 @@ import type { Pod, Service } from '../../engine/api/generated/core-v1.ts';
 import type { NetworkPolicy } from '../../engine/api/generated/networking-v1.ts';
 import { objectKey } from '../../engine/api/object.ts';
 import { labelSelector } from '../../engine/api/selectors.ts';
-import { isPort } from '../../engine/cni/network-policies.ts';
+import { matchesPort } from '../../engine/cni/network-policies.ts';
 import type { Mismatch } from '../manifest/mismatch.ts';
 import { type PodTemplate, templateOf } from '../manifest/workloads.ts';
 import type { CreateAttempt } from './read/documents.ts';
@@ -107,7 +107,8 @@ function policiesFor(
   const rules = policies
     .flatMap(({ spec }) => spec?.ingress ?? [])
     .filter(
-      ({ ports }) => !ports?.length || ports.some((each) => isPort(each, { port }, { address: '', pod })),
+      ({ ports }) =>
+        !ports?.length || ports.some((each) => matchesPort(each, { port }, { address: '', pod })),
     );
   const clients = rules.length === 0 ? 'none' : rules.some(({ from }) => !from?.length) ? 'all' : 'some';
   return { name: policies[0].metadata.name ?? '', clients };

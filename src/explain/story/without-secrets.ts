@@ -1,7 +1,7 @@
 /** Takes the values of Secrets out of a story's input, before it goes into a link. */
 import { toYaml } from '../../engine/api/encoding/yaml.ts';
 import { isJsonObject } from '../../engine/api/object.ts';
-import { shellWords } from '../../engine/kubectl/command-line/shell-words.ts';
+import { splitShellWords } from '../../engine/kubectl/command-line/shell-words.ts';
 import { BadInput } from '../manifest/bad-input.ts';
 import { parseParts } from '../manifest/read.ts';
 import type { StoryInput } from './input.ts';
@@ -64,7 +64,7 @@ const withoutCopies = (annotations: Record<string, unknown>): Record<string, unk
 
 function redactCommand(command: string): string {
   if (!/--from-literal|--docker-password/.test(command) || !/\bsecret\b/.test(command)) return command;
-  const words = shellWords(command);
+  const words = splitShellWords(command);
   if (!words)
     throw new BadInput("Couldn't take the Secret's values out of this command, so there's no link.");
   return words

@@ -12,8 +12,8 @@ import type { PodDisruptionBudget } from '../../engine/api/types/policy-v1.ts';
 import type { PriorityClass } from '../../engine/api/types/scheduling-v1.ts';
 import type { StorageClass } from '../../engine/api/types/storage-v1.ts';
 import { setDefaults } from '../../engine/workbench/export/defaults.ts';
-import { type Kinds, type Resource, readKinds } from '../../engine/workbench/export/fields.ts';
-import { FieldError, InputError, pick } from '../../engine/workbench/export/shape.ts';
+import { exportKinds, type Kinds, type Resource } from '../../engine/workbench/export/fields.ts';
+import { FieldError, InputError, pickFields } from '../../engine/workbench/export/shape.ts';
 import { type ParsedSchedulerConfiguration, readConfiguration } from './configuration.ts';
 
 interface Types {
@@ -29,7 +29,7 @@ interface Types {
 export type ExportedObject<R extends Resource> = DeepReadonly<R extends keyof Types ? Types[R] : KubeObject>;
 
 export class ClusterExport {
-  readonly kinds: Kinds = readKinds;
+  readonly kinds: Kinds = exportKinds;
   configuration: ParsedSchedulerConfiguration | undefined;
   /** Whether the input looks truncated, such as a List without its last lines. */
   isCutOff = false;
@@ -59,12 +59,12 @@ export class ClusterExport {
   }
 
   #addObject(kind: string, value: Record<string, unknown>): void {
-    const read = readKinds.get(kind);
+    const read = exportKinds.get(kind);
     if (!read) return rejectMisspelled(kind);
     const name = isJsonObject(value['metadata']) ? value['metadata']['name'] : undefined;
     if (!name) throw new InputError(`One ${kind} doesn't have a name. Was the file edited or cut off?`);
     try {
-      const object = Object.assign(pick(value, read.fields) as KubeObject, { kind });
+      const object = Object.assign(pickFields(value, read.fields) as KubeObject, { kind });
       setDefaults(object);
       this.store(read.resource).set(objectKey(object), object);
     } catch (error) {
@@ -152,7 +152,7 @@ export class ClusterExport {
  */
 function rejectMisspelled(kind: string): void {
   const letters = kind.normalize('NFKC').replace(/\W/g, '').toLowerCase();
-  const meant = [...readKinds.keys()].find((known) => known.toLowerCase() === letters);
+  const meant = [...exportKinds.keys()].find((known) => known.toLowerCase() === letters);
   if (meant) throw new InputError(`The kind "${kind}" should be "${meant}".`);
 }
 

@@ -12,7 +12,7 @@ import { Status } from '../../engine/plugin-api/scheduling/status.ts';
 import { SchedulerCache } from '../../engine/scheduler/cache/cache.ts';
 import { makeProfiles } from '../../engine/scheduler/configuration/configured-profiles.ts';
 import type { CompleteProfile } from '../../engine/scheduler/configuration/scheduler-configuration.ts';
-import { countAnew } from '../../engine/scheduler/fast-path/tallies.ts';
+import { countAllNodes } from '../../engine/scheduler/fast-path/tallies.ts';
 import { findNodesThatFitPod } from '../../engine/scheduler/filter.ts';
 import { fitErrorMessage } from '../../engine/scheduler/framework/fit-error.ts';
 import { Framework } from '../../engine/scheduler/framework/framework-runtime.ts';
@@ -21,7 +21,7 @@ import { prioritizeNodes } from '../../engine/scheduler/score.ts';
 import { ClaimBinder } from '../../engine/scheduler/volumes/volume-binder.ts';
 import { Simulation } from '../../engine/sim/simulation.ts';
 import { Trace } from '../../engine/trace/trace.ts';
-import { readKinds } from '../../engine/workbench/export/fields.ts';
+import { exportKinds } from '../../engine/workbench/export/fields.ts';
 import type { ClusterChange } from './answer.ts';
 import type { ClusterExport, ExportedObject } from './cluster-export.ts';
 import { defaultProfile } from './configuration.ts';
@@ -202,7 +202,7 @@ export class DryRun {
       this.#cache.addPod(object as ReadonlyPod);
       return () => this.#cache.removePod(object as ReadonlyPod);
     }
-    const resource = readKinds.get(object.kind)?.resource;
+    const resource = exportKinds.get(object.kind)?.resource;
     if (!resource) throw new Error(`the scheduler doesn't read ${object.kind}`);
     const [store, key] = [this.cluster.store(resource), objectKey(object)];
     const set = (value: DeepReadonly<KubeObject> | undefined): void => {
@@ -238,7 +238,7 @@ export class DryRun {
       node: (name) => snapshot.get(name),
       nodesWithAffinity: () => snapshot.withAffinity,
       nodesWithRequiredAntiAffinity: () => snapshot.withRequiredAntiAffinity,
-      tally: (tally) => countAnew(tally, snapshot.list),
+      tally: (tally) => countAllNodes(tally, snapshot.list),
       list: (resource) => (resource === 'resourceclaims' ? [] : this.cluster.list(resource)),
       get: (resource, key) => (resource === 'resourceclaims' ? undefined : this.cluster.get(resource, key)),
       sleep: refuse,

@@ -11,7 +11,7 @@ import type { ProcessStream } from '../../engine/api/client/pod-streams.ts';
 import { kubeconfig as administrator, type Kubeconfig } from '../../engine/kubectl/clientcmd/kubeconfig.ts';
 import { Flags } from '../../engine/kubectl/command-line/flags.ts';
 import { globalFlags } from '../../engine/kubectl/command-line/global-flags.ts';
-import { invocationOf } from '../../engine/kubectl/command-line/invocation.ts';
+import { parseInvocation } from '../../engine/kubectl/command-line/invocation.ts';
 import { shellQuoted } from '../../engine/kubectl/command-line/shell-words.ts';
 import { CommandError } from '../../engine/kubectl/errors/errors.ts';
 import { kubectl } from '../../engine/kubectl/kubectl.ts';
@@ -38,7 +38,7 @@ const DEFAULT_SERVER = 'http://localhost:8080';
  */
 async function parseCommand(words: readonly string[]): Promise<ParsedKubectlCommand> {
   try {
-    return await invocationOf(words, {}, { load: (importModule) => importModule() });
+    return await parseInvocation(words, {}, { load: (importModule) => importModule() });
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
   }

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { createServer as createHttpServer } from 'node:http';
 import { createServer, type Socket } from 'node:net';
 import { Duplex } from 'node:stream';
-import { piecesOf } from '../../engine/api/client/open-body.ts';
+import { readChunks } from '../../engine/api/client/open-body.ts';
 import { type LocalServer, localPorts } from '../../engine/kubectl/terminal/local-ports.ts';
 import type { Simulation } from '../../engine/sim/simulation.ts';
 import { loopbackAdministrator } from './caller.ts';
@@ -47,7 +47,7 @@ const httpServer = (sim: Simulation, { http }: LocalServer) =>
       outgoing.flushHeaders();
       outgoing.once('close', () => sim.call('kubectl', async () => open.close()));
       await sim.call('kubectl', async () => {
-        for await (const text of piecesOf(open)) outgoing.write(text);
+        for await (const text of readChunks(open)) outgoing.write(text);
       });
     }
     outgoing.end(response?.body);

@@ -8,7 +8,7 @@ import type { Input } from '../../engine/linux/streams.ts';
 import { Simulation } from '../../engine/sim/simulation.ts';
 import { micros } from '../../engine/sim/time.ts';
 import { execute } from '../../engine/userland/execute.ts';
-import { filesAtHome, HOME, machineWith, WORK } from '../../engine/workstation/home.ts';
+import { createWorkstationRoot, HOME, readUserFiles, WORK } from '../../engine/workstation/home.ts';
 import { workstationNetwork } from '../../engine/workstation/network.ts';
 import { readLocalFiles } from './local-files.ts';
 import { toolNames } from './tool-names.ts';
@@ -22,7 +22,7 @@ export async function runTool(name: string, args: readonly string[]): Promise<nu
   const operands = args.filter((word) => !word.startsWith('-')).slice(name === 'grep' ? 1 : 0);
   const named = operands.filter((word) => existsSync(word) && (isRecursive || statSync(word).isFile()));
   if (isRecursive && operands.length === 0) named.push('.');
-  const root = machineWith(
+  const root = createWorkstationRoot(
     toolNames,
     readLocalFiles(
       named.map((word) => resolve(word)),
@@ -30,7 +30,7 @@ export async function runTool(name: string, args: readonly string[]): Promise<nu
     ),
   );
   makeDirectories(root, process.cwd());
-  const before = filesAtHome(root);
+  const before = readUserFiles(root);
   const errors = { write: (text: string): void => void process.stderr.write(text) };
   const group = new ProcessGroup({
     sim,
@@ -53,7 +53,7 @@ export async function runTool(name: string, args: readonly string[]): Promise<nu
   // Exit as on SIGPIPE when the next program in the pipeline, such as `head`, stops reading.
   process.stdout.on('error', () => process.exit(141));
   const exitCode = await sim.call(name, () => tool.run(() => execute(tool)));
-  for (const [file, text] of Object.entries(filesAtHome(root)))
+  for (const [file, text] of Object.entries(readUserFiles(root)))
     if (before[file] !== text) writeFileSync(absolutePath(file.replace(/^~/, HOME), WORK), text);
   return exitCode;
 }

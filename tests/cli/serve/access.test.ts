@@ -17,7 +17,14 @@ import {
 import { listen } from '../../../src/cli/server/listen.ts';
 import type { CertificateSigningRequest } from '../../../src/engine/api/generated/certificates-v1.ts';
 import { Client } from './client.ts';
-import { BARE, CONFIG_MAPS, PODS, patiently, served, temporaryFolder } from './served.ts';
+import {
+  API_SERVER_ONLY,
+  CONFIG_MAPS,
+  LONG_TIMEOUT,
+  PODS,
+  startTestServer,
+  temporaryFolder,
+} from './served.ts';
 
 const refusalOf = async (client: Client, token?: string): Promise<string> =>
   (
@@ -30,7 +37,7 @@ const refusalOf = async (client: Client, token?: string): Promise<string> =>
   ).object.message;
 
 test('the server listens on loopback with TLS, uses the system clock, and stores secrets in private files', async () => {
-  const { url, folder, admin } = await served([BARE]);
+  const { url, folder, admin } = await startTestServer([API_SERVER_ONLY]);
   expect(url).toMatch(/^https:\/\/127\.0\.0\.1:/);
   const before = Date.now();
   const { object } = await admin.send('POST', CONFIG_MAPS, { metadata: { name: 'a' } });
@@ -44,7 +51,7 @@ test('the server listens on loopback with TLS, uses the system clock, and stores
 test('the server only accepts certificates from its own CA, and tokens from its token file', async () => {
   const tokens = join(temporaryFolder(), 'tokens.csv');
   writeFileSync(tokens, '\ufeffsecret,joe,1,"dev,ops"\r\n', 'utf16le');
-  const server = await served([BARE, `--token-auth-file=${tokens}`]);
+  const server = await startTestServer([API_SERVER_ONLY, `--token-auth-file=${tokens}`]);
   const anonymous = await Client.of(server, '');
   expect(await refusalOf(anonymous)).toContain('User "system:anonymous" cannot list');
   expect(await refusalOf(anonymous, 'secret')).toContain('User "joe" cannot list');
@@ -57,7 +64,7 @@ test('the server only accepts certificates from its own CA, and tokens from its 
 });
 
 test('exec needs a connection upgrade, and permission for the verb create', async () => {
-  const server = await served([BARE]);
+  const server = await startTestServer([API_SERVER_ONLY]);
   const { admin } = server;
   const [rbac, metadata] = ['/apis/rbac.authorization.k8s.io/v1', { name: 'a' }];
   await admin.send('POST', PODS, {
@@ -82,7 +89,7 @@ test('exec needs a connection upgrade, and permission for the verb create', asyn
 });
 
 test('an approved CertificateSigningRequest gives a certificate that logs in', async () => {
-  const { admin, url } = await served(['--without=scheduler,nodes']);
+  const { admin, url } = await startTestServer(['--without=scheduler,nodes']);
   const signingAlgorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
   const keys = await crypto.subtle.generateKey(signingAlgorithm, true, ['sign', 'verify']);
   const request = await Pkcs10CertificateRequestGenerator.create({
@@ -109,7 +116,7 @@ test('an approved CertificateSigningRequest gives a certificate that logs in', a
   });
   const issued = async () =>
     atob((await admin.get<CertificateSigningRequest>(`${path}/jane`)).status?.certificate ?? '');
-  await expect.poll(issued, patiently).toContain('BEGIN CERTIFICATE');
+  await expect.poll(issued, LONG_TIMEOUT).toContain('BEGIN CERTIFICATE');
   const key = KeyObject.from(keys.privateKey).export({ type: 'pkcs8', format: 'pem' });
   expect(await refusalOf(new Client(url, { ...admin.tls, cert: await issued(), key }))).toContain(
     'User "jane"',
@@ -117,7 +124,7 @@ test('an approved CertificateSigningRequest gives a certificate that logs in', a
 });
 
 test('the server calls a local webhook only if the caBundle matches', async () => {
-  const { admin } = await served([BARE]);
+  const { admin } = await startTestServer([API_SERVER_ONLY]);
   const authority = await createAuthority();
   const webhook = await listen(
     { port: 0, tls: await issueServerCertificate(authority, LOOPBACK_NAMES) },

@@ -12,19 +12,19 @@ import {
   type V1Status,
 } from '@kubernetes/client-node';
 import { expect, test } from 'vitest';
-import { PODS, patiently, served } from './served.ts';
+import { LONG_TIMEOUT, PODS, startTestServer } from './served.ts';
 
 function captureOutput() {
   let text = '';
   const stream = new PassThrough().on('data', (bytes) => {
     text += bytes;
   });
-  return { stream, shows: (part: string) => expect.poll(() => text, patiently).toContain(part) };
+  return { stream, shows: (part: string) => expect.poll(() => text, LONG_TIMEOUT).toContain(part) };
 }
 
 test('@kubernetes/client-node → our API server', async () => {
   const config = new KubeConfig();
-  config.loadFromFile((await served()).kubeconfig);
+  config.loadFromFile((await startTestServer()).kubeconfig);
   const api = config.makeApiClient(CoreV1Api);
   const [namespace, name] = ['default', 'nginx'];
   const informer = makeInformer(config, PODS, () => api.listNamespacedPod({ namespace }));
@@ -32,7 +32,7 @@ test('@kubernetes/client-node → our API server', async () => {
   const body = { metadata: { name }, spec: { containers: [{ name, image: 'nginx' }] } };
   await api.createNamespacedPod({ namespace, body });
   await expect(api.createNamespacedPod({ namespace, body })).rejects.toMatchObject({ code: 409 });
-  await expect.poll(() => informer.get(name, namespace)?.status?.phase, patiently).toBe('Running');
+  await expect.poll(() => informer.get(name, namespace)?.status?.phase, LONG_TIMEOUT).toBe('Running');
   await informer.stop();
   expect(await api.readNamespacedPodLog({ namespace, name })).toContain('ready for start up');
 

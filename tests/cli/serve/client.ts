@@ -13,7 +13,7 @@ import { issueClientCertificate, loadOrCreateAuthority } from '../../../src/cli/
 import type { KubeObject } from '../../../src/engine/api/object.ts';
 import { readObject } from '../../../src/engine/api/protobuf/envelope.ts';
 
-export interface Address {
+export interface ServerAddress {
   readonly url: string;
   readonly folder: string;
 }
@@ -21,7 +21,7 @@ export interface Address {
 export const ADMINISTRATOR = 'kubernetes-admin';
 export const PROTOBUF = 'application/vnd.kubernetes.protobuf';
 
-export interface Opened {
+export interface OpenResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly stream: ClientHttp2Stream;
@@ -35,7 +35,7 @@ export function objectIn<T = KubeObject>(bytes: Buffer, type = ''): T {
 }
 
 /** Reads a whole stream. Node's `buffer()` would reject if the stream had already closed. */
-export async function contentOf(stream: ClientHttp2Stream): Promise<Buffer> {
+export async function readStream(stream: ClientHttp2Stream): Promise<Buffer> {
   const parts: Buffer[] = [];
   stream.on('data', (part: Buffer) => parts.push(part));
   if (!stream.destroyed) await once(stream, 'close');
@@ -48,7 +48,7 @@ export class Client {
   #session: ClientHttp2Session | undefined;
 
   /** Creates a client with a certificate for `user`, or an anonymous one if `user` is empty. */
-  static async of({ url, folder }: Address, user = ADMINISTRATOR): Promise<Client> {
+  static async of({ url, folder }: ServerAddress, user = ADMINISTRATOR): Promise<Client> {
     const authority = await loadOrCreateAuthority(folder);
     const groups = user === ADMINISTRATOR ? ['system:masters'] : [];
     return new Client(url, {
@@ -63,7 +63,12 @@ export class Client {
   }
 
   /** Sends a request, and resolves as soon as the response headers arrive. */
-  open(method: string, path: string, body?: unknown, headers: OutgoingHttpHeaders = {}): Promise<Opened> {
+  open(
+    method: string,
+    path: string,
+    body?: unknown,
+    headers: OutgoingHttpHeaders = {},
+  ): Promise<OpenResponse> {
     // Ignore the session's errors, because each of its requests gets them too.
     if (this.#session?.destroyed !== false)
       this.#session = connect(this.url, { ...this.tls, maxSessionMemory: 256 }).on('error', () => {});
@@ -88,7 +93,7 @@ export class Client {
 
   async send<T = KubeObject>(...request: Parameters<Client['open']>) {
     const { status, headers, stream } = await this.open(...request);
-    const bytes = await contentOf(stream);
+    const bytes = await readStream(stream);
     return { status, headers, bytes, object: objectIn<T>(bytes, headers['content-type']) };
   }
 

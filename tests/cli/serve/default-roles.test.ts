@@ -3,19 +3,23 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { Journal } from '../../../src/cli/serve/journal.ts';
 import type { ClusterRole } from '../../../src/engine/api/types/rbac-v1.ts';
-import { nodeOptions } from '../../../src/engine/cluster/initial-objects.ts';
-import { firstState, type SavedWrite } from '../../../src/engine/cluster/standalone/saved-state.ts';
+import { resolveNodeOptions } from '../../../src/engine/cluster/initial-objects.ts';
+import { createInitialState, type SavedWrite } from '../../../src/engine/cluster/standalone/saved-state.ts';
 import { micros } from '../../../src/engine/sim/time.ts';
-import { PODS, served, temporaryFolder, untilPhase } from './served.ts';
+import { PODS, startTestServer, temporaryFolder, untilPhase } from './served.ts';
 
 const SCHEDULER = '/apis/rbac.authorization.k8s.io/v1/clusterroles/system:kube-scheduler';
 
 async function servedWith(change: (write: SavedWrite) => SavedWrite | []) {
   const folder = temporaryFolder();
-  const { revision, writes } = await firstState(nodeOptions([{ name: 'node-1' }]), 1, micros(0));
+  const { revision, writes } = await createInitialState(
+    resolveNodeOptions([{ name: 'node-1' }]),
+    1,
+    micros(0),
+  );
   const cluster = { revision, kubelets: ['node-1'], writes: writes.flatMap(change) };
   await new Journal(join(folder, 'cluster.journal'), cluster, () => {}).close();
-  return (await served([], {}, folder)).admin;
+  return (await startTestServer([], {}, folder)).admin;
 }
 
 const withRules = (rules: ClusterRole['rules'], autoupdate: string) => (write: SavedWrite) => {

@@ -1,7 +1,7 @@
 /** The cluster of `one-pod serve` with a clock that can jump ahead, for runs that last hours. */
 import { type ApiRequest, type ApiResponse, type Duration, parseDuration } from '#engine';
-import { nodeOptions } from '../../../src/engine/cluster/initial-objects.ts';
-import { firstState } from '../../../src/engine/cluster/standalone/saved-state.ts';
+import { resolveNodeOptions } from '../../../src/engine/cluster/initial-objects.ts';
+import { createInitialState } from '../../../src/engine/cluster/standalone/saved-state.ts';
 import { startStandalone } from '../../../src/engine/cluster/standalone/standalone.ts';
 import { micros } from '../../../src/engine/sim/time.ts';
 import { createRealClock } from '../../../src/runtime/bridge/wall-clock.ts';
@@ -16,16 +16,16 @@ export async function fastForwardCluster() {
     seed: 1,
     now: time(),
     wallClock: () => createRealClock(time),
-    state: await firstState(nodeOptions([{ name: 'node-1' }]), 2, time()),
+    state: await createInitialState(resolveNodeOptions([{ name: 'node-1' }]), 2, time()),
     tokenKey: [1],
     kubelets: ['node-1'],
     scheduler: true,
     controllers: true,
     disabledAdmissionPlugins: [],
     sign: async (same) => same,
-    written() {},
+    onWrite() {},
     log() {},
-    failed: (error) => errors.push(error),
+    onError: (error) => errors.push(error),
   });
   const send = (request: ApiRequest): Promise<ApiResponse> =>
     new Promise((resolve) => {

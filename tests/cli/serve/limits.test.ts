@@ -10,7 +10,7 @@ import { anyRequest } from '../../engine/apiserver/any-request.ts';
 import { cases } from '../../soak.ts';
 import { almostValidRequest } from './almost-valid-requests.ts';
 import type { Client } from './client.ts';
-import { BARE, CONFIG_MAPS, PODS, patiently, served, untilPhase } from './served.ts';
+import { API_SERVER_ONLY, CONFIG_MAPS, LONG_TIMEOUT, PODS, startTestServer, untilPhase } from './served.ts';
 
 const REQUESTS = cases(500);
 const AT_ONCE = 50;
@@ -20,7 +20,7 @@ const closed = (socket: Duplex): Promise<unknown> =>
   new Promise((resolve) => socket.resume().once('close', resolve));
 
 test('a body of more than 3 MiB is rejected before it has all arrived', async () => {
-  const { admin } = await served([BARE]);
+  const { admin } = await startTestServer([API_SERVER_ONLY]);
   const body = Buffer.alloc(4 << 20, ' ');
   expect((await admin.send('POST', CONFIG_MAPS, body)).object).toMatchObject({ code: 413 });
   const socket = admin.socket();
@@ -31,7 +31,7 @@ test('a body of more than 3 MiB is rejected before it has all arrived', async ()
 });
 
 test('slow clients are disconnected, but a quiet watch stays open', async () => {
-  const { admin } = await served([BARE], { headersMs: 1_000, requestMs: 1_000 });
+  const { admin } = await startTestServer([API_SERVER_ONLY], { headersMs: 1_000, requestMs: 1_000 });
   const { stream } = await admin.open('GET', `${PODS}?watch=True`);
   const beginnings = [
     '',
@@ -50,7 +50,7 @@ test('slow clients are disconnected, but a quiet watch stays open', async () => 
 });
 
 test('a watcher that stops reading is disconnected', async () => {
-  const { admin } = await served([BARE], { headersMs: 1_000, requestMs: 1_000 });
+  const { admin } = await startTestServer([API_SERVER_ONLY], { headersMs: 1_000, requestMs: 1_000 });
   const { stream } = await admin.open('GET', `${CONFIG_MAPS}?watch=true`);
   // Let the watch idle past the time limit before the events begin.
   await sleep(1_100);
@@ -59,11 +59,11 @@ test('a watcher that stops reading is disconnected', async () => {
     await admin.send('POST', CONFIG_MAPS, large);
     return stream.closed;
   };
-  await expect.poll(isClosedAfterWrite, { ...patiently, interval: 200 }).toBe(true);
+  await expect.poll(isClosedAfterWrite, { ...LONG_TIMEOUT, interval: 200 }).toBe(true);
 });
 
 test('a Warning header can contain non-Latin text', async () => {
-  const { admin } = await served([BARE]);
+  const { admin } = await startTestServer([API_SERVER_ONLY]);
   const { headers } = await admin.send('POST', CONFIG_MAPS, { metadata: { name: 'a' }, 名前: 1 });
   expect(Buffer.from(headers.warning ?? '', 'latin1').toString()).toContain('名前');
 });
@@ -85,7 +85,7 @@ async function checkResponse(
 }
 
 test(`the server answers ${REQUESTS} random requests without a panic`, { timeout: 3_600_000 }, async () => {
-  const { admin } = await served();
+  const { admin } = await startTestServer();
   const faults: string[] = [];
   for (let seed = 0; seed < REQUESTS / AT_ONCE; seed++) {
     await admin.send('POST', PODS, nginx);
@@ -102,7 +102,7 @@ test(`the server answers ${REQUESTS} random requests without a panic`, { timeout
 });
 
 test('the server survives random bytes, also on upgraded connections', async () => {
-  const { admin } = await served();
+  const { admin } = await startTestServer();
   await admin.send('POST', PODS, nginx);
   await untilPhase(admin, 'nginx', 'Running');
   const protocols = 'v4.channel.k8s.io, portforward.k8s.io';

@@ -3,10 +3,10 @@
 import { expect, test } from 'vitest';
 import type { Pod } from '#engine';
 import { replay } from './replay.ts';
-import { CONFIG_MAPS, PODS, served } from './served.ts';
+import { CONFIG_MAPS, PODS, startTestServer } from './served.ts';
 
 test('kubectl applies, edits and explains objects', async () => {
-  const server = await served();
+  const server = await startTestServer();
   await replay('kubectl-objects', server);
   expect(await server.admin.get(`${CONFIG_MAPS}/settings`)).toMatchObject({
     metadata: { labels: { team: 'web' } },
@@ -15,7 +15,7 @@ test('kubectl applies, edits and explains objects', async () => {
 });
 
 test('kubectl reads logs, runs commands, copies files and forwards ports', async () => {
-  const output = await replay('kubectl-containers', await served());
+  const output = await replay('kubectl-containers', await startTestServer());
   for (const text of [
     'ready for start up',
     'héllo true',
@@ -29,7 +29,7 @@ test('kubectl reads logs, runs commands, copies files and forwards ports', async
 });
 
 test('client-go writes in protobuf, runs informers and becomes the leader', async () => {
-  const server = await served();
+  const server = await startTestServer();
   await replay('client-go', server);
   expect(await server.admin.get(`${CONFIG_MAPS}/settings`)).toMatchObject({
     data: { color: 'blue', size: 'large' },
@@ -37,7 +37,7 @@ test('client-go writes in protobuf, runs informers and becomes the leader', asyn
 });
 
 test('kube-scheduler binds one Pod, and says why the other has no node', async () => {
-  const server = await served(['--without=scheduler']);
+  const server = await startTestServer(['--without=scheduler']);
   await replay('kube-scheduler', server);
   expect((await server.admin.get<Pod>(`${PODS}/nginx`)).spec.nodeName).toBe('node-1');
   expect((await server.admin.get<Pod>(`${PODS}/picky`)).status.conditions).toMatchObject([
@@ -46,7 +46,7 @@ test('kube-scheduler binds one Pod, and says why the other has no node', async (
 });
 
 test('kube-controller-manager runs a Deployment and a Job, and deletes a namespace', async () => {
-  const server = await served(['--without=controllers']);
+  const server = await startTestServer(['--without=controllers']);
   await replay('kube-controller-manager', server);
   expect(await server.admin.get('/apis/apps/v1/namespaces/default/deployments/web')).toMatchObject({
     status: { availableReplicas: 2 },

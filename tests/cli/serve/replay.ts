@@ -5,25 +5,32 @@ import { expect, vi } from 'vitest';
 import type { KubeObject } from '#engine';
 import { encodeObject } from '../../../src/engine/api/protobuf/envelope.ts';
 import { readMessage } from '../../../src/engine/api/protobuf/read.ts';
-import { ADMINISTRATOR, type Address, Client, type Opened, objectIn, PROTOBUF } from './client.ts';
+import {
+  ADMINISTRATOR,
+  Client,
+  type OpenResponse,
+  objectIn,
+  PROTOBUF,
+  type ServerAddress,
+} from './client.ts';
 import { isEndless, type RecordedRequest, recordingPath, STREAM_RESULT } from './recording.ts';
-import { patiently } from './served.ts';
+import { LONG_TIMEOUT } from './served.ts';
 
 /**
  * Replays a recording, and checks each response's status, content type and kind. Returns all output of logs,
  * exec, attach and port-forward.
  */
-export async function replay(name: string, server: Address): Promise<string> {
+export async function replay(name: string, server: ServerAddress): Promise<string> {
   const player = new Player(server);
   // Retry each request, because the real client may have waited first, such as for a container to start.
   for (const line of readFileSync(recordingPath(name), 'utf8').trim().split('\n'))
-    await vi.waitFor(() => player.play(JSON.parse(line)), patiently);
+    await vi.waitFor(() => player.play(JSON.parse(line)), LONG_TIMEOUT);
   return player.output;
 }
 
 class Player {
   output = '';
-  readonly #server: Address;
+  readonly #server: ServerAddress;
   readonly #clients = new Map<string, Client>();
   /**
    * Maps recorded names and UIDs to this server's. Their lengths match, so replacing them in protobuf is
@@ -31,7 +38,7 @@ class Player {
    */
   readonly #renamed = new Map<string, string>();
 
-  constructor(server: Address) {
+  constructor(server: ServerAddress) {
     this.#server = server;
   }
 
@@ -96,7 +103,7 @@ class Player {
     await once(socket, 'data');
     expect(received, path).toMatch(/^HTTP\/1.1 101 /);
     socket.write(body, 'base64');
-    await vi.waitFor(() => expect(received, path).toMatch(STREAM_RESULT), patiently);
+    await vi.waitFor(() => expect(received, path).toMatch(STREAM_RESULT), LONG_TIMEOUT);
     socket.destroy();
     this.output += received;
   }
@@ -115,7 +122,10 @@ class Player {
 /**
  * Checks a streaming response. With `sendInitialEvents`, an informer needs a bookmark of the watched type.
  */
-async function checkStream(opened: Opened, { path, headers, response }: RecordedRequest): Promise<void> {
+async function checkStream(
+  opened: OpenResponse,
+  { path, headers, response }: RecordedRequest,
+): Promise<void> {
   expect([opened.status, opened.headers['content-type']], path).toEqual([response.status, response.type]);
   if (path.includes('sendInitialEvents=true')) {
     const { apiVersion } = (await endOfInitialEvents(opened)) ?? {};
@@ -125,7 +135,7 @@ async function checkStream(opened: Opened, { path, headers, response }: Recorded
   opened.stream.destroy();
 }
 
-async function endOfInitialEvents({ stream, headers }: Opened): Promise<KubeObject | undefined> {
+async function endOfInitialEvents({ stream, headers }: OpenResponse): Promise<KubeObject | undefined> {
   const isJson = headers['content-type'] === 'application/json';
   let unread = Buffer.alloc(0);
   for await (const bytes of stream) {

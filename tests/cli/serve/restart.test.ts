@@ -7,7 +7,7 @@ import { startOurApiServer } from '../../interop/our-api-server.ts';
 import { STOPPED_EXIT_CODE } from '../../process-group.ts';
 import { cases } from '../../soak.ts';
 import { Client } from './client.ts';
-import { CONFIG_MAPS, PODS, patiently, temporaryFolder, untilPhase } from './served.ts';
+import { CONFIG_MAPS, LONG_TIMEOUT, PODS, temporaryFolder, untilPhase } from './served.ts';
 
 const KILLS = cases(1);
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
@@ -29,7 +29,7 @@ async function createCustom(admin: Client, kind: string): Promise<string> {
   await admin.send('POST', DEFINITIONS, { metadata: { name: `${plural}.example.com` }, spec });
   const path = `/apis/example.com/v1/${plural}`;
   const object = { apiVersion: 'example.com/v1', kind, metadata: { name: 'a' } };
-  await expect.poll(async () => (await admin.send('POST', path, object)).status, patiently).toBe(201);
+  await expect.poll(async () => (await admin.send('POST', path, object)).status, LONG_TIMEOUT).toBe(201);
   return `${path}/a`;
 }
 
@@ -88,7 +88,7 @@ test('kill -9 loses no acknowledged write, and the cluster continues', async () 
   const oldWatch = `/api/v1/secrets?watch=true&resourceVersion=${before[0]?.metadata.resourceVersion}`;
   expect(await admin.get(oldWatch)).toMatchObject({ type: 'ERROR', object: { code: 410 } });
   await expect
-    .poll(async () => String((await admin.send('GET', `${PODS}/nginx/proxy/`)).bytes), patiently)
+    .poll(async () => String((await admin.send('GET', `${PODS}/nginx/proxy/`)).bytes), LONG_TIMEOUT)
     .toContain('Welcome');
   const starts = await admin.get<KubeList>(
     '/api/v1/events?fieldSelector=involvedObject.name=once,reason=Started',

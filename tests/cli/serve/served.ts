@@ -11,8 +11,8 @@ import { Client } from './client.ts';
 
 export const PODS = '/api/v1/namespaces/default/pods';
 export const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
-export const BARE = '--without=scheduler,controllers,nodes';
-export const patiently = { timeout: 60_000 };
+export const API_SERVER_ONLY = '--without=scheduler,controllers,nodes';
+export const LONG_TIMEOUT = { timeout: 60_000 };
 
 export function temporaryFolder(): string {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-serve-'));
@@ -21,7 +21,7 @@ export function temporaryFolder(): string {
 }
 
 /** Starts a server that stops when the test ends. Fails the test if the server reports an error. */
-export async function served(
+export async function startTestServer(
   flags: readonly string[] = [],
   limits: Partial<ServerLimits> = {},
   folder = temporaryFolder(),
@@ -43,6 +43,6 @@ export async function served(
 
 export async function untilPhase(client: Client, pod: string, phase: string): Promise<void> {
   await expect
-    .poll(async () => (await client.get<Pod>(`${PODS}/${pod}`)).status.phase, patiently)
+    .poll(async () => (await client.get<Pod>(`${PODS}/${pod}`)).status.phase, LONG_TIMEOUT)
     .toBe(phase);
 }

@@ -1,6 +1,6 @@
 /** Debian's WebKitGTK through its WebKitWebDriver (W3C WebDriver over HTTP), on a display of its own. */
 import { type ChildProcess, spawn } from 'node:child_process';
-import { freePort } from '../../../scripts/free-port.ts';
+import { findFreePort } from '../../../scripts/free-port.ts';
 import type { DrivenBrowser } from './driven-page.ts';
 import { installed } from './installed.ts';
 
@@ -22,7 +22,7 @@ const CLICK = [
 
 async function start(paths: { driver: string; xvfb: string }): Promise<DrivenBrowser> {
   const display = await openDisplay(paths.xvfb);
-  const port = await freePort('127.0.0.1');
+  const port = await findFreePort('127.0.0.1');
   const process_ = spawn(paths.driver, [`--port=${port}`], {
     // Xvfb has no graphics card, and emulating one takes longer than drawing without it.
     env: {

@@ -22,7 +22,7 @@ export const admin: UserInfo = {
   groups: ['system:masters', 'system:authenticated'],
 };
 
-export interface Outcome {
+export interface AdmissionOutcome {
   /** The object as it would be stored, or undefined if it was refused. */
   readonly pod: Pod | undefined;
   readonly status: ApiStatus | undefined;
@@ -32,7 +32,7 @@ export interface Outcome {
   readonly milliseconds: number;
 }
 
-export interface Write {
+export interface WriteOptions {
   readonly operation?: 'CREATE' | 'UPDATE' | 'DELETE';
   readonly resource?: Resource | typeof pods;
   readonly subresource?: string;
@@ -60,12 +60,12 @@ const plurals: Readonly<Record<string, string>> = {
 /**
  * Runs an object through defaulting, mutating admission, preparation, validation and validating admission.
  */
-export async function admitted(
+export async function runAdmission(
   body: unknown,
   options: AdmissionOptions = {},
-  write: Write = {},
+  write: WriteOptions = {},
   objects: readonly KubeObject[] = [],
-): Promise<Outcome> {
+): Promise<AdmissionOutcome> {
   const sim = new Simulation();
   const trace = new Trace(sim);
   const emit = trace.emitter('kube-apiserver', 'apiserver/api-server.ts');

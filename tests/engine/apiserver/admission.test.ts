@@ -15,7 +15,7 @@ import {
 } from '#engine';
 import { plugins } from '../../../src/engine/apiserver/admission/plugins/registry.ts';
 import { nodes } from '../../../src/engine/apiserver/resources/core/nodes.ts';
-import { admin, admitted, nginx, nginxWith } from './admission-setup.ts';
+import { admin, nginx, nginxWith, runAdmission } from './admission-setup.ts';
 
 const kubelet = { name: 'system:node:node-1', groups: ['system:nodes', 'system:authenticated'] };
 const onPods = { rules: [{ operations: ['CREATE'], resources: ['pods'] }] } as const;
@@ -37,7 +37,7 @@ describe('the plugins', () => {
     const file = new URL('../../golden/recordings/story/nginx.json', import.meta.url);
     const { timeline } = JSON.parse(readFileSync(file, 'utf8'));
     const { response } = timeline.find((entry: { id: string }) => entry.id === 'e0002');
-    const { pod } = await admitted(nginx);
+    const { pod } = await runAdmission(nginx);
     const { uid, resourceVersion, creationTimestamp, ...metadata } = response.metadata;
     const withoutRandomSuffix = (value: unknown) =>
       JSON.parse(JSON.stringify(value).replace(/kube-api-access-\w{5}/g, 'kube-api-access-x'));
@@ -94,7 +94,7 @@ describe('the plugins', () => {
       'pods "nginx" is forbidden: pod does not have "kubernetes.io/config.mirror" annotation, node "node-1" can only create mirror pods',
     ],
   ])('%s', async (_case, body, write, code, message) => {
-    const { status } = await admitted(body, {}, write);
+    const { status } = await runAdmission(body, {}, write);
     expect({ code: status?.code, message: status?.message }).toEqual({ code, message });
   });
 
@@ -105,7 +105,7 @@ describe('the plugins', () => {
       metadata: { name: 'old' },
       status: { phase: 'Terminating' },
     };
-    const { status } = await admitted(nginx, {}, { namespace: 'old' }, [ending]);
+    const { status } = await runAdmission(nginx, {}, { namespace: 'old' }, [ending]);
     expect(status?.message).toBe(
       'pods "nginx" is forbidden: unable to create new content in namespace old because it is being terminated',
     );
@@ -135,11 +135,11 @@ describe('the plugins', () => {
         }),
       }),
     };
-    expect((await admitted(nginx, { mutating: [Meddles] })).status?.message).toBe(message);
+    expect((await runAdmission(nginx, { mutating: [Meddles] })).status?.message).toBe(message);
   });
 
   test('the system-node-critical class sets the Pod’s priority', async () => {
-    const { pod } = await admitted(nginxWith({ priorityClassName: 'system-node-critical' }));
+    const { pod } = await runAdmission(nginxWith({ priorityClassName: 'system-node-critical' }));
     expect(pod?.spec.priority).toBe(2_000_001_000);
   });
 
@@ -150,7 +150,7 @@ describe('the plugins', () => {
       effect: 'NoExecute',
       tolerationSeconds: 5,
     };
-    const { pod } = await admitted(nginxWith({ tolerations: [toleration] }));
+    const { pod } = await runAdmission(nginxWith({ tolerations: [toleration] }));
     expect(pod?.spec.tolerations?.map(({ key }) => key)).toEqual([
       'node.kubernetes.io/not-ready',
       'node.kubernetes.io/unreachable',
@@ -158,7 +158,7 @@ describe('the plugins', () => {
   });
 
   test('automountServiceAccountToken: false prevents the token volume', async () => {
-    const { pod } = await admitted(nginxWith({ automountServiceAccountToken: false }));
+    const { pod } = await runAdmission(nginxWith({ automountServiceAccountToken: false }));
     expect(pod?.spec.volumes).toBeUndefined();
   });
 
@@ -171,7 +171,7 @@ describe('the plugins', () => {
     };
     const labels = { 'topology.kubernetes.io/zone': 'a', other: 'x' };
     const node = { apiVersion: 'v1', kind: 'Node', metadata: { name: 'node-1', labels } };
-    const { pod } = await admitted(binding, {}, { subresource: 'binding' }, [node]);
+    const { pod } = await runAdmission(binding, {}, { subresource: 'binding' }, [node]);
     expect(pod?.metadata.labels).toEqual({ 'topology.kubernetes.io/zone': 'a' });
   });
 
@@ -191,7 +191,7 @@ describe('the plugins', () => {
   ])('a kubelet may not register %s', async (_case, name, metadata, message) => {
     const node = { apiVersion: 'v1', kind: 'Node', metadata: { name, ...metadata }, spec: {} };
     const write = { resource: nodes as never, namespace: '', user: kubelet };
-    expect((await admitted(node, {}, write)).status?.message).toBe(message);
+    expect((await runAdmission(node, {}, write)).status?.message).toBe(message);
   });
 
   test("a reader's plugin replaces the built-in one of the same name", async () => {
@@ -202,7 +202,7 @@ describe('the plugins', () => {
         (object as Pod).spec.priority = 7;
       },
     };
-    const { pod } = await admitted(nginx, { plugins: [Priority] });
+    const { pod } = await runAdmission(nginx, { plugins: [Priority] });
     expect(pod?.spec.priority).toBe(7);
     expect(pod?.spec.preemptionPolicy).toBeUndefined();
   });
@@ -215,7 +215,7 @@ describe('the plugins', () => {
         throw new TypeError('differs between engines');
       },
     };
-    const { status, readerErrors, trace } = await admitted(nginx, { plugins: [Faulty] });
+    const { status, readerErrors, trace } = await runAdmission(nginx, { plugins: [Faulty] });
     expect(status?.code).toBe(500);
     expect(readerErrors).toHaveLength(1);
     expect(trace.ofKind('admission.failed')[0]?.data.message).toBe('Faulty threw TypeError');
@@ -225,14 +225,14 @@ describe('the plugins', () => {
 
 describe('hooks', () => {
   test('a hook’s patch is applied, and recorded in the trace', async () => {
-    const { pod, trace } = await admitted(nginx, { mutating: [AddTeam] });
+    const { pod, trace } = await runAdmission(nginx, { mutating: [AddTeam] });
     expect(pod?.metadata.labels).toEqual({ run: 'nginx', team: 'web' });
     const mutated = trace.ofKind('admission.mutated').find((event) => event.data.hook);
     expect(mutated?.data.patch).toEqual([{ op: 'add', path: '/metadata/labels/team', value: 'web' }]);
   });
 
   test('the request is an AdmissionReview of the Pod as the plugins left it', async () => {
-    const { trace } = await admitted(nginx, { mutating: [AddTeam] });
+    const { trace } = await runAdmission(nginx, { mutating: [AddTeam] });
     const review = trace.ofKind('hook.called')[0]?.data.review as Record<string, never>;
     const { uid, object, ...rest } = review as Record<string, unknown>;
     expect(rest).toEqual({
@@ -261,7 +261,7 @@ describe('hooks', () => {
         patch: patched(object, (pod) => pod.spec.containers.push({ name: 'side', image: 'envoy:1' })),
       }),
     };
-    const { pod } = await admitted(nginx, { mutating: [sidecar] });
+    const { pod } = await runAdmission(nginx, { mutating: [sidecar] });
     const [first, second] = pod?.spec.containers ?? [];
     expect(second).toEqual({
       name: 'side',
@@ -293,7 +293,7 @@ describe('hooks', () => {
           };
         },
       });
-      await admitted(nginx, { mutating: [hook('a', { reinvocationPolicy }), hook('b')] });
+      await runAdmission(nginx, { mutating: [hook('a', { reinvocationPolicy }), hook('b')] });
       expect(calls).toEqual(expected);
     },
   );
@@ -312,13 +312,13 @@ describe('hooks', () => {
     ['with code 418', { message: 'm', code: 418 }, { code: 418, message: `${denied}: m` }],
     ['with a reason', { reason: 'Expired' }, { code: 400, message: `${denied}: Expired`, reason: 'Expired' }],
   ])('a denial %s', async (_case, status, expected) => {
-    const outcome = await admitted(nginx, { validating: [deny(status)] });
+    const outcome = await runAdmission(nginx, { validating: [deny(status)] });
     const { metadata, apiVersion, kind, status: failure, ...actual } = outcome.status ?? { metadata: {} };
     expect(actual).toEqual(expected);
   });
 
   test('a denial by a mutating hook skips the later hooks', async () => {
-    const { status, trace } = await admitted(nginx, {
+    const { status, trace } = await runAdmission(nginx, {
       mutating: [deny({ message: 'no' }) as MutatingHook, AddTeam],
     });
     expect(status?.code).toBe(400);
@@ -374,14 +374,16 @@ describe('hooks', () => {
     'a hook that %s causes a 500, unless its failurePolicy is Ignore',
     async (_case, review, message) => {
       const hook: MutatingHook = { ...onPods, name: 'a.example.com', review };
-      const failed = await admitted(nginx, { mutating: [hook] });
+      const failed = await runAdmission(nginx, { mutating: [hook] });
       expect([failed.status?.code, failed.status?.reason, failed.status?.message]).toEqual([
         500,
         'InternalError',
         message,
       ]);
       expect(failed.readerErrors).toHaveLength(1);
-      const ignored = await admitted(nginx, { mutating: [{ ...hook, failurePolicy: 'Ignore' }, AddTeam] });
+      const ignored = await runAdmission(nginx, {
+        mutating: [{ ...hook, failurePolicy: 'Ignore' }, AddTeam],
+      });
       expect(ignored.pod?.metadata.labels?.team).toBe('web');
       expect(ignored.trace.ofKind('admission.failed')[0]?.data.ignored).toBe(true);
     },
@@ -394,7 +396,7 @@ describe('hooks', () => {
       timeoutSeconds: 3,
       review: () => new Promise(() => {}),
     };
-    expect((await admitted(nginx, { mutating: [hook] })).milliseconds).toBeGreaterThanOrEqual(3_000);
+    expect((await runAdmission(nginx, { mutating: [hook] })).milliseconds).toBeGreaterThanOrEqual(3_000);
   });
 
   const operations: readonly [string, readonly PatchOperation[], string][] = [
@@ -419,7 +421,7 @@ describe('hooks', () => {
         failurePolicy: 'Ignore',
         review: () => ({ allowed: true, patch }),
       };
-      const { status } = await admitted(nginx, { mutating: [hook] });
+      const { status } = await runAdmission(nginx, { mutating: [hook] });
       expect([status?.code, status?.message]).toEqual([500, internal(message)]);
     },
   );
@@ -430,7 +432,7 @@ describe('hooks', () => {
       name: 'a.example.com',
       review: async () => ({ allowed: true, warnings: ['first warning'] }),
     };
-    expect((await admitted(nginx, { validating: [hook] })).warnings).toEqual(['first warning']);
+    expect((await runAdmission(nginx, { validating: [hook] })).warnings).toEqual(['first warning']);
   });
 
   test.each([
@@ -452,7 +454,7 @@ describe('hooks', () => {
       name: 'a.example.com',
       review: () => ({ allowed: true }),
     } as ValidatingHook;
-    const { trace } = await admitted(nginx, { validating: [hook] });
+    const { trace } = await runAdmission(nginx, { validating: [hook] });
     expect(trace.ofKind('hook.called').length > 0).toBe(expected);
   });
 
@@ -463,7 +465,7 @@ describe('hooks', () => {
       sideEffects: 'Some',
       review: () => ({ allowed: true }),
     };
-    const { status } = await admitted(nginx, { validating: [hook] }, { dryRun: true });
+    const { status } = await runAdmission(nginx, { validating: [hook] }, { dryRun: true });
     expect(status?.message).toBe('admission webhook "a.example.com" does not support dry run');
   });
 });
@@ -471,7 +473,7 @@ describe('hooks', () => {
 describe('admissionRecordOf', () => {
   test('lists the chain in order, with who changed what', async () => {
     const check: ValidatingHook = { ...onPods, name: 'check.example.com', review: () => ({ allowed: true }) };
-    const { trace } = await admitted(nginx, { mutating: [AddTeam], validating: [check] });
+    const { trace } = await runAdmission(nginx, { mutating: [AddTeam], validating: [check] });
     const record = admissionRecordOf(trace, 'nginx');
     expect(record?.links.map(({ name, phase, outcome }) => `${phase} ${name} ${outcome}`)).toEqual([
       'mutating NamespaceLifecycle unchanged',
@@ -493,7 +495,7 @@ describe('admissionRecordOf', () => {
 
   test('ends where the object was refused', async () => {
     const no: MutatingHook = { ...onPods, name: 'no.example.com', review: () => ({ allowed: false }) };
-    const { trace } = await admitted(nginx, { mutating: [no, AddTeam] });
+    const { trace } = await runAdmission(nginx, { mutating: [no, AddTeam] });
     const last = admissionRecordOf(trace, 'default/nginx')?.links.at(-1);
     expect(last).toEqual({
       name: 'no.example.com',
@@ -512,7 +514,7 @@ describe('admissionRecordOf', () => {
         patch: patched(object, (pod) => pod.spec.containers.push({ name: 'side', image: 'envoy:1' })),
       }),
     };
-    const { trace } = await admitted(nginx, { mutating: [sidecar] });
+    const { trace } = await runAdmission(nginx, { mutating: [sidecar] });
     const again = admissionRecordOf(trace, 'nginx')?.links.filter(({ note }) =>
       note?.startsWith('called again'),
     );
@@ -520,7 +522,7 @@ describe('admissionRecordOf', () => {
   });
 
   test('is undefined for a Pod that was never created', async () => {
-    const { trace } = await admitted(nginx);
+    const { trace } = await runAdmission(nginx);
     expect(admissionRecordOf(trace, 'other')).toBeUndefined();
   });
 });
@@ -563,7 +565,7 @@ describe('patched', () => {
 describe('deletes', () => {
   const namespaces = { group: '', version: 'v1', resource: 'namespaces', kind: 'Namespace' } as never;
   const remove = (name: string, validating: ValidatingHook[] = []) =>
-    admitted(
+    runAdmission(
       { metadata: { name } },
       { validating },
       { operation: 'DELETE', resource: namespaces, namespace: '', name },

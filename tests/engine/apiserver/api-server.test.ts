@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { KubeList, KubeObject } from '../../../src/engine/api/object.ts';
 import { cases } from '../../soak.ts';
-import { admin, jsonPatch, merge, pod, received, strategic, testServer } from './server.ts';
+import { admin, drainWatch, jsonPatch, merge, pod, strategic, testServer } from './server.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 
@@ -112,8 +112,8 @@ test('a watcher sees objects enter and leave its selection', async () => {
     await send('DELETE', `${PODS}/nginx`);
     await send('DELETE', `${PODS}/nginx`, { gracePeriodSeconds: 0 });
     await sim.sleep('1ms');
-    expect((await received(web)).map(({ type }) => type)).toEqual(['ADDED', 'MODIFIED', 'DELETED']);
-    const events = await received(onNode);
+    expect((await drainWatch(web)).map(({ type }) => type)).toEqual(['ADDED', 'MODIFIED', 'DELETED']);
+    const events = await drainWatch(onNode);
     // The kubelet's delete with grace 0 writes the object once more and then removes it.
     expect(events.map(({ type }) => type)).toEqual(['ADDED', 'MODIFIED', 'MODIFIED', 'MODIFIED', 'DELETED']);
     expect(events.map(({ object }) => object.metadata.deletionGracePeriodSeconds)).toEqual([
@@ -136,7 +136,7 @@ test('the initial events end with a bookmark, which has an empty spec unless the
       allowWatchBookmarks: 'true',
       resourceVersionMatch: 'NotOlderThan',
     };
-    const [last] = (await received(await watch(PODS, query))).slice(-1);
+    const [last] = (await drainWatch(await watch(PODS, query))).slice(-1);
     expect(last).toMatchObject({
       type: 'BOOKMARK',
       object: {
@@ -145,7 +145,7 @@ test('the initial events end with a bookmark, which has an empty spec unless the
       },
     });
     const typed = await server.watch({ method: 'GET', path: PODS, query, typed: true }, admin);
-    expect((await received(typed)).at(-1)?.object).not.toHaveProperty('spec');
+    expect((await drainWatch(typed)).at(-1)?.object).not.toHaveProperty('spec');
   });
 });
 
@@ -185,7 +185,7 @@ test('a list plus a watch from its resourceVersion always matches the stored sta
           });
           await perform(after);
           await sim.sleep('1ms');
-          for (const { type, object } of await received(opened)) {
+          for (const { type, object } of await drainWatch(opened)) {
             expect(type === 'ADDED').toBe(!known.has(object.metadata.name));
             if (type === 'DELETED') known.delete(object.metadata.name);
             else known.set(object.metadata.name, object.metadata.resourceVersion);

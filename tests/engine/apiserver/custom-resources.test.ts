@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
 import type { ApiStatus } from '../../../src/engine/api/status.ts';
 import type { Table } from '../../../src/engine/apiserver/negotiation/table.ts';
-import { merge, received, type TestServer, testServer } from './server.ts';
+import { drainWatch, merge, type TestServer, testServer } from './server.ts';
 
 const definitions = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const cronTabs = '/apis/stable.example.com/v1/namespaces/default/crontabs';
@@ -294,7 +294,7 @@ test('custom resources can be watched, and server-side apply merges their lists 
         ],
       },
     });
-    expect((await received(watched)).map(({ type }) => type)).toEqual(['ADDED', 'MODIFIED']);
+    expect((await drainWatch(watched)).map(({ type }) => type)).toEqual(['ADDED', 'MODIFIED']);
   }));
 
 test('unknown fields of the metadata are refused, or dropped', () =>

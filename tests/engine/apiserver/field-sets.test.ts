@@ -11,11 +11,11 @@ import {
   type FieldPath,
   FieldSet,
   type FieldsV1,
+  formatFieldPath,
   keyElement,
-  pathText,
 } from '../../../src/engine/apiserver/managed-fields/field-set.ts';
 import { fieldsOf } from '../../../src/engine/apiserver/managed-fields/fields-of.ts';
-import { merged, without } from '../../../src/engine/apiserver/managed-fields/merge.ts';
+import { mergeValues, removeFields } from '../../../src/engine/apiserver/managed-fields/merge.ts';
 import { type Schema, schemaOf } from '../../../src/engine/apiserver/managed-fields/schema.ts';
 import { cases } from '../../soak.ts';
 
@@ -23,7 +23,7 @@ const runs = cases(300);
 const schemaFor = (kind: string): Schema =>
   schemaOf(kindType('', kind) as NonNullable<ReturnType<typeof kindType>>);
 const pod = schemaFor('Pod');
-const texts = (set: FieldSet): string[] => [...set.paths()].map(pathText);
+const texts = (set: FieldSet): string[] => [...set.paths()].map(formatFieldPath);
 const spec = (value: unknown): unknown => ({ spec: value });
 const container = (name: string, more: object = {}): object => ({ name, ...more });
 
@@ -212,21 +212,21 @@ describe('merge', () => {
       spec({ tolerations: [] }),
     ],
   ])('%s', (_name, live, configuration, expected) => {
-    expect(merged(pod, live, configuration)).toEqual(expected);
+    expect(mergeValues(pod, live, configuration)).toEqual(expected);
   });
 
   const names = fc.uniqueArray(fc.constantFrom<string[]>('a', 'b', 'c', 'd', 'e'), { maxLength: 5 });
   test('merging lists keeps each item once, follows the applied order, and is idempotent', () => {
     fc.assert(
       fc.property(names, names, (live, applied) => {
-        const once = merged(pod, list(...live), list(...applied));
+        const once = mergeValues(pod, list(...live), list(...applied));
         const order = (value: unknown): string[] =>
           ((value as { spec?: { containers?: { name: string }[] } })?.spec?.containers ?? []).map(
             ({ name }) => name,
           );
         expect([...order(once)].sort()).toEqual([...new Set([...live, ...applied])].sort());
         expect(order(once).filter((name) => applied.includes(name))).toEqual(applied);
-        expect(order(merged(pod, once, list(...applied)))).toEqual(order(once));
+        expect(order(mergeValues(pod, once, list(...applied)))).toEqual(order(once));
       }),
       { seed: 73, numRuns: runs },
     );
@@ -244,7 +244,7 @@ describe('merge', () => {
           .filter((name) => !gone.includes(name))
           .map((name) => container(name, { image: name }));
         const expected = gone.length > 0 && left.length === 0 ? null : left;
-        expect(without(pod, value, set)).toEqual(spec({ nodeName: 'n', containers: expected }));
+        expect(removeFields(pod, value, set)).toEqual(spec({ nodeName: 'n', containers: expected }));
       }),
       { seed: 74, numRuns: runs },
     );

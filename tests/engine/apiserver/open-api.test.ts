@@ -2,8 +2,8 @@
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
-import { builtIn } from '../../../src/engine/apiserver/discovery/discovery.ts';
-import { Documents, documentNames } from '../../../src/engine/apiserver/open-api/documents.ts';
+import { builtInResources } from '../../../src/engine/apiserver/discovery/discovery.ts';
+import { documentNames, OpenApiDocuments } from '../../../src/engine/apiserver/open-api/documents.ts';
 import { toProtobuf as version2Protobuf } from '../../../src/engine/apiserver/open-api/version-2-messages.ts';
 import { toProtobuf as version3Protobuf } from '../../../src/engine/apiserver/open-api/version-3-messages.ts';
 import { testServer } from './server.ts';
@@ -33,7 +33,7 @@ const get = (path: string, accept = '*/*'): Promise<{ status: number; body: unkn
   });
 };
 
-const documents = new Documents(builtIn());
+const documents = new OpenApiDocuments(builtInResources());
 
 test('the OpenAPI v3 documents match a real server’s', async () => {
   const all = await Promise.all(
@@ -48,7 +48,7 @@ test('the OpenAPI v3 documents match a real server’s', async () => {
 
 test('a built-in document is shared between clusters, and frozen', async () => {
   const document = (await documents.version3('apis/apps/v1')) as unknown as Document;
-  expect(await new Documents(builtIn()).version3('apis/apps/v1')).toBe(document);
+  expect(await new OpenApiDocuments(builtInResources()).version3('apis/apps/v1')).toBe(document);
   expect(() => Object.assign(document.components.schemas, { Mine: {} })).toThrow(TypeError);
 });
 

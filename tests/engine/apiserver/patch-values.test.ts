@@ -1,13 +1,13 @@
 /** Tests the values that a MutatingAdmissionPolicy's JSONPatch can add: typed objects and unknown fields. */
 import { expect, test } from 'vitest';
-import { applied } from '../controllers/deployed.ts';
+import { createClusterWith } from '../controllers/helpers.ts';
 
 async function runWith(path: string, value: string, failurePolicy = 'Fail'): Promise<string> {
   const head = 'apiVersion: admissionregistration.k8s.io/v1, metadata: {name: add}';
   const rule = '{apiGroups: [""], apiVersions: [v1], operations: [CREATE], resources: [pods]}';
   const expression = JSON.stringify(`[JSONPatch{op: "add", path: "${path}", value: ${value}}]`);
   const mutation = `{patchType: JSONPatch, jsonPatch: {expression: ${expression}}}`;
-  const cluster = await applied(
+  const cluster = await createClusterWith(
     `{${head}, kind: MutatingAdmissionPolicy, spec: {matchConstraints: {resourceRules: [${rule}]}, failurePolicy: ${failurePolicy}, reinvocationPolicy: Never, mutations: [${mutation}]}}`,
     `{${head}, kind: MutatingAdmissionPolicyBinding, spec: {policyName: add}}`,
   );

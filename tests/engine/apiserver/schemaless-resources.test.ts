@@ -1,6 +1,6 @@
 /** Custom resources that keep fields which their schema doesn't name. */
 import { expect, test } from 'vitest';
-import { loosened } from '../../../src/engine/apiserver/open-api/custom-version-2.ts';
+import { toOpenApiV2Schema } from '../../../src/engine/apiserver/open-api/custom-version-2.ts';
 import { testServer } from './server.ts';
 
 const open = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
@@ -46,7 +46,7 @@ test.each([
 test("OpenAPI v2 leaves out the rules that it can't express", () => {
   const properties = { a: { ...open, properties: {} }, b: { type: 'string', nullable: true } };
   expect(
-    loosened({ type: 'object', required: ['a', 'b'], oneOf: [{ required: ['a'] }], properties }),
+    toOpenApiV2Schema({ type: 'object', required: ['a', 'b'], oneOf: [{ required: ['a'] }], properties }),
   ).toEqual({
     type: 'object',
     required: ['a'],

@@ -2,7 +2,7 @@
 import type { ServerResponse } from 'node:http';
 import { expect, test } from 'vitest';
 import { Cluster, host, type MutatingWebhook } from '../../../src/engine/index.ts';
-import { type Asked, withServer } from '../local-server.ts';
+import { type ReceivedRequest, withServer } from '../local-server.ts';
 
 const rules = [{ operations: ['CREATE'], resources: ['pods'] }] as const;
 const hook = (url: string, more: Partial<MutatingWebhook> = {}): MutatingWebhook => ({
@@ -15,12 +15,12 @@ const patchOf = (operations: object[]) => ({
   patchType: 'JSONPatch',
   patch: btoa(JSON.stringify(operations)),
 });
-const answer = ({ body }: Asked, response: object) => ({
+const answer = ({ body }: ReceivedRequest, response: object) => ({
   kind: 'AdmissionReview',
   apiVersion: 'admission.k8s.io/v1',
   response: { uid: body.request.uid, allowed: true, ...response },
 });
-const addTeam = (asked: Asked) =>
+const addTeam = (asked: ReceivedRequest) =>
   answer(asked, patchOf([{ op: 'add', path: '/metadata/labels/team', value: 'web' }]));
 const run = (cluster: Cluster) => cluster.kubectl('run nginx --image nginx');
 
@@ -31,7 +31,7 @@ test('the API server posts the AdmissionReview, and applies the patch', async ()
     const pod = await cluster.kubectl('get pod nginx -o jsonpath={.metadata.labels}');
     expect(JSON.parse(pod.stdout)).toEqual({ run: 'nginx', team: 'web' });
     expect(asked).toHaveLength(1);
-    const [{ path, headers, body }] = asked as [Asked];
+    const [{ path, headers, body }] = asked as [ReceivedRequest];
     expect(path).toBe('/pods?a=b&timeout=10s');
     expect(headers['content-type']).toBe('application/json');
     expect(Object.keys(body)).toEqual(['kind', 'apiVersion', 'request']);
@@ -51,7 +51,7 @@ test('the API server posts the AdmissionReview, and applies the patch', async ()
 test('the run is the same however long the server takes', async () => {
   const texts: string[] = [];
   for (const ms of [0, 60]) {
-    const slow = async (asked: Asked) => {
+    const slow = async (asked: ReceivedRequest) => {
       await new Promise((resolve) => setTimeout(resolve, ms));
       return addTeam(asked);
     };
@@ -79,7 +79,7 @@ test('rules and selectors decide what is sent', async () => {
 
 test('a webhook can query the cluster before it responds', async () => {
   let cluster: Cluster | undefined;
-  const count = async (asked: Asked) => {
+  const count = async (asked: ReceivedRequest) => {
     const { stdout } = (await cluster?.kubectl('get nodes -o name')) ?? { stdout: '' };
     const message = `there are ${stdout.trim().split('\n').length} nodes`;
     return answer(asked, { allowed: false, status: { message } });
@@ -95,7 +95,7 @@ test.each([
   ['the connection breaks', 'closed', 'EOF'],
   ['the answer is late', 'late', 'context deadline exceeded'],
 ])('if %s, the failurePolicy decides the outcome', async (_what, kind, message) => {
-  const fail = (_asked: Asked, response: ServerResponse) => {
+  const fail = (_asked: ReceivedRequest, response: ServerResponse) => {
     if (kind === 'closed') response.destroy();
   };
   let closed = '';
@@ -134,7 +134,8 @@ test.each([
 });
 
 test('a webhook’s HTTP error gets the same message as in Kubernetes', async () => {
-  const fail = (_asked: Asked, response: ServerResponse) => void response.writeHead(500).end('no database');
+  const fail = (_asked: ReceivedRequest, response: ServerResponse) =>
+    void response.writeHead(500).end('no database');
   await withServer(fail, async (url) => {
     const { stderr } = await run(new Cluster({ admission: { mutating: [hook(url)] } }));
     expect(stderr).toContain(

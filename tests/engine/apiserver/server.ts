@@ -6,7 +6,7 @@ import type { AuditPolicy } from '../../../src/engine/api/types/audit-v1.ts';
 import { createAdmissionChain } from '../../../src/engine/apiserver/admission/chain.ts';
 import { ApiServer } from '../../../src/engine/apiserver/api-server.ts';
 import type { Connection } from '../../../src/engine/apiserver/authenticators/authenticator.ts';
-import { initialObjects, nodeOptions } from '../../../src/engine/cluster/initial-objects.ts';
+import { initialObjects, resolveNodeOptions } from '../../../src/engine/cluster/initial-objects.ts';
 import { Etcd } from '../../../src/engine/etcd/etcd.ts';
 import type { Authorizer } from '../../../src/engine/plugin-api/authorization/authorizer.ts';
 import { Simulation } from '../../../src/engine/sim/simulation.ts';
@@ -41,7 +41,7 @@ export function testServer(
   const trace = new Trace(sim);
   const etcd = new Etcd(sim, trace);
   const server = new ApiServer({ sim, trace, etcd, admission, authorizers, auditPolicy });
-  server.seed(initialObjects(nodeOptions(undefined)));
+  server.seed(initialObjects(resolveNodeOptions(undefined)));
   return {
     sim,
     trace,
@@ -58,7 +58,7 @@ export const merge = { headers: { 'content-type': 'application/merge-patch+json'
 export const jsonPatch = { headers: { 'content-type': 'application/json-patch+json' } };
 
 /** Drains the events that a watch has received so far. */
-export async function received(watch: Watch): Promise<WatchEvent[]> {
+export async function drainWatch(watch: Watch): Promise<WatchEvent[]> {
   const events: WatchEvent[] = [];
   while (watch.events.length > 0) events.push((await watch.events.receive()) as WatchEvent);
   return events;

@@ -7,14 +7,18 @@ import { expect, test } from 'vitest';
 import { kindType } from '../../../src/engine/api/go-types/go-types.ts';
 import { errorsOfConfiguration } from '../../../src/engine/apiserver/managed-fields/check-configuration.ts';
 import { compare } from '../../../src/engine/apiserver/managed-fields/compare.ts';
-import { FieldSet, type FieldsV1, pathText } from '../../../src/engine/apiserver/managed-fields/field-set.ts';
+import {
+  FieldSet,
+  type FieldsV1,
+  formatFieldPath,
+} from '../../../src/engine/apiserver/managed-fields/field-set.ts';
 import { fieldsOf } from '../../../src/engine/apiserver/managed-fields/fields-of.ts';
 import { schemaOf } from '../../../src/engine/apiserver/managed-fields/schema.ts';
 import {
   ApplyConflicts,
-  applied,
   type Managers,
-  updated,
+  managersAfterUpdate,
+  mergeAndTrack,
 } from '../../../src/engine/apiserver/managed-fields/updater.ts';
 
 interface OwnedFields {
@@ -63,18 +67,20 @@ function runOperation({ operation, before, after, managers, force = false }: Rec
     return Object.fromEntries(Object.entries(sets).map(([name, set]) => [name, set.toFieldsV1()]));
   }
   if (operation === 'update')
-    return { managers: serializeManagers(updated(kind, before, after, managersOf(managers), 'me')) };
+    return {
+      managers: serializeManagers(managersAfterUpdate(kind, before, after, managersOf(managers), 'me')),
+    };
   const error = errorsOfConfiguration(schema, after);
   if (error !== undefined) return { error };
   try {
-    const result = applied(kind, before, after, managersOf(managers), 'me', force);
+    const result = mergeAndTrack(kind, before, after, managersOf(managers), 'me', force);
     return {
       managers: serializeManagers(result.managers),
       ...(result.object !== undefined && { object: result.object }),
     };
   } catch (error) {
     if (!(error instanceof ApplyConflicts)) throw error;
-    return { conflicts: error.conflicts.map(({ manager, path }) => `${manager} ${pathText(path)}`) };
+    return { conflicts: error.conflicts.map(({ manager, path }) => `${manager} ${formatFieldPath(path)}`) };
   }
 }
 

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
 import { millis } from '../../../src/engine/sim/time.ts';
-import { admin, received, type TestServer, testServer } from './server.ts';
+import { admin, drainWatch, type TestServer, testServer } from './server.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 
@@ -24,7 +24,7 @@ async function createConfigMaps({ send, sim }: TestServer, count: number, pauseM
 
 async function watchedFrom({ watch }: TestServer, revision: number): Promise<string[]> {
   const opened = await watch(MAPS, { resourceVersion: String(revision) });
-  const events = await received(opened);
+  const events = await drainWatch(opened);
   opened.stop();
   return events.map(({ type, object }) =>
     type === 'ERROR' ? (object as unknown as { message: string }).message : type,
@@ -76,7 +76,7 @@ test('watchers that ask for the same format share one event object', () =>
     const watches = [await open(table), await open({}), await open(table), await open({})];
     await createConfigMaps(server, 1, 1_000);
     const [rows, object, sameRows, sameObject] = await Promise.all(
-      watches.map(async (watch) => (await received(watch))[0]),
+      watches.map(async (watch) => (await drainWatch(watch))[0]),
     );
     expect([rows?.object.kind, object?.object.kind]).toEqual(['Table', 'ConfigMap']);
     expect(sameRows).toBe(rows);

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
 import type { ApiStatus } from '../../../src/engine/api/status.ts';
-import { builtIn, Discovery } from '../../../src/engine/apiserver/discovery/discovery.ts';
+import { builtInResources, Discovery } from '../../../src/engine/apiserver/discovery/discovery.ts';
 import { resources } from '../../../src/engine/apiserver/resources/registry.ts';
 import { servedTypes } from '../../../src/engine/kubectl/resource/discovery.ts';
 import { type ResourceType, resourceTypes } from '../../../src/engine/kubectl/resource/resources.ts';
@@ -345,7 +345,7 @@ test('a Service that is changed keeps its address', async () => {
 
 describe('kubectl', () => {
   test('knows the resources that discovery lists', () => {
-    const discovery = new Discovery(builtIn());
+    const discovery = new Discovery(builtInResources());
     const groups = [true, false].flatMap((core) => {
       const { items } = discovery.aggregated(core) as { items: Parameters<typeof servedTypes>[0] };
       return items;

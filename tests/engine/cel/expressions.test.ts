@@ -1,7 +1,7 @@
 /** Compares our CEL with Kubernetes' results in recorded-expressions.json: value, type, cost and errors. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { printType } from '../../../src/engine/cel/cel-type.ts';
+import { formatFullTypeName } from '../../../src/engine/cel/cel-type.ts';
 import { compile } from '../../../src/engine/cel/compile.ts';
 import type { Activation } from '../../../src/engine/cel/evaluate.ts';
 import { admissionEnvironment } from '../../../src/engine/cel/kubernetes/admission-environment.ts';
@@ -11,8 +11,8 @@ import {
   resourceCheckValue,
 } from '../../../src/engine/cel/kubernetes/authorizer.ts';
 import { CelError, type CelValue, fromJson } from '../../../src/engine/cel/values.ts';
-import { celSyntaxError, factsOf } from '../../golden/own-words.ts';
-import { shownValue } from './shown-value.ts';
+import { celSyntaxError, factsOf } from '../../golden/wording-differences.ts';
+import { toRecordedValue } from './shown-value.ts';
 
 interface Recorded {
   readonly expr: string;
@@ -58,9 +58,9 @@ function evaluate(expr: string): Recorded {
   }
   try {
     const { value, cost } = compiled.program().evaluate(activation);
-    const type = printType(compiled.type);
+    const type = formatFullTypeName(compiled.type);
     if (value instanceof CelError) return { expr, type, cost, error: value.message };
-    return { expr, type, cost, value: shownValue(value) };
+    return { expr, type, cost, value: toRecordedValue(value) };
   } catch (error) {
     return { expr, compile: `program instantiation failed: ${(error as Error).message}` };
   }

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { Cluster, type PromptAnswer } from '#engine';
-import { builtIn } from '../../../src/engine/apiserver/discovery/discovery.ts';
+import { builtInResources } from '../../../src/engine/apiserver/discovery/discovery.ts';
 import { builtInKinds } from '../../../src/engine/apiserver/resources/built-in-kinds.ts';
 import { findResource } from '../../../src/engine/apiserver/resources/registry.ts';
 import { idleKinds } from '../../../src/engine/cluster/idle-reasons.ts';
@@ -125,7 +125,7 @@ const others: Readonly<Record<string, string>> = {
 };
 
 test('every stored kind has a controller, a note, or a reason to need neither', () => {
-  const stored = [...builtIn()].flatMap(([version, resources]) =>
+  const stored = [...builtInResources()].flatMap(([version, resources]) =>
     resources
       .filter(({ name, verbs }) => !name.includes('/') && verbs.includes('create') && verbs.includes('list'))
       .map(({ name, kind }) => ({ name, key: `${kind}.${version.replace(/\/?[^/]*$/, '')}` })),

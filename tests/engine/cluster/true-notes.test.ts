@@ -5,7 +5,7 @@
 import { globSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { builtIn } from '../../../src/engine/apiserver/discovery/discovery.ts';
+import { builtInResources } from '../../../src/engine/apiserver/discovery/discovery.ts';
 import { idleKinds, partialUses } from '../../../src/engine/cluster/idle-reasons.ts';
 import { type FieldGroup, specFields } from '../../../src/engine/cluster/simulated/fields.ts';
 import { simulatedDirectives } from '../../../src/engine/userland/servers/nginx-directives.ts';
@@ -24,7 +24,7 @@ const components = codeIn(
 );
 
 test('every kind in idleKinds that a component reads is listed in partialUses', () => {
-  const resources = [...builtIn().values()].flat().filter(({ name }) => !name.includes('/'));
+  const resources = [...builtInResources().values()].flat().filter(({ name }) => !name.includes('/'));
   const read = Object.keys(idleKinds)
     .map((name) => name.replace(/\..*/, ''))
     .filter((kind) =>

@@ -5,7 +5,7 @@ import { removeNetwork } from '../../../src/engine/cni/remove.ts';
 import { Simulation } from '../../../src/engine/sim/simulation.ts';
 import { Trace } from '../../../src/engine/trace/trace.ts';
 import { boundPod, TestNode } from '../kubelet/node.ts';
-import { steady, story } from '../kubelet/recording.ts';
+import { loadRecording, maskVaryingValues } from '../kubelet/recording.ts';
 
 test('the CNI calls for the nginx Pod match the recording', async () => {
   const node = new TestNode();
@@ -20,9 +20,9 @@ test('the CNI calls for the nginx Pod match the recording', async () => {
     ...env,
     CNI_ARGS: (env.CNI_ARGS ?? '').split(';').sort(),
   });
-  const recorded = story('nginx').timeline.filter(({ kind }) => kind === 'cni-call');
+  const recorded = loadRecording('nginx').timeline.filter(({ kind }) => kind === 'cni-call');
   expect(
-    steady(
+    maskVaryingValues(
       called.map(({ data }) => ({
         plugin: data.plugin,
         command: data.command,
@@ -31,7 +31,7 @@ test('the CNI calls for the nginx Pod match the recording', async () => {
       })),
     ),
   ).toEqual(
-    steady(
+    maskVaryingValues(
       recorded.map(({ plugin, command, stdin, env }) => ({
         plugin,
         command,
@@ -41,7 +41,9 @@ test('the CNI calls for the nginx Pod match the recording', async () => {
     ),
   );
   for (const { plugin, stdout } of recorded) {
-    expect(steady(answered.find(({ data }) => data.plugin === plugin)?.data.stdout)).toEqual(steady(stdout));
+    expect(maskVaryingValues(answered.find(({ data }) => data.plugin === plugin)?.data.stdout)).toEqual(
+      maskVaryingValues(stdout),
+    );
   }
   const kinds = node.trace.events.map(
     ({ kind, data }) => `${kind} ${(data as { operation?: string }).operation ?? ''}`,

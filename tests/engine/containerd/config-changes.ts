@@ -5,7 +5,7 @@
 import type { OciSpec } from '#engine';
 
 /** Returns one line for each value that `spec` adds (`+`) or removes (`-`), compared with `plain`. */
-export function changesIn(plain: OciSpec, spec: OciSpec): string[] {
+export function diffOciSpecs(plain: OciSpec, spec: OciSpec): string[] {
   const [before, after] = [linesOf(plain), linesOf(spec)];
   return [
     ...before.filter((line) => !after.includes(line)).map((line) => `- ${line}`),

@@ -4,18 +4,18 @@
  */
 import { expect, test } from 'vitest';
 import type { Container, OciSpec, Pod } from '#engine';
-import { runcStory, steady } from '../kubelet/recording.ts';
+import { loadRuncRecording, maskVaryingValues } from '../kubelet/recording.ts';
 import recordedChanges from './config-changes.json' with { type: 'json' };
-import { changesIn } from './config-changes.ts';
+import { diffOciSpecs } from './config-changes.ts';
 import { Pods } from './pods.ts';
 
-const recorded = runcStory().containers as unknown as Record<string, { 'config.json': OciSpec }>;
+const recorded = loadRuncRecording().containers as unknown as Record<string, { 'config.json': OciSpec }>;
 const specOf = (name: string): OciSpec => recorded[name]?.['config.json'] as OciSpec;
 const seccompProfile = { type: 'RuntimeDefault' };
 
 /** Normalizes a spec for comparison. Sorts `env`, because the real kubelet's order is random. */
 const comparable = (spec: OciSpec): OciSpec =>
-  steady({ ...spec, process: { ...spec.process, env: spec.process.env.toSorted() } });
+  maskVaryingValues({ ...spec, process: { ...spec.process, env: spec.process.env.toSorted() } });
 
 function onCgroupV2({ linux, ...spec }: OciSpec): OciSpec {
   const unified = { 'memory.oom.group': '1', 'memory.swap.max': '0' };
@@ -74,7 +74,7 @@ test.each(recordedChanges.pods)(
   async ({ container, spec, changes, pauseChanges }) => {
     const [before, pauseBefore] = await (plain ??= specsOf({}, {}));
     const [after, pauseAfter] = await specsOf(container, spec);
-    expect(changesIn(before, after).filter(isComparable)).toEqual(changes);
-    expect(changesIn(pauseBefore, pauseAfter)).toEqual(pauseChanges);
+    expect(diffOciSpecs(before, after).filter(isComparable)).toEqual(changes);
+    expect(diffOciSpecs(pauseBefore, pauseAfter)).toEqual(pauseChanges);
   },
 );

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { formatReference, parseReference } from '../../../src/engine/api/image-reference.ts';
 import { Registry } from '../../../src/engine/containerd/images/registry.ts';
-import { resolve } from '../../../src/engine/containerd/images/registry-errors.ts';
+import { resolveImage } from '../../../src/engine/containerd/images/registry-errors.ts';
 import { Pods } from './pods.ts';
 
 test.each([
@@ -36,7 +36,7 @@ describe('resolving an image name', () => {
     'someone/app:RELEASE.2024-05-01T01-11-10Z',
     'someone/redis:9.9-custom',
   ])('%s is found', (name) => {
-    expect(resolve(registry, name)).toBeDefined();
+    expect(resolveImage(registry, name)).toBeDefined();
   });
   test.each([
     'nginx:no-such-tag',
@@ -53,10 +53,10 @@ describe('resolving an image name', () => {
     'registry.k8s.io/puase:3.10',
     'someone/app:1.0-alpnie',
   ])('%s isn’t found', (name) => {
-    expect(resolve(registry, name)).toBeUndefined();
+    expect(resolveImage(registry, name)).toBeUndefined();
   });
   test('digests are deterministic, and differ between tags', () => {
-    const digest = (name: string) => resolve(new Registry(), name)?.config.digest;
+    const digest = (name: string) => resolveImage(new Registry(), name)?.config.digest;
     expect(digest('nginx')).toBe(digest('docker.io/library/nginx:latest'));
     expect(digest('nginx')).not.toBe(digest('nginx:1.27'));
     expect(digest('nginx')).toMatch(/^sha256:[0-9a-f]{64}$/);

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Cluster, Pod } from '#engine';
 import type { DaemonSet } from '../../../src/engine/api/types/daemonsets-v1.ts';
-import { applied, apply, get, list } from './deployed.ts';
+import { apply, createClusterWith, get, list } from './helpers.ts';
 
 const daemonSet = ({ image = 'nginx', pod = '', spec = '' } = {}): string => `
 apiVersion: apps/v1
@@ -22,7 +22,7 @@ const agent = (cluster: Cluster): Promise<DaemonSet> =>
   get<DaemonSet>(cluster, '/apis/apps/v1/namespaces/default/daemonsets/agent');
 
 test('each node gets a Pod, but not the control plane, which has a taint', async () => {
-  const cluster = await applied(daemonSet());
+  const cluster = await createClusterWith(daemonSet());
   await cluster.sleep('5s');
   expect(await nodes(cluster)).toEqual(['node-1', 'node-2', 'node-3']);
   expect((await agent(cluster)).status).toEqual({
@@ -37,10 +37,10 @@ test('each node gets a Pod, but not the control plane, which has a taint', async
 });
 
 test('a toleration lets a Pod onto the control plane, and a selector chooses nodes', async () => {
-  const everywhere = await applied(daemonSet({ pod: 'tolerations: [{operator: Exists}],' }));
+  const everywhere = await createClusterWith(daemonSet({ pod: 'tolerations: [{operator: Exists}],' }));
   await everywhere.sleep('5s');
   expect(await nodes(everywhere)).toContain('control-plane');
-  const chosen = await applied(daemonSet({ pod: 'nodeSelector: {disk: ssd},' }));
+  const chosen = await createClusterWith(daemonSet({ pod: 'nodeSelector: {disk: ssd},' }));
   await chosen.sleep('5s');
   expect(await nodes(chosen)).toEqual([]);
   await chosen.kubectl('label node node-2 disk=ssd');
@@ -49,7 +49,7 @@ test('a toleration lets a Pod onto the control plane, and a selector chooses nod
 });
 
 test('a cordoned node gets a Pod, too', async () => {
-  const cluster = await applied(daemonSet({ pod: 'nodeSelector: {disk: ssd},' }));
+  const cluster = await createClusterWith(daemonSet({ pod: 'nodeSelector: {disk: ssd},' }));
   await cluster.kubectl('cordon node-2');
   await cluster.kubectl('label node node-2 disk=ssd');
   await cluster.sleep('5s');
@@ -60,7 +60,7 @@ test.each([
   ['maxUnavailable', '', 2],
   ['maxSurge', '  updateStrategy: {rollingUpdate: {maxSurge: 1, maxUnavailable: 0}}', 3],
 ])('a rolling update with %s keeps enough Pods available', async (_, spec, availableMin) => {
-  const cluster = await applied(daemonSet({ spec }));
+  const cluster = await createClusterWith(daemonSet({ spec }));
   await cluster.sleep('5s');
   const from = cluster.trace.length;
   await apply(cluster, daemonSet({ spec, image: 'nginx:1.27' }));
@@ -78,7 +78,9 @@ test.each([
 });
 
 test('a Pod that someone deletes comes back on the same node', async () => {
-  const cluster = await applied(daemonSet({ pod: 'nodeSelector: {kubernetes.io/hostname: node-1},' }));
+  const cluster = await createClusterWith(
+    daemonSet({ pod: 'nodeSelector: {kubernetes.io/hostname: node-1},' }),
+  );
   await cluster.sleep('5s');
   const [pod] = await pods(cluster);
   await cluster.kubectl(`delete pod ${pod?.metadata.name}`);

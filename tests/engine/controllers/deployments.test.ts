@@ -1,7 +1,7 @@
 /** Tests the controllers for Deployments, ReplicaSets and ReplicationControllers. */
 import { expect, test } from 'vitest';
 import { Cluster, type Deployment, type Pod, type ReplicaSet } from '#engine';
-import { applied, apply, controllerWrites, eventsAbout, get, list } from './deployed.ts';
+import { apply, controllerWrites, createClusterWith, eventsAbout, get, list } from './helpers.ts';
 
 const deployment = ({ image = 'nginx', replicas = 3, spec = '', container = '' } = {}): string => `
 apiVersion: apps/v1
@@ -28,7 +28,7 @@ const conditions = ({ status }: Deployment): string[] =>
   (status?.conditions ?? []).map(({ type, status, reason }) => `${type}=${status} ${reason}`);
 
 test('a Deployment creates a ReplicaSet, which creates the Pods: one, then two at once', async () => {
-  const cluster = await applied(deployment());
+  const cluster = await createClusterWith(deployment());
   await cluster.sleep('5s');
   const [set] = await sets(cluster);
   const name = set?.metadata.name ?? '';
@@ -72,7 +72,7 @@ test('a Deployment creates a ReplicaSet, which creates the Pods: one, then two a
 
 test('a rolling update stays within maxSurge and maxUnavailable', async () => {
   const strategy = `  strategy: {rollingUpdate: {maxSurge: 2, maxUnavailable: 1}}`;
-  const cluster = await applied(deployment({ replicas: 6, spec: strategy }));
+  const cluster = await createClusterWith(deployment({ replicas: 6, spec: strategy }));
   await cluster.sleep('10s');
   const updated = cluster.trace.length;
   await apply(cluster, deployment({ replicas: 6, spec: strategy, image: 'nginx:1.27' }));
@@ -94,7 +94,7 @@ test('a rolling update stays within maxSurge and maxUnavailable', async () => {
 });
 
 test('an update that never gets ready keeps the old Pods, and exceeds its progress deadline', async () => {
-  const cluster = await applied(deployment());
+  const cluster = await createClusterWith(deployment());
   await cluster.sleep('10s');
   await apply(cluster, deployment({ image: 'nginx:no-such-tag', spec: '  progressDeadlineSeconds: 60' }));
   await cluster.sleep('30s');
@@ -108,7 +108,7 @@ test('an update that never gets ready keeps the old Pods, and exceeds its progre
 });
 
 test('kubectl rollout status fails at the default progress deadline', async () => {
-  const cluster = await applied(deployment({ image: 'nginx:no-such-tag' }));
+  const cluster = await createClusterWith(deployment({ image: 'nginx:no-such-tag' }));
   const { exitCode, stderr } = await cluster.kubectl('rollout status deployment web');
   expect({ exitCode, stderr }).toEqual({
     exitCode: 1,
@@ -117,7 +117,7 @@ test('kubectl rollout status fails at the default progress deadline', async () =
 });
 
 test('going back to an old template uses its ReplicaSet again, with a new revision', async () => {
-  const cluster = await applied(deployment({ replicas: 1 }));
+  const cluster = await createClusterWith(deployment({ replicas: 1 }));
   await cluster.sleep('5s');
   await apply(cluster, deployment({ replicas: 1, image: 'nginx:1.27' }));
   await cluster.sleep('20s');
@@ -134,7 +134,7 @@ test('going back to an old template uses its ReplicaSet again, with a new revisi
 
 test('Recreate waits until the last old Pod is gone', async () => {
   const strategy = '  strategy: {type: Recreate}';
-  const cluster = await applied(deployment({ spec: strategy }));
+  const cluster = await createClusterWith(deployment({ spec: strategy }));
   await cluster.sleep('5s');
   await apply(cluster, deployment({ spec: strategy, image: 'nginx:1.27' }));
   await cluster.sleep('20s');
@@ -155,7 +155,7 @@ test('Recreate waits until the last old Pod is gone', async () => {
 
 test('scaling during a rollout resizes the ReplicaSets proportionally', async () => {
   const strategy = '  strategy: {rollingUpdate: {maxSurge: 3, maxUnavailable: 2}}';
-  const cluster = await applied(deployment({ replicas: 10, spec: strategy }));
+  const cluster = await createClusterWith(deployment({ replicas: 10, spec: strategy }));
   await cluster.sleep('10s');
   const broken = { image: 'nginx:no-such-tag', spec: strategy };
   await apply(cluster, deployment({ ...broken, replicas: 10 }));
@@ -168,7 +168,7 @@ test('scaling during a rollout resizes the ReplicaSets proportionally', async ()
 });
 
 test('a paused Deployment scales, but doesn’t roll out a new template', async () => {
-  const cluster = await applied(deployment({ replicas: 1 }));
+  const cluster = await createClusterWith(deployment({ replicas: 1 }));
   await cluster.sleep('5s');
   await apply(cluster, deployment({ replicas: 2, image: 'nginx:1.27', spec: '  paused: true' }));
   await cluster.sleep('5s');
@@ -181,7 +181,7 @@ test('a paused Deployment scales, but doesn’t roll out a new template', async 
 
 test('old ReplicaSets beyond revisionHistoryLimit are deleted', async () => {
   const spec = '  revisionHistoryLimit: 1';
-  const cluster = await applied(deployment({ replicas: 1, spec }));
+  const cluster = await createClusterWith(deployment({ replicas: 1, spec }));
   for (const image of ['nginx:1.25', 'nginx:1.26', 'nginx:1.27']) {
     await cluster.sleep('20s');
     await apply(cluster, deployment({ replicas: 1, spec, image }));
@@ -197,7 +197,7 @@ kind: LimitRange
 metadata: {name: small}
 spec: {limits: [{type: Container, max: {cpu: 100m}}]}`;
   const resources = ', resources: {limits: {cpu: 200m}}';
-  const cluster = await applied(limit, deployment({ container: resources }));
+  const cluster = await createClusterWith(limit, deployment({ container: resources }));
   await cluster.sleep('20s');
   const why = 'maximum cpu usage per Container is 100m, but limit is 200m';
   const failure = (await web(cluster)).status?.conditions?.find(({ type }) => type === 'ReplicaFailure');
@@ -239,7 +239,7 @@ spec:
 });
 
 test('a ReplicationController replaces a deleted Pod', async () => {
-  const cluster = await applied(`
+  const cluster = await createClusterWith(`
 apiVersion: v1
 kind: ReplicationController
 metadata: {name: web}

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Cluster } from '#engine';
 import type { EndpointSlice } from '../../../src/engine/api/generated/discovery-v1.ts';
 import type { Endpoints } from '../../../src/engine/api/generated/endpoints-v1.ts';
-import { applied, apply, controllerWrites, get, list } from './deployed.ts';
+import { apply, controllerWrites, createClusterWith, get, list } from './helpers.ts';
 
 const service = (spec = ''): string => `
 apiVersion: v1
@@ -33,7 +33,7 @@ const conditions = async (cluster: Cluster): Promise<string[]> =>
     .sort();
 
 test('a Service without Pods has an empty slice, which is used for the first Pod', async () => {
-  const cluster = await applied(service());
+  const cluster = await createClusterWith(service());
   await cluster.sleep('1s');
   const [empty] = await slices(cluster);
   expect(empty).toMatchObject({ addressType: 'IPv4', endpoints: null, ports: null });
@@ -78,7 +78,7 @@ test('a Service without Pods has an empty slice, which is used for the first Pod
 
 test("a Pod that isn't ready is listed, but not as ready", async () => {
   const container = ', readinessProbe: {exec: {command: ["false"]}}';
-  const cluster = await applied(service(), pod({ container }));
+  const cluster = await createClusterWith(service(), pod({ container }));
   await cluster.sleep('10s');
   expect(await conditions(cluster)).toEqual(['web']);
   const [subset] = (await endpoints(cluster)).subsets ?? [];
@@ -91,7 +91,7 @@ test("a Pod that isn't ready is listed, but not as ready", async () => {
 });
 
 test('Pods with different port numbers get separate slices', async () => {
-  const cluster = await applied(service(), pod(), pod({ name: 'other', port: 8080 }));
+  const cluster = await createClusterWith(service(), pod(), pod({ name: 'other', port: 8080 }));
   await cluster.sleep('10s');
   const ports = (await slices(cluster)).map((slice) => slice.ports?.map(({ port }) => port));
   expect(ports.sort()).toEqual([[80], [8080]]);
@@ -99,7 +99,7 @@ test('Pods with different port numbers get separate slices', async () => {
 });
 
 test('the endpoints follow the selector, and are deleted with the Service', async () => {
-  const cluster = await applied(service(), pod(), pod({ name: 'other' }));
+  const cluster = await createClusterWith(service(), pod(), pod({ name: 'other' }));
   await cluster.sleep('10s');
   expect(await conditions(cluster)).toEqual(['other ready serving', 'web ready serving']);
   await cluster.kubectl('label pod other run=else --overwrite');
@@ -116,7 +116,7 @@ test('the endpoints follow the selector, and are deleted with the Service', asyn
 });
 
 test('the controllers create no endpoints for a Service without a selector', async () => {
-  const cluster = await applied(
+  const cluster = await createClusterWith(
     `
 apiVersion: v1
 kind: Service
@@ -133,7 +133,7 @@ apiVersion: v1
 kind: Endpoints
 metadata: {name: web}
 subsets: [{addresses: [{ip: ${ip}}], ports: [{port: 5432}]}]`;
-  const cluster = await applied(`
+  const cluster = await createClusterWith(`
 apiVersion: v1
 kind: Service
 metadata: {name: web}
@@ -161,7 +161,7 @@ spec: {ports: [{port: 5432}]}`);
 });
 
 test('the deleted Service kubernetes is recreated with its address and endpoints', async () => {
-  const cluster = await applied();
+  const cluster = await createClusterWith();
   const paths = [
     '/api/v1/namespaces/default/services/kubernetes',
     '/api/v1/namespaces/default/endpoints/kubernetes',

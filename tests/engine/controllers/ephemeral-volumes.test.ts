@@ -1,7 +1,7 @@
 /** Tests the controller that creates PersistentVolumeClaims for generic ephemeral volumes. */
 import { expect, test } from 'vitest';
 import type { PersistentVolumeClaim } from '#engine';
-import { applied, apply, eventsAbout, list } from './deployed.ts';
+import { apply, createClusterWith, eventsAbout, list } from './helpers.ts';
 
 const pod = `
 apiVersion: v1
@@ -17,7 +17,7 @@ spec:
         spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}`;
 
 test('an ephemeral volume gets a claim, which is deleted with its Pod', async () => {
-  const cluster = await applied(pod);
+  const cluster = await createClusterWith(pod);
   expect((await cluster.kubectl('wait pod/web --for=condition=Ready --timeout=30s')).exitCode).toBe(0);
   const path = '/api/v1/namespaces/default/persistentvolumeclaims';
   const [claim] = await list<PersistentVolumeClaim>(cluster, path);
@@ -32,7 +32,7 @@ test('an ephemeral volume gets a claim, which is deleted with its Pod', async ()
 });
 
 test("an ephemeral volume fails to bind if the Pod doesn't own the claim with its name", async () => {
-  const cluster = await applied(`
+  const cluster = await createClusterWith(`
 apiVersion: v1
 kind: PersistentVolumeClaim
 metadata: {name: web-scratch}

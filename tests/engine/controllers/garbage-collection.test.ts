@@ -1,7 +1,7 @@
 /** Tests the garbage collector, which handles objects whose owner is deleted. */
 import { expect, test } from 'vitest';
 import { Cluster, type ConfigMap, type KubeObject } from '#engine';
-import { applied, controllerWrites, get } from './deployed.ts';
+import { controllerWrites, createClusterWith, get } from './helpers.ts';
 
 const deployment = `
 apiVersion: apps/v1
@@ -22,7 +22,7 @@ const deletions = (cluster: Cluster): string[] =>
     .filter((folder) => folder !== 'events');
 
 test('background deletion removes a Deployment, then its ReplicaSet, then the Pods', async () => {
-  const cluster = await applied(deployment);
+  const cluster = await createClusterWith(deployment);
   await cluster.sleep('5s');
   const before = controllerWrites(cluster).length;
   await cluster.kubectl('delete deployment web');
@@ -36,14 +36,14 @@ test('background deletion removes a Deployment, then its ReplicaSet, then the Po
 });
 
 test('foreground deletion removes the Pods first, and kubectl waits for it', async () => {
-  const cluster = await applied(deployment);
+  const cluster = await createClusterWith(deployment);
   await cluster.sleep('5s');
   await cluster.kubectl('delete deployment web --cascade=foreground');
   expect(deletions(cluster)).toEqual(['pods', 'pods', 'replicasets', 'deployments']);
 });
 
 test('--cascade=orphan keeps the dependents, and removes their owner references', async () => {
-  const cluster = await applied(deployment);
+  const cluster = await createClusterWith(deployment);
   await cluster.sleep('5s');
   await cluster.kubectl('delete deployment web --cascade=orphan');
   await cluster.sleep('10s');

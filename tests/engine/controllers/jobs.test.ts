@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Cluster, Pod } from '#engine';
 import type { CronJob, Job } from '../../../src/engine/api/generated/batch-v1.ts';
 import { formatIndexes, parseIndexes } from '../../../src/engine/controllers/job/job-indexes.ts';
-import { applied, controllerWrites, eventsAbout, get, list, patch } from './deployed.ts';
+import { controllerWrites, createClusterWith, eventsAbout, get, list, patch } from './helpers.ts';
 
 /** Returns a Job's YAML. `spec` has extra lines for the Job's spec, indented by two spaces. */
 const job = (command: string, spec = '', restartPolicy = 'Never'): string => `
@@ -29,7 +29,7 @@ const creationSeconds = (cluster: Cluster): number[] =>
     .map(({ at }) => Math.round(at / 1_000_000));
 
 test('a Job runs a Pod, counts it, and removes its finalizer', async () => {
-  const cluster = await applied(job('sleep 1'));
+  const cluster = await createClusterWith(job('sleep 1'));
   await cluster.sleep('10s');
   const { status } = await task(cluster);
   expect(status).toMatchObject({ succeeded: 1, ready: 0, terminating: 0, uncountedTerminatedPods: {} });
@@ -52,7 +52,7 @@ test('a Job runs a Pod, counts it, and removes its finalizer', async () => {
 });
 
 test('after a failure, the next Pod waits 10 seconds, then 20, and then the Job gives up', async () => {
-  const cluster = await applied(job('exit 1', '  backoffLimit: 2'));
+  const cluster = await createClusterWith(job('exit 1', '  backoffLimit: 2'));
   await cluster.sleep('80s');
   const [first = 0, second = 0, third = 0, ...more] = creationSeconds(cluster);
   expect(second - first).toBeGreaterThanOrEqual(10);
@@ -72,7 +72,7 @@ test('after a failure, the next Pod waits 10 seconds, then 20, and then the Job 
 });
 
 test('with restartPolicy OnFailure, container restarts count toward backoffLimit', async () => {
-  const cluster = await applied(job('exit 1', '  backoffLimit: 2', 'OnFailure'));
+  const cluster = await createClusterWith(job('exit 1', '  backoffLimit: 2', 'OnFailure'));
   await cluster.sleep('2m');
   expect(creationSeconds(cluster)).toHaveLength(1);
   expect(conditions(await task(cluster))).toContain('Failed=True BackoffLimitExceeded');
@@ -80,7 +80,7 @@ test('with restartPolicy OnFailure, container restarts count toward backoffLimit
 
 test('an Indexed Job runs a Pod for each index, and passes the index to it', async () => {
   const spec = '  completions: 5\n  parallelism: 2\n  completionMode: Indexed';
-  const cluster = await applied(job('sleep 1', spec));
+  const cluster = await createClusterWith(job('sleep 1', spec));
   await cluster.sleep('30s');
   expect((await task(cluster)).status).toMatchObject({ succeeded: 5, completedIndexes: '0-4' });
   const createdPods = await pods(cluster);
@@ -111,7 +111,7 @@ test.each([
 
 test('an index that fails too often fails the Job only when all others are done', async () => {
   const spec = '  completions: 3\n  parallelism: 3\n  completionMode: Indexed\n  backoffLimitPerIndex: 1';
-  const cluster = await applied(job('exit 1', spec));
+  const cluster = await createClusterWith(job('exit 1', spec));
   await cluster.sleep('60s');
   const { status } = await task(cluster);
   expect(status).toMatchObject({ failed: 6, failedIndexes: '0-2' });
@@ -120,7 +120,7 @@ test('an index that fails too often fails the Job only when all others are done'
 
 test('a failure policy can end a Job at once', async () => {
   const rule = '{action: FailJob, onExitCodes: {operator: In, values: [42]}}';
-  const cluster = await applied(job('exit 42', `  podFailurePolicy: {rules: [${rule}]}`));
+  const cluster = await createClusterWith(job('exit 42', `  podFailurePolicy: {rules: [${rule}]}`));
   await cluster.sleep('20s');
   const [pod] = await pods(cluster);
   const message = `Container c for pod default/${pod?.metadata.name} failed with exit code 42 matching FailJob rule at index 0`;
@@ -132,14 +132,14 @@ test('a failure policy can end a Job at once', async () => {
 });
 
 test('a Job that takes longer than activeDeadlineSeconds fails, and its Pod is deleted', async () => {
-  const cluster = await applied(job('sleep 3600', '  activeDeadlineSeconds: 5'));
+  const cluster = await createClusterWith(job('sleep 3600', '  activeDeadlineSeconds: 5'));
   await cluster.sleep('60s');
   expect(conditions(await task(cluster))).toContain('Failed=True DeadlineExceeded');
   expect(await pods(cluster)).toEqual([]);
 });
 
 test('a suspended Job has no Pods until it’s resumed', async () => {
-  const cluster = await applied(job('sleep 1', '  suspend: true'));
+  const cluster = await createClusterWith(job('sleep 1', '  suspend: true'));
   await cluster.sleep('5s');
   expect(await pods(cluster)).toEqual([]);
   expect(conditions(await task(cluster))).toEqual(['Suspended=True JobSuspended']);
@@ -153,12 +153,12 @@ test('a suspended Job has no Pods until it’s resumed', async () => {
 });
 
 test('a Job’s Pods are removed when it’s deleted or its TTL expires', async () => {
-  const cluster = await applied(job('sleep 3600'));
+  const cluster = await createClusterWith(job('sleep 3600'));
   await cluster.sleep('5s');
   await cluster.kubectl('delete job task');
   await cluster.sleep('40s');
   expect(await pods(cluster)).toEqual([]);
-  const other = await applied(job('sleep 1', '  ttlSecondsAfterFinished: 30'));
+  const other = await createClusterWith(job('sleep 1', '  ttlSecondsAfterFinished: 30'));
   await other.sleep('20s');
   expect(await pods(other)).toHaveLength(1);
   await other.sleep('30s');
@@ -181,7 +181,7 @@ ${spec}`;
 const jobs = (cluster: Cluster): Promise<readonly Job[]> => list<Job>(cluster, '/apis/batch/v1/jobs');
 
 test('a CronJob starts a Job each minute, and names it after the minute', async () => {
-  const cluster = await applied(cronJob());
+  const cluster = await createClusterWith(cronJob());
   // The run begins at 21:24:28, so the first full minute comes after 32 seconds.
   await cluster.sleep('31s');
   expect(await jobs(cluster)).toEqual([]);
@@ -198,13 +198,13 @@ test('a CronJob starts a Job each minute, and names it after the minute', async 
 });
 
 test('concurrencyPolicy Forbid skips the next Job, and Replace deletes the running one', async () => {
-  const forbid = await applied(cronJob('  concurrencyPolicy: Forbid'));
+  const forbid = await createClusterWith(cronJob('  concurrencyPolicy: Forbid'));
   await forbid.sleep('100s');
   expect(await jobs(forbid)).toHaveLength(1);
   expect(eventsAbout(forbid, 'CronJob')).toContain(
     'JobAlreadyActive: Not starting job because prior execution is running and concurrency policy is Forbid',
   );
-  const replace = await applied(cronJob('  concurrencyPolicy: Replace'));
+  const replace = await createClusterWith(cronJob('  concurrencyPolicy: Replace'));
   await replace.sleep('100s');
   expect(await jobs(replace)).toHaveLength(1);
   expect(eventsAbout(replace, 'CronJob').map((event) => event.split(':')[0])).toEqual([
@@ -215,14 +215,18 @@ test('concurrencyPolicy Forbid skips the next Job, and Replace deletes the runni
 });
 
 test('a CronJob deletes old Jobs beyond successfulJobsHistoryLimit', async () => {
-  const cluster = await applied(cronJob('  successfulJobsHistoryLimit: 1').replace('sleep 90', 'sleep 1'));
+  const cluster = await createClusterWith(
+    cronJob('  successfulJobsHistoryLimit: 1').replace('sleep 90', 'sleep 1'),
+  );
   await cluster.sleep('4m');
   expect(await jobs(cluster)).toHaveLength(1);
 });
 
 test("a CronJob's schedule is read in its time zone", async () => {
   // 21:25 UTC is 02:55 in India.
-  const cluster = await applied(cronJob('  timeZone: Asia/Kolkata').replace('* * * * *', '55 2 * * tue'));
+  const cluster = await createClusterWith(
+    cronJob('  timeZone: Asia/Kolkata').replace('* * * * *', '55 2 * * tue'),
+  );
   await cluster.sleep('40s');
   expect((await jobs(cluster)).map(({ metadata }) => metadata.annotations)).toEqual([
     { 'batch.kubernetes.io/cronjob-scheduled-timestamp': '2026-11-24T02:55:00+05:30' },

@@ -4,7 +4,7 @@
 import { spawnSync } from 'node:child_process';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { Cluster, type ConfigMap, type Controller, type ControllerApi, host } from '#engine';
-import { newIdleKinds } from '../../../src/engine/cluster/idle-kinds.ts';
+import { describeNewIdleKinds } from '../../../src/engine/cluster/idle-kinds.ts';
 import { runCell } from '../../content/run-cell.ts';
 
 const reportedErrors: (Error & { hint?: string })[] = [];
@@ -88,7 +88,7 @@ describe('a reader’s controller', () => {
   test('can watch a custom resource that is defined later, which then isn’t reported as unused', async () => {
     const { shown, events } = await runCell('life/greeter.ts');
     expect(shown).toEqual(['Hello, world!']);
-    expect(newIdleKinds({ events }, 0)).toEqual([]);
+    expect(describeNewIdleKinds({ events }, 0)).toEqual([]);
     expect(reportedErrors).toEqual([]);
   });
 

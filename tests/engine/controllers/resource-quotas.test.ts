@@ -1,7 +1,7 @@
 /** Tests how the ResourceQuota controller counts usage, and frees it when objects are deleted. */
 import { expect, test } from 'vitest';
 import type { Cluster, ResourceQuota } from '#engine';
-import { applied, apply, controllerWrites, get } from './deployed.ts';
+import { apply, controllerWrites, createClusterWith, get } from './helpers.ts';
 
 const quota = (hard: string, spec = ''): string => `
 apiVersion: v1
@@ -19,7 +19,7 @@ metadata: {name: ${name}}
 spec: {containers: [{name: c, image: nginx, resources: {${resources}}}]${spec}}`;
 
 test('a new quota counts existing objects', async () => {
-  const cluster = await applied(
+  const cluster = await createClusterWith(
     pod('a', 'requests: {cpu: 100m, memory: 64Mi}'),
     pod('b', 'requests: {cpu: "1"}, limits: {cpu: "2"}'),
     quota('requests.cpu: "2", limits.cpu: "4", requests.memory: 1Gi, pods: "5", services: "3", secrets: "1"'),
@@ -46,7 +46,7 @@ test('a new quota counts existing objects', async () => {
 });
 
 test('a full quota has room again when a Pod is deleted, or has ended', async () => {
-  const cluster = await applied(quota('pods: "2"'));
+  const cluster = await createClusterWith(quota('pods: "2"'));
   await cluster.sleep('1s');
   await cluster.kubectl('run a --image nginx');
   await cluster.kubectl('run b --image busybox --restart Never -- true');
@@ -64,7 +64,7 @@ test('a full quota has room again when a Pod is deleted, or has ended', async ()
 });
 
 test('objects of any kind can be counted', async () => {
-  const cluster = await applied(quota('count/deployments.apps: "1", count/configmaps: "9"'));
+  const cluster = await createClusterWith(quota('count/deployments.apps: "1", count/configmaps: "9"'));
   await cluster.sleep('1s');
   await cluster.kubectl('create deployment web --image nginx');
   expect((await quotaStatus(cluster))?.used).toEqual({
@@ -79,7 +79,7 @@ test('objects of any kind can be counted', async () => {
 });
 
 test('a quota counts only the Pods in its scope, and its status follows a changed limit', async () => {
-  const cluster = await applied(
+  const cluster = await createClusterWith(
     pod('a', ''),
     pod('b', 'requests: {cpu: 100m}'),
     quota('pods: "5"', ', scopes: [BestEffort]'),

@@ -1,7 +1,7 @@
 /** Tests the order in which a StatefulSet creates, replaces and deletes Pods and PersistentVolumeClaims. */
 import { expect, test } from 'vitest';
 import type { Cluster, PersistentVolumeClaim, Pod, StatefulSet } from '#engine';
-import { applied, apply, eventsAbout, get, list } from './deployed.ts';
+import { apply, createClusterWith, eventsAbout, get, list } from './helpers.ts';
 
 const statefulSet = ({ image = 'nginx', replicas = 3, spec = '' } = {}): string => `
 apiVersion: apps/v1
@@ -42,7 +42,7 @@ const web = (cluster: Cluster): Promise<StatefulSet> =>
   get<StatefulSet>(cluster, '/apis/apps/v1/namespaces/default/statefulsets/web');
 
 test('each Pod waits until the one before it is ready, and scaling down deletes the last one first', async () => {
-  const cluster = await applied(statefulSet());
+  const cluster = await createClusterWith(statefulSet());
   await cluster.sleep('10s');
   await apply(cluster, statefulSet({ replicas: 1 }));
   await cluster.sleep('10s');
@@ -57,13 +57,13 @@ test('each Pod waits until the one before it is ready, and scaling down deletes 
 });
 
 test('with Parallel, no Pod waits for another one', async () => {
-  const cluster = await applied(statefulSet({ spec: '  podManagementPolicy: Parallel' }));
+  const cluster = await createClusterWith(statefulSet({ spec: '  podManagementPolicy: Parallel' }));
   await cluster.sleep('10s');
   expect(podHistory(cluster).slice(0, 3)).toEqual(['+web-0', '+web-1', '+web-2']);
 });
 
 test('an update replaces the Pods from the last to the first, and stops at the partition', async () => {
-  const cluster = await applied(statefulSet());
+  const cluster = await createClusterWith(statefulSet());
   await cluster.sleep('10s');
   const before = podHistory(cluster).length;
   const spec = '  updateStrategy: {type: RollingUpdate, rollingUpdate: {partition: 1}}';
@@ -82,7 +82,7 @@ test('an update replaces the Pods from the last to the first, and stops at the p
 });
 
 test('a recreated Pod has the same name, host name and revision', async () => {
-  const cluster = await applied(statefulSet({ replicas: 1 }));
+  const cluster = await createClusterWith(statefulSet({ replicas: 1 }));
   await cluster.sleep('5s');
   const before = cluster.pod('web-0');
   await cluster.kubectl('delete pod web-0');
@@ -99,7 +99,7 @@ test('a recreated Pod has the same name, host name and revision', async () => {
 });
 
 test('a claim is created before its Pod, and outlives the StatefulSet', async () => {
-  const cluster = await applied(statefulSet({ spec: claims }));
+  const cluster = await createClusterWith(statefulSet({ spec: claims }));
   await cluster.sleep('5s');
   const [claim] = await list<PersistentVolumeClaim>(cluster, '/api/v1/persistentvolumeclaims');
   expect(claim?.metadata).toMatchObject({ name: 'www-web-0', labels: { app: 'web' } });
@@ -120,7 +120,9 @@ test('a claim is created before its Pod, and outlives the StatefulSet', async ()
 test('with whenDeleted: Delete, the claims are deleted with the StatefulSet', async () => {
   const policy = '  persistentVolumeClaimRetentionPolicy: {whenDeleted: Delete}';
   const parallel = '  podManagementPolicy: Parallel';
-  const cluster = await applied(statefulSet({ replicas: 2, spec: `${claims}\n${policy}\n${parallel}` }));
+  const cluster = await createClusterWith(
+    statefulSet({ replicas: 2, spec: `${claims}\n${policy}\n${parallel}` }),
+  );
   await cluster.sleep('10s');
   const [claim] = await list<PersistentVolumeClaim>(cluster, '/api/v1/persistentvolumeclaims');
   expect(claim?.metadata.ownerReferences?.map(({ kind }) => kind)).toEqual(['StatefulSet']);
@@ -130,7 +132,7 @@ test('with whenDeleted: Delete, the claims are deleted with the StatefulSet', as
 });
 
 test('kubectl rollout status gives up on a stuck StatefulSet after 11 minutes', async () => {
-  const cluster = await applied(statefulSet({ image: 'nginx:no-such-tag' }));
+  const cluster = await createClusterWith(statefulSet({ image: 'nginx:no-such-tag' }));
   const { exitCode, stderr } = await cluster.kubectl('rollout status statefulset web');
   expect({ exitCode, stderr }).toEqual({
     exitCode: 1,

@@ -1,7 +1,7 @@
 /** Tests how PersistentVolumes are provisioned, bound to PersistentVolumeClaims, and reclaimed. */
 import { expect, test } from 'vitest';
 import type { Cluster, PersistentVolume, PersistentVolumeClaim } from '#engine';
-import { applied, apply, controllerWrites, eventsAbout, get, patch } from './deployed.ts';
+import { apply, controllerWrites, createClusterWith, eventsAbout, get, patch } from './helpers.ts';
 
 const volume = (name: string, { size = '1Gi', modes = 'ReadWriteOnce', spec = '' } = {}): string => `
 apiVersion: v1
@@ -28,7 +28,7 @@ const volumeOf = (cluster: Cluster, name = 'disk'): Promise<PersistentVolume> =>
   get(cluster, `/api/v1/persistentvolumes/${name}`);
 
 test('a claim is bound in four writes: the volume first, and each status after its spec', async () => {
-  const cluster = await applied(volume('disk'));
+  const cluster = await createClusterWith(volume('disk'));
   await cluster.sleep('1s');
   expect((await volumeOf(cluster)).status?.phase).toBe('Available');
   const before = controllerWrites(cluster).length;
@@ -51,7 +51,7 @@ test('a claim is bound in four writes: the volume first, and each status after i
 });
 
 test('a claim binds the smallest volume that fits, among those with the fewest access modes', async () => {
-  const cluster = await applied(
+  const cluster = await createClusterWith(
     volume('tiny', { size: '500Mi' }),
     volume('shared', { modes: 'ReadWriteOnce, ReadWriteMany' }),
     volume('large', { size: '10Gi' }),
@@ -64,7 +64,7 @@ test('a claim binds the smallest volume that fits, among those with the fewest a
 });
 
 test("a claim that's older than its volume is bound within 15 seconds", async () => {
-  const cluster = await applied(claim());
+  const cluster = await createClusterWith(claim());
   await cluster.sleep('1s');
   expect(eventsAbout(cluster, 'PersistentVolumeClaim')).toEqual([
     'ProvisioningFailed: storageclass.storage.k8s.io "manual" not found',
@@ -75,7 +75,10 @@ test("a claim that's older than its volume is bound within 15 seconds", async ()
 });
 
 test('a claim can name its volume, but the volume has to fit', async () => {
-  const cluster = await applied(volume('disk', { size: '500Mi' }), claim({ spec: ', volumeName: disk' }));
+  const cluster = await createClusterWith(
+    volume('disk', { size: '500Mi' }),
+    claim({ spec: ', volumeName: disk' }),
+  );
   await cluster.sleep('1s');
   expect((await claimOf(cluster)).status?.phase).toBe('Pending');
   expect(eventsAbout(cluster, 'PersistentVolumeClaim')).toEqual([
@@ -94,7 +97,7 @@ test.each([
 ])(
   'with the reclaim policy %s, a volume whose claim is deleted becomes %s',
   async (policy, phase, events) => {
-    const cluster = await applied(volume('disk'), claim());
+    const cluster = await createClusterWith(volume('disk'), claim());
     await cluster.kubectl(`patch pv disk -p '{"spec":{"persistentVolumeReclaimPolicy":"${policy}"}}'`);
     await cluster.sleep('15s');
     await cluster.kubectl('delete pvc claim');
@@ -105,7 +108,7 @@ test.each([
 );
 
 test('a claim whose volume is deleted is lost', async () => {
-  const cluster = await applied(volume('disk'), claim());
+  const cluster = await createClusterWith(volume('disk'), claim());
   await cluster.sleep('15s');
   await cluster.kubectl('delete pv disk --wait=false');
   // Remove the finalizer, which would keep the volume until its claim is deleted.
@@ -118,7 +121,7 @@ test('a claim whose volume is deleted is lost', async () => {
 });
 
 test('an Immediate StorageClass provisions a volume at once, and deletes it with its claim', async () => {
-  const cluster = await applied(storageClass('ebs.csi.aws.com'), claim({ storageClass: 'fast' }));
+  const cluster = await createClusterWith(storageClass('ebs.csi.aws.com'), claim({ storageClass: 'fast' }));
   await cluster.sleep('1s');
   const { metadata, spec, status } = await claimOf(cluster);
   expect(status?.phase).toBe('Bound');
@@ -131,7 +134,7 @@ test('an Immediate StorageClass provisions a volume at once, and deletes it with
 });
 
 test('a claim stays Pending if its StorageClass has no provisioner', async () => {
-  const cluster = await applied(
+  const cluster = await createClusterWith(
     storageClass('kubernetes.io/no-provisioner'),
     claim({ storageClass: 'fast' }),
   );
@@ -143,7 +146,7 @@ test('a claim stays Pending if its StorageClass has no provisioner', async () =>
 });
 
 test("with WaitForFirstConsumer, the volume is created where the scheduler puts the claim's first Pod", async () => {
-  const cluster = await applied(
+  const cluster = await createClusterWith(
     storageClass('rancher.io/local-path', 'WaitForFirstConsumer'),
     claim({ storageClass: 'fast' }),
   );
@@ -170,7 +173,7 @@ spec:
 });
 
 test("a StatefulSet's claims get the default StorageClass", async () => {
-  const cluster = await applied(`
+  const cluster = await createClusterWith(`
 apiVersion: apps/v1
 kind: StatefulSet
 metadata: {name: web}
@@ -192,7 +195,7 @@ spec:
 
 test('a claim can grow if its class allows that', async () => {
   const expandable = `${storageClass('ebs.csi.aws.com')}\nallowVolumeExpansion: true`;
-  const cluster = await applied(expandable, claim({ storageClass: 'fast' }));
+  const cluster = await createClusterWith(expandable, claim({ storageClass: 'fast' }));
   await cluster.sleep('1s');
   await patch(cluster, '/api/v1/namespaces/default/persistentvolumeclaims/claim', {
     spec: { resources: { requests: { storage: '5Gi' } } },
@@ -204,7 +207,7 @@ test('a claim can grow if its class allows that', async () => {
 });
 
 test('a deleted claim stays while a Pod uses it, and a deleted volume while it’s bound', async () => {
-  const cluster = await applied(
+  const cluster = await createClusterWith(
     volume('disk'),
     claim({ name: 'data' }),
     `

@@ -4,13 +4,13 @@ import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { decodeLink } from '../../../src/browser/widgets/permalink/link.ts';
 import { cases } from '../../soak.ts';
-import { brokenVersions, build } from './checker/broken-versions.ts';
-import { type Failure, failures, report, seeds, shrunk } from './checker/checker.ts';
+import { brokenVersions, buildBrokenVersion } from './checker/broken-versions.ts';
+import { describeFailure, type Failure, findFailures, seeds, shrinkFailure } from './checker/checker.ts';
 import * as implementation from './checker/implementation.ts';
-import { nonLinearizableKey, type Operation } from './checker/linearizability.ts';
+import { findNonLinearizableKey, type Operation } from './checker/linearizability.ts';
 import { Nemesis } from './checker/nemesis.ts';
-import { programOf, shrink } from './checker/schedule.ts';
-import { throughApiServer } from './checker/through-api-server.ts';
+import { generateProgram, shrink } from './checker/schedule.ts';
+import { replayThroughApiServer } from './checker/through-api-server.ts';
 
 const { SEED } = process.env;
 const sample = (count: number): number[] => (SEED ? [Number(SEED)] : seeds(1, cases(count)));
@@ -22,21 +22,21 @@ function runNemesis(seed: number): Nemesis {
 }
 
 test("random schedules of faults break none of Raft's guarantees", async () => {
-  const [failure] = failures(implementation, sample(100));
-  if (failure) expect.fail(await report(await shrunk(implementation, failure)));
+  const [failure] = findFailures(implementation, sample(100));
+  if (failure) expect.fail(await describeFailure(await shrinkFailure(implementation, failure)));
 });
 
 test('under random etcd faults, the API server is linearizable, and its watches have no gaps', async () => {
   let [requests, answered] = [0, 0];
   for (const seed of sample(10)) {
     const { schedule } = runNemesis(seed);
-    const { history, violation } = await throughApiServer(schedule);
+    const { history, violation } = await replayThroughApiServer(schedule);
     if (violation) {
       const short = await shrink(
         schedule,
-        async (fewer) => (await throughApiServer(fewer)).violation?.property === violation.property,
+        async (fewer) => (await replayThroughApiServer(fewer)).violation?.property === violation.property,
       );
-      expect.fail(await report({ violation, schedule: short }));
+      expect.fail(await describeFailure({ violation, schedule: short }));
     }
     requests += history.length;
     answered += history.filter(({ end }) => end < Infinity).length;
@@ -50,7 +50,7 @@ describe('the checker catches a version that', () => {
     '%s',
     async ([, version]) => {
       let failure: Failure | undefined;
-      for (failure of failures(await build(version), seeds(version.seed, 10_000)))
+      for (failure of findFailures(await buildBrokenVersion(version), seeds(version.seed, 10_000)))
         if (failure.violation.property === version.violates) break;
       expect(failure?.violation.property).toBe(version.violates);
     },
@@ -60,20 +60,22 @@ describe('the checker catches a version that', () => {
 test('a failure shrinks to a few steps, and its report has the seed and a link to the program', async () => {
   const version =
     brokenVersions.find(({ mistake }) => mistake.includes('votes twice')) ?? expect.unreachable();
-  const broken = await build(version);
-  const [failure = expect.unreachable()] = failures(broken, seeds(version.seed, 1_000));
-  const short = await shrunk(broken, failure);
+  const broken = await buildBrokenVersion(version);
+  const [failure = expect.unreachable()] = findFailures(broken, seeds(version.seed, 1_000));
+  const short = await shrinkFailure(broken, failure);
   expect(short.schedule.steps.length).toBeLessThanOrEqual(Math.min(12, failure.schedule.steps.length - 1));
-  const text = await report(short);
+  const text = await describeFailure(short);
   expect(text).toContain(`Seed ${failure.schedule.seed} violates election safety`);
-  expect((await decodeLink(text.slice(text.lastIndexOf('#')))).code).toBe(programOf(short.schedule));
+  expect((await decodeLink(text.slice(text.lastIndexOf('#')))).code).toBe(generateProgram(short.schedule));
 });
 
 test.each(seeds(1, 4))(
   'the program generated from schedule %i reads the same values at the same times',
   async (seed) => {
     const { schedule, trial } = runNemesis(seed);
-    const { code } = transform(programOf(schedule).replace(/^import .*/, ''), { transforms: ['typescript'] });
+    const { code } = transform(generateProgram(schedule).replace(/^import .*/, ''), {
+      transforms: ['typescript'],
+    });
     const printed: string[] = [];
     await new Function(
       'Cluster',
@@ -98,5 +100,5 @@ test.each([
     const [type, value, start, end] = words.split(' ');
     return { type, key: 'x', value, start: Number(start), end: Number(end) } as Operation;
   });
-  expect(nonLinearizableKey(history)).toBe(isLinearizable ? undefined : 'x');
+  expect(findNonLinearizableKey(history)).toBe(isLinearizable ? undefined : 'x');
 });

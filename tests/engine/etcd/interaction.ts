@@ -3,9 +3,9 @@ import type { RangeResponse, TransactionResponse } from '../../../src/engine/etc
 import { EtcdClient } from '../../../src/engine/etcd/members/client.ts';
 import type { EtcdFaults } from '../../../src/engine/etcd/members/controls.ts';
 import { EtcdCluster, type Member } from '../../../src/engine/etcd/members/etcd-cluster.ts';
-import { faultsOf } from '../../../src/engine/etcd/members/faults.ts';
+import { createEtcdFaults } from '../../../src/engine/etcd/members/faults.ts';
 import type { PeerMessage } from '../../../src/engine/etcd/members/raft-node.ts';
-import { settingsOf } from '../../../src/engine/etcd/members/settings.ts';
+import { resolveEtcdSettings } from '../../../src/engine/etcd/members/settings.ts';
 import type { Command } from '../../../src/engine/etcd/members/state-machine.ts';
 import { statusOf } from '../../../src/engine/etcd/members/status.ts';
 import type { Request } from '../../../src/engine/etcd/requests.ts';
@@ -62,13 +62,13 @@ export class Interaction {
             this.#print(
               `watch: ${events.map(({ type, kv }) => `${type} ${kv.key} at revision ${kv.modRevision}`).join(', ')}`,
             ),
-          compacted: (revision) => this.#print(`watch: canceled, compacted up to revision ${revision}`),
+          onCompacted: (revision) => this.#print(`watch: canceled, compacted up to revision ${revision}`),
         });
       case 'partition':
-        return faultsOf(this.#cluster).partition(args);
+        return createEtcdFaults(this.#cluster).partition(args);
       default:
         Reflect.apply(
-          faultsOf(this.#cluster)[command as keyof EtcdFaults],
+          createEtcdFaults(this.#cluster)[command as keyof EtcdFaults],
           undefined,
           Object.keys(options).length > 0 ? [...args, options] : args,
         );
@@ -76,7 +76,7 @@ export class Interaction {
   }
 
   #start({ seed = 1, ...options }: Options): void {
-    const settings = settingsOf({ members: 3, ...options });
+    const settings = resolveEtcdSettings({ members: 3, ...options });
     this.#cluster = new EtcdCluster({ clock: this.#clock, seed, settings });
     this.#client = new EtcdClient(this.#cluster);
     for (const member of this.#cluster.members.values()) this.#changed(member);

@@ -7,7 +7,7 @@ import { hasVerb } from '../../../src/engine/kubectl/command-line/verbs.ts';
 import {
   describeFlags,
   type FlagHelp,
-  flagsOf as loadFlags,
+  loadFlagHelp as loadFlags,
 } from '../../../src/engine/kubectl/help/flag-help.ts';
 import { subcommands } from '../../../src/engine/kubectl/help/help.ts';
 import { cases, isSoak } from '../../soak.ts';

@@ -1,9 +1,9 @@
 /** Tests JSON patches that kubectl applies on the client. */
 import { expect, test } from 'vitest';
-import { jsonPatched } from '../../../src/engine/kubectl/resource/json-patched.ts';
+import { applyClientJsonPatch } from '../../../src/engine/kubectl/resource/json-patched.ts';
 
 const replace = (path: string): unknown =>
-  jsonPatched({ resources: {} }, [{ op: 'replace', path, value: 1 }]);
+  applyClientJsonPatch({ resources: {} }, [{ op: 'replace', path, value: 1 }]);
 
 test('replace adds a missing key', () => {
   expect(replace('/resources/limits')).toEqual({ resources: { limits: 1 } });

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { JsonPath, relaxed } from '../../../src/engine/kubectl/printers/jsonpath.ts';
+import { JsonPath, normalizeJsonPath } from '../../../src/engine/kubectl/printers/jsonpath.ts';
 
 const list = {
   kind: 'List',
@@ -79,7 +79,7 @@ describe('JsonPath', () => {
   });
 
   test('a relaxed path may omit its braces and leading dot', () => {
-    for (const text of ['a.b', '.a.b', '{a.b}', '{.a.b}']) expect(relaxed(text)).toBe('{.a.b}');
-    expect(() => relaxed('{.a')).toThrow("unexpected path string, expected a 'name1.name2'");
+    for (const text of ['a.b', '.a.b', '{a.b}', '{.a.b}']) expect(normalizeJsonPath(text)).toBe('{.a.b}');
+    expect(() => normalizeJsonPath('{.a')).toThrow("unexpected path string, expected a 'name1.name2'");
   });
 });

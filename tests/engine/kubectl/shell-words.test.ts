@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
-import { shellWords } from '../../../src/engine/kubectl/command-line/shell-words.ts';
+import { splitShellWords } from '../../../src/engine/kubectl/command-line/shell-words.ts';
 
-describe('shellWords', () => {
+describe('splitShellWords', () => {
   test.each<[line: string, words: string[]]>([
     ['run nginx --image nginx', ['run', 'nginx', '--image', 'nginx']],
     ['  run\t nginx  ', ['run', 'nginx']],
@@ -18,7 +18,7 @@ describe('shellWords', () => {
     ['a#b price=5$', ['a#b', 'price=5$']],
     ['', []],
   ])('%j', (line, words) => {
-    expect(shellWords(line)).toEqual(words);
+    expect(splitShellWords(line)).toEqual(words);
   });
 
   test.each([
@@ -31,6 +31,6 @@ describe('shellWords', () => {
     'get pods\nget nodes',
     "get 'pods",
   ])('%j needs a shell', (line) => {
-    expect(shellWords(line)).toBeUndefined();
+    expect(splitShellWords(line)).toBeUndefined();
   });
 });

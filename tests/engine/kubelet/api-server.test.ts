@@ -4,7 +4,7 @@ import { ApiClient } from '../../../src/engine/api/client/client.ts';
 import type { Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
 import { ApiServer } from '../../../src/engine/apiserver/api-server.ts';
-import { initialObjects, nodeOptions } from '../../../src/engine/cluster/initial-objects.ts';
+import { initialObjects, resolveNodeOptions } from '../../../src/engine/cluster/initial-objects.ts';
 import { Containerd } from '../../../src/engine/containerd/containerd.ts';
 import { Registry } from '../../../src/engine/containerd/images/registry.ts';
 import { Etcd } from '../../../src/engine/etcd/etcd.ts';
@@ -14,7 +14,7 @@ import { Simulation } from '../../../src/engine/sim/simulation.ts';
 import { Trace } from '../../../src/engine/trace/trace.ts';
 import { Network } from '../../../src/engine/wire/dial-tcp-tls.ts';
 import { boundPod } from './node.ts';
-import { steady, story } from './recording.ts';
+import { loadRecording, maskVaryingValues } from './recording.ts';
 
 const admitAll: AdmissionChain = {
   admit: async ({ object }) => object as KubeObject,
@@ -25,10 +25,10 @@ test('a pod is bound, runs with the recorded status, and is gone a while after i
   const sim = new Simulation();
   const trace = new Trace(sim);
   const server = new ApiServer({ sim, trace, etcd: new Etcd(sim, trace), admission: admitAll });
-  server.seed(initialObjects(nodeOptions(undefined)));
+  server.seed(initialObjects(resolveNodeOptions(undefined)));
   const network = new Network(sim, trace, server);
   const client = (name: string, commonName: string, organizations: string[]): ApiClient =>
-    new ApiClient(network.opened(name, { commonName, organizations }), name);
+    new ApiClient(network.connectInstantly(name, { commonName, organizations }), name);
   const kubelet = new Kubelet({
     sim,
     trace,
@@ -62,10 +62,12 @@ test('a pod is bound, runs with the recorded status, and is gone a while after i
     });
     await sim.sleep('3s');
     const { status } = await admin.get<Pod>(`${pods}/nginx`);
-    const [recorded] = story('nginx').timeline.filter(
+    const [recorded] = loadRecording('nginx').timeline.filter(
       ({ object }) => (object as Pod | undefined)?.status?.phase === 'Running',
     );
-    expect(steady(status)).toEqual(steady((recorded?.object as Pod | undefined)?.status));
+    expect(maskVaryingValues(status)).toEqual(
+      maskVaryingValues((recorded?.object as Pod | undefined)?.status),
+    );
     await admin.delete(`${pods}/nginx`);
     await sim.sleep('5s');
     await expect(admin.get(`${pods}/nginx`)).rejects.toThrow('pods "nginx" not found');

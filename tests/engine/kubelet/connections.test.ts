@@ -1,7 +1,7 @@
 /** Tests connections from a Pod to other Pods, to Services by name and address, and to the API server. */
 import { expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';
-import { createPod, nginx, output, shell } from './pods.ts';
+import { createPod, nginx, output, shellContainer } from './pods.ts';
 
 /**
  * Creates a cluster with the Services `web`, `db` (headless) and `empty` (no endpoints). The returned `sh`
@@ -116,7 +116,7 @@ test('curl -v shows the headers, and ping’s TTL drops with each hop', async ()
   const cluster = new Cluster({ nodes: 2 });
   for (const [name, nodeName] of Object.entries({ near: 'node-1', far: 'node-2' }))
     await createPod(cluster, name, { nodeName, containers: [nginx] });
-  await createPod(cluster, 'box', { nodeName: 'node-1', containers: [shell('box', 'sleep 600')] });
+  await createPod(cluster, 'box', { nodeName: 'node-1', containers: [shellContainer('box', 'sleep 600')] });
   await cluster.sleep('10s');
   const [near, far] = ['near', 'far'].map((name) => cluster.pod(name)?.status.podIP);
   expect(await output(cluster, `exec near -- curl -sv -o /dev/null ${far}`)).toMatch(

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { valueIn } from '../../../src/engine/kubelet/containers/environment-file.ts';
+import { readEnvFileValue } from '../../../src/engine/kubelet/containers/environment-file.ts';
 
 test('a variable may be indented and have a comment', () => {
-  expect(valueIn("  B='1'\n A='2' # two\n", 'A')).toBe('2');
+  expect(readEnvFileValue("  B='1'\n A='2' # two\n", 'A')).toBe('2');
 });
 
 test('a line with a million spaces is refused', () => {
-  expect(valueIn(`${' '.repeat(1_000_000)}A`, 'A')).toBeUndefined();
+  expect(readEnvFileValue(`${' '.repeat(1_000_000)}A`, 'A')).toBeUndefined();
 });

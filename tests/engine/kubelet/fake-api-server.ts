@@ -43,7 +43,7 @@ export class FakeApiServer implements Transport {
       });
   }
 
-  bodies(suffix: string): unknown[] {
+  patchBodies(suffix: string): unknown[] {
     return this.requests
       .filter(({ method, path }) => method === 'PATCH' && path.endsWith(suffix))
       .map(({ body }) => body);

@@ -1,6 +1,6 @@
 /** Tests the kubelet's check for hostPort conflicts, with Pods that bypass the scheduler. */
 import { expect, test } from 'vitest';
-import { applied, apply } from '../controllers/deployed.ts';
+import { apply, createClusterWith } from '../controllers/helpers.ts';
 
 const main = { name: 'main', image: 'busybox', command: ['sleep', '1000'] };
 const withPort = { ...main, name: 'port', ports: [{ containerPort: 80, hostPort: 7000 }] };
@@ -25,7 +25,7 @@ test.each([
 ] as const)(
   'one hostPort in %s and %s containers gives the second Pod the reason %s',
   async (first, second, reason) => {
-    const cluster = await applied(pod('first', specs[first]));
+    const cluster = await createClusterWith(pod('first', specs[first]));
     await cluster.sleep('5s');
     await apply(cluster, pod('second', specs[second]));
     await cluster.sleep('5s');

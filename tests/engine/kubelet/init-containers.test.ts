@@ -1,7 +1,7 @@
 /** Tests failing init containers, sidecars and runAsNonRoot. No recording of a real cluster covers these. */
 import { describe, expect, test } from 'vitest';
 import type { Container, Pod } from '../../../src/engine/api/generated/core-v1.ts';
-import { rootObjection } from '../../../src/engine/kubelet/containers/run-as-non-root.ts';
+import { runAsNonRootError } from '../../../src/engine/kubelet/containers/run-as-non-root.ts';
 import { boundPod, TestNode } from './node.ts';
 
 const shell = (name: string, script: string, more: Partial<Container> = {}): Container => ({
@@ -120,7 +120,7 @@ describe('runAsNonRoot', () => {
     ['a container that overrides it with false', {}, { runAsNonRoot: false }, undefined],
   ])('%s', (_name, user, securityContext, message) => {
     pod.spec.securityContext = { runAsNonRoot: true };
-    const objection = rootObjection(pod, { ...container, securityContext }, { ...image, ...user });
+    const objection = runAsNonRootError(pod, { ...container, securityContext }, { ...image, ...user });
     if (message === undefined) expect(objection).toBeUndefined();
     else expect(objection).toContain(message);
   });

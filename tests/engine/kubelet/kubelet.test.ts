@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import { boundPod, TestNode } from './node.ts';
-import { type RecordedEntry, type Recording, steady, story } from './recording.ts';
+import { loadRecording, maskVaryingValues, type RecordedEntry, type Recording } from './recording.ts';
 
 const requests = ({ timeline }: Recording, verb: string, resource: string): RecordedEntry[] =>
   timeline.filter(
@@ -22,13 +22,15 @@ const withoutArtefact = (patch: unknown): unknown => {
   return copy;
 };
 const recordedPatches = (recording: Recording): unknown[] =>
-  steady(requests(recording, 'patch', 'pods/status').map(({ request }) => withoutArtefact(request)));
+  maskVaryingValues(
+    requests(recording, 'patch', 'pods/status').map(({ request }) => withoutArtefact(request)),
+  );
 /** Removes `lastTransitionTime`, because whether a patch includes it depends on sub-second timing. */
 const withoutTransitions = (patches: unknown[]): unknown[] =>
   JSON.parse(JSON.stringify(patches, (key, value) => (key === 'lastTransitionTime' ? undefined : value)));
 
 describe('the kubelet, after kubectl run nginx --image nginx,', () => {
-  const recording = story('nginx');
+  const recording = loadRecording('nginx');
   const node = new TestNode();
   const ran = node.run(async () => {
     node.server.put(boundPod('nginx'));
@@ -65,7 +67,7 @@ describe('the kubelet, after kubectl run nginx --image nginx,', () => {
     // `unified` is for cgroup v2, which the recorded node doesn't have.
     const compact = (value: unknown): unknown =>
       JSON.parse(
-        JSON.stringify(steady(value), (key, item) =>
+        JSON.stringify(maskVaryingValues(value), (key, item) =>
           [
             'overhead',
             'usernsOptions',
@@ -86,7 +88,7 @@ describe('the kubelet, after kubectl run nginx --image nginx,', () => {
 
   test('patches the status as was recorded', async () => {
     await ran;
-    expect(withoutTransitions(steady(node.statusPatches))).toEqual(
+    expect(withoutTransitions(maskVaryingValues(node.statusPatches))).toEqual(
       withoutTransitions(recordedPatches(recording)),
     );
   });
@@ -94,8 +96,8 @@ describe('the kubelet, after kubectl run nginx --image nginx,', () => {
   test('asks for a token bound to the pod', async () => {
     await ran;
     const [token] = node.server.requests.filter(({ path }) => path.endsWith('/token'));
-    expect(steady(token?.body)).toEqual(
-      steady(requests(recording, 'create', 'serviceaccounts/token')[0]?.request),
+    expect(maskVaryingValues(token?.body)).toEqual(
+      maskVaryingValues(requests(recording, 'create', 'serviceaccounts/token')[0]?.request),
     );
   });
 
@@ -106,7 +108,7 @@ describe('the kubelet, after kubectl run nginx --image nginx,', () => {
       .map(({ body }) => body);
     const normalize = (event: unknown): unknown =>
       JSON.parse(
-        JSON.stringify(steady(event))
+        JSON.stringify(maskVaryingValues(event))
           .replace(/nginx\.[0-9a-f]{16}/g, 'NAME')
           .replace(/in \d+ms \(\d+ms/, 'in N (N'),
       );
@@ -230,7 +232,7 @@ test('a preloaded image runs without a request to the registry', async () => {
 });
 
 test('a deleted Pod is stopped as recorded, and then removed from the API', async () => {
-  const recording = story('scenarios/delete-grace');
+  const recording = loadRecording('scenarios/delete-grace');
   const node = new TestNode();
   await node.run(async () => {
     node.server.put(boundPod('scenarios/delete-grace', (pod) => (pod.metadata.name = 'nginx-del')));
@@ -238,7 +240,7 @@ test('a deleted Pod is stopped as recorded, and then removed from the API', asyn
     node.server.markDeleted('nginx-del', 30);
     await node.sim.sleep('4s');
   });
-  expect(withoutTransitions(steady(node.statusPatches))).toEqual(
+  expect(withoutTransitions(maskVaryingValues(node.statusPatches))).toEqual(
     withoutTransitions(recordedPatches(recording)),
   );
   expect(node.server.pods.size).toBe(0);
@@ -265,7 +267,7 @@ test('a deleted Pod is stopped as recorded, and then removed from the API', asyn
 });
 
 test('a Pod with a missing image gets the recorded statuses and Events, through to its deletion', async () => {
-  const recording = story('scenarios/image-not-found');
+  const recording = loadRecording('scenarios/image-not-found');
   const node = new TestNode();
   await node.run(async () => {
     node.server.put(boundPod('scenarios/image-not-found'));
@@ -273,7 +275,7 @@ test('a Pod with a missing image gets the recorded statuses and Events, through 
     node.server.markDeleted('nope', 30);
     await node.sim.sleep('4s');
   });
-  const patches = withoutTransitions(steady(node.statusPatches));
+  const patches = withoutTransitions(maskVaryingValues(node.statusPatches));
   const recorded = withoutTransitions(recordedPatches(recording));
   expect(patches.slice(0, 4)).toEqual(recorded.slice(0, 4));
   expect(patches.slice(-3)).toEqual(recorded.slice(-3));
@@ -290,7 +292,7 @@ test('a Pod with a missing image gets the recorded statuses and Events, through 
 });
 
 test('a crashing container is restarted at once, and then with back-off', async () => {
-  const recording = story('scenarios/crash-exit1');
+  const recording = loadRecording('scenarios/crash-exit1');
   const node = new TestNode();
   await node.run(async () => {
     node.server.put(boundPod('scenarios/crash-exit1'));
@@ -314,20 +316,20 @@ test('a crashing container is restarted at once, and then with back-off', async 
 });
 
 test('a Pod that exits with 0 reaches Succeeded with the recorded status patches', async () => {
-  const recording = story('scenarios/exit0-never');
+  const recording = loadRecording('scenarios/exit0-never');
   const node = new TestNode();
   await node.run(async () => {
     node.server.put(boundPod('scenarios/exit0-never'));
     await node.sim.sleep('6s');
   });
-  expect(withoutTransitions(steady(node.statusPatches))).toEqual(
+  expect(withoutTransitions(maskVaryingValues(node.statusPatches))).toEqual(
     withoutTransitions(recordedPatches(recording)),
   );
   expect(node.server.pods.get('job-ok')?.status.phase).toBe('Succeeded');
 });
 
 test('two containers start in sequence and stop in parallel', async () => {
-  const recording = story('scenarios/two-containers');
+  const recording = loadRecording('scenarios/two-containers');
   const node = new TestNode();
   await node.run(async () => {
     node.server.put(boundPod('scenarios/two-containers'));
@@ -335,7 +337,7 @@ test('two containers start in sequence and stop in parallel', async () => {
     node.server.markDeleted('pair', 2);
     await node.sim.sleep('6s');
   });
-  expect(withoutTransitions(steady(node.statusPatches))).toEqual(
+  expect(withoutTransitions(maskVaryingValues(node.statusPatches))).toEqual(
     withoutTransitions(recordedPatches(recording)),
   );
   const stops = node.trace.events.filter(

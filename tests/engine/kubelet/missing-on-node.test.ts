@@ -1,7 +1,7 @@
 /** A Pod that asks for something that the node doesn't have doesn't run, and an Event says why. */
 import { expect, test } from 'vitest';
 import type { Cluster } from '#engine';
-import { applied, eventsAbout } from '../controllers/deployed.ts';
+import { createClusterWith, eventsAbout } from '../controllers/helpers.ts';
 
 const pod = (spec: string, container = ''): string =>
   `{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {${spec}, containers: [{name: web, image: nginx, ${container}}]}}`;
@@ -45,17 +45,17 @@ test.each([
     [pod('nodeName: node-1, resourceClaims: [{name: a, resourceClaimName: a}]')],
   ],
 ])('a Pod stays in ContainerCreating with the Event: %s', async (message, manifests) => {
-  const cluster = await applied(...manifests);
+  const cluster = await createClusterWith(...manifests);
   expect(await statusAfter(cluster, '20s')).toBe('ContainerCreating');
   expect(eventsAbout(cluster, 'Pod').join('\n')).toContain(message);
 });
 
 test('a RuntimeClass can name runc', async () => {
-  expect(await statusAfter(await applied(...runtimeClass('runc')), '20s')).toBe('Running');
+  expect(await statusAfter(await createClusterWith(...runtimeClass('runc')), '20s')).toBe('Running');
 });
 
 test('a local volume waits for its folder', async () => {
-  const cluster = await applied(...local);
+  const cluster = await createClusterWith(...local);
   expect(await statusAfter(cluster, '20s')).toBe('ContainerCreating');
   expect(eventsAbout(cluster, 'Pod').join('\n')).toContain('path "/mnt/ssd" does not exist');
   await cluster.ssh('node-1', 'mkdir -p /mnt/ssd');
@@ -64,7 +64,7 @@ test('a local volume waits for its folder', async () => {
 
 test("the kubelet rejects huge pages of a size that the node doesn't have", async () => {
   const resources = 'resources: {limits: {memory: 1Gi, hugepages-32Mi: 64Mi}}';
-  expect(await statusAfter(await applied(pod('nodeName: node-1', resources)), '20s')).toBe(
+  expect(await statusAfter(await createClusterWith(pod('nodeName: node-1', resources)), '20s')).toBe(
     'OutOfhugepages-32Mi',
   );
 });

@@ -7,7 +7,7 @@ import { Kubelet } from '../../../src/engine/kubelet/kubelet.ts';
 import { Simulation } from '../../../src/engine/sim/simulation.ts';
 import { Trace } from '../../../src/engine/trace/trace.ts';
 import { FakeApiServer } from './fake-api-server.ts';
-import { story } from './recording.ts';
+import { loadRecording } from './recording.ts';
 
 export class TestNode {
   readonly sim = new Simulation();
@@ -43,7 +43,7 @@ export class TestNode {
 
   /** The statuses that the kubelet wrote, as patches. */
   get statusPatches(): unknown[] {
-    return this.server.bodies('/status');
+    return this.server.patchBodies('/status');
   }
 
   get criMethods(): string[] {
@@ -55,7 +55,7 @@ export class TestNode {
  * Returns the Pod from a recording of a real cluster, as it was just after binding, with `change` applied.
  */
 export function boundPod(recording: string, change: (pod: Pod) => void = () => {}): Pod {
-  const entries = story(recording).timeline.filter(({ kind }) => kind === 'watch-event');
+  const entries = loadRecording(recording).timeline.filter(({ kind }) => kind === 'watch-event');
   const whole = entries.find(({ object }) => (object as Pod | undefined)?.spec)?.object as Pod;
   const pod = structuredClone(whole);
   pod.spec.nodeName = 'node-1';

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { type Authorizer, Cluster, noOpinion, type Pod } from '#engine';
 import { Node } from '../../../src/engine/apiserver/authorizers/node.ts';
-import { containerOf, createPod, nginx, output, reached, shell } from './pods.ts';
+import { containerOf, createPod, nginx, output, shellContainer, transitionsTo } from './pods.ts';
 
 async function withWeb(): Promise<Cluster> {
   const cluster = new Cluster({ nodes: 1 });
@@ -96,10 +96,10 @@ test('a Pod that is deleted by force runs until the kubelet is back', async () =
   await cluster.stop('kubelet/node-1');
   await cluster.kubectl('delete pod web --force');
   await cluster.sleep('20s');
-  expect(reached(cluster, 'exited')).toEqual([]);
+  expect(transitionsTo(cluster, 'exited')).toEqual([]);
   await cluster.start('kubelet/node-1');
   await cluster.sleep('5s');
-  expect(reached(cluster, 'exited').map(({ container }) => container)).toEqual(['web', 'pause']);
+  expect(transitionsTo(cluster, 'exited').map(({ container }) => container)).toEqual(['web', 'pause']);
   expect((await cluster.kubectl('get events')).stdout).toContain('Stopping container web');
 });
 
@@ -187,14 +187,14 @@ test("the first status is skipped if the Node authorizer doesn't know the Pod ye
 test('if containerd is stopped during a grace period, the period starts over', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'slow', {
-    containers: [shell('app', 'sleep 600')],
+    containers: [shellContainer('app', 'sleep 600')],
     terminationGracePeriodSeconds: 8,
   });
   await cluster.until({ pod: 'slow', phase: 'Running' });
   await cluster.kubectl('delete pod slow --wait=false');
   await cluster.ssh('node-1', 'sleep 2; systemctl stop containerd; sleep 3; systemctl start containerd');
   await cluster.sleep('10s');
-  expect(reached(cluster, 'exited')).toEqual([]);
+  expect(transitionsTo(cluster, 'exited')).toEqual([]);
   expect(await output(cluster, 'events')).toMatch(/FailedKillPod.*error reading from server: EOF/);
   await cluster.sleep('20s');
   expect(cluster.pod('slow')).toBeUndefined();

@@ -1,8 +1,8 @@
 /** Tests variables from ConfigMaps, Secrets and files. See pkg/kubelet/kubelet_pods.go in 1.36.4. */
 import { expect, test } from 'vitest';
 import { Cluster, type Container } from '../../../src/engine/index.ts';
-import { valueIn } from '../../../src/engine/kubelet/containers/environment-file.ts';
-import { createPod, output, shell } from './pods.ts';
+import { readEnvFileValue } from '../../../src/engine/kubelet/containers/environment-file.ts';
+import { createPod, output, shellContainer } from './pods.ts';
 
 const createNginxPod = async (
   cluster: Cluster,
@@ -78,18 +78,20 @@ test.each([
   ["B='x' y\nA='1'\n", undefined],
   ["A='open\n", undefined],
 ])('in the file %j, A is %j', (text, value) => {
-  expect(valueIn(text, 'A')).toBe(value);
+  expect(readEnvFileValue(text, 'A')).toBe(value);
 });
 
 test('a variable can come from a file that an init container has written', async () => {
   const cluster = new Cluster({ nodes: 1 });
   const reading = (key: string): object =>
-    shell(key.toLowerCase(), 'echo "$VALUE"; sleep 600', {
+    shellContainer(key.toLowerCase(), 'echo "$VALUE"; sleep 600', {
       env: [{ name: 'VALUE', valueFrom: { fileKeyRef: { volumeName: 'data', path: 'env', key } } }],
     });
   await createPod(cluster, 'app', {
     initContainers: [
-      shell('write', `echo "A='blue'" > /data/env`, { volumeMounts: [{ name: 'data', mountPath: '/data' }] }),
+      shellContainer('write', `echo "A='blue'" > /data/env`, {
+        volumeMounts: [{ name: 'data', mountPath: '/data' }],
+      }),
     ],
     containers: [reading('A'), reading('B')],
     volumes: [{ name: 'data', emptyDir: {} }],

@@ -7,7 +7,7 @@ import { privateField } from '../private-field.ts';
 
 export const nginx = { name: 'web', image: 'nginx' };
 
-export const shell = (name: string, script: string, more: object = {}): object => ({
+export const shellContainer = (name: string, script: string, more: object = {}): object => ({
   name,
   image: 'busybox',
   command: ['sh', '-c', script],
@@ -25,7 +25,7 @@ export async function output(cluster: Cluster, line: string): Promise<string> {
 export const containerOf = (cluster: Cluster, pod: string) => cluster.pod(pod)?.status.containerStatuses?.[0];
 
 /** Returns each time that a container entered `state`, with the simulated time in `seconds`. */
-export const reached = (cluster: Cluster, state: 'running' | 'exited') =>
+export const transitionsTo = (cluster: Cluster, state: 'running' | 'exited') =>
   cluster.trace
     .ofKind('container.state')
     .flatMap(({ at, data }) => (data.state === state ? { ...data, seconds: at / 1e6 } : []));

@@ -5,7 +5,7 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';
 import { formatUrl, probeUrl, requestPath } from '../../../src/engine/kubelet/prober/probe-url.ts';
-import { createPod, nginx, output, shell } from './pods.ts';
+import { createPod, nginx, output, shellContainer } from './pods.ts';
 
 const pod = (container: object, spec: object = {}): string =>
   JSON.stringify({
@@ -247,8 +247,8 @@ test("while a Pod terminates, only a sidecar's liveness probe keeps running", as
   const cluster = new Cluster({ nodes: 1 });
   const livenessProbe = { exec: { command: ['true'] }, periodSeconds: 3 };
   await createPod(cluster, 'app', {
-    initContainers: [shell('side', 'sleep 600', { restartPolicy: 'Always', livenessProbe })],
-    containers: [shell('main', 'sleep 600', { livenessProbe })],
+    initContainers: [shellContainer('side', 'sleep 600', { restartPolicy: 'Always', livenessProbe })],
+    containers: [shellContainer('main', 'sleep 600', { livenessProbe })],
   });
   await cluster.sleep('5s');
   await cluster.kubectl('delete pod app --grace-period 5');

@@ -54,9 +54,9 @@ export interface RuncRecording {
 const read = (name: string): unknown =>
   JSON.parse(readFileSync(new URL(`../../golden/recordings/story/${name}.json`, import.meta.url), 'utf8'));
 
-export const story = (name: string): Recording => read(name) as Recording;
+export const loadRecording = (name: string): Recording => read(name) as Recording;
 
-export function runcStory(): RuncRecording {
+export function loadRuncRecording(): RuncRecording {
   const recorded = Object.entries((read('runc') as RuncRecording).containers);
   return {
     containers: Object.fromEntries(recorded.map(([name, container]) => [name, onCgroupV2(container)])),
@@ -64,7 +64,7 @@ export function runcStory(): RuncRecording {
 }
 
 /** Replaces values that vary between runs (times, IDs, addresses) with placeholders such as `TIME`. */
-export function steady<T>(value: T): T {
+export function maskVaryingValues<T>(value: T): T {
   const text = JSON.stringify(value)
     .replace(/\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z/g, 'TIME')
     .replace(/[0-9a-f]{64}/g, 'ID')

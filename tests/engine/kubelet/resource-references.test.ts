@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Cluster } from '#engine';
 import { quantityValue } from '../../../src/engine/api/quantities.ts';
-import { applied, eventsAbout } from '../controllers/deployed.ts';
+import { createClusterWith, eventsAbout } from '../controllers/helpers.ts';
 
 const limited = (memory?: string) => memory && { resources: { limits: { memory } } };
 const container = (name: string, memory?: string, seconds = '1000') => ({
@@ -31,7 +31,7 @@ async function startPod(variables: readonly string[], files: readonly string[]):
     ],
     volumes: [{ name: 'info', downwardAPI: { items: files.map((path) => ({ path, ...reference(path) })) } }],
   };
-  const cluster = await applied(
+  const cluster = await createClusterWith(
     JSON.stringify({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'web' }, spec }),
   );
   await cluster.sleep('30s');

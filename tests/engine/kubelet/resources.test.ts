@@ -1,7 +1,7 @@
 /** Tests resource limits, eviction, and resizing a running Pod. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
-import { containerOf, createPod, nginx, output, shell } from './pods.ts';
+import { containerOf, createPod, nginx, output, shellContainer } from './pods.ts';
 
 test('a node that is low on memory evicts the Pod that uses more than it requested', async () => {
   const cluster = new Cluster({ nodes: [{ name: 'small', memory: '1Gi' }] });
@@ -36,7 +36,7 @@ test.each(['seq 1000', 'head -c 2097152 /dev/zero'])(
     const cluster = new Cluster({ nodes: 1 });
     await createPod(cluster, 'writer', {
       containers: [
-        shell('app', `${writer} > /data/numbers; sleep 600`, {
+        shellContainer('app', `${writer} > /data/numbers; sleep 600`, {
           volumeMounts: [{ name: 'data', mountPath: '/data' }],
         }),
       ],
@@ -88,7 +88,7 @@ test.each([
   const resources = { limits: { 'ephemeral-storage': '10Mi' } };
   await createPod(cluster, 'writer', {
     containers: [
-      shell('app', `dd if=/dev/zero of=/tmp/big bs=1M count=${count}; sleep 600`, { resources }),
+      shellContainer('app', `dd if=/dev/zero of=/tmp/big bs=1M count=${count}; sleep 600`, { resources }),
       { ...nginx, resources },
     ],
   });
@@ -100,9 +100,13 @@ test("a memory limit isn't lowered until the memory is free", async () => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'app', {
     containers: [
-      shell('app', 'dd if=/dev/zero of=/dev/shm/big bs=1M count=40; sleep 30; rm /dev/shm/big; sleep 600', {
-        resources: { requests: { memory: '16Mi' }, limits: { memory: '128Mi' } },
-      }),
+      shellContainer(
+        'app',
+        'dd if=/dev/zero of=/dev/shm/big bs=1M count=40; sleep 30; rm /dev/shm/big; sleep 600',
+        {
+          resources: { requests: { memory: '16Mi' }, limits: { memory: '128Mi' } },
+        },
+      ),
     ],
   });
   await cluster.sleep('5s');
@@ -128,7 +132,7 @@ test("a memory limit isn't lowered until the memory is free", async () => {
 test('a busy loop gets no more CPU time than its limit', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'busy', {
-    containers: [shell('app', 'while true; do :; done', { resources: { limits: { cpu: '100m' } } })],
+    containers: [shellContainer('app', 'while true; do :; done', { resources: { limits: { cpu: '100m' } } })],
   });
   await cluster.until({ pod: 'busy', phase: 'Running' });
   await cluster.sleep('20s');
@@ -149,7 +153,7 @@ test('an evicted Pod whose containers exit with 0 has succeeded', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'writer', {
     containers: [
-      shell('app', 'head -c 2097152 /dev/zero > /tmp/big; trap "exit 0" TERM; sleep 600 & wait', {
+      shellContainer('app', 'head -c 2097152 /dev/zero > /tmp/big; trap "exit 0" TERM; sleep 600 & wait', {
         resources: { limits: { 'ephemeral-storage': '1Mi' } },
       }),
     ],

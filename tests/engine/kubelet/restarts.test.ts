@@ -1,7 +1,7 @@
 /** Tests the order in which containers start and stop, restart back-off, and grace periods. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
-import { containerOf, createPod, nginx, output, reached, shell } from './pods.ts';
+import { containerOf, createPod, nginx, output, shellContainer, transitionsTo } from './pods.ts';
 
 const gracefulScript = 'trap "echo got TERM; sleep 3; exit 0" TERM; while true; do sleep 1; done';
 const rule = (action: string) => ({
@@ -11,17 +11,17 @@ const rule = (action: string) => ({
 const data = { volumeMounts: [{ name: 'data', mountPath: '/data' }] };
 const volumes = [{ name: 'data', emptyDir: {} }];
 const startOrder = (cluster: Cluster): string[] =>
-  reached(cluster, 'running').map(({ container }) => container);
+  transitionsTo(cluster, 'running').map(({ container }) => container);
 const restartDelays = (cluster: Cluster): number[] => {
-  const ends = reached(cluster, 'exited');
-  return reached(cluster, 'running')
+  const ends = transitionsTo(cluster, 'exited');
+  return transitionsTo(cluster, 'running')
     .slice(2)
     .map(({ seconds }, index) => seconds - (ends[index]?.seconds ?? 0));
 };
 
 test('CrashLoopBackOff waits 10, 20, … 300 seconds, and old containers are removed', async () => {
   const cluster = new Cluster({ nodes: 1 });
-  await createPod(cluster, 'crash', { containers: [shell('app', 'echo oops; exit 1')] });
+  await createPod(cluster, 'crash', { containers: [shellContainer('app', 'echo oops; exit 1')] });
   await cluster.sleep('20m');
   for (const [index, least] of [0, 10, 20, 40, 80, 160, 300, 300].entries()) {
     expect(restartDelays(cluster)[index]).toBeGreaterThanOrEqual(least);
@@ -35,7 +35,7 @@ test('CrashLoopBackOff waits 10, 20, … 300 seconds, and old containers are rem
 
 test('a container that has run for ten minutes is restarted right away', async () => {
   const cluster = new Cluster({ nodes: 1 });
-  await createPod(cluster, 'slow', { containers: [shell('app', 'sleep 610; exit 1')] });
+  await createPod(cluster, 'slow', { containers: [shellContainer('app', 'sleep 610; exit 1')] });
   await cluster.sleep('21m');
   expect(restartDelays(cluster).map((seconds) => seconds < 2)).toEqual([true, true]);
 });
@@ -48,8 +48,11 @@ test.each([
   const failsOnce = 'sleep 2; test -f /data/ran && exit 0; touch /data/ran; exit 42';
   await createPod(cluster, 'job', {
     restartPolicy: 'Never',
-    initContainers: [shell('setup', 'true')],
-    containers: [shell('app', failsOnce, { ...data, ...rule(action) }), shell('other', 'sleep 10')],
+    initContainers: [shellContainer('setup', 'true')],
+    containers: [
+      shellContainer('app', failsOnce, { ...data, ...rule(action) }),
+      shellContainer('other', 'sleep 10'),
+    ],
     volumes,
   });
   await cluster.until({ pod: 'job', phase: 'Succeeded' });
@@ -60,8 +63,8 @@ test.each([
 test('a sidecar that keeps crashing does not hold up the restart of a container', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'pair', {
-    initContainers: [shell('side', 'sleep 2', { restartPolicy: 'Always' })],
-    containers: [shell('app', 'sleep 8'), nginx],
+    initContainers: [shellContainer('side', 'sleep 2', { restartPolicy: 'Always' })],
+    containers: [shellContainer('app', 'sleep 8'), nginx],
   });
   await cluster.sleep('13s');
   expect(startOrder(cluster)).toEqual(['pause', 'side', 'app', 'web', 'side', 'app']);
@@ -69,7 +72,7 @@ test('a sidecar that keeps crashing does not hold up the restart of a container'
 
 test('when pause dies, the Pod gets a new sandbox and address, and its init containers run again', async () => {
   const cluster = new Cluster({ nodes: 1 });
-  await createPod(cluster, 'web', { initContainers: [shell('setup', 'true')], containers: [nginx] });
+  await createPod(cluster, 'web', { initContainers: [shellContainer('setup', 'true')], containers: [nginx] });
   await cluster.until({ pod: 'web', condition: 'Ready' });
   await cluster.ssh('node-1', 'kill -9 $(pidof pause)');
   await cluster.sleep('8s');
@@ -87,13 +90,13 @@ test.each([
   'a deleted Pod whose program %s ends at the expected time',
   async (_, script, flags, { exitCode, endsAfter, goneAfter }) => {
     const cluster = new Cluster({ nodes: 1 });
-    await createPod(cluster, 'app', { containers: [shell('app', script)] });
+    await createPod(cluster, 'app', { containers: [shellContainer('app', script)] });
     await cluster.until({ pod: 'app', condition: 'Ready' });
     const from = cluster.now / 1e6;
     await cluster.kubectl(`delete pod app ${flags}`);
     expect(Math.abs(cluster.now / 1e6 - from - goneAfter)).toBeLessThan(1);
     await cluster.sleep('3s');
-    const [end] = reached(cluster, 'exited');
+    const [end] = transitionsTo(cluster, 'exited');
     expect(end?.exitCode).toBe(exitCode);
     expect((end?.seconds ?? 0) - from).toBeCloseTo(endsAfter, 0);
   },
@@ -102,7 +105,7 @@ test.each([
 test('a sidecar gets what is left of the grace period, and logs -f shows its signal', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'pair', {
-    initContainers: [shell('side', gracefulScript, { restartPolicy: 'Always' })],
+    initContainers: [shellContainer('side', gracefulScript, { restartPolicy: 'Always' })],
     containers: [{ ...nginx, lifecycle: { preStop: { sleep: { seconds: 10 } } } }],
   });
   await cluster.until({ pod: 'pair', condition: 'Ready' });
@@ -115,7 +118,7 @@ test('a sidecar gets what is left of the grace period, and logs -f shows its sig
 
 test('the previous log is gone when the next container has ended', async () => {
   const cluster = new Cluster({ nodes: 1 });
-  await createPod(cluster, 'crash', { containers: [shell('app', 'echo oops; sleep 5; exit 1')] });
+  await createPod(cluster, 'crash', { containers: [shellContainer('app', 'echo oops; sleep 5; exit 1')] });
   await cluster.sleep('10s');
   expect(await output(cluster, 'logs crash --previous')).toBe('oops\n');
   await cluster.sleep('6s');
@@ -127,7 +130,7 @@ test('a kubelet that keeps two ended containers still has the previous log', asy
   const cluster = new Cluster({ nodes: 1 });
   const flags = 'KUBELET_KUBEADM_ARGS=--maximum-dead-containers-per-container=2';
   await cluster.ssh('node-1', `echo ${flags} > /var/lib/kubelet/kubeadm-flags.env`);
-  await createPod(cluster, 'crash', { containers: [shell('app', 'echo oops; sleep 5; exit 1')] });
+  await createPod(cluster, 'crash', { containers: [shellContainer('app', 'echo oops; sleep 5; exit 1')] });
   await cluster.sleep('16s');
   expect(await output(cluster, 'logs crash --previous')).toBe('oops\n');
 });

@@ -4,7 +4,7 @@ import type { Container, Pod } from '../../../src/engine/api/generated/core-v1.t
 import { systemCallsOf } from '../../../src/engine/runc/container-system-calls.ts';
 import type { OciSpec } from '../../../src/engine/runc/oci-spec.ts';
 import { boundPod, TestNode } from '../kubelet/node.ts';
-import { type RuncRecording, runcStory } from '../kubelet/recording.ts';
+import { loadRuncRecording, type RuncRecording } from '../kubelet/recording.ts';
 
 const seccompProfile = { type: 'RuntimeDefault' };
 const hardened: Partial<Container> = {
@@ -37,7 +37,7 @@ test.each([
   ['hardened', hardened],
   ['seccomp-only', { securityContext: { seccompProfile } }],
 ] as const)('the %s container has the recorded privileges and system calls', async (name, container) => {
-  const containers = runcStory().containers as unknown as Readonly<Record<string, Recorded>>;
+  const containers = loadRuncRecording().containers as unknown as Readonly<Record<string, Recorded>>;
   const recorded = containers[name] as Recorded;
   const node = new TestNode();
   await node.run(async () => {

@@ -10,9 +10,9 @@ import { Runc } from '../../../src/engine/runc/runc.ts';
 import { Simulation } from '../../../src/engine/sim/simulation.ts';
 import { Trace } from '../../../src/engine/trace/trace.ts';
 import { boundPod, TestNode } from '../kubelet/node.ts';
-import { type RecordedCall, runcStory } from '../kubelet/recording.ts';
+import { loadRuncRecording, type RecordedCall } from '../kubelet/recording.ts';
 
-const recording = runcStory();
+const recording = loadRuncRecording();
 const node = new TestNode();
 
 beforeAll(() =>

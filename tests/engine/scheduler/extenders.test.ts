@@ -3,7 +3,7 @@ import type { ServerResponse } from 'node:http';
 import { expect, test } from 'vitest';
 import { Cluster, host } from '#engine';
 import type { Extender } from '../../../src/engine/scheduler/configuration/scheduler-configuration.ts';
-import { type Asked, withServer } from '../local-server.ts';
+import { type ReceivedRequest, withServer } from '../local-server.ts';
 
 const nodes = ['a', 'b', 'c'].map((name) => ({ name, cpu: '2' }));
 
@@ -26,7 +26,7 @@ async function schedule(cluster: Cluster, command = 'run nginx --image nginx') {
 
 const favor =
   (name: string, score = 10) =>
-  ({ body }: Asked) =>
+  ({ body }: ReceivedRequest) =>
     body.NodeNames.map((Host: string) => ({ Host, Score: Host === name ? score : 0 }));
 
 test('an extender’s score is multiplied by 10 and its weight, and added to the plugins’ total', async () => {
@@ -44,7 +44,7 @@ test('an extender’s score is multiplied by 10 and its weight, and added to the
       weighted: 120,
     });
     expect(asked).toHaveLength(1);
-    const [{ path, body }] = asked as [Asked];
+    const [{ path, body }] = asked as [ReceivedRequest];
     expect(path).toBe('/prioritize');
     expect(Object.keys(body)).toEqual(['Pod', 'Nodes', 'NodeNames']);
     expect(body).toMatchObject({ Pod: { metadata: { name: 'nginx' } }, Nodes: null });
@@ -53,7 +53,7 @@ test('an extender’s score is multiplied by 10 and its weight, and added to the
 });
 
 test('without nodeCacheCapable, an extender receives whole Node objects', async () => {
-  const answer = ({ body }: Asked) =>
+  const answer = ({ body }: ReceivedRequest) =>
     // Lowercase keys must work, because Go's JSON decoder ignores case.
     body.Nodes.items.map(({ metadata }: { metadata: { name: string } }) => ({
       host: metadata.name,
@@ -87,7 +87,7 @@ test('with an extender, ties are broken at random, but repeatably for a seed', a
 });
 
 test('an extender can filter out nodes, and the decision shows its reasons', async () => {
-  const answer = ({ body: { NodeNames } }: Asked) => ({
+  const answer = ({ body: { NodeNames } }: ReceivedRequest) => ({
     NodeNames: [],
     FailedNodes: Object.fromEntries(NodeNames.map((name: string) => [name, 'node(s) had no license'])),
   });
@@ -106,7 +106,7 @@ test('an extender can filter out nodes, and the decision shows its reasons', asy
   });
 });
 
-const broken = (_asked: Asked, response: ServerResponse) => void response.writeHead(500).end('{}');
+const broken = (_asked: ReceivedRequest, response: ServerResponse) => void response.writeHead(500).end('{}');
 
 test.each([false, true])(
   'a failed filterVerb blocks the Pod unless the extender is ignorable (%s)',
@@ -190,7 +190,7 @@ test('cluster.whatIf calls the extender with the changed nodes', async () => {
 
 test('an extender with a bindVerb binds the Pod instead of DefaultBinder', async () => {
   let cluster: Cluster;
-  const bind = async ({ body }: Asked) => {
+  const bind = async ({ body }: ReceivedRequest) => {
     const binding = { metadata: { name: body.PodName }, target: { kind: 'Node', name: 'c' } };
     const path = `/api/v1/namespaces/default/pods/${body.PodName}/binding`;
     await cluster.request({ method: 'POST', path, body: { apiVersion: 'v1', kind: 'Binding', ...binding } });
@@ -239,7 +239,9 @@ async function preemptWith(extender: Extender) {
 }
 
 test.each(['a', 'b'])('a preemptVerb can limit preemption to node %s', async (node) => {
-  const only = ({ body }: Asked) => ({ NodeNameToMetaVictims: { [node]: body.NodeNameToMetaVictims[node] } });
+  const only = ({ body }: ReceivedRequest) => ({
+    NodeNameToMetaVictims: { [node]: body.NodeNameToMetaVictims[node] },
+  });
   await withServer(only, async (urlPrefix, asked) => {
     expect((await preemptWith({ urlPrefix })).node).toBe(node);
     expect(asked[0]?.body).toMatchObject({

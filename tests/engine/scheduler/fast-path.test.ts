@@ -17,20 +17,20 @@ import { type SchedulingBench, schedulingBench } from '../../golden/adapters/sch
 import { cases } from '../../soak.ts';
 import {
   everything,
-  nearAndAway,
+  type NodeShape,
   nodeOf,
   objects,
+  podAffinityFocus,
   type RandomCluster,
   randomCluster,
-  type Shape,
   spreading,
 } from './random-cluster.ts';
-import { type Outcome, ReferenceScheduler } from './reference-cycle.ts';
+import { type CycleOutcome, ReferenceScheduler } from './reference-cycle.ts';
 
 test.each([
   ['pods of all kinds', everything, { min: 1, max: 9 }, 40, 50],
   ['pods that spread', spreading, { min: 3, max: 9 }, 40, 60],
-  ['pods that are near or away from others', nearAndAway, { min: 3, max: 9 }, 40, 60],
+  ['pods that are near or away from others', podAffinityFocus, { min: 3, max: 9 }, 40, 60],
   ['many nodes, of which some are sampled', everything, { min: 100, max: 240 }, 30, 8],
 ] as const)(
   '%s: every cycle matches the reference scheduler',
@@ -131,7 +131,10 @@ async function expectSameDecisions({
   }
 }
 
-async function engineOutcome({ context, trace, run }: SchedulingBench, pod: ReadonlyPod): Promise<Outcome> {
+async function engineOutcome(
+  { context, trace, run }: SchedulingBench,
+  pod: ReadonlyPod,
+): Promise<CycleOutcome> {
   const from = trace.length;
   const result = await run(() => schedulePod(context, new CycleState(), pod));
   const { nextStartNodeIndex } = context;
@@ -139,7 +142,7 @@ async function engineOutcome({ context, trace, run }: SchedulingBench, pod: Read
   if (result.outcome === 'no-nodes')
     return { feasible: [], refused: {}, absent: ['UnschedulableAndUnresolvable'], nextStartNodeIndex };
   const { absent, nodes } = result.diagnosis.nodeToStatus;
-  const outcome: Outcome = {
+  const outcome: CycleOutcome = {
     feasible: result.outcome === 'scheduled' ? result.feasible.map(({ name }) => name) : [],
     refused: Object.fromEntries(
       [...nodes].map(([node, { plugin, code, reasons }]) => [node, [plugin, code, ...reasons]]),
@@ -152,7 +155,7 @@ async function engineOutcome({ context, trace, run }: SchedulingBench, pod: Read
   return outcome;
 }
 
-function scoresOf(result: ScheduleResult): Pick<Outcome, 'scores' | 'totals'> {
+function scoresOf(result: ScheduleResult): Pick<CycleOutcome, 'scores' | 'totals'> {
   if (result.outcome !== 'scheduled' || !result.scores) return {};
   const { plugins, totals } = result.scores;
   const scores = plugins.map(({ plugin, weight, raw, normalized }) => ({ plugin, weight, raw, normalized }));
@@ -160,7 +163,7 @@ function scoresOf(result: ScheduleResult): Pick<Outcome, 'scores' | 'totals'> {
 }
 
 /** Checks that the trace matches a cycle's outcome, even after the cloning that `postMessage` does. */
-function expectTraced(trace: Trace, from: number, outcome: Outcome): void {
+function expectTraced(trace: Trace, from: number, outcome: CycleOutcome): void {
   for (const { kind, data } of structuredClone(trace.events.slice(from))) {
     if (kind === 'nodes.filtered') {
       const { feasible, refused } = data as EventData['nodes.filtered'];
@@ -272,7 +275,7 @@ const podWithApp = (name: string, spec: Partial<Pod['spec']>): Pod =>
     status: {},
   });
 
-const plainNode: Shape = {
+const plainNode: NodeShape = {
   zone: 'z1',
   disk: undefined,
   hostname: true,

@@ -1,10 +1,10 @@
-import type { Change } from './plugin-text.ts';
+import type { SourceEdit } from './plugin-text.ts';
 
 /**
  * One-line edits that change each built-in scheduler plugin's decisions. A plugin that both filters and
  * scores has an edit for each.
  */
-export const pluginChanges: readonly (Change & { readonly plugin: string })[] = [
+export const pluginChanges: readonly (SourceEdit & { readonly plugin: string })[] = [
   { plugin: 'SchedulingGates', from: 'schedulingGates.length === 0', to: 'schedulingGates.length < 2' },
   { plugin: 'PrioritySort', from: 'first > second', to: 'first < second' },
   {

@@ -2,9 +2,9 @@
 import { stripTypeScriptTypes } from 'node:module';
 import * as engine from '../../../src/engine/index.ts';
 import type { PluginOrFactory } from '../../../src/engine/plugin-api/scheduling/framework.ts';
-import { type Change, pluginText } from './plugin-text.ts';
+import { pluginText, type SourceEdit } from './plugin-text.ts';
 
-export function pluginFromFile(name: string, change?: Change): PluginOrFactory {
+export function pluginFromFile(name: string, change?: SourceEdit): PluginOrFactory {
   const program = stripTypeScriptTypes(pluginText(name, change))
     .replace(/^import (\{[^}]*\}) from '#engine';/gm, 'const $1 = engine;')
     .replace(/^export /gm, '');

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 
 /** A text replacement. `from` must occur exactly once in the file. */
-export interface Change {
+export interface SourceEdit {
   readonly from: string;
   readonly to: string;
 }
@@ -12,7 +12,7 @@ export const pluginFile = (name: string): string =>
   `${name.replace(/(?<!^)([A-Z])/g, '-$1').toLowerCase()}.ts`;
 
 /** Returns a plugin's source code, with `change` applied. */
-export function pluginText(name: string, change?: Change): string {
+export function pluginText(name: string, change?: SourceEdit): string {
   const file = pluginFile(name);
   const path = new URL(`../../../src/engine/scheduler/plugins/${file}`, import.meta.url);
   const text = readFileSync(path, 'utf8');

@@ -133,7 +133,7 @@ export const spreading: Focus = {
   nodeSelector: 20,
   nodeAffinity: 40,
 };
-export const nearAndAway: Focus = { podAffinity: 80, podAntiAffinity: 80 };
+export const podAffinityFocus: Focus = { podAffinity: 80, podAntiAffinity: 80 };
 
 /** Generates the fields of a Pod that affect scheduling. */
 const featuresOf = (focus: Focus) =>
@@ -218,9 +218,9 @@ const shape = fc.record({
   images: fc.subarray(Object.keys(imageBytes)),
 });
 
-export type Shape = typeof shape extends fc.Arbitrary<infer T> ? T : never;
+export type NodeShape = typeof shape extends fc.Arbitrary<infer T> ? T : never;
 
-export function nodeOf(index: number, shape: Shape): Node {
+export function nodeOf(index: number, shape: NodeShape): Node {
   const { zone, disk, hostname, taints, unschedulable, cpu, memory, pods, gpu, images } = shape;
   const name = `n${index}`;
   return deepFreeze({
@@ -242,8 +242,8 @@ export function nodeOf(index: number, shape: Shape): Node {
   } as Node);
 }
 
-export type Happening =
-  | { readonly what: 'node set'; readonly index: number; readonly shape: Shape }
+export type ClusterChange =
+  | { readonly what: 'node set'; readonly index: number; readonly shape: NodeShape }
   | { readonly what: 'node removed'; readonly index: number }
   | { readonly what: 'pod scheduled'; readonly template: number; readonly nominatedTo: number | undefined }
   | { readonly what: 'pod nominated'; readonly template: number; readonly index: number }
@@ -252,7 +252,7 @@ export type Happening =
   | { readonly what: 'pod terminating'; readonly which: number };
 
 const any = fc.nat({ max: 10_000 });
-const happening: fc.Arbitrary<Happening> = fc.oneof(
+const happening: fc.Arbitrary<ClusterChange> = fc.oneof(
   { weight: 2, arbitrary: fc.record({ what: fc.constant('node set' as const), index: any, shape }) },
   { weight: 1, arbitrary: fc.record({ what: fc.constant('node removed' as const), index: any }) },
   {
@@ -275,7 +275,7 @@ const happening: fc.Arbitrary<Happening> = fc.oneof(
 export interface RandomCluster {
   readonly nodes: readonly Node[];
   readonly templates: readonly Pod[];
-  readonly happenings: readonly Happening[];
+  readonly happenings: readonly ClusterChange[];
   readonly percentageOfNodesToScore: number;
   readonly startNodeIndex: number;
 }
@@ -298,7 +298,7 @@ export const randomCluster = (
     .map(({ count, shapes, ...rest }) => ({
       ...rest,
       nodes: Array.from({ length: count }, (_, index) =>
-        nodeOf(index, shapes[index % shapes.length] as Shape),
+        nodeOf(index, shapes[index % shapes.length] as NodeShape),
       ),
     }));
 

@@ -56,7 +56,7 @@ export async function onRealApi(
   server.seed([...initialObjects([]), ...nodes]);
   const network = new Network(sim, trace, server);
   const user = (commonName: string, organizations: readonly string[] = []): ApiClient =>
-    new ApiClient(network.opened(commonName, { commonName, organizations }), commonName);
+    new ApiClient(network.connectInstantly(commonName, { commonName, organizations }), commonName);
   const scheduler = new Scheduler({ sim, trace, client: user('system:kube-scheduler') });
   const admin = user('kubernetes-admin', ['system:masters']);
   const api: RealApi = {

@@ -19,11 +19,11 @@ import { loadConfiguration } from '../../../src/engine/scheduler/configuration/c
 import { makeProfiles } from '../../../src/engine/scheduler/configuration/configured-profiles.ts';
 import type { ProfilePlugin } from '../../../src/engine/scheduler/framework/extension-points.ts';
 import type { ReaderPlugins } from '../../../src/engine/scheduler/framework/profile.ts';
-import { nodesToFind, rootByTheBook } from './reference-rules.ts';
+import { nodesToFind, referenceHeapRoot } from './reference-rules.ts';
 
 type ReadonlyNode = DeepReadonly<Node>;
 
-export interface Cell {
+export interface ReferencePluginScores {
   readonly plugin: string;
   readonly weight: number;
   readonly raw: readonly number[];
@@ -31,14 +31,14 @@ export interface Cell {
 }
 
 /** The result of one scheduling cycle. */
-export interface Outcome {
+export interface CycleOutcome {
   /** The nodes that passed the filters, in search order. */
   readonly feasible: readonly string[];
   /** Maps each rejected node's name to `[plugin, code, ...reasons]`. */
   readonly refused: Readonly<Record<string, readonly string[]>>;
   /** The default status for nodes that aren't in `refused`, as `[code, ...reasons]`. */
   readonly absent: readonly string[];
-  readonly scores?: readonly Cell[];
+  readonly scores?: readonly ReferencePluginScores[];
   readonly totals?: readonly number[];
   readonly node?: string;
   readonly nextStartNodeIndex: number;
@@ -95,7 +95,7 @@ export class ReferenceScheduler {
     this.#zones = this.#zones.filter(({ nodes }) => nodes.length > 0);
   }
 
-  async schedule(pod: ReadonlyPod): Promise<Outcome> {
+  async schedule(pod: ReadonlyPod): Promise<CycleOutcome> {
     this.#nodes = this.#makeNodes();
     const state = new CycleState();
     const none = { feasible: [], refused: {}, absent: ['UnschedulableAndUnresolvable'] };
@@ -134,7 +134,7 @@ export class ReferenceScheduler {
     const totals = feasible.map((_, index) =>
       scores.reduce((sum, { weight, normalized }) => sum + weight * (normalized[index] ?? 0), 0),
     );
-    return { ...search, scores, totals, node: feasible[rootByTheBook(totals)]?.name ?? '' };
+    return { ...search, scores, totals, node: feasible[referenceHeapRoot(totals)]?.name ?? '' };
   }
 
   #makeNodes(): NodeInfo[] {
@@ -233,8 +233,12 @@ export class ReferenceScheduler {
       .filter((plugin) => plugin[point] && !state.skippedFilterPlugins.has(plugin.name));
   }
 
-  async #score(pod: ReadonlyPod, nodes: readonly NodeInfo[], state: CycleState): Promise<Cell[]> {
-    const cells: Cell[] = [];
+  async #score(
+    pod: ReadonlyPod,
+    nodes: readonly NodeInfo[],
+    state: CycleState,
+  ): Promise<ReferencePluginScores[]> {
+    const cells: ReferencePluginScores[] = [];
     const running: ProfilePlugin[] = [];
     for (const entry of this.#plugins) {
       const answer = await entry.plugin.preScore?.(pod, nodes, state);

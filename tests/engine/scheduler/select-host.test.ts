@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { naturalLogarithm } from '../../../src/engine/plugin-api/scheduling/natural-logarithm.ts';
 import { heapInit, heapPop, heapPush } from '../../../src/engine/scheduler/queue/heap.ts';
 import { selectHost } from '../../../src/engine/scheduler/score.ts';
-import { rootByTheBook } from './reference-rules.ts';
+import { referenceHeapRoot } from './reference-rules.ts';
 
 const totals = fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 1, maxLength: 40 });
 
@@ -12,7 +12,7 @@ test('the winner has the highest total and is the root that heap.Init leaves', (
     fc.property(totals, (scores) => {
       const winner = selectHost(scores);
       expect(scores[winner]).toBe(Math.max(...scores));
-      expect(winner).toBe(rootByTheBook(scores));
+      expect(winner).toBe(referenceHeapRoot(scores));
     }),
   );
 });

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Node, Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import { deepFreeze } from '../../../src/engine/api/object.ts';
-import { keptRules, sharedRules } from '../../../src/engine/scheduler/framework/shared-rules.ts';
+import { sharedRules, sharedRuleWarnings } from '../../../src/engine/scheduler/framework/shared-rules.ts';
 import { fakeApi } from './fake-api.ts';
 import { pluginFromFile } from './plugin-file.ts';
 
@@ -39,7 +39,7 @@ test.each([
   [['NodeAffinity'], [sentence('NodeAffinity', 'TaintToleration, PodTopologySpread')]],
   [['NodeAffinity', 'PodTopologySpread'], [sentence('NodeAffinity or PodTopologySpread', 'TaintToleration')]],
 ])('replacing the plugins %j gives the notes %j', (swapped, sentences) => {
-  expect(keptRules(swapped)).toEqual(sentences);
+  expect(sharedRuleWarnings(swapped)).toEqual(sentences);
 });
 
 test('a decision’s caption names the related plugins that an edit doesn’t affect', async () => {

@@ -13,7 +13,7 @@ test('sim.arrival pauses the simulated clock until the external promise resolves
     log.push(`another at ${sim.now}`);
   });
   await sim.call('test', async () => {
-    log.push(await sim.arrival('an answer', () => resolveAfter(30, 'answer')), `at ${sim.now}`);
+    log.push(await sim.waitForOutside('an answer', () => resolveAfter(30, 'answer')), `at ${sim.now}`);
     await sim.sleep('2s');
   });
   expect(log).toEqual(['answer', 'at 0', `another at ${seconds(1)}`]);
@@ -25,7 +25,7 @@ test('sim.arrival delivers results in call order, even if a later one resolves f
   await sim.call('test', async () => {
     const ask = (name: string, ms: number) =>
       sim.spawn(name, async () => {
-        log.push(await sim.arrival(name, () => resolveAfter(ms, name)));
+        log.push(await sim.waitForOutside(name, () => resolveAfter(ms, name)));
         await sim.sleep('1ms');
         log.push(`${name} at ${sim.now}`);
       });
@@ -46,7 +46,7 @@ test('the code that sim.arrival waits for can call into the simulation and advan
     const second = await sim.call('second', async () => sim.now);
     return `${first} ${second}`;
   };
-  const answer = await sim.call('test', () => sim.arrival('the server', server));
+  const answer = await sim.call('test', () => sim.waitForOutside('the server', server));
   expect(answer).toBe(`${seconds(2)} ${seconds(2)}`);
   expect(sim.now).toBe(seconds(2));
 });
@@ -75,7 +75,7 @@ test('with a real clock, time passes during sim.arrival, and a replay uses the r
       wake();
     });
     await sim.call('test', async () => {
-      const answer = await sim.arrival('an answer', () => {
+      const answer = await sim.waitForOutside('an answer', () => {
         if (replay) throw new Error('the recorded answer has to do');
         return awake.then(() => resolveAfter(30, 'answer'));
       });

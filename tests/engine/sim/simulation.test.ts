@@ -209,8 +209,8 @@ describe('reader code', () => {
   it('is awaited only if it returns a thenable', async () => {
     const sim = new Simulation();
     await sim.call('main', async () => {
-      expect(sim.readerCode('sync', () => 3)).toBe(3);
-      expect(await sim.readerCode('async', async () => 4)).toBe(4);
+      expect(sim.runReaderCode('sync', () => 3)).toBe(3);
+      expect(await sim.runReaderCode('async', async () => 4)).toBe(4);
     });
   });
 
@@ -218,7 +218,7 @@ describe('reader code', () => {
     const sim = new Simulation();
     const answer = await sim.call('hook', async () => {
       try {
-        return await sim.readerCode('never', () => new Promise<string>(() => {}));
+        return await sim.runReaderCode('never', () => new Promise<string>(() => {}));
       } catch (error) {
         await sim.sleep('10s');
         return error;
@@ -231,7 +231,7 @@ describe('reader code', () => {
   it('may wait on the simulation', async () => {
     const sim = new Simulation();
     const value = await sim.call('hook', async () =>
-      sim.readerCode('sleeps', async () => {
+      sim.runReaderCode('sleeps', async () => {
         await sim.call('cluster.sleep', () => sim.sleep('2s'));
         return sim.now;
       }),

@@ -1,15 +1,15 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
-import { idleWork } from '../../../src/engine/trace/idle.ts';
+import { findIdleWork } from '../../../src/engine/trace/idle.ts';
 
-test('idleWork groups only Lease renewals and container polls that found no change', async () => {
+test('findIdleWork groups only Lease renewals and container polls that found no change', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run nginx --image nginx');
   await cluster.until({ pod: 'nginx', phase: 'Running' });
   const lastBusyId = cluster.trace.length;
   await cluster.sleep('25s');
   const { events } = cluster.trace;
-  const { stretches, folded } = idleWork(events);
+  const { stretches, folded } = findIdleWork(events);
   const idle = events.filter(({ id }) => folded.has(id) || stretches.has(id));
   expect(idle.length).toBeGreaterThan(20);
   expect(idle.filter((event) => event.id <= lastBusyId)).toMatchObject([
@@ -23,10 +23,10 @@ test('idleWork groups only Lease renewals and container polls that found no chan
   expect(writtenKeys(rest).some((key) => key.startsWith('/registry/leases/'))).toBe(false);
 });
 
-test('idleWork finds nothing in a run without periodic work', async () => {
+test('findIdleWork finds nothing in a run without periodic work', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run nginx --image nginx');
-  expect(idleWork(cluster.trace.events)).toEqual({ stretches: new Map(), folded: new Set() });
+  expect(findIdleWork(cluster.trace.events)).toEqual({ stretches: new Map(), folded: new Set() });
 });
 
 test('after the first minute, a Lease renewal adds only three trace events', async () => {

@@ -5,7 +5,7 @@ import { afterEach, describe, expect, test } from 'vitest';
 import { Cluster, host } from '#engine';
 import { etcdAt, objectsAt } from '../../../src/engine/history/history.ts';
 import { needsNode } from '../../../src/runtime/needs-node.ts';
-import { cells, runCell } from '../../content/run-cell.ts';
+import { CELLS_FOLDER, runCell } from '../../content/run-cell.ts';
 import { play } from '../../golden/adapters/story/playback.ts';
 import { isRecording, withoutReadBackLimits } from '../../golden/adapters/story/recording.ts';
 import { fewThenSlow } from '../../soak.ts';
@@ -60,7 +60,7 @@ describe('etcdAt matches the live etcd at 200 random trace positions', () => {
       expect(await runAndCompare(() => play(withoutReadBackLimits(content)))).toBeGreaterThan(10);
     });
 
-  const programs = readdirSync(cells, { recursive: true, encoding: 'utf8' }).filter(
+  const programs = readdirSync(CELLS_FOLDER, { recursive: true, encoding: 'utf8' }).filter(
     (name) =>
       name.endsWith('.ts') &&
       !/[\\/](check|solution|(near-miss|starter)-[\w-]+|other-solution)\.ts$/.test(name) &&
@@ -69,7 +69,7 @@ describe('etcdAt matches the live etcd at 200 random trace positions', () => {
       // The programs in small/ have their own control plane, which isn't traced.
       !/^small[\\/]/.test(name) &&
       // Skip programs that need a separate Node.js process.
-      !needsNode({ [name]: readFileSync(join(cells, name), 'utf8') }),
+      !needsNode({ [name]: readFileSync(join(CELLS_FOLDER, name), 'utf8') }),
   );
 
   // The first program of each folder is in the slow suite. The others only run in the soak suite.

@@ -3,7 +3,7 @@ import { directory, file, place } from '../../../src/engine/linux/files.ts';
 import { MountNamespace } from '../../../src/engine/linux/mounts.ts';
 import { ConnectionError, type Listener } from '../../../src/engine/linux/network.ts';
 import { LinuxProcess, PidNamespace, ProcessGroup } from '../../../src/engine/linux/process.ts';
-import { Collected, TextInput } from '../../../src/engine/linux/streams.ts';
+import { StringOutput, TextInput } from '../../../src/engine/linux/streams.ts';
 import { Simulation } from '../../../src/engine/sim/simulation.ts';
 import type { Micros } from '../../../src/engine/sim/time.ts';
 import { execute } from '../../../src/engine/userland/execute.ts';
@@ -11,7 +11,7 @@ import { execute } from '../../../src/engine/userland/execute.ts';
 const programs =
   'sh busybox cat cut date echo env false grep head ls mkdir printf ps rm sed seq sleep sort tail tee touch tr true uniq wc wget xargs yes timeout id base64 awk find cp mv kill which basename';
 
-export interface Finished {
+export interface FinishedProcess {
   readonly stdout: string;
   readonly stderr: string;
   readonly exitCode: number;
@@ -61,8 +61,8 @@ export class TestContainer {
       stdin = '',
       signals = [],
     }: { stdin?: string; signals?: readonly (readonly [seconds: number, signal: number])[] } = {},
-  ): Promise<Finished> {
-    const [output, errors] = [new Collected(), new Collected()];
+  ): Promise<FinishedProcess> {
+    const [output, errors] = [new StringOutput(), new StringOutput()];
     return this.sim.call('test', async () => {
       const process = new LinuxProcess(this.group, {
         argv,
@@ -83,7 +83,7 @@ export class TestContainer {
     });
   }
 
-  sh(script: string, options?: Parameters<TestContainer['run']>[1]): Promise<Finished> {
+  sh(script: string, options?: Parameters<TestContainer['run']>[1]): Promise<FinishedProcess> {
     return this.run(['sh', '-c', script], options);
   }
 }

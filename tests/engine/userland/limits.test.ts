@@ -1,7 +1,7 @@
 /** Tests that disk, CPU and memory limits either work as in Kubernetes, or print a "not simulated" note. */
 import { expect, test } from 'vitest';
 import { Cluster, type PromptAnswer } from '#engine';
-import { createPod, shell } from '../kubelet/pods.ts';
+import { createPod, shellContainer } from '../kubelet/pods.ts';
 
 /** Runs a Pod for 30 seconds, enters the kubectl commands at the prompt, and returns all output. */
 async function runAtPrompt(spec: object, ...lines: string[]): Promise<string> {
@@ -41,7 +41,7 @@ test.each([
   [100, false],
   [2_000, true],
 ])('writing %i MiB gets a note about full disks: %s', async (size, isNoted) => {
-  const text = await runAtPrompt({ containers: [shell('a', `${fill('/a', size)}; sleep 1000`)] });
+  const text = await runAtPrompt({ containers: [shellContainer('a', `${fill('/a', size)}; sleep 1000`)] });
   expect(text.includes("doesn't simulate disks that fill up")).toBe(isNoted);
 });
 
@@ -49,7 +49,7 @@ test("a tmpfs has the size of the Pod's limit, and its files outlive their write
   const more = { ...limits({ memory: '100Mi' }), volumeMounts: [{ name: 'cache', mountPath: '/cache' }] };
   const script = `[ -f /cache/a ] && sleep 1000; ${fill('/cache/a', 70)}`;
   const spec = {
-    containers: [shell('a', script, more)],
+    containers: [shellContainer('a', script, more)],
     volumes: [{ name: 'cache', emptyDir: { medium: 'Memory' } }],
   };
   const text = await runAtPrompt(spec, 'exec a -- df -h /cache', `exec a -- ${fill('/cache/b', 70)}`);
@@ -60,7 +60,7 @@ test("a tmpfs has the size of the Pod's limit, and its files outlive their write
 
 test('a CPU limit slows requests down, and top stays within it', async () => {
   const web = { name: 'web', image: 'registry.k8s.io/hpa-example', ...limits({ cpu: '100m' }) };
-  const load = shell('load', 'while sleep 0.02; do wget -qO /dev/null localhost; done');
+  const load = shellContainer('load', 'while sleep 0.02; do wget -qO /dev/null localhost; done');
   const text = await runAtPrompt({ containers: [web, load] }, 'top pod a --containers');
   expect(text).toMatch(/ web +(99|100|101)m /);
 });

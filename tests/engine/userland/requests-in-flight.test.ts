@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Cluster, type PromptAnswer } from '#engine';
 import { RandomStream } from '../../../src/engine/sim/random.ts';
 import { cases, fewThenSlow } from '../../soak.ts';
-import { createPod, output, reached, shell } from '../kubelet/pods.ts';
+import { createPod, output, shellContainer, transitionsTo } from '../kubelet/pods.ts';
 
 /** Creates a cluster with a Service `db` that drops all packets, and a ConfigMap for an nginx proxy to it. */
 async function withSilentBackend(seed = 1): Promise<Cluster> {
@@ -48,7 +48,7 @@ test.each([
   const began = cluster.now / 1e6;
   await cluster.kubectl(line);
   await cluster.sleep('15s');
-  const end = reached(cluster, 'exited').find(({ pod }) => pod === 'default/api');
+  const end = transitionsTo(cluster, 'exited').find(({ pod }) => pod === 'default/api');
   expect(end?.exitCode).toBe(exitCode);
   expect((end?.seconds ?? 0) - began).toBeGreaterThan(least);
   expect((end?.seconds ?? 0) - began).toBeLessThan(most);
@@ -66,7 +66,7 @@ test.each([
 ])('a failure in %s only affects its own processes', async (script, printed) => {
   const cluster = await withSilentBackend();
   await createPod(cluster, 'a', {
-    containers: [shell('a', script, script.startsWith('redis') ? { image: 'redis' } : {})],
+    containers: [shellContainer('a', script, script.startsWith('redis') ? { image: 'redis' } : {})],
     restartPolicy: 'Never',
   });
   await cluster.sleep('20s');
@@ -111,7 +111,7 @@ for (const [some, options] of fewThenSlow(
       await type(`patch service api -p '{"spec":{"publishNotReadyAddresses":true}}'`);
       for (const [index, client] of clients.entries())
         await createPod(cluster, `client-${index}`, {
-          containers: [shell('a', `while true; do ${client}; sleep 1; done`)],
+          containers: [shellContainer('a', `while true; do ${client}; sleep 1; done`)],
           terminationGracePeriodSeconds: 1,
         });
       const names: string[] = [];

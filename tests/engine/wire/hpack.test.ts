@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Header } from '../../../src/engine/wire/http2/header-table.ts';
 import { BlockReader, HpackDecoder } from '../../../src/engine/wire/http2/hpack-decoder.ts';
-import { HpackEncoder, integer } from '../../../src/engine/wire/http2/hpack-encoder.ts';
+import { encodeInteger, HpackEncoder } from '../../../src/engine/wire/http2/hpack-encoder.ts';
 import { huffmanDecode, huffmanEncode } from '../../../src/engine/wire/http2/huffman.ts';
 import { cases } from '../../soak.ts';
 
@@ -15,7 +15,7 @@ describe('HPACK encodes and decodes the examples in RFC 7541, appendix C', () =>
     ['C.1.2', 1337, 5, '1f9a0a'],
     ['C.1.3', 42, 8, '2a'],
   ])('%s: the integer %i with a prefix of %i bits', (_, number, bits, encoded) => {
-    expect(hex(integer(0, bits, number))).toBe(encoded);
+    expect(hex(encodeInteger(0, bits, number))).toBe(encoded);
     expect(new BlockReader(bytes(encoded)).integer(bits)).toBe(number);
   });
 

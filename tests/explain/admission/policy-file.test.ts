@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { buildPolicyFile } from '../../../src/explain/admission/policy-file.ts';
-import { binding, labeling, pod, policy, trial } from '../../engine/workbench/trial/trial.ts';
+import { binding, labelingPolicy, pod, policy, runTrial } from '../../engine/workbench/trial/trial.ts';
 
 const inVersion = (version: string, object: object): object => ({
   ...object,
@@ -11,8 +11,13 @@ const inVersion = (version: string, object: object): object => ({
 
 test('each policy keeps its version, which an added binding gets too, and a binding without a policy is left out', async () => {
   const stray = { ...binding({ policyName: 'gone' }), metadata: { name: 'stray' } };
-  const policies = [inVersion('v1beta1', labeling()), policy('true'), inVersion('v1beta1', binding()), stray];
-  const { text = '' } = buildPolicyFile((await trial(policies, [pod('a')])).cluster.trace) ?? {};
+  const policies = [
+    inVersion('v1beta1', labelingPolicy()),
+    policy('true'),
+    inVersion('v1beta1', binding()),
+    stray,
+  ];
+  const { text = '' } = buildPolicyFile((await runTrial(policies, [pod('a')])).cluster.trace) ?? {};
   const objects = parseAllDocuments(text).map((each) => each.toJS());
   expect(objects.map(({ apiVersion, kind }) => `${kind} ${apiVersion.split('/')[1]}`)).toEqual([
     'MutatingAdmissionPolicy v1beta1',

@@ -6,9 +6,9 @@ import {
   cronJob,
   object,
   pod,
+  runTrial,
   service,
   template,
-  trial,
   workload,
 } from '../../engine/workbench/trial/trial.ts';
 
@@ -28,7 +28,7 @@ const relabeling = (change: (labels: Labels) => Labels): MutatingHook =>
 
 /** Such as `Deployment: ReplicaSet app`. */
 async function losses(hook: MutatingHook, ...objects: object[]): Promise<string[]> {
-  const { admissions } = await trial([], objects, { cluster: { admission: { mutating: [hook] } } });
+  const { admissions } = await runTrial([], objects, { cluster: { admission: { mutating: [hook] } } });
   return admissions.flatMap((each) =>
     (findSelectorLosses(each, servicesIn(admissions)) ?? []).map(
       ({ kind, name, labels }) => `${each.kind}: ${name ?? kind} ${labels}`,

@@ -9,15 +9,15 @@ import { checkStartup, type StartupResult } from '../../../src/explain/admission
 import { watchPod } from '../../../src/explain/admission/startup/watch-pod.ts';
 import {
   cronJob,
-  labeling,
-  type Outcome,
+  labelingPolicy,
   object,
   pod,
-  trial,
+  runTrial,
+  type TrialOutcome,
   workload,
 } from '../../engine/workbench/trial/trial.ts';
 
-async function startupsOf({ cluster, admissions }: Outcome): Promise<StartupResult[]> {
+async function startupsOf({ cluster, admissions }: TrialOutcome): Promise<StartupResult[]> {
   const startups: StartupResult[] = [];
   for (const change of admissions.flatMap((each) => readChangedPod(each) ?? []))
     startups.push(await checkStartup(change, readProvidedObjects(cluster.trace)));
@@ -25,7 +25,7 @@ async function startupsOf({ cluster, admissions }: Outcome): Promise<StartupResu
 }
 
 const check = async (hook: MutatingHook, ...objects: object[]): Promise<StartupResult[]> =>
-  startupsOf(await trial([], objects, { cluster: { admission: { mutating: [hook] } } }));
+  startupsOf(await runTrial([], objects, { cluster: { admission: { mutating: [hook] } } }));
 
 const editing = (edit: (spec: Pod['spec']) => unknown, resource = 'pods'): MutatingHook => ({
   name: 'own.example.com',
@@ -211,12 +211,12 @@ test('a workload counts once, whether a hook changes its Pods or its template', 
 
 test('a policy’s change is checked, too', async () => {
   const expression = '[JSONPatch{op: "add", path: "/spec/securityContext/runAsNonRoot", value: true}]';
-  const policy = labeling('', { mutations: [{ patchType: 'JSONPatch', jsonPatch: { expression } }] });
-  expect(await startupsOf(await trial([policy], [pod('a')]))).toMatchObject([fails('as root')]);
+  const policy = labelingPolicy('', { mutations: [{ patchType: 'JSONPatch', jsonPatch: { expression } }] });
+  expect(await startupsOf(await runTrial([policy], [pod('a')]))).toMatchObject([fails('as root')]);
 });
 
 test('a new label and a rejected Pod aren’t checked', async () => {
-  expect(await startupsOf(await trial([labeling()], [pod('a')]))).toEqual([]);
+  expect(await startupsOf(await runTrial([labelingPolicy()], [pod('a')]))).toEqual([]);
   expect(await check(inSpec({ ...NON_ROOT, hostname: '!' }), pod('a'), workload('Deployment', 'd'))).toEqual(
     [],
   );
@@ -227,7 +227,7 @@ test.for(['mutate', 'validate'])('the sample Pods of %s run without a hook', asy
   const pods = parseAllDocuments(text)
     .map((each) => each.toJS())
     .filter(({ kind }) => kind === 'Pod');
-  const { cluster } = await trial([], pods);
+  const { cluster } = await runTrial([], pods);
   await cluster.sleep('60s');
   const { stdout } = await cluster.kubectl('get pods -A --no-headers');
   for (const { metadata } of pods)

@@ -1,19 +1,19 @@
 /** Both sides of each thing that step 14's goal asks of a day. */
 import { expect, test } from 'vitest';
-import { figuresOf } from '../../../src/engine/workbench/comparison/figures.ts';
+import { computeFigures } from '../../../src/engine/workbench/comparison/figures.ts';
 import { isLeanDay } from '../../../src/explain/questions/comparison.ts';
 
 const cluster = {
   nodes: [...'aabb'].map((zone) => ({ metadata: { labels: { 'topology.kubernetes.io/zone': zone } } })),
   pods: [{ app: 'web' }, { app: 'web' }, { app: 'job' }],
-} as unknown as Parameters<typeof figuresOf>[0];
+} as unknown as Parameters<typeof computeFigures>[0];
 
-test.each<[string, boolean, Parameters<typeof figuresOf>[1]]>([
+test.each<[string, boolean, Parameters<typeof computeFigures>[1]]>([
   ['web in two zones, and a single Pod in one', true, [0, 2, 0]],
   ['web on two nodes of one zone', false, [0, 1, 0]],
   ['only one empty node', false, [0, 2, 1]],
   ['a Pod that doesn’t fit', false, [0, 2, 'pending']],
   ['a Pod that’s held back', false, [0, 2, 'waiting']],
 ])('a day with %s counts: %s', (_, counts, places) => {
-  expect(isLeanDay(figuresOf(cluster, places))).toBe(counts);
+  expect(isLeanDay(computeFigures(cluster, places))).toBe(counts);
 });

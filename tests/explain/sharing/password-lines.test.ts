@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { clusterYamlOf } from '../../../src/engine/workbench/comparison/from-export.ts';
+import { buildClusterYaml } from '../../../src/engine/workbench/comparison/from-export.ts';
 import { findPasswordLines, linesIn } from '../../../src/explain/sharing/password-lines.ts';
 import { cloudExport } from '../../engine/workbench/comparison/clusters.ts';
 
@@ -207,5 +207,5 @@ test('in a long line, a Secret’s kind can be far away', () => {
 });
 
 test('a cleaned export has no such lines', async () => {
-  expect(flagged((await clusterYamlOf([cloudExport(12, 60)])).yaml)).toEqual([]);
+  expect(flagged((await buildClusterYaml([cloudExport(12, 60)])).yaml)).toEqual([]);
 });

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { toYaml } from '../../../src/engine/api/encoding/yaml.ts';
-import { readKinds } from '../../../src/engine/workbench/export/fields.ts';
+import { exportKinds } from '../../../src/engine/workbench/export/fields.ts';
 import { isDash, readKubectlYaml } from '../../../src/engine/workbench/export/kubectl-yaml.ts';
-import { pick } from '../../../src/engine/workbench/export/shape.ts';
+import { pickFields } from '../../../src/engine/workbench/export/shape.ts';
 import type { ClusterExport } from '../../../src/explain/why/cluster-export.ts';
 import { EXPORTED_RESOURCES } from '../../../src/explain/why/format.ts';
 import { readCluster } from '../../../src/explain/why/read-file.ts';
@@ -14,7 +14,7 @@ import { explain, listOf, node, pod, read, reported, yamlOf } from './objects.ts
 import { unfitCases } from './recorded-cases.ts';
 
 const contents = (cluster: ClusterExport) =>
-  [...readKinds.values()].flatMap(({ resource }) => cluster.list(resource));
+  [...exportKinds.values()].flatMap(({ resource }) => cluster.list(resource));
 const objects = [node('a'), reported(pod('web'), 'größer: "]}\\')];
 const random = { seed: 21, numRuns: cases(300) };
 /** Enough text for a file to count as large. */
@@ -66,9 +66,9 @@ test("it doesn't matter where the chunks end", async () => {
 
 describe("the shortcut for kubectl's YAML", () => {
   const expectSame = (object: { kind: string }) => {
-    const fields = readKinds.get(object.kind)?.fields ?? {};
-    expect(pick(readKubectlYaml(toYaml(object).split('\n').slice(0, -1)), fields)).toEqual(
-      pick(object, fields),
+    const fields = exportKinds.get(object.kind)?.fields ?? {};
+    expect(pickFields(readKubectlYaml(toYaml(object).split('\n').slice(0, -1)), fields)).toEqual(
+      pickFields(object, fields),
     );
   };
 

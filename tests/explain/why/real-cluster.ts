@@ -12,7 +12,7 @@ import type {
 } from '../../../src/engine/api/generated/core-v1.ts';
 import type { KubeList, KubeObject } from '../../../src/engine/api/object.ts';
 import { bindCompleted, selectedNode } from '../../../src/engine/plugin-api/scheduling/persistent-volumes.ts';
-import { readKinds } from '../../../src/engine/workbench/export/fields.ts';
+import { exportKinds } from '../../../src/engine/workbench/export/fields.ts';
 import { conditionOf } from '../../../src/explain/questions/pod-state.ts';
 import type { RunningApiServer } from '../../interop/real-api-server.ts';
 
@@ -24,7 +24,7 @@ export const WITHOUT_ADMISSION =
 const SETTLE_MILLIS = 200;
 
 const collectionOf = ({ apiVersion, kind, metadata: { namespace } }: KubeObject): string =>
-  `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}${namespace ? `/namespaces/${namespace}` : ''}/${readKinds.get(kind)?.resource}`;
+  `/${apiVersion === 'v1' ? 'api' : 'apis'}/${apiVersion}${namespace ? `/namespaces/${namespace}` : ''}/${exportKinds.get(kind)?.resource}`;
 
 export const pathOf = (object: KubeObject): string => `${collectionOf(object)}/${object.metadata.name}`;
 

@@ -57,7 +57,7 @@ export const connections: Readonly<Record<string, Connection>> = {
 };
 
 /** Returns all recorded webhook calls in the file. */
-export const callsOf = ({ cases }: RecordedFile): RecordedCall[] =>
+export const webhookCallsOf = ({ cases }: RecordedFile): RecordedCall[] =>
   cases.flatMap(({ steps }) => steps.flatMap((step) => ('note' in step ? [] : (step.webhookCalls ?? []))));
 
 /** Adds the decoded object to an etcd entry. The raw bytes can't be compared, as they contain timestamps. */
@@ -79,7 +79,7 @@ export function pythonJson(value: unknown): string {
 }
 
 /** Replaces `{{name}}` with a saved value, and `{{repeat:x:3}}` with `xxx`. */
-export function withTemplates<T>(value: T, saved: ReadonlyMap<string, string>): T {
+export function fillTemplates<T>(value: T, saved: ReadonlyMap<string, string>): T {
   const text = JSON.stringify(value).replace(/\{\{([^{}]+)\}\}/g, (whole, name: string) => {
     const [repeat, character = '', count] = name.split(':');
     if (repeat === 'repeat') return character.repeat(Number(count));
@@ -109,7 +109,7 @@ export const comparisonFor = (
   { steps }: RecordedCase,
   saved: ReadonlyMap<string, string>,
 ): ExchangeComparison =>
-  new ExchangeComparison(file, (value) => withTemplates(value, saved), {
+  new ExchangeComparison(file, (value) => fillTemplates(value, saved), {
     managedFields: file.managedFields === 'recorded',
     ordered: steps.some((step) => 'request' in step && step.request.wait !== undefined),
   });

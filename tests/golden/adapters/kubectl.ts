@@ -17,9 +17,9 @@ import { Trace } from '../../../src/engine/trace/trace.ts';
 import { runInShell } from '../../../src/engine/workstation/shell.ts';
 import type { Adapter, Comparison } from '../adapter.ts';
 import { filesOf, machineOf } from './kubectl/machine.ts';
-import { RecordedServer, seen } from './kubectl/recorded-server.ts';
+import { normalizeFile, normalizeStderr, normalizeStdout, sortIfUnordered } from './kubectl/normalize.ts';
+import { normalizeRequest, RecordedServer } from './kubectl/recorded-server.ts';
 import type { KubectlCase } from './kubectl/recording.ts';
-import { inSteadyOrder, steadyFile, steadyStderr, steadyStdout } from './kubectl/steady.ts';
 
 interface KubectlFile {
   readonly group: string;
@@ -70,21 +70,21 @@ async function compareCase(recorded: KubectlCase, folder: string): Promise<Compa
     Object.fromEntries(
       Object.entries(after)
         .filter(([name, text]) => text !== before[name])
-        .map(([name, text]) => [name, steadyFile(text)]),
+        .map(([name, text]) => [name, normalizeFile(text)]),
     );
   return {
     expected: {
-      stdout: steadyStdout(recorded.stdout, recorded),
-      stderr: steadyStderr(recorded.stderr, recorded),
+      stdout: normalizeStdout(recorded.stdout, recorded),
+      stderr: normalizeStderr(recorded.stderr, recorded),
       exitCode: recorded.exitCode,
-      requests: inSteadyOrder(recorded.requests.map(seen), 'requests', recorded),
+      requests: sortIfUnordered(recorded.requests.map(normalizeRequest), 'requests', recorded),
       files: recorded.filesAfter && changed(recorded.filesAfter),
     },
     actual: {
-      stdout: steadyStdout(stdout, recorded),
-      stderr: steadyStderr(stderr, recorded),
+      stdout: normalizeStdout(stdout, recorded),
+      stderr: normalizeStderr(stderr, recorded),
       exitCode,
-      requests: inSteadyOrder(server.requests, 'requests', recorded),
+      requests: sortIfUnordered(server.requests, 'requests', recorded),
       files: recorded.filesAfter && changed(files),
     },
     confirms: recorded.requests.some(({ method }) => method === 'POST')

@@ -9,7 +9,7 @@ import { loadConfiguration } from '../../../src/engine/scheduler/configuration/c
 import { makeProfiles } from '../../../src/engine/scheduler/configuration/configured-profiles.ts';
 import type { SchedulerConfiguration } from '../../../src/engine/scheduler/configuration/scheduler-configuration.ts';
 import { EventRecorder } from '../../../src/engine/scheduler/event-recorder.ts';
-import { countAnew } from '../../../src/engine/scheduler/fast-path/tallies.ts';
+import { countAllNodes } from '../../../src/engine/scheduler/fast-path/tallies.ts';
 import { Framework } from '../../../src/engine/scheduler/framework/framework-runtime.ts';
 import { type ReaderPlugins, registeredEvents } from '../../../src/engine/scheduler/framework/profile.ts';
 import { SchedulingQueue } from '../../../src/engine/scheduler/queue/queue.ts';
@@ -54,7 +54,7 @@ export function schedulingBench(options: BenchOptions): SchedulingBench {
     node: (name) => cache.snapshot.get(name),
     nodesWithAffinity: () => cache.snapshot.withAffinity,
     nodesWithRequiredAntiAffinity: () => cache.snapshot.withRequiredAntiAffinity,
-    tally: (tally) => countAnew(tally, cache.snapshot.list),
+    tally: (tally) => countAllNodes(tally, cache.snapshot.list),
     list: (resource) => options.objects?.[resource] ?? [],
     get: (resource, key) => options.objects?.[resource]?.find((object) => objectKey(object) === key),
     sleep: (span) => sim.sleep(span),

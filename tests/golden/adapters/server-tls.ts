@@ -1,5 +1,10 @@
 /** Compares the API server's TLS negotiation with a recording: versions, cipher suites, groups and ALPN. */
-import { type Choice, clientGoBuild, negotiate, offerOf } from '../../../src/engine/wire/tls/negotiation.ts';
+import {
+  clientGoBuild,
+  negotiate,
+  offerOf,
+  type TlsChoice,
+} from '../../../src/engine/wire/tls/negotiation.ts';
 import { extensionTypes } from '../../../src/engine/wire/tls/parameters.ts';
 import type { Adapter, Comparison } from '../adapter.ts';
 import { extensionOf, messageOf, type RecordedConnection } from './wire/recording.ts';
@@ -12,7 +17,7 @@ const defaultOffer = offerOf(clientGoBuild, {}, '');
 /** `0x0017 secp256r1 (P-256)` becomes `secp256r1`. */
 const nameOf = (text = ''): string => text.replace(/^0x\w+ | \(.*/g, '');
 
-function tryNegotiating(offer: Partial<Offer>, describe = (_: Choice) => 'accepted'): string {
+function tryNegotiating(offer: Partial<Offer>, describe = (_: TlsChoice) => 'accepted'): string {
   try {
     return describe(negotiate({ ...defaultOffer, ...offer }));
   } catch (error) {

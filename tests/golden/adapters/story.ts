@@ -6,25 +6,25 @@
 import type { Adapter, Comparison } from '../adapter.ts';
 import { firstDifference } from '../difference.ts';
 import {
-  apiWriteOrder,
-  apiWrites,
-  etcdWrites,
-  events,
-  podStates,
-  statusPatches,
+  compareApiWriteOrder,
+  compareApiWrites,
+  compareEtcdWrites,
+  compareEvents,
+  comparePodStates,
+  compareStatusPatches,
+  compareWatchEvents,
   statusPatchesOf,
-  watchEvents,
 } from './story/api-cases.ts';
-import { commands, watchLines } from './story/kubectl-cases.ts';
+import { compareCommands, compareWatchLines } from './story/kubectl-cases.ts';
 import {
-  cniCalls,
-  criCalls,
-  kubeletUpdates,
-  plegEvents,
-  registryRequests,
-  runcCalls,
+  compareCniCalls,
+  compareCriCalls,
+  compareKubeletUpdates,
+  comparePlegEvents,
+  compareRegistryRequests,
+  compareRuncCalls,
 } from './story/node-cases.ts';
-import { type Played, play, type Speed } from './story/playback.ts';
+import { type Playback, play, type Speed } from './story/playback.ts';
 import {
   commandsOf,
   entriesOf,
@@ -32,9 +32,9 @@ import {
   type Recording,
   withoutReadBackLimits,
 } from './story/recording.ts';
-import { bindings, logged, scores } from './story/scheduler-cases.ts';
+import { compareBindings, compareScores, findSchedulerLogs } from './story/scheduler-cases.ts';
 
-type Aspect = (played: Played) => Comparison;
+type Aspect = (played: Playback) => Comparison;
 
 /**
  * How many seeds to try. A real kubelet waits for random times, so a recording is one of many possible runs.
@@ -73,30 +73,32 @@ function aspectsOf(recording: Recording): Record<string, Aspect> {
     /kubelet|apiserver|node/.test(String(action)),
   );
   return {
-    commands,
-    ...(recording.kubectlWatch?.length && { 'watch-lines': watchLines }),
-    'api-writes': apiWrites,
-    ...(isOneChange && { 'api-write-order': apiWriteOrder }),
-    'pod-states': podStates,
-    ...(!losesWatch && { 'watch-events': watchEvents }),
-    ...(statusPatchesOf(recording).length > 0 && { 'status-patches': statusPatches }),
-    events,
-    'etcd-writes': etcdWrites,
+    commands: compareCommands,
+    ...(recording.kubectlWatch?.length && { 'watch-lines': compareWatchLines }),
+    'api-writes': compareApiWrites,
+    ...(isOneChange && { 'api-write-order': compareApiWriteOrder }),
+    'pod-states': comparePodStates,
+    ...(!losesWatch && { 'watch-events': compareWatchEvents }),
+    ...(statusPatchesOf(recording).length > 0 && { 'status-patches': compareStatusPatches }),
+    events: compareEvents,
+    'etcd-writes': compareEtcdWrites,
     ...(has('cri-call') && {
-      'cri-calls': criCalls,
-      'cni-calls': cniCalls,
-      'runc-calls': runcCalls,
-      'kubelet-updates': kubeletUpdates,
-      'pleg-events': plegEvents,
+      'cri-calls': compareCriCalls,
+      'cni-calls': compareCniCalls,
+      'runc-calls': compareRuncCalls,
+      'kubelet-updates': compareKubeletUpdates,
+      'pleg-events': comparePlegEvents,
     }),
-    ...(has('registry-request') && { 'registry-requests': registryRequests }),
-    ...(logged(recording, 'Successfully bound pod to node').length > 0 && { bindings }),
-    ...(logged(recording, 'Plugin scored node for pod').length > 0 && { scores }),
+    ...(has('registry-request') && { 'registry-requests': compareRegistryRequests }),
+    ...(findSchedulerLogs(recording, 'Successfully bound pod to node').length > 0 && {
+      bindings: compareBindings,
+    }),
+    ...(findSchedulerLogs(recording, 'Plugin scored node for pod').length > 0 && { scores: compareScores }),
   };
 }
 
 interface ClosestRun {
-  readonly played: Played;
+  readonly played: Playback;
   readonly seeds: NonNullable<Comparison['seeds']>;
 }
 

@@ -1,12 +1,12 @@
 /** Compares the engine's kubectl logs, exec and port-forward with recordings from a real node. */
 import { Cluster, type Fault } from '#engine';
 import type { Adapter } from '../adapter.ts';
-import { type Part, perform, type Recording, type Result } from './streams/perform.ts';
+import { type ActionResult, perform, type Recording, type StoppableComponent } from './streams/perform.ts';
 
 /** The tolerance for timing, in seconds or in `tick` lines, which a container prints once a second. */
 const TOLERANCE_SECONDS = 3;
 
-const faultOf: Readonly<Record<Part, Fault>> = {
+const faultOf: Readonly<Record<StoppableComponent, Fault>> = {
   kubelet: { component: 'kubelet/node-1' },
   containerd: { component: 'containerd/node-1' },
   network: { node: 'node-1' },
@@ -18,7 +18,7 @@ export const streams: Adapter = {
   reads: (content) => (content as Partial<Recording> | null)?.format === 'streams',
   *cases(content) {
     const recording = content as Recording;
-    let playing: Promise<Result[]> | undefined;
+    let playing: Promise<ActionResult[]> | undefined;
     for (const real of recording.timeline) {
       const pattern = recording.actions.find(({ id }) => id === real.id)?.compare;
       if (pattern === false) continue;
@@ -26,7 +26,9 @@ export const streams: Adapter = {
         topic: `streams-${recording.name}`,
         name: real.id,
         async compare() {
-          const played = (await (playing ??= play(recording))).find(({ id }) => id === real.id) as Result;
+          const played = (await (playing ??= play(recording))).find(
+            ({ id }) => id === real.id,
+          ) as ActionResult;
           const [expected, actual] = [normalizeResult(real, pattern), normalizeResult(played, pattern)];
           for (const key of ['seconds', 'ticks'] as const)
             if (Math.abs(expected[key] - actual[key]) <= TOLERANCE_SECONDS) actual[key] = expected[key];
@@ -37,9 +39,9 @@ export const streams: Adapter = {
   },
 };
 
-function play({ actions }: Recording): Promise<Result[]> {
+function play({ actions }: Recording): Promise<ActionResult[]> {
   const cluster = new Cluster({ nodes: 1 });
-  const faults = new Map<Part, Fault>();
+  const faults = new Map<StoppableComponent, Fault>();
   return perform(
     actions.filter(({ compare }) => compare !== false),
     {
@@ -60,7 +62,7 @@ function play({ actions }: Recording): Promise<Result[]> {
   );
 }
 
-function normalizeResult({ stdout, stderr, exitCode, seconds }: Result, pattern: string | undefined) {
+function normalizeResult({ stdout, stderr, exitCode, seconds }: ActionResult, pattern: string | undefined) {
   const chosen = (text: string): string =>
     pattern ? (text.match(new RegExp(pattern, 'g')) ?? []).join('\n') : text;
   const ticks = stdout.match(/tick\n/g)?.length ?? 0;

@@ -1,10 +1,10 @@
 /** Replays each file in tests/golden/recordings/api against a newly started real API server. */
-import { callsOf, type RecordedCase, type RecordedFile } from '../../golden/adapters/api-recording.ts';
+import { type RecordedCase, type RecordedFile, webhookCallsOf } from '../../golden/adapters/api-recording.ts';
 import type { RecordedCall } from '../../golden/adapters/api-webhooks.ts';
-import { providePrograms } from '../programs/build.ts';
+import { ensurePrograms } from '../programs/build.ts';
 import { type Recorder, withVersion } from '../record/recorder.ts';
 import { type PlayedCase, play } from './play.ts';
-import { refuseOldEtcd, type Server } from './server.ts';
+import { type RecorderApiServer, refuseOldEtcd } from './server.ts';
 
 /**
  * The multiplier for a case's `wait` times in each attempt. On a busy machine, the server's caches can lag,
@@ -12,11 +12,13 @@ import { refuseOldEtcd, type Server } from './server.ts';
  */
 const WAIT_MULTIPLIERS = [1, 3];
 
-export const apiRecorder = (startServer: (calls: readonly RecordedCall[]) => Promise<Server>): Recorder => ({
+export const apiRecorder = (
+  startServer: (calls: readonly RecordedCall[]) => Promise<RecorderApiServer>,
+): Recorder => ({
   reads: ({ volatile, cases }: Partial<RecordedFile>) =>
     Array.isArray(volatile) && Array.isArray(cases?.[0]?.steps),
   async prepare() {
-    await providePrograms(['kube-apiserver', 'etcd']);
+    await ensurePrograms(['kube-apiserver', 'etcd']);
     await refuseOldEtcd();
   },
   async replay(file: RecordedFile, only) {
@@ -25,7 +27,7 @@ export const apiRecorder = (startServer: (calls: readonly RecordedCall[]) => Pro
     let kubernetes = '';
     for (const waitMultiplier of WAIT_MULTIPLIERS) {
       if (pending.length === 0) break;
-      const server = await startServer(callsOf(file));
+      const server = await startServer(webhookCallsOf(file));
       try {
         const { body } = await server.send({ method: 'GET', path: '/version', user: 'admin' });
         kubernetes = (body as { gitVersion: string }).gitVersion;

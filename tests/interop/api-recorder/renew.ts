@@ -2,7 +2,7 @@
  * Updates a recorded exchange with a real server's response. Values that the comparison treats as equal, such
  * as UIDs and timestamps, keep their recorded form.
  */
-import { cut, type ExchangeComparison } from '../../golden/adapters/api-exchange.ts';
+import { type ExchangeComparison, trimToRecorded } from '../../golden/adapters/api-exchange.ts';
 import { type Exchange, type RecordedFile, withObject } from '../../golden/adapters/api-recording.ts';
 import { isObject, parseExactly } from '../record/json-text.ts';
 
@@ -16,14 +16,14 @@ interface Renewal {
   readonly clean: <T>(value: T) => T;
 }
 
-export function renewedExchange(
+export function renewExchange(
   recorded: Exchange,
   real: Exchange,
   { comparison, index, clean }: Renewal,
 ): Exchange {
   const { unordered } = recorded.response;
   const same = (old: unknown, now: unknown, path: Path): boolean =>
-    comparison.same(old, now, ['steps', index, ...path], unordered);
+    comparison.isEquivalent(old, now, ['steps', index, ...path], unordered);
 
   function merge(old: unknown, now: unknown, path: Path): unknown {
     if (same(old, now, path)) return old;
@@ -38,7 +38,8 @@ export function renewedExchange(
   }
 
   // Trim the body in the same way as the recorded one, but always record an error in full.
-  const answer = real.response.status >= 400 ? real.response : cut(recorded.response, real.response);
+  const answer =
+    real.response.status >= 400 ? real.response : trimToRecorded(recorded.response, real.response);
   const { request: _, ...seen } = { ...real, response: { ...answer, ...(unordered && { unordered }) } };
   // The bytes in etcd are volatile, so they're only renewed if the object in them has changed.
   const etcd = real.etcd?.map((now, at) => {
@@ -68,7 +69,11 @@ function inOrderOf(
 const isUnique = (value: string): boolean => value.length >= 16 && !/^\d{4}-\d\d-\d\dT/.test(value);
 
 /** Drops managedFields unless the file records them, and puts `{{name}}` in place of saved values. */
-export function forRecording<T>(value: T, file: RecordedFile, saved: ReadonlyMap<string, string>): T {
+export function normalizeForRecording<T>(
+  value: T,
+  file: RecordedFile,
+  saved: ReadonlyMap<string, string>,
+): T {
   let text = JSON.stringify(value, (key, item) =>
     key === 'managedFields' && file.managedFields !== 'recorded' ? undefined : item,
   );

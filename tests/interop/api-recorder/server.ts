@@ -20,20 +20,20 @@ import { startRealApiServer } from '../real-api-server.ts';
 import { pathOf, runToEnd } from '../real-programs.ts';
 import { send } from './client.ts';
 
-export interface Server {
+export interface RecorderApiServer {
   readonly webhooks: RecordedWebhooks;
   readonly caBundle: string;
   send(request: RecordedRequest): Promise<Answer>;
   /** Returns the last request's annotations from the audit log. */
   auditAnnotations(): Promise<Json>;
   /** Reads a key from etcd. `revisions` tracks each key's revision between calls, to detect writes. */
-  storedUnder(key: string, revisions: Map<string, number>): Promise<RecordedKey>;
+  readEtcdKey(key: string, revisions: Map<string, number>): Promise<RecordedKey>;
   stop(): Promise<void>;
 }
 
 const PORTS = { server: 6443, etcd: 2379, peers: 2380, webhooks: 9443 };
 
-export async function startServer(calls: readonly RecordedCall[]): Promise<Server> {
+export async function startServer(calls: readonly RecordedCall[]): Promise<RecorderApiServer> {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-audit-'));
   const real = await startRealApiServer(prepareServerFlags(folder), [PORTS.server, PORTS.etcd, PORTS.peers]);
   const authority = await loadOrCreateAuthority(real.folder);
@@ -71,7 +71,7 @@ export async function startServer(calls: readonly RecordedCall[]): Promise<Serve
       return answer;
     },
     auditAnnotations: () => readAuditAnnotations(`${folder}/audit.log`, lastAuditId),
-    storedUnder,
+    readEtcdKey: storedUnder,
     async stop() {
       listener.close().closeAllConnections();
       await real.stop();

@@ -3,28 +3,28 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Answer, Json } from '../../golden/adapters/api-exchange.ts';
 import {
   type Exchange,
+  fillTemplates,
   inNamespace,
   type RecordedCase,
   type RecordedFile,
   type RecordedRequest,
   saveValues,
-  withTemplates,
 } from '../../golden/adapters/api-recording.ts';
-import type { Server } from './server.ts';
+import type { RecorderApiServer } from './server.ts';
 
 /** How long the server's caches get to notice that an object is gone. */
 const SETTLE_SECONDS = 0.3;
 
 export class Session {
   readonly saved: Map<string, string>;
-  readonly #server: Server;
+  readonly #server: RecorderApiServer;
   readonly #file: RecordedFile;
   readonly #case: RecordedCase;
   readonly #waitMultiplier: number;
   readonly #revisions = new Map<string, number>();
   readonly #leftovers: string[] = [];
 
-  constructor(server: Server, file: RecordedFile, recorded: RecordedCase, waitMultiplier: number) {
+  constructor(server: RecorderApiServer, file: RecordedFile, recorded: RecordedCase, waitMultiplier: number) {
     this.saved = new Map([['caBundle', server.caBundle]]);
     this.#server = server;
     this.#file = file;
@@ -54,7 +54,7 @@ export class Session {
       ...(webhookCalls && { webhookCalls: server.webhooks.calls as typeof webhookCalls }),
       ...(auditAnnotations && { auditAnnotations: await server.auditAnnotations() }),
       ...(etcd && {
-        etcd: await Promise.all(etcd.map(({ key }) => server.storedUnder(key, this.#revisions))),
+        etcd: await Promise.all(etcd.map(({ key }) => server.readEtcdKey(key, this.#revisions))),
       }),
     };
   }
@@ -65,7 +65,7 @@ export class Session {
   }
 
   async #send(request: RecordedRequest): Promise<Answer> {
-    const answer = await this.#server.send(withTemplates(request, this.saved));
+    const answer = await this.#server.send(fillTemplates(request, this.saved));
     if (request.wait) await sleep(request.wait * this.#waitMultiplier * 1_000);
     return answer;
   }

@@ -1,7 +1,7 @@
 /** Reads a YAML file of kubectl commands to record. Cases are in groups, whose settings they can override. */
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
-import { shellWords } from '../../../src/engine/kubectl/command-line/shell-words.ts';
+import { splitShellWords } from '../../../src/engine/kubectl/command-line/shell-words.ts';
 
 /** A fake response or a failure, which the recording proxy produces instead of forwarding a request. */
 export interface Injection {
@@ -40,7 +40,7 @@ interface Settings {
   readonly unstable?: string;
 }
 
-export interface Case extends Settings {
+export interface KubectlCaseSpec extends Settings {
   readonly group: string;
   readonly name: string;
   readonly argv: readonly string[];
@@ -54,7 +54,7 @@ interface Group extends Omit<Settings, 'run'> {
   readonly cases: readonly (string | Settings)[];
 }
 
-export function readCases(file: string): Case[] {
+export function readCases(file: string): KubectlCaseSpec[] {
   const { groups } = parse(readFileSync(file, 'utf8'), { merge: true, maxAliasCount: -1 }) as {
     groups: Group[];
   };
@@ -63,7 +63,7 @@ export function readCases(file: string): Case[] {
       cases.map((entry) => ({ ...shared, ...(typeof entry === 'string' ? { run: entry } : entry) })),
     )
     .map(({ prefix = '', ...settings }, index) => {
-      const words = shellWords(`${prefix} ${settings.run}`);
+      const words = splitShellWords(`${prefix} ${settings.run}`);
       if (!words) throw new Error(`This line needs a shell. Add quotes: ${settings.run}`);
       const server = settings.direct || settings.kubeconfig ? [] : ['--server', 'http://127.0.0.1:8001'];
       const name = `${settings.group}-${index + 1}`;

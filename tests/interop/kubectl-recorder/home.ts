@@ -12,14 +12,14 @@ import {
 } from 'node:fs';
 import { constants } from 'node:os';
 import { dirname, join, relative } from 'node:path';
-import { type Outcome, pathOf } from '../real-programs.ts';
-import type { Case } from './cases.ts';
+import { type ProcessResult, pathOf } from '../real-programs.ts';
+import type { KubectlCaseSpec } from './cases.ts';
 import type { Keys } from './keys.ts';
 
 const HOME = '/home/user';
 const LIMIT_SECONDS = 20;
 
-export class Home {
+export class KubectlHome {
   readonly #path: string;
   readonly #work: string;
   readonly #keys: Keys;
@@ -35,8 +35,8 @@ export class Home {
    * Creates the folder, and runs kubectl to fill its discovery and OpenAPI caches. A server must be
    * listening.
    */
-  static async create(folder: string, keys: Keys): Promise<Home> {
-    const home = new Home(folder, keys);
+  static async create(folder: string, keys: Keys): Promise<KubectlHome> {
+    const home = new KubectlHome(folder, keys);
     const stdin = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: a}';
     const servers = [
       '-s http://127.0.0.1:8001',
@@ -55,7 +55,7 @@ export class Home {
     return home;
   }
 
-  prepare({ cache, kubeconfig, files }: Pick<Case, 'cache' | 'kubeconfig' | 'files'>): void {
+  prepare({ cache, kubeconfig, files }: Pick<KubectlCaseSpec, 'cache' | 'kubeconfig' | 'files'>): void {
     rmSync(this.#path, { recursive: true, force: true });
     mkdirSync(this.#work, { recursive: true });
     const keys = Object.entries(this.#keys.clients).flatMap(([name, { cert, key }]) => [
@@ -76,7 +76,12 @@ export class Home {
     if (existsSync(savedCache)) cpSync(savedCache, join(this.#path, '.kube/cache'), { recursive: true });
   }
 
-  run({ argv, env, stdin, interruptAfter }: Pick<Case, 'argv' | 'env' | 'stdin' | 'interruptAfter'>) {
+  run({
+    argv,
+    env,
+    stdin,
+    interruptAfter,
+  }: Pick<KubectlCaseSpec, 'argv' | 'env' | 'stdin' | 'interruptAfter'>) {
     const variables = { HOME, LANG: 'en_US.UTF-8', TZ: 'UTC', PATH: '/usr/bin:/bin', ...env };
     const seconds = interruptAfter ?? LIMIT_SECONDS;
     const options = {
@@ -87,7 +92,7 @@ export class Home {
       maxBuffer: 1 << 26,
     } as const;
     const words = argv.slice(1).map((word) => this.#toRealPaths(word));
-    return new Promise<Outcome & { signal?: string }>((resolve) => {
+    return new Promise<ProcessResult & { signal?: string }>((resolve) => {
       const child = execFile(pathOf('kubectl') ?? 'kubectl', words, options, (_, stdout, stderr) =>
         resolve({
           stdout: this.#toRecordedPaths(stdout),

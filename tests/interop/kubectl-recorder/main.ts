@@ -8,12 +8,12 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { providePrograms } from '../programs/build.ts';
+import { ensurePrograms } from '../programs/build.ts';
 import { isolate } from '../programs/isolate.ts';
 import { API_SERVER_PROGRAMS } from '../real-api-server.ts';
 import { kubectlVersion } from '../real-programs.ts';
-import { type Case, readCases } from './cases.ts';
-import { Home } from './home.ts';
+import { type KubectlCaseSpec, readCases } from './cases.ts';
+import { KubectlHome } from './home.ts';
 import { createKeys } from './keys.ts';
 import { RecordingProxy } from './proxy.ts';
 import { World } from './world.ts';
@@ -23,7 +23,7 @@ if (!file || !folder) {
   console.error('Usage: npm run record:kubectl -- CASES.yaml FOLDER');
   process.exit(2);
 }
-await isolate(() => providePrograms(API_SERVER_PROGRAMS));
+await isolate(() => ensurePrograms(API_SERVER_PROGRAMS));
 
 const cases = readCases(file);
 // Add node-1's address to loopback. No kubelet listens there, so connections are refused.
@@ -33,7 +33,7 @@ try {
   const keys = await createKeys(world.server.folder);
   const proxy = new RecordingProxy(world, keys);
   await proxy.listen();
-  const home = await Home.create(world.server.folder, keys);
+  const home = await KubectlHome.create(world.server.folder, keys);
   const kubectl = await kubectlVersion(world.server.kubeconfig);
   mkdirSync(folder, { recursive: true });
   for (const group of new Set(cases.map((each) => each.group))) {
@@ -52,7 +52,7 @@ try {
 }
 process.exit(0);
 
-async function record(each: Case, proxy: RecordingProxy, home: Home): Promise<object> {
+async function record(each: KubectlCaseSpec, proxy: RecordingProxy, home: KubectlHome): Promise<object> {
   const { name, argv, kubeconfig, files, env, stdin, unstable, cache } = each;
   await world.reset();
   for (const step of each.with) await world.change(step);

@@ -5,9 +5,9 @@ import { createServer as createTlsServer } from 'node:https';
 import { buffer } from 'node:stream/consumers';
 import { delimited } from '../../../src/engine/api/protobuf/encode.ts';
 import { encodeObject } from '../../../src/engine/api/protobuf/envelope.ts';
-import { AGGREGATED } from '../../../src/engine/apiserver/discovery/discovery.ts';
+import { AGGREGATED_DISCOVERY_TYPE } from '../../../src/engine/apiserver/discovery/discovery.ts';
 import { PROTOBUF } from '../../cli/serve/client.ts';
-import { referenced, seen } from '../../golden/adapters/kubectl/recorded-server.ts';
+import { loadSharedResponse, normalizeRequest } from '../../golden/adapters/kubectl/recorded-server.ts';
 import type { Chunk, KubectlCase, RecordedRequest } from '../../golden/adapters/kubectl/recording.ts';
 import type { Keys } from './keys.ts';
 import { headersOf } from './proxy.ts';
@@ -67,9 +67,11 @@ export class PlaybackServer {
    * query.
    */
   #consume(request: RecordedRequest): RecordedRequest | undefined {
-    const { line } = seen(request);
-    const alike = this.#unused.filter((each) => withoutQuery(seen(each).line) === withoutQuery(line));
-    const match = alike.find((each) => seen(each).line === line) ?? alike[0];
+    const { line } = normalizeRequest(request);
+    const alike = this.#unused.filter(
+      (each) => withoutQuery(normalizeRequest(each).line) === withoutQuery(line),
+    );
+    const match = alike.find((each) => normalizeRequest(each).line === line) ?? alike[0];
     this.#unused = this.#unused.filter((each) => each !== match);
     return match;
   }
@@ -109,7 +111,7 @@ function discoveryResponse(request: RecordedRequest): RecordedRequest {
   return {
     ...request,
     status: 200,
-    responseContentType: path.startsWith('/api') ? AGGREGATED : 'application/json',
+    responseContentType: path.startsWith('/api') ? AGGREGATED_DISCOVERY_TYPE : 'application/json',
     responseHeaders: { Etag: '"cached"' },
     responseBody: { ref: `discovery/${path.slice(1).replaceAll('/', '-')}.json` },
   };
@@ -121,7 +123,7 @@ async function bodyOf({
 }: RecordedRequest): Promise<string | Uint8Array> {
   if (responseBodyBase64) return Buffer.from(responseBodyBase64, 'base64');
   if (typeof responseBody === 'string') return responseBody;
-  const document = await referenced('', responseBody.ref);
+  const document = await loadSharedResponse('', responseBody.ref);
   return document instanceof Uint8Array ? document : `${JSON.stringify(document)}\n`;
 }
 

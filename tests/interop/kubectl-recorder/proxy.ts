@@ -8,7 +8,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { TLSSocket } from 'node:tls';
 import { objectIn, PROTOBUF } from '../../cli/serve/client.ts';
 import type { RecordedRequest } from '../../golden/adapters/kubectl/recording.ts';
-import type { Case, Injection } from './cases.ts';
+import type { Injection, KubectlCaseSpec } from './cases.ts';
 import { chunksOf } from './chunks.ts';
 import type { Keys } from './keys.ts';
 import type { World } from './world.ts';
@@ -24,7 +24,7 @@ export class RecordingProxy {
   readonly documents = new Map<string, Buffer>();
   readonly #world: World;
   readonly #keys: Keys;
-  #case: Partial<Case> = {};
+  #case: Partial<KubectlCaseSpec> = {};
   #entries: Entry[] = [];
   #injections = 0;
   #changes: Promise<void> | undefined;
@@ -49,7 +49,7 @@ export class RecordingProxy {
   }
 
   /** Starts recording a case. Returns a function that finishes the case and returns its requests. */
-  begin(next: Case): () => Promise<RecordedRequest[]> {
+  begin(next: KubectlCaseSpec): () => Promise<RecordedRequest[]> {
     [this.#case, this.#entries, this.#injections, this.#changes] = [next, [], 0, undefined];
     return async () => {
       await this.#changes;

@@ -2,24 +2,24 @@
 import { mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { seen } from '../../golden/adapters/kubectl/recorded-server.ts';
-import type { KubectlCase } from '../../golden/adapters/kubectl/recording.ts';
 import {
-  inSteadyOrder,
-  steadyFile,
-  steadyStderr,
-  steadyStdout,
-} from '../../golden/adapters/kubectl/steady.ts';
+  normalizeFile,
+  normalizeStderr,
+  normalizeStdout,
+  sortIfUnordered,
+} from '../../golden/adapters/kubectl/normalize.ts';
+import { normalizeRequest } from '../../golden/adapters/kubectl/recorded-server.ts';
+import type { KubectlCase } from '../../golden/adapters/kubectl/recording.ts';
 import { firstDifference } from '../../golden/difference.ts';
-import { providePrograms } from '../programs/build.ts';
-import type { CaseResult, Outcome, Recorder } from '../record/recorder.ts';
-import { Home } from './home.ts';
+import { ensurePrograms } from '../programs/build.ts';
+import type { CaseResult, Recorder, ReplayOutcome } from '../record/recorder.ts';
+import { KubectlHome } from './home.ts';
 import { createKeys } from './keys.ts';
 import { PlaybackServer } from './playback-server.ts';
 
 interface Setup {
   readonly server: PlaybackServer;
-  readonly home: Home;
+  readonly home: KubectlHome;
   readonly version: string;
 }
 
@@ -27,7 +27,7 @@ export function kubectlRecorder(): Recorder {
   let setup: Setup | undefined;
   return {
     reads: (content) => ['group', 'kubectl', 'cases'].every((key) => key in content),
-    prepare: () => providePrograms(['kubectl']),
+    prepare: () => ensurePrograms(['kubectl']),
     async replay(content, only) {
       setup ??= await setUp();
       const cases = [...(content as { cases: KubectlCase[] }).cases];
@@ -52,7 +52,7 @@ async function setUp(): Promise<Setup> {
   const keys = await createKeys(folder);
   const server = new PlaybackServer();
   await server.listen(keys);
-  const home = await Home.create(folder, keys);
+  const home = await KubectlHome.create(folder, keys);
   const { stdout } = await home.run({ argv: ['kubectl', 'version', '--client', '-o', 'json'] });
   return { server, home, version: JSON.parse(stdout).clientVersion.gitVersion };
 }
@@ -61,7 +61,7 @@ async function replayCase(
   recorded: KubectlCase,
   setup: Setup,
   retries = 2,
-): Promise<[Outcome, KubectlCase?]> {
+): Promise<[ReplayOutcome, KubectlCase?]> {
   const why = whyUnplayable(recorded);
   if (why) return [{ is: 'unplayed', why }];
   const real = await run(recorded, setup);
@@ -116,9 +116,9 @@ async function run(recorded: KubectlCase, { server, home }: Setup): Promise<Kube
 
 /** Normalizes a case's requests for comparison. Drops cache headers such as `If-None-Match`. */
 const normalizeRequests = (each: KubectlCase) =>
-  inSteadyOrder(
+  sortIfUnordered(
     (each.requests ?? [])
-      .map(seen)
+      .map(normalizeRequest)
       .map((request) => ({ ...request, headers: request.headers.filter((line) => !line.startsWith('if-')) })),
     'requests',
     each,
@@ -131,10 +131,10 @@ const withoutAges = (text: string): string =>
   text.replace(/\b(\d+[smhdy])+\b|<invalid>/g, 'AGE').replace(/ +/g, ' ');
 
 const normalizeResult = (each: KubectlCase): object => ({
-  stderr: steadyStderr(each.stderr, each),
-  stdout: steadyStdout(printsAges(each) ? withoutAges(each.stdout) : each.stdout, each),
+  stderr: normalizeStderr(each.stderr, each),
+  stdout: normalizeStdout(printsAges(each) ? withoutAges(each.stdout) : each.stdout, each),
   exitCode: each.exitCode,
   files: Object.fromEntries(
-    Object.entries(each.filesAfter ?? {}).map(([name, text]) => [name, steadyFile(text)]),
+    Object.entries(each.filesAfter ?? {}).map(([name, text]) => [name, normalizeFile(text)]),
   ),
 });

@@ -2,7 +2,7 @@
 
 import type { Event, Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
-import { type Entry, type Observation, SERVICE } from '../../golden/adapters/life/recording.ts';
+import { type Observation, SERVICE, type TimelineEntry } from '../../golden/adapters/life/recording.ts';
 import { stateOf } from '../../golden/adapters/life/state.ts';
 import type { Machine, Stop } from './machine.ts';
 
@@ -16,7 +16,7 @@ const collectionsIn = (namespace: string): string[] => [
 ];
 
 export class Observer {
-  readonly entries: Entry[] = [];
+  readonly entries: TimelineEntry[] = [];
   /** Pod names, keyed by IP address, container ID and sandbox ID. */
   readonly pods = new Map<string, string>();
   /**

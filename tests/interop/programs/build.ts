@@ -7,7 +7,7 @@ import { basename, join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { pathOf, preferredPathOf } from '../real-programs.ts';
 import { cacheFolder, wantedVersion } from './cache.ts';
-import { kubernetesSource } from './source.ts';
+import { ensureKubernetesSource } from './source.ts';
 
 const PROGRESS_MS = 20_000;
 const OLDEST_GO_MINOR = 26;
@@ -31,7 +31,7 @@ export function whyCannotBuild(): string | undefined {
 }
 
 /** Builds any of these programs that are missing. If a build fails, falls back to a program on the PATH. */
-export async function providePrograms(names: readonly string[]): Promise<void> {
+export async function ensurePrograms(names: readonly string[]): Promise<void> {
   for (const name of names.filter((each) => !preferredPathOf(each))) {
     const sources = name === 'etcd' ? [join(import.meta.dirname, 'etcd/main.go')] : [`./cmd/${name}`];
     await build(name, sources, join(cacheFolder('bin'), name)).catch((error: Error) => {
@@ -44,7 +44,7 @@ export async function providePrograms(names: readonly string[]): Promise<void> {
 /**
  * Builds the Go program in a folder, and returns the binary's path. It's cached until a source file changes.
  */
-export async function goProgram(folder: string): Promise<string> {
+export async function buildGoProgram(folder: string): Promise<string> {
   const sources = readdirSync(folder)
     .filter((name) => name.endsWith('.go'))
     .map((name) => join(folder, name));
@@ -57,7 +57,7 @@ export async function goProgram(folder: string): Promise<string> {
 async function build(name: string, sources: readonly string[], path: string): Promise<void> {
   const reason = whyCannotBuild();
   if (reason) throw new Error(reason);
-  const cwd = kubernetesSource();
+  const cwd = ensureKubernetesSource();
   console.error(`Building ${name} for Kubernetes ${wantedVersion()}. A first build can take ten minutes.`);
   const partial = `${path}.${process.pid}`;
   const flags = ['-v', '-trimpath', '-buildvcs=false', '-mod=readonly', '-gcflags=all=-dwarf=false'];

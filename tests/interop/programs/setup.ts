@@ -1,14 +1,14 @@
 /** Builds the real Kubernetes binaries before the interop tests start. */
 import { join } from 'node:path';
 import { API_SERVER_PROGRAMS } from '../real-api-server.ts';
-import { goProgram, providePrograms, whyCannotBuild } from './build.ts';
+import { buildGoProgram, ensurePrograms, whyCannotBuild } from './build.ts';
 
 export async function setup(): Promise<void> {
   const reason = whyCannotBuild();
   if (reason) return console.error(`${reason}\nA test is skipped unless its programs are installed.`);
-  await providePrograms([...API_SERVER_PROGRAMS, 'kube-scheduler', 'kube-controller-manager']);
+  await ensurePrograms([...API_SERVER_PROGRAMS, 'kube-scheduler', 'kube-controller-manager']);
   // Only log a build error here. Just one test needs this program, and that test will fail.
-  await goProgram(join(import.meta.dirname, '../client-go')).catch((error: Error) =>
+  await buildGoProgram(join(import.meta.dirname, '../client-go')).catch((error: Error) =>
     console.error(error.message),
   );
 }

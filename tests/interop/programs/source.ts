@@ -26,7 +26,7 @@ interface GoModule {
 }
 
 /** Returns the workspace's folder, and downloads it if it isn't in the cache. */
-export function kubernetesSource(): string {
+export function ensureKubernetesSource(): string {
   const folder = cacheFolder('source');
   if (existsSync(folder)) return folder;
   const version = wantedVersion();

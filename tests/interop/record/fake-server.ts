@@ -2,7 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import type { Answer } from '../../golden/adapters/api-exchange.ts';
 import { RecordedWebhooks } from '../../golden/adapters/api-webhooks.ts';
-import type { Server } from '../api-recorder/server.ts';
+import type { RecorderApiServer } from '../api-recorder/server.ts';
 import { parseExactly } from './json-text.ts';
 
 export interface FakeOptions {
@@ -11,7 +11,7 @@ export interface FakeOptions {
   readonly failure?: Answer;
 }
 
-export function fakeServer({ version = 'v1.36.4', failure }: FakeOptions): Server {
+export function fakeServer({ version = 'v1.36.4', failure }: FakeOptions): RecorderApiServer {
   const objects = new Map<string, object>();
   const answer = (status: number, body: unknown): Answer => ({ status, headers: {}, body });
   return {
@@ -28,7 +28,7 @@ export function fakeServer({ version = 'v1.36.4', failure }: FakeOptions): Serve
       return answer(201, object);
     },
     auditAnnotations: async () => ({}),
-    storedUnder: async (key) => ({ key }),
+    readEtcdKey: async (key) => ({ key }),
     stop: async () => {},
   };
 }

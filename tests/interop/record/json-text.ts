@@ -21,7 +21,7 @@ export const isObject = (value: unknown): value is Record<string, unknown> =>
 const endOf = (node: Node): number => node.offset + node.length;
 
 /** Serializes `content` with as few changes to the existing JSON `text` as possible. */
-export function rewritten(text: string, content: unknown): string {
+export function rewriteJson(text: string, content: unknown): string {
   const root = parseTree(text) as Node;
   const indent = /\n([ \t]*)/.exec(text)?.[1] ?? '';
 

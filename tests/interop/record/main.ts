@@ -8,7 +8,7 @@ import { wantedVersion } from '../programs/cache.ts';
 import { isolate } from '../programs/isolate.ts';
 import { realScheduler } from '../scheduler-recorder/program.ts';
 import { schedulerRecorders } from '../scheduler-recorder/recorders.ts';
-import { recordingsAt } from './recordings.ts';
+import { loadRecordings } from './recordings.ts';
 import { replayAll } from './replay-all.ts';
 
 const usage = (): string => `Usage: npm run record -- PATH... [options]
@@ -45,7 +45,7 @@ async function main(): Promise<number> {
   }
   if (options.kubernetes) process.env['ONE_POD_KUBERNETES'] = options.kubernetes;
   const recorders = [apiRecorder(startServer), ...schedulerRecorders(realScheduler), kubectlRecorder()];
-  const recordings = paths.flatMap((path) => recordingsAt(path, recorders));
+  const recordings = paths.flatMap((path) => loadRecordings(path, recorders));
   if (options.write) {
     const twice = recordings.find((one) =>
       recordings.some((other) => other !== one && other.name === one.name),

@@ -1,13 +1,13 @@
 /** What `npm run record` needs to know about one kind of recording. */
 import type { Difference } from '../../golden/difference.ts';
 
-export type Outcome =
+export type ReplayOutcome =
   | { readonly is: 'equal' | 'new' }
   /** `history` is a difference in a case that depends on earlier cases or on a race. */
   | { readonly is: 'different' | 'history'; readonly difference: Difference }
   | { readonly is: 'unplayed'; readonly why: string };
 
-export type CaseResult = Outcome & { readonly name: string };
+export type CaseResult = ReplayOutcome & { readonly name: string };
 
 export interface Replay {
   /** The version that the real program reported, such as `v1.36.4`. */
@@ -31,7 +31,7 @@ export interface Recorder {
  */
 export function withVersion<Case extends { readonly kubernetes?: string | undefined }>(
   recorded: Case,
-  outcome: Outcome | undefined,
+  outcome: ReplayOutcome | undefined,
   file: { readonly before: string | undefined; readonly now: string },
 ): Case {
   const keepsOldAnswers = !outcome || outcome.is === 'history' || outcome.is === 'unplayed';

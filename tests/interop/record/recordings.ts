@@ -10,7 +10,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { parseAllDocuments } from 'yaml';
-import { isObject, parseExactly, rewritten } from './json-text.ts';
+import { isObject, parseExactly, rewriteJson } from './json-text.ts';
 import type { Recorder, Replay } from './recorder.ts';
 
 export interface Recording {
@@ -22,7 +22,7 @@ export interface Recording {
   readonly recorder: Recorder | undefined;
 }
 
-export function recordingsAt(path: string, recorders: readonly Recorder[]): Recording[] {
+export function loadRecordings(path: string, recorders: readonly Recorder[]): Recording[] {
   if (!existsSync(path)) throw new Error(`There's no file or folder ${path}.`);
   if (statSync(path).isFile()) return [read(path, basename(path), recorders)];
   return readdirSync(path, { recursive: true, encoding: 'utf8' })
@@ -51,6 +51,6 @@ export function writeRecording({ name, text }: Recording, renewed: Replay['renew
   const path = join(folder, name);
   mkdirSync(dirname(path), { recursive: true });
   // Write atomically, because this may overwrite the original, and Ctrl+C must not leave half a file.
-  writeFileSync(`${path}.partial`, typeof renewed === 'string' ? renewed : rewritten(text, renewed));
+  writeFileSync(`${path}.partial`, typeof renewed === 'string' ? renewed : rewriteJson(text, renewed));
   renameSync(`${path}.partial`, path);
 }

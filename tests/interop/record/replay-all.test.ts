@@ -6,7 +6,7 @@ import { apiRecorder } from '../api-recorder/recorder.ts';
 import type { Scheduler } from '../scheduler-recorder/program.ts';
 import { schedulerRecorders } from '../scheduler-recorder/recorders.ts';
 import { type FakeOptions, fakeServer } from './fake-server.ts';
-import { recordingsAt } from './recordings.ts';
+import { loadRecordings } from './recordings.ts';
 import { type ReplayOptions, replayAll } from './replay-all.ts';
 
 const fakeScheduler: Scheduler = {
@@ -27,7 +27,7 @@ async function record(text: string | Buffer, options: FakeOptions & ReplayOption
   writeFileSync(path, text);
   const recorders = [apiRecorder(async () => fakeServer(options)), ...schedulerRecorders(fakeScheduler)];
   const lines: string[] = [];
-  const passed = await replayAll(recordingsAt(folder, recorders), { write: folder, ...options }, (line) =>
+  const passed = await replayAll(loadRecordings(folder, recorders), { write: folder, ...options }, (line) =>
     lines.push(line),
   );
   return { passed, report: lines.join('\n'), written: readFileSync(path, 'utf8') };

@@ -1,6 +1,6 @@
 /** Replays recordings one after another, and reports each case's first difference and the totals. */
-import { printDifference } from '../../golden/difference.ts';
-import type { CaseResult, Outcome } from './recorder.ts';
+import { formatDifference } from '../../golden/difference.ts';
+import type { CaseResult, ReplayOutcome } from './recorder.ts';
 import { type Recording, writeRecording } from './recordings.ts';
 
 export interface ReplayOptions {
@@ -52,11 +52,11 @@ function listUnreplayable(recordings: readonly Recording[]): string[] {
   return [...new Set(others.map((each) => (replayed.has(folderOf(each)) ? each.name : folderOf(each))))];
 }
 
-function describeOutcome(outcome: Outcome, { write }: ReplayOptions): string {
+function describeOutcome(outcome: ReplayOutcome, { write }: ReplayOptions): string {
   if (outcome.is === 'unplayed') return `\n    Couldn't replay it, so it stays as it is. ${outcome.why}`;
   if (!('difference' in outcome))
     return write ? ' is new.' : ' has no answer yet. Add --write FOLDER to record it.';
-  return `${outcome.is === 'history' ? ' (history)' : ''}\n${printDifference(outcome.difference, 'real')}`;
+  return `${outcome.is === 'history' ? ' (history)' : ''}\n${formatDifference(outcome.difference, 'real')}`;
 }
 
 const LABELS = {

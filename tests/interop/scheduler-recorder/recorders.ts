@@ -4,9 +4,9 @@ import { completeInput, type RecordedInput } from '../../golden/adapters/schedul
 import { firstDifference } from '../../golden/difference.ts';
 import {
   type CaseResult,
-  type Outcome,
   type Recorder,
   type Replay,
+  type ReplayOutcome,
   withVersion,
 } from '../record/recorder.ts';
 import type { Scheduler } from './program.ts';
@@ -123,7 +123,7 @@ export function schedulerRecorders({ prepare, ask }: Scheduler): Recorder[] {
   return [cycles, configurations, order, defaults];
 }
 
-async function play({ expected, ask, withAnswer }: Case): Promise<[Outcome, Versioned?]> {
+async function play({ expected, ask, withAnswer }: Case): Promise<[ReplayOutcome, Versioned?]> {
   try {
     const answer = (await ask()) as object;
     return [compare(expected, answer), withAnswer(answer)];
@@ -132,11 +132,11 @@ async function play({ expected, ask, withAnswer }: Case): Promise<[Outcome, Vers
   }
 }
 
-function compare(expected: object | undefined, real: unknown): Outcome {
+function compare(expected: object | undefined, real: unknown): ReplayOutcome {
   if (Object.keys(expected ?? {}).length === 0) return { is: 'new' };
   const difference = firstDifference(expected, real);
   return difference ? { is: 'different', difference } : { is: 'equal' };
 }
 
-const asOneCase = (name: string, outcome: Outcome, only = name): CaseResult[] =>
+const asOneCase = (name: string, outcome: ReplayOutcome, only = name): CaseResult[] =>
   only === name ? [{ name, ...outcome }] : [];

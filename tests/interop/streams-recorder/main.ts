@@ -12,12 +12,13 @@ import {
   type Action,
   type Operator,
   type Output,
-  type Part,
   perform,
   type Recording,
+  type StoppableComponent,
 } from '../../golden/adapters/streams/perform.ts';
 
-interface Settings extends Readonly<Record<Part, { readonly stop: string; readonly start: string }>> {
+interface Settings
+  extends Readonly<Record<StoppableComponent, { readonly stop: string; readonly start: string }>> {
   /** The command prefix that runs a command on the node as root. kubectl runs there too. */
   readonly node: readonly [string, ...string[]];
 }

@@ -12,12 +12,12 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { parse } from 'yaml';
-import { shellWords } from '../../../src/engine/kubectl/command-line/shell-words.ts';
+import { splitShellWords } from '../../../src/engine/kubectl/command-line/shell-words.ts';
 import { World } from '../kubectl-recorder/world.ts';
-import { goProgram, providePrograms } from '../programs/build.ts';
+import { buildGoProgram, ensurePrograms } from '../programs/build.ts';
 import { isolate } from '../programs/isolate.ts';
 import { API_SERVER_PROGRAMS } from '../real-api-server.ts';
-import { kubectl, kubectlVersion, type Outcome, pathOf, whyUnavailable } from '../real-programs.ts';
+import { kubectl, kubectlVersion, type ProcessResult, pathOf, whyUnavailable } from '../real-programs.ts';
 import { connectionsIn, type RelayEvent } from './connections.ts';
 import { createKeys } from './keys.ts';
 
@@ -50,8 +50,8 @@ if (!file || !folder || missing) {
   process.exit(2);
 }
 await isolate(async () => {
-  await providePrograms(API_SERVER_PROGRAMS);
-  await goProgram(import.meta.dirname);
+  await ensurePrograms(API_SERVER_PROGRAMS);
+  await buildGoProgram(import.meta.dirname);
 });
 
 const { cases } = parse(readFileSync(file, 'utf8'), { merge: true, maxAliasCount: -1 }) as {
@@ -82,7 +82,7 @@ try {
 process.exit(0);
 
 async function startRelay(pki: string): Promise<() => unknown> {
-  const relay = spawn(await goProgram(import.meta.dirname), [pki, new URL(world.server.url).host], {
+  const relay = spawn(await buildGoProgram(import.meta.dirname), [pki, new URL(world.server.url).host], {
     stdio: 'pipe',
   });
   relay.stderr.resume();
@@ -111,7 +111,7 @@ async function record(each: Case, pki: string): Promise<object> {
   await Promise.all([later, sleep(200)]);
   return {
     program: 'kubectl',
-    argv: ['kubectl', ...(shellWords(each.run) ?? [])],
+    argv: ['kubectl', ...(splitShellWords(each.run) ?? [])],
     env: each.env ? Object.entries(each.env).map((pair) => pair.join('=')) : null,
     server,
     discoveryCacheWarm: each.cache !== 'cold',
@@ -149,7 +149,7 @@ async function prepareHome({ cluster, user, files = {}, cache }: Case, pki: stri
   return home;
 }
 
-function run(each: Case, home: string, pki: string): Promise<Outcome> {
+function run(each: Case, home: string, pki: string): Promise<ProcessResult> {
   const options = {
     cwd: home,
     env: { HOME: home, KUBECONFIG: join(pki, 'kubeconfig'), PATH: '/usr/bin:/bin', ...each.env },
@@ -158,7 +158,7 @@ function run(each: Case, home: string, pki: string): Promise<Outcome> {
     maxBuffer: 1 << 26,
   } as const;
   return new Promise((resolve) => {
-    const child = execFile(pathOf('kubectl') ?? '', shellWords(each.run), options, (_, stdout, stderr) =>
+    const child = execFile(pathOf('kubectl') ?? '', splitShellWords(each.run), options, (_, stdout, stderr) =>
       resolve({ stdout: stdout.slice(0, 4096), stderr, exitCode: child.exitCode ?? 130 }),
     );
     child.stdin?.on('error', () => {}).end(each.stdin);

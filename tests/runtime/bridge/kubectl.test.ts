@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
 import { text } from 'node:stream/consumers';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
-import { freePort } from '../../../scripts/free-port.ts';
+import { findFreePort } from '../../../scripts/free-port.ts';
 import { type ListeningServer, listen } from '../../../src/runtime/bridge/http.ts';
 import { serveListener } from '../webcontainer/standin/servers.ts';
 
@@ -170,7 +170,7 @@ describe('kubectl over HTTP', () => {
 
     test('port-forward leads to nginx, and logs -f shows the request', async () => {
       const log = start('logs -f web');
-      const port = await freePort('127.0.0.1');
+      const port = await findFreePort('127.0.0.1');
       await start(`port-forward web ${port}:80`).waitForOutput(/Forwarding from 127.0.0.1/);
       const page = () => fetch(`http://127.0.0.1:${port}/`).then((response) => response.text());
       expect(await page()).toContain('Welcome to nginx!');
@@ -187,7 +187,7 @@ describe('kubectl over HTTP', () => {
     });
 
     test('port-forward ends if nothing listens in the Pod', async () => {
-      const port = await freePort('127.0.0.1');
+      const port = await findFreePort('127.0.0.1');
       const { waitForOutput, exitCode } = start(`port-forward web ${port}:81`);
       await waitForOutput(/Forwarding from/);
       await expect(fetch(`http://127.0.0.1:${port}/`)).rejects.toThrow();
@@ -196,7 +196,7 @@ describe('kubectl over HTTP', () => {
     });
 
     test('proxy serves the API', async () => {
-      const port = await freePort('127.0.0.1');
+      const port = await findFreePort('127.0.0.1');
       await start(`proxy --port ${port}`).waitForOutput(/Starting to serve/);
       const pod = () => fetch(`http://127.0.0.1:${port}/api/v1/namespaces/default/pods/web`);
       expect(await (await pod()).json()).toMatchObject({ metadata: { name: 'web' } });

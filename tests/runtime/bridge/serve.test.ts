@@ -37,7 +37,7 @@ beforeAll(async () => {
     await writeFile(join(folder, path), contents, { mode: 0o755 });
   }
   const machine = join(folder, 'node_modules');
-  standIn = {
+  standInEnv = {
     ...(isPosix && { PATH: [join(folder, 'bin'), await linkCommands(machine)].join(delimiter) }),
     NODE_OPTIONS: await writePreloads(machine),
   };
@@ -85,7 +85,7 @@ async function startLab(env: NodeJS.ProcessEnv): Promise<(line: string) => Promi
 }
 
 test.runIf(isPosix)('the Lab has the tools that a WebContainer lacks, on pipes and on files', async () => {
-  const shell = await labWith(standIn);
+  const shell = await startLab(standInEnv);
   await shell('kubectl run nginx --image nginx && sleep 0.1');
   expect(await shell("kubectl get pods | grep nginx | awk '{ print $1 }'")).toBe('nginx\n');
   // grep mustn't wait for the end of its input.
@@ -114,7 +114,7 @@ await import('./content/cells/steps/mutating-admission.ts');`;
     expect(usual).toContain('"kind":"command.finished"');
     expect(odd).toBe(usual);
     if (!isPosix) return;
-    const shell = await labWith(env);
+    const shell = await startLab(env);
     expect(
       await shell('kubectl run nginx --image nginx && kubectl wait --for=condition=Ready pod/nginx'),
     ).toBe('pod/nginx created\npod/nginx condition met\n');

@@ -23,7 +23,7 @@ export class FakeClient {
   };
 
   /** Completes the pending boot. `prepare` can modify the container first. */
-  async answer(prepare: (container: FakeContainer) => void = () => {}): Promise<void> {
+  async finishBoot(prepare: (container: FakeContainer) => void = () => {}): Promise<void> {
     await vi.advanceTimersByTimeAsync(0);
     this.booted.slice(-1).forEach(prepare);
     this.#resolveBoot();
@@ -92,7 +92,7 @@ export class FakeContainer {
 /**
  * Stubs the globals of a page that supports WebContainers, using `client`. Import the tested code afterward.
  */
-export async function pageWith(client: FakeClient): Promise<void> {
+export async function setUpFakePage(client: FakeClient): Promise<void> {
   vi.useFakeTimers();
   vi.resetModules();
   vi.doMock('@webcontainer/api', () => ({ WebContainer: client, configureAPIKey: () => {} }));
@@ -105,7 +105,7 @@ export async function pageWith(client: FakeClient): Promise<void> {
   await import('@webcontainer/api');
 }
 
-export function leavePage(): void {
+export function tearDownFakePage(): void {
   vi.useRealTimers();
   vi.unstubAllGlobals();
   vi.doUnmock('@webcontainer/api');

@@ -3,7 +3,7 @@
  */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { ContainerState } from '../../../src/runtime/webcontainer/page-container.ts';
-import { FakeClient, leavePage, pageWith } from './fake-client.ts';
+import { FakeClient, setUpFakePage, tearDownFakePage } from './fake-client.ts';
 
 let client: FakeClient;
 let states: ContainerState[];
@@ -11,12 +11,12 @@ let page: typeof import('../../../src/runtime/webcontainer/page-container.ts');
 
 beforeEach(async () => {
   client = new FakeClient();
-  await pageWith(client);
+  await setUpFakePage(client);
   page = await import('../../../src/runtime/webcontainer/page-container.ts');
   states = [];
   page.followContainer((state) => states.push(state));
 });
-afterEach(leavePage);
+afterEach(tearDownFakePage);
 
 /** Resolves to the error message of a failed boot, or to '' if it succeeds. */
 const errorMessageOf = (booting: Promise<unknown>): Promise<string> =>
@@ -27,7 +27,7 @@ const errorMessageOf = (booting: Promise<unknown>): Promise<string> =>
 
 test('all callers of pageContainer share one boot', async () => {
   const both = Promise.all([page.pageContainer(), page.pageContainer()]);
-  await client.answer();
+  await client.finishBoot();
   const [first, second] = await both;
   expect(second).toBe(first);
   expect(await page.pageContainer()).toBe(first);
@@ -49,7 +49,7 @@ test('the page waits for 60 s and says what’s happening, and uses a container 
   await vi.advanceTimersByTimeAsync(1_000);
   expect(states.at(-1)?.kind).toBe('late');
   expect(await errorMessage).toMatch(/didn’t start within 60 s\..* third-party cookies/);
-  await client.answer();
+  await client.finishBoot();
   expect(states.at(-1)).toEqual({ kind: 'running' });
   expect(await page.pageContainer()).toBe(client.booted[0]);
   expect(client.booted).toHaveLength(1);
@@ -57,7 +57,7 @@ test('the page waits for 60 s and says what’s happening, and uses a container 
 
 test('an internal error is reported, and a restart boots a new container', async () => {
   const booting = page.pageContainer();
-  await client.answer();
+  await client.finishBoot();
   await booting;
   client.booted[0]?.fail({ message: 'The kernel is gone' });
   expect(states.at(-1)).toEqual({
@@ -65,7 +65,7 @@ test('an internal error is reported, and a restart boots a new container', async
     words: 'The WebContainer has a problem. StackBlitz says: “The kernel is gone.”',
   });
   const again = page.restartContainer();
-  await client.answer();
+  await client.finishBoot();
   expect(await again).toBe(client.booted[1]);
   expect(states.at(-1)).toEqual({ kind: 'running' });
 });
@@ -74,7 +74,7 @@ test('the commands are mounted even if chmod can’t be spawned', async () => {
   const { projectContainer } = await import('../../../src/runtime/webcontainer/project.ts');
   const mounting = projectContainer({ load: async () => '' }, ['commands']);
   const spawn = vi.fn().mockRejectedValue(new Error('no such command'));
-  await client.answer((container) => Object.assign(container, { spawn }));
+  await client.finishBoot((container) => Object.assign(container, { spawn }));
   expect(await mounting).toBe(client.booted[0]);
   expect(spawn).toHaveBeenCalledWith('chmod', expect.anything());
 });

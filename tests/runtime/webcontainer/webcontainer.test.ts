@@ -6,23 +6,23 @@ import {
   type RunMessage,
   type RunningProgram,
 } from '../../../src/runtime/protocol.ts';
-import { FakeClient, type FakeContainer, leavePage, pageWith } from './fake-client.ts';
+import { FakeClient, type FakeContainer, setUpFakePage, tearDownFakePage } from './fake-client.ts';
 
 let client: FakeClient;
 let runtime: CellRuntime;
 beforeEach(async () => {
   client = new FakeClient();
-  await pageWith(client);
+  await setUpFakePage(client);
   const { createWebContainer } = await import('../../../src/runtime/webcontainer/webcontainer.ts');
   runtime = createWebContainer({ load: async () => '{ "engine": [] }' });
 });
-afterEach(leavePage);
+afterEach(tearDownFakePage);
 
 /** Starts a program, and returns its container. */
 async function start(answers?: FakeContainer['answers']): Promise<FakeContainer> {
   run = newRun();
   if (client.booted.length === 0)
-    await client.answer((container) => {
+    await client.finishBoot((container) => {
       container.answers = answers ?? 'all';
     });
   return client.booted.at(-1) as FakeContainer;
@@ -44,7 +44,7 @@ const errors = () =>
 
 test('a run fails if the container doesn’t mount the book’s files within 60 s', async () => {
   run = newRun();
-  await client.answer((container) => {
+  await client.finishBoot((container) => {
     container.mount = () => new Promise(() => {});
   });
   await vi.advanceTimersByTimeAsync(60_000);

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, onTestFinished, test } from 'vitest';
 import { addPackAttribute, createZip, readPackFiles } from '../../../src/workshop/pack/pack-zip.ts';
-import { folderWith, removeFolder } from '../../cli/running-service.ts';
+import { createTempFolder, removeFolder } from '../../cli/running-service.ts';
 
 test('the zip to take home has the book and its server, but not the class’s results', async () => {
-  const folder = folderWith({ 'serve.mjs': 'server', 'class.sqlite': 'names' });
+  const folder = createTempFolder({ 'serve.mjs': 'server', 'class.sqlite': 'names' });
   onTestFinished(() => removeFolder(folder));
   mkdirSync(join(folder, 'book/a'), { recursive: true });
   writeFileSync(

@@ -5,11 +5,11 @@ import { onTestFinished, vi } from 'vitest';
 import { filesIn } from '../../../src/cli/site/book-files.ts';
 import { serve } from '../../../src/cli/site/site-server.ts';
 import { openClassInFolder } from '../../../src/workshop/server/open-class.ts';
-import { type Files, folderWith, removeFolder } from '../../cli/running-service.ts';
+import { createTempFolder, type Files, removeFolder } from '../../cli/running-service.ts';
 import { smallBook } from './small-book.ts';
 
 export function newFolder(files: Files = {}): string {
-  const folder = folderWith(files);
+  const folder = createTempFolder(files);
   onTestFinished(() => removeFolder(folder));
   return folder;
 }

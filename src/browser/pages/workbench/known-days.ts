@@ -3,7 +3,7 @@
  * cluster, that halves the run's time.
  */
 import type { Comparison } from '#engine';
-import { KNOWN_DAYS_FILE, knownDaysText } from '../../../engine/workbench/comparison/known-days.ts';
+import { KNOWN_DAYS_FILE, serializeKnownDays } from '../../../engine/workbench/comparison/known-days.ts';
 import { readComparison } from '../../../explain/questions/comparison.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
@@ -18,6 +18,6 @@ export function withKnownDays(program: Program, { run }: PageStore): Program {
   const last = readComparison(run.peek() ?? { events: [] });
   if (last && (last.digest !== longest?.digest || last.days.length > longest.days.length)) longest = last;
   return longest
-    ? { ...program, files: { ...program.files, [KNOWN_DAYS_FILE]: knownDaysText(longest) } }
+    ? { ...program, files: { ...program.files, [KNOWN_DAYS_FILE]: serializeKnownDays(longest) } }
     : program;
 }

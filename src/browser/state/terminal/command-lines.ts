@@ -2,10 +2,10 @@
  * Turns what was typed or pasted in the terminal into commands. The engine's shell reads the lines and runs them. This file
  * picks out the few commands that are about the terminal itself, and those that the page doesn't have.
  */
-import { shellQuoted, shellWords } from '../../../engine/kubectl/command-line/shell-words.ts';
+import { shellQuoted, splitShellWords } from '../../../engine/kubectl/command-line/shell-words.ts';
 import { readCommandLine } from '../../../engine/userland/shell/parser.ts';
-import type { Command, Word } from '../../../engine/userland/shell/syntax.ts';
-import { nodePrograms, programs, whyNotHere } from '../../../engine/workstation/programs.ts';
+import type { ShellCommand, Word } from '../../../engine/userland/shell/syntax.ts';
+import { describeMissingProgram, nodePrograms, programs } from '../../../engine/workstation/programs.ts';
 
 export type TerminalCommand =
   | {
@@ -26,7 +26,7 @@ export type TerminalCommand =
    */
   | { readonly kind: 'refused'; readonly words: string; readonly stops?: true };
 
-type Simple = Command & { readonly kind: 'simple' };
+type Simple = ShellCommand & { readonly kind: 'simple' };
 
 export const availableCommandsHint =
   'You can use kubectl, curl and ssh here, and cat, ls, vi, watch, clear, history and sleep. You can pipe to grep, jq, head, sort, wc and other everyday commands.';
@@ -43,8 +43,10 @@ const NO_CD =
   "There's no cd on this page, so the terminal stopped at that line. Put the folder in the paths instead.";
 
 const refusals: ReadonlyMap<string, string> = new Map([
-  ...missingPrograms.map((name) => [name, `${whyNotHere(name)} ${availableCommandsHint}`] as const),
-  ...nodePrograms.map((name) => [name, whyNotHere(name)] as const),
+  ...missingPrograms.map(
+    (name) => [name, `${describeMissingProgram(name)} ${availableCommandsHint}`] as const,
+  ),
+  ...nodePrograms.map((name) => [name, describeMissingProgram(name)] as const),
   [
     'kustomize',
     "There's no kustomize on this page. Use kubectl kustomize FOLDER, or kubectl apply -k FOLDER.",
@@ -97,11 +99,14 @@ export function parseTerminalCommand(line: string, host?: string): TerminalComma
 /** Extracts the node and the original command from a line that `parseTerminalCommand` wrapped in `ssh`. */
 export function unwrapSshLine(line: string): { host: string; command: string } | undefined {
   const [, host, quoted = ''] = /^ssh -S login (\S+) (.*?);?$/s.exec(line) ?? [];
-  const [command] = shellWords(quoted) ?? [];
+  const [command] = splitShellWords(quoted) ?? [];
   return host && command ? { host, command } : undefined;
 }
 
-function refusalOf(command: Command | undefined, commands: readonly Simple[]): TerminalCommand | undefined {
+function refusalOf(
+  command: ShellCommand | undefined,
+  commands: readonly Simple[],
+): TerminalCommand | undefined {
   if (command?.kind === 'function')
     return refused(`${NO_SHELL_STATE}. Define and call ${command.name} in one line.`);
   if (command?.kind === 'simple') {
@@ -124,8 +129,12 @@ function refusalOf(command: Command | undefined, commands: readonly Simple[]): T
   return message === undefined ? undefined : refused(message);
 }
 
-function commandOf(line: string, command: Command | undefined, commands: readonly Simple[]): TerminalCommand {
-  const words = shellWords(line);
+function commandOf(
+  line: string,
+  command: ShellCommand | undefined,
+  commands: readonly Simple[],
+): TerminalCommand {
+  const words = splitShellWords(line);
   const [name = '', ...args] = words ?? [];
   if (args.length === 0 && (name === 'clear' || name === 'history' || name === 'help')) return { kind: name };
   if (args.length === 1 && name === 'sleep') return { kind: 'sleep', span: args[0] as string };

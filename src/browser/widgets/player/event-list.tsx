@@ -3,7 +3,7 @@ import { useComputed, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { TraceEvent } from '#engine';
-import { idleWork } from '../../../engine/trace/idle.ts';
+import { findIdleWork } from '../../../engine/trace/idle.ts';
 import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { curlApostrophes, describeEvent } from '../../base/words/describe-event.ts';
 import type { PlayerPlayback } from './playback.ts';
@@ -16,7 +16,7 @@ const PAGE_EVENTS = 100;
  */
 export function positionsMatching(events: readonly TraceEvent[], filter: string): number[] {
   const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
-  const routine = words.length === 0 ? idleWork(events).folded : undefined;
+  const routine = words.length === 0 ? findIdleWork(events).folded : undefined;
   return events.flatMap(({ id, actor, kind }, index) =>
     !routine?.has(id) && words.every((word) => `${actor} ${kind}`.toLowerCase().includes(word))
       ? index + 1

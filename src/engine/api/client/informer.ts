@@ -3,7 +3,7 @@ import { seconds } from '../../sim/time.ts';
 import { type KubeObject, objectKey } from '../object.ts';
 import { isNotFound, StatusError } from '../status.ts';
 import type { ApiClient, Watch } from './client.ts';
-import { untilAccepted } from './retry.ts';
+import { retryWithBackoff } from './retry.ts';
 
 /** The shortest timeout of a watch. Each watch picks a random timeout, up to twice this long. */
 const WATCH_SECONDS_MIN = 300;
@@ -63,7 +63,7 @@ export class Informer<T extends KubeObject> {
       this.#connecting = this.#sim.spawn(`informer ${this.#path}`, async () => {
         // The inherited cause may mean "don't trace". Clear it so that the retries appear in the trace.
         this.#sim.cause = undefined;
-        await untilAccepted(this.#sim, this.#client.userAgent, () => this.#connect());
+        await retryWithBackoff(this.#sim, this.#client.userAgent, () => this.#connect());
       });
     }
   }

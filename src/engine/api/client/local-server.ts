@@ -39,7 +39,7 @@ export async function callLocalServer(
       `${url} can't be reached, because this program runs without a network. Run it in Node.js or in a WebContainer.`,
     );
   host.entering(name);
-  return sim.arrival(`the answer from ${url}`, () =>
+  return sim.waitForOutside(`the answer from ${url}`, () =>
     send({ url, body: JSON.stringify(body), timeoutMs: timeoutSeconds * 1_000, tls }).catch((error: Error) =>
       refuse(`Couldn't call ${url}: ${error.message}`),
     ),
@@ -47,7 +47,10 @@ export async function callLocalServer(
 }
 
 /** Go's error message for a failed call. Undefined for a timeout, which each client words differently. */
-export function failureWords(url: string, { failure }: HttpAnswer & { failure: string }): string | undefined {
+export function describeCallFailure(
+  url: string,
+  { failure }: HttpAnswer & { failure: string },
+): string | undefined {
   const [, secure, host = ''] = /^http(s?):\/\/([^/?]*)/.exec(url) ?? [];
   const address = `${host.replace('localhost', '127.0.0.1')}${/:\d+$/.test(host) ? '' : secure ? ':443' : ':80'}`;
   if (failure === 'untrusted')

@@ -49,7 +49,10 @@ export async function send(
 }
 
 /** Yields the pieces of a body, and closes it if the reader stops early. */
-export async function* piecesOf(body: OpenBody, read: OpenBody['read'] = body.read): AsyncGenerator<string> {
+export async function* readChunks(
+  body: OpenBody,
+  read: OpenBody['read'] = body.read,
+): AsyncGenerator<string> {
   try {
     for (let text = await read(); text !== undefined; text = await read()) yield text;
   } finally {

@@ -7,7 +7,11 @@ const FIRST_WAIT = millis(800);
 const LONGEST_WAIT = seconds(30);
 
 /** Calls `attempt` until it succeeds. Logs each API error, and doubles the wait up to `LONGEST_WAIT`. */
-export async function untilAccepted<T>(sim: Simulation, name: string, attempt: () => Promise<T>): Promise<T> {
+export async function retryWithBackoff<T>(
+  sim: Simulation,
+  name: string,
+  attempt: () => Promise<T>,
+): Promise<T> {
   for (let wait = FIRST_WAIT; ; wait = micros(Math.min(wait * 2, LONGEST_WAIT))) {
     try {
       return await attempt();

@@ -9,7 +9,7 @@ export const AUTHORITY_KEY_ID = '7493e835945c231f85557a0669e76f62fc2d7298';
 
 const [SET, PRINTABLE_STRING, UTF8_STRING, GENERALIZED_TIME] = [0x31, 0x13, 0x0c, 0x18];
 
-export const extension = (id: string, value: Bytes, isCritical = false): Bytes =>
+export const encodeExtension = (id: string, value: Bytes, isCritical = false): Bytes =>
   der(
     tags.sequence,
     objectIdentifier(id),
@@ -33,7 +33,7 @@ export function objectIdentifier(id: string): Bytes {
 }
 
 /** Encodes a certificate's subject or issuer. Values of the same type are grouped in one set. */
-export const name = (values: readonly (readonly [type: string, texts: readonly string[]])[]): Bytes =>
+export const encodeName = (values: readonly (readonly [type: string, texts: readonly string[]])[]): Bytes =>
   der(
     tags.sequence,
     ...values.flatMap(([type, texts]) =>
@@ -47,7 +47,7 @@ const encodeString = (text: string): Bytes =>
   der(/^[\w '()+,\-./:=?]*$/.test(text) && !text.includes('_') ? PRINTABLE_STRING : UTF8_STRING, utf8(text));
 
 /** Encodes an RFC 3339 time in UTC. Until 2049, the year has two digits: `261224211722Z`. */
-export function time(text: string): Bytes {
+export function encodeTime(text: string): Bytes {
   const digits = text.replace(/[-:T]/g, '');
   return text < '2050' ? der(tags.utcTime, utf8(digits.slice(2))) : der(GENERALIZED_TIME, utf8(digits));
 }

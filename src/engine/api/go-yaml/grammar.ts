@@ -3,15 +3,15 @@
  * for each construct. Their `indent` is the column of the surrounding list or map, or -1 if there's none.
  */
 import { ParseError } from '../go-json/json-values.ts';
-import { checkIndicator, colonOfKey, fitsKey } from './keys.ts';
+import { checkIndicator, findKeyColon, fitsKey } from './keys.ts';
 import { Position } from './position.ts';
-import { type Piece, pieceAt, skipPiece, skipSpace } from './scanner.ts';
+import { skipSpace, skipToken, tokenAt, type YamlToken } from './scanner.ts';
 
 /** The deepest nesting allowed. go-yaml allows 10,000 levels, which would overflow a worker's stack. */
 export const DEPTH_MAX = 500;
 
 /** The next token in a block. `list` and `map` start a nested block, and `outdent` ends the current one. */
-type Next = Piece | 'list' | 'map' | 'key' | 'outdent';
+type Next = YamlToken | 'list' | 'map' | 'key' | 'outdent';
 
 const boundaries: readonly Next[] = ['end', 'directive', '---', '...'];
 
@@ -61,7 +61,7 @@ class Grammar {
   #directives(): void {
     let hasVersion = false;
     while (this.#is(-1, 'directive')) {
-      const [name, word = ''] = skipPiece(this.#here.copy(), -1).split(' ');
+      const [name, word = ''] = skipToken(this.#here.copy(), -1).split(' ');
       if (name === '%TAG') {
         if (this.#handles.has(word)) this.#fail(-1, 'found duplicate %TAG directive');
         this.#handles.add(word);
@@ -103,7 +103,7 @@ class Grammar {
   #properties(indent: number): boolean {
     const hasAnchor = this.#anchor(indent);
     if (!this.#is(indent, 'tag')) return hasAnchor;
-    const [handle] = /^![\w-]+!/.exec(skipPiece(this.#here.copy(), indent)) ?? [];
+    const [handle] = /^![\w-]+!/.exec(skipToken(this.#here.copy(), indent)) ?? [];
     if (handle && !this.#handles.has(handle)) this.#fail(indent, 'found undefined tag handle');
     this.#consume(indent);
     if (!hasAnchor) this.#anchor(indent);
@@ -132,7 +132,7 @@ class Grammar {
     };
     while (this.#is(indent, 'key', '?')) {
       if (!this.#accept(indent, '?')) {
-        this.#colon = colonOfKey(this.#here, indent);
+        this.#colon = findKeyColon(this.#here, indent);
         this.#here.startsEntry = false;
       }
       optionalNode();
@@ -162,11 +162,11 @@ class Grammar {
   /** Classifies the next token without consuming it. Outside brackets, that depends on the indentation. */
   #next(indent: number): Next {
     const here = this.#here;
-    const token = pieceAt(here);
+    const token = tokenAt(here);
     if (here.brackets > 0 || here.at === this.#colon) return token;
     if (here.column < indent || (indent >= 0 && boundaries.includes(token))) return 'outdent';
     checkIndicator(here);
-    const isKey = colonOfKey(here, indent) !== undefined;
+    const isKey = findKeyColon(here, indent) !== undefined;
     if (here.column === indent) return isKey ? 'key' : token;
     if (isKey || token === '?' || token === ':') return 'map';
     return token === '-' ? 'list' : token;
@@ -177,13 +177,13 @@ class Grammar {
   }
 
   #consume(indent: number): string {
-    const text = skipPiece(this.#here, indent);
+    const text = skipToken(this.#here, indent);
     skipSpace(this.#here, indent);
     return text;
   }
 
   /** Consumes the next token if it's the given one, and returns whether it did. */
-  #accept(indent: number, token: Piece): boolean {
+  #accept(indent: number, token: YamlToken): boolean {
     if (!this.#is(indent, token)) return false;
     this.#consume(indent);
     return true;
@@ -194,9 +194,9 @@ class Grammar {
    * first.
    */
   #lookAhead(indent: number): void {
-    for (const start of this.#entries) colonOfKey(start, indent);
+    for (const start of this.#entries) findKeyColon(start, indent);
     this.#next(indent);
-    skipPiece(this.#here.copy(), indent);
+    skipToken(this.#here.copy(), indent);
   }
 
   #fail(indent: number, problem: string): never {

@@ -1,11 +1,11 @@
 /** Recognizes a key by the colon after it. A key must fit on one line, and have at most 1,024 characters. */
 import type { Position } from './position.ts';
-import { type Piece, pieceAt, skipPiece, skipSpace } from './scanner.ts';
+import { skipSpace, skipToken, tokenAt, type YamlToken } from './scanner.ts';
 
 const KEY_LENGTH_MAX = 1024;
 
-const partsOfKey: readonly Piece[] = ['plain', 'quoted', 'alias', 'anchor', 'tag', '[', '{'];
-const blockIndicators: Partial<Record<Piece, string>> = {
+const partsOfKey: readonly YamlToken[] = ['plain', 'quoted', 'alias', 'anchor', 'tag', '[', '{'];
+const blockIndicators: Partial<Record<YamlToken, string>> = {
   '-': 'block sequence entries',
   '?': 'mapping keys',
   ':': 'mapping values',
@@ -19,21 +19,21 @@ export const fitsKey = (start: Position, end: Position): boolean =>
  * If a key starts here, returns the index of its colon. Throws a ParseError for a malformed token, or if the
  * indentation requires a key but there's no colon.
  */
-export function colonOfKey(start: Position, indent: number): number | undefined {
-  if (!start.startsEntry || !partsOfKey.includes(pieceAt(start))) return undefined;
+export function findKeyColon(start: Position, indent: number): number | undefined {
+  if (!start.startsEntry || !partsOfKey.includes(tokenAt(start))) return undefined;
   const ahead = start.copy();
   const noKey = (): undefined => {
     if (start.brackets === 0 && start.column === indent) ahead.fail("could not find expected ':'");
   };
-  for (skipPiece(ahead, indent); fitsKey(start, ahead); skipPiece(ahead, indent)) {
+  for (skipToken(ahead, indent); fitsKey(start, ahead); skipToken(ahead, indent)) {
     skipSpace(ahead, indent);
     if (ahead.brackets > start.brackets) continue;
-    const token = pieceAt(ahead);
+    const token = tokenAt(ahead);
     if (token === ':') return fitsKey(start, ahead) ? ahead.at : noKey();
     checkIndicator(ahead);
     if (ahead.startsEntry || !partsOfKey.includes(token)) {
       noKey();
-      if (ahead.column >= indent) skipPiece(ahead, indent);
+      if (ahead.column >= indent) skipToken(ahead, indent);
       return undefined;
     }
   }
@@ -43,6 +43,6 @@ export function colonOfKey(start: Position, indent: number): number | undefined 
 /** Throws a ParseError if there's a `-`, `?` or `:` where no entry can start. */
 export function checkIndicator(here: Position): void {
   if (here.brackets > 0 || here.startsEntry) return;
-  const what = blockIndicators[pieceAt(here)];
+  const what = blockIndicators[tokenAt(here)];
   if (what) here.fail(`${what} are not allowed in this context`);
 }

@@ -53,14 +53,14 @@ export class Position {
   }
 
   /** Moves past what a sticky pattern matches here, and returns it. It must not match a line break. */
-  take(pattern: RegExp): string {
+  consume(pattern: RegExp): string {
     const match = this.peek(pattern);
     this.at += match.length;
     return match;
   }
 
   /** Moves past a line break, and returns whether there was one. */
-  takeLineBreak(): boolean {
+  consumeLineBreak(): boolean {
     if (this.character !== '\n') return false;
     this.lineStart = ++this.at;
     this.line++;

@@ -8,7 +8,7 @@
 import { LineCounter, parseDocument } from 'yaml';
 import { ParseError } from '../go-json/json-values.ts';
 import { firstDocument } from './grammar.ts';
-import { Values } from './values.ts';
+import { YamlConverter } from './values.ts';
 
 export interface YamlDocument {
   /** The document as a JSON value. Integers beyond 2^53 lose precision. */
@@ -45,6 +45,6 @@ export function readYaml(text: string): YamlDocument {
   const lineOf = (at: number): number => lineCounter.linePos(at).line;
   const [error] = errors;
   if (error) throw new ParseError(`yaml: line ${lineOf(error.pos[0])}: ${error.message}`);
-  const values = new Values(lineOf);
-  return { value: values.of(contents), duplicates: values.duplicates };
+  const values = new YamlConverter(lineOf);
+  return { value: values.convert(contents), duplicates: values.duplicates };
 }

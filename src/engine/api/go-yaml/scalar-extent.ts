@@ -16,17 +16,17 @@ export function skipPlain(here: Position, indent: number): void {
   const inBrackets = here.brackets > 0;
   const pattern = inBrackets ? plainInBrackets : plainInBlock;
   const start = here.at;
-  const first = here.take(pattern);
+  const first = here.consume(pattern);
   // Inside brackets, YAML 1.2 would read this dash or colon as an indicator.
   if (inBrackets && /^-$|^[^']*:$/.test(first) && !here.isBlank())
     here.edits.push([start, first.length, `'${first}'`]);
-  while (here.takeLineBreak()) {
+  while (here.consumeLineBreak()) {
     here.startsEntry = true;
     if (inBrackets) here.indentPast(indent);
-    const tab = here.take(/[ \t]*/y).indexOf('\t');
+    const tab = here.consume(/[ \t]*/y).indexOf('\t');
     if (tab >= 0 && tab <= indent) here.fail('found a tab character that violates indentation');
     const continues = (inBrackets || here.column > indent) && !here.isAtDocumentMark;
-    if (continues && here.take(pattern) !== '') here.startsEntry = false;
+    if (continues && here.consume(pattern) !== '') here.startsEntry = false;
   }
 }
 
@@ -34,9 +34,9 @@ export function skipQuoted(here: Position, indent: number): void {
   const quote = here.character;
   const content = quote === '"' ? doubleQuoted : singleQuoted;
   here.at++;
-  for (here.take(content); here.character !== quote; here.take(content)) {
+  for (here.consume(content); here.character !== quote; here.consume(content)) {
     if (here.character === '\\') skipEscape(here);
-    else if (!here.takeLineBreak()) here.fail('found unexpected end of stream');
+    else if (!here.consumeLineBreak()) here.fail('found unexpected end of stream');
     else if (here.isAtDocumentMark) here.fail('found unexpected document indicator');
     else here.indentPast(indent);
   }
@@ -50,7 +50,7 @@ function skipEscape(here: Position): void {
     return;
   }
   if (!here.peek(/\\[xuU]/y)) here.fail('found unknown escape character');
-  const digits = here.take(hexEscape).slice(2);
+  const digits = here.consume(hexEscape).slice(2);
   if (digits === '') here.fail('did not find expected hexdecimal number');
   const code = Number.parseInt(digits, 16);
   const isSurrogate = code >= 0xd800 && code <= 0xdfff;
@@ -60,22 +60,22 @@ function skipEscape(here: Position): void {
 /** Skips `|` or `>`, and the indented lines below it. */
 export function skipBlockScalar(here: Position, indent: number): void {
   const optionsAt = ++here.at;
-  const options = here.take(/[+-]\d?|\d[+-]?/y);
+  const options = here.consume(/[+-]\d?|\d[+-]?/y);
   const digit = options.replace(/[+-]/, '');
   if (digit === '0') here.fail('found an indentation indicator equal to 0');
-  here.take(/[ \t]*(?:#[^\n]*)?/y);
+  here.consume(/[ \t]*(?:#[^\n]*)?/y);
   if (!here.isBlank()) here.fail('did not find expected comment or line break');
   // Without a digit, the margin is the widest indentation up to the first line with text.
   let margin = digit ? Math.max(indent, 0) + Number(digit) : undefined;
   let widest = Math.max(indent + 1, 1);
-  while (here.takeLineBreak()) {
-    widest = Math.max(widest, here.take(/ */y).length);
+  while (here.consumeLineBreak()) {
+    widest = Math.max(widest, here.consume(/ */y).length);
     if (here.character === '\n') continue;
     if (here.character === '\t' && here.column < (margin ?? Number.POSITIVE_INFINITY))
       here.fail('found a tab character where an indentation space is expected');
     margin ??= widest;
     if (here.column < margin) return;
-    here.take(/[^\n]*/y);
+    here.consume(/[^\n]*/y);
     // If the text ends without a line break, YAML 1.2 would add one to the value. `-` prevents that.
     if (here.character === undefined && here.column > margin)
       here.edits.push([optionsAt, options.length, `${digit}-`]);

@@ -7,9 +7,17 @@ import { skipBlockScalar, skipPlain, skipQuoted } from './scalar-extent.ts';
 
 type Indicator = '[' | ']' | '{' | '}' | ',' | '-' | '?' | ':';
 type Boundary = 'end' | 'directive' | '---' | '...';
-export type Piece = Indicator | Boundary | 'alias' | 'anchor' | 'tag' | 'plain' | 'quoted' | 'block scalar';
+export type YamlToken =
+  | Indicator
+  | Boundary
+  | 'alias'
+  | 'anchor'
+  | 'tag'
+  | 'plain'
+  | 'quoted'
+  | 'block scalar';
 
-const byFirstCharacter: Readonly<Record<string, Piece>> = {
+const byFirstCharacter: Readonly<Record<string, YamlToken>> = {
   '[': '[',
   ']': ']',
   '{': '{',
@@ -28,7 +36,7 @@ const tag = /!(?:<[\w;/?:@&=+$,.!~*'()[\]%-]*>?|[\w;/?:@&=+$,.!~*'()[\]%-]*)/y;
  * Returns the type of the token that starts here. Throws a ParseError if no token can start with this
  * character.
  */
-export function pieceAt(here: Position): Piece {
+export function tokenAt(here: Position): YamlToken {
   const { character } = here;
   if (character === undefined) return 'end';
   if (character === '%' && here.column === 0) return 'directive';
@@ -42,8 +50,8 @@ export function pieceAt(here: Position): Piece {
 }
 
 /** Moves past one token. Returns the text of a directive or tag, or the name of an anchor or alias. */
-export function skipPiece(here: Position, indent: number): string {
-  const token = pieceAt(here);
+export function skipToken(here: Position, indent: number): string {
+  const token = tokenAt(here);
   const isBlockIndicator = here.brackets === 0 && (token === '?' || token === ':');
   if (!isBlockIndicator) here.startsEntry = ['[', '{', ',', '-', 'block scalar'].includes(token);
   if (token === 'directive') return takeDirective(here);
@@ -63,11 +71,11 @@ export function skipPiece(here: Position, indent: number): string {
 /** Moves past white space and comments. A tab can't come before an entry, because its width is ambiguous. */
 export function skipSpace(here: Position, indent: number): void {
   for (;;) {
-    here.take(here.startsEntry && here.brackets === 0 ? / */y : /[ \t]*/y);
+    here.consume(here.startsEntry && here.brackets === 0 ? / */y : /[ \t]*/y);
     // In YAML 1.2, a comment needs a space before it.
     if (here.character === '#' && !here.isBlank(-1)) here.insert(' ');
-    here.take(/#[^\n]*/y);
-    if (!here.takeLineBreak()) break;
+    here.consume(/#[^\n]*/y);
+    if (!here.consumeLineBreak()) break;
     if (here.brackets > 0) here.indentPast(indent);
     else here.startsEntry = true;
   }
@@ -79,7 +87,7 @@ export function skipSpace(here: Position, indent: number): void {
 }
 
 function takeName(here: Position): string {
-  const name = here.take(/[&*][\w-]+(?![^ \t\n?:,\]}%@`])/y).slice(1);
+  const name = here.consume(/[&*][\w-]+(?![^ \t\n?:,\]}%@`])/y).slice(1);
   if (name === '') here.fail('did not find expected alphabetic or numeric character');
   // Insert a space, because YAML 1.2 would read a following colon as part of the name.
   if (!here.isBlank()) here.insert(' ');
@@ -87,7 +95,7 @@ function takeName(here: Position): string {
 }
 
 function takeTag(here: Position): string {
-  const text = here.take(tag);
+  const text = here.consume(tag);
   if (text.startsWith('!<') && !/^!<.+>$/.test(text)) here.fail("did not find the expected '>'");
   if (/^![\w-]*!$/.test(text)) here.fail('did not find expected tag URI');
   if (!here.isBlank()) here.fail('did not find expected whitespace or line break');
@@ -114,7 +122,7 @@ function takeDirective(here: Position): string {
   const check = (text: string, rules: typeof directiveRules): void => {
     for (const [pattern, problem] of rules) if (!pattern.test(text)) here.fail(problem);
   };
-  const line = here.take(/[^\n]*/y);
+  const line = here.consume(/[^\n]*/y);
   check(line, directiveRules);
   const name = line.startsWith('%TAG') ? '%TAG' : '%YAML';
   const parameters = line.slice(name.length).replace(/#.*/s, '').trim();

@@ -11,7 +11,7 @@ import { scalarValue } from './scalars.ts';
 /** A map's fields, indexed by their keys in Go syntax, so that `1` and `"1"` are different keys. */
 type Fields = Map<string, readonly [key: string, value: unknown]>;
 
-export class Values {
+export class YamlConverter {
   readonly duplicates: string[] = [];
   readonly #lineOf: (at: number) => number;
   readonly #anchors = new Map<string, Node>();
@@ -27,7 +27,7 @@ export class Values {
   }
 
   /** Converts a node to a JSON value. Throws a ParseError if it can't. */
-  of(node: unknown): unknown {
+  convert(node: unknown): unknown {
     this.#count++;
     if (this.#expandingAliases.size > 0) this.#countInAliases++;
     this.#checkAliasing();
@@ -38,14 +38,14 @@ export class Values {
   }
 
   #value(node: unknown): unknown {
-    if (isAlias(node)) return this.#aliased(node, (target) => this.of(target));
+    if (isAlias(node)) return this.#aliased(node, (target) => this.convert(target));
     this.#recordAnchor(node);
     if (isMap(node)) {
       const fields: Fields = new Map();
       this.#fill(fields, node);
       return Object.fromEntries(fields.values());
     }
-    if (isSeq(node)) return node.items.map((item) => this.of(item));
+    if (isSeq(node)) return node.items.map((item) => this.convert(item));
     if (!isScalar(node)) return null;
     const value = scalarValue(node.source ?? '', node.tag, node.type === Scalar.PLAIN);
     if (typeof value === 'number' && !Number.isFinite(value))
@@ -88,7 +88,7 @@ export class Values {
         continue;
       }
       const [text, shown] = this.#key(key, value);
-      const item = this.of(value);
+      const item = this.convert(value);
       if (fields.has(shown)) {
         const line = this.#lineOf((value as Node | null)?.range?.[0] ?? 0);
         this.duplicates.push(`line ${line}: key ${shown} already set in map`);
@@ -114,11 +114,11 @@ export class Values {
   #key(node: unknown, value: unknown): readonly [text: string, shown: string] {
     const source = isScalar(node) && node.type === Scalar.PLAIN ? (node.source ?? '') : '';
     if (/^[-+]?\.(?:inf|nan)$/i.test(source)) return [source.toLowerCase().replace('+', ''), source];
-    const key = this.of(node);
+    const key = this.convert(node);
     if (typeof key === 'object' && key !== null)
       throw new ParseError(`yaml: invalid map key: ${goSyntax(key, 'interface {}')}`);
     if (key === null) {
-      const shown = goSyntax(this.of(value), 'interface {}').replace(/^interface \{\}\(nil\)$/, '<nil>');
+      const shown = goSyntax(this.convert(value), 'interface {}').replace(/^interface \{\}\(nil\)$/, '<nil>');
       throw new ParseError(`unsupported map key of type: %!s(<nil>), key: <nil>, value: ${shown}`);
     }
     const isFloat = typeof key === 'number' && /^[-+\d_]*[.eE]/.test(source);

@@ -4,7 +4,7 @@
  */
 import { label, labelValue, matches, qualified, subdomain } from './name-patterns.ts';
 
-export const regexSentence = (rule: string, pattern: string, ...examples: readonly string[]): string =>
+export const regexError = (rule: string, pattern: string, ...examples: readonly string[]): string =>
   `${rule} (e.g. ${examples.map((each) => `'${each}'`).join(',  or ')}, regex used for validation is '${pattern}')`;
 
 /** Returns a list with one error if the value is too long, or else an empty list. */
@@ -21,7 +21,7 @@ export function dnsLabelErrors(value: string): string[] {
   const errors = lengthErrors(value, 63, 'characters');
   if (matches(label, value)) return errors;
   if (matches(subdomain, value)) return [...errors, 'must not contain dots'];
-  return [...errors, regexSentence(LABEL_RULE, label, 'my-name', '123-abc')];
+  return [...errors, regexError(LABEL_RULE, label, 'my-name', '123-abc')];
 }
 
 const LABEL_1035 =
@@ -38,14 +38,14 @@ export function dnsSubdomainErrors(value: string): string[] {
   const errors = lengthErrors(value, 253, 'characters');
   const rule =
     "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '-' or '.', and must start and end with an alphanumeric character";
-  if (!matches(subdomain, value)) errors.push(regexSentence(rule, subdomain, 'example.com'));
+  if (!matches(subdomain, value)) errors.push(regexError(rule, subdomain, 'example.com'));
   return errors;
 }
 
 /** Validates a label key or a similar name, such as `app` or `example.com/app`. */
 export function qualifiedNameErrors(value: string): string[] {
   const parts = value.split('/');
-  const sentence = (rule: string): string => regexSentence(rule, qualified, 'MyName', 'my.name', '123-abc');
+  const sentence = (rule: string): string => regexError(rule, qualified, 'MyName', 'my.name', '123-abc');
   if (parts.length > 2) {
     return [
       `${sentence(`a valid label key ${wordCharacters}`)} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
@@ -66,7 +66,7 @@ export function labelValueErrors(value: string): string[] {
   const errors = lengthErrors(value, 63, 'bytes');
   if (!matches(labelValue, value)) {
     const rule = `a valid label must be an empty string or ${wordCharacters.slice('must '.length)}`;
-    errors.push(regexSentence(rule, labelValue, 'MyValue', 'my_value', '12345'));
+    errors.push(regexError(rule, labelValue, 'MyValue', 'my_value', '12345'));
   }
   return errors;
 }

@@ -96,7 +96,7 @@ const DISTINCTIVE_LENGTH = 8;
  * Builds a check that catches misspelled fields in custom code, such as `prefilter` for `preFilter`.
  * Other extra fields are allowed.
  */
-export const spelledRight =
+export const noMisspelledKeys =
   (names: readonly string[]): Shape =>
   (value, path) => {
     object(value, path);

@@ -4,7 +4,7 @@
  */
 
 import { matches } from './name-patterns.ts';
-import { lengthErrors, regexSentence } from './names.ts';
+import { lengthErrors, regexError } from './names.ts';
 
 const configKey = '[-._a-zA-Z0-9]+';
 const header = '[-A-Za-z0-9]+';
@@ -17,7 +17,7 @@ export function dnsSearchErrors(value: string): string[] {
   if (!matches(pattern, value)) {
     const rule =
       "a lowercase RFC 1123 subdomain must consist of lower case alphanumeric characters, '_', '-' or '.', and must start and end with an alphanumeric character";
-    errors.push(regexSentence(rule, pattern, 'example.com'));
+    errors.push(regexError(rule, pattern, 'example.com'));
   }
   return errors;
 }
@@ -41,7 +41,7 @@ export function configKeyErrors(value: string): string[] {
   const errors = lengthErrors(value, 253, 'characters');
   if (!matches(configKey, value)) {
     const rule = "a valid config key must consist of alphanumeric characters, '-', '_' or '.'";
-    errors.push(regexSentence(rule, configKey, 'key.name', 'KEY_NAME', 'key-name'));
+    errors.push(regexError(rule, configKey, 'key.name', 'KEY_NAME', 'key-name'));
   }
   if (value === '.' || value === '..') errors.push(`must not be '${value}'`);
   else if (value.startsWith('..')) errors.push("must not start with '..'");
@@ -50,7 +50,7 @@ export function configKeyErrors(value: string): string[] {
 
 export function headerNameErrors(value: string): string[] {
   const rule = "a valid HTTP header must consist of alphanumeric characters or '-'";
-  return matches(header, value) ? [] : [regexSentence(rule, header, 'X-Header-Name')];
+  return matches(header, value) ? [] : [regexError(rule, header, 'X-Header-Name')];
 }
 
 /** Whether a text is a host and a port, such as `registry:7861` or `[::1]:80`. Source: net.SplitHostPort. */

@@ -5,7 +5,7 @@ import { admit } from '../mutating-admission.ts';
 import { validate } from '../validating-admission.ts';
 import { checkDisabled, checkHooks, checkPlugins } from './check-options.ts';
 import type { MutatingHook, MutatingWebhook, ValidatingHook, ValidatingWebhook } from './hooks.ts';
-import { type Chain, isPlace, type Link } from './links.ts';
+import { type Chain, isPolicyOrWebhookSlot, type Link } from './links.ts';
 import { isBuiltInPlugin, pluginOrder, VALIDATING_WEBHOOKS } from './order.ts';
 import { podSecurity } from './plugins/pod-security.ts';
 import { plugins as builtInPlugins } from './plugins/registry.ts';
@@ -60,7 +60,7 @@ function linksInOrder(extraPlugins: readonly AdmissionPlugin[]): Link[] {
   for (const { name } of pluginOrder) {
     const plugin = byName.get(name);
     if (plugin) links.push(plugin);
-    else if (isPlace(name)) links.push(name);
+    else if (isPolicyOrWebhookSlot(name)) links.push(name);
     byName.delete(name);
   }
   return [...links, ...byName.values()];

@@ -8,7 +8,7 @@
 import type { Scale } from '../../api/generated/autoscaling-v1.ts';
 import { type DeepReadonly, deepCopy, deepFreeze, type KubeObject } from '../../api/object.ts';
 import type { AdmissionAttributes, AdmissionResource } from '../../plugin-api/admission/admission.ts';
-import { askedScales, type Scaling, scaleOf } from '../endpoints/scale-of.ts';
+import { requestedScales, type Scaling, scaleOf } from '../endpoints/scale-of.ts';
 import type { Resource } from '../resource.ts';
 import { resources } from '../resources/registry.ts';
 
@@ -46,7 +46,7 @@ const scalingOf = ({ resource }: AdmissionAttributes): Scaling =>
 function asScale(scaled: AdmissionAttributes): Matched {
   const { group, version, resource } = scaled.resource;
   const [object, oldObject] = [scaled.object, scaled.oldObject].map(
-    (each) => each && deepFreeze(askedScales.get(each) ?? scaleOf(each, scalingOf(scaled))),
+    (each) => each && deepFreeze(requestedScales.get(each) ?? scaleOf(each, scalingOf(scaled))),
   );
   return { ...scaled, resource: { group, version, resource, kind: 'Scale' }, object, oldObject, scaled };
 }
@@ -56,7 +56,7 @@ export function asRequested(object: Stored, { resource, requested, scaled }: Mat
   if (!scaled) return requested ? converted(object, findResource(resource), findResource(requested)) : object;
   const draft = deepCopy<KubeObject>(scaled.object as KubeObject);
   scalingOf(scaled).write(draft, (object as Scale).spec?.replicas ?? 0);
-  askedScales.set(draft, object as Scale);
+  requestedScales.set(draft, object as Scale);
   return deepFreeze(draft);
 }
 

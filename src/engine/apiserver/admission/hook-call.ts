@@ -78,9 +78,12 @@ async function call(
   const error = errorOf(outcome.value);
   const ignored = error ? undefined : ignoredField(outcome.value as ReviewResponse);
   if (error || ignored) {
-    const { whyIgnored, whyUnreadable } = await sim.load(loadAdvice);
+    const { describeIgnoredField, describeUnreadableResponse } = await sim.load(loadAdvice);
     host.calls?.blame(hook.name, object);
-    host.readerError(hook.name, new TypeError(ignored ? whyIgnored(ignored) : whyUnreadable(outcome.value)));
+    host.readerError(
+      hook.name,
+      new TypeError(ignored ? describeIgnoredField(ignored) : describeUnreadableResponse(outcome.value)),
+    );
   }
   if (error) throw new CallFailed(error);
   return deepCopy(outcome.value as ReviewResponse);

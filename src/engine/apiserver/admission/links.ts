@@ -11,7 +11,8 @@ export const sortedByName = <T extends KubeObject>(objects: readonly T[]): T[] =
 /** The slots in the admission chain where policies and webhooks run. */
 const slots = [MUTATING_POLICIES, MUTATING_WEBHOOKS, VALIDATING_POLICIES, VALIDATING_WEBHOOKS] as const;
 type Slot = (typeof slots)[number];
-export const isPlace = (name: string): name is Slot => (slots as readonly string[]).includes(name);
+export const isPolicyOrWebhookSlot = (name: string): name is Slot =>
+  (slots as readonly string[]).includes(name);
 
 export type Link = AdmissionPlugin | Slot;
 
@@ -33,7 +34,7 @@ export async function runPlugin(
   const { warnings } = context;
   const earlier = warnings.length;
   try {
-    const done = readers.has(plugin) ? context.server.sim.readerCode(plugin.name, call) : call();
+    const done = readers.has(plugin) ? context.server.sim.runReaderCode(plugin.name, call) : call();
     if (done) await done;
   } catch (error) {
     const { refusedBy } = await context.server.sim.load(() => import('./plugin-refusal.ts'));

@@ -6,7 +6,7 @@
 import type { LabelSelector, Namespace } from '../../api/generated/core-v1.ts';
 import { labelSelector } from '../../api/selectors.ts';
 import type { AdmissionAttributes, AdmissionContext } from '../../plugin-api/admission/admission.ts';
-import { askedScales } from '../endpoints/scale-of.ts';
+import { requestedScales } from '../endpoints/scale-of.ts';
 import type { HookRule } from './hooks.ts';
 
 export interface Selectors {
@@ -26,7 +26,7 @@ export function isSelected(
     const matches = (each: typeof object): boolean => {
       if (!each?.metadata) return false;
       // A Scale doesn't have its workload's labels. It only has labels if the request sent some.
-      const shown = subresource === 'scale' ? askedScales.get(each) : each;
+      const shown = subresource === 'scale' ? requestedScales.get(each) : each;
       return selector.matches(shown?.metadata.labels);
     };
     if (!selector.empty && ![object, oldObject].some(matches)) return false;

@@ -6,16 +6,16 @@
 import { StatusError } from '../../api/status.ts';
 import type { AdmissionContext } from '../../plugin-api/admission/admission.ts';
 import { micros } from '../../sim/time.ts';
-import { within } from '../../sim/with-timeout.ts';
+import { withTimeout } from '../../sim/with-timeout.ts';
 
 /** Returns the result of `work`, or throws a 504 when the request's time is up. */
-export async function beforeDeadline<T>(
+export async function runWithDeadline<T>(
   { server: { sim }, deadline }: AdmissionContext,
   work: () => Promise<T>,
 ): Promise<T> {
   if (deadline === undefined) return work();
   const left = micros(deadline - sim.now);
-  const done = left > 0 && (await within(sim, left, async () => ({ value: await work() })));
+  const done = left > 0 && (await withTimeout(sim, left, async () => ({ value: await work() })));
   if (!done) throw timedOut();
   return done.value;
 }

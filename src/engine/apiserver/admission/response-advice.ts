@@ -8,7 +8,7 @@ const DEFAULT_ADVICE =
   "return { allowed: true } or { allowed: false, status: { message: '…' } }, with a patch if you like";
 
 /** Explains why the API server can't read a hook's response. */
-export function whyUnreadable(answer: unknown): string {
+export function describeUnreadableResponse(answer: unknown): string {
   const { patch, warnings, status } = Object(answer);
   if (typeof patch === 'string')
     return 'review returned its patch as a string. A webhook’s server encodes the patch as base64, but here that’s done for you. Return the list of operations itself, or patched(object, …)';
@@ -21,7 +21,7 @@ export function whyUnreadable(answer: unknown): string {
 }
 
 /** Says that the API server ignores a field of a hook's response, and suggests the likely spelling. */
-export function whyIgnored(field: string): string {
+export function describeIgnoredField(field: string): string {
   const meant =
     FIELDS.find((each) => field.startsWith(each) || each.startsWith(field)) ?? nearest(field, FIELDS);
   const advice = meant ? `Did you mean “${meant}”?` : `An answer can have ${FIELDS.join(', ')}.`;

@@ -1,10 +1,10 @@
 /** Calls a reader's hook that runs in its own server. The hook gets the same JSON as in Kubernetes. */
-import { callLocalServer, failureWords, readBody } from '../../api/client/local-server.ts';
+import { callLocalServer, describeCallFailure, readBody } from '../../api/client/local-server.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { AdmissionContext } from '../../plugin-api/admission/admission.ts';
 import type { AdmissionRequest, MutatingWebhook, ReviewResponse, ValidatingWebhook } from './hooks.ts';
-import { CallFailed, withinSeconds } from './webhook.ts';
-import { responseIn, reviewBody } from './webhook-client.ts';
+import { CallFailed, callWithTimeout } from './webhook.ts';
+import { parseReviewResponse, reviewBody } from './webhook-client.ts';
 
 export async function callServer(
   { name, clientConfig }: MutatingWebhook | ValidatingWebhook,
@@ -16,7 +16,7 @@ export async function callServer(
   const { sim } = context.server;
   const url = withTimeout(clientConfig.url, timeoutSeconds);
   const body = reviewBody(request);
-  const outcome = await withinSeconds(sim, name, timeoutSeconds, async () => {
+  const outcome = await callWithTimeout(sim, name, timeoutSeconds, async () => {
     const answer = await callLocalServer(sim, { name, url, body, timeoutSeconds });
     if ('failure' in answer && answer.failure === 'timeout') return undefined;
     context.emit('hook.answered', {
@@ -31,8 +31,8 @@ export async function callServer(
   };
   if (!outcome || 'error' in outcome) return fail('context deadline exceeded');
   const answer = outcome.value;
-  if ('failure' in answer) return fail(failureWords(url, answer) ?? '');
-  return responseIn(answer, request.uid, mutates);
+  if ('failure' in answer) return fail(describeCallFailure(url, answer) ?? '');
+  return parseReviewResponse(answer, request.uid, mutates);
 }
 
 /** Adds the `timeout` query parameter to a URL. Source: k8s.io/apiserver/pkg/util/webhook/client.go. */

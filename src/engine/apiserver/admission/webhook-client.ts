@@ -44,7 +44,7 @@ export function webhooksOf(configuration: KubeObject, servers: readonly WebhookS
       const { timeoutSeconds = TIMEOUT_SECONDS_DEFAULT } = stored;
       const review = reviewBody(request, reviewVersion(stored));
       const answer = await postReview({ ...stored, timeoutSeconds, review }, servers, context.server, fail);
-      return responseIn(answer, request.uid, mutates, review.apiVersion);
+      return parseReviewResponse(answer, request.uid, mutates, review.apiVersion);
     },
   }));
 }
@@ -104,7 +104,7 @@ function readAnswer(answer: WebhookAnswer, requestVersion: ReviewVersion): Recor
 }
 
 /** Reads a webhook's verdict on the review with this uid and version. Throws CallFailed. */
-export function responseIn(
+export function parseReviewResponse(
   answer: WebhookAnswer,
   uid: string,
   mutates: boolean,

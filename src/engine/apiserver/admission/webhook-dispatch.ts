@@ -17,7 +17,7 @@ import type { EventData } from '../../trace/events.ts';
 import type { ExpectedKind } from '../decoding/codec.ts';
 import { kindOf, registeredType } from '../decoding/decode.ts';
 import { goCodec } from '../decoding/go-codec.ts';
-import { unconvertible, unregistered } from '../decoding/wrong-kind.ts';
+import { describeUnknownConversion, describeUnregisteredKind } from '../decoding/wrong-kind.ts';
 import { namespaceMismatch } from '../endpoints/draft.ts';
 import { asRequested, matchedAs } from './equivalent-resources.ts';
 import type { AdmissionRequest, ReviewResponse } from './hooks.ts';
@@ -26,7 +26,7 @@ import { isFromPerson, isSelected, ruleMatches, traceSkip } from './matching.ts'
 import { MUTATING_WEBHOOKS, VALIDATING_WEBHOOKS } from './order.ts';
 import { patchBetween } from './patched.ts';
 import type { Reinvocation } from './reinvocation.ts';
-import { beforeDeadline } from './request-deadline.ts';
+import { runWithDeadline } from './request-deadline.ts';
 import { optionsOf, targetOf, userInfoOf } from './request-parts.ts';
 import { CallFailed, type Webhook } from './webhook.ts';
 
@@ -143,10 +143,10 @@ async function matchWebhook(
     return undefined;
   }
   if (!matchConditions?.length) return matched;
-  const { compiledWebhookConditions, conditionsHold } = await context.server.sim.load(
+  const { compiledWebhookConditions, evaluateConditions } = await context.server.sim.load(
     () => import('./policies/match-conditions.ts'),
   );
-  const { matches, error } = conditionsHold(compiledWebhookConditions(matchConditions), matched, context);
+  const { matches, error } = evaluateConditions(compiledWebhookConditions(matchConditions), matched, context);
   if (matches) return matched;
   if (error !== undefined && failurePolicy !== 'Ignore') throw refused(attributes, error);
   if (isFromPerson(attributes, context))
@@ -171,7 +171,7 @@ async function callWebhook(
   try {
     const call = (): Promise<ReviewResponse> => webhook.call(review, context);
     // Streams such as exec have no deadline.
-    response = await (attributes.operation === 'CONNECT' ? call() : beforeDeadline(context, call));
+    response = await (attributes.operation === 'CONNECT' ? call() : runWithDeadline(context, call));
   } catch (error) {
     if (!(error instanceof CallFailed)) throw error;
     const message = `failed calling webhook "${hook}": ${error.message}`;
@@ -219,7 +219,7 @@ function buildReview(
   const { resource, name, namespace, operation, user, object, oldObject, dryRun } = attributes;
   const target = targetOf(attributes, object?.kind ?? resource.kind);
   const shown = (each: ReviewedObject): DeepReadonly<KubeObject> | null =>
-    each ? (context.codec?.finished(each as KubeObject, target.kind) ?? each) : null;
+    each ? (context.codec?.finalize(each as KubeObject, target.kind) ?? each) : null;
   return deepFreeze({
     uid: context.server.random.uuid(),
     ...target,
@@ -252,7 +252,7 @@ async function applyPatch(
     await sim.load(() => import('../../api/go-types/other-tables.ts'));
   const kind = { ...resource, kind: before.kind };
   const { draft, changes } = await sim.complete(() => {
-    const base = goCodec.finished(before as KubeObject, kind);
+    const base = goCodec.finalize(before as KubeObject, kind);
     const operations = patch as readonly PatchOperation[];
     const result = operations.reduce<unknown>(
       (object, operation) => applyOperation(object, operation, hook, context),
@@ -307,12 +307,13 @@ function decodeError(object: unknown, kind: ExpectedKind): string | undefined {
 /** Throws a 500 if a patch has turned a built-in object into another kind. */
 function checkKind(result: KubeObject, before: DeepReadonly<KubeObject>, expected: ExpectedKind): void {
   const isSame = result.kind === before.kind && result.apiVersion === before.apiVersion;
-  if (isSame || expected.decodeOwn) return;
+  if (isSame || expected.decodeCustomResource) return;
   const declared = { kind: String(result.kind ?? ''), apiVersion: String(result.apiVersion ?? '') };
   const actual = kindOf(declared, expected);
   const type = registeredType(actual, expected);
-  if (!type) throw internalError(unregistered(actual, expected));
-  if (actual.kind !== expected.kind) throw new StatusError(500, '', unconvertible(type, expected));
+  if (!type) throw internalError(describeUnregisteredKind(actual, expected));
+  if (actual.kind !== expected.kind)
+    throw new StatusError(500, '', describeUnknownConversion(type, expected));
 }
 
 /** Applies one operation of a patch. If that fails, the request fails regardless of the failurePolicy. */

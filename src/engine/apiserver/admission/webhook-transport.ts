@@ -3,7 +3,12 @@
  * Source: k8s.io/apiserver/pkg/util/webhook/client.go; k8s.io/client-go/rest/request.go.
  */
 
-import { callLocalServer, failureWords, isReachable, readBody } from '../../api/client/local-server.ts';
+import {
+  callLocalServer,
+  describeCallFailure,
+  isReachable,
+  readBody,
+} from '../../api/client/local-server.ts';
 import { goQuote } from '../../api/encoding/go-quote.ts';
 import type { WebhookClientConfig } from '../../api/generated/apiextensions-v1.ts';
 import type { Pod, Service } from '../../api/generated/core-v1.ts';
@@ -45,7 +50,9 @@ export async function postReview<Review>(
   if (servers.length === 0 && caBundle && isReachable(url)) {
     const tls = { caData: caBundle };
     const answer = await callLocalServer(sim, { name, url, body: review, timeoutSeconds, tls });
-    return 'failure' in answer ? fail(failureWords(url, answer) ?? 'context deadline exceeded') : answer;
+    return 'failure' in answer
+      ? fail(describeCallFailure(url, answer) ?? 'context deadline exceeded')
+      : answer;
   }
   const webhookServer = servers.find((each) => each.address === address);
   const podFailure = backend && !webhookServer && (await callPod(server, backend, port, name));

@@ -59,9 +59,9 @@ export const callReaderCode = <T>(
   timeoutSeconds: number,
   answer: () => T | Promise<T>,
 ): Promise<HookResult<T>> =>
-  withinSeconds<T>(sim, hook, timeoutSeconds, async () => {
+  callWithTimeout<T>(sim, hook, timeoutSeconds, async () => {
     try {
-      return { value: await sim.readerCode(hook, answer) };
+      return { value: await sim.runReaderCode(hook, answer) };
     } catch (error) {
       host.readerError(hook, error);
       // If the function never settles, the call runs into its timeout.
@@ -70,7 +70,7 @@ export const callReaderCode = <T>(
   });
 
 /** Calls a webhook in its own process, after a network delay. Returns undefined if the call times out. */
-export async function withinSeconds<T>(
+export async function callWithTimeout<T>(
   sim: Simulation,
   hook: string,
   timeoutSeconds: number,

@@ -12,7 +12,7 @@ import type { Auditor, RequestContext } from '../request/request-context.ts';
 
 const CLIENT_ADDRESS = '172.18.0.1';
 
-export function auditorOf(policy: AuditPolicy, context: RequestContext): Auditor {
+export function createAuditor(policy: AuditPolicy, context: RequestContext): Auditor {
   const { server, info, request, user } = context;
   const rule = policy.rules.find((each) => matches(each, context));
   const level = rule?.level ?? 'None';

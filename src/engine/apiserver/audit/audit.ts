@@ -15,8 +15,8 @@ export function audit(context: RequestContext): void | Promise<void> {
   if (auditPolicy && !context.auditor) {
     return sim
       .load(() => import('./audit-log.ts'))
-      .then(({ auditorOf }) => {
-        context.auditor = auditorOf(auditPolicy, context);
+      .then(({ createAuditor }) => {
+        context.auditor = createAuditor(auditPolicy, context);
         return audit(context);
       });
   }

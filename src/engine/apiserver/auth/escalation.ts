@@ -8,7 +8,7 @@ import { type DeepReadonly, deepEqual, type KubeObject } from '../../api/object.
 import { forbidden, notFound, StatusError } from '../../api/status.ts';
 import type { ClusterRole, PolicyRule, Role, RoleBinding } from '../../api/types/rbac-v1.ts';
 import { findRole, rulesGranted } from '../../plugin-api/authorization/rbac-rules.ts';
-import { checkFor } from '../authorization.ts';
+import { buildPermissionCheck } from '../authorization.ts';
 import type { RequestContext } from '../request/request-context.ts';
 
 const GROUP = 'rbac.authorization.k8s.io';
@@ -80,7 +80,7 @@ function onlyChangesGcFields(object: DeepReadonly<KubeObject>, old?: DeepReadonl
 
 function isAllowed(context: RequestContext, verb: string, resource: string, name: string): boolean {
   const { namespace } = context.info;
-  const check = checkFor(context.user, { verb, group: GROUP, namespace, resource, name });
+  const check = buildPermissionCheck(context.user, { verb, group: GROUP, namespace, resource, name });
   return context.server.authorize(check).decision === 'Allow';
 }
 

@@ -19,7 +19,7 @@ export interface TokenReview extends KubeObject {
 }
 
 /** Answers a SelfSubjectRulesReview with the user's permissions. Throws a 400 if it has no namespace. */
-export function rulesOfUser(
+export function answerRulesReview(
   { user, server }: RequestContext,
   { spec }: DeepReadonly<SelfSubjectRulesReview>,
 ): KubeObject {
@@ -56,7 +56,7 @@ export function rulesOfUser(
 /**
  * Answers a TokenReview with the token's user, or with why it's invalid. Throws a 400 if there's no token.
  */
-export function whose({ server }: RequestContext, review: DeepReadonly<TokenReview>): KubeObject {
+export function answerTokenReview({ server }: RequestContext, review: DeepReadonly<TokenReview>): KubeObject {
   const { token, audiences: asked } = review.spec ?? {};
   if (!token) throw badRequest('token is required for TokenReview in authentication');
   const audiences = asked?.length ? asked : [SERVICE_ACCOUNT_ISSUER];

@@ -7,10 +7,10 @@ import { ErrorList } from '../../api/validation/field-errors.ts';
 const KIND = { group: 'authentication.k8s.io', kind: 'TokenRequest' };
 
 /** The error for a TokenRequest whose name differs from the service account in its URL. */
-export const otherAccount = (metadata: ObjectMeta, name: string): StatusError =>
+export const accountNameMismatch = (metadata: ObjectMeta, name: string): StatusError =>
   invalidField('metadata.name', metadata.name, 'must match the service account name if specified', name);
 
-export const otherUid = (requestedUid: string, uid: string, name: string): StatusError =>
+export const accountUidMismatch = (requestedUid: string, uid: string, name: string): StatusError =>
   conflict(
     { group: KIND.group, resource: KIND.kind },
     name,
@@ -22,7 +22,7 @@ export function wrongDuration(seconds: number): StatusError {
   return invalidField('spec.expirationSeconds', seconds, `may not specify a duration ${limit}`);
 }
 
-export const otherBoundUid = (kind: string, name: string, uid: string): StatusError =>
+export const boundUidMismatch = (kind: string, name: string, uid: string): StatusError =>
   conflict(
     { group: '', resource: kind },
     name,
@@ -34,7 +34,7 @@ export const podOfOtherAccount = (name: string): StatusError =>
     `cannot bind token for serviceaccount "${name}" to pod running with different serviceaccount name.`,
   );
 
-export const unboundKind = (apiVersion: string, kind: string): StatusError =>
+export const unsupportedBoundKind = (apiVersion: string, kind: string): StatusError =>
   badRequest(
     `cannot bind token to object of type ${apiVersion.includes('/') ? '' : '/'}${apiVersion}, Kind=${kind}`,
   );

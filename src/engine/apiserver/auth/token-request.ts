@@ -58,11 +58,11 @@ export async function issueToken(
   const { server, info } = context;
   const { metadata, spec = {} } = body as TokenRequest;
   const { namespace, name } = info;
-  if (metadata.name !== name) throw (await loadErrors(server)).otherAccount(metadata, name);
+  if (metadata.name !== name) throw (await loadErrors(server)).accountNameMismatch(metadata, name);
   const account = await server.storage.get(accounts, namespace, name);
   const uid = account.metadata.uid as string;
   if (metadata.uid && metadata.uid !== uid)
-    throw (await loadErrors(server)).otherUid(metadata.uid, uid, name);
+    throw (await loadErrors(server)).accountUidMismatch(metadata.uid, uid, name);
   const audiences = spec.audiences as readonly string[];
   const { expirationSeconds = EXPIRATION_SECONDS_DEFAULT, boundObjectRef = null } = spec;
   if (expirationSeconds < EXPIRATION_SECONDS_MIN || expirationSeconds > EXPIRATION_SECONDS_MAX)
@@ -105,10 +105,10 @@ async function boundObject(
 ): Promise<Pick<Claims['kubernetes.io'], 'node' | 'pod' | 'secret'>> {
   const resource =
     apiVersion === 'v1' && ['Node', 'Pod', 'Secret'].includes(kind) && `${kind.toLowerCase()}s`;
-  if (!resource) throw (await loadErrors(server)).unboundKind(apiVersion, kind);
+  if (!resource) throw (await loadErrors(server)).unsupportedBoundKind(apiVersion, kind);
   const object = server.lookup<KubeObject>('', resource, kind === 'Node' ? '' : info.namespace, name);
   if (!object) throw notFound({ group: '', resource }, name);
-  if (uid && uid !== object.metadata.uid) throw (await loadErrors(server)).otherBoundUid(kind, name, uid);
+  if (uid && uid !== object.metadata.uid) throw (await loadErrors(server)).boundUidMismatch(kind, name, uid);
   if (kind !== 'Pod') return { [kind.toLowerCase()]: reference(object) };
   const { nodeName, serviceAccountName } = (object as Pod).spec;
   if (serviceAccountName !== info.name) throw (await loadErrors(server)).podOfOtherAccount(info.name);

@@ -29,7 +29,7 @@ function guard(authorizer: Authorizer, sim: Simulation): Authorizer {
     ...authorizer,
     authorize(attributes, objects) {
       try {
-        const verdict = sim.readerCode(name, () => authorizer.authorize(attributes, objects));
+        const verdict = sim.runReaderCode(name, () => authorizer.authorize(attributes, objects));
         if ('decision' in verdict && decisions.includes(verdict.decision)) return verdict;
         throw new TypeError(
           `authorize returned ${JSON.stringify(verdict)}: return { decision: 'Allow', 'Deny' or 'NoOpinion', reason: '…' }`,

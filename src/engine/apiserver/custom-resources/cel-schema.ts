@@ -34,7 +34,7 @@ const resourceFields: Schema = {
 const escapes: Readonly<Record<string, string>> = { underscores: '__', dot: '.', dash: '-', slash: '/' };
 
 /** Converts a CEL field name to the property's name: `a__dash__b` is `a-b`, and `__if__` is `if`. */
-export const unescaped = (field: string): string =>
+export const unescapeField = (field: string): string =>
   field.replace(/__([a-z]+)__/g, (_, word: string) => escapes[word] ?? word);
 
 export const fieldOf = (schema: Schema, name: string): Schema | undefined =>
@@ -58,7 +58,7 @@ export function celTypesOf(root: Schema): { readonly self: cel.CelType; readonly
     structs: {
       has: (name) => objects.has(name),
       field(name, field) {
-        const fieldSchema = fieldOf(objects.get(name) ?? {}, unescaped(field));
+        const fieldSchema = fieldOf(objects.get(name) ?? {}, unescapeField(field));
         return fieldSchema && typeOf(fieldSchema, `${name}.${field}`);
       },
       make: (name) => new CelError(`unknown type '${name}'`),
@@ -84,7 +84,7 @@ export function celValueOf(value: unknown, schema: Schema): CelValue {
     keys: () => names,
     get(key) {
       if (typeof key !== 'string') return undefined;
-      const name = additional || Object.hasOwn(value, key) ? key : unescaped(key);
+      const name = additional || Object.hasOwn(value, key) ? key : unescapeField(key);
       if (!Object.hasOwn(value, name) || (value[name] === null && !additional)) return undefined;
       return celValueOf(value[name], fieldOf(schema, name) ?? additional ?? {});
     },

@@ -8,9 +8,9 @@ import type {
 import { type DeepReadonly, deepCopy } from '../../api/object.ts';
 
 /** The finalizer that keeps a definition until its objects are gone. */
-export const CLEANUP = 'customresourcecleanup.apiextensions.k8s.io';
+export const CLEANUP_FINALIZER = 'customresourcecleanup.apiextensions.k8s.io';
 
-export const isTrue = ({ status }: DeepReadonly<CustomResourceDefinition>, type: string): boolean =>
+export const isConditionTrue = ({ status }: DeepReadonly<CustomResourceDefinition>, type: string): boolean =>
   status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') === true;
 
 /** Returns the status with the condition added. It replaces a condition of the same type. */

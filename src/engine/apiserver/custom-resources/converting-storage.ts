@@ -12,7 +12,7 @@ import type { RequestStorage, Server } from '../request/request-context.ts';
 import { toStatus } from '../responses.ts';
 import type { StoredResource } from '../storage/stored-resource.ts';
 import type { WatchCache } from '../watch-cache.ts';
-import { asRead, pruned, storageVersion } from './versions.ts';
+import { pruneAndDefault, prunedCopy, storageVersion } from './versions.ts';
 
 export function convertingStorage(
   server: Server,
@@ -30,14 +30,14 @@ export function convertingStorage(
     const { convertByWebhook } = await sim.load(() => import('./conversion-webhook.ts'));
     const converted = await convertByWebhook(server, definition, others, apiVersion);
     const results = new Map(
-      others.map((object, i) => [object, pruned(converted[i] as KubeObject, definition)]),
+      others.map((object, i) => [object, prunedCopy(converted[i] as KubeObject, definition)]),
     );
     return objects.map((object) => results.get(object) ?? object);
   }
 
   async function readAll(stored: readonly KubeObject[]): Promise<KubeObject[]> {
     const missing = stored.filter((object) => !conversionCache.has(object));
-    const defaulted = missing.map((object) => asRead(object, definition));
+    const defaulted = missing.map((object) => pruneAndDefault(object, definition));
     const converted = await convert(defaulted, served);
     for (const [i, object] of missing.entries())
       conversionCache.set(object, copyOwnership(object, converted[i] as KubeObject));

@@ -17,16 +17,16 @@ import { decodeCustom } from './decode.ts';
 import { setAt, valuesAt } from './field-path.ts';
 import { customType } from './go-type.ts';
 import { printerOf } from './printer-columns.ts';
-import { fillIn, prune } from './prune.ts';
+import { applySchemaDefaults, prune } from './prune.ts';
 import type { Json, Schema } from './schema.ts';
-import { byPriority } from './version-priority.ts';
-import { asRead, hasWebhook, inVersion, schemaOf, storageVersion } from './versions.ts';
+import { sortByVersionPriority } from './version-priority.ts';
+import { convertToVersion, hasWebhook, pruneAndDefault, schemaOf, storageVersion } from './versions.ts';
 
 type Definition = DeepReadonly<CustomResourceDefinition>;
 type Custom = DeepReadonly<KubeObject>;
 type Version = DeepReadonly<CustomResourceDefinitionVersion>;
 
-export function customResource(
+export function buildCustomResource(
   definition: Definition,
   version: Version,
   versions: () => readonly Resource[],
@@ -55,10 +55,10 @@ export function customResource(
     allowUnconditionalUpdate: false,
     goType: customType(kind, schema),
     ...(version.deprecated && { deprecated: version.deprecationWarning ?? deprecation(definition, version) }),
-    decodeOwn: (...args) => decodeCustom(names, schema, ...args),
+    decodeCustomResource: (...args) => decodeCustom(names, schema, ...args),
     defaults: (draft) => {
       prune(draft, schema);
-      fillIn(draft, schema);
+      applySchemaDefaults(draft, schema);
     },
     prepareForCreate: (draft) => {
       draft.metadata.generation = 1;
@@ -87,9 +87,9 @@ const unchanged = (object: Custom): KubeObject => object as KubeObject;
 
 function conversionsOf(definition: Definition, apiVersion: string) {
   return {
-    toStorage: (object: Custom) => inVersion(object, storageVersion(definition), definition),
+    toStorage: (object: Custom) => convertToVersion(object, storageVersion(definition), definition),
     fromStorage: perObject((stored: Custom) =>
-      deepFreeze(inVersion(asRead(stored, definition), apiVersion, definition)),
+      deepFreeze(convertToVersion(pruneAndDefault(stored, definition), apiVersion, definition)),
     ),
   };
 }
@@ -98,7 +98,7 @@ function conversionsOf(definition: Definition, apiVersion: string) {
 function deprecation({ spec }: Definition, version: Version): string {
   const named = ({ name }: Version): string => `${spec?.group}/${name} ${spec?.names.kind}`;
   const current = spec?.versions.filter((each) => each.served && !each.deprecated) ?? [];
-  const [best = version] = byPriority([version, ...current]);
+  const [best = version] = sortByVersionPriority([version, ...current]);
   return `${named(version)} is deprecated${best === version ? '' : `; use ${named(best)}`}`;
 }
 

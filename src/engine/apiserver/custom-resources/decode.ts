@@ -11,10 +11,10 @@ import type { ExpectedKind, Fail } from '../decoding/codec.ts';
 import { decodeOrFail } from '../decoding/decode.ts';
 import { duplicateFields } from '../decoding/duplicate-fields.ts';
 import type { FieldValidation } from '../decoding/options.ts';
-import { otherVersion } from '../decoding/wrong-kind.ts';
+import { versionMismatch } from '../decoding/wrong-kind.ts';
 import { metadataInOrder } from '../storage/metadata.ts';
 import { prune } from './prune.ts';
-import { below, childrenOf, isEmbedded, isObject, type Json, type Schema } from './schema.ts';
+import { childPath, childrenOf, isEmbedded, isObject, type Json, type Schema } from './schema.ts';
 
 /** Decodes a custom resource. Unknown fields are dropped, and reported as `validation` specifies. */
 export function decodeCustom(
@@ -29,7 +29,7 @@ export function decodeCustom(
   const { value } = decodeAs({ kind: 'any', name: 'interface {}' }, input);
   const { apiVersion = '', kind, metadata, ...rest } = value as Json;
   if (!kind) fail(`Object 'Kind' is missing in '${goJson(input, '', true)}'`);
-  if (apiVersion !== groupVersion(expected)) throw otherVersion(String(apiVersion), expected);
+  if (apiVersion !== groupVersion(expected)) throw versionMismatch(String(apiVersion), expected);
   const errors = duplicateFields(input, '');
   const objectMeta = decodeMetadata(metadata, '', errors, fail);
   if (kind !== expected.kind) {
@@ -50,7 +50,7 @@ export function decodeCustom(
 /** Decodes the metadata of the object at `path`. Drops unknown fields, and reports them in `errors`. */
 function decodeMetadata(input: unknown, path: string, errors: string[], fail: Fail): ObjectMeta {
   const { value, strictErrors } = decodeOrFail(goType('meta.ObjectMeta'), input ?? {}, fail);
-  errors.push(...strictErrors.map((text) => text.replace(' "', () => ` "${below(path, 'metadata')}.`)));
+  errors.push(...strictErrors.map((text) => text.replace(' "', () => ` "${childPath(path, 'metadata')}.`)));
   return metadataInOrder(value as ObjectMeta);
 }
 

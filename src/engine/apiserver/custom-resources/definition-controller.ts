@@ -14,9 +14,9 @@ import { semanticEqual } from '../../api/semantic-equal.ts';
 import { Channel } from '../../sim/channel.ts';
 import { rfc3339, seconds } from '../../sim/time.ts';
 import type { Server } from '../request/request-context.ts';
-import { untilEtcdAnswers, watchOwn } from '../storage/own-watch.ts';
+import { retryWhileEtcdIsDown, watchInternally } from '../storage/own-watch.ts';
 import type { StoredResource } from '../storage/stored-resource.ts';
-import { CLEANUP, isTrue, withCondition } from './conditions.ts';
+import { CLEANUP_FINALIZER, isConditionTrue, withCondition } from './conditions.ts';
 
 type Definition = DeepReadonly<CustomResourceDefinition>;
 
@@ -30,10 +30,10 @@ export function startDefinitionController(
 ): void {
   const { sim, storage } = server;
   const events = new Channel<WatchEvent>(sim, 'watch customresourcedefinitions');
-  watchOwn(server, definitions, events);
+  watchInternally(server, definitions, events);
   const { group, resource: plural } = definitions;
   const setStatus = (definition: Definition, status: (current: Definition) => Status): Promise<void> =>
-    untilEtcdAnswers(server, () =>
+    retryWhileEtcdIsDown(server, () =>
       server.amend<CustomResourceDefinition>(group, plural, definition, (current) => ({
         ...(current as CustomResourceDefinition),
         status: status(current),
@@ -45,15 +45,18 @@ export function startDefinitionController(
       const definition = event.object as KubeObject as CustomResourceDefinition;
       const now = rfc3339(sim.now);
       if (definition.metadata.deletionTimestamp) {
-        if (!definition.metadata.finalizers?.includes(CLEANUP)) continue;
+        if (!definition.metadata.finalizers?.includes(CLEANUP_FINALIZER)) continue;
         const resource = resourceOf(definition);
         sim.spawn(`delete ${definition.metadata.name}`, () =>
-          untilEtcdAnswers(server, () => cleanUp(server, definitions, definition, resource)),
+          retryWhileEtcdIsDown(server, () => cleanUp(server, definitions, definition, resource)),
         );
       } else if (!semanticEqual(definition.spec?.names, definition.status?.acceptedNames)) {
         const others = storage.cachedList(definitions, '') as KubeObject[] as CustomResourceDefinition[];
         await setStatus(definition, (current) => namesStatus(current, others, now));
-      } else if (isTrue(definition, 'NamesAccepted') && !isTrue(definition, 'Established')) {
+      } else if (
+        isConditionTrue(definition, 'NamesAccepted') &&
+        !isConditionTrue(definition, 'Established')
+      ) {
         const established = { type: 'Established', status: 'True', reason: 'InitialNamesAccepted' };
         await setStatus(definition, (current) =>
           withCondition(current, now, { ...established, message: NAMES_ACCEPTED }),
@@ -102,7 +105,7 @@ function namesStatus(definition: Definition, others: readonly Definition[], now:
     ...(conflict ?? { reason: 'NoConflicts', message: 'no conflicts found' }),
   });
   const named = { ...status, acceptedNames: next };
-  if (isTrue(definition, 'Established')) return named;
+  if (isConditionTrue(definition, 'Established')) return named;
   const installing = { reason: 'Installing', message: NAMES_ACCEPTED };
   const refused = { reason: 'NotAccepted', message: 'not all names are accepted' };
   return withCondition({ ...definition, status: named } as Definition, now, {
@@ -138,7 +141,9 @@ async function cleanUp(
   const { name = '' } = definition.metadata;
   const current = storage.cached(definitions, '', name);
   if (!current || current.metadata.uid !== definition.metadata.uid) return;
-  const finalizers = (current.metadata.finalizers ?? []).filter((finalizer) => finalizer !== CLEANUP);
+  const finalizers = (current.metadata.finalizers ?? []).filter(
+    (finalizer) => finalizer !== CLEANUP_FINALIZER,
+  );
   if (finalizers.length === 0) await storage.delete(definitions, current);
   else await server.amend(definitions.group, definitions.resource, current, withMetadata({ finalizers }));
 }

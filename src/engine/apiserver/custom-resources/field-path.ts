@@ -5,7 +5,7 @@
  */
 
 import { ownValue, setOwn } from '../../api/own-value.ts';
-import { additionalOf, below, isObject, type Json, propertyOf, type Schema } from './schema.ts';
+import { additionalOf, childPath, isObject, type Json, propertyOf, type Schema } from './schema.ts';
 
 /** Returns all values that the path matches, in order. */
 export function valuesAt(value: unknown, path: string): unknown[] {
@@ -64,7 +64,7 @@ export function followPath(
     const property = propertyOf(current.schema, name);
     const schema = property ?? additionalOf(current.schema);
     if (!schema) return undefined;
-    current = { schema, path: property ? below(current.path, name) : `${current.path}[${name}]` };
+    current = { schema, path: property ? childPath(current.path, name) : `${current.path}[${name}]` };
     length += whole.length;
   }
   return length === text.length ? current : undefined;

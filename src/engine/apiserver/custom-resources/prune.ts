@@ -6,7 +6,7 @@ import { deepCopy } from '../../api/object.ts';
 import { ownValue, setOwn } from '../../api/own-value.ts';
 import {
   additionalOf,
-  below,
+  childPath,
   isEmbedded,
   isObject,
   itemsOf,
@@ -31,23 +31,23 @@ export function prune(value: unknown, schema: Schema, path = '', isResource = pa
     if (isResource && typeMeta.includes(key)) continue;
     const fieldSchema = propertyOf(schema, key) ?? additional;
     if (fieldSchema)
-      dropped.push(...prune(value[key], fieldSchema, below(path, key), isEmbedded(fieldSchema)));
+      dropped.push(...prune(value[key], fieldSchema, childPath(path, key), isEmbedded(fieldSchema)));
     else if (!keepsUnknown(schema)) {
       delete value[key];
-      dropped.push(below(path, key));
+      dropped.push(childPath(path, key));
     }
   }
   return dropped;
 }
 
 /** Fills in defaults in place. A null counts as missing unless the field is nullable. */
-export function fillIn(value: unknown, schema: Schema): void {
+export function applySchemaDefaults(value: unknown, schema: Schema): void {
   if (Array.isArray(value)) {
     const items = itemsOf(schema);
     value.forEach((item, i) => {
       if (item === null && !items?.nullable && items?.default !== undefined)
         value[i] = deepCopy(items.default as Json);
-      fillIn(value[i], items ?? {});
+      applySchemaDefaults(value[i], items ?? {});
     });
     return;
   }
@@ -58,6 +58,6 @@ export function fillIn(value: unknown, schema: Schema): void {
     if (value[key] === null && fieldSchema.type && !fieldSchema.nullable) delete value[key];
     if (!Object.hasOwn(value, key) && fieldSchema.default !== undefined)
       setOwn(value, key, deepCopy(fieldSchema.default as Json));
-    fillIn(ownValue(value, key), fieldSchema);
+    applySchemaDefaults(ownValue(value, key), fieldSchema);
   }
 }

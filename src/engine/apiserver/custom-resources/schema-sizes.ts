@@ -3,7 +3,7 @@
  * what fits in a request. Source: k8s.io/apiserver/pkg/cel/common/schemas.go, pkg/cel/limits.go.
  */
 import type { SizeAt } from '../../cel/estimate.ts';
-import { fieldOf, unescaped } from './cel-schema.ts';
+import { fieldOf, unescapeField } from './cel-schema.ts';
 import { isObject, itemsOf, type Schema } from './schema.ts';
 
 const REQUEST_BYTES_MAX = 3 * 1_024 * 1_024;
@@ -51,13 +51,13 @@ function stepInto(schema: Schema, name: string): Schema | undefined {
   if (name === '@items' || name === '@values') return itemsOf(schema) ?? valuesOf(schema);
   // The real server estimates a map's keys as having size 0.
   if (name === '@keys') return valuesOf(schema) && {};
-  return fieldOf(schema, unescaped(name));
+  return fieldOf(schema, unescapeField(name));
 }
 
 /**
  * Returns a function that gives the maximum size at a path. A path's first name, such as `self`, is `root`.
  */
-export const sizesIn =
+export const createSizeEstimator =
   (root: Schema): SizeAt =>
   ([, ...names]) => {
     const schema = names.reduce<Schema | undefined>((outer, name) => outer && stepInto(outer, name), root);
@@ -65,5 +65,5 @@ export const sizesIn =
   };
 
 /** How many values of the schema fit in a request. */
-export const mostInRequest = (schema: Schema): number =>
+export const maxCardinality = (schema: Schema): number =>
   Math.floor(REQUEST_BYTES_MAX / (minJsonBytes(schema) + 1));

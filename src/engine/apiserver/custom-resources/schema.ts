@@ -26,7 +26,7 @@ export const keepsUnknown = (schema: Schema): boolean =>
   schema['x-kubernetes-preserve-unknown-fields'] === true;
 
 /** Appends a field name to a path: `spec.replicas`, or just `replicas` if the path is empty. */
-export const below = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
+export const childPath = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
 
 export const isEmbedded = (schema: Schema): boolean => schema['x-kubernetes-embedded-resource'] === true;
 
@@ -41,7 +41,7 @@ export const itemKey = (item: unknown, list: Schema): string =>
   JSON.stringify(item, [...(list['x-kubernetes-list-map-keys'] ?? [])].sort());
 
 /** A list item, object field or map entry, with its schema. */
-export interface Child {
+export interface SchemaChild {
   readonly key: string | number;
   readonly value: unknown;
   /** The value before an update, if it's known. */
@@ -51,7 +51,7 @@ export interface Child {
 }
 
 /** The children of a value that have a schema. List items only have an `old` value in lists of type map. */
-export function childrenOf(value: unknown, schema: Schema, path: string, old?: unknown): Child[] {
+export function childrenOf(value: unknown, schema: Schema, path: string, old?: unknown): SchemaChild[] {
   const items = itemsOf(schema);
   if (Array.isArray(value) && items) {
     const oldItems = schema['x-kubernetes-list-type'] === 'map' && Array.isArray(old) ? old : [];
@@ -67,7 +67,7 @@ export function childrenOf(value: unknown, schema: Schema, path: string, old?: u
     .flatMap((key) => {
       const property = propertyOf(schema, key);
       const childSchema = property ?? additionalOf(schema);
-      const at = property ? below(path, key) : `${path}[${key}]`;
+      const at = property ? childPath(path, key) : `${path}[${key}]`;
       const was = isObject(old) ? ownValue(old, key) : undefined;
       return childSchema ? { key, value: value[key], old: was, schema: childSchema, path: at } : [];
     });

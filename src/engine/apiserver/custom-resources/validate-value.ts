@@ -8,7 +8,7 @@ import { deepEqual } from '../../api/object.ts';
 import { ErrorList } from '../../api/validation/field-errors.ts';
 import { compileRegex } from '../../cel/library/regex.ts';
 import { formatMatches } from './formats.ts';
-import { below, childrenOf, isObject, type Json, type Schema } from './schema.ts';
+import { childPath, childrenOf, isObject, type Json, type Schema } from './schema.ts';
 
 /**
  * Validates a value and adds its errors to `errors`. `path` is empty for the root. Parts that are unchanged
@@ -107,8 +107,8 @@ function validateObject(value: Json, schema: Schema, path: string, errors: Error
     errors.invalid(path, count, `${path} in body should have at least ${minProperties} properties`);
   if (maxProperties !== undefined && count > maxProperties) errors.tooMany(path, count, maxProperties);
   for (const child of childrenOf(value, schema, path, old))
-    validateValue(child.value, child.schema, below(path, String(child.key)), errors, child.old);
-  for (const key of required) if (!Object.hasOwn(value, key)) errors.required(below(path, key));
+    validateValue(child.value, child.schema, childPath(path, String(child.key)), errors, child.old);
+  for (const key of required) if (!Object.hasOwn(value, key)) errors.required(childPath(path, key));
 }
 
 /** Adds an error whose field is `<nil>`, with the path in its message instead, as Kubernetes does. */

@@ -2,7 +2,7 @@
  * Sorts API versions by priority: `v2`, `v1`, `v2beta1`, `v1alpha3`, and then names of other forms.
  * Source: apimachinery pkg/version/helpers.go.
  */
-export const byPriority = <T extends { readonly name: string }>(versions: readonly T[]): T[] =>
+export const sortByVersionPriority = <T extends { readonly name: string }>(versions: readonly T[]): T[] =>
   [...versions].sort((a, b) => compareVersions(b.name, a.name));
 
 /** Returns a positive number if version `a` has a higher priority than `b`. */

@@ -5,7 +5,7 @@
 
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1.ts';
 import { type DeepReadonly, deepCopy, type KubeObject } from '../../api/object.ts';
-import { fillIn, prune } from './prune.ts';
+import { applySchemaDefaults, prune } from './prune.ts';
 import type { Schema } from './schema.ts';
 
 type Definition = DeepReadonly<CustomResourceDefinition>;
@@ -22,21 +22,21 @@ export const schemaOf = ({ spec }: Definition, apiVersion: string): Schema =>
   };
 
 /** Returns a copy of the object with only the fields in its version's schema. */
-export function pruned(object: Custom, definition: Definition): KubeObject {
+export function prunedCopy(object: Custom, definition: Definition): KubeObject {
   const copy = deepCopy<KubeObject>(object);
   prune(copy, schemaOf(definition, object.apiVersion));
   return copy;
 }
 
 /** Prunes and defaults a stored object, because its schema may have changed since it was written. */
-export function asRead(stored: Custom, definition: Definition): KubeObject {
-  const object = pruned(stored, definition);
-  fillIn(object, schemaOf(definition, object.apiVersion));
+export function pruneAndDefault(stored: Custom, definition: Definition): KubeObject {
+  const object = prunedCopy(stored, definition);
+  applySchemaDefaults(object, schemaOf(definition, object.apiVersion));
   return object;
 }
 
 /**
  * Converts an object without a webhook: sets its apiVersion, and drops the fields that this version lacks.
  */
-export const inVersion = (object: Custom, apiVersion: string, definition: Definition): KubeObject =>
-  pruned({ ...object, apiVersion }, definition);
+export const convertToVersion = (object: Custom, apiVersion: string, definition: Definition): KubeObject =>
+  prunedCopy({ ...object, apiVersion }, definition);

@@ -6,7 +6,7 @@
 import type { ApiRequest, PatchType } from '../../api/client/client.ts';
 import { deepCopy, type KubeObject } from '../../api/object.ts';
 import { metadataInOrder } from '../storage/metadata.ts';
-import type { FieldValidation, GivenDeleteOptions, WriteRequestOptions } from './options.ts';
+import type { FieldValidation, RawDeleteOptions, WriteRequestOptions } from './options.ts';
 
 /** Rejects a body that can't be decoded. Throws a StatusError whose message includes `why`. */
 export type Fail = (why: string) => never;
@@ -18,7 +18,7 @@ export interface ExpectedKind {
   /** Other accepted versions of the kind, such as `v1beta1`. */
   readonly alsoVersions?: readonly string[];
   /** Decodes a custom resource, using the schema in its CustomResourceDefinition. */
-  decodeOwn?(
+  decodeCustomResource?(
     input: Partial<KubeObject>,
     validation: FieldValidation,
     warnings: string[],
@@ -31,7 +31,7 @@ export interface ExpectedKind {
   printAlways?(draft: KubeObject): KubeObject;
 }
 
-export interface GivenPatch {
+export interface RequestPatch {
   readonly type: PatchType;
   readonly body: unknown;
 }
@@ -47,20 +47,20 @@ export interface Codec {
     readOptions: () => WriteRequestOptions,
     warnings: string[],
   ): { readonly draft: KubeObject; readonly options: WriteRequestOptions };
-  deleteOptions(request: ApiRequest): GivenDeleteOptions | undefined;
+  deleteOptions(request: ApiRequest): RawDeleteOptions | undefined;
   /** Copies an object, so that the server can fill in fields such as the uid. */
   draft(object: unknown, kind: ExpectedKind): KubeObject;
   /** Converts a draft to the form in which it's stored and sent to clients. */
-  finished(draft: KubeObject, kind: ExpectedKind): KubeObject;
+  finalize(draft: KubeObject, kind: ExpectedKind): KubeObject;
 }
 
 /** Decodes patches. Its methods throw a StatusError if their input is invalid. */
 export interface PatchCodec {
   patchBody(request: ApiRequest, type: PatchType): unknown;
   /** Decodes the result of a patch into a mutable object. */
-  patched(
+  decodePatched(
     object: unknown,
-    patch: GivenPatch,
+    patch: RequestPatch,
     expected: ExpectedKind,
     options: WriteRequestOptions,
     warn: (texts: readonly string[]) => void,
@@ -76,9 +76,9 @@ function copyAsDraft(object: unknown): KubeObject {
 export const typedCodec: Codec = {
   checkSize: () => {},
   decode: ({ body }, _expected, readOptions) => ({ draft: copyAsDraft(body), options: readOptions() }),
-  deleteOptions: ({ body }) => body as GivenDeleteOptions | undefined,
+  deleteOptions: ({ body }) => body as RawDeleteOptions | undefined,
   draft: copyAsDraft,
-  finished: (draft, kind) => kind.printAlways?.(draft) ?? draft,
+  finalize: (draft, kind) => kind.printAlways?.(draft) ?? draft,
 };
 
-export const typedPatchCodec: PatchCodec = { patchBody: ({ body }) => body, patched: copyAsDraft };
+export const typedPatchCodec: PatchCodec = { patchBody: ({ body }) => body, decodePatched: copyAsDraft };

@@ -16,14 +16,14 @@ import { badRequest, StatusError } from '../../api/status.ts';
 import type { ExpectedKind, Fail } from './codec.ts';
 import { inputMediaType } from './media-type.ts';
 import type { FieldValidation, WriteRequestOptions } from './options.ts';
-import { shaped } from './shape.ts';
+import { normalizeDraft } from './shape.ts';
 import {
   checkTypeMeta,
-  otherVersion,
+  describeUnknownConversion,
   refuseUnregistered,
   requireKind,
-  unconvertible,
-  unrecognized,
+  unrecognizedBody,
+  versionMismatch,
 } from './wrong-kind.ts';
 
 const BODY_BYTES_MAX = 3_145_728;
@@ -62,10 +62,10 @@ export function decodeBody(
   try {
     body = read(request);
     checkTypeMeta(body.value);
-    if (expected.decodeOwn) requireKind(body.value, bodyText(request));
+    if (expected.decodeCustomResource) requireKind(body.value, bodyText(request));
   } catch (error) {
     if (!(error instanceof ParseError || error instanceof DecodeError)) throw error;
-    throw unrecognized(expected, error.message, bodyText(request));
+    throw unrecognizedBody(expected, error.message, bodyText(request));
   }
   const { value, duplicates } = body;
   return { draft: decodeObject(value, expected, options.fieldValidation, warnings, duplicates), options };
@@ -104,20 +104,21 @@ export function decodeObject(
       `${actual.kind} in version "${actual.version}" cannot be handled as a ${expected.kind}: ${why}`,
     );
   };
-  if (expected.decodeOwn) return expected.decodeOwn(input, validation, warnings, fail, duplicates);
+  if (expected.decodeCustomResource)
+    return expected.decodeCustomResource(input, validation, warnings, fail, duplicates);
   const type = registeredType(actual, expected);
   if (!type) return refuseUnregistered(actual, expected, fail);
   const decoded = decodeOrFail(type, input, fail);
-  if (actual.kind !== expected.kind) fail(unconvertible(type, expected));
+  if (actual.kind !== expected.kind) fail(describeUnknownConversion(type, expected));
   const { strictErrors } = decoded;
   const yamlError = duplicates.length > 0 ? [`yaml: unmarshal errors:\n  ${duplicates.join('\n  ')}`] : [];
   const errors = [...yamlError, ...strictErrors];
   if (errors.length > 0 && validation === 'Strict') fail(`strict decoding error: ${errors.join(', ')}`);
-  const draft = shaped(decoded.value as KubeObject, expected, type);
+  const draft = normalizeDraft(decoded.value as KubeObject, expected, type);
   if (validation === 'Warn') warnings.push(...duplicates, ...strictErrors);
   const accepted = actual.group === expected.group && expected.alsoVersions?.includes(actual.version);
   if (!accepted && groupVersion(actual) !== groupVersion(expected))
-    throw otherVersion(groupVersion(actual), expected);
+    throw versionMismatch(groupVersion(actual), expected);
   return draft;
 }
 

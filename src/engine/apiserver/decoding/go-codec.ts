@@ -9,34 +9,34 @@ import { badRequest } from '../../api/status.ts';
 import type { Codec } from './codec.ts';
 import { bodyText, checkBodySize, decodeBody, kindOf } from './decode.ts';
 import { inputMediaType } from './media-type.ts';
-import type { GivenDeleteOptions } from './options.ts';
-import { draftOf, finished } from './shape.ts';
-import { unregistered } from './wrong-kind.ts';
+import type { RawDeleteOptions } from './options.ts';
+import { draftOf, finalizeDraft } from './shape.ts';
+import { describeUnregisteredKind } from './wrong-kind.ts';
 
 export const goCodec: Codec = {
   checkSize: checkBodySize,
   decode: decodeBody,
   deleteOptions: deleteOptionsOf,
   draft: draftOf,
-  finished,
+  finalize: finalizeDraft,
 };
 
 /** Decodes the DeleteOptions in a request's body. Returns undefined if there's no body. */
 export function deleteOptionsOf(
   request: ApiRequest,
   read: (text: string) => unknown = parseJson,
-): GivenDeleteOptions | undefined {
+): RawDeleteOptions | undefined {
   const text = bodyText(request);
   if (text === '') return undefined;
   inputMediaType(request);
   try {
     const value = read(text);
-    const options = decodeAs(goType('meta.DeleteOptions'), value).value as GivenDeleteOptions;
+    const options = decodeAs(goType('meta.DeleteOptions'), value).value as RawDeleteOptions;
     const expected = { group: 'meta.k8s.io', version: 'v1', kind: 'DeleteOptions' };
     const actual = kindOf(value ?? {}, expected);
     if (actual.kind === expected.kind) return options;
     const isKnown = actual.kind === 'Status' || /^(Create|Get|List|Patch|Update)Options$/.test(actual.kind);
-    if (!isKnown) throw badRequest(unregistered(actual, expected));
+    if (!isKnown) throw badRequest(describeUnregisteredKind(actual, expected));
     throw badRequest(`converting (v1.${actual.kind}) to (v1.DeleteOptions): unknown conversion`);
   } catch (error) {
     if (error instanceof ParseError)

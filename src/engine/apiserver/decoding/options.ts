@@ -28,7 +28,7 @@ export interface DeleteOptions {
   readonly orphanDependents?: boolean;
 }
 
-export type GivenDeleteOptions = Omit<DeleteOptions, 'dryRun'> & { readonly dryRun?: readonly string[] };
+export type RawDeleteOptions = Omit<DeleteOptions, 'dryRun'> & { readonly dryRun?: readonly string[] };
 
 type OptionsKind = 'CreateOptions' | 'UpdateOptions' | 'PatchOptions' | 'ApplyOptions';
 
@@ -36,10 +36,10 @@ const FIELD_MANAGER_BYTES_MAX = 128;
 const validations = ['', 'Ignore', 'Strict', 'Warn'];
 
 /** Parses a write request's query options, such as `dryRun`. Throws HTTP 400 or 422 if one is invalid. */
-export function writeOptions(request: ApiRequest, kind: OptionsKind): WriteRequestOptions {
+export function parseWriteOptions(request: ApiRequest, kind: OptionsKind): WriteRequestOptions {
   const { query = {} } = request;
   const { fieldManager = '', fieldValidation = '' } = query;
-  const force = query.force === undefined ? undefined : boolean(query.force);
+  const force = query.force === undefined ? undefined : parseBooleanParam(query.force);
   const errors = new ErrorList();
   if (kind === 'ApplyOptions' && fieldManager === '')
     errors.required('fieldManager', 'is required for apply patch');
@@ -72,11 +72,11 @@ export function dryRunOf({ query = {}, repeatedQuery = {} }: ApiRequest, errors:
  * Parses a boolean query parameter. Even `?watch=no` counts as true.
  * Source: apimachinery `Convert_Slice_string_To_bool`.
  */
-export const boolean = (text: string | undefined): boolean =>
+export const parseBooleanParam = (text: string | undefined): boolean =>
   text !== undefined && !/^(false|0)$/i.test(text);
 
 /** Parses an integer query parameter. */
-export function integer(text: string | undefined): number | undefined {
+export function parseIntegerParam(text: string | undefined): number | undefined {
   if (text === undefined || text === '') return undefined;
   if (!/^[+-]?\d+$/.test(text))
     throw badRequest(`strconv.ParseInt: parsing ${JSON.stringify(text)}: invalid syntax`);

@@ -12,15 +12,15 @@ import { entriesOf, NumberText, ParseError } from '../../api/go-json/json-values
 import { kindType } from '../../api/go-types/go-types.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { badRequest, invalid, StatusError } from '../../api/status.ts';
-import type { ExpectedKind, GivenPatch, PatchCodec } from './codec.ts';
+import type { ExpectedKind, PatchCodec, RequestPatch } from './codec.ts';
 import { bodyText, decodeOrFail, kindOf, registeredType } from './decode.ts';
 import { duplicateFields } from './duplicate-fields.ts';
 import { unstructuredError } from './from-unstructured.ts';
 import type { WriteRequestOptions } from './options.ts';
-import { shaped } from './shape.ts';
-import { unconvertible, unregistered } from './wrong-kind.ts';
+import { normalizeDraft } from './shape.ts';
+import { describeUnknownConversion, describeUnregisteredKind } from './wrong-kind.ts';
 
-export const goPatchCodec: PatchCodec = { patchBody, patched: decodePatchedObject };
+export const goPatchCodec: PatchCodec = { patchBody, decodePatched: decodePatchedObject };
 
 /** Parses the patch, and checks that it has the right shape for its type. */
 function patchBody(request: ApiRequest, type: PatchType): unknown {
@@ -59,7 +59,7 @@ function normalizeNumbers(value: unknown): void {
 const operationFields = ['op', 'path', 'from', 'value'];
 
 /** Returns errors for unknown and duplicate fields in the patch itself, as opposed to the patched object. */
-function strictErrorsOf({ type, body }: GivenPatch): readonly string[] {
+function strictErrorsOf({ type, body }: RequestPatch): readonly string[] {
   if (type !== 'application/json-patch+json') return duplicateFields(body, '');
   return (body as readonly (object | null)[]).flatMap((operation, i) => {
     const names = entriesOf(operation ?? {}).map(([name]) => name);
@@ -91,7 +91,7 @@ function checkOperations(operations: readonly unknown[], fail: (why: string) => 
 /** Decodes the patched object, and checks it against its kind's type. */
 function decodePatchedObject(
   patched: unknown,
-  { type, body }: GivenPatch,
+  { type, body }: RequestPatch,
   resource: ExpectedKind,
   { fieldValidation }: WriteRequestOptions,
   warn: (texts: readonly string[]) => void,
@@ -105,9 +105,15 @@ function decodePatchedObject(
   };
   if (!goType) {
     const warnings: string[] = [];
-    const customResource = resource.decodeOwn?.(patched as KubeObject, fieldValidation, warnings, fail, []);
+    const customResource = resource.decodeCustomResource?.(
+      patched as KubeObject,
+      fieldValidation,
+      warnings,
+      fail,
+      [],
+    );
     warn(warnings);
-    return shaped(customResource ?? (patched as KubeObject), resource, goType);
+    return normalizeDraft(customResource ?? (patched as KubeObject), resource, goType);
   }
   const error = isStrategic ? unstructuredError(goType, patched) : undefined;
   if (error !== undefined) return fail(error);
@@ -118,13 +124,13 @@ function decodePatchedObject(
   if (strictErrors.length > 0 && fieldValidation === 'Strict')
     fail(`strict decoding error: ${strictErrors.join(', ')}`);
   if (fieldValidation === 'Warn') warn(strictErrors);
-  return shaped(decoded.value as KubeObject, resource, goType);
+  return normalizeDraft(decoded.value as KubeObject, resource, goType);
 }
 
 /** Returns an error if the patch has changed the object's kind or version. */
 function otherKindError(patched: unknown, expected: ExpectedKind): string | undefined {
   const actual = kindOf(patched as Partial<KubeObject>, expected);
   const type = registeredType(actual, expected);
-  if (!type) return unregistered(actual, expected);
-  return actual.kind === expected.kind ? undefined : unconvertible(type, expected);
+  if (!type) return describeUnregisteredKind(actual, expected);
+  return actual.kind === expected.kind ? undefined : describeUnknownConversion(type, expected);
 }

@@ -10,8 +10,8 @@ import { badRequest } from '../../api/status.ts';
 import type { Codec } from './codec.ts';
 import { bodyText, checkBodySize, decodeObject } from './decode.ts';
 import { goCodec } from './go-codec.ts';
-import type { GivenDeleteOptions } from './options.ts';
-import { unrecognized } from './wrong-kind.ts';
+import type { RawDeleteOptions } from './options.ts';
+import { unrecognizedBody } from './wrong-kind.ts';
 
 /**
  * The byte for `{`. A body that starts with it is probably JSON, so errors quote it as text instead of hex.
@@ -25,13 +25,13 @@ export const protobufCodec: Codec = {
     const options = readOptions();
     const bytes = bytesOf(request);
     const object = readOrThrow(bytes, (why) =>
-      unrecognized(expected, why, bytes[0] === OPEN_BRACE ? textOf(bytes) : bytes),
+      unrecognizedBody(expected, why, bytes[0] === OPEN_BRACE ? textOf(bytes) : bytes),
     );
     return { draft: decodeObject(object, expected, options.fieldValidation, warnings), options };
   },
   deleteOptions(request) {
     const bytes = bytesOf(request);
-    return bytes.length === 0 ? undefined : (readOrThrow(bytes, badRequest) as unknown as GivenDeleteOptions);
+    return bytes.length === 0 ? undefined : (readOrThrow(bytes, badRequest) as unknown as RawDeleteOptions);
   },
 };
 

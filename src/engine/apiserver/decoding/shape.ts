@@ -14,7 +14,7 @@ export function draftOf(object: unknown, kind: ExpectedKind): KubeObject {
   const type = kindType(kind.group, kind.kind, kind.version);
   try {
     const value = type ? decodeAs(type, object).value : structuredCopy(object);
-    return shaped(value as KubeObject, kind, type);
+    return normalizeDraft(value as KubeObject, kind, type);
   } catch (error) {
     if (error instanceof DecodeError) throw internalError(error.message);
     throw error;
@@ -22,7 +22,7 @@ export function draftOf(object: unknown, kind: ExpectedKind): KubeObject {
 }
 
 /** Adds the fields that an object always has on a real API server, such as `kind` and `metadata`. */
-export function shaped(value: KubeObject, kind: ExpectedKind, type: GoType | undefined): KubeObject {
+export function normalizeDraft(value: KubeObject, kind: ExpectedKind, type: GoType | undefined): KubeObject {
   const named = { ...value, kind: kind.kind, apiVersion: groupVersion(kind), metadata: value.metadata ?? {} };
   const draft = (type ? printedAs(type, named, 'draft') : named) as KubeObject;
   draft.metadata = metadataInOrder(draft.metadata);
@@ -30,7 +30,7 @@ export function shaped(value: KubeObject, kind: ExpectedKind, type: GoType | und
 }
 
 /** Gives an object its final JSON shape, just before it's stored or sent to a client. */
-export function finished(draft: KubeObject, kind: ExpectedKind): KubeObject {
+export function finalizeDraft(draft: KubeObject, kind: ExpectedKind): KubeObject {
   const type = kindType(kind.group, kind.kind, kind.version);
   return type ? (printedAs(type, draft, 'whole') as KubeObject) : draft;
 }

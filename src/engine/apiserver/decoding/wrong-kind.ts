@@ -44,8 +44,8 @@ function isRegistered(actual: ExpectedKind, { group }: ExpectedKind): boolean {
  */
 export function refuseUnregistered(actual: ExpectedKind, expected: ExpectedKind, fail: Fail): never {
   if (actual.kind === expected.kind && isRegistered(actual, expected))
-    throw otherVersion(groupVersion(actual), expected);
-  return fail(unregistered(actual, expected));
+    throw versionMismatch(groupVersion(actual), expected);
+  return fail(describeUnregisteredKind(actual, expected));
 }
 
 /**
@@ -58,14 +58,14 @@ const schemes: Readonly<Record<string, string>> = {
   'meta.k8s.io': 'pkg/apis/meta/internalversion/scheme/register.go:27',
 };
 
-export const unregistered = (actual: ExpectedKind, { group }: ExpectedKind): string =>
+export const describeUnregisteredKind = (actual: ExpectedKind, { group }: ExpectedKind): string =>
   `no kind "${actual.kind}" is registered for version "${groupVersion(actual)}" in scheme "${ownValue(schemes, group) ?? 'pkg/api/legacyscheme/scheme.go:30'}"`;
 
-export function unconvertible({ name }: GoType, { group, version, kind }: ExpectedKind): string {
+export function describeUnknownConversion({ name }: GoType, { group, version, kind }: ExpectedKind): string {
   return `converting (${name}) to (${packageOf(group, version) ?? group}.${kind}): unknown conversion`;
 }
 
-export const otherVersion = (apiVersion: string, expected: ExpectedKind): StatusError =>
+export const versionMismatch = (apiVersion: string, expected: ExpectedKind): StatusError =>
   badRequest(
     `the API version in the data (${apiVersion}) does not match the expected API version (${groupVersion(expected)})`,
   );
@@ -79,7 +79,11 @@ export function requireKind(value: unknown, text: string): void {
 /** If a body can't be decoded, the error shows this many of its bytes. */
 const SUMMARY_BYTES = 30;
 
-export const unrecognized = (expected: ExpectedKind, why: string, body: string | Uint8Array): StatusError =>
+export const unrecognizedBody = (
+  expected: ExpectedKind,
+  why: string,
+  body: string | Uint8Array,
+): StatusError =>
   badRequest(
     `the object provided is unrecognized (must be of type ${expected.kind}): ${why} (${summary(body)})`,
   );

@@ -21,7 +21,7 @@ export interface ServedResource {
 }
 
 /** The served resources, keyed by group and version (such as `apps/v1`), in the server's order. */
-export type Served = ReadonlyMap<string, readonly ServedResource[]>;
+export type ServedResources = ReadonlyMap<string, readonly ServedResource[]>;
 
 const served = new Map<string, readonly ServedResource[]>();
 
@@ -29,7 +29,7 @@ const everyVerb = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch
 const subresourceVerbs = ['get', 'patch', 'update'];
 
 /** The built-in resources, which every server has. */
-export function builtIn(): Served {
+export function builtInResources(): ServedResources {
   if (served.size > 0) return served;
   let resources: ServedResource[] = [];
   for (const line of servedResources.trim().split('\n')) {
@@ -74,9 +74,9 @@ export const apiVersions = (serverAddress: string): unknown => ({
 
 /** Builds the discovery documents of one server. */
 export class Discovery {
-  readonly #served: Served;
+  readonly #served: ServedResources;
 
-  constructor(served: Served) {
+  constructor(served: ServedResources) {
     this.#served = served;
   }
 
@@ -160,7 +160,8 @@ function aggregatedOf(resource: ServedResource, siblings: readonly ServedResourc
 
 const responseKind = ({ group = '', version = '', kind }: ServedResource) => ({ group, version, kind });
 
-export const AGGREGATED = 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
+export const AGGREGATED_DISCOVERY_TYPE =
+  'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList';
 const types = 'application/json, application/yaml, application/vnd.kubernetes.protobuf';
 
 /** Whether the client asks for aggregated discovery. Throws a 406 if it accepts no supported type. */

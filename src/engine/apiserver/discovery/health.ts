@@ -36,7 +36,7 @@ export const healthChecks: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Answers a health request, or returns undefined for an unknown check. Only the etcd checks can fail. */
-export async function health(
+export async function answerHealthCheck(
   { path, query = {}, repeatedQuery = {} }: ApiRequest,
   sim: Simulation,
 ): Promise<{ readonly status: number; readonly body: string } | undefined> {

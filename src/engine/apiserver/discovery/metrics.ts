@@ -4,7 +4,7 @@ import type { RequestTotals } from '../request/request-totals.ts';
 export const METRICS_TYPE = 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores';
 
 /** Formats the request counters in Prometheus's text format. */
-export function metrics(totals: RequestTotals): string {
+export function formatMetrics(totals: RequestTotals): string {
   const name = 'apiserver_request_total';
   const lines = [...totals].map(([key, count]) => `${name}{${labelsOf(key)}} ${count}`).sort();
   return [

@@ -6,11 +6,11 @@
 import { KUBERNETES_VERSION, MINOR_VERSION } from '../../api/kubernetes-version.ts';
 import { SERVICE_ACCOUNT_ISSUER } from '../auth/token-issuer.ts';
 import type { RequestContext } from '../request/request-context.ts';
-import { methodNotAllowed, type NonResourceAnswer, noSuchPath } from '../responses.ts';
-import { AGGREGATED, apiVersions, Discovery, wantsAggregated } from './discovery.ts';
-import { health, healthChecks } from './health.ts';
-import { METRICS_TYPE, metrics } from './metrics.ts';
-import { servedBy } from './served-by.ts';
+import { methodNotAllowed, type NonResourceResponse, noSuchPath } from '../responses.ts';
+import { AGGREGATED_DISCOVERY_TYPE, apiVersions, Discovery, wantsAggregated } from './discovery.ts';
+import { answerHealthCheck, healthChecks } from './health.ts';
+import { formatMetrics, METRICS_TYPE } from './metrics.ts';
+import { listServedResources } from './served-by.ts';
 
 const SERVER_ADDRESS = '172.18.0.2:6443';
 const TEXT = 'text/plain; charset=utf-8';
@@ -31,9 +31,12 @@ const version = {
   platform: 'linux/amd64',
 };
 
-export async function nonResource({ request, server }: RequestContext): Promise<NonResourceAnswer> {
+export async function serveNonResourcePath({
+  request,
+  server,
+}: RequestContext): Promise<NonResourceResponse> {
   const { method, path, headers = {} } = request;
-  const discovery = new Discovery(servedBy(server));
+  const discovery = new Discovery(listServedResources(server));
   const bare = path.replace(/\/+$/, '') || '/';
   const [, first = '', ...segments] = bare.split('/');
   const [second, third] = segments;
@@ -42,7 +45,11 @@ export async function nonResource({ request, server }: RequestContext): Promise<
     // kube-aggregator serves /apis and /apis/GROUP for any HTTP method. The other paths only allow GET.
     if (method !== 'GET' && (first === 'api' || third !== undefined)) throw methodNotAllowed();
     if (second !== undefined || !wantsAggregated(headers.accept ?? '')) return answer;
-    return { status: 200, body: discovery.aggregated(first === 'api'), contentType: AGGREGATED };
+    return {
+      status: 200,
+      body: discovery.aggregated(first === 'api'),
+      contentType: AGGREGATED_DISCOVERY_TYPE,
+    };
   }
   const document = fixedDocuments[bare];
   if (document) {
@@ -50,24 +57,24 @@ export async function nonResource({ request, server }: RequestContext): Promise<
     return { status: 200, body: document };
   }
   if (bare === '/metrics')
-    return { status: 200, body: metrics(server.requestTotals), contentType: METRICS_TYPE };
+    return { status: 200, body: formatMetrics(server.requestTotals), contentType: METRICS_TYPE };
   if (bare === '/') return { status: 200, body: { paths: rootPaths(discovery) } };
   if (first === 'openapi') {
-    const { openApi } = await server.sim.load(() => import('../open-api/answers.ts'));
-    return (await openApi(server, request)) ?? pageNotFound;
+    const { serveOpenApi } = await server.sim.load(() => import('../open-api/answers.ts'));
+    return (await serveOpenApi(server, request)) ?? pageNotFound;
   }
-  const checked = await health(request, server.sim);
+  const checked = await answerHealthCheck(request, server.sim);
   return checked ? { ...checked, contentType: TEXT } : pageNotFound;
 }
 
-const pageNotFound: NonResourceAnswer = { status: 404, body: '404 page not found\n', contentType: TEXT };
+const pageNotFound: NonResourceResponse = { status: 404, body: '404 page not found\n', contentType: TEXT };
 
-function coreDiscovery(discovery: Discovery, segments: readonly string[]): NonResourceAnswer {
+function coreDiscovery(discovery: Discovery, segments: readonly string[]): NonResourceResponse {
   if (segments.length === 0) return { status: 200, body: apiVersions(SERVER_ADDRESS) };
   return resourceList(segments.length === 1 && discovery.resourceList(segments.join('/')));
 }
 
-function groupDiscovery(discovery: Discovery, segments: readonly string[]): NonResourceAnswer {
+function groupDiscovery(discovery: Discovery, segments: readonly string[]): NonResourceResponse {
   const [name] = segments;
   if (name === undefined) return { status: 200, body: discovery.groupList() };
   if (!discovery.hasGroup(name)) return pageNotFound;
@@ -75,7 +82,7 @@ function groupDiscovery(discovery: Discovery, segments: readonly string[]): NonR
   return resourceList(segments.length === 2 && discovery.resourceList(segments.join('/')));
 }
 
-function resourceList(body: unknown): NonResourceAnswer {
+function resourceList(body: unknown): NonResourceResponse {
   if (!body) throw noSuchPath();
   return { status: 200, body };
 }

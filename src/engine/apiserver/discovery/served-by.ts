@@ -5,16 +5,16 @@ import { utf8 } from '../../api/encoding/utf8.ts';
 import { groupVersion } from '../../api/group-version.ts';
 import type { Server } from '../request/request-context.ts';
 import type { StoredResource } from '../storage/stored-resource.ts';
-import { builtIn, type Served, type ServedResource } from './discovery.ts';
+import { builtInResources, type ServedResource, type ServedResources } from './discovery.ts';
 
 const verbs = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch'];
 const subresourceVerbs = ['get', 'patch', 'update'];
 
-export function servedBy({ moreKinds }: Pick<Server, 'moreKinds'>): Served {
+export function listServedResources({ moreKinds }: Pick<Server, 'moreKinds'>): ServedResources {
   const custom = moreKinds?.custom() ?? [];
   const aggregated = moreKinds?.aggregated() ?? [];
-  if (custom.length + aggregated.length === 0) return builtIn();
-  const served = new Map(builtIn());
+  if (custom.length + aggregated.length === 0) return builtInResources();
+  const served = new Map(builtInResources());
   const add = (name: string, ...lines: ServedResource[]) =>
     served.set(name, [...(served.get(name) ?? []), ...lines]);
   const byGroup = [...custom].sort((a, b) => (a.group < b.group ? -1 : a.group > b.group ? 1 : 0));

@@ -9,7 +9,7 @@ import type { Ownership } from '../managed-fields/ownership.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
 
-export function attributes(
+export function buildAdmissionAttributes(
   { info, user, request }: RequestContext,
   resource: Resource,
   operation: AdmissionAttributes['operation'],
@@ -55,7 +55,7 @@ export async function admit(
  * Checks two lists that admission may have edited: ownerReferences (drops duplicates) and managedFields.
  * Returns the data from the draft's managedFields if that list is valid, or else `ownership`.
  */
-export async function checkLists(
+export async function checkMetadataLists(
   { server, warnings }: RequestContext,
   draft: KubeObject,
   ownership?: Ownership,
@@ -63,11 +63,11 @@ export async function checkLists(
   const { ownerReferences = [], managedFields } = draft.metadata;
   if (ownerReferences.length < 2 && !(managedFields && ownership)) return ownership;
   const lists = await server.sim.load(() => import('./metadata-lists.ts'));
-  return lists.checkLists(draft, ownership, warnings);
+  return lists.checkMetadataLists(draft, ownership, warnings);
 }
 
 /** Decoding loses a field's empty `[]` or `{}`. This puts that value back into the field's validation error. */
-export const asSent = async (
+export const restoreEmptyValues = async (
   { server, request }: RequestContext,
   causes: readonly ReasonCause[],
   sent?: unknown,
@@ -75,7 +75,7 @@ export const asSent = async (
   (await server.sim.load(() => import('./sent-empty.ts'))).withSentEmpties(causes, request, sent);
 
 /** Records the result of validation in the trace, and throws a 422 if there are errors. */
-export function check(
+export function reportValidation(
   context: RequestContext,
   resource: Resource,
   object: KubeObject,

@@ -5,23 +5,23 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
-import { inForm, negotiate } from '../responses.ts';
-import { external } from '../storage/stored-resource.ts';
+import { convertToFormat, negotiate } from '../responses.ts';
+import { toRequestedVersion } from '../storage/stored-resource.ts';
 
 /**
  * Returns a function that formats stored objects for this client. Throws a 406 if the Accept header asks for
  * an unsupported format.
  */
-export async function presenter(
+export async function createPresenter(
   context: RequestContext,
   resource: Resource,
 ): Promise<(stored: KubeObject) => unknown> {
   const { server, request } = context;
   if (request.typed && !request.managedFields && !request.headers?.accept)
-    return (stored) => external(resource, stored);
+    return (stored) => toRequestedVersion(resource, stored);
   const form = await negotiate(request, resource, server.sim);
   const toExternal = await externalView(context, resource);
-  return (stored) => inForm(toExternal(stored), form, server.sim.now);
+  return (stored) => convertToFormat(toExternal(stored), form, server.sim.now);
 }
 
 /**
@@ -32,8 +32,8 @@ export async function externalView(
   { server, request }: RequestContext,
   resource: Resource,
 ): Promise<(stored: KubeObject) => KubeObject> {
-  if (!(request.managedFields ?? !request.typed)) return (stored) => external(resource, stored);
+  if (!(request.managedFields ?? !request.typed)) return (stored) => toRequestedVersion(resource, stored);
   const { withManagedFields } = await server.sim.load(() => import('../managed-fields/view.ts'));
   return (stored) =>
-    withManagedFields(resource, external(resource, stored), server.storage.ownership(stored));
+    withManagedFields(resource, toRequestedVersion(resource, stored), server.storage.ownership(stored));
 }

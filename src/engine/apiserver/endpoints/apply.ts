@@ -11,7 +11,7 @@ import { deepFreeze, type KubeObject } from '../../api/object.ts';
 import { badRequest, conflict } from '../../api/status.ts';
 import { bodyText } from '../decoding/decode.ts';
 import { goCodec } from '../decoding/go-codec.ts';
-import { type WriteRequestOptions, writeOptions } from '../decoding/options.ts';
+import { parseWriteOptions, type WriteRequestOptions } from '../decoding/options.ts';
 import { OBJECT_MICROS } from '../defaulting-and-validation.ts';
 import { applyConfiguration } from '../managed-fields/applying.ts';
 import { Ownership } from '../managed-fields/ownership.ts';
@@ -20,10 +20,10 @@ import { managedFieldsOf } from '../managed-fields/view.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource, Subresource } from '../resource.ts';
 import type { HandlerResponse } from '../responses.ts';
-import { presenter } from './answer.ts';
-import { createAbsent, found } from './create-on-update.ts';
+import { createPresenter } from './answer.ts';
+import { createAbsent, getIfExists } from './create-on-update.ts';
 import { checkNames } from './draft.ts';
-import { type NextState, write } from './update.ts';
+import { type NextState, updateObject } from './update.ts';
 
 export async function apply(
   context: RequestContext,
@@ -32,19 +32,19 @@ export async function apply(
 ): HandlerResponse {
   const { request, server, info } = context;
   context.codec = goCodec;
-  const present = await presenter(context, resource);
+  const present = await createPresenter(context, resource);
   goCodec.checkSize(request);
-  const options = writeOptions(request, 'ApplyOptions');
+  const options = parseWriteOptions(request, 'ApplyOptions');
   const read = await yamlReaderFor(context);
   const warnings = [...context.warnings];
   const next = (stored: KubeObject | undefined, ownership: Ownership | undefined): NextState => {
     context.warnings.splice(0, Number.POSITIVE_INFINITY, ...warnings);
-    return appliedState(context, resource, options, configurationOf(request, read), stored, ownership);
+    return appliedState(context, resource, options, parseConfiguration(request, read), stored, ownership);
   };
   for (;;) {
-    const stored = await found(context, resource);
+    const stored = await getIfExists(context, resource);
     if (stored || subresource)
-      return write(context, resource, subresource?.update ?? resource, options, next);
+      return updateObject(context, resource, subresource?.update ?? resource, options, next);
     await server.sim.sleep(OBJECT_MICROS);
     const { object, ownership } = next(undefined, undefined);
     const { uid, resourceVersion: _, ...metadata } = object.metadata;
@@ -98,7 +98,7 @@ export async function yamlReaderFor(context: RequestContext): Promise<typeof rea
   return (await server.sim.load(() => import('../../api/go-yaml/read-yaml.ts'))).readYaml;
 }
 
-export function configurationOf(request: ApiRequest, read: typeof readYaml | undefined): YamlDocument {
+export function parseConfiguration(request: ApiRequest, read: typeof readYaml | undefined): YamlDocument {
   let document: YamlDocument;
   try {
     document = read ? read(bodyText(request)) : { value: request.body, duplicates: [] };

@@ -4,7 +4,7 @@ import type { KubeObject } from '../../api/object.ts';
 import { codecFor } from '../decoding/codec-for.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
-import { inForm, negotiate } from '../responses.ts';
+import { convertToFormat, negotiate } from '../responses.ts';
 
 /**
  * Returns a function that gives a bookmark the same API version and format as the watch's other objects. A
@@ -14,12 +14,12 @@ export async function bookmarkPrinter(
   { server: { sim }, request }: RequestContext,
   resource: Resource,
 ): Promise<(object: KubeObject) => KubeObject> {
-  const { finished } = await codecFor(undefined, sim);
+  const { finalize } = await codecFor(undefined, sim);
   const form = await negotiate(request, resource, sim);
   const apiVersion = groupVersion(resource);
   const isTable = request.headers?.accept?.includes('as=Table');
   return (object) => {
-    const bookmark = finished({ ...object, kind: resource.kind, apiVersion }, resource);
-    return inForm(isTable ? { ...bookmark, items: [] } : bookmark, form, sim.now) as KubeObject;
+    const bookmark = finalize({ ...object, kind: resource.kind, apiVersion }, resource);
+    return convertToFormat(isTable ? { ...bookmark, items: [] } : bookmark, form, sim.now) as KubeObject;
   };
 }

@@ -14,7 +14,7 @@ import { writeOf } from '../managed-fields/request-write.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
 import type { HandlerResponse } from '../responses.ts';
-import { presenter } from './answer.ts';
+import { createPresenter } from './answer.ts';
 import { preconditionFailed } from './preconditions.ts';
 
 /** The resources that a PUT can create. Source: `AllowCreateOnUpdate` of the strategies in pkg/registry. */
@@ -23,7 +23,7 @@ const createdByPut: readonly string[] = [
   ...['rolebindings', 'roles', 'runtimeclasses', 'services'],
 ];
 
-export const found = (
+export const getIfExists = (
   { storage, info }: RequestContext,
   resource: Resource,
 ): Promise<KubeObject | undefined> => ifFound(storage.get(resource, info.namespace, info.name));
@@ -52,12 +52,12 @@ export async function createByPut(
   options: WriteRequestOptions,
   error: StatusError,
 ): HandlerResponse {
-  if (!createdByPut.includes(resource.resource) || (await found(context, resource))) throw error;
+  if (!createdByPut.includes(resource.resource) || (await getIfExists(context, resource))) throw error;
   const { uid, creationTimestamp: _, resourceVersion: __, ...metadata } = object.metadata;
   if (uid) throw preconditionFailed(resource, context.info, 'UID', uid);
   const after = deepFreeze({ ...object, metadata }) as KubeObject;
   const write = writeOf(context, resource, { before: undefined, after, given });
-  const present = await presenter(context, resource);
+  const present = await createPresenter(context, resource);
   const created = await createAbsent(context, resource, after, Ownership.after(undefined, write), options);
   if (!created) throw error;
   return { status: 201, body: present(created) };

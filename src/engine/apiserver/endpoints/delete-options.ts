@@ -6,19 +6,19 @@
 import type { ApiRequest } from '../../api/client/client.ts';
 import { invalid } from '../../api/status.ts';
 import { ErrorList } from '../../api/validation/field-errors.ts';
-import type { DeleteOptions, GivenDeleteOptions } from '../decoding/options.ts';
-import { boolean, dryRunOf, integer } from '../decoding/options.ts';
+import type { DeleteOptions, RawDeleteOptions } from '../decoding/options.ts';
+import { dryRunOf, parseBooleanParam, parseIntegerParam } from '../decoding/options.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
 
 /** Reads the options from the body, or from the query if there's no body. Throws a StatusError. */
-export function deleteOptions({ request, codec }: RequestContext): DeleteOptions {
+export function readDeleteOptions({ request, codec }: RequestContext): DeleteOptions {
   codec.checkSize(request);
-  return checkedOptions(request, codec.deleteOptions(request) ?? parseQueryOptions(request));
+  return validateDeleteOptions(request, codec.deleteOptions(request) ?? parseQueryOptions(request));
 }
 
 /** Validates DeleteOptions, and converts `dryRun` to a boolean. Throws a 422 if they're invalid. */
-export function checkedOptions(request: ApiRequest, options: GivenDeleteOptions): DeleteOptions {
+export function validateDeleteOptions(request: ApiRequest, options: RawDeleteOptions): DeleteOptions {
   const { propagationPolicy: policy, orphanDependents, dryRun = [] } = options;
   const errors = new ErrorList();
   const bothSet = 'orphanDependents and deletionPropagation cannot be both set';
@@ -33,7 +33,7 @@ export function checkedOptions(request: ApiRequest, options: GivenDeleteOptions)
 }
 
 /** Fills in the default propagationPolicy. Source: registry/store.go `shouldOrphanDependents`. */
-export function withPolicy(
+export function withDefaultPropagation(
   { warnings }: RequestContext,
   { orphansByDefault, ttlSeconds }: Resource,
   options: DeleteOptions,
@@ -49,12 +49,12 @@ export function withPolicy(
   return { ...options, propagationPolicy: 'Orphan' };
 }
 
-function parseQueryOptions({ query = {}, repeatedQuery = {} }: ApiRequest): GivenDeleteOptions {
-  const grace = integer(query.gracePeriodSeconds);
+function parseQueryOptions({ query = {}, repeatedQuery = {} }: ApiRequest): RawDeleteOptions {
+  const grace = parseIntegerParam(query.gracePeriodSeconds);
   return {
     dryRun: repeatedQuery.dryRun ?? (query.dryRun === undefined ? [] : [query.dryRun]),
     ...(grace !== undefined && { gracePeriodSeconds: grace }),
     ...(query.propagationPolicy && { propagationPolicy: query.propagationPolicy }),
-    ...(query.orphanDependents && { orphanDependents: boolean(query.orphanDependents) }),
+    ...(query.orphanDependents && { orphanDependents: parseBooleanParam(query.orphanDependents) }),
   };
 }

@@ -4,23 +4,23 @@
  */
 import type { KubeObject } from '../../api/object.ts';
 import { conflict } from '../../api/status.ts';
-import { type DeleteOptions, integer } from '../decoding/options.ts';
+import { type DeleteOptions, parseIntegerParam } from '../decoding/options.ts';
 import { OBJECT_MICROS } from '../defaulting-and-validation.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
 import { type HandlerResponse, methodNotAllowed } from '../responses.ts';
-import { external } from '../storage/stored-resource.ts';
-import { attributes } from './admit.ts';
-import { presenter } from './answer.ts';
+import { toRequestedVersion } from '../storage/stored-resource.ts';
+import { buildAdmissionAttributes } from './admit.ts';
+import { createPresenter } from './answer.ts';
 import { markDeleted } from './delete-marks.ts';
-import { deleteOptions, withPolicy } from './delete-options.ts';
-import { isOver } from './draft.ts';
-import { list, selection } from './handlers-read.ts';
+import { readDeleteOptions, withDefaultPropagation } from './delete-options.ts';
+import { isReadyForRemoval } from './draft.ts';
+import { buildSelectorFilter, list } from './handlers-read.ts';
 
 export async function deleteOne(context: RequestContext, resource: Resource): HandlerResponse {
   const { server, info } = context;
-  const present = await presenter(context, resource);
-  const options = withPolicy(context, resource, deleteOptions(context));
+  const present = await createPresenter(context, resource);
+  const options = withDefaultPropagation(context, resource, readDeleteOptions(context));
   await server.sim.sleep(OBJECT_MICROS);
   resource.validateDelete?.(info.name);
   const object = await context.storage.get(resource, info.namespace, info.name);
@@ -55,11 +55,11 @@ function checkNamespace(
 export async function deleteCollection(context: RequestContext, resource: Resource): HandlerResponse {
   const { server, info, request } = context;
   if (resource.kind === 'Namespace' && !resource.group) throw methodNotAllowed();
-  const options = withPolicy(context, resource, deleteOptions(context));
+  const options = withDefaultPropagation(context, resource, readDeleteOptions(context));
   const listed = await list({ ...context, request: { ...request, headers: {} } }, resource);
   const { objects } = await context.storage.list(resource, info.namespace);
-  const limit = integer(request.query?.limit) || objects.length;
-  const matches = await selection(server, resource, request.query ?? {});
+  const limit = parseIntegerParam(request.query?.limit) || objects.length;
+  const matches = await buildSelectorFilter(server, resource, request.query ?? {});
   const doomed = objects.filter(matches).slice(0, limit);
   for (const object of doomed) await remove(context, resource, object, options);
   return listed;
@@ -82,7 +82,14 @@ export async function remove(
   // Admission runs before each write, as in the real server. An eviction has already passed admission.
   const askAdmission = async (current: KubeObject, gracePeriodSeconds: number | undefined): Promise<void> => {
     if (context.info.subresource) return;
-    const base = attributes(context, resource, 'DELETE', undefined, external(resource, current), dryRun);
+    const base = buildAdmissionAttributes(
+      context,
+      resource,
+      'DELETE',
+      undefined,
+      toRequestedVersion(resource, current),
+      dryRun,
+    );
     const grace = resource.gracePeriodSeconds && gracePeriodSeconds !== undefined && { gracePeriodSeconds };
     const admissionAttributes = { ...base, options: { ...otherOptions, ...grace } };
     await server.admission.admit(admissionAttributes, context);
@@ -93,7 +100,7 @@ export async function remove(
   const mark = async (current: KubeObject): Promise<KubeObject> => {
     checkPreconditions(resource, current, options.preconditions);
     const next = markDeleted(server, resource, current, options);
-    canRemove = next === undefined || isOver(resource, next);
+    canRemove = next === undefined || isReadyForRemoval(resource, next);
     if (next && next !== current) await askAdmission(current, next.metadata.deletionGracePeriodSeconds);
     return next ?? current;
   };

@@ -33,7 +33,7 @@ export function wipeSystemMetadata({ metadata }: KubeObject): void {
  * Adds a uid and a creation time, and generates a name if the object needs one.
  * Source: `rest.FillObjectMetaSystemFields`.
  */
-export function metadataFor(server: Server, metadata: ObjectMeta): ObjectMeta {
+export function fillSystemMetadata(server: Server, metadata: ObjectMeta): ObjectMeta {
   const filled = { ...metadata };
   if (!filled.name && filled.generateName)
     filled.name = filled.generateName.slice(0, NAME_PREFIX_LENGTH_MAX) + server.random.suffix();
@@ -52,7 +52,7 @@ export function keepSystemMetadata(metadata: ObjectMeta, old: ObjectMeta): void 
 }
 
 /** Whether an object that's being deleted can be removed, because it has no grace period or finalizers left. */
-export function isOver(resource: Resource, object: KubeObject): boolean {
+export function isReadyForRemoval(resource: Resource, object: KubeObject): boolean {
   const { deletionTimestamp, deletionGracePeriodSeconds: grace = 0, finalizers = [] } = object.metadata;
   return (
     deletionTimestamp !== undefined && grace === 0 && finalizers.length === 0 && !resource.isHeld?.(object)

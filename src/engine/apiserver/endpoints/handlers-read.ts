@@ -9,14 +9,14 @@ import type { Channel } from '../../sim/channel.ts';
 import { type PerSimulation, perSimulation } from '../../sim/per-simulation.ts';
 import { STEP } from '../../sim/step.ts';
 import { seconds } from '../../sim/time.ts';
-import { boolean, integer } from '../decoding/options.ts';
+import { parseBooleanParam, parseIntegerParam } from '../decoding/options.ts';
 import type { RequestContext, Server } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
-import { type HandlerResponse, inForm, negotiate } from '../responses.ts';
+import { convertToFormat, type HandlerResponse, negotiate } from '../responses.ts';
 import { storageKey } from '../storage/storage.ts';
-import { external } from '../storage/stored-resource.ts';
+import { toRequestedVersion } from '../storage/stored-resource.ts';
 import type { WatchStart } from '../watch-cache.ts';
-import { externalView, presenter } from './answer.ts';
+import { createPresenter, externalView } from './answer.ts';
 
 type Query = Readonly<Record<string, string>>;
 
@@ -25,7 +25,7 @@ export const openWatches: PerSimulation<Set<() => void>> = perSimulation(() => n
 
 export async function get(context: RequestContext, resource: Resource): HandlerResponse {
   const { server, info, request } = context;
-  const present = await presenter(context, resource);
+  const present = await createPresenter(context, resource);
   if (request.query && revisionFrom(request.query) === undefined) await refuseRevision(server, request.query);
   const cached = request.query?.resourceVersion === '0';
   const object = await context.storage.get(resource, info.namespace, info.name, cached);
@@ -38,17 +38,17 @@ export async function list(context: RequestContext, resource: Resource): Handler
   const query = request.query ?? {};
   if (hasListOptions(query)) (await loadListOptions(server)).checkListOptions(query, false);
   const selects = query.labelSelector || query.fieldSelector;
-  const matches = selects ? await selection(server, resource, query) : everything;
-  integer(query.timeoutSeconds);
+  const matches = selects ? await buildSelectorFilter(server, resource, query) : everything;
+  parseIntegerParam(query.timeoutSeconds);
   // A list with resourceVersion 0 is served from the cache, which doesn't paginate.
-  const limit = query.resourceVersion === '0' ? 0 : Math.max(integer(query.limit) ?? 0, 0);
+  const limit = query.resourceVersion === '0' ? 0 : Math.max(parseIntegerParam(query.limit) ?? 0, 0);
   const { from, revision } = query.continue ? (await loadPaging(server)).pageStart(query) : {};
   const wanted = revisionFrom(query) ?? (await refuseRevision(server, query, 'invalid resource version: '));
   if (wanted > server.storage.revision)
     throw (await loadPaging(server)).tooLargeRevision(wanted, server.storage.revision);
   const isExact = (query.resourceVersionMatch || (limit && wanted ? 'Exact' : '')) === 'Exact';
   const at = revision ?? (isExact ? wanted : undefined);
-  if (at) (await loadPaging(server)).checkAge(server, at, at === revision);
+  if (at) (await loadPaging(server)).checkCompaction(server, at, at === revision);
   const page = await context.storage.list(resource, info.namespace, {
     from,
     limit: selects ? 0 : limit,
@@ -82,7 +82,7 @@ export async function list(context: RequestContext, resource: Resource): Handler
     },
     items,
   };
-  return { status: 200, body: inForm(body, form, server.sim.now) };
+  return { status: 200, body: convertToFormat(body, form, server.sim.now) };
 }
 
 export async function watch(
@@ -91,16 +91,16 @@ export async function watch(
   events: Channel<WatchEvent>,
 ): Promise<Watch> {
   const { server, info, request, user } = context;
-  const present = await presenter(context, resource);
+  const present = await createPresenter(context, resource);
   const query = request.query ?? {};
   if (hasListOptions(query)) (await loadListOptions(server)).checkListOptions(query, true);
-  const isTyped = request.typed || !boolean(query.allowWatchBookmarks);
+  const isTyped = request.typed || !parseBooleanParam(query.allowWatchBookmarks);
   const printBookmark = isTyped
     ? (object: KubeObject) => object
     : await (await server.sim.load(() => import('./bookmarks.ts'))).bookmarkPrinter(context, resource);
   const id = server.nextWatch();
   const selects = query.labelSelector || query.fieldSelector || info.name;
-  const matches = selects ? await selection(server, resource, query, info.name) : everything;
+  const matches = selects ? await buildSelectorFilter(server, resource, query, info.name) : everything;
   const cache = context.storage.cache(resource);
   const close = (): void => {
     openWatches(server.sim).delete(close);
@@ -131,11 +131,11 @@ export async function watch(
       present: present as (object: KubeObject) => KubeObject,
       view: `${groupVersion(resource)}\n${request.headers?.accept}\n${query.includeObject}\n${request.managedFields ?? !request.typed}`,
       events,
-      bookmark: boolean(query.allowWatchBookmarks) ? printBookmark : undefined,
+      bookmark: parseBooleanParam(query.allowWatchBookmarks) ? printBookmark : undefined,
     },
     start,
   );
-  const timeout = integer(query.timeoutSeconds);
+  const timeout = parseIntegerParam(query.timeoutSeconds);
   const cancelTimeout = timeout ? server.sim.after(seconds(timeout), close) : undefined;
   if (!events.closed) openWatches(server.sim).add(close);
   return { events, stop: close };
@@ -153,8 +153,8 @@ function triggerIn({ trigger }: Resource, { fieldSelector = '' }: Query): string
 }
 
 function watchStart(query: Query, revision: number): WatchStart {
-  if (query.sendInitialEvents ? boolean(query.sendInitialEvents) : revision === 0)
-    return { kind: 'current', endBookmark: boolean(query.allowWatchBookmarks) };
+  if (query.sendInitialEvents ? parseBooleanParam(query.sendInitialEvents) : revision === 0)
+    return { kind: 'current', endBookmark: parseBooleanParam(query.allowWatchBookmarks) };
   return revision === 0 ? { kind: 'now' } : { kind: 'after', revision };
 }
 
@@ -168,7 +168,7 @@ const metadataFields = { 'metadata.name': 'name', 'metadata.namespace': 'namespa
 const everything = (): boolean => true;
 
 /** Builds a function that tests stored objects against the query's labelSelector and fieldSelector. */
-export async function selection(
+export async function buildSelectorFilter(
   server: Server,
   resource: Resource,
   query: Query,
@@ -203,7 +203,7 @@ export async function selection(
     if (name !== '' && object.metadata.name !== name) return false;
     if (labels && !labels.matches(object.metadata.labels)) return false;
     if (fields.length === 0) return true;
-    const fieldValues = needsFields ? selectable.fields?.(external(resource, object)) : undefined;
+    const fieldValues = needsFields ? selectable.fields?.(toRequestedVersion(resource, object)) : undefined;
     return fields.every(({ field, operator, value }) => {
       const key = metadataFields[field as keyof typeof metadataFields];
       const actual = key ? object.metadata[key] : fieldValues?.[field];

@@ -11,7 +11,7 @@ import { managedFieldsError } from '../managed-fields/tracking.ts';
  * Drops duplicate ownerReferences, and returns the field ownership to store. Only pass `ownership` after
  * mutating admission, which may have changed the managedFields.
  */
-export function checkLists(
+export function checkMetadataLists(
   draft: KubeObject,
   ownership: Ownership | undefined,
   warnings: string[],

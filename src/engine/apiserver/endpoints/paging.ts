@@ -59,7 +59,11 @@ const COMPACTION_PERIOD = seconds(300);
  * Checks a list request for a past revision. Throws a 410 if a continue token's revision is compacted. Adds a
  * "not simulated" note if a real server might have compacted the revision by now.
  */
-export function checkAge({ sim, trace, storage }: Server, revision: number, isContinued: boolean): void {
+export function checkCompaction(
+  { sim, trace, storage }: Server,
+  revision: number,
+  isContinued: boolean,
+): void {
   if (isContinued && revision < storage.compactedRevision)
     throw new StatusError(
       410,

@@ -15,7 +15,7 @@ export function unsupportedType(knownType?: PatchType): StatusError {
 }
 
 /** The error for a patch that can't be applied. Only a strategic merge patch gets a specific message. */
-export function notApplied({ message }: PatchError, type: PatchType): StatusError {
+export function patchFailure({ message }: PatchError, type: PatchType): StatusError {
   if (type !== 'application/strategic-merge-patch+json') {
     const general = 'the server rejected our request due to an error in our request';
     return new StatusError(422, 'Invalid', general, {});

@@ -7,13 +7,13 @@ import { PatchError } from '../../api/patch/patch-error.ts';
 import { statusSchema } from '../../api/patch/status-merge-keys.ts';
 import { applyStrategicMergePatch } from '../../api/patch/strategic-merge.ts';
 import { patchCodecFor } from '../decoding/codec-for.ts';
-import { writeOptions } from '../decoding/options.ts';
+import { parseWriteOptions } from '../decoding/options.ts';
 import { type Ownership, takeManagedFields } from '../managed-fields/ownership.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource, Subresource } from '../resource.ts';
 import { type HandlerResponse, negotiate } from '../responses.ts';
 import { checkNames } from './draft.ts';
-import { write } from './update.ts';
+import { updateObject } from './update.ts';
 
 export const patchTypes: readonly PatchType[] = [
   'application/json-patch+json',
@@ -37,7 +37,7 @@ export async function patch(
   await negotiate(request, resource, sim);
   context.codec.checkSize(request);
   const codec = await patchCodecFor(request, sim);
-  const options = writeOptions(request, 'PatchOptions');
+  const options = parseWriteOptions(request, 'PatchOptions');
   let body: unknown;
   try {
     body = codec.patchBody(request, type);
@@ -49,9 +49,9 @@ export async function patch(
   const warnings = [...context.warnings];
   const apply = await loadPatchApplier(type, context, resource);
   const show = await loadPatchView(context, resource, body);
-  return write(context, resource, subresource?.update ?? resource, options, (current, ownership) => {
+  return updateObject(context, resource, subresource?.update ?? resource, options, (current, ownership) => {
     const patched = apply(show(current, ownership), body);
-    const draft = codec.patched(patched, { type, body }, resource, options, (texts) =>
+    const draft = codec.decodePatched(patched, { type, body }, resource, options, (texts) =>
       context.warnings.splice(0, Number.POSITIVE_INFINITY, ...warnings, ...texts),
     );
     checkNames(context, resource, draft);
@@ -60,7 +60,7 @@ export async function patch(
     return { object: deepFreeze(draft), given, sent: patched };
   }).catch(async (error) => {
     throw error instanceof PatchError
-      ? (await sim.load(() => import('./patch-refusals.ts'))).notApplied(error, type)
+      ? (await sim.load(() => import('./patch-refusals.ts'))).patchFailure(error, type)
       : error;
   });
 }

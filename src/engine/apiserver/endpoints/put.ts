@@ -2,15 +2,15 @@
 import { jsonIfValid } from '../../api/encoding/json-if-valid.ts';
 import { deepFreeze } from '../../api/object.ts';
 import { StatusError } from '../../api/status.ts';
-import { writeOptions } from '../decoding/options.ts';
+import { parseWriteOptions } from '../decoding/options.ts';
 import { takeManagedFields } from '../managed-fields/ownership.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource, Subresource } from '../resource.ts';
 import type { HandlerResponse } from '../responses.ts';
-import { checkLists } from './admit.ts';
+import { checkMetadataLists } from './admit.ts';
 import { checkNames } from './draft.ts';
 import { preconditionFailed } from './preconditions.ts';
-import { write } from './update.ts';
+import { updateObject } from './update.ts';
 
 export async function put(
   context: RequestContext,
@@ -18,18 +18,18 @@ export async function put(
   subresource: Subresource | undefined,
 ): HandlerResponse {
   const { info, request } = context;
-  const readOptions = () => writeOptions(request, 'UpdateOptions');
+  const readOptions = () => parseWriteOptions(request, 'UpdateOptions');
   const { draft, options } = context.codec.decode(request, resource, readOptions, context.warnings);
   context.emit('object.decoded', { object: request.body ?? draft });
   checkNames(context, resource, draft);
   resource.defaults?.(draft);
-  await checkLists(context, draft);
+  await checkMetadataLists(context, draft);
   const given = takeManagedFields(draft);
   const object = deepFreeze(draft);
   const { uid } = object.metadata;
   const sent = request.body ?? jsonIfValid(request.bodyText ?? '');
   try {
-    return await write(context, resource, subresource?.update ?? resource, options, ({ metadata }) => {
+    return await updateObject(context, resource, subresource?.update ?? resource, options, ({ metadata }) => {
       if (uid && uid !== metadata.uid) throw preconditionFailed(resource, info, 'UID', uid, metadata.uid);
       return { object, given, sent };
     });

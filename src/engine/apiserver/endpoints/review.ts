@@ -8,7 +8,7 @@ import { STEP } from '../../sim/step.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
 import type { HandlerResponse } from '../responses.ts';
-import { admit, attributes } from './admit.ts';
+import { admit, buildAdmissionAttributes } from './admit.ts';
 
 export async function review(
   context: RequestContext,
@@ -17,7 +17,14 @@ export async function review(
   draft: KubeObject,
   dryRun: boolean,
 ): HandlerResponse {
-  const admissionAttributes = attributes(context, resource, 'CREATE', deepFreeze(draft), undefined, dryRun);
+  const admissionAttributes = buildAdmissionAttributes(
+    context,
+    resource,
+    'CREATE',
+    deepFreeze(draft),
+    undefined,
+    dryRun,
+  );
   const object = deepFreeze(await admit(context, admissionAttributes, resource));
   const { loadValidation } = resource;
   const { validate } = loadValidation
@@ -29,5 +36,5 @@ export async function review(
   // The real server's message has no kind here either.
   if (causes.length > 0) throw invalid({ group: resource.group, kind: '' }, '', causes);
   await context.server.admission.validate({ ...admissionAttributes, object }, context);
-  return { status: 201, body: context.codec.finished(await answer(context, object), resource) };
+  return { status: 201, body: context.codec.finalize(await answer(context, object), resource) };
 }

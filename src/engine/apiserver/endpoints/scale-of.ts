@@ -33,4 +33,4 @@ export function scaleOf(object: DeepReadonly<KubeObject>, scaling: Scaling): Sca
 }
 
 /** Maps an updated object to the Scale that the request sent, so that admission can see that Scale. */
-export const askedScales: WeakMap<object, Scale> = new WeakMap();
+export const requestedScales: WeakMap<object, Scale> = new WeakMap();

@@ -17,7 +17,7 @@ import { afterWrite } from '../managed-fields/tracking.ts';
 import { managedFieldsOf } from '../managed-fields/view.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
-import { configurationOf, yamlReaderFor } from './apply.ts';
+import { parseConfiguration, yamlReaderFor } from './apply.ts';
 import { checkNames } from './draft.ts';
 import { type Scaling, scaleKind, scaleOf } from './scale-of.ts';
 
@@ -54,7 +54,7 @@ export function ownersAfter(
   return toParent(afterWrite(liveFields, write));
 }
 
-export async function appliedScale(
+export async function prepareScaleApply(
   context: RequestContext,
   resource: Resource,
   scaling: Scaling,
@@ -71,7 +71,7 @@ export async function appliedScale(
       subresource: 'scale',
       live,
       liveFields,
-      configuration: configurationOf(request, read).value as Json,
+      configuration: parseConfiguration(request, read).value as Json,
       manager: fieldManager,
       force,
       at: server.sim.now,

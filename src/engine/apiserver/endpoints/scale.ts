@@ -11,16 +11,16 @@ import { conflict, internalError, invalid } from '../../api/status.ts';
 import { age } from '../../api/tables.ts';
 import { ErrorList } from '../../api/validation/field-errors.ts';
 import { patchCodecFor } from '../decoding/codec-for.ts';
-import { writeOptions } from '../decoding/options.ts';
+import { parseWriteOptions } from '../decoding/options.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
-import { type HandlerResponse, inForm, methodNotAllowed, negotiate } from '../responses.ts';
+import { convertToFormat, type HandlerResponse, methodNotAllowed, negotiate } from '../responses.ts';
 import { validateMetadata } from '../validation/metadata.ts';
 import { checkNames } from './draft.ts';
-import { notApplied, unsupportedType } from './patch-refusals.ts';
-import { askedScales, type Scaling, scaleKind, scaleOf } from './scale-of.ts';
-import { appliedScale, type NextScale, ownersAfter } from './scale-owners.ts';
-import { write } from './update.ts';
+import { patchFailure, unsupportedType } from './patch-refusals.ts';
+import { requestedScales, type Scaling, scaleKind, scaleOf } from './scale-of.ts';
+import { type NextScale, ownersAfter, prepareScaleApply } from './scale-owners.ts';
+import { updateObject } from './update.ts';
 
 export async function answerScale(
   context: RequestContext,
@@ -31,7 +31,7 @@ export async function answerScale(
   const form = await negotiate(request, { ...resource, ...scaleTable }, server.sim);
   const answer = (object: KubeObject) => ({
     status: 200,
-    body: inForm(scaleOf(object, scaling), form, server.sim.now),
+    body: convertToFormat(scaleOf(object, scaling), form, server.sim.now),
   });
   if (info.verb === 'get') {
     const object = await context.storage.get(resource, info.namespace, info.name);
@@ -44,7 +44,7 @@ export async function answerScale(
     info.verb === 'update' ? preparePut(context, resource) : await preparePatch(context, resource, scaling);
   // Clear the Accept header so that `write` returns the plain object instead of a Table.
   const plain = { ...context, request: { ...request, headers: { ...request.headers, accept: '' } } };
-  const { body } = await write(plain, resource, resource, options, (current, before) => {
+  const { body } = await updateObject(plain, resource, resource, options, (current, before) => {
     const { scale, ownership } = next(current, before);
     validate(scale);
     const { metadata, spec } = scale;
@@ -52,7 +52,7 @@ export async function answerScale(
     const draft = deepCopy<KubeObject>(current);
     scaling.write(draft, spec?.replicas ?? 0);
     draft.metadata.resourceVersion = metadata.resourceVersion ?? '';
-    askedScales.set(draft, scale);
+    requestedScales.set(draft, scale);
     return {
       object: deepFreeze(draft),
       ownership: ownership ?? ownersAfter(context, resource, scaling, current, before, scale),
@@ -61,11 +61,11 @@ export async function answerScale(
   return answer(body as KubeObject);
 }
 
-type Options = ReturnType<typeof writeOptions>;
+type Options = ReturnType<typeof parseWriteOptions>;
 
 function preparePut(context: RequestContext, resource: Resource): [NextScale, Options] {
   const { codec, request, warnings } = context;
-  const read = () => writeOptions(request, 'UpdateOptions');
+  const read = () => parseWriteOptions(request, 'UpdateOptions');
   const { draft, options } = codec.decode(request, scaleKind, read, warnings);
   const scale = draft as KubeObject as Scale;
   scale.metadata.name ??= context.info.name;
@@ -86,15 +86,15 @@ async function preparePatch(
       request.headers?.['content-type'] ?? '',
     ) ?? [];
   if (!form) throw unsupportedType();
-  const options = writeOptions(request, form === 'apply' ? 'ApplyOptions' : 'PatchOptions');
-  if (form === 'apply') return [await appliedScale(context, resource, scaling, options), options];
+  const options = parseWriteOptions(request, form === 'apply' ? 'ApplyOptions' : 'PatchOptions');
+  if (form === 'apply') return [await prepareScaleApply(context, resource, scaling, options), options];
   const isJson = form === 'json';
   const type = isJson ? 'application/json-patch+json' : 'application/merge-patch+json';
   const codec = await patchCodecFor(request, context.server.sim);
   const body = codec.patchBody(request, type);
   const next: NextScale = (current) => {
     const changed = applyPatch(body, isJson, scaleOf(current, scaling));
-    const draft = codec.patched(changed, { type, body }, scaleKind, options, (texts) =>
+    const draft = codec.decodePatched(changed, { type, body }, scaleKind, options, (texts) =>
       warnings.push(...texts),
     );
     return { scale: draft as KubeObject as Scale };
@@ -106,7 +106,7 @@ function applyPatch(body: unknown, isJson: boolean, scale: Scale): unknown {
   try {
     return isJson ? applyJsonPatch(scale, body as PatchOperation[]) : applyMergePatch(scale, body);
   } catch (error) {
-    throw error instanceof PatchError ? notApplied(error, 'application/merge-patch+json') : error;
+    throw error instanceof PatchError ? patchFailure(error, 'application/merge-patch+json') : error;
   }
 }
 

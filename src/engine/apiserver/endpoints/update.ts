@@ -14,12 +14,18 @@ import type { RequestContext } from '../request/request-context.ts';
 import type { Resource, UpdateStrategy, Validation } from '../resource.ts';
 import type { HandlerResponse } from '../responses.ts';
 import { metadataInOrder } from '../storage/metadata.ts';
-import { external } from '../storage/stored-resource.ts';
+import { toRequestedVersion } from '../storage/stored-resource.ts';
 import { validateMetadata, validateMetadataUpdate } from '../validation/metadata.ts';
 import { validateUpdatedFinalizers } from '../validation/owners-and-finalizers.ts';
-import { admit, asSent, attributes, check, checkLists } from './admit.ts';
-import { presenter } from './answer.ts';
-import { isOver, keepSystemMetadata } from './draft.ts';
+import {
+  admit,
+  buildAdmissionAttributes,
+  checkMetadataLists,
+  reportValidation,
+  restoreEmptyValues,
+} from './admit.ts';
+import { createPresenter } from './answer.ts';
+import { isReadyForRemoval, keepSystemMetadata } from './draft.ts';
 import { checkStoredSize } from './limits.ts';
 
 /** The object as the client wants it stored, before admission. */
@@ -34,7 +40,7 @@ export interface NextState {
 }
 
 /** Runs admission on the new object, prepares it, validates it against the old one, and stores it. */
-export async function write(
+export async function updateObject(
   context: RequestContext,
   resource: Resource,
   strategy: UpdateStrategy,
@@ -43,7 +49,7 @@ export async function write(
 ): HandlerResponse {
   const { server, info, request } = context;
   const { storage } = server;
-  const present = await presenter(context, resource);
+  const present = await createPresenter(context, resource);
   const decodingWarnings = [...context.warnings];
   await server.sim.spend(OBJECT_MICROS);
   let latest: { readonly state: NextState; readonly current: KubeObject } | undefined;
@@ -53,18 +59,25 @@ export async function write(
     info.namespace,
     info.name,
     async (stored) => {
-      const current = external(resource, stored);
+      const current = toRequestedVersion(resource, stored);
       context.warnings.splice(0, Number.POSITIVE_INFINITY, ...decodingWarnings);
       const before = storage.ownership(stored);
       const state = next(current, before);
       const { object: after, given } = state;
       latest = { state, current };
-      const admissionAttributes = attributes(context, resource, 'UPDATE', after, current, dryRun);
+      const admissionAttributes = buildAdmissionAttributes(
+        context,
+        resource,
+        'UPDATE',
+        after,
+        current,
+        dryRun,
+      );
       const draft = await admit(context, admissionAttributes, resource);
       const owned =
         state.ownership ??
         Ownership.after(before, writeOf(context, resource, { before: current, after, given }));
-      const ownership = await checkLists(context, draft, owned);
+      const ownership = await checkMetadataLists(context, draft, owned);
       await (strategy.confirm ?? resource.confirm)?.(context, draft, current);
       if (draft.metadata.resourceVersion !== current.metadata.resourceVersion) {
         const { checkVersion } = await server.sim.load(() => import('./versions.ts'));
@@ -89,18 +102,18 @@ export async function write(
         ...validateCommonFields(object.metadata, current.metadata, resource).causes,
         ...(validateUpdate?.(object, old, state.sent) ?? []),
       ]);
-      const causes = errors.length > 0 ? await asSent(context, errors, state.sent) : errors;
-      check(context, resource, object, causes);
+      const causes = errors.length > 0 ? await restoreEmptyValues(context, errors, state.sent) : errors;
+      reportValidation(context, resource, object, causes);
       const { generation } = object.metadata;
       if (warnings && (resource.goType || !generation || generation !== current.metadata.generation))
         context.warnings.push(...(await server.sim.complete(() => warnings(object, old))));
       strategy.checkValid?.(context, object, old);
       await server.admission.validate({ ...admissionAttributes, object }, context);
-      const finalObject = context.codec.finished(object, resource);
+      const finalObject = context.codec.finalize(object, resource);
       if (!dryRun) await checkStoredSize(context, finalObject);
       const result = resource.storedAs ? resource.storedAs.toStorage(finalObject) : finalObject;
       storage.setOwnership(result, ownership);
-      if (!isOver(resource, object)) return result;
+      if (!isReadyForRemoval(resource, object)) return result;
       pendingRemoval = { stored, object: result };
       return stored;
     },

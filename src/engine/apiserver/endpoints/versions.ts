@@ -2,7 +2,7 @@
 import type { ObjectMeta } from '../../api/object.ts';
 import { conflict, invalid, StatusError } from '../../api/status.ts';
 import type { Resource, UpdateStrategy } from '../resource.ts';
-import { OUTDATED } from '../storage/storage.ts';
+import { OPTIMISTIC_LOCK_MESSAGE } from '../storage/storage.ts';
 
 /**
  * Enforces optimistic concurrency: throws a 409 if an update's resourceVersion isn't the stored one. A
@@ -30,8 +30,8 @@ export function checkVersion(
       '',
       `strconv.ParseUint: parsing ${JSON.stringify(resourceVersion)}: invalid syntax`,
     );
-  if (resourceVersion !== old.resourceVersion) throw conflict(resource, name, OUTDATED);
+  if (resourceVersion !== old.resourceVersion) throw conflict(resource, name, OPTIMISTIC_LOCK_MESSAGE);
 }
 
-export const versionOfNew = (): StatusError =>
+export const versionOnCreateError = (): StatusError =>
   new StatusError(500, '', 'resourceVersion should not be set on objects to be created');

@@ -12,9 +12,9 @@ import type { UserInfo } from '../../plugin-api/authorization/user-info.ts';
 import { notAuthorized } from '../auth/not-authorized.ts';
 import { serviceAccountOf, withGroup } from '../authentication.ts';
 import { groupsOfServiceAccounts } from '../authenticators/authenticator.ts';
-import { attributesOf, checkFor } from '../authorization.ts';
+import { attributesOf, buildPermissionCheck } from '../authorization.ts';
 import type { RequestContext } from '../request/request-context.ts';
-import { unescaped } from '../request/request-info.ts';
+import { decodePathSegment } from '../request/request-info.ts';
 
 const GROUP = 'authentication.k8s.io';
 const NODE_NAME = 'authentication.kubernetes.io/node-name';
@@ -81,7 +81,7 @@ function authorizeImpersonation(
   if (mode.name) check({ ...attributes, verb: `impersonate-on:${mode.name}:${attributes.verb}` });
   const verb = mode.name ? `impersonate:${mode.name}` : 'impersonate';
   const ask = (group: string, resource: string, name: string, more: Partial<AuthorizerAttributes> = {}) =>
-    checkFor(attributes.user, { verb, group, resource, name, ...more });
+    buildPermissionCheck(attributes.user, { verb, group, resource, name, ...more });
   const groupOfUsers = mode.name ? GROUP : '';
   const account = serviceAccountOf(wanted.name);
   const node = mode.name ? nodeName(wanted.name) : undefined;
@@ -189,7 +189,7 @@ function wantedUser({ headers = {}, repeatedHeaders = {} }: ApiRequest): UserInf
   const extra: Record<string, readonly string[]> = {};
   for (const header of Object.keys({ ...headers, ...repeatedHeaders }).sort()) {
     // Characters that a header's name can't have are escaped as %xx.
-    if (header.startsWith(prefix)) extra[unescaped(header.slice(prefix.length))] = all(header);
+    if (header.startsWith(prefix)) extra[decodePathSegment(header.slice(prefix.length))] = all(header);
   }
   const hasExtra = Object.keys(extra).length > 0;
   if (name === '') {

@@ -7,19 +7,32 @@ import { badRequest, type ReasonCause, StatusError } from '../../api/status.ts';
 import { type Micros, rfc3339 } from '../../sim/time.ts';
 import { errorsOfConfiguration } from './check-configuration.ts';
 import { compare } from './compare.ts';
-import { type FieldSet, pathText } from './field-set.ts';
+import { type FieldSet, formatFieldPath } from './field-set.ts';
 import { fieldsOf } from './fields-of.ts';
 import { hasLastApplied, lastAppliedOf, withLastApplied } from './last-applied.ts';
-import { decoded, encoded, identifierOf, type Managed, managerOf } from './managers.ts';
+import {
+  decodeManagedFields,
+  encodeManagedFields,
+  identifierOf,
+  type Managed,
+  managerOf,
+} from './managers.ts';
 import type { WrittenResource } from './reset-fields.ts';
 import type { Json } from './schema.ts';
-import { type Entries, served, stripped, tracked, whole, writtenKind } from './tracking.ts';
-import { ApplyConflicts, applied, type Managers, type WrittenKind } from './updater.ts';
+import {
+  dropUnservedVersions,
+  type ManagedFieldsEntries,
+  trackUpdate,
+  unownedFields,
+  withZeroValues,
+  writtenKind,
+} from './tracking.ts';
+import { ApplyConflicts, type Managers, mergeAndTrack, type WrittenKind } from './updater.ts';
 
 export interface ApplyRequest extends WrittenResource {
   /** The stored object, or undefined if it doesn't exist yet. */
   readonly live: DeepReadonly<KubeObject> | undefined;
-  readonly liveFields: Entries;
+  readonly liveFields: ManagedFieldsEntries;
   readonly configuration: Json;
   readonly manager: string;
   readonly force: boolean;
@@ -55,7 +68,7 @@ export function applyConfiguration(request: ApplyRequest): ApplyResult {
   const start = beforeFirstApply(kind, request);
   const { object, managers } = applyOrThrow(kind, request, start.managers, managerId);
   const next = new Map(managers);
-  const set = next.get(managerId)?.set.difference(stripped);
+  const set = next.get(managerId)?.set.difference(unownedFields);
   if (set?.isEmpty) next.delete(managerId);
   else if (set)
     next.set(managerId, { ...(next.get(managerId) as { apiVersion: string; applied: boolean }), set });
@@ -63,7 +76,7 @@ export function applyConfiguration(request: ApplyRequest): ApplyResult {
   const result = object ?? live;
   const migrated =
     manager === 'kubectl' && hasLastApplied(result) ? withLastApplied(result, configuration) : undefined;
-  return { object: migrated ?? object, managedFields: encoded({ managers: next, times }) };
+  return { object: migrated ?? object, managedFields: encodeManagedFields({ managers: next, times }) };
 }
 
 /** If an object has no managers, assigns its fields to `before-first-apply`. Source: skipnonapplied.go. */
@@ -71,14 +84,14 @@ function beforeFirstApply(kind: WrittenKind, request: ApplyRequest): Managed {
   const { live, liveFields } = request;
   let managed: Managed;
   try {
-    managed = decoded(liveFields);
+    managed = decodeManagedFields(liveFields);
   } catch (error) {
     throw new StatusError(500, '', `failed to decode managed fields: ${(error as Error).message}`);
   }
   if (managed.managers.size > 0 || !live)
-    return { ...managed, managers: served(managed.managers, request.resource) };
+    return { ...managed, managers: dropUnservedVersions(managed.managers, request.resource) };
   const creation = { before: undefined, after: live, given: undefined, manager: 'before-first-apply' };
-  return tracked(kind, { ...request, ...creation }, managed);
+  return trackUpdate(kind, { ...request, ...creation }, managed);
 }
 
 /**
@@ -91,15 +104,15 @@ function applyOrThrow(
   managers: Managers,
   managerId: string,
 ): { readonly object: unknown; readonly managers: Managers } {
-  const object = whole(kind, live);
+  const object = withZeroValues(kind, live);
   try {
-    return applied(kind, object, configuration, managers, managerId, force);
+    return mergeAndTrack(kind, object, configuration, managers, managerId, force);
   } catch (error) {
     if (!(error instanceof ApplyConflicts)) throw error;
     const allowed = manager === 'kubectl' ? allowedByLastApplied(kind, object) : undefined;
     const conflicts = error.conflicts.filter(({ path }) => !allowed?.has(path));
     if (conflicts.length > 0) throw conflictError(conflicts);
-    return applied(kind, object, configuration, managers, managerId, true);
+    return mergeAndTrack(kind, object, configuration, managers, managerId, true);
   }
 }
 
@@ -117,13 +130,13 @@ function conflictError(conflicts: ApplyConflicts['conflicts']): StatusError {
   const causes: ReasonCause[] = conflicts.map(({ manager, path }) => ({
     reason: 'FieldManagerConflict',
     message: `conflict with ${formatManager(manager)}`,
-    field: pathText(path),
+    field: formatFieldPath(path),
   }));
   const [only, ...others] = causes as [ReasonCause, ...ReasonCause[]];
   const managers = [...new Set(conflicts.map(({ manager }) => manager))].sort();
   const lines = managers.flatMap((manager) => [
     `conflicts with ${formatManager(manager)}:`,
-    ...conflicts.filter((one) => one.manager === manager).map(({ path }) => `- ${pathText(path)}`),
+    ...conflicts.filter((one) => one.manager === manager).map(({ path }) => `- ${formatFieldPath(path)}`),
   ]);
   const message =
     others.length === 0

@@ -5,7 +5,7 @@
 
 import { goSyntax, goText, goType } from '../../api/encoding/go-values.ts';
 import type { GoType } from '../../api/go-types/go-types.ts';
-import { elementText, fieldElement } from './field-set.ts';
+import { fieldElement, formatPathElement } from './field-set.ts';
 import { deduced, fieldSchema, itemElement, itemSchema, type Schema, shapeOf } from './schema.ts';
 
 /** Returns all errors as one message, or undefined if the configuration is valid. */
@@ -29,7 +29,7 @@ function errorsAt(schema: Schema, value: unknown, path: string): string[] {
   if (!isMap) return fail(`expected map, got ${goValue(value)}`);
   const errors: string[] = [];
   for (const [key, item] of Object.entries(value as object)) {
-    const below = path + elementText(fieldElement(key));
+    const below = path + formatPathElement(fieldElement(key));
     const field = fieldSchema(schema, key);
     if (!field) return [...errors, `${below}: field not declared in schema`];
     errors.push(...errorsAt(field, item, below));
@@ -49,10 +49,10 @@ function errorsOfItems(schema: Schema, list: readonly unknown[], path: string): 
       } catch (error) {
         return [...errors, `${prefix}element ${index}: ${(error as Error).message}`];
       }
-      if (seen.has(element)) errors.push(`${prefix}duplicate entries for key ${elementText(element)}`);
+      if (seen.has(element)) errors.push(`${prefix}duplicate entries for key ${formatPathElement(element)}`);
       seen.add(element);
     }
-    errors.push(...errorsAt(itemSchema(schema), item, path + elementText(element)));
+    errors.push(...errorsAt(itemSchema(schema), item, path + formatPathElement(element)));
   }
   return errors;
 }

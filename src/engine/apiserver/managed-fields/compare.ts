@@ -53,7 +53,7 @@ export function compare(schema: Schema, before: unknown, after: unknown): Compar
   return changes;
 }
 
-export const filtered = (comparison: Comparison, filter: FieldFilter | undefined): Comparison => ({
+export const filterComparison = (comparison: Comparison, filter: FieldFilter | undefined): Comparison => ({
   removed: comparison.removed.filter(filter),
   modified: comparison.modified.filter(filter),
   added: comparison.added.filter(filter),

@@ -181,7 +181,7 @@ export class FieldSet {
 const empty = new FieldSet();
 
 /** Formats a path for a conflict message, such as `.spec.containers[name="nginx"].image`. */
-export const pathText = (path: FieldPath): string => path.map(elementText).join('');
+export const formatFieldPath = (path: FieldPath): string => path.map(formatPathElement).join('');
 
 export const fieldElement = (name: string): string => `f:${name}`;
 export const keyElement = (key: Readonly<Record<string, unknown>>): string =>
@@ -198,7 +198,7 @@ function canonical(element: string): string {
   return element;
 }
 
-export function elementText(element: string): string {
+export function formatPathElement(element: string): string {
   const rest = element.slice(2);
   if (element.startsWith('f:')) return `.${rest}`;
   if (element.startsWith('i:')) return `[${rest}]`;

@@ -25,7 +25,7 @@ export function identifierOf({ manager, operation, apiVersion, subresource }: Ma
 export const managerOf = (identifier: string): Manager => JSON.parse(identifier) as Manager;
 
 /** Parses managedFields entries. Throws an Error if one is invalid. */
-export function decoded(entries: readonly DeepReadonly<ManagedFieldsEntry>[]): Managed {
+export function decodeManagedFields(entries: readonly DeepReadonly<ManagedFieldsEntry>[]): Managed {
   const managers = new Map<string, OwnedSet>();
   const times = new Map<string, Time>();
   for (const [index, entry] of entries.entries()) {
@@ -45,7 +45,7 @@ export function decoded(entries: readonly DeepReadonly<ManagedFieldsEntry>[]): M
 }
 
 /** Builds managedFields entries, sorted by operation, time, manager, version and subresource. */
-export function encoded({ managers, times }: Managed): ManagedFieldsEntry[] {
+export function encodeManagedFields({ managers, times }: Managed): ManagedFieldsEntry[] {
   const entries = [...managers].map(([identifier, { set, apiVersion }]): ManagedFieldsEntry => {
     const { manager, operation, subresource } = managerOf(identifier);
     const time = times.get(identifier);
@@ -73,7 +73,7 @@ function compareLists(a: readonly string[], b: readonly string[]): number {
 const UPDATERS_MAX = 10;
 
 /** Merges the oldest Update managers if there are too many. Source: managedfields/internal/capmanagers.go. */
-export function capped({ managers, times }: Managed): Managed {
+export function capManagers({ managers, times }: Managed): Managed {
   const age = (identifier: string): string => times.get(identifier) ?? '';
   const updaters = [...managers]
     .filter(([, { applied }]) => !applied)

@@ -8,7 +8,7 @@ import {
   entriesOf,
   fieldPairs,
   fieldSchema,
-  isHollow,
+  isEmptyValue,
   isLeaf,
   itemElement,
   itemSchema,
@@ -21,7 +21,7 @@ import {
  * Merges two values. The configuration wins where both set a field. List items keep the object's order unless
  * the configuration reorders them. Returns undefined if the result is empty.
  */
-export function merged(schema: Schema, object: unknown, configuration: unknown): unknown {
+export function mergeValues(schema: Schema, object: unknown, configuration: unknown): unknown {
   if (isLeaf(schema, object, configuration)) return configuration === undefined ? object : configuration;
   return (shapeOf(schema) === 'map' ? mergeMaps : mergeLists)(schema, object, configuration);
 }
@@ -29,10 +29,10 @@ export function merged(schema: Schema, object: unknown, configuration: unknown):
 function mergeMaps(schema: Schema, object: unknown, configuration: unknown): unknown {
   const out: Record<string, unknown> = {};
   for (const { key, field, left, right } of fieldPairs(schema, object, configuration)) {
-    const value = merged(field, left, right);
+    const value = mergeValues(field, left, right);
     if (value !== undefined) setOwn(out, key, value);
   }
-  return isHollow(out) ? undefined : out;
+  return isEmptyValue(out) ? undefined : out;
 }
 
 function mergeLists(schema: Schema, object: unknown, configuration: unknown): unknown {
@@ -50,7 +50,7 @@ function mergeLists(schema: Schema, object: unknown, configuration: unknown): un
   const done = new Set<string>();
   const out: unknown[] = [];
   const addMerged = (one: unknown, other: unknown): void => {
-    const value = merged(items, one, other);
+    const value = mergeValues(items, one, other);
     if (value !== undefined) out.push(value);
   };
   const addConfigItem = (element: string): void => {
@@ -87,16 +87,16 @@ function mergeLists(schema: Schema, object: unknown, configuration: unknown): un
 }
 
 /** Returns the value without the fields and items in `toRemove`, or null if nothing is left. */
-export function without(schema: Schema, value: unknown, toRemove: FieldSet): unknown {
+export function removeFields(schema: Schema, value: unknown, toRemove: FieldSet): unknown {
   const shape = shapeOf(schema, value);
   if (shape === 'scalar') return value;
-  if (schema.atomic || isHollow(value)) return null;
+  if (schema.atomic || isEmptyValue(value)) return null;
   if (shape === 'list') {
     const items = listOf(value).flatMap((item) => {
       const element = itemElement(schema, item);
       if (toRemove.has([element])) return [];
       const below = toRemove.below(element);
-      return [below.isEmpty ? item : without(itemSchema(schema), item, below)];
+      return [below.isEmpty ? item : removeFields(itemSchema(schema), item, below)];
     });
     return items.length > 0 ? items : null;
   }
@@ -106,7 +106,7 @@ export function without(schema: Schema, value: unknown, toRemove: FieldSet): unk
     if (toRemove.has([element])) continue;
     const below = toRemove.below(element);
     const field = fieldSchema(schema, key);
-    setOwn(out, key, below.isEmpty || !field ? item : without(field, item, below));
+    setOwn(out, key, below.isEmpty || !field ? item : removeFields(field, item, below));
   }
-  return isHollow(out) ? null : out;
+  return isEmptyValue(out) ? null : out;
 }

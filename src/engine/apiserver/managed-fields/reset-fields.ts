@@ -31,7 +31,7 @@ const resized = (['f:containers', 'f:initContainers'] as const).flatMap((list) =
   ['f:resources', 'f:resizePolicy'].map((field): FieldPath => ['f:spec', list, '*', field]),
 );
 
-export function filterOf({ resource, subresource }: WrittenResource): FieldFilter | undefined {
+export function resetFieldsFilter({ resource, subresource }: WrittenResource): FieldFilter | undefined {
   switch (subresource) {
     case 'status':
       return { exclude: [spec, ...(besidesSpec[resource.resource] ?? [])] };

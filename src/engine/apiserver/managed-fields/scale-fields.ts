@@ -4,8 +4,8 @@
  */
 import type { ManagedFieldsEntry } from '../../api/object.ts';
 import { FieldSet } from './field-set.ts';
-import { decoded, encoded, identifierOf, managerOf } from './managers.ts';
-import type { Entries } from './tracking.ts';
+import { decodeManagedFields, encodeManagedFields, identifierOf, managerOf } from './managers.ts';
+import type { ManagedFieldsEntries } from './tracking.ts';
 import type { OwnedSet } from './updater.ts';
 
 /** The path of the replica count in one API version of a kind. */
@@ -17,12 +17,16 @@ export interface ReplicasField {
 const scaleReplicas: ReplicasField = { apiVersion: 'autoscaling/v1', replicasPath: '.spec.replicas' };
 
 /** The managedFields of an object's Scale. */
-export const scaleFields = (entries: Entries, parent: ReplicasField): ManagedFieldsEntry[] =>
-  encoded({ managers: replicasOwners(entries, parent, scaleReplicas), times: new Map() });
+export const scaleFields = (entries: ManagedFieldsEntries, parent: ReplicasField): ManagedFieldsEntry[] =>
+  encodeManagedFields({ managers: replicasOwners(entries, parent, scaleReplicas), times: new Map() });
 
 /** The object's managedFields after a write to its Scale, which decides who owns the number of replicas. */
-export function parentFields(entries: Entries, scale: Entries, parent: ReplicasField): ManagedFieldsEntry[] {
-  const before = decoded(entries);
+export function parentFields(
+  entries: ManagedFieldsEntries,
+  scale: ManagedFieldsEntries,
+  parent: ReplicasField,
+): ManagedFieldsEntry[] {
+  const before = decodeManagedFields(entries);
   const managers = replicasOwners(scale, scaleReplicas, parent);
   const replicas = setOf(parent);
   for (const [identifier, owned] of before.managers) {
@@ -30,16 +34,20 @@ export function parentFields(entries: Entries, scale: Entries, parent: ReplicasF
     if (!set.isEmpty) managers.set(identifier, { ...owned, set });
   }
   // As in the real server, a new owner's entry has no time.
-  return encoded({ managers, times: before.times });
+  return encodeManagedFields({ managers, times: before.times });
 }
 
 /**
  * Finds the managers that own the field `from`, and returns entries in which they own only the field `to`.
  */
-function replicasOwners(entries: Entries, from: ReplicasField, to: ReplicasField): Map<string, OwnedSet> {
+function replicasOwners(
+  entries: ManagedFieldsEntries,
+  from: ReplicasField,
+  to: ReplicasField,
+): Map<string, OwnedSet> {
   const { apiVersion } = to;
   const owners = new Map<string, OwnedSet>();
-  for (const [identifier, { set, applied }] of decoded(entries).managers) {
+  for (const [identifier, { set, applied }] of decodeManagedFields(entries).managers) {
     if (set.intersection(setOf(from)).isEmpty) continue;
     const manager = identifierOf({ ...managerOf(identifier), apiVersion });
     owners.set(manager, { set: setOf(to), apiVersion, applied });

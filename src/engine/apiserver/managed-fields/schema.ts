@@ -152,12 +152,12 @@ export function fieldPairs(schema: Schema, one: unknown, other: unknown): FieldP
 
 /** Whether two values are compared and merged as a whole, instead of field by field. */
 export const isLeaf = (schema: Schema, one: unknown, other: unknown): boolean =>
-  schema.atomic || shapeOf(schema, one, other) === 'scalar' || (isHollow(one) && isHollow(other));
+  schema.atomic || shapeOf(schema, one, other) === 'scalar' || (isEmptyValue(one) && isEmptyValue(other));
 
 export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
 /** Whether a value is missing, null, or an empty map or list. */
-export const isHollow = (value: unknown): boolean =>
+export const isEmptyValue = (value: unknown): boolean =>
   value === undefined ||
   value === null ||
   (Array.isArray(value) ? value.length === 0 : entriesOf(value).length === 0);

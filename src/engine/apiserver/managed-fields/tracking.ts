@@ -11,12 +11,19 @@ import type { DeepReadonly, KubeObject, ManagedFieldsEntry } from '../../api/obj
 import { type Micros, rfc3339 } from '../../sim/time.ts';
 import type { StoredResource } from '../storage/stored-resource.ts';
 import { FieldSet } from './field-set.ts';
-import { capped, decoded, encoded, identifierOf, type Managed, unmanaged } from './managers.ts';
-import { filterOf, type WrittenResource } from './reset-fields.ts';
+import {
+  capManagers,
+  decodeManagedFields,
+  encodeManagedFields,
+  identifierOf,
+  type Managed,
+  unmanaged,
+} from './managers.ts';
+import { resetFieldsFilter, type WrittenResource } from './reset-fields.ts';
 import { schemaOf } from './schema.ts';
-import { type Managers, updated, type WrittenKind } from './updater.ts';
+import { type Managers, managersAfterUpdate, type WrittenKind } from './updater.ts';
 
-export type Entries = readonly DeepReadonly<ManagedFieldsEntry>[];
+export type ManagedFieldsEntries = readonly DeepReadonly<ManagedFieldsEntry>[];
 
 /** A create, an update or a patch. */
 export interface Write extends WrittenResource {
@@ -25,7 +32,7 @@ export interface Write extends WrittenResource {
   /** The object as the client sent it, before admission. */
   readonly after: DeepReadonly<KubeObject>;
   /** The managedFields that the client sent with the object, if any. */
-  readonly given: Entries | undefined;
+  readonly given: ManagedFieldsEntries | undefined;
   readonly manager: string;
   readonly at: Micros;
 }
@@ -36,7 +43,7 @@ const identity = ['name', 'namespace', 'uid', 'selfLink', 'clusterName'];
 const bookkeeping = ['creationTimestamp', 'generation', 'managedFields', 'resourceVersion'];
 
 /** The fields that never have an owner. */
-export const stripped: FieldSet = FieldSet.of([
+export const unownedFields: FieldSet = FieldSet.of([
   ['f:apiVersion'],
   ['f:kind'],
   ['f:metadata'],
@@ -47,7 +54,7 @@ export const stripped: FieldSet = FieldSet.of([
  * Computes the managedFields after a write. `live` has the previous ones, and is undefined if the object is
  * new or the cluster started with it.
  */
-export function afterWrite(live: Entries | undefined, write: Write): ManagedFieldsEntry[] {
+export function afterWrite(live: ManagedFieldsEntries | undefined, write: Write): ManagedFieldsEntry[] {
   const { before, resource } = write;
   const managed = decodeLiveOrNew(live ?? (before ? initialFields(resource, before) : []), write);
   if (managed === undefined) return [];
@@ -55,7 +62,7 @@ export function afterWrite(live: Entries | undefined, write: Write): ManagedFiel
   const kind = writtenKind(write);
   if (!kind) return [];
   try {
-    return encoded(tracked(kind, write, managed));
+    return encodeManagedFields(trackUpdate(kind, write, managed));
   } catch {
     // As in the real server, an error in field tracking never fails the write.
     return [];
@@ -66,7 +73,7 @@ export function afterWrite(live: Entries | undefined, write: Write): ManagedFiel
  * Picks the managedFields that a write starts from: the client's if they're valid, or else the stored ones.
  * Returns undefined if the client resets them with `[]` or `[{}]`. Source: `decodeLiveOrNew`.
  */
-function decodeLiveOrNew(live: Entries, { given, subresource }: Write): Managed | undefined {
+function decodeLiveOrNew(live: ManagedFieldsEntries, { given, subresource }: Write): Managed | undefined {
   if (!subresource && given) {
     if (isReset(given)) return undefined;
     const fromClient = tryDecode(given);
@@ -75,21 +82,21 @@ function decodeLiveOrNew(live: Entries, { given, subresource }: Write): Managed 
   return tryDecode(live) ?? unmanaged;
 }
 
-const isReset = (entries: Entries): boolean =>
+const isReset = (entries: ManagedFieldsEntries): boolean =>
   entries.length === 0 || (entries.length === 1 && Object.keys(entries[0] as object).length === 0);
 
-function tryDecode(entries: Entries): Managed | undefined {
+function tryDecode(entries: ManagedFieldsEntries): Managed | undefined {
   try {
-    return decoded(entries);
+    return decodeManagedFields(entries);
   } catch {
     return undefined;
   }
 }
 
 /** Returns an error message if managedFields entries are invalid. Source: `ValidateManagedFields`. */
-export function managedFieldsError(entries: Entries): string | undefined {
+export function managedFieldsError(entries: ManagedFieldsEntries): string | undefined {
   try {
-    decoded(entries);
+    decodeManagedFields(entries);
     return undefined;
   } catch (error) {
     return (error as Error).message;
@@ -97,7 +104,7 @@ export function managedFieldsError(entries: Entries): string | undefined {
 }
 
 /** Makes a write's manager the owner of the fields that the write added or changed. */
-export function tracked(kind: WrittenKind, write: Write, managed: Managed): Managed {
+export function trackUpdate(kind: WrittenKind, write: Write, managed: Managed): Managed {
   const { before, after, manager, subresource, at } = write;
   const name = sanitizeManagerName(manager) || 'unknown';
   const managerId = identifierOf({
@@ -106,15 +113,17 @@ export function tracked(kind: WrittenKind, write: Write, managed: Managed): Mana
     apiVersion: kind.apiVersion,
     subresource,
   });
-  const known = served(managed.managers, write.resource);
-  const next = new Map(updated(kind, whole(kind, before), whole(kind, after), known, CURRENT));
+  const known = dropUnservedVersions(managed.managers, write.resource);
+  const next = new Map(
+    managersAfterUpdate(kind, withZeroValues(kind, before), withZeroValues(kind, after), known, CURRENT),
+  );
   const current = next.get(CURRENT);
   next.delete(CURRENT);
-  const set = current?.set.difference(stripped);
-  if (!current || !set || set.isEmpty) return capped({ managers: next, times: managed.times });
+  const set = current?.set.difference(unownedFields);
+  if (!current || !set || set.isEmpty) return capManagers({ managers: next, times: managed.times });
   const previous = next.get(managerId)?.set ?? new FieldSet();
   next.set(managerId, { ...current, set: set.union(previous) });
-  return capped({ managers: next, times: new Map(managed.times).set(managerId, rfc3339(at)) });
+  return capManagers({ managers: next, times: new Map(managed.times).set(managerId, rfc3339(at)) });
 }
 
 /** The manager of the cluster's initial objects, by resource. The default is kube-apiserver. */
@@ -126,7 +135,10 @@ const initialManagers: Readonly<Record<string, string>> = {
 };
 
 /** The managedFields of one of the cluster's initial objects. A Node also has an entry for its status. */
-export function initialFields(resource: StoredResource, object: DeepReadonly<KubeObject>): Entries {
+export function initialFields(
+  resource: StoredResource,
+  object: DeepReadonly<KubeObject>,
+): ManagedFieldsEntries {
   const manager = initialManagers[resource.resource] ?? 'kube-apiserver';
   const time = object.metadata.creationTimestamp ?? rfc3339(0 as Micros);
   const creation = { resource, subresource: '', before: undefined, after: object, given: undefined, manager };
@@ -155,7 +167,7 @@ function sanitizeManagerName(name: string): string {
  * Drops the managers whose API version is no longer served. The others aren't converted, because the
  * simulator assumes that a field has the same path in every version.
  */
-export function served(managers: Managers, resource: StoredResource): Managers {
+export function dropUnservedVersions(managers: Managers, resource: StoredResource): Managers {
   const versions = [resource, ...(resource.versions?.() ?? [])].map(groupVersion);
   return new Map([...managers].filter(([, owned]) => versions.includes(owned.apiVersion)));
 }
@@ -165,9 +177,14 @@ export function writtenKind(written: WrittenResource): WrittenKind | undefined {
   const type = goType ?? kindType(group, kind, version);
   if (!type) return undefined;
   const apiVersion = groupVersion(written.resource);
-  return { schema: schemaOf(type), apiVersion, filter: filterOf(written), isCustom: goType !== undefined };
+  return {
+    schema: schemaOf(type),
+    apiVersion,
+    filter: resetFieldsFilter(written),
+    isCustom: goType !== undefined,
+  };
 }
 
 /** Adds the fields that Go always prints. A missing object becomes an empty one. */
-export const whole = ({ schema, isCustom }: WrittenKind, object: unknown): unknown =>
+export const withZeroValues = ({ schema, isCustom }: WrittenKind, object: unknown): unknown =>
   isCustom ? (object ?? { metadata: {} }) : printedAs(schema.type, object ?? {}, 'whole');

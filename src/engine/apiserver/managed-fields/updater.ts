@@ -3,10 +3,10 @@
  * Source: sigs.k8s.io/structured-merge-diff/v6/merge/update.go.
  */
 import { deepEqual } from '../../api/object.ts';
-import { type Comparison, compare, filtered } from './compare.ts';
+import { type Comparison, compare, filterComparison } from './compare.ts';
 import { type FieldFilter, type FieldPath, FieldSet } from './field-set.ts';
 import { fieldsOf, withNamedFields } from './fields-of.ts';
-import { merged, without } from './merge.ts';
+import { mergeValues, removeFields } from './merge.ts';
 import type { Schema } from './schema.ts';
 
 export interface OwnedSet {
@@ -38,7 +38,7 @@ export class ApplyConflicts extends Error {
 }
 
 /** The ownership after an update. The writer owns every field that it added or changed. */
-export function updated(
+export function managersAfterUpdate(
   kind: WrittenKind,
   before: unknown,
   after: unknown,
@@ -58,7 +58,7 @@ export function updated(
  * Merges a configuration into an object. Fields that the manager no longer applies are removed, unless
  * another manager owns them. `object` is undefined if nothing changes. Throws ApplyConflicts.
  */
-export function applied(
+export function mergeAndTrack(
   kind: WrittenKind,
   live: unknown,
   configuration: unknown,
@@ -69,7 +69,7 @@ export function applied(
   const last = managers.get(manager);
   const set = fieldsOf(kind.schema, configuration).filter(kind.filter);
   const nextManagers = new Map(managers).set(manager, { set, apiVersion: kind.apiVersion, applied: true });
-  const mergedObject = merged(kind.schema, live, configuration);
+  const mergedObject = mergeValues(kind.schema, live, configuration);
   const object = last ? pruneUnapplied(kind.schema, mergedObject, nextManagers, last.set) : mergedObject;
   const next = takeOverFields(kind, live, object, nextManagers, manager, force).managers;
   return { object: deepEqual(live, object) ? undefined : object, managers: next };
@@ -88,7 +88,7 @@ function takeOverFields(
   writer: string,
   force: boolean,
 ): { readonly comparison: Comparison; readonly managers: Managers } {
-  const comparison = filtered(compare(kind.schema, before, after), kind.filter);
+  const comparison = filterComparison(compare(kind.schema, before, after), kind.filter);
   const taken = comparison.modified.union(comparison.added);
   const left = new Map<string, OwnedSet>();
   const conflicts: { manager: string; path: FieldPath }[] = [];
@@ -110,8 +110,8 @@ function pruneUnapplied(schema: Schema, mergedObject: unknown, managers: Manager
   const named = (set: FieldSet): FieldSet => withNamedFields(set, schema);
   const all = named(fieldsOf(schema, mergedObject));
   const fieldsIn = (value: unknown): FieldSet => named(fieldsOf(schema, value));
-  const bare = without(schema, mergedObject, named(last));
+  const bare = removeFields(schema, mergedObject, named(last));
   const owned = [...managers.values()].reduce((sum, { set }) => sum.union(set), new FieldSet());
-  const restored = without(schema, mergedObject, all.difference(fieldsIn(bare).union(named(owned))));
-  return without(schema, mergedObject, all.difference(fieldsIn(restored)).intersection(named(last)));
+  const restored = removeFields(schema, mergedObject, all.difference(fieldsIn(bare).union(named(owned))));
+  return removeFields(schema, mergedObject, all.difference(fieldsIn(restored)).intersection(named(last)));
 }

@@ -10,6 +10,6 @@ export const mediaTypes = [
 ];
 
 /** An alternative response format: a Table (the columns of `kubectl get`), or only the metadata. */
-export interface Form {
+export interface ResponseForm {
   show(body: KubeObject | KubeList, now: Micros): unknown;
 }

@@ -8,7 +8,7 @@ import { badRequest, StatusError } from '../../api/status.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import type { Resource } from '../resource.ts';
 import { acceptClauses } from './accept-clauses.ts';
-import { type Form, mediaTypes } from './accepted-forms.ts';
+import { mediaTypes, type ResponseForm } from './accepted-forms.ts';
 import { partialObject, tableOf } from './table.ts';
 
 type Body = KubeObject | KubeList;
@@ -21,7 +21,7 @@ export async function formFor(
   { method, path, headers = {}, query = {} }: ApiRequest,
   resource: Resource,
   sim: Simulation,
-): Promise<Form | undefined> {
+): Promise<ResponseForm | undefined> {
   let hasSupportedType = false;
   for (const [type = '', ...parameters] of acceptClauses(headers.accept)) {
     if (!mediaTypes.includes(type)) continue;
@@ -50,7 +50,7 @@ async function tableForm(
   sim: Simulation,
   apiVersion: string,
   include: string,
-): Promise<Form> {
+): Promise<ResponseForm> {
   const printer = resource.loadTable ? await sim.load(resource.loadTable) : resource;
   return {
     show(body, now) {

@@ -6,7 +6,7 @@ import type { ApiRequest, ApiResponse } from '../../api/client/client.ts';
 import { toYaml } from '../../api/encoding/yaml.ts';
 import { encodeObject } from '../../api/protobuf/envelope.ts';
 import { StatusError } from '../../api/status.ts';
-import { refusal } from '../responses.ts';
+import { buildErrorResponse } from '../responses.ts';
 import { acceptClauses } from './accept-clauses.ts';
 import { mediaTypes } from './accepted-forms.ts';
 
@@ -16,7 +16,7 @@ const PROTOBUF = 'application/vnd.kubernetes.protobuf';
  * Returns the response both `encoded` for the client and as `plain` JSON. If it has no protobuf form, as with
  * a Table, the response becomes a 406.
  */
-export function inAcceptedType(
+export function encodeResponse(
   request: ApiRequest,
   plain: ApiResponse,
 ): { readonly plain: ApiResponse; readonly encoded: ApiResponse } {
@@ -33,7 +33,7 @@ export function inAcceptedType(
     return { plain, encoded: plain };
   const what = `object *v1.${kind} does not implement the protobuf marshalling interface`;
   const message = `${what} and cannot be encoded to a protobuf message`;
-  return inAcceptedType(request, refusal(new StatusError(406, 'NotAcceptable', message)));
+  return encodeResponse(request, buildErrorResponse(new StatusError(406, 'NotAcceptable', message)));
 }
 
 const withBody = (type: string, { status, headers }: ApiResponse, body: unknown): ApiResponse => ({

@@ -8,7 +8,7 @@ import { groupVersion } from '../../api/group-version.ts';
 import type { WatchEvent } from '../../api/object.ts';
 import { delimited } from '../../api/protobuf/encode.ts';
 import { encodeObject } from '../../api/protobuf/envelope.ts';
-import { builtIn } from '../discovery/discovery.ts';
+import { builtInResources } from '../discovery/discovery.ts';
 import { perObject } from '../per-object.ts';
 import { requestInfo } from '../request/request-info.ts';
 import { acceptClauses } from './accept-clauses.ts';
@@ -22,7 +22,10 @@ export function watchesInProtobuf(request: ApiRequest): boolean {
   const [type, ...parameters] =
     acceptClauses(request.headers?.accept).find(([each = '']) => mediaTypes.includes(each)) ?? [];
   if (type !== 'application/vnd.kubernetes.protobuf' || parameters.includes('as=Table')) return false;
-  return parameters.includes('as=PartialObjectMetadata') || builtIn().has(groupVersion(requestInfo(request)));
+  return (
+    parameters.includes('as=PartialObjectMetadata') ||
+    builtInResources().has(groupVersion(requestInfo(request)))
+  );
 }
 
 /** Encodes a meta.WatchEvent, prefixed with its length in four bytes. Watchers share events, so it's cached. */

@@ -5,11 +5,11 @@
 import type { ApiRequest } from '../../api/client/client.ts';
 import { hexadecimal, sha256 } from '../../api/encoding/sha256.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
-import { builtIn, type Served } from '../discovery/discovery.ts';
-import { servedBy } from '../discovery/served-by.ts';
+import { builtInResources, type ServedResources } from '../discovery/discovery.ts';
+import { listServedResources } from '../discovery/served-by.ts';
 import type { Server } from '../request/request-context.ts';
-import type { NonResourceAnswer } from '../responses.ts';
-import { Documents } from './documents.ts';
+import type { NonResourceResponse } from '../responses.ts';
+import { OpenApiDocuments } from './documents.ts';
 import { hashes } from './generated/hashes.ts';
 import type { Json } from './messages.ts';
 
@@ -17,9 +17,12 @@ const JSON_TYPE = 'application/json';
 const TEXT = 'text/plain; charset=utf-8';
 
 /** Serves an OpenAPI document or the v3 index. Returns undefined for other paths. */
-export async function openApi(server: Server, request: ApiRequest): Promise<NonResourceAnswer | undefined> {
-  const served = servedBy(server);
-  const documents = new Documents(served, server.moreKinds?.definitions());
+export async function serveOpenApi(
+  server: Server,
+  request: ApiRequest,
+): Promise<NonResourceResponse | undefined> {
+  const served = listServedResources(server);
+  const documents = new OpenApiDocuments(served, server.moreKinds?.definitions());
   const [, , form, ...rest] = request.path.replace(/\/+$/, '').split('/');
   const name = rest.join('/');
   if (form === 'v2' && name === '') return answer(server, request, form, () => documents.version2());
@@ -42,7 +45,7 @@ async function answer(
   request: ApiRequest,
   form: 'v2' | 'v3',
   make: () => Promise<Json>,
-): Promise<NonResourceAnswer> {
+): Promise<NonResourceResponse> {
   const protobuf = ['@', '.'].map(
     (mark) => `application/com.github.proto-openapi.spec.${form}${mark}v1.0+protobuf`,
   );
@@ -67,9 +70,9 @@ function findAcceptedType({ headers = {} }: ApiRequest, types: readonly string[]
 }
 
 /** Maps each v3 document's name to a hash that changes whenever the document does. */
-function buildIndex(served: Served, documents: Documents): ReadonlyMap<string, string> {
+function buildIndex(served: ServedResources, documents: OpenApiDocuments): ReadonlyMap<string, string> {
   const builtInHashes = hashes.split('\n').map((line) => line.split(' ') as [string, string]);
-  const custom = [...served.keys()].filter((version) => !builtIn().has(version));
+  const custom = [...served.keys()].filter((version) => !builtInResources().has(version));
   const customHashes = custom.map((version): [string, string] => {
     const definitions = documents.definitionsOf(version);
     const text = JSON.stringify(definitions.map(({ metadata, spec }) => [metadata.uid, spec]));

@@ -8,17 +8,17 @@ import type { DeepReadonly } from '../../api/object.ts';
 import { keepsUnknown } from '../custom-resources/schema.ts';
 import type { ServedResource } from '../discovery/discovery.ts';
 import { patchTypes } from '../endpoints/patch.ts';
-import { loosened } from './custom-version-2.ts';
+import { toOpenApiV2Schema } from './custom-version-2.ts';
 import {
   type GroupVersionKind,
-  type Located,
   META,
   type Operation,
   operationsOf,
+  type PathOperation,
   parametersOf,
   typeOf,
 } from './operations.ts';
-import { PREFIX, type Schema, withParts } from './schemas.ts';
+import { loadSchemas, PREFIX, type Schema } from './schemas.ts';
 
 type Definition = DeepReadonly<CustomResourceDefinition>;
 
@@ -33,7 +33,7 @@ const typeName = ({ group, version, kind }: GroupVersionKind): string =>
 export function customOperations(
   groupVersion: string,
   resources: readonly ServedResource[],
-): readonly Located[] {
+): readonly PathOperation[] {
   const [version = '', group = ''] = groupVersion.split('/').reverse();
   return resources
     .filter(({ name }) => !name.includes('/'))
@@ -45,7 +45,10 @@ export function customOperations(
       return operationsOf(groupVersion, withSubresources, type)
         .filter(([, { action = '' }]) => !action.startsWith('watch'))
         .map(
-          ([path, operation]): Located => [path, adaptToCustomResource(operation, { group, version, kind })],
+          ([path, operation]): PathOperation => [
+            path,
+            adaptToCustomResource(operation, { group, version, kind }),
+          ],
         );
     });
 }
@@ -68,7 +71,7 @@ export async function customSchemas(
 ): Promise<ReadonlyMap<string, Schema>> {
   const { kind = '', listKind = `${kind}List`, plural = '' } = status?.acceptedNames ?? {};
   let schema = spec?.versions.find(({ name }) => name === version)?.schema?.openAPIV3Schema;
-  if (schema && form === 'v2') schema = keepsUnknown(schema) ? undefined : loosened(schema);
+  if (schema && form === 'v2') schema = keepsUnknown(schema) ? undefined : toOpenApiV2Schema(schema);
   const groupVersionKind = { group: spec?.group ?? '', version, kind };
   const { apiVersion, kind: kindField } = await typeFields();
   const properties = { apiVersion, kind: kindField };
@@ -112,6 +115,6 @@ const metadata = (type: string, about: string, section: string): Schema => ({
 
 /** The schemas of `apiVersion` and `kind`, which are the same for every kind. */
 async function typeFields(): Promise<Readonly<Record<string, Schema>>> {
-  const status = (await withParts([`${META}Status`])).get(`${META}Status`);
+  const status = (await loadSchemas([`${META}Status`])).get(`${META}Status`);
   return status?.['properties'] as Readonly<Record<string, Schema>>;
 }

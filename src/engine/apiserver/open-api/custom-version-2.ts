@@ -5,16 +5,16 @@
  */
 import { isObject, itemsOf, type Json, keepsUnknown, type Schema } from '../custom-resources/schema.ts';
 
-export function loosened(schema: Schema): Schema {
+export function toOpenApiV2Schema(schema: Schema): Schema {
   const { properties, additionalProperties, nullable, type } = schema;
   const result: Json = { ...schema };
   const items = itemsOf(schema);
   const values = isObject(additionalProperties) ? (additionalProperties as Schema) : undefined;
-  if (items) result['items'] = loosened(items);
-  if (values) result['additionalProperties'] = loosened(values);
+  if (items) result['items'] = toOpenApiV2Schema(items);
+  if (values) result['additionalProperties'] = toOpenApiV2Schema(values);
   if (properties)
     result['properties'] = Object.fromEntries(
-      Object.entries(properties).map(([name, property]) => [name, loosened(property)]),
+      Object.entries(properties).map(([name, property]) => [name, toOpenApiV2Schema(property)]),
     );
   const required = schema.required?.filter((name) => !(properties?.[name] ?? values)?.nullable) ?? [];
   const isUntyped = nullable || (keepsUnknown(schema) && (type === 'object' || type === 'array'));

@@ -5,7 +5,7 @@
 
 import type { CustomResourceDefinition } from '../../api/generated/apiextensions-v1.ts';
 import { type DeepReadonly, deepFreeze } from '../../api/object.ts';
-import { builtIn, type Served } from '../discovery/discovery.ts';
+import { builtInResources, type ServedResources } from '../discovery/discovery.ts';
 import { customOperations, customSchemas } from './custom-resources.ts';
 import type { Json } from './messages.ts';
 import {
@@ -17,9 +17,9 @@ import {
   resourceList,
   typesOf,
 } from './operations.ts';
-import { ofVersion, type Schema, type Schemas, withParts } from './schemas.ts';
-import { wholeDocument } from './version-2.ts';
-import { documentOf } from './version-3.ts';
+import { loadSchemas, narrowToVersion, type Schema, type Schemas } from './schemas.ts';
+import { buildV2Document } from './version-2.ts';
+import { buildV3Document } from './version-3.ts';
 
 type Definition = DeepReadonly<CustomResourceDefinition>;
 
@@ -28,18 +28,18 @@ const builtInDocuments = new Map<string, Json>();
 
 /** The names of the built-in v3 documents, such as `api`, `api/v1`, `apis/apps` and `apis/apps/v1`. */
 export function documentNames(): readonly string[] {
-  const versions = [...builtIn().keys()].filter((version) => version !== 'v1');
+  const versions = [...builtInResources().keys()].filter((version) => version !== 'v1');
   const groups = new Set(versions.map((version) => version.slice(0, version.indexOf('/'))));
   return [...Object.keys(generalPaths), 'api/v1', ...[...groups, ...versions].map((name) => `apis/${name}`)];
 }
 
 /** Builds the documents. This imports schema tables, so call it through `sim.load` in a simulation. */
-export class Documents {
-  readonly #served: Served;
+export class OpenApiDocuments {
+  readonly #served: ServedResources;
   readonly #definitions: readonly Definition[];
 
   /** `definitions` are the CustomResourceDefinitions of the served custom resources. */
-  constructor(served: Served, definitions: readonly Definition[] = []) {
+  constructor(served: ServedResources, definitions: readonly Definition[] = []) {
     this.#served = served;
     this.#definitions = definitions;
   }
@@ -56,7 +56,7 @@ export class Documents {
   /** Returns the OpenAPI v3 document with a name such as `apis/apps/v1`. */
   async version3(name: string): Promise<Json> {
     const groupVersion = name.replace(/^apis?\//, '');
-    const resources = builtIn().get(groupVersion);
+    const resources = builtInResources().get(groupVersion);
     if (!resources || resources !== this.#served.get(groupVersion)) return this.#version3(name, groupVersion);
     const document = builtInDocuments.get(name) ?? deepFreeze(await this.#version3(name, groupVersion));
     builtInDocuments.set(name, document);
@@ -67,12 +67,12 @@ export class Documents {
     const general = generalPaths[name];
     if (general || !this.#served.has(groupVersion)) {
       const paths = [general ?? groupPath(groupVersion)];
-      return documentOf(paths, await withParts(typesOf(paths)));
+      return buildV3Document(paths, await loadSchemas(typesOf(paths)));
     }
     const [version = '', group = ''] = groupVersion.split('/').reverse();
     const paths = this.#paths(groupVersion);
-    const schemas = await withParts(typesOf(paths), await this.#schemas(groupVersion, 'v3'));
-    return documentOf(paths, ofVersion(schemas, group, version));
+    const schemas = await loadSchemas(typesOf(paths), await this.#schemas(groupVersion, 'v3'));
+    return buildV3Document(paths, narrowToVersion(schemas, group, version));
   }
 
   async version2(): Promise<Json> {
@@ -84,15 +84,15 @@ export class Documents {
       ...versions.flatMap((version) => this.#paths(version)),
     ];
     const custom = await Promise.all(versions.map((version) => this.#schemas(version, 'v2')));
-    return wholeDocument(
+    return buildV2Document(
       paths,
-      await withParts(typesOf(paths), new Map(custom.flatMap((each) => [...each]))),
+      await loadSchemas(typesOf(paths), new Map(custom.flatMap((each) => [...each]))),
     );
   }
 
   #paths(groupVersion: string): readonly Path[] {
     const resources = this.#served.get(groupVersion) ?? [];
-    const builtInKinds = builtIn().get(groupVersion);
+    const builtInKinds = builtInResources().get(groupVersion);
     const custom = resources.slice(builtInKinds?.length ?? 0);
     const paths = pathsOf([
       ...operationsOf(groupVersion, builtInKinds ?? []),

@@ -45,14 +45,14 @@ export const text = (value: unknown): string | undefined => value as string | un
 export const texts = (value: unknown): readonly string[] => (value ?? []) as readonly string[];
 
 /** Encodes gnostic's `Any` message, which holds a value as YAML. An object's keys keep their order. */
-export function any(value: unknown): Bytes {
+export function encodeAny(value: unknown): Bytes {
   const isNamed = typeof value === 'object' && value !== null && !Array.isArray(value);
   const lines = isNamed && Object.entries(value).map(([name, each]) => `${name}: ${toYaml(each)}`);
   return message({ 2: lines ? lines.join('') : toYaml(value) });
 }
 
 /** Encodes an object as a list of name-value messages, which is how gnostic represents a map. */
-export const named = (object: unknown, encodeValue: (value: Json) => Bytes): readonly Bytes[] =>
+export const encodeNamedValues = (object: unknown, encodeValue: (value: Json) => Bytes): readonly Bytes[] =>
   Object.entries((object ?? {}) as Readonly<Record<string, Json>>).map(([name, value]) =>
     message({ 1: name, 2: encodeValue(value) }),
   );
@@ -60,4 +60,4 @@ export const named = (object: unknown, encodeValue: (value: Json) => Bytes): rea
 export const extensions = (object: Json): readonly Bytes[] =>
   Object.entries(object)
     .filter(([key]) => key.startsWith('x-'))
-    .map(([key, value]) => message({ 1: key, 2: any(value) }));
+    .map(([key, value]) => message({ 1: key, 2: encodeAny(value) }));

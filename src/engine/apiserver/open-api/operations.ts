@@ -125,16 +125,16 @@ function readOnlyPath(
 }
 
 /** An operation and its path. */
-export type Located = readonly [path: string, operation: Operation];
+export type PathOperation = readonly [path: string, operation: Operation];
 
 /** The operations of all resources in a group version. */
 export function operationsOf(
   groupVersion: string,
   resources: readonly ServedResource[],
   typeName: (kind: GroupVersionKind) => string = typeOf,
-): readonly Located[] {
+): readonly PathOperation[] {
   const { groupName, version, root, tag, middle } = namesOf(groupVersion);
-  const all: Located[] = [];
+  const all: PathOperation[] = [];
   for (const resource of resources) {
     const [plural = '', sub] = resource.name.split('/');
     const parent = resources.find(({ name }) => name === plural)?.kind ?? resource.kind;
@@ -258,7 +258,7 @@ const byName = (one: Parameter, other: Parameter): number =>
   one.name === other.name ? (one.in < other.in ? -1 : 1) : one.name < other.name ? -1 : 1;
 
 /** Groups operations by path, and moves the parameters that they all share to the path. */
-export function pathsOf(all: readonly Located[]): readonly Path[] {
+export function pathsOf(all: readonly PathOperation[]): readonly Path[] {
   const byPath = new Map<string, Operation[]>();
   for (const [path, operation] of all) byPath.set(path, [...(byPath.get(path) ?? []), operation]);
   return [...byPath].map(([path, operations]) => {

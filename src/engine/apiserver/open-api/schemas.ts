@@ -32,7 +32,7 @@ async function loadTable(owner: string): Promise<ReadonlyMap<string, string>> {
 export const refTo = (name: string): Schema => ({ $ref: PREFIX + name });
 
 /** Loads the schemas of these types and of all that they refer to. `custom` has custom resources' schemas. */
-export async function withParts(names: Iterable<string>, custom: Schemas = new Map()): Promise<Schemas> {
+export async function loadSchemas(names: Iterable<string>, custom: Schemas = new Map()): Promise<Schemas> {
   const schemas = new Map<string, Schema>();
   const pending = [...names];
   for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
@@ -61,7 +61,7 @@ function* referencesIn(value: unknown): Generator<string> {
  * Trims `x-kubernetes-group-version-kind` to this group version and the core group, for types such as
  * DeleteOptions that exist in every group version.
  */
-export function ofVersion(schemas: Schemas, group: string, version: string): Schemas {
+export function narrowToVersion(schemas: Schemas, group: string, version: string): Schemas {
   return new Map(
     [...schemas].map(([name, schema]) => {
       const kinds = schema[KINDS] as readonly Schema[] | undefined;

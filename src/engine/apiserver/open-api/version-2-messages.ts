@@ -2,7 +2,16 @@
  * Encodes the OpenAPI v2 document as protobuf, for Go clients. The numeric keys are protobuf field numbers.
  * Source: github.com/google/gnostic-models/openapiv2/OpenAPIv2.proto.
  */
-import { any, type Bytes, extensions, type Json, message, named, text, texts } from './messages.ts';
+import {
+  type Bytes,
+  encodeAny,
+  encodeNamedValues,
+  extensions,
+  type Json,
+  message,
+  text,
+  texts,
+} from './messages.ts';
 import { METHODS } from './operations.ts';
 
 export function toProtobuf(document: Json): Bytes {
@@ -10,13 +19,13 @@ export function toProtobuf(document: Json): Bytes {
   return message({
     1: text(document['swagger']),
     2: message({ 1: text(title), 2: text(version) }),
-    8: message({ 2: named(document['paths'], pathItem) }),
-    9: message({ 1: named(document['definitions'], schema) }),
-    10: message({ 1: named(document['parameters'], parameter) }),
+    8: message({ 2: encodeNamedValues(document['paths'], pathItem) }),
+    9: message({ 1: encodeNamedValues(document['definitions'], schema) }),
+    10: message({ 1: encodeNamedValues(document['parameters'], parameter) }),
     12: (document['security'] as readonly Json[]).map((each) =>
-      message({ 1: named(each, (scopes) => message({ 1: texts(scopes) })) }),
+      message({ 1: encodeNamedValues(each, (scopes) => message({ 1: texts(scopes) })) }),
     ),
-    13: message({ 1: named(document['securityDefinitions'], security) }),
+    13: message({ 1: encodeNamedValues(document['securityDefinitions'], security) }),
   });
 }
 
@@ -36,7 +45,7 @@ function operation(json: Json): Bytes {
     6: texts(json['produces']),
     7: texts(json['consumes']),
     8: parameters(json['parameters']),
-    9: message({ 1: named(json['responses'], response) }),
+    9: message({ 1: encodeNamedValues(json['responses'], response) }),
     10: texts(json['schemes']),
     13: extensions(json),
   });
@@ -81,14 +90,14 @@ function schema(json: Json): Bytes {
     13: text(json['pattern']),
     16: json['uniqueItems'] as boolean | undefined,
     19: texts(json['required']),
-    20: ((json['enum'] ?? []) as readonly unknown[]).map(any),
+    20: ((json['enum'] ?? []) as readonly unknown[]).map(encodeAny),
     21:
       additional === undefined
         ? undefined
         : message(typeof additional === 'boolean' ? { 2: additional } : { 1: schema(additional as Json) }),
     22: type === undefined ? undefined : message({ 1: text(type) }),
     23: items === undefined ? undefined : message({ 1: schema(items as Json) }),
-    25: properties === undefined ? undefined : message({ 1: named(properties, schema) }),
+    25: properties === undefined ? undefined : message({ 1: encodeNamedValues(properties, schema) }),
     31: extensions(json),
   });
 }

@@ -12,7 +12,7 @@ import { PREFIX, type Schema, type Schemas } from './schemas.ts';
 
 const DEFINITIONS = '#/definitions/';
 
-export function wholeDocument(paths: readonly Path[], schemas: Schemas): Json {
+export function buildV2Document(paths: readonly Path[], schemas: Schemas): Json {
   const shared = new Map<string, Json>();
   const items = [...paths]
     .sort((one, other) => (one.path < other.path ? -1 : 1))

@@ -2,7 +2,16 @@
  * Encodes an OpenAPI v3 document as protobuf. The numeric keys are protobuf field numbers.
  * Source: github.com/google/gnostic-models/openapiv3/OpenAPIv3.proto.
  */
-import { any, type Bytes, extensions, type Json, message, named, text, texts } from './messages.ts';
+import {
+  type Bytes,
+  encodeAny,
+  encodeNamedValues,
+  extensions,
+  type Json,
+  message,
+  text,
+  texts,
+} from './messages.ts';
 import { METHODS } from './operations.ts';
 
 export function toProtobuf(document: Json): Bytes {
@@ -11,10 +20,13 @@ export function toProtobuf(document: Json): Bytes {
   return message({
     1: text(document['openapi']),
     2: message({ 1: text(title), 6: text(version) }),
-    4: message({ 1: named(document['paths'], pathItem) }),
+    4: message({ 1: encodeNamedValues(document['paths'], pathItem) }),
     5: message({
-      1: schemas === undefined ? undefined : message({ 1: named(schemas, schema) }),
-      7: securitySchemes === undefined ? undefined : message({ 1: named(securitySchemes, security) }),
+      1: schemas === undefined ? undefined : message({ 1: encodeNamedValues(schemas, schema) }),
+      7:
+        securitySchemes === undefined
+          ? undefined
+          : message({ 1: encodeNamedValues(securitySchemes, security) }),
     }),
   });
 }
@@ -35,7 +47,7 @@ function operation(json: Json): Bytes {
     5: text(json['operationId']),
     6: parameters(json['parameters']),
     7: body && message({ 1: message({ 2: content(body['content']), 3: Boolean(body['required']) }) }),
-    8: message({ 2: named(json['responses'], response) }),
+    8: message({ 2: encodeNamedValues(json['responses'], response) }),
     13: extensions(json),
   });
 }
@@ -46,7 +58,7 @@ const response = (json: Json): Bytes =>
   });
 
 const content = (types: unknown): Bytes =>
-  message({ 1: named(types, (type) => message({ 1: schema(type['schema'] as Json) })) });
+  message({ 1: encodeNamedValues(types, (type) => message({ 1: schema(type['schema'] as Json) })) });
 
 const parameters = (all: unknown): readonly Bytes[] =>
   ((all ?? []) as readonly Json[]).map((json) =>
@@ -73,13 +85,13 @@ function schema(json: Json): Bytes {
       17: text(json['pattern']),
       20: json['uniqueItems'] as boolean | undefined,
       23: texts(json['required']),
-      24: ((json['enum'] ?? []) as readonly unknown[]).map(any),
+      24: ((json['enum'] ?? []) as readonly unknown[]).map(encodeAny),
       25: text(json['type']),
       26: all(json['allOf']),
       27: all(json['oneOf']),
       28: all(json['anyOf']),
       30: items === undefined ? undefined : message({ 1: schema(items as Json) }),
-      31: properties === undefined ? undefined : message({ 1: named(properties, schema) }),
+      31: properties === undefined ? undefined : message({ 1: encodeNamedValues(properties, schema) }),
       32:
         additional === undefined
           ? undefined

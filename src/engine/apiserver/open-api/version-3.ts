@@ -7,7 +7,7 @@ import type { Json } from './messages.ts';
 import { codeNames, type Operation, type Parameter, type Path } from './operations.ts';
 import { refTo, type Schemas } from './schemas.ts';
 
-export function documentOf(paths: readonly Path[], schemas: Schemas): Json {
+export function buildV3Document(paths: readonly Path[], schemas: Schemas): Json {
   const sorted = [...paths].sort((one, other) => (one.path < other.path ? -1 : 1));
   const description = 'Bearer Token authentication';
   return {

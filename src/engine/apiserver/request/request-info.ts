@@ -4,7 +4,7 @@
  */
 import type { ApiRequest } from '../../api/client/client.ts';
 import { memoized } from '../../sim/memoized.ts';
-import { boolean } from '../decoding/options.ts';
+import { parseBooleanParam } from '../decoding/options.ts';
 
 export interface RequestInfo {
   /** Whether the path is under /api/v1/ or /apis/GROUP/VERSION/. If it isn't, only `path` and `verb` apply. */
@@ -58,7 +58,7 @@ export function requestInfo({ method, path, query = {} }: ApiRequest): RequestIn
   const [resource = '', pathName = '', subresource = ''] = rest;
   let name = pathName;
   if (name === '' && verb === 'get') {
-    verb = boolean(query.watch) ? 'watch' : 'list';
+    verb = parseBooleanParam(query.watch) ? 'watch' : 'list';
     // For RBAC, selecting `metadata.name=nginx` counts as asking for nginx by name.
     name = (query.fieldSelector && nameOfSelector(query.fieldSelector)) || '';
   } else if (name === '' && verb === 'delete') {
@@ -82,7 +82,7 @@ export function requestInfo({ method, path, query = {} }: ApiRequest): RequestIn
 
 const partsOf = memoized((path): readonly string[] => {
   const all = path.split('/');
-  return all.slice(all.findIndex(Boolean), all.findLastIndex(Boolean) + 1).map(unescaped);
+  return all.slice(all.findIndex(Boolean), all.findLastIndex(Boolean) + 1).map(decodePathSegment);
 });
 
 const nonResource = (method: string, path: string): RequestInfo => ({
@@ -100,7 +100,7 @@ const nonResource = (method: string, path: string): RequestInfo => ({
 });
 
 /** Decodes a path segment: `a%20b` becomes `a b`. A segment with invalid escapes is returned unchanged. */
-export function unescaped(part: string): string {
+export function decodePathSegment(part: string): string {
   try {
     return decodeURIComponent(part);
   } catch {

@@ -5,9 +5,9 @@
 
 import type { FlowSchema, PolicyRulesWithSubjects, Subject } from '../../api/generated/flowcontrol-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
-import { ownEndpointSlice, ownEndpoints } from '../../api/own-endpoints.ts';
+import { apiServerEndpointSlice, apiServerEndpoints } from '../../api/own-endpoints.ts';
 import { RandomStream } from '../../sim/random.ts';
-import { builtIn } from '../discovery/discovery.ts';
+import { builtInResources } from '../discovery/discovery.ts';
 
 const CREATED = '2026-11-23T21:23:06Z';
 const automatic = { 'apf.kubernetes.io/autoupdate-spec': 'true' };
@@ -38,7 +38,7 @@ const serviceCidr = {
 } as KubeObject;
 
 const apiServices = (): KubeObject[] =>
-  [...builtIn().keys()].map((groupVersion) => {
+  [...builtInResources().keys()].map((groupVersion) => {
     const [version = '', group = ''] = groupVersion.split('/').reverse();
     return {
       apiVersion: 'apiregistration.k8s.io/v1',
@@ -174,7 +174,7 @@ const flowSchemas = (): FlowSchema[] =>
     ),
   }));
 
-export function objectsFromTheStart(kind: string, seed: number): readonly KubeObject[] {
+export function createBootstrapObjects(kind: string, seed: number): readonly KubeObject[] {
   const random = new RandomStream(seed, `${kind} from the start`);
   return withoutUids(kind).map((object) => ({
     ...object,
@@ -187,9 +187,9 @@ function withoutUids(kind: string): readonly KubeObject[] {
     case 'APIService':
       return apiServices();
     case 'Endpoints':
-      return [withCreationTime(ownEndpoints)];
+      return [withCreationTime(apiServerEndpoints)];
     case 'EndpointSlice':
-      return [withCreationTime(ownEndpointSlice)];
+      return [withCreationTime(apiServerEndpointSlice)];
     case 'FlowSchema':
       return flowSchemas();
     case 'PriorityLevelConfiguration':

@@ -4,7 +4,7 @@ import { Channel } from '../../sim/channel.ts';
 import { type PerSimulation, perSimulation } from '../../sim/per-simulation.ts';
 import { rfc3339 } from '../../sim/time.ts';
 import type { Server } from '../request/request-context.ts';
-import { untilEtcdAnswers, watchOwn } from '../storage/own-watch.ts';
+import { retryWhileEtcdIsDown, watchInternally } from '../storage/own-watch.ts';
 import type { StoredResource } from '../storage/stored-resource.ts';
 
 export interface Condition {
@@ -18,7 +18,7 @@ interface WithConditions extends KubeObject {
   status?: { conditions?: (Partial<Condition> & { lastTransitionTime?: string })[] };
 }
 
-export interface KeptCondition<T extends KubeObject> {
+export interface ConditionControllerOptions<T extends KubeObject> {
   readonly resource: StoredResource;
   /** The other resources that the condition depends on. */
   readonly inputs: readonly StoredResource[];
@@ -27,21 +27,24 @@ export interface KeptCondition<T extends KubeObject> {
 }
 
 /** Starts a controller that keeps the condition up to date, unless one already runs for this resource. */
-export function keepCondition<T extends KubeObject>(server: Server, options: KeptCondition<T>): void {
+export function startConditionController<T extends KubeObject>(
+  server: Server,
+  options: ConditionControllerOptions<T>,
+): void {
   const { sim, storage } = server;
   const { resource, inputs } = options;
   const name = `status of ${resource.resource}`;
   if (started(sim).has(name)) return;
   started(sim).add(name);
   const changes = new Channel<WatchEvent>(sim, name);
-  for (const each of [resource, ...inputs]) watchOwn(server, each, changes);
+  for (const each of [resource, ...inputs]) watchInternally(server, each, changes);
   const updated = (object: KubeObject): KubeObject =>
     withCondition(object, options.conditionOf(object as DeepReadonly<T>), rfc3339(sim.now));
   sim.spawn(name, async () => {
     while (await changes.receive()) {
       for (const object of storage.cachedList(resource, '')) {
         if (updated(object) === object) continue;
-        await untilEtcdAnswers(server, () =>
+        await retryWhileEtcdIsDown(server, () =>
           server.amend<KubeObject>(resource.group, resource.resource, object, (current) =>
             updated(current as KubeObject),
           ),

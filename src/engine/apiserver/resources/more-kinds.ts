@@ -5,16 +5,16 @@ import { groupVersion } from '../../api/group-version.ts';
 import type { DeepReadonly, KubeObject } from '../../api/object.ts';
 import { ownValue } from '../../api/own-value.ts';
 import { notFound } from '../../api/status.ts';
-import { isTrue } from '../custom-resources/conditions.ts';
+import { isConditionTrue } from '../custom-resources/conditions.ts';
 import { convertingStorage } from '../custom-resources/converting-storage.ts';
-import { customResource } from '../custom-resources/custom-resource.ts';
+import { buildCustomResource } from '../custom-resources/custom-resource.ts';
 import { startDefinitionController } from '../custom-resources/definition-controller.ts';
-import { byPriority } from '../custom-resources/version-priority.ts';
+import { sortByVersionPriority } from '../custom-resources/version-priority.ts';
 import { hasWebhook } from '../custom-resources/versions.ts';
 import type { RequestContext, RequestStorage, Server } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
 import { metadataInOrder } from '../storage/metadata.ts';
-import { objectsFromTheStart } from './bootstrap-objects.ts';
+import { createBootstrapObjects } from './bootstrap-objects.ts';
 import { builtInKinds } from './built-in-kinds.ts';
 import { aggregatedKinds } from './extensions/aggregated-kinds.ts';
 import { customResourceDefinitions } from './extensions/customresourcedefinitions.ts';
@@ -56,8 +56,8 @@ function versionsOf(definition: Definition): readonly Resource[] {
   let versions = versionCache.get(definition);
   if (!versions) {
     const served = definition.spec?.versions.filter((version) => version.served) ?? [];
-    versions = byPriority(served).map((version) =>
-      customResource(definition, version, () => versionsOf(definition)),
+    versions = sortByVersionPriority(served).map((version) =>
+      buildCustomResource(definition, version, () => versionsOf(definition)),
     );
     versionCache.set(definition, versions);
   }
@@ -100,7 +100,9 @@ class MoreKinds {
   /** The CustomResourceDefinitions that are established. */
   definitions(): readonly Definition[] {
     const all = this.#server.storage.cachedList(customResourceDefinitions as Resource, '');
-    return (all as KubeObject[] as CustomResourceDefinition[]).filter((each) => isTrue(each, 'Established'));
+    return (all as KubeObject[] as CustomResourceDefinition[]).filter((each) =>
+      isConditionTrue(each, 'Established'),
+    );
   }
 
   /** The storage for a custom resource. It calls the conversion webhook if the definition has one. */
@@ -125,7 +127,7 @@ class MoreKinds {
     const { sim, storage } = this.#server;
     if (resource.storedAs) return;
     const isNew = storage.cachedList(resource, '').length === 0;
-    for (const object of isNew ? objectsFromTheStart(resource.kind, sim.seed) : []) {
+    for (const object of isNew ? createBootstrapObjects(resource.kind, sim.seed) : []) {
       const metadata = metadataInOrder({
         ...object.metadata,
         ...(resource.kind !== 'ServiceCIDR' && { generation: 1 }),
@@ -134,7 +136,7 @@ class MoreKinds {
     }
     if (resource.kind === 'CustomResourceDefinition')
       startDefinitionController(this.#server, resource, (definition) =>
-        isTrue(definition, 'Established') ? versionsOf(definition)[0] : undefined,
+        isConditionTrue(definition, 'Established') ? versionsOf(definition)[0] : undefined,
       );
   }
 }

@@ -44,7 +44,7 @@ export const resources: readonly Resource[] = [
         singular,
         namespaced: !star,
         ...(storagePrefix && { storagePrefix }),
-        loadWhole: async () => (await import('./whole-kinds.ts')).wholeKind(group, kind),
+        loadWhole: async () => (await import('./whole-kinds.ts')).loadFullResource(group, kind),
       };
     });
   }),

@@ -1,5 +1,5 @@
 /** Looks up a kind's names in the discovery table. */
-import { builtIn } from '../discovery/discovery.ts';
+import { builtInResources } from '../discovery/discovery.ts';
 import type { Resource } from '../resource.ts';
 
 type Names = Pick<
@@ -8,8 +8,8 @@ type Names = Pick<
 >;
 
 /** Returns a built-in resource's names and scope. For example: `resourceNames('batch/v1', 'jobs')`. */
-export function served(groupVersion: string, resource: string): Names {
-  const entry = builtIn()
+export function resourceNames(groupVersion: string, resource: string): Names {
+  const entry = builtInResources()
     .get(groupVersion)
     ?.find(({ name }) => name === resource);
   if (!entry) throw new Error(`discovery has no ${resource} in ${groupVersion}`);

@@ -14,13 +14,13 @@ export function clearStatus(draft: KubeObject): void {
 }
 
 /** Initializes `metadata.generation`, which counts the changes to the spec. */
-export function startCount({ metadata }: KubeObject): void {
+export function initGeneration({ metadata }: KubeObject): void {
   metadata.generation = 1;
 }
 
-export function clearStatusAndStartCount(draft: KubeObject): void {
+export function clearStatusAndInitGeneration(draft: KubeObject): void {
   clearStatus(draft);
-  startCount(draft);
+  initGeneration(draft);
 }
 
 export function keepStatus<T extends KubeObject>(draft: T, old: DeepReadonly<T>): void {
@@ -28,13 +28,13 @@ export function keepStatus<T extends KubeObject>(draft: T, old: DeepReadonly<T>)
 }
 
 /** Keeps the old status, and increments the generation if the spec has changed. */
-export function keepStatusAndCount<T extends KubeObject>(draft: T, old: DeepReadonly<T>): void {
+export function keepStatusAndUpdateGeneration<T extends KubeObject>(draft: T, old: DeepReadonly<T>): void {
   keepStatus(draft, old);
-  countChanges(draft, old);
+  updateGeneration(draft, old);
 }
 
 /** Increments the generation if the spec has changed. */
-export function countChanges<T extends KubeObject>(draft: T, old: DeepReadonly<T>): void {
+export function updateGeneration<T extends KubeObject>(draft: T, old: DeepReadonly<T>): void {
   if (!semanticEqual((draft as WithSpecAndStatus).spec, (old as WithSpecAndStatus).spec))
     draft.metadata.generation = (old.metadata.generation ?? 0) + 1;
 }

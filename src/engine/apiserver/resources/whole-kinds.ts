@@ -21,7 +21,7 @@ const loaders: Readonly<Record<string, KindsLoader>> = {
   'storage.k8s.io': storage,
 };
 
-export async function wholeKind(group: string, kind: string): Promise<Resource> {
+export async function loadFullResource(group: string, kind: string): Promise<Resource> {
   const { kinds } = await (loaders[group || kind] ?? policy)();
   return kinds.find((resource) => resource.kind === kind) as Resource;
 }

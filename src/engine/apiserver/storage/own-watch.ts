@@ -12,7 +12,7 @@ import type { StoredResource } from './stored-resource.ts';
 const WATCHER = 'system:apiserver';
 
 /** Sends every object of a resource to `events`, and then every change. */
-export function watchOwn(server: Server, resource: StoredResource, events: Channel<WatchEvent>): void {
+export function watchInternally(server: Server, resource: StoredResource, events: Channel<WatchEvent>): void {
   const id = server.nextWatch();
   const path = `/${resource.group ? 'apis' : 'api'}/${groupVersion(resource)}/${resource.resource}`;
   server.emit('watch.opened', { watch: id, path, watcher: WATCHER, resourceVersion: '' });
@@ -32,7 +32,7 @@ export function watchOwn(server: Server, resource: StoredResource, events: Chann
 }
 
 /** Tries a write again every second while etcd is down. Gives up if the object is gone. */
-export async function untilEtcdAnswers({ sim }: Server, work: () => Promise<void>): Promise<void> {
+export async function retryWhileEtcdIsDown({ sim }: Server, work: () => Promise<void>): Promise<void> {
   for (;;) {
     try {
       return await work();

@@ -57,7 +57,7 @@ export class PodVersions implements Displayable {
 }
 
 /** Extracts a Pod's versions from the trace. `key` is its namespace and name, such as `default/nginx`. */
-export function podVersions(trace: Trace, key: string): PodVersions {
+export function readPodVersions(trace: Trace, key: string): PodVersions {
   const users = new Map<number, string>();
   const requests = new Map<number, string>();
   /** The request that an event belongs to, by the event's id. */

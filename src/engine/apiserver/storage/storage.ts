@@ -16,7 +16,7 @@ import { WatchCache } from '../watch-cache.ts';
 import { metadataInOrder } from './metadata.ts';
 import type { StoredResource } from './stored-resource.ts';
 
-export const OUTDATED =
+export const OPTIMISTIC_LOCK_MESSAGE =
   'the object has been modified; please apply your changes to the latest version and try again';
 
 export interface WriteOptions {

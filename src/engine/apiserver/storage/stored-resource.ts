@@ -37,5 +37,5 @@ export interface StoredResource {
 }
 
 /** Converts a stored object to the requested group and version. */
-export const external = (resource: StoredResource, object: KubeObject): KubeObject =>
+export const toRequestedVersion = (resource: StoredResource, object: KubeObject): KubeObject =>
   resource.storedAs ? resource.storedAs.fromStorage(object) : object;

@@ -51,7 +51,7 @@ export class StoredValue implements Displayable {
 }
 
 /** Reads a key as a real etcd would store it. Throws an Error if it doesn't exist at that revision. */
-export async function storedValue(
+export async function readStoredValue(
   { sim, storage }: Pick<Server, 'sim' | 'storage'>,
   etcd: Etcd,
   key: string,

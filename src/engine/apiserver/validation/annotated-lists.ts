@@ -8,7 +8,7 @@ import type { DeepReadonly, ObjectMeta } from '../../api/object.ts';
 import type { ErrorList } from '../../api/validation/field-errors.ts';
 
 /** Parses the list in an annotation. If it's invalid, this adds an error and returns an empty list. */
-export function annotatedList<T>(
+export function parseAnnotationList<T>(
   { annotations }: DeepReadonly<ObjectMeta>,
   key: string,
   kind: 'Taint' | 'Toleration',

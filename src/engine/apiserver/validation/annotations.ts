@@ -9,7 +9,7 @@ import type { Pod, PodSpec, Toleration } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import type { ErrorList } from '../../api/validation/field-errors.ts';
 import { localPathErrors } from '../../api/validation/names.ts';
-import { annotatedList } from './annotated-lists.ts';
+import { parseAnnotationList } from './annotated-lists.ts';
 import type { Check } from './checks.ts';
 import { validateTolerations } from './pods/tolerations.ts';
 import { visitContainers } from './pods/visit-containers.ts';
@@ -33,7 +33,7 @@ export function validateAnnotations(
       errors.invalid(`${field}[${key}]`, value, 'must set spec.nodeName if mirror pod annotation is set');
     if (key === TOLERATIONS)
       validateTolerations(
-        annotatedList<Toleration>(metadata, key, 'Toleration', field, errors),
+        parseAnnotationList<Toleration>(metadata, key, 'Toleration', field, errors),
         `${field}.${key}`,
         errors,
       );

@@ -26,14 +26,14 @@ interface Rights {
   readonly certificate?: boolean;
 }
 
-export const ofObject: Validation<CertificateSigningRequest> = {
+export const csrValidation: Validation<CertificateSigningRequest> = {
   validate: (request) => errorsOf(request).causes,
   validateUpdate: (request, old) => updateErrors(request, old, {}),
 };
-export const ofApproval: Validation<CertificateSigningRequest> = {
+export const csrApprovalValidation: Validation<CertificateSigningRequest> = {
   validateUpdate: (request, old) => updateErrors(request, old, { approval: true }),
 };
-export const ofStatus: Validation<CertificateSigningRequest> = {
+export const csrStatusValidation: Validation<CertificateSigningRequest> = {
   validateUpdate: (request, old) => updateErrors(request, old, { certificate: true }),
 };
 

@@ -16,13 +16,15 @@ import { validateMetadata } from './metadata.ts';
 const NAME_LENGTH_MAX = 128;
 const NOTE_LENGTH_MAX = 1_024;
 
-export const coreEvent = {
+export const coreEventValidation = {
   validate: (event: DeepReadonly<Event>) => validateCommon(event, 'reportingComponent').causes,
   validateUpdate: (event: DeepReadonly<Event>) => validateCommon(event, 'reportingComponent').causes,
 };
 
 /** Returns the validation for `events.k8s.io/v1` Events. `toCore` converts one to a core `v1` Event. */
-export function newEvent(toCore: (event: DeepReadonly<NewEvent>) => Event): Validation<NewEvent> {
+export function createEventsV1Validation(
+  toCore: (event: DeepReadonly<NewEvent>) => Event,
+): Validation<NewEvent> {
   return {
     validate: (event) => validateNew(toCore(event)),
     validateUpdate: (event, old) => validateChange(toCore(event), toCore(old)),

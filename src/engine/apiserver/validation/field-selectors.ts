@@ -8,9 +8,9 @@ import type { DeepReadonly } from '../../api/object.ts';
 import type { ErrorList } from '../../api/validation/field-errors.ts';
 import { qualifiedNameErrors } from '../../api/validation/names.ts';
 
-export type Use = 'variable' | 'file';
+export type DownwardApiTarget = 'variable' | 'file';
 
-const fieldsOf: Readonly<Record<Use, readonly string[]>> = {
+const fieldsOf: Readonly<Record<DownwardApiTarget, readonly string[]>> = {
   variable: [
     'metadata.name',
     'metadata.namespace',
@@ -40,7 +40,7 @@ const known = [
 export function validateFieldSelector(
   { apiVersion, fieldPath }: DeepReadonly<ObjectFieldSelector>,
   field: string,
-  use: Use,
+  use: DownwardApiTarget,
   errors: ErrorList,
 ): void {
   if (!fieldPath) return errors.required(`${field}.fieldPath`);

@@ -6,7 +6,7 @@ import { type DeepReadonly, deepEqual } from '../../api/object.ts';
 import type { ReasonCause } from '../../api/status.ts';
 import { ErrorList } from '../../api/validation/field-errors.ts';
 import { labelValueErrors, qualifiedNameErrors } from '../../api/validation/names.ts';
-import { annotatedList } from './annotated-lists.ts';
+import { parseAnnotationList } from './annotated-lists.ts';
 import { validateAvoidPods } from './avoid-pods.ts';
 import {
   type Check,
@@ -75,7 +75,7 @@ function validateResources({ status = {} }: DeepReadonly<Node>, errors: ErrorLis
 const TAINTS = 'scheduler.alpha.kubernetes.io/taints';
 
 function validateTaints({ metadata, spec }: DeepReadonly<Node>, errors: ErrorList): void {
-  const annotated = annotatedList<Taint>(metadata, TAINTS, 'Taint', 'metadata.annotations', errors);
+  const annotated = parseAnnotationList<Taint>(metadata, TAINTS, 'Taint', 'metadata.annotations', errors);
   validateTaintList(annotated, `metadata.annotations.${TAINTS}`, errors);
   validateAvoidPods(metadata, errors);
   validateTaintList(spec?.taints ?? [], 'metadata.taints', errors);

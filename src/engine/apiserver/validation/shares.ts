@@ -9,10 +9,10 @@ const isPercent = (value: IntOrString): value is string =>
 
 const numericValue = (value: IntOrString): number => Number.parseInt(String(value), 10) || 0;
 
-export const isZeroShare = (value: IntOrString): boolean => numericValue(value) === 0;
+export const isZeroIntOrPercent = (value: IntOrString): boolean => numericValue(value) === 0;
 
 /** Checks that a value is a non-negative number or a percentage. Source: `ValidatePositiveIntOrPercent`. */
-export function validateShare(field: string, value: IntOrString, errors: ErrorList): void {
+export function validateIntOrPercent(field: string, value: IntOrString, errors: ErrorList): void {
   if (typeof value === 'number') return errors.notNegative(field, value);
   if (isPercent(value)) return;
   const sentence =
@@ -22,16 +22,16 @@ export function validateShare(field: string, value: IntOrString, errors: ErrorLi
 }
 
 /** Rejects a percentage above 100%. Source: `IsNotMoreThan100Percent`. */
-export function validateShareMost(field: string, value: IntOrString, errors: ErrorList): void {
+export function validateAtMost100Percent(field: string, value: IntOrString, errors: ErrorList): void {
   if (isPercent(value) && numericValue(value) > 100)
     errors.invalid(field, value, 'must not be greater than 100%');
 }
 
 /** The update strategy of a Deployment or a DaemonSet. */
-export type Strategy = DeepReadonly<DeploymentStrategy>;
+export type RolloutStrategy = DeepReadonly<DeploymentStrategy>;
 
 /** Formats a strategy for an error message, which uses the field names of the Go struct. */
-export function strategyInGo({ type = '', rollingUpdate }: Strategy = {}): object {
+export function toGoStrategy({ type = '', rollingUpdate }: RolloutStrategy = {}): object {
   const { maxUnavailable = 0, maxSurge = 0 } = rollingUpdate ?? {};
   const shares = { MaxUnavailable: maxUnavailable, MaxSurge: maxSurge };
   return { Type: type, RollingUpdate: rollingUpdate ? shares : null };

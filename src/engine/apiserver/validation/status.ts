@@ -4,7 +4,7 @@ import type { PersistentVolumeClaim, Service } from '../../api/generated/core-v1
 import type { KubeObject } from '../../api/object.ts';
 import type { VolumeAttachment } from '../../api/types/storage-v1.ts';
 import { ErrorList } from '../../api/validation/field-errors.ts';
-import { dnsSubdomainErrors, qualifiedNameErrors, regexSentence } from '../../api/validation/names.ts';
+import { dnsSubdomainErrors, qualifiedNameErrors, regexError } from '../../api/validation/names.ts';
 import { type Check, eachItem, requireUnique, type Validate } from './checks.ts';
 import { addressErrors } from './networking/ip-addresses.ts';
 import { validateClaimStatus } from './storage/volume-claim-status.ts';
@@ -94,7 +94,7 @@ export const validateConditions: Check<readonly Condition[]> = (conditions, fiel
     if (!reason) errors.required(`${at}.reason`);
     else if (!new RegExp(`^${REASON}$`).test(reason)) {
       const examples = ['my_name', 'MY_NAME', 'MyName', 'ReasonA,ReasonB', 'ReasonA:ReasonB'];
-      errors.invalid(`${at}.reason`, reason, regexSentence(REASON_RULE, REASON, ...examples));
+      errors.invalid(`${at}.reason`, reason, regexError(REASON_RULE, REASON, ...examples));
     }
   });
 };

@@ -10,15 +10,16 @@ export const structDiff = (name: string, before: unknown, after: unknown): strin
   );
 
 /** Restores the empty lists and maps in `sent` that decoding dropped, because Go's diff shows them. */
-export function withEmpties(decoded: unknown, sent: unknown): unknown {
+export function restoreEmptyCollections(decoded: unknown, sent: unknown): unknown {
   if (typeof sent !== 'object' || sent === null) return decoded;
   if (decoded === undefined) return Object.keys(sent).length === 0 ? sent : undefined;
   if (typeof decoded !== 'object' || decoded === null) return decoded;
   const [decodedFields, sentFields] = [decoded, sent] as [Record<string, unknown>, Record<string, unknown>];
-  if (Array.isArray(decoded)) return decoded.map((item, index) => withEmpties(item, sentFields[index]));
+  if (Array.isArray(decoded))
+    return decoded.map((item, index) => restoreEmptyCollections(item, sentFields[index]));
   const entries = Object.keys({ ...decodedFields, ...sentFields }).map((key) => [
     key,
-    withEmpties(decodedFields[key], sentFields[key]),
+    restoreEmptyCollections(decodedFields[key], sentFields[key]),
   ]);
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }

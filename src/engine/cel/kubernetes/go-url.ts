@@ -54,7 +54,7 @@ function hostOf(authority: string): string {
   }
   const invalid = /[^A-Za-z0-9\-_.~!$&'()*+,;=:[\]<>"%\x80-\uffff]/.exec(host)?.[0];
   if (invalid !== undefined) throw new Error(`invalid character ${JSON.stringify(invalid)} in host name`);
-  return unescaped(host);
+  return percentDecode(host);
 }
 
 function checkPort(port: string): void {
@@ -62,7 +62,7 @@ function checkPort(port: string): void {
 }
 
 /** Decodes percent escapes such as `%20`. Throws an Error if one is malformed. */
-export function unescaped(text: string, plusIsSpace = false): string {
+export function percentDecode(text: string, plusIsSpace = false): string {
   const invalid = /%(?![0-9a-fA-F]{2})[\s\S]{0,2}/.exec(text)?.[0];
   if (invalid !== undefined) throw new Error(`invalid URL escape ${JSON.stringify(invalid)}`);
   const spaced = plusIsSpace ? text.replaceAll('+', ' ') : text;
@@ -76,7 +76,7 @@ export function unescaped(text: string, plusIsSpace = false): string {
 
 /** Escapes a path, unless it's already validly escaped. */
 function escapedPath(path: string): string {
-  const plain = unescaped(path);
+  const plain = percentDecode(path);
   if (/^[A-Za-z0-9\-_.~!$&'()*+,;=:@/[\]%]*$/.test(path)) return path;
   return encodeURIComponent(plain)
     .replace(/%(24|26|2B|2C|2F|3A|3B|3D|40)/g, (_, code: string) =>

@@ -6,7 +6,7 @@
 import { type CelType, DYN, STRING, structType } from '../cel-type.ts';
 import type { StructTypes } from '../environment.ts';
 import { type Overload, overload } from '../overload.ts';
-import { CelError, CelMap, type CelValue, shown } from '../values.ts';
+import { CelError, CelMap, type CelValue, formatForError } from '../values.ts';
 
 const isObject = (name: string): boolean => name === 'Object' || name.startsWith('Object.');
 const patchFields: Readonly<Record<string, CelType>> = { op: STRING, from: STRING, path: STRING, value: DYN };
@@ -45,14 +45,14 @@ const goType = (value: CelValue): string =>
   typeof value === 'bigint' ? 'int64' : typeof value === 'number' ? 'float64' : typeof value;
 
 /** Returns an error for each object whose type name doesn't match its path. `spec` needs `Object.spec{…}`. */
-export function misnamedTypes(value: CelValue, path: string): readonly string[] {
-  if (Array.isArray(value)) return value.flatMap((each: CelValue) => misnamedTypes(each, path));
+export function typeNameErrors(value: CelValue, path: string): readonly string[] {
+  if (Array.isArray(value)) return value.flatMap((each: CelValue) => typeNameErrors(each, path));
   if (!(value instanceof CelMap)) return [];
   const { type } = value;
   const isStruct = type.kind === 'struct';
   const inner = value
     .pairs()
-    .flatMap(([key, each]) => misnamedTypes(each, isStruct ? `${path}.${shown(key)}` : path));
+    .flatMap(([key, each]) => typeNameErrors(each, isStruct ? `${path}.${formatForError(key)}` : path));
   if (!isStruct || type.name === path) return inner;
   const message = `unexpected type name "${type.name}", expected "${path}", which matches field name path from root Object type`;
   return [message, ...inner];
@@ -66,6 +66,6 @@ export function toJson(value: CelValue): unknown {
   if (value === null || typeof value !== 'object') return value;
   if (Array.isArray(value)) return value.map(toJson);
   if (value instanceof CelMap)
-    return Object.fromEntries(value.pairs().map(([key, each]) => [shown(key), toJson(each)]));
-  return value instanceof CelError ? undefined : shown(value);
+    return Object.fromEntries(value.pairs().map(([key, each]) => [formatForError(key), toJson(each)]));
+  return value instanceof CelError ? undefined : formatForError(value);
 }

@@ -5,7 +5,7 @@
 import { binaryMultiples, decimalExponents, isQuantity, quantityNanos } from '../../api/quantities.ts';
 import { structType } from '../cel-type.ts';
 import { isInt } from '../integers.ts';
-import { comparisons, type Overload, overload } from '../overload.ts';
+import { createComparisonOverloads, type Overload, overload } from '../overload.ts';
 import { CelError, type CelValue, Opaque, order } from '../values.ts';
 
 /** A quantity's value. `scale` is its power of ten if Go stores it as an int64, and otherwise undefined. */
@@ -64,7 +64,7 @@ export const quantities: readonly Overload[] = [
   overload('string_to_quantity', `quantity(string): ${NAME}`, parse),
   overload('is_quantity_string', 'isQuantity(string): bool', (text: string) => parse(text) instanceof Opaque),
   overload('quantity_sign', `sign(${NAME}): int`, ({ value }: Quantity) => BigInt(order(value.nanos, 0n))),
-  ...comparisons<Amount>('quantity', NAME, (a, b) => order(a.nanos, b.nanos)),
+  ...createComparisonOverloads<Amount>('quantity', NAME, (a, b) => order(a.nanos, b.nanos)),
   overload(
     'quantity_get_float',
     `(${NAME}).asApproximateFloat(): double`,

@@ -3,7 +3,7 @@
  * Source: k8s.io/apiserver/pkg/cel/library/semverlib.go, 1.36.4; github.com/blang/semver/v4.
  */
 import { structType } from '../cel-type.ts';
-import { comparisons, type Overload, overload } from '../overload.ts';
+import { createComparisonOverloads, type Overload, overload } from '../overload.ts';
 import { CelError, type CelValue, Opaque, order } from '../values.ts';
 
 interface Version {
@@ -126,5 +126,5 @@ export const semvers: readonly Overload[] = [
   ...['major', 'minor', 'patch'].map((name, at) =>
     overload(`semver_${name}`, `(${NAME}).${name}(): int`, ({ value }: Semver) => value.numbers[at] ?? 0n),
   ),
-  ...comparisons('semver', NAME, compareVersions),
+  ...createComparisonOverloads('semver', NAME, compareVersions),
 ];

@@ -5,7 +5,7 @@
 import { structType } from '../cel-type.ts';
 import { type Overload, overload } from '../overload.ts';
 import { CelError, CelMap, type CelValue, Opaque } from '../values.ts';
-import { type GoUrl, parseRequestUrl, unescaped } from './go-url.ts';
+import { type GoUrl, parseRequestUrl, percentDecode } from './go-url.ts';
 
 type Url = Opaque<GoUrl>;
 
@@ -35,8 +35,8 @@ function parseQuery(query: string): CelValue {
     if (part === '' || part.includes(';')) continue;
     const [key = '', value = ''] = part.split(/=([\s\S]*)/);
     try {
-      const name = unescaped(key, true);
-      values.set(name, [...(values.get(name) ?? []), unescaped(value, true)]);
+      const name = percentDecode(key, true);
+      values.set(name, [...(values.get(name) ?? []), percentDecode(value, true)]);
     } catch {
       // Skip a parameter with a malformed escape, as Go's `URL.Query` does.
     }

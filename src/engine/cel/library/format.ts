@@ -9,7 +9,7 @@ import {
   CelMap,
   type CelValue,
   Duration,
-  shown,
+  formatForError,
   Timestamp,
   TypeValue,
   typeOf,
@@ -36,7 +36,7 @@ export function format(text: string, args: readonly CelValue[]): CelValue {
 class FormatError extends Error {}
 
 /** The error message for a value that `%s` can't print. */
-export const unprintable = (type: string): string =>
+export const describeUnprintableType = (type: string): string =>
   `error during formatting: string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, types, durations, and timestamps, was given ${type}`;
 
 const argumentError = (message: string, value: CelValue): FormatError =>
@@ -50,7 +50,7 @@ function formatClause(verb: string, places: number, value: CelValue): string {
     case 's':
       return textOf(value, false);
     case 'd': {
-      if (typeof value === 'bigint' || value instanceof Uint) return shown(value);
+      if (typeof value === 'bigint' || value instanceof Uint) return formatForError(value);
       if (typeof value === 'number' && !Number.isFinite(value)) return notFinite(value);
       throw wrongTypeError('decimal', 'integers', value);
     }
@@ -113,7 +113,8 @@ function textOf(value: CelValue, isNested: boolean): string {
     if (!Number.isFinite(value)) return notFinite(value);
     return isNested ? value.toFixed(6) : printDouble(value);
   }
-  if (typeof value === 'boolean' || typeof value === 'bigint' || value instanceof Uint) return shown(value);
+  if (typeof value === 'boolean' || typeof value === 'bigint' || value instanceof Uint)
+    return formatForError(value);
   if (Array.isArray(value)) return `[${value.map((each) => textOf(each, true)).join(', ')}]`;
   if (value instanceof CelMap) {
     const pairs = value.pairs().map(([key, each]) => [textOf(key, true), textOf(each, true)] as const);
@@ -124,5 +125,5 @@ function textOf(value: CelValue, isNested: boolean): string {
   if (value instanceof Timestamp) return printTimestamp(value);
   if (value instanceof TypeValue) return value.type.name;
   if (value instanceof Uint8Array) return fromUtf8(value) ?? '\ufffd';
-  throw new FormatError(unprintable(typeOf(value).name));
+  throw new FormatError(describeUnprintableType(typeOf(value).name));
 }

@@ -12,28 +12,28 @@ import {
   type CelValue,
   compare,
   type Duration,
+  formatForError,
   isEqual,
   Optional,
-  shown,
   type Uint,
 } from '../values.ts';
 import { durationInRange } from './time.ts';
 
-export type List = readonly CelValue[];
+export type CelList = readonly CelValue[];
 
 const comparable = ['int', 'uint', 'double', 'bool', 'duration', 'timestamp', 'string', 'bytes'];
 
-const isSorted = (list: List): boolean =>
+const isSorted = (list: CelList): boolean =>
   list.every((each, index) => index === 0 || (compare(list[index - 1] as CelValue, each) ?? 0) <= 0);
 
 const minMaxOverload = (name: 'min' | 'max', type: string): Overload =>
-  overload(`list_${type}_${name}_${type}`, `(list(${type})).${name}(): ${type}`, (list: List) => {
+  overload(`list_${type}_${name}_${type}`, `(list(${type})).${name}(): ${type}`, (list: CelList) => {
     if (list.length === 0) return new CelError(`${name} called on empty list`);
     const wanted = name === 'min' ? -1 : 1;
     return list.reduce((best, each) => (compare(each, best) === wanted ? each : best));
   });
 
-function sum(type: string, list: List): CelValue {
+function sum(type: string, list: CelList): CelValue {
   switch (type) {
     case 'double':
       return (list as readonly number[]).reduce((total, each) => total + each, 0);
@@ -46,7 +46,7 @@ function sum(type: string, list: List): CelValue {
   }
 }
 
-function sortBy(list: List, keys: List = list): CelValue {
+function sortBy(list: CelList, keys: CelList = list): CelValue {
   if (list.length !== keys.length)
     return new CelError(
       `@sortByAssociatedKeys() expected a list of the same size as the associated keys list, but got ${list.length} and ${keys.length} elements respectively`,
@@ -60,14 +60,14 @@ function sortBy(list: List, keys: List = list): CelValue {
     .map(([each]) => each);
 }
 
-function flatten(list: List, depth = 1n): CelValue {
+function flatten(list: CelList, depth = 1n): CelValue {
   if (depth < 0n) return new CelError('level must be non-negative');
-  const flat = (each: CelValue, level: bigint): List =>
+  const flat = (each: CelValue, level: bigint): CelList =>
     Array.isArray(each) && level > 0n ? each.flatMap((inner: CelValue) => flat(inner, level - 1n)) : [each];
   return list.flatMap((each) => flat(each, depth));
 }
 
-function slice(list: List, start: bigint, end: bigint): CelValue {
+function slice(list: CelList, start: bigint, end: bigint): CelValue {
   const error = (why: string): CelError => new CelError(`cannot slice(${start}, ${end}), ${why}`);
   if (start < 0n || end < 0n) return error('negative indexes not supported');
   if (start > end) return error('start index must be less than or equal to end index');
@@ -75,7 +75,8 @@ function slice(list: List, start: bigint, end: bigint): CelValue {
   return list.slice(Number(start), Number(end));
 }
 
-export const holds = (list: List, value: CelValue): boolean => list.some((each) => isEqual(each, value));
+export const listContains = (list: CelList, value: CelValue): boolean =>
+  list.some((each) => isEqual(each, value));
 
 /** The list functions that Kubernetes adds to CEL. */
 export const kubernetesLists: readonly Overload[] = [
@@ -85,12 +86,14 @@ export const kubernetesLists: readonly Overload[] = [
     minMaxOverload('max', type),
   ]),
   ...['int', 'uint', 'double', 'duration'].map((type) =>
-    overload(`list_${type}_sum_${type}`, `(list(${type})).sum(): ${type}`, (list: List) => sum(type, list)),
+    overload(`list_${type}_sum_${type}`, `(list(${type})).sum(): ${type}`, (list: CelList) =>
+      sum(type, list),
+    ),
   ),
-  overload('list_a_index_of_int', '(list(A)).indexOf(A): int', (list: List, value: CelValue) =>
+  overload('list_a_index_of_int', '(list(A)).indexOf(A): int', (list: CelList, value: CelValue) =>
     BigInt(list.findIndex((each) => isEqual(each, value))),
   ),
-  overload('list_a_last_index_of_int', '(list(A)).lastIndexOf(A): int', (list: List, value: CelValue) =>
+  overload('list_a_last_index_of_int', '(list(A)).lastIndexOf(A): int', (list: CelList, value: CelValue) =>
     BigInt(list.findLastIndex((each) => isEqual(each, value))),
   ),
 ];
@@ -113,31 +116,32 @@ export const lists: readonly Overload[] = [
   overload('lists_range', 'lists.range(int): list(int)', (size: bigint) =>
     Array.from({ length: Math.max(0, Number(size)) }, (_, index) => BigInt(index)),
   ),
-  overload('list_reverse', '(list(T)).reverse(): list(T)', (list: List) => list.toReversed()),
-  overload('list_distinct', '(list(T)).distinct(): list(T)', (list: List) =>
-    list.filter((each, index) => !holds(list.slice(0, index), each)),
+  overload('list_reverse', '(list(T)).reverse(): list(T)', (list: CelList) => list.toReversed()),
+  overload('list_distinct', '(list(T)).distinct(): list(T)', (list: CelList) =>
+    list.filter((each, index) => !listContains(list.slice(0, index), each)),
   ),
-  overload('list_first', '(list(V)).first(): optional_type(V)', (list: List) => Optional.of(list[0])),
-  overload('list_last', '(list(V)).last(): optional_type(V)', (list: List) => Optional.of(list.at(-1))),
+  overload('list_first', '(list(V)).first(): optional_type(V)', (list: CelList) => Optional.of(list[0])),
+  overload('list_last', '(list(V)).last(): optional_type(V)', (list: CelList) => Optional.of(list.at(-1))),
 ];
 
-const containsAll = (list: List, sought: List): boolean => sought.every((each) => holds(list, each));
+const containsAll = (list: CelList, sought: CelList): boolean =>
+  sought.every((each) => listContains(list, each));
 
 export const sets: readonly Overload[] = [
   overload('list_sets_contains_list', 'sets.contains(list(T), list(T)): bool', containsAll),
   overload(
     'list_sets_equivalent_list',
     'sets.equivalent(list(T), list(T)): bool',
-    (a: List, b: List) => containsAll(a, b) && containsAll(b, a),
+    (a: CelList, b: CelList) => containsAll(a, b) && containsAll(b, a),
   ),
-  overload('list_sets_intersects_list', 'sets.intersects(list(T), list(T)): bool', (a: List, b: List) =>
-    a.some((each) => holds(b, each)),
+  overload('list_sets_intersects_list', 'sets.intersects(list(T), list(T)): bool', (a: CelList, b: CelList) =>
+    a.some((each) => listContains(b, each)),
   ),
 ];
 
 function insert(map: CelMap, pairs: readonly (readonly [CelValue, CelValue])[]): CelValue {
   const duplicate = pairs.find(([key]) => map.entries.get(key) !== undefined);
-  if (duplicate) return new CelError(`insert failed: key ${shown(duplicate[0])} already exists`);
+  if (duplicate) return new CelError(`insert failed: key ${formatForError(duplicate[0])} already exists`);
   return CelMap.of([...map.pairs(), ...pairs]);
 }
 

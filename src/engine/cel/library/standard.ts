@@ -17,7 +17,7 @@ import {
   type Uint,
 } from '../values.ts';
 import { conversions } from './conversions.ts';
-import { holds, type List } from './lists.ts';
+import { type CelList, listContains } from './lists.ts';
 import { matches } from './regex.ts';
 import { durationInRange, timeFunctions, timestampInRange } from './time.ts';
 
@@ -54,7 +54,7 @@ function orderOverloads([operator, id, accepted]: (typeof orders)[number]): Over
   );
 }
 
-const contains = (element: CelValue, list: List): boolean => holds(list, element);
+const contains = (element: CelValue, list: CelList): boolean => listContains(list, element);
 const hasKey = (key: CelValue, map: CelMap): boolean => map.entries.get(key) !== undefined;
 
 const sizedTypes = { bytes: 'bytes', list: 'list(A)', map: 'map(A, B)', string: 'string' };
@@ -82,7 +82,7 @@ const arithmetic: readonly Overload[] = [
   timeOperator('add', 'duration', 'timestamp', 'timestamp'),
   timeOperator('add', 'timestamp', 'duration', 'timestamp'),
   overload('add_int64', '_+_(int, int): int', (a: bigint, b: bigint) => toInt(a + b)),
-  overload('add_list', '_+_(list(A), list(A)): list(A)', (a: List, b: List) => [...a, ...b]),
+  overload('add_list', '_+_(list(A), list(A)): list(A)', (a: CelList, b: CelList) => [...a, ...b]),
   overload('add_string', '_+_(string, string): string', (a: string, b: string) => a + b),
   overload('add_uint64', '_+_(uint, uint): uint', (a: Uint, b: Uint) => toUint(a.value + b.value)),
   overload('subtract_double', '_-_(double, double): double', (a: number, b: number) => a - b),

@@ -13,7 +13,7 @@ import { validatePod } from '../../apiserver/validation/pods/pod.ts';
 import { LOOPBACK } from '../../linux/network.ts';
 import { notesOf } from '../../sim/notes.ts';
 import type { Simulation } from '../../sim/simulation.ts';
-import { yamlValue } from './kubeconfigs.ts';
+import { parseYamlCached } from './kubeconfigs.ts';
 import { images } from './manifests.ts';
 
 /** Returns the Pod with its defaults, or an error message. Drops unknown fields, as the real kubelet does. */
@@ -22,7 +22,7 @@ export async function decodeManifest(sim: Simulation, text: string): Promise<Pod
     `couldn't parse as pod(${why}), please check config file`;
   let pod: Pod;
   try {
-    const value = yamlValue(text);
+    const value = parseYamlCached(text);
     const { kind, apiVersion } = isJsonObject(value) ? value : {};
     if (!kind) return describeParseError(`Object 'Kind' is missing in '${JSON.stringify(value)}'`);
     if (kind !== 'Pod' || apiVersion !== 'v1')

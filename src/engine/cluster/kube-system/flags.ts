@@ -2,7 +2,7 @@
 import { knownFlags } from './known-flags.ts';
 
 /** Maps each flag's name, without the dashes, to its value. */
-export type Flags = ReadonlyMap<string, string>;
+export type ComponentFlags = ReadonlyMap<string, string>;
 
 /** Thrown when a component can't start. The message goes to the component's log. */
 export class StartError extends Error {
@@ -10,7 +10,7 @@ export class StartError extends Error {
 }
 
 /** Parses a program's arguments. Throws a StartError for a flag that the real program doesn't have. */
-export function parseFlags(program: keyof typeof knownFlags, args: readonly string[]): Flags {
+export function parseFlags(program: keyof typeof knownFlags, args: readonly string[]): ComponentFlags {
   const known = knownFlags[program].split(/\s+/);
   const flags = new Map<string, string>();
   const rest = [...args];
@@ -28,5 +28,5 @@ export function parseFlags(program: keyof typeof knownFlags, args: readonly stri
 }
 
 /** Lists the keys whose values differ between two maps, including keys that are only in one map. */
-export const differences = (a: Flags, b: Flags): string[] =>
+export const findChangedKeys = (a: ComponentFlags, b: ComponentFlags): string[] =>
   [...new Set([...a.keys(), ...b.keys()])].filter((name) => a.get(name) !== b.get(name));

@@ -8,7 +8,7 @@ import type { Pod } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { nodeNameOf, runtimes } from '../../containerd/tasks/task.ts';
 import { prefixEnd } from '../../etcd/etcd.ts';
-import { settingsOf } from '../../etcd/members/settings.ts';
+import { resolveEtcdSettings } from '../../etcd/members/settings.ts';
 import { kubeconfig } from '../../kubectl/clientcmd/kubeconfig.ts';
 import { notesOf } from '../../sim/notes.ts';
 import { changeFaults } from '../faults.ts';
@@ -16,8 +16,8 @@ import type { ClusterParts } from '../parts.ts';
 import { serviceNetwork } from '../service-network.ts';
 import { addOns, DNS_REPLICAS, NAMESPACE } from './add-ons.ts';
 import { configureKubelets } from './kubelet-start.ts';
-import { images, type Layout, manifestsOf } from './manifests.ts';
-import { placeFiles } from './node-files.ts';
+import { buildManifests, type ControlPlaneLayout, images } from './manifests.ts';
+import { writeKubeadmFiles } from './node-files.ts';
 import { installPrograms } from './programs/install-programs.ts';
 
 const POLL_INTERVAL = '100ms';
@@ -34,13 +34,13 @@ const systemPods = {
  * Installs the control plane, CoreDNS and kube-proxy, and waits until their Pods are ready.
  * @param notifyWrite reports an untraced etcd write, which starts the controllers that act on the object
  */
-export async function install(
+export async function installKubeSystem(
   parts: ClusterParts,
   notifyWrite: (folder: string, object: KubeObject) => void,
 ): Promise<void> {
   const { sim, trace, etcd, network, kubelets } = parts;
   const layout = layoutOf(parts);
-  const admin = new ApiClient(network.opened('kubeadm', kubeconfig.certificate), 'kubeadm');
+  const admin = new ApiClient(network.connectInstantly('kubeadm', kubeconfig.certificate), 'kubeadm');
   const before = etcd.revision;
   const changedEntries = () => etcd.peekRange(everything).filter(({ modRevision }) => modRevision > before);
   const startControllers = (): void => {
@@ -60,7 +60,7 @@ export async function install(
   trace.paused = true;
   const runningCounts = installPrograms(parts, layout);
   for (const node of runtimes(sim).values()) {
-    placeFiles(node, layout);
+    writeKubeadmFiles(node, layout);
     const isControlPlane = nodeNameOf(node) === layout.controlPlane;
     for (const image of isControlPlane ? Object.values(images) : [images['kube-proxy']])
       node.images.preload(image);
@@ -82,7 +82,7 @@ export async function install(
   }
 
   await configureKubelets(parts, layout);
-  const expected = manifestsOf(layout).size + DNS_REPLICAS + kubelets.length;
+  const expected = buildManifests(layout).size + DNS_REPLICAS + kubelets.length;
   const ready = (): number => pods().filter(isReady).length;
   await pollUntil(
     () => runningCounts.has('kube-apiserver') && ready() === expected,
@@ -103,9 +103,9 @@ export async function install(
   trace.paused = false;
 }
 
-function layoutOf({ kubelets: [first], options }: ClusterParts): Layout {
+function layoutOf({ kubelets: [first], options }: ClusterParts): ControlPlaneLayout {
   if (!first) throw new Error('The option kubeSystem needs a node for the control plane. Add one to nodes.');
-  const members = options.etcd ? settingsOf(options.etcd).members : 0;
+  const members = options.etcd ? resolveEtcdSettings(options.etcd).members : 0;
   return {
     controlPlane: first.nodeName,
     etcdMachines: Array.from({ length: members }, (_, index) => `etcd-${index + 1}`),

@@ -4,36 +4,36 @@ import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import { isJsonObject } from '../../api/object.ts';
 import { memoized } from '../../sim/memoized.ts';
 import { StartError } from './flags.ts';
-import { API_PORT, CONTROL_PLANE_ADDRESS, type Layout } from './manifests.ts';
+import { API_PORT, CONTROL_PLANE_ADDRESS, type ControlPlaneLayout } from './manifests.ts';
 
 /** Parses YAML, or throws a ParseError. Caches the result, because every cluster has the same files. */
-export const yamlValue: (text: string) => unknown = memoized((text) => readYaml(text).value);
+export const parseYamlCached: (text: string) => unknown = memoized((text) => readYaml(text).value);
 
 /** Parses YAML. If it's invalid, throws a StartError with the message from `describeError`. */
 export function parseYaml(text: string, describeError: (why: string) => string): unknown {
   try {
-    return yamlValue(text);
+    return parseYamlCached(text);
   } catch (error) {
     throw error instanceof ParseError ? new StartError(describeError(error.message)) : error;
   }
 }
 
 /** Flattens nested objects and lists into a map with keys such as `clusters.0.cluster.server`. */
-export function settingsIn(value: unknown, path = ''): Map<string, string> {
+export function flattenSettings(value: unknown, path = ''): Map<string, string> {
   if (!isJsonObject(value) && !Array.isArray(value))
     return new Map(value === null ? [] : [[path, String(value)]]);
   return new Map(
-    Object.entries(value).flatMap(([key, each]) => [...settingsIn(each, path ? `${path}.${key}` : key)]),
+    Object.entries(value).flatMap(([key, each]) => [...flattenSettings(each, path ? `${path}.${key}` : key)]),
   );
 }
 
-export const SERVER = 'clusters.0.cluster.server';
+export const SERVER_SETTING = 'clusters.0.cluster.server';
 
 /** Parses and flattens a kubeconfig. Throws a StartError if it's missing, is invalid or has no server. */
 export function readKubeconfig(path: string, text: string | undefined): Map<string, string> {
   if (text === undefined) throw new StartError(`stat ${path}: no such file or directory`);
-  const settings = settingsIn(parseYaml(text, (why) => `error loading config file "${path}": ${why}`));
-  if (!settings.has(SERVER))
+  const settings = flattenSettings(parseYaml(text, (why) => `error loading config file "${path}": ${why}`));
+  if (!settings.has(SERVER_SETTING))
     throw new StartError(
       'invalid configuration: no configuration has been provided, try setting KUBERNETES_MASTER environment variable',
     );
@@ -46,7 +46,7 @@ export function hostAndPortOf(url: string): { readonly host: string; readonly po
 }
 
 /** Whether `host` refers to the control plane node, as seen from the node `from`. */
-export const isControlPlane = (host: string, from: string, { controlPlane }: Layout): boolean =>
+export const isControlPlane = (host: string, from: string, { controlPlane }: ControlPlaneLayout): boolean =>
   [CONTROL_PLANE_ADDRESS, controlPlane].includes(host) ||
   (from === controlPlane && ['127.0.0.1', 'localhost'].includes(host));
 
@@ -63,7 +63,7 @@ export function dialError(url: string): string {
  * Returns the error that a client on the node `from` gets if `server` isn't the API server's URL. Doesn't
  * check whether the API server is running.
  */
-export function addressError(server: string, from: string, layout: Layout): string | undefined {
+export function addressError(server: string, from: string, layout: ControlPlaneLayout): string | undefined {
   const { host, port } = hostAndPortOf(server);
   if (!isControlPlane(host, from, layout) || port !== API_PORT) return dialError(server);
   return server.startsWith('http:') ? 'Client sent an HTTP request to an HTTPS server.' : undefined;

@@ -5,11 +5,11 @@
 import { isJsonObject } from '../../api/object.ts';
 import type { Kubelet } from '../../kubelet/kubelet.ts';
 import { notesOf, notSimulated } from '../../sim/notes.ts';
-import { differences, type Flags, parseFlags, StartError } from './flags.ts';
-import { parseYaml, readKubeconfig, SERVER, settingsIn } from './kubeconfigs.ts';
+import { type ComponentFlags, findChangedKeys, parseFlags, StartError } from './flags.ts';
+import { flattenSettings, parseYaml, readKubeconfig, SERVER_SETTING } from './kubeconfigs.ts';
 import { textAt } from './kubelet-unit.ts';
-import type { Layout } from './manifests.ts';
-import { filesOf, kubeletConfiguration, pemText, RUNTIME_ENDPOINT } from './node-files.ts';
+import type { ControlPlaneLayout } from './manifests.ts';
+import { kubeadmFilesOf, kubeletConfiguration, pemText, RUNTIME_ENDPOINT } from './node-files.ts';
 
 export interface KubeletSettings {
   readonly staticPodPath: string | undefined;
@@ -37,7 +37,11 @@ const SIMULATED_SETTING =
   /^(clusterDNS\.\d+|containerLogMax(Files|Size)|containerRuntimeEndpoint|singleProcessOOMKill|staticPodPath|authentication\.x509\.clientCAFile)$/;
 
 /** Reads and validates the kubelet's settings. Throws a StartError if a real kubelet would exit. */
-export function readSettings(kubelet: Kubelet, args: readonly string[], layout: Layout): KubeletSettings {
+export function readSettings(
+  kubelet: Kubelet,
+  args: readonly string[],
+  layout: ControlPlaneLayout,
+): KubeletSettings {
   const flags = withErrorPrefix('failed to parse kubelet flag', () => parseFlags('kubelet', args));
   const path = flags.get('config');
   const settings = path
@@ -45,7 +49,7 @@ export function readSettings(kubelet: Kubelet, args: readonly string[], layout: 
         readConfiguration(kubelet, path),
       )
     : new Map<string, string>();
-  for (const name of path ? differences(settings, settingsIn(kubeletConfiguration)) : [])
+  for (const name of path ? findChangedKeys(settings, flattenSettings(kubeletConfiguration)) : [])
     if (!SIMULATED_SETTING.test(name))
       noteNotSimulated(kubelet, `the kubelet's setting ${name.replace(/\.\d+.*/, '')}`);
   for (const [flag, value] of flags) {
@@ -98,7 +102,7 @@ function readConfiguration({ disk }: Kubelet, path: string): Map<string, string>
       'json: cannot unmarshal string into Go struct field KubeletConfiguration.clusterDNS of type []string',
   ].find(Boolean);
   if (decodeError) throw new StartError(fail(`failed to decode: ${decodeError}`));
-  return settingsIn(value);
+  return flattenSettings(value);
 }
 
 function readClientCa({ disk }: Kubelet, path: string | undefined): string | undefined {
@@ -107,22 +111,26 @@ function readClientCa({ disk }: Kubelet, path: string | undefined): string | und
   return text;
 }
 
-function readServerUrl(kubelet: Kubelet, flags: Flags, layout: Layout): string | undefined {
+function readServerUrl(
+  kubelet: Kubelet,
+  flags: ComponentFlags,
+  layout: ControlPlaneLayout,
+): string | undefined {
   const { disk, nodeName } = kubelet;
   const [path, bootstrap] = [flags.get('kubeconfig'), flags.get('bootstrap-kubeconfig')];
   if (!path) return undefined;
   try {
     const settings = readKubeconfig(path, textAt(disk, path));
-    const defaults = readKubeconfig(KUBECONFIG, filesOf(nodeName, layout).get(KUBECONFIG));
+    const defaults = readKubeconfig(KUBECONFIG, kubeadmFilesOf(nodeName, layout).get(KUBECONFIG));
     for (const [name, file] of settings)
       if (
         /\.(client-certificate|client-key|certificate-authority)$/.test(name) &&
         textAt(disk, file) === undefined
       )
         throw new StartError(`invalid configuration: unable to read ${file}: no such file or directory`);
-    if (differences(settings, defaults).some((name) => name !== SERVER))
+    if (findChangedKeys(settings, defaults).some((name) => name !== SERVER_SETTING))
       noteNotSimulated(kubelet, "changes to the kubelet's kubeconfig, except for its server");
-    return settings.get(SERVER);
+    return settings.get(SERVER_SETTING);
   } catch (error) {
     if (!(error instanceof StartError) || !bootstrap) throw error;
     // Without a usable kubeconfig, the kubelet tries to join the cluster again. That fails, because kubeadm

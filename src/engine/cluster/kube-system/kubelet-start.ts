@@ -14,8 +14,8 @@ import { decodeManifest } from './decode-manifest.ts';
 import { StartError } from './flags.ts';
 import { addressError } from './kubeconfigs.ts';
 import { type KubeletSettings, readSettings } from './kubelet-settings.ts';
-import { commandOf, readUnit } from './kubelet-unit.ts';
-import { type Layout, VERSION } from './manifests.ts';
+import { parseExecStart, readUnit } from './kubelet-unit.ts';
+import { type ControlPlaneLayout, VERSION } from './manifests.ts';
 import { warnOfMissingDns } from './missing-dns.ts';
 
 const RESTART_AFTER = '10s';
@@ -28,7 +28,7 @@ const API_SERVER_USER = 'kube-apiserver-kubelet-client';
  */
 export async function configureKubelets(
   { sim, trace, kubelets }: ClusterParts,
-  layout: Layout,
+  layout: ControlPlaneLayout,
 ): Promise<void> {
   /** The text of each node's kubelet.service, as of the last boot or `systemctl daemon-reload`. */
   const units = new Map<string, string>();
@@ -57,13 +57,13 @@ const logOf =
 async function startWithRetries(
   kubelet: Kubelet,
   unit: () => string,
-  layout: Layout,
+  layout: ControlPlaneLayout,
 ): Promise<KubeletSettings> {
   const { sim, nodeName, disk } = kubelet;
   const service = kubeletService(sim, nodeName);
   const logSystemd = (text: string): unknown => service.lines.push({ at: sim.now, by: 'systemd', text });
   for (let restarts = 1; ; restarts++) {
-    const [program = '', ...args] = commandOf(unit(), disk);
+    const [program = '', ...args] = parseExecStart(unit(), disk);
     service.commandLine = [program, ...args].join(' ');
     service.failure = undefined;
     let status: NonNullable<KubeletService['failure']>['status'] = '1/FAILURE';
@@ -88,7 +88,7 @@ async function startWithRetries(
  * Applies the settings and starts the static Pods. If the kubeconfig doesn't point to the API server, this
  * never returns, and the kubelet only runs static Pods.
  */
-async function run(kubelet: Kubelet, settings: KubeletSettings, layout: Layout): Promise<void> {
+async function run(kubelet: Kubelet, settings: KubeletSettings, layout: ControlPlaneLayout): Promise<void> {
   const { sim, nodeName: node, pleg } = kubelet;
   const { staticPodPath: path, clusterDns, server, trustsApiServer } = settings;
   const log = logOf(kubelet);

@@ -18,7 +18,7 @@ export const readUnit = (disk: Directory): string =>
  * Returns the unit's `ExecStart` command as a list of words, with variables expanded. Like systemd, reads
  * each `EnvironmentFile` at every start, even without a `daemon-reload`.
  */
-export function commandOf(unit: string, disk: Directory): string[] {
+export function parseExecStart(unit: string, disk: Directory): string[] {
   const lines = unit.replace(/\\\r?\n/g, ' ');
   const values = (key: string): string[] =>
     Array.from(lines.matchAll(new RegExp(`^[ \\t]*${key} *=(.*)$`, 'gm')), ([, value = '']) => value.trim());

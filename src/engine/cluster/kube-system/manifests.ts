@@ -9,7 +9,7 @@ import { KUBERNETES_VERSION } from '../../api/kubernetes-version.ts';
 import { LOOPBACK } from '../../linux/network.ts';
 
 /** Where the control plane runs. */
-export interface Layout {
+export interface ControlPlaneLayout {
   /** The name of the control plane node. */
   readonly controlPlane: string;
   /** The names of etcd's dedicated machines. Empty if etcd runs as a static Pod. */
@@ -29,7 +29,7 @@ export const images = {
   coredns: 'registry.k8s.io/coredns/coredns:v1.14.2',
 } as const;
 
-export type Component = keyof typeof images;
+export type SystemComponent = keyof typeof images;
 
 interface StaticPodConfig {
   /** The command-line flags, separated by white space. */
@@ -96,9 +96,12 @@ const scheduler: StaticPodConfig = {
   mounts: { kubeconfig: SCHEDULER_CONF },
 };
 
-export function manifestsOf({ controlPlane, etcdMachines }: Layout): ReadonlyMap<Component, Pod> {
+export function buildManifests({
+  controlPlane,
+  etcdMachines,
+}: ControlPlaneLayout): ReadonlyMap<SystemComponent, Pod> {
   const isLocal = etcdMachines.length === 0;
-  const configs: (readonly [Component, StaticPodConfig])[] = [
+  const configs: (readonly [SystemComponent, StaticPodConfig])[] = [
     ...(isLocal ? [['etcd', etcd(controlPlane)] as const] : []),
     ['kube-apiserver', apiServer(isLocal ? ['127.0.0.1'] : etcdMachines)],
     ['kube-controller-manager', controllerManager],
@@ -107,7 +110,7 @@ export function manifestsOf({ controlPlane, etcdMachines }: Layout): ReadonlyMap
   return new Map(configs.map(([name, config]) => [name, buildStaticPod(name, config)]));
 }
 
-function buildStaticPod(name: Component, { flags, requests, probe, mounts }: StaticPodConfig): Pod {
+function buildStaticPod(name: SystemComponent, { flags, requests, probe, mounts }: StaticPodConfig): Pod {
   const volumes = Object.entries(mounts);
   return {
     apiVersion: 'v1',

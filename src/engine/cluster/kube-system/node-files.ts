@@ -6,7 +6,7 @@ import { type Node, nodeNameOf } from '../../containerd/tasks/task.ts';
 import { file, makeDirectories, place } from '../../linux/files.ts';
 import { DNS_SERVER } from '../../linux/network.ts';
 import { memoized } from '../../sim/memoized.ts';
-import { type Layout, manifestsOf, PKI } from './manifests.ts';
+import { buildManifests, type ControlPlaneLayout, PKI } from './manifests.ts';
 
 export const MANIFESTS = '/etc/kubernetes/manifests';
 export const KUBELET_PROGRAM = '/usr/bin/kubelet';
@@ -78,14 +78,14 @@ function kubeconfigText(user: string, credentials: object): string {
 type Files = ReadonlyMap<string, string>;
 
 /** Returns the files that kubeadm writes on a node, as a map from path to text. */
-export const filesOf = (nodeName: string, layout: Layout): Files =>
+export const kubeadmFilesOf = (nodeName: string, layout: ControlPlaneLayout): Files =>
   buildFilesCached(JSON.stringify([nodeName, layout]));
 
 const buildFilesCached: (key: string) => Files = memoized((key) =>
-  buildFiles(...(JSON.parse(key) as [string, Layout])),
+  buildFiles(...(JSON.parse(key) as [string, ControlPlaneLayout])),
 );
 
-function buildFiles(nodeName: string, layout: Layout): Files {
+function buildFiles(nodeName: string, layout: ControlPlaneLayout): Files {
   const kubelet = { 'client-certificate': KUBELET_CLIENT, 'client-key': KUBELET_CLIENT };
   const files = new Map([
     ['/etc/default/kubelet', 'KUBELET_EXTRA_ARGS=\n'],
@@ -106,15 +106,15 @@ function buildFiles(nodeName: string, layout: Layout): Files {
   const embedded = { 'client-certificate-data': OMITTED, 'client-key-data': OMITTED };
   for (const [name, user] of Object.entries(users))
     files.set(`/etc/kubernetes/${name}.conf`, kubeconfigText(user, embedded));
-  for (const [name, pod] of manifestsOf(layout)) files.set(`${MANIFESTS}/${name}.yaml`, toYaml(pod));
+  for (const [name, pod] of buildManifests(layout)) files.set(`${MANIFESTS}/${name}.yaml`, toYaml(pod));
   if (layout.etcdMachines.length === 0)
     files.set(`/var/lib/etcd/${ETCD_DATABASE}`, "The contents of etcd's files aren't simulated.\n");
   return files;
 }
 
-export function placeFiles(node: Node, layout: Layout): void {
+export function writeKubeadmFiles(node: Node, layout: ControlPlaneLayout): void {
   const disk = nodeFiles(node);
   makeDirectories(disk, MANIFESTS);
-  for (const [path, text] of filesOf(nodeNameOf(node), layout))
+  for (const [path, text] of kubeadmFilesOf(nodeNameOf(node), layout))
     place(disk, path, file(text, /^\/etc\/kubernetes.*\.(conf|key|yaml)$/.test(path) ? 0o600 : 0o644));
 }

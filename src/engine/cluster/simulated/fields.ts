@@ -15,12 +15,12 @@ export interface FieldGroup {
   readonly remarks?: Readonly<Record<string, string>>;
   /** The fields that have no effect on an equivalent real cluster either, each with the reason. */
   readonly noEffect?: Readonly<Record<string, string>>;
-  readonly notSimulated?: Readonly<Record<string, Gap>>;
+  readonly notSimulated?: Readonly<Record<string, UnsimulatedField>>;
   /** The nested objects that another group describes, such as a Pod's `containers`. */
   readonly parts?: Readonly<Record<string, FieldGroup>>;
 }
 
-export interface Gap {
+export interface UnsimulatedField {
   /** A sentence that says what the simulation does instead. */
   readonly instead: string;
   /** Values of the field that are simulated, and so need no note. */
@@ -33,16 +33,16 @@ const featureGate = 'Its feature gate is off, so the API server drops it.';
 const noSeLinux = "The nodes don't have SELinux.";
 const noWindows = "It's only for Windows nodes.";
 const noBalancer = "The cluster has no load balancer, so a Service's external address stays pending.";
-const toThePod: Gap = { instead: "The kubelet connects to the Pod's own address." };
-const probesThePod: Gap = {
+const toThePod: UnsimulatedField = { instead: "The kubelet connects to the Pod's own address." };
+const probesThePod: UnsimulatedField = {
   instead: `${toThePod.instead} With hostNetwork, 127.0.0.1 works too.`,
   withHostNetwork: '127.0.0.1',
 };
-const notMounted: Gap = {
+const notMounted: UnsimulatedField = {
   instead: "The volume can't be mounted. Use a claim with the default StorageClass.",
 };
-const noDevices: Gap = { instead: 'No Pod gets a device.' };
-const emptyVolume: Gap = { instead: 'The new volume is empty.' };
+const noDevices: UnsimulatedField = { instead: 'No Pod gets a device.' };
+const emptyVolume: UnsimulatedField = { instead: 'The new volume is empty.' };
 
 const networkVolumes = { nfs: notMounted, iscsi: notMounted, fc: notMounted, flexVolume: notMounted };
 const driverVolumes =

@@ -14,7 +14,7 @@ const WITH_SPECS =
 export const RARE_FIELDS: RegExp =
   /"(host|hostIP|service|httpHeaders|scheme|claims|resourceClaims|mountPropagation|mountOptions|dnsConfig|supplementalGroupsPolicy|fsGroupChangePolicy|nfs|iscsi|fc|flexVolume|dataSource\w*|volumeAttributesClassName|loadBalancerSourceRanges|healthCheckNodePort|kubernetes.io\/\w+-bandwidth)":|"cpu":"\d+[A-Z]/;
 
-export function watchFields(sim: Simulation, trace: Trace): void {
+export function watchForUnsimulatedFields(sim: Simulation, trace: Trace): void {
   trace.subscribe(({ kind, data }) => {
     if (kind !== 'etcd.put' || !WITH_SPECS.test(data.key)) return;
     const object = data.value as KubeObject & { readonly spec?: object };

@@ -5,7 +5,7 @@
 import { deepEqual, type KubeObject } from '../../api/object.ts';
 import type { ClusterRole, RoleBinding } from '../../api/types/rbac-v1.ts';
 import type { ApiServer } from '../../apiserver/api-server.ts';
-import { metadataFor } from '../../apiserver/endpoints/draft.ts';
+import { fillSystemMetadata } from '../../apiserver/endpoints/draft.ts';
 import type { Resource } from '../../apiserver/resource.ts';
 import { findKind } from '../../apiserver/resources/registry.ts';
 import { wholeBootstrapPolicy } from '../../plugin-api/authorization/bootstrap-policy/whole-policy.ts';
@@ -23,7 +23,7 @@ export async function reconcileDefaultRoles(server: ApiServer): Promise<void> {
     const { namespace = '', name = '' } = wanted.metadata;
     const existing = storage.cached(resource, namespace, name);
     if (!existing)
-      await storage.create(resource, { ...wanted, metadata: metadataFor(server, wanted.metadata) });
+      await storage.create(resource, { ...wanted, metadata: fillSystemMetadata(server, wanted.metadata) });
     else if (!deepEqual(mergeDefaults(existing, wanted), existing))
       await storage.update(resource, namespace, name, (current) => mergeDefaults(current, wanted));
   }

@@ -15,7 +15,7 @@ const COMPACTION_WRITES = 10_000;
 const COUNTERS_MAX = 10_000;
 
 /** Regularly compacts etcd up to the previous round's revision, and drops the recorded requests. */
-export async function forgetThePast({ sim, requestTotals }: ApiServer, etcd: Etcd): Promise<never> {
+export async function compactPeriodically({ sim, requestTotals }: ApiServer, etcd: Etcd): Promise<never> {
   let last = { revision: etcd.revision, at: sim.now };
   for (;;) {
     await sim.sleep('1s');

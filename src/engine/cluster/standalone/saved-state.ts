@@ -33,7 +33,7 @@ export interface SavedState {
 export const ALL_KEYS: KeyRange = { key: '/registry/', rangeEnd: prefixEnd('/registry/') };
 
 /** Converts a write to plain data. Computing its managedFields lets the API server forget old versions. */
-export function savedWrite({ key, value, modRevision }: KeyValue, storage: Storage): SavedWrite {
+export function toSavedWrite({ key, value, modRevision }: KeyValue, storage: Storage): SavedWrite {
   const object = value as KubeObject | undefined;
   const managedFields =
     object && storage.ownership(object)?.entries((live, write) => deepFreeze(afterWrite(live, write)));
@@ -41,7 +41,11 @@ export function savedWrite({ key, value, modRevision }: KeyValue, storage: Stora
 }
 
 /** The state of a cluster that's created at `now`, including objects that are usually created on demand. */
-export function firstState(nodes: readonly NodeOptions[], seed: number, now: Micros): Promise<SavedState> {
+export function createInitialState(
+  nodes: readonly NodeOptions[],
+  seed: number,
+  now: Micros,
+): Promise<SavedState> {
   const sim = new Simulation({ seed });
   const trace = new Trace(sim);
   const etcd = new Etcd(sim, trace);
@@ -51,7 +55,7 @@ export function firstState(nodes: readonly NodeOptions[], seed: number, now: Mic
     server.seed(initialObjects(nodes));
     await server.makeRoles();
     openBuiltInKinds(server);
-    const writes = etcd.peekRange(ALL_KEYS).map((kv) => savedWrite(kv, server.storage));
+    const writes = etcd.peekRange(ALL_KEYS).map((kv) => toSavedWrite(kv, server.storage));
     const dated = JSON.stringify(writes).replace(
       /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d/g,
       rfc3339(now).slice(0, -1),
@@ -64,7 +68,7 @@ export function firstState(nodes: readonly NodeOptions[], seed: number, now: Mic
  * Restores a saved state into a new etcd, and starts an API server on it. Each object keeps its
  * resourceVersion. Must be called in a simulated process.
  */
-export async function restoredServer(state: SavedState, options: ApiServerOptions): Promise<ApiServer> {
+export async function restoreServer(state: SavedState, options: ApiServerOptions): Promise<ApiServer> {
   const { etcd, trace } = options;
   for (const { key, object, revision } of state.writes.toSorted((a, b) => a.revision - b.revision))
     etcd.load(key, deepFreeze(object), revision);

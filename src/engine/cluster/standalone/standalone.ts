@@ -26,19 +26,19 @@ import type { Micros } from '../../sim/time.ts';
 import { Trace } from '../../trace/trace.ts';
 import { Network } from '../../wire/dial-tcp-tls.ts';
 import { OutsideClients, type ServeOptions } from '../../wire/http/outside-clients.ts';
-import { idleKinds, idleNote, kindNameOf } from '../idle-reasons.ts';
+import { describeIdleKind, idleKinds, kindNameOf } from '../idle-reasons.ts';
 import { startKubeProxies } from '../kube-proxies.ts';
 import { provideNetwork } from '../provide-network.ts';
 import { serviceNetwork } from '../service-network.ts';
 import { reconcileDefaultRoles } from './default-roles.ts';
-import { expireSavedEvents, forgetThePast } from './housekeeping.ts';
+import { compactPeriodically, expireSavedEvents } from './housekeeping.ts';
 import {
   ALL_KEYS,
   openBuiltInKinds,
-  restoredServer,
+  restoreServer,
   type SavedState,
   type SavedWrite,
-  savedWrite,
+  toSavedWrite,
 } from './saved-state.ts';
 
 export interface StandaloneOptions extends Pick<ServeOptions, 'wallClock'> {
@@ -57,9 +57,9 @@ export interface StandaloneOptions extends Pick<ServeOptions, 'wallClock'> {
   readonly disabledAdmissionPlugins: readonly string[];
   readonly sign: OutsideSigner;
   /** Called with each write, before any client learns about it. */
-  written(write: SavedWrite): void;
+  onWrite(write: SavedWrite): void;
   /** Called with an unexpected error in a request, or in one of the cluster's processes. */
-  failed(error: unknown): void;
+  onError(error: unknown): void;
   /** Called with each line of the components' log. */
   log(line: string): void;
 }
@@ -84,7 +84,7 @@ export async function startStandalone(options: StandaloneOptions): Promise<Outsi
     void sim
       .call('the cluster', () => sim.block('a failure', () => {}))
       .catch((error: unknown) => {
-        options.failed(error);
+        options.onError(error);
         listenForFailure();
       });
   listenForFailure();
@@ -98,22 +98,22 @@ async function startComponents(sim: Simulation, options: StandaloneOptions): Pro
   trace.paused = true;
   const etcd = new Etcd(sim, trace);
   const admission = createAdmissionChain({ disabled: options.disabledAdmissionPlugins });
-  const server = await restoredServer(state, { sim, trace, etcd, admission });
+  const server = await restoreServer(state, { sim, trace, etcd, admission });
   server.tokens.key = options.tokenKey;
   server.failed = (error) => {
-    if (!(error instanceof StatusError || error instanceof EtcdError)) options.failed(error);
+    if (!(error instanceof StatusError || error instanceof EtcdError)) options.onError(error);
   };
   const network = new Network(sim, trace, server);
   provideNetwork(sim, () => serviceNetwork(sim, network));
   const connect: Parts['connect'] = (name, commonName, organizations = []) =>
-    new ApiClient(network.opened(name, { commonName, organizations }), name);
+    new ApiClient(network.connectInstantly(name, { commonName, organizations }), name);
 
   const controllers = options.controllers ? new ControllerManager({ sim, connect }) : undefined;
   const notifyControllers = ({ key, object }: SavedWrite): void =>
     controllers?.written(key.split('/')[2] ?? '', object);
   const noteIdleKind = createIdleKindLogger(sim);
   followWrites(etcd, server, (write) => {
-    options.written(write);
+    options.onWrite(write);
     noteIdleKind(write);
     notifyControllers(write);
   });
@@ -124,7 +124,7 @@ async function startComponents(sim: Simulation, options: StandaloneOptions): Pro
     await new Scheduler({ sim, trace, client: connect('kube-scheduler', 'system:kube-scheduler') }).start();
   await startKubelets(options.kubelets, { sim, trace, server, connect });
   startKubeProxies(sim, network);
-  sim.spawn('compaction', () => forgetThePast(server, etcd));
+  sim.spawn('compaction', () => compactPeriodically(server, etcd));
   sim.spawn('expiry of saved Events', () => expireSavedEvents(sim, etcd, state));
   return network;
 }
@@ -136,7 +136,7 @@ function createIdleKindLogger(sim: Simulation): (write: SavedWrite) => void {
     const why = object && !seen.has(object.kind) && idleKinds[kindNameOf(object)];
     if (!why) return;
     seen.add(object.kind);
-    sim.log(idleNote(object.kind, why));
+    sim.log(describeIdleKind(object.kind, why));
   };
 }
 
@@ -144,7 +144,7 @@ function followWrites(etcd: Etcd, { sim, storage }: ApiServer, onWrite: (write: 
   const { responses } = etcd.watch(ALL_KEYS);
   sim.spawn('writes to etcd', async () => {
     for (let response = await responses.receive(); response; response = await responses.receive())
-      for (const { kv } of response.events) onWrite(savedWrite(kv, storage));
+      for (const { kv } of response.events) onWrite(toSavedWrite(kv, storage));
   });
 }
 

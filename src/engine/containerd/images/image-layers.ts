@@ -20,7 +20,7 @@ import {
 import { overlay, upperLayer } from '../../linux/overlay.ts';
 import type { Task } from '../tasks/task.ts';
 import { volumesOf } from './image-folders.ts';
-import { installPathOf, lacksShell, mayHave, onlyProgram, programsOf } from './image-programs.ts';
+import { installPathOf, lacksShell, mayHaveProgram, onlyProgram, programsOf } from './image-programs.ts';
 import { addNginx, nginxScripts } from './nginx-layers.ts';
 import type { RegistryImage } from './registry.ts';
 
@@ -31,7 +31,7 @@ const likelyTools = 'curl wget ps ping nc nslookup dig host ip ifconfig netstat 
  * Builds a directory tree for each layer, base first. The image's own programs go in the largest non-base
  * layer.
  */
-export function layersOf(image: RegistryImage): Directory[] {
+export function buildImageLayers(image: RegistryImage): Directory[] {
   const { repository, tag } = image.reference;
   const only = onlyProgram(image);
   if (only) return [directory([[only, executable()]])];
@@ -78,10 +78,10 @@ function releaseOf(repository: string, tag: string): string | undefined {
  * Merges the layers of a container's image into a new tree. Adds the container's executable if it's missing
  * but the real image might have it.
  */
-export function imageFiles({ image, spec: { process } }: Task): Directory {
-  const root = layersOf(image).reduce(overlay);
+export function buildImageFiles({ image, spec: { process } }: Task): Directory {
+  const root = buildImageLayers(image).reduce(overlay);
   const [program] = process.args;
-  if (!program || !mayHave(image, program) || programsOf(image).own.includes(program)) return root;
+  if (!program || !mayHaveProgram(image, program) || programsOf(image).own.includes(program)) return root;
   const path = program.includes('/') ? absolutePath(program, process.cwd) : `/usr/bin/${program}`;
   // Only handle ENOENT. runc reports other errors later, such as a parent directory that's really a file.
   if (errnoOf(() => find(root, path))?.code === 'ENOENT') place(root, path, executable());
@@ -89,10 +89,10 @@ export function imageFiles({ image, spec: { process } }: Task): Directory {
 }
 
 /** Returns the container's writable layer: everything that it has changed outside its mounts. */
-export function writtenBy(task: Task): Directory {
+export function writableLayerOf(task: Task): Directory {
   if (!task.files) return directory();
   const mounted = task.files.mounts.map(({ path }) => path);
-  return upperLayer(imageFiles(task), task.files.root, mounted);
+  return upperLayer(buildImageFiles(task), task.files.root, mounted);
 }
 
 /** The source of the server in Kubernetes' basics tutorial. userland/servers/apps.ts simulates it. */

@@ -69,13 +69,13 @@ const MADE_UP =
   /nope|no-?such|exist|not-?(found|here|real|there)|missing|invalid|wrong|broken|bogus|fake|typo|^bad(-?tag)?$/;
 
 /** Guesses whether a digest came from a real registry. Placeholders such as `sha256:0000…` don't pass. */
-export const isPlausible = (digest: string): boolean =>
+export const isPlausibleDigest = (digest: string): boolean =>
   /^sha256:[\da-f]{64}$/.test(digest) && new Set(digest.slice(7)).size > 10 && !/1234567|abcdef/.test(digest);
 
 export const isMistypedHost = (registry: string): boolean => isTypo(registry, hosts);
 
 /** Guesses whether an image would exist in a real registry. */
-export function exists(reference: ImageReference): boolean {
+export function imageExists(reference: ImageReference): boolean {
   const { repository, tag } = reference;
   const name = repository.replace(/^library\//, '');
   const isOfficial = official.includes(name) || isInCatalog({ ...reference, registry: 'docker.io' });

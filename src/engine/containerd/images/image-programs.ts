@@ -121,7 +121,7 @@ export function lacksShell({ reference }: RegistryImage): boolean {
 }
 
 /** Guesses whether the real image has `program` (a name or a path), even though our layers don't. */
-export function mayHave(image: RegistryImage, program: string): boolean {
+export function mayHaveProgram(image: RegistryImage, program: string): boolean {
   if (onlyProgram(image)) return false;
   const listed = kubernetesPrograms(image.reference);
   if (listed) return listed.includes(inPath.exec(program)?.[1] ?? program);

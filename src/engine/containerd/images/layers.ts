@@ -4,7 +4,7 @@ import { type Directory, parentOf } from '../../linux/files.ts';
 import { leavesOf } from '../../linux/overlay.ts';
 import { SNAPSHOTS } from '../node/node-files.ts';
 import type { Node, Task } from '../tasks/task.ts';
-import { layersOf, writtenBy } from './image-layers.ts';
+import { buildImageLayers, writableLayerOf } from './image-layers.ts';
 
 /** One layer of a container's files. */
 export interface Layer {
@@ -66,13 +66,13 @@ export function containerLayers({ images }: Node, task: Task): Layers {
       deleted: paths(true),
     };
   };
-  const trees = layersOf(task.image);
+  const trees = buildImageLayers(task.image);
   return new Layers(
     task.image.layers.map(({ digest, size }, index) => ({
       digest,
       bytes: size,
       ...layer(digest, trees[index] as Directory),
     })),
-    layer(task.id, writtenBy(task)),
+    layer(task.id, writableLayerOf(task)),
   );
 }

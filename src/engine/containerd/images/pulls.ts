@@ -61,7 +61,7 @@ function rowOf(request: RegistryRequest): TableCell[] {
  * Reads the registry requests for an image from the trace. `name` can have any form, such as `nginx` or
  * `nginx:latest`. The result covers all of the image's tags, even if `name` has one.
  */
-export function pullsOf(events: Iterable<TraceEvent>, name: string): Pulls {
+export function readPulls(events: Iterable<TraceEvent>, name: string): Pulls {
   const reference = parseReference(name);
   const repository = `/v2/${reference.repository}/`;
   const requests: { -readonly [K in keyof RegistryRequest]: RegistryRequest[K] }[] = [];

@@ -5,7 +5,7 @@ import { type AuthConfig, CriError } from '../../api/types/cri-v1.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { millis, seconds } from '../../sim/time.ts';
 import type { Emit } from '../../trace/trace.ts';
-import { exists, isMistypedHost, isPlausible } from './image-names.ts';
+import { imageExists, isMistypedHost, isPlausibleDigest } from './image-names.ts';
 import { type Descriptor, digestOf, type Registry, type RegistryImage } from './registry.ts';
 
 /** A node's connection to the registry. */
@@ -28,9 +28,9 @@ const ADDRESS = '192.0.2.1:443';
 const RETRY_MICROS = millis(9);
 
 /** Returns the image with this name, or undefined. If the name has both a tag and a digest, the digest wins. */
-export function resolve(registry: Registry, name: string): RegistryImage | undefined {
+export function resolveImage(registry: Registry, name: string): RegistryImage | undefined {
   const reference = parseReference(name);
-  const tagged = exists(reference) ? registry.image(reference) : undefined;
+  const tagged = imageExists(reference) ? registry.image(reference) : undefined;
   const [, digest] = name.split('@');
   if (!digest) return tagged;
   const known = [...registry.images.values()].find(
@@ -39,7 +39,9 @@ export function resolve(registry: Registry, name: string): RegistryImage | undef
       image.reference.registry === reference.registry &&
       image.reference.repository === reference.repository,
   );
-  return known ?? (isPlausible(digest) && tagged ? registry.image({ ...reference, digest }) : undefined);
+  return (
+    known ?? (isPlausibleDigest(digest) && tagged ? registry.image({ ...reference, digest }) : undefined)
+  );
 }
 
 /** Answers the HEAD request that starts a pull. Returns the image, or rejects with a CriError. */
@@ -83,14 +85,18 @@ export async function answerHead(
       throw failure('Unknown', `unexpected status from HEAD request to ${url}: 401 Unauthorized`);
     }
   }
-  const image = resolve(puller.registry, name);
+  const image = resolveImage(puller.registry, name);
   if (image) return image;
   traceErrorResponse(404);
   throw failure('NotFound', `${wanted}: not found`);
 }
 
 /** The error for content that doesn't match the requested digest. Source: plugins/content/local/writer.go. */
-export function damaged(image: RegistryImage, { digest, mediaType }: Descriptor, content: string): CriError {
+export function digestMismatchError(
+  image: RegistryImage,
+  { digest, mediaType }: Descriptor,
+  content: string,
+): CriError {
   const kind = /image\.(\w+)/.exec(mediaType)?.[1];
   return new CriError(
     'FailedPrecondition',

@@ -7,33 +7,33 @@ import { Status } from '../on-demand-methods.ts';
 import { logPathOf } from '../tasks/container-log.ts';
 import { completeSpec } from '../tasks/made-containers.ts';
 import type { Node, Sandbox, Task } from '../tasks/task.ts';
-import { type Command, formatted, withId } from './crictl-command.ts';
+import { type CrictlCommand, findByIdPrefix, formatOutput } from './crictl-command.ts';
 
 const FLAGS = 'output,o: template: quiet,q';
 
 const createInspectCommand = <T extends Sandbox | Task>(
   itemsOf: (node: Node) => ReadonlyMap<string, T>,
   statusOf: (owner: T) => object,
-): Command => ({
+): CrictlCommand => ({
   flags: FLAGS,
   run(node, flags) {
     const [first, ...others] = flags.operands;
     const answers = [first, ...others].map((prefix) => {
-      const owner = withId(node, itemsOf(node), prefix);
+      const owner = findByIdPrefix(node, itemsOf(node), prefix);
       const info = { pid: node.runc.pid(owner.id), runtimeSpec: completeSpec(owner.spec) };
-      return formatted({ ...(!flags.has('quiet') && { info }), status: statusOf(owner) }, flags);
+      return formatOutput({ ...(!flags.has('quiet') && { info }), status: statusOf(owner) }, flags);
     });
     return answers.join('');
   },
 });
 
-export const inspect: Command = createInspectCommand(({ tasks }) => tasks, containerStatus);
-export const inspectp: Command = createInspectCommand(({ sandboxes }) => sandboxes, sandboxStatus);
+export const inspect: CrictlCommand = createInspectCommand(({ tasks }) => tasks, containerStatus);
+export const inspectp: CrictlCommand = createInspectCommand(({ sandboxes }) => sandboxes, sandboxStatus);
 
 /** `crictl info` prints the runtime's status. The real command also prints containerd's configuration. */
-export const info: Command = {
+export const info: CrictlCommand = {
   flags: FLAGS,
-  run: async (node, flags) => formatted(await Status(node, {}), flags),
+  run: async (node, flags) => formatOutput(await Status(node, {}), flags),
 };
 
 export function containerStatus(task: Task): object {

@@ -1,14 +1,14 @@
 /** `crictl ps`, `pods` and `images`. */
 import { formatReference } from '../../api/image-reference.ts';
 import { UsageError } from '../../userland/options.ts';
-import { columns, joined } from '../../userland/program.ts';
+import { formatColumns, joinLines } from '../../userland/program.ts';
 import { criImage } from '../images/image-store.ts';
 import type { RegistryImage } from '../images/registry.ts';
 import type { Node, Sandbox, Task } from '../tasks/task.ts';
-import { type Command, formatted } from './crictl-command.ts';
+import { type CrictlCommand, formatOutput } from './crictl-command.ts';
 import { containerStatus, sandboxStatus } from './crictl-inspect.ts';
 import { sandboxOf } from './kernel.ts';
-import { countIn, patternIn, type ToolFlags } from './tool-flags.ts';
+import { parseInteger, parseRegExp, type ToolFlags } from './tool-flags.ts';
 
 const states = {
   CONTAINER_CREATED: 'Created',
@@ -21,7 +21,7 @@ const states = {
 const OUTPUT_FLAGS = 'quiet,q no-trunc output,o:';
 const FILTERS = 'id: name: namespace: state,s: label: latest,l last,n:';
 
-export const ps: Command = {
+export const ps: CrictlCommand = {
   flags: `${OUTPUT_FLAGS} ${FILTERS} all,a pod,p: image:`,
   run(node, flags) {
     const showsAll = ['all', 'state', 'latest', 'last'].some((name) => flags.has(name));
@@ -33,8 +33,8 @@ export const ps: Command = {
         (!wanted || matchesImage(image, wanted)),
     );
     const matches = applyFilters(tasks, flags);
-    if (!isTable(flags)) return formatted({ containers: matches.map(containerStatus) }, flags);
-    if (flags.has('quiet')) return joined(matches.map(({ id }) => id));
+    if (!isTable(flags)) return formatOutput({ containers: matches.map(containerStatus) }, flags);
+    if (flags.has('quiet')) return joinLines(matches.map(({ id }) => id));
     const rows = matches.map((task) => [
       truncateId(task.id, flags),
       truncateId(task.image.config.digest, flags),
@@ -57,17 +57,17 @@ export const ps: Command = {
       'POD',
       'NAMESPACE',
     ];
-    return columns([titles, ...rows], 3);
+    return formatColumns([titles, ...rows], 3);
   },
 };
 
 /** `crictl pods` lists the sandboxes. We omit the RUNTIME column, which would be the same for every Pod. */
-export const pods: Command = {
+export const pods: CrictlCommand = {
   flags: `${OUTPUT_FLAGS} ${FILTERS}`,
   run(node, flags) {
     const matches = applyFilters([...node.sandboxes.values()], flags);
-    if (!isTable(flags)) return formatted({ items: matches.map(sandboxStatus) }, flags);
-    if (flags.has('quiet')) return joined(matches.map(({ id }) => id));
+    if (!isTable(flags)) return formatOutput({ items: matches.map(sandboxStatus) }, flags);
+    if (flags.has('quiet')) return joinLines(matches.map(({ id }) => id));
     const rows = matches.map((sandbox) => {
       const { name, namespace, attempt = 0 } = sandbox.config.metadata;
       return [
@@ -79,19 +79,19 @@ export const pods: Command = {
         String(attempt),
       ];
     });
-    return columns([['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT'], ...rows], 3);
+    return formatColumns([['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT'], ...rows], 3);
   },
 };
 
-export const images: Command = {
+export const images: CrictlCommand = {
   flags: `${OUTPUT_FLAGS} digests`,
   run(node, flags) {
     const [wanted] = flags.operands.filter((word) => word !== 'ls' && word !== 'list');
     const matches = [...node.images.images.values()].filter(
       (image) => !wanted || matchesImage(image, wanted),
     );
-    if (!isTable(flags)) return formatted({ images: matches.map(criImage) }, flags);
-    if (flags.has('quiet')) return joined(matches.map(({ config }) => config.digest));
+    if (!isTable(flags)) return formatOutput({ images: matches.map(criImage) }, flags);
+    if (flags.has('quiet')) return joinLines(matches.map(({ config }) => config.digest));
     const rows = matches.map((image) => {
       const { registry, repository, tag } = image.reference;
       const bytes = Number(criImage(image).size);
@@ -100,7 +100,7 @@ export const images: Command = {
       return [`${registry}/${repository}`, tag, ...ids, size];
     });
     const table = [['IMAGE', 'TAG', 'DIGEST', 'IMAGE ID', 'SIZE'], ...rows.sort()];
-    return columns(flags.has('digests') ? table : table.map((row) => row.toSpliced(2, 1)), 3);
+    return formatColumns(flags.has('digests') ? table : table.map((row) => row.toSpliced(2, 1)), 3);
   },
 };
 
@@ -115,13 +115,13 @@ function matchesImage({ reference, config }: RegistryImage, name: string): boole
 
 /** Applies the filters that containers and sandboxes share. The newest comes first. */
 function applyFilters<T extends Sandbox | Task>(all: readonly T[], flags: ToolFlags): T[] {
-  const name = patternIn(flags.get('name') ?? '');
-  const namespace = patternIn(flags.get('namespace') ?? '');
+  const name = parseRegExp(flags.get('name') ?? '');
+  const namespace = parseRegExp(flags.get('namespace') ?? '');
   const state = flags.get('state')?.toLowerCase();
   const known = Object.values(states).map((each) => each.toLowerCase());
   if (state && !known.includes(state)) throw new UsageError(`--state should be one of ${known.join(', ')}`);
   const labels = flags.all('label').map((label) => label.split('='));
-  const count = flags.has('latest') ? 1 : countIn(flags.get('last') ?? '0');
+  const count = flags.has('latest') ? 1 : parseInteger(flags.get('last') ?? '0');
   return all
     .filter(
       (owner) =>

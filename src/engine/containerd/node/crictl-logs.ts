@@ -1,15 +1,21 @@
 /** `crictl logs`, which reads a container's log file from the node's disk. */
-import { type LogLine, logFileAt, logFormatter, logLinesIn, missingLogError } from '../../linux/log-files.ts';
+import {
+  type LogLine,
+  logFileAt,
+  logFormatter,
+  missingLogError,
+  parseLogLines,
+} from '../../linux/log-files.ts';
 import { type Micros, micros, parseDuration, parseRfc3339, rfc3339 } from '../../sim/time.ts';
 import { UsageError } from '../../userland/options.ts';
 import { logPathOf } from '../tasks/container-log.ts';
-import { type Command, withId } from './crictl-command.ts';
-import { countIn, lastOf } from './tool-flags.ts';
+import { type CrictlCommand, findByIdPrefix } from './crictl-command.ts';
+import { parseInteger, takeLast } from './tool-flags.ts';
 
-export const logs: Command = {
+export const logs: CrictlCommand = {
   flags: 'follow,f previous,p tail: since: timestamps,t',
   async run(node, flags, process) {
-    const task = withId(node, node.tasks, flags.operands[0]);
+    const task = findByIdPrefix(node, node.tasks, flags.operands[0]);
     const { name, attempt = 0 } = task.config.metadata;
     const isPrevious = flags.has('previous');
     const path = isPrevious ? logPathOf(task).replace(/\d+\.log$/, `${attempt - 1}.log`) : logPathOf(task);
@@ -18,7 +24,7 @@ export const logs: Command = {
       throw new UsageError(`previous terminated container ${name} not found`);
     if (task.log && !files.exists(path)) throw new UsageError(missingLogError(files.root, path));
     const since = parseSince(flags.get('since') ?? '', node.sim.now);
-    const read = (): LogLine[] => logLinesIn(files.exists(path) ? files.read(path, user) : '');
+    const read = (): LogLine[] => parseLogLines(files.exists(path) ? files.read(path, user) : '');
     const format = logFormatter(flags.has('timestamps'));
     const print = async (lines: readonly LogLine[]): Promise<void> => {
       for (const line of lines) {
@@ -27,14 +33,14 @@ export const logs: Command = {
         await (line.stream === 'stderr' ? process.errors.write(text, process.wait) : process.print(text));
       }
     };
-    const tail = countIn(flags.get('tail') ?? '-1');
+    const tail = parseInteger(flags.get('tail') ?? '-1');
     let file = logFileAt(files.root, path);
     let seenLines = read();
-    await print(tail < 0 ? seenLines : lastOf(seenLines, tail));
+    await print(tail < 0 ? seenLines : takeLast(seenLines, tail));
     while (flags.has('follow') && !isPrevious && task.state === 'CONTAINER_RUNNING') {
       await process.sleep('1s');
       const { length } = seenLines;
-      seenLines = logLinesIn(file?.text ?? '');
+      seenLines = parseLogLines(file?.text ?? '');
       await print(seenLines.slice(length));
       const reopened = logFileAt(files.root, path);
       if (!reopened || reopened === file) continue;

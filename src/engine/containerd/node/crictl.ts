@@ -6,15 +6,15 @@
 import { CriError } from '../../api/types/cri-v1.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { UsageError } from '../../userland/options.ts';
-import { unsimulated } from '../../userland/unsimulated.ts';
+import { describeUnsimulated } from '../../userland/unsimulated.ts';
 import { RemoveContainer, RemovePodSandbox, StopContainer, StopPodSandbox } from '../on-demand-methods.ts';
 import { pullImage } from '../pull-image.ts';
 import type { Node } from '../tasks/task.ts';
-import { type Command, withId } from './crictl-command.ts';
+import { type CrictlCommand, findByIdPrefix } from './crictl-command.ts';
 import { info, inspect, inspectp } from './crictl-inspect.ts';
 import { images, pods, ps } from './crictl-lists.ts';
 import { logs } from './crictl-logs.ts';
-import { countIn, readToolFlags } from './tool-flags.ts';
+import { parseInteger, readToolFlags } from './tool-flags.ts';
 import { isStopped } from './units.ts';
 
 const SOCKET = '/run/containerd/containerd.sock';
@@ -28,15 +28,15 @@ const GLOBAL_FLAGS = 'runtime-endpoint,r: image-endpoint,i: timeout,t: debug,D v
 const forEachId = <T>(
   flags: string,
   itemsOf: (node: Node) => ReadonlyMap<string, T>,
-  act: (owner: T, ...call: Parameters<Command['run']>) => Promise<string>,
-): Command => ({
+  act: (owner: T, ...call: Parameters<CrictlCommand['run']>) => Promise<string>,
+): CrictlCommand => ({
   flags: `all,a ${flags}`,
   async run(node, parsedFlags, process) {
     const all = itemsOf(node);
     const ids = parsedFlags.has('all') ? [...all.keys()] : parsedFlags.operands;
     if (ids.length === 0 && !parsedFlags.has('all')) throw new UsageError('ID cannot be empty');
     for (const id of ids)
-      await process.print(`${await act(withId(node, all, id), node, parsedFlags, process)}${id}\n`);
+      await process.print(`${await act(findByIdPrefix(node, all, id), node, parsedFlags, process)}${id}\n`);
     return '';
   },
 });
@@ -44,7 +44,7 @@ const forEachId = <T>(
 const containers = ({ tasks }: Node): Node['tasks'] => tasks;
 const sandboxes = (node: Node): Node['sandboxes'] => node.sandboxes;
 
-const commands: ReadonlyMap<string, Command> = new Map(
+const commands: ReadonlyMap<string, CrictlCommand> = new Map(
   Object.entries({
     ps,
     pods,
@@ -56,7 +56,10 @@ const commands: ReadonlyMap<string, Command> = new Map(
     inspectp,
     info,
     stop: forEachId('timeout,t:', containers, async ({ id }, node, flags) => {
-      await StopContainer(node, { containerId: id, timeout: String(countIn(flags.get('timeout') ?? '0')) });
+      await StopContainer(node, {
+        containerId: id,
+        timeout: String(parseInteger(flags.get('timeout') ?? '0')),
+      });
       return '';
     }),
     stopp: forEachId('', sandboxes, async ({ id }, node) => {
@@ -82,7 +85,7 @@ const commands: ReadonlyMap<string, Command> = new Map(
         return `Image is up to date for ${(await pullImage(node.images, name)).config.digest}\n`;
       },
     },
-  } satisfies Record<string, Command>),
+  } satisfies Record<string, CrictlCommand>),
 );
 
 export async function crictl(node: Node, process: LinuxProcess, args: readonly string[]): Promise<number> {
@@ -93,7 +96,7 @@ export async function crictl(node: Node, process: LinuxProcess, args: readonly s
   const command = commands.get(args[at] ?? '');
   const usage = `The commands here are ${[...commands.keys()].join(', ')}.`;
   if (at < 0 || args[at] === 'help') return process.finish(`${usage}\n`);
-  if (!command) return process.fail(`${unsimulated(`crictl ${args[at]}`)} ${usage}`);
+  if (!command) return process.fail(`${describeUnsimulated(`crictl ${args[at]}`)} ${usage}`);
   const endpoint = readToolFlags(args.slice(0, at), GLOBAL_FLAGS).get('runtime-endpoint') ?? SOCKET;
   const flags = readToolFlags(args.slice(at + 1), command.flags);
   try {

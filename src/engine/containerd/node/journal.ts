@@ -4,7 +4,7 @@
  */
 
 import { goQuote } from '../../api/encoding/go-quote.ts';
-import { klogLine } from '../../linux/klog.ts';
+import { formatKlogLine } from '../../linux/klog.ts';
 import { type Micros, micros, rfc3339Micro, seconds } from '../../sim/time.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import { formatDate } from '../../userland/commands/dates.ts';
@@ -15,7 +15,7 @@ import { serviceOf, services, units } from './units.ts';
 /** The syslog priorities, most urgent first. */
 export const priorities = ['emerg', 'alert', 'crit', 'err', 'warning', 'notice', 'info', 'debug'] as const;
 
-export interface Entry {
+export interface JournalEntry {
   readonly at: Micros;
   /** The service that the entry is from or about. Undefined for kernel messages. */
   readonly unit?: string;
@@ -26,7 +26,7 @@ export interface Entry {
   readonly message: string;
 }
 
-export function journalOf(node: Node): Entry[] {
+export function buildJournal(node: Node): JournalEntry[] {
   const name = nodeNameOf(node);
   const { daemons, kernelLog } = kernelOf(node);
   const journal = kernelLog.map(parseKernelLine);
@@ -54,7 +54,7 @@ export function journalOf(node: Node): Entry[] {
   }
   for (const line of serviceOf(node, 'kubelet')?.lines ?? []) {
     const { at, by } = line;
-    const text = by === 'systemd' ? line.text : klogLine(at, pid, ...line.logged);
+    const text = by === 'systemd' ? line.text : formatKlogLine(at, pid, ...line.logged);
     const priority = by === 'systemd' && text.includes('Failed with result') ? 'warning' : 'info';
     journal.push({
       at,
@@ -76,11 +76,15 @@ function formatKubeletError({ kind, data }: TraceEvent): string | undefined {
   return undefined;
 }
 
-function parseKernelLine(line: string): Entry {
+function parseKernelLine(line: string): JournalEntry {
   const [, time = '0', message = line] = /^\[ *([\d.]+)\] (.*)/.exec(line) ?? [];
   return { at: seconds(Number(time)), program: 'kernel', priority: 'err', message };
 }
 
 /** Formats an entry as journalctl prints it by default. */
-export const lineOf = (node: Node, entry: Entry, time: string = formatDate(entry.at, '%b %d %T')): string =>
+export const formatJournalEntry = (
+  node: Node,
+  entry: JournalEntry,
+  time: string = formatDate(entry.at, '%b %d %T'),
+): string =>
   `${time} ${nodeNameOf(node)} ${entry.program}${entry.pid ? `[${entry.pid}]` : ''}: ${entry.message}`;

@@ -3,12 +3,12 @@ import type { LinuxProcess } from '../../linux/process.ts';
 import { EPOCH_SECONDS, type Micros, micros, parseRfc3339, rfc3339Micro, seconds } from '../../sim/time.ts';
 import { formatDate } from '../../userland/commands/dates.ts';
 import { UsageError } from '../../userland/options.ts';
-import { joined } from '../../userland/program.ts';
-import { unsimulated } from '../../userland/unsimulated.ts';
+import { joinLines } from '../../userland/program.ts';
+import { describeUnsimulated } from '../../userland/unsimulated.ts';
 import { type Node, nodeNameOf } from '../tasks/task.ts';
-import { type Entry, journalOf, lineOf, priorities } from './journal.ts';
-import { countIn, lastOf, patternIn, readToolFlags, type ToolFlags } from './tool-flags.ts';
-import { unitsLike } from './unit-status.ts';
+import { buildJournal, formatJournalEntry, type JournalEntry, priorities } from './journal.ts';
+import { parseInteger, parseRegExp, readToolFlags, type ToolFlags, takeLast } from './tool-flags.ts';
+import { findUnits } from './unit-status.ts';
 
 const FLAGS =
   'unit,u: identifier,t: priority,p: grep,g: since,S: until,U: boot,b? dmesg,k lines,n? follow,f pager-end,e reverse,r output,o: quiet,q no-tail catalog,x full,l all,a no-pager utc system';
@@ -21,18 +21,18 @@ export async function journalctl(
   const flags = readToolFlags(withTimesJoined(args), FLAGS);
   const matches = buildFilter(flags, node.sim.now);
   const format = createFormatter(node, flags.get('output') ?? 'short');
-  const entries = (): Entry[] => journalOf(node).filter(matches);
+  const entries = (): JournalEntry[] => buildJournal(node).filter(matches);
   let seenEntries = entries();
-  const lines = lastOf(seenEntries, lineCount(flags)).map(format);
+  const lines = takeLast(seenEntries, lineCount(flags)).map(format);
   if (flags.has('reverse')) lines.reverse();
   if (!flags.has('follow'))
-    return process.finish(joined(lines) || (flags.has('quiet') ? '' : '-- No entries --\n'));
-  await process.print(joined(lines));
+    return process.finish(joinLines(lines) || (flags.has('quiet') ? '' : '-- No entries --\n'));
+  await process.print(joinLines(lines));
   for (;;) {
     await process.sleep('1s');
     const { length } = seenEntries;
     seenEntries = entries();
-    await process.print(joined(seenEntries.slice(length).map(format)));
+    await process.print(joinLines(seenEntries.slice(length).map(format)));
   }
 }
 
@@ -53,25 +53,26 @@ function withTimesJoined(args: readonly string[]): string[] {
 function lineCount(flags: ToolFlags): number {
   const lines = flags.get('lines');
   if (lines === 'all' || flags.has('no-tail')) return Number.POSITIVE_INFINITY;
-  if (lines !== undefined) return countIn(lines || '10');
+  if (lines !== undefined) return parseInteger(lines || '10');
   if (flags.has('follow') && !flags.has('since')) return 10;
   return flags.has('pager-end') ? 1_000 : Number.POSITIVE_INFINITY;
 }
 
-function buildFilter(flags: ToolFlags, now: Micros): (entry: Entry) => boolean {
+function buildFilter(flags: ToolFlags, now: Micros): (entry: JournalEntry) => boolean {
   const [operand] = flags.operands;
-  if (operand?.includes('=')) throw new UsageError(`${unsimulated('Matching by field')} Use -u or -t.`);
+  if (operand?.includes('='))
+    throw new UsageError(`${describeUnsimulated('Matching by field')} Use -u or -t.`);
   if (operand) throw new UsageError(`Failed to add match '${operand}': Invalid argument`);
   // Only one boot is simulated, so it's both the first (`-b 1`) and the latest (`-b 0`).
   if (!['', '0', '-0', '1', 'all'].includes(flags.get('boot') ?? ''))
-    throw new UsageError(unsimulated('The journal of another boot'));
-  const wanted = flags.all('unit').flatMap(unitsLike);
+    throw new UsageError(describeUnsimulated('The journal of another boot'));
+  const wanted = flags.all('unit').flatMap(findUnits);
   const programs = flags.has('dmesg') ? ['kernel'] : flags.all('identifier');
   const since = parseTime(flags.get('since'), now) ?? 0;
   const until = parseTime(flags.get('until'), now) ?? Number.POSITIVE_INFINITY;
   const allowed = parsePriorities(flags.get('priority') ?? 'debug');
   const grep = flags.get('grep') ?? '';
-  const pattern = patternIn(grep, grep === grep.toLowerCase() ? 'i' : '');
+  const pattern = parseRegExp(grep, grep === grep.toLowerCase() ? 'i' : '');
   return ({ at, unit = '', program, priority, message }) =>
     (!flags.has('unit') || wanted.includes(unit)) &&
     (programs.length === 0 || programs.includes(program)) &&
@@ -122,8 +123,8 @@ function parseTime(text: string | undefined, now: Micros): Micros | undefined {
   return seconds(unix - EPOCH_SECONDS + (days ?? 0) * 86_400);
 }
 
-function createFormatter(node: Node, name: string): (entry: Entry) => string {
-  const fieldsOf = ({ at, unit, program, pid, priority, message }: Entry): object => ({
+function createFormatter(node: Node, name: string): (entry: JournalEntry) => string {
+  const fieldsOf = ({ at, unit, program, pid, priority, message }: JournalEntry): object => ({
     __REALTIME_TIMESTAMP: String(EPOCH_SECONDS * 1e6 + at),
     _HOSTNAME: nodeNameOf(node),
     ...(unit && { [pid === 1 ? 'UNIT' : '_SYSTEMD_UNIT']: `${unit}.service`, _PID: String(pid) }),
@@ -131,12 +132,12 @@ function createFormatter(node: Node, name: string): (entry: Entry) => string {
     PRIORITY: String(priorities.indexOf(priority)),
     MESSAGE: message,
   });
-  const dated = (format: string) => (entry: Entry) => {
+  const dated = (format: string) => (entry: JournalEntry) => {
     const fraction = rfc3339Micro(entry.at).slice(-7, -1);
-    return lineOf(node, entry, formatDate(entry.at, format.replace('%N', fraction)));
+    return formatJournalEntry(node, entry, formatDate(entry.at, format.replace('%N', fraction)));
   };
-  const formats = new Map<string, (entry: Entry) => string>([
-    ['short', (entry) => lineOf(node, entry)],
+  const formats = new Map<string, (entry: JournalEntry) => string>([
+    ['short', (entry) => formatJournalEntry(node, entry)],
     ['short-precise', dated('%b %d %T.%N')],
     ['short-iso', dated('%FT%T+00:00')],
     ['short-full', dated('%a %F %T %Z')],
@@ -146,5 +147,7 @@ function createFormatter(node: Node, name: string): (entry: Entry) => string {
   ]);
   const format = formats.get(name);
   if (format) return format;
-  throw new UsageError(`${unsimulated(`The format ${name}`)} Use one of ${[...formats.keys()].join(', ')}.`);
+  throw new UsageError(
+    `${describeUnsimulated(`The format ${name}`)} Use one of ${[...formats.keys()].join(', ')}.`,
+  );
 }

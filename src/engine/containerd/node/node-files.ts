@@ -3,7 +3,7 @@ import { installCni } from '../../cni/installation.ts';
 import { type Directory, directory, file, link, liveDirectory, place } from '../../linux/files.ts';
 import { initialHosts } from '../../linux/machine.ts';
 import { systemDisk } from '../../linux/node-system.ts';
-import { layersOf, writtenBy } from '../images/image-layers.ts';
+import { buildImageLayers, writableLayerOf } from '../images/image-layers.ts';
 import { bundleOf } from '../spec/oci-spec.ts';
 import { completeSpec } from '../tasks/made-containers.ts';
 import { type Node, nodeNameOf } from '../tasks/task.ts';
@@ -57,10 +57,10 @@ export function nodeFiles(node: Node): Directory {
  */
 function snapshot({ tasks, images }: Node, key: string): Directory {
   const task = tasks.get(key);
-  if (task) return writtenBy(task);
+  if (task) return writableLayerOf(task);
   for (const image of images.images.values()) {
     const index = image.layers.findIndex(({ digest }) => digest === key);
-    if (index >= 0) return layersOf(image)[index] as Directory;
+    if (index >= 0) return buildImageLayers(image)[index] as Directory;
   }
   return directory();
 }

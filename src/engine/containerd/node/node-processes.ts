@@ -10,12 +10,12 @@ import { nodeNamespaces } from '../../linux/proc.ts';
 import { LinuxProcess, ProcessGroup } from '../../linux/process.ts';
 import { type Micros, micros } from '../../sim/time.ts';
 import { execute } from '../../userland/execute.ts';
-import { shimEnded } from '../tasks/container-exit.ts';
+import { handleShimExit } from '../tasks/container-exit.ts';
 import type { Node, Sandbox } from '../tasks/task.ts';
 import { kernelOf, runningOn, sandboxOf } from './kernel.ts';
 import { nodeFiles } from './node-files.ts';
-import { podNetwork, type Wake } from './pod-network.ts';
-import { failureOf, isStopped, serviceOf, services, setUnit } from './units.ts';
+import { createPodNetwork, type WakeServers } from './pod-network.ts';
+import { failureOf, isStopped, serviceOf, services, startOrStopUnit } from './units.ts';
 
 interface Daemon {
   readonly line: string;
@@ -33,7 +33,7 @@ const INIT: Daemon = { line: '/sbin/init', cgroup: '/init.scope', pid: 1, since:
 const PIDS_BEFORE_PAUSE = 8;
 
 /** Starts or ends the node's own processes to match its state. Start the containers' processes first. */
-export function runNodeProcesses(node: Node, wake: Wake): void {
+export function runNodeProcesses(node: Node, wake: WakeServers): void {
   const { daemons } = kernelOf(node);
   const start = (daemon: Daemon, onExit?: () => Promise<void>): LinuxProcess =>
     startDaemon(node, wake, daemon, onExit);
@@ -50,15 +50,15 @@ export function runNodeProcesses(node: Node, wake: Wake): void {
     };
     const restart = async (): Promise<void> => {
       if (isStopped(node, unit)) return;
-      await setUnit(node, 'stop', unit);
+      await startOrStopUnit(node, 'stop', unit);
       await node.sim.sleep(restartAfter);
-      await setUnit(node, 'start', unit);
+      await startOrStopUnit(node, 'start', unit);
     };
     daemons.set(unit, start(daemon, restart));
   }
   for (const owner of runningOn(node)) {
     const sandbox = sandboxOf(owner);
-    sandbox.shim ??= start(shimOf(node, sandbox), () => shimEnded(node, sandbox));
+    sandbox.shim ??= start(shimOf(node, sandbox), () => handleShimExit(node, sandbox));
     if (owner.processes) owner.processes.shim = sandbox.shim;
   }
 }
@@ -71,24 +71,29 @@ const shimOf = ({ runc }: Node, { id, createdAt }: Sandbox): Daemon => ({
 });
 
 /** A new group of processes that run directly on the node, with its files, network and namespaces. */
-export function hostGroup(node: Node, wake: Wake): ProcessGroup {
+export function createHostGroup(node: Node, wake: WakeServers): ProcessGroup {
   const { sim } = node;
   const files = new MountNamespace(sim, nodeFiles(node), false, 'ext4');
   return new ProcessGroup({
     ...kernelOf(node),
     sim,
     files,
-    network: podNetwork(node, undefined, files, wake),
+    network: createPodNetwork(node, undefined, files, wake),
     image: { repository: 'library/debian', tag: 'latest' },
     namespaces: nodeNamespaces,
     execute,
   });
 }
 
-function startDaemon(node: Node, wake: Wake, daemon: Daemon, onExit?: () => Promise<void>): LinuxProcess {
+function startDaemon(
+  node: Node,
+  wake: WakeServers,
+  daemon: Daemon,
+  onExit?: () => Promise<void>,
+): LinuxProcess {
   const { sim } = node;
   const { line, cgroup, pid, since } = daemon;
-  const group = hostGroup(node, wake).with({ cgroup: new Cgroup(sim, cgroup) });
+  const group = createHostGroup(node, wake).with({ cgroup: new Cgroup(sim, cgroup) });
   group.catchingUp = since;
   const process = new LinuxProcess(
     group,

@@ -6,15 +6,15 @@ import { procOf } from '../../linux/proc.ts';
 import { LinuxProcess } from '../../linux/process.ts';
 import { SIGINT } from '../../linux/signals.ts';
 import { type Login, newLogin, type SshClient } from '../../linux/ssh-client.ts';
-import { Collected } from '../../linux/streams.ts';
+import { StringOutput } from '../../linux/streams.ts';
 import { formatDuration, seconds } from '../../sim/time.ts';
 import { Shell } from '../../userland/shell/shell.ts';
 import { Leave } from '../../userland/shell/state.ts';
 import { logFileOf, logPathOf } from '../tasks/container-log.ts';
-import { runEverything, runPrograms } from '../tasks/container-processes.ts';
+import { runPrograms, startAllProcesses } from '../tasks/container-processes.ts';
 import { identityOf, type Node } from '../tasks/task.ts';
 import { kernelOf } from './kernel.ts';
-import { hostGroup } from './node-processes.ts';
+import { createHostGroup } from './node-processes.ts';
 import { executeOnNode } from './node-tools.ts';
 import { shellNetwork } from './shell-network.ts';
 import { tracedNetwork } from './traced-network.ts';
@@ -32,10 +32,10 @@ export async function runOnNode(
   client?: SshClient,
 ): Promise<{ stdout: string; stderr: string; exitCode: number }> {
   const { sim } = node;
-  runEverything(node);
+  startAllProcesses(node);
   await sim.settled();
   const logged = [...node.tasks.values()].filter((task) => logFileOf(node, task));
-  const host = hostGroup(node, runPrograms);
+  const host = createHostGroup(node, runPrograms);
   const { files } = host;
   const group = host.with({
     network: tracedNetwork(node, shellNetwork(node, host.network)),
@@ -44,7 +44,7 @@ export async function runOnNode(
   // Ignore mount errors, so that the shell still works if a reader has replaced these directories.
   errnoOf(() => files.mount('/proc', procOf(group), false, 'proc'));
   errnoOf(() => files.mount('/sys/fs/cgroup', files.find('/sys/fs/cgroup').node, false, 'cgroup2'));
-  const [output, errors] = [new Collected(), new Collected()];
+  const [output, errors] = [new StringOutput(), new StringOutput()];
   const { cwd, environment } = client?.login ?? newLogin();
   const streams = client
     ? { input: client.input, output: client.output, errors: client.errors }

@@ -5,7 +5,7 @@ import { Errno } from '../../linux/errno.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { execute, isUnsimulated } from '../../userland/execute.ts';
 import { UsageError } from '../../userland/options.ts';
-import { unsimulated } from '../../userland/unsimulated.ts';
+import { describeUnsimulated } from '../../userland/unsimulated.ts';
 import type { Node } from '../tasks/task.ts';
 import { crictl } from './crictl.ts';
 import { iptablesSave } from './iptables-save.ts';
@@ -30,7 +30,7 @@ export async function executeOnNode(node: Node, process: LinuxProcess): Promise<
   if (!tool && !isUnsimulated(process)) return execute(process);
   if (!tool)
     return process.fail(
-      `${unsimulated(process.name)} A real node may have it. Here you can use systemctl, journalctl, crictl, ps, ss and everyday commands.`,
+      `${describeUnsimulated(process.name)} A real node may have it. Here you can use systemctl, journalctl, crictl, ps, ss and everyday commands.`,
       127,
     );
   try {

@@ -15,19 +15,19 @@ import {
   type NetworkNamespace,
   type ServiceRoute,
 } from '../../linux/network.ts';
-import { follow, type NetworkStack } from '../../linux/network-stack.ts';
+import { type NetworkStack, routePacket } from '../../linux/network-stack.ts';
 import type { Wait } from '../../linux/streams.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { type Micros, millis, seconds } from '../../sim/time.ts';
 import { type Node, nodeNameOf, runtimes, type Sandbox } from '../tasks/task.ts';
-import { OUTSIDE_ADDRESS, resolver } from './resolver.ts';
-import { nodesOf, type Place, roundTrip, stackOf } from './routing.ts';
-import { noteReached, TrafficEvents } from './traffic-events.ts';
+import { createResolver, OUTSIDE_ADDRESS } from './resolver.ts';
+import { type NetworkLocation, nodesOf, roundTrip, stackOf } from './routing.ts';
+import { flushPortOpened, TrafficEvents } from './traffic-events.ts';
 
 export const CONNECT_MICROS: Micros = millis(1);
 
 /** Starts a sandbox's lazily simulated servers (deferred-program.ts), so that they can be reached. */
-export type Wake = (node: Node, sandbox: Sandbox) => void;
+export type WakeServers = (node: Node, sandbox: Sandbox) => void;
 
 const ports = new WeakMap<NetworkStack, Map<number, Listener>>();
 
@@ -35,7 +35,7 @@ const ports = new WeakMap<NetworkStack, Map<number, Listener>>();
 export function acceptAt(stack: NetworkStack, address: string, port: number): Listener {
   const listener = portsOf(stack).get(port) ?? portsOf(stack).get(ANY_PORT);
   if (!listener || listener.addresses?.includes(address) === false) throw new ConnectionError('refused');
-  noteReached(listener);
+  flushPortOpened(listener);
   return listener;
 }
 
@@ -64,10 +64,10 @@ export function sandboxAt(sim: Simulation, address: string): { node: Node; sandb
 }
 
 /** Throws a ConnectionError if packets can't get from the node to its sandbox and back. */
-export function checkCable(node: Node, sandbox: Sandbox): void {
+export function checkVethPair(node: Node, sandbox: Sandbox): void {
   const gateway = sandbox.network?.result?.ips?.[0]?.gateway;
   if (!gateway) return;
-  const podStack = follow(networkOf(node.cni).host, podAddress(sandbox), () => 'timeout');
+  const podStack = routePacket(networkOf(node.cni).host, podAddress(sandbox), () => 'timeout');
   if (podStack === 'unreachable') throw new ConnectionError(podStack);
   if (typeof podStack === 'string' || !podStack.routeTo(gateway)) throw new ConnectionError('timeout');
 }
@@ -76,11 +76,11 @@ export function checkCable(node: Node, sandbox: Sandbox): void {
  * Creates the network API for a sandbox's processes, or for the node's own if `ownSandbox` is undefined.
  * @param now the processes' clock, which lags while a lazily started server catches up
  */
-export function podNetwork(
+export function createPodNetwork(
   node: Node,
   ownSandbox: Sandbox | undefined,
   files: MountNamespace,
-  wake: Wake,
+  wake: WakeServers,
   now: () => Micros = () => node.sim.now,
 ): NetworkNamespace {
   const { sim } = node;
@@ -94,7 +94,7 @@ export function podNetwork(
     await timeout(wait, failureMicros[reason]);
     throw new ConnectionError(reason);
   };
-  const arrive = async (target: string, wait: Wait): Promise<Place> => {
+  const arrive = async (target: string, wait: Wait): Promise<NetworkLocation> => {
     const place = reach(target);
     return typeof place === 'string' ? fail(place === 'outside' ? 'timeout' : place, wait) : place;
   };
@@ -131,9 +131,9 @@ export function podNetwork(
       return stackOf(node, ownSandbox);
     },
     get ports() {
-      return events.ports(portsOf(stackOf(node, ownSandbox)), now);
+      return events.tracePorts(portsOf(stackOf(node, ownSandbox)), now);
     },
-    ...resolver({
+    ...createResolver({
       sim,
       files,
       events,
@@ -153,7 +153,7 @@ export function podNetwork(
       const client = { address, node: nodeNameOf(node) };
       const service = listener || hostPort ? undefined : services?.route(target, port, client);
       const route = hostPort ? { endpoint: hostPort } : service;
-      return events.connection({ to: target, port }, service, () =>
+      return events.traceConnection({ to: target, port }, service, () =>
         deliver({ address: target, port }, route, listener, wait),
       );
     },

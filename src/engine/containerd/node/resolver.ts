@@ -40,7 +40,7 @@ export interface ResolverParts {
   reaches(server: string): Promise<boolean>;
 }
 
-export function resolver(parts: ResolverParts): Required<Pick<NetworkNamespace, 'ask' | 'resolve'>> {
+export function createResolver(parts: ResolverParts): Required<Pick<NetworkNamespace, 'ask' | 'resolve'>> {
   const { sim, files, settings, events, reaches } = parts;
 
   async function ask(
@@ -63,7 +63,7 @@ export function resolver(parts: ResolverParts): Required<Pick<NetworkNamespace, 
     const tried = answers.slice(0, firstHit && answers.indexOf(firstHit) + 1).map((each) => each.name);
     const best = firstHit ?? answers.find(({ records }) => records);
     const records = best?.records ?? [];
-    if (cluster && type === 'A') events.lookedUp(name, tried, addressesIn(records));
+    if (cluster && type === 'A') events.recordLookup(name, tried, addressesIn(records));
     return best ? { server, name: best.name, status: 'NOERROR', records } : result;
   }
 

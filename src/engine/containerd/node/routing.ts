@@ -1,11 +1,11 @@
 /** Follows a packet from one network namespace to another, through the nodes' routes. */
 import { NODE_GATEWAY, networkOf } from '../../cni/node-network.ts';
-import { type Arrival, follow, type Link, NetworkStack } from '../../linux/network-stack.ts';
+import { type Arrival, type Link, NetworkStack, routePacket } from '../../linux/network-stack.ts';
 import { type PerSimulation, perSimulation } from '../../sim/per-simulation.ts';
 import { type Node, runtimes, type Sandbox } from '../tasks/task.ts';
 
 /** A network namespace on a node. */
-export interface Place {
+export interface NetworkLocation {
   readonly node: Node;
   readonly stack: NetworkStack;
 }
@@ -39,11 +39,11 @@ function hostStack(node: Node): NetworkStack {
   return host;
 }
 
-function send(from: Place, address: string): Place | Extract<Arrival, string> {
+function send(from: NetworkLocation, address: string): NetworkLocation | Extract<Arrival, string> {
   let { node } = from;
   const { sim } = node;
   hostStack(node);
-  const stack = follow(from.stack, address, (next) => {
+  const stack = routePacket(from.stack, address, (next) => {
     const other = nodesOf(sim).get(next);
     if (sim.outages.has(node.name)) return 'unreachable';
     if (next === NODE_GATEWAY) return 'outside';
@@ -57,7 +57,11 @@ function send(from: Place, address: string): Place | Extract<Arrival, string> {
 /**
  * Routes a packet to `address`, and a reply back to `source`. Returns the destination, or why that failed.
  */
-export function roundTrip(from: Place, source: string, address: string): Place | Extract<Arrival, string> {
+export function roundTrip(
+  from: NetworkLocation,
+  source: string,
+  address: string,
+): NetworkLocation | Extract<Arrival, string> {
   const destination = send(from, address);
   if (typeof destination === 'string' || destination.stack === from.stack) return destination;
   const back = send(destination, source);

@@ -3,15 +3,15 @@
  */
 import type { LinuxProcess } from '../../linux/process.ts';
 import { UsageError } from '../../userland/options.ts';
-import { columns, joined } from '../../userland/program.ts';
-import { unsimulated } from '../../userland/unsimulated.ts';
-import { runEverything } from '../tasks/container-processes.ts';
+import { formatColumns, joinLines } from '../../userland/program.ts';
+import { describeUnsimulated } from '../../userland/unsimulated.ts';
+import { startAllProcesses } from '../tasks/container-processes.ts';
 import { type Node, nodeNameOf } from '../tasks/task.ts';
 import { nodeFiles } from './node-files.ts';
-import { countIn, readToolFlags, type ToolFlags } from './tool-flags.ts';
+import { parseInteger, readToolFlags, type ToolFlags } from './tool-flags.ts';
 import { dropInsOf, setEnabled, unitPath } from './unit-files.ts';
-import { fileStateOf, propertiesOf, stateOf, statusOf, unitsLike } from './unit-status.ts';
-import { serviceOf, setUnit, units } from './units.ts';
+import { fileStateOf, findUnits, formatUnitStatus, propertiesOf, stateOf } from './unit-status.ts';
+import { serviceOf, startOrStopUnit, units } from './units.ts';
 
 const FLAGS =
   'now quiet,q all,a failed state: type,t: lines,n: property,p: value no-legend no-pager no-block full,l plain force,f system';
@@ -31,8 +31,8 @@ type UnitCommand = (call: Call, unit: string) => Promise<number>;
 const startStopCommand =
   (...verbs: readonly ('start' | 'stop')[]): UnitCommand =>
   async ({ node }, unit) => {
-    for (const verb of verbs) await setUnit(node, verb, unit);
-    runEverything(node);
+    for (const verb of verbs) await startOrStopUnit(node, verb, unit);
+    startAllProcesses(node);
     return 0;
   };
 
@@ -40,7 +40,7 @@ const enableCommand =
   (isWanted: boolean): UnitCommand =>
   async (call, unit) => {
     const message = setEnabled(nodeFiles(call.node), unit, isWanted);
-    if (message && !call.flags.has('quiet')) await call.process.complain(message);
+    if (message && !call.flags.has('quiet')) await call.process.printError(message);
     return call.flags.has('now') ? startStopCommand(isWanted ? 'start' : 'stop')(call, unit) : 0;
   };
 
@@ -71,7 +71,7 @@ const unitCommands: ReadonlyMap<string, UnitCommand> = new Map(
     'is-enabled': queryCommand(fileStateOf, 'enabled', 1),
     status: ({ node, process, flags }, unit) =>
       process.finish(
-        statusOf(node, unit, countIn(flags.get('lines') ?? '10')),
+        formatUnitStatus(node, unit, parseInteger(flags.get('lines') ?? '10')),
         activeState(node, unit) === 'active' ? 0 : NOT_RUNNING,
       ),
     cat: ({ node, process }, unit) =>
@@ -84,9 +84,10 @@ const unitCommands: ReadonlyMap<string, UnitCommand> = new Map(
       const all = propertiesOf(node, unit);
       const names = flags.get('property') ? flags.all('property').join().split(',') : Object.keys(all);
       const other = names.find((name) => !Object.hasOwn(all, name));
-      if (other) throw new UsageError(`${unsimulated(`The property ${other}`)} Try systemctl cat ${unit}.`);
+      if (other)
+        throw new UsageError(`${describeUnsimulated(`The property ${other}`)} Try systemctl cat ${unit}.`);
       return process.finish(
-        joined(names.map((name) => `${flags.has('value') ? '' : `${name}=`}${all[name]}`)),
+        joinLines(names.map((name) => `${flags.has('value') ? '' : `${name}=`}${all[name]}`)),
       );
     },
   } satisfies Record<string, UnitCommand>),
@@ -95,7 +96,7 @@ const unitCommands: ReadonlyMap<string, UnitCommand> = new Map(
 export async function systemctl(node: Node, process: LinuxProcess, args: readonly string[]): Promise<number> {
   const flags = readToolFlags(args, FLAGS);
   // Refresh the node's processes, because a service may have started or failed earlier in this command line.
-  runEverything(node);
+  startAllProcesses(node);
   const call = { node, process, flags };
   const [verb = 'list-units', ...names] = flags.operands;
   if (verb.startsWith('daemon-re')) serviceOf(node, 'kubelet')?.reload?.();
@@ -106,17 +107,17 @@ export async function systemctl(node: Node, process: LinuxProcess, args: readonl
   const command = unitCommands.get(verb);
   if (!command)
     throw new UsageError(
-      `${unsimulated(`systemctl ${verb}`)} Try status, start, stop, restart, enable, cat or list-units.`,
+      `${describeUnsimulated(`systemctl ${verb}`)} Try status, start, stop, restart, enable, cat or list-units.`,
     );
   if (names.length === 0) throw new UsageError('Too few arguments.');
   const statuses: number[] = [];
   for (const name of names) {
-    const matches = unitsLike(name);
+    const matches = findUnits(name);
     if (matches.length === 0) statuses.push(await noSuchUnit(process, verb, name));
     for (const unit of matches) {
       if (statuses.length > 0 && ['status', 'cat', 'show'].includes(verb)) await process.print('\n');
       if (/start|stop|status|cat/.test(verb) && serviceOf(node, unit)?.needsReload?.())
-        await process.complain(
+        await process.printError(
           `Warning: The unit file, source configuration file or drop-ins of ${unit}.service changed on disk. Run 'systemctl daemon-reload' to reload units.`,
         );
       statuses.push(await command(call, unit));
@@ -150,7 +151,7 @@ function noSuchUnit(process: LinuxProcess, verb: string, name: string): Promise<
 function list({ node, process, flags }: Call, verb: string, patterns: readonly string[]): Promise<number> {
   const isFiles = verb === 'list-unit-files';
   const states = flags.has('failed') ? ['failed'] : flags.get('state')?.split(',');
-  const rows = (patterns.length > 0 ? patterns.flatMap(unitsLike) : [...units.keys()])
+  const rows = (patterns.length > 0 ? patterns.flatMap(findUnits) : [...units.keys()])
     .filter(() => flags.get('type')?.includes('service') ?? true)
     .map((unit) =>
       isFiles
@@ -160,12 +161,12 @@ function list({ node, process, flags }: Call, verb: string, patterns: readonly s
     .filter(
       (row) => states?.some((state) => row.includes(state)) ?? (flags.has('all') || !row.includes('dead')),
     );
-  if (flags.has('no-legend')) return process.finish(columns(rows));
+  if (flags.has('no-legend')) return process.finish(formatColumns(rows));
   const titles = isFiles
     ? ['UNIT FILE', 'STATE', 'PRESET']
     : ['UNIT', 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION'];
   const advice =
     isFiles || states || flags.has('all') ? '' : ' Pass --all to see loaded but inactive units, too.';
   const total = `${rows.length} ${isFiles ? 'unit files' : 'loaded units'} listed.${advice}`;
-  return process.finish(`${columns([titles, ...rows])}\n${total}\n`);
+  return process.finish(`${formatColumns([titles, ...rows])}\n${total}\n`);
 }

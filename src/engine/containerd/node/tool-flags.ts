@@ -1,6 +1,6 @@
 /** Reads the flags of a node's tools. A flag can have several names, and can be given several times. */
 import { UsageError } from '../../userland/options.ts';
-import { unsimulated } from '../../userland/unsimulated.ts';
+import { describeUnsimulated } from '../../userland/unsimulated.ts';
 
 export interface ToolFlags {
   readonly operands: readonly string[];
@@ -26,7 +26,7 @@ export function readToolFlags(args: readonly string[], spec: string): ToolFlags 
   /** Records one flag and its value. Returns whether the flag takes a value. */
   const read = (typed: string, attached: string | undefined): boolean => {
     const entry = spec.split(' ').find((each) => namesIn(each).includes(typed.replace(/^--?/, '')));
-    if (!entry) throw new UsageError(unsimulated(`The flag ${typed}`));
+    if (!entry) throw new UsageError(describeUnsimulated(`The flag ${typed}`));
     const [name = ''] = namesIn(entry);
     const takesNext = entry.endsWith(':') || (entry.endsWith('?') && OPTIONAL_VALUE.test(rest[0] ?? ''));
     const value = attached ?? (takesNext ? rest.shift() : '');
@@ -54,13 +54,13 @@ export function readToolFlags(args: readonly string[], spec: string): ToolFlags 
 const namesIn = (entry: string): string[] => entry.replace(/[:?]$/, '').split(',');
 
 /** Parses an integer, or throws a UsageError. */
-export function countIn(text: string): number {
+export function parseInteger(text: string): number {
   if (!/^-?\d+$/.test(text)) throw new UsageError(`"${text}" isn't a number.`);
   return Number(text);
 }
 
 /** Compiles a regular expression, or throws a UsageError. */
-export function patternIn(text: string, flags = ''): RegExp {
+export function parseRegExp(text: string, flags = ''): RegExp {
   try {
     return new RegExp(text, flags);
   } catch {
@@ -68,5 +68,5 @@ export function patternIn(text: string, flags = ''): RegExp {
   }
 }
 
-export const lastOf = <T>(all: readonly T[], count: number): T[] =>
+export const takeLast = <T>(all: readonly T[], count: number): T[] =>
   all.slice(Math.max(all.length - count, 0));

@@ -16,7 +16,7 @@ const ASIDE = { aside: true };
  */
 const pendingOpenEvents = new WeakMap<Listener, () => void>();
 
-export function noteReached(listener: Listener): void {
+export function flushPortOpened(listener: Listener): void {
   pendingOpenEvents.get(listener)?.();
   pendingOpenEvents.delete(listener);
 }
@@ -39,14 +39,14 @@ export class TrafficEvents {
   /**
    * Records a DNS lookup, unless the answer is the same as last time, so that a loop doesn't flood the trace.
    */
-  lookedUp(name: string, tried: readonly string[], addresses: readonly string[]): void {
+  recordLookup(name: string, tried: readonly string[], addresses: readonly string[]): void {
     if (!this.#pod || this.#answers.get(name) === addresses.join()) return;
     this.#answers.set(name, addresses.join());
     this.#emitDns('dns.answered', STEP.cniAdd, { client: this.#pod, name, tried, addresses }, ASIDE);
   }
 
   /** Opens a connection with `connect`, and records how that ended. */
-  async connection(
+  async traceConnection(
     { to, port }: Pick<Traffic, 'to' | 'port'>,
     route: ServiceRoute | undefined,
     connect: () => Promise<Listener>,
@@ -79,7 +79,7 @@ export class TrafficEvents {
   /**
    * Wraps a Pod's port table so that it emits `port.opened` and `port.closed`. `now` is its programs' clock.
    */
-  ports(listeners: Map<number, Listener>, now: () => Micros): Ports {
+  tracePorts(listeners: Map<number, Listener>, now: () => Micros): Ports {
     const pod = this.#pod;
     if (!pod) return listeners;
     return {

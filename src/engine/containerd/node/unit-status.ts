@@ -2,17 +2,17 @@
 import { baseName, parentOf } from '../../linux/files.ts';
 import { type Micros, micros } from '../../sim/time.ts';
 import { formatDate } from '../../userland/commands/dates.ts';
-import { joined } from '../../userland/program.ts';
+import { joinLines } from '../../userland/program.ts';
 import type { Node } from '../tasks/task.ts';
-import { journalOf, lineOf } from './journal.ts';
+import { buildJournal, formatJournalEntry } from './journal.ts';
 import { kernelOf } from './kernel.ts';
 import { nodeFiles } from './node-files.ts';
-import { lastOf } from './tool-flags.ts';
+import { takeLast } from './tool-flags.ts';
 import { dropInsOf, isEnabled, unitPath } from './unit-files.ts';
 import { failureOf, isStopped, serviceOf, units } from './units.ts';
 
 /** The services that a name such as `kubelet`, `kubelet.service` or `kube*` stands for. */
-export function unitsLike(name: string): string[] {
+export function findUnits(name: string): string[] {
   const pattern = new RegExp(`^${name.replace(/[^\w*-]/g, '.').replace(/\*+/g, '.*')}(\\.service)?$`);
   return [...units.keys()].filter((unit) => pattern.test(`${unit}.service`));
 }
@@ -42,16 +42,16 @@ export function propertiesOf(node: Node, unit: string): Readonly<Record<string, 
 }
 
 /** Formats the output of `systemctl status`, which ends with the service's last `lineCount` journal lines. */
-export function statusOf(node: Node, unit: string, lineCount: number): string {
+export function formatUnitStatus(node: Node, unit: string, lineCount: number): string {
   const [active, detail] = stateOf(node, unit);
-  const journal = journalOf(node).filter((entry) => entry.unit === unit);
+  const journal = buildJournal(node).filter((entry) => entry.unit === unit);
   const failure = failureOf(node, unit);
   const state = `${active} (${detail})${failure ? ' (Result: exit-code)' : ''}`;
   const since = failure?.at ?? journal.findLast(({ program }) => program === 'systemd')?.at ?? micros(0);
   const main = active === 'active' ? kernelOf(node).daemons.get(unit) : undefined;
   const field = (name: string, text: string): string => `${(name && `${name}:`).padStart(12)} ${text}`;
-  const log = lastOf(journal, lineCount).map((entry) => lineOf(node, entry));
-  return joined([
+  const log = takeLast(journal, lineCount).map((entry) => formatJournalEntry(node, entry));
+  return joinLines([
     `${active === 'inactive' ? '○' : '●'} ${unit}.service - ${units.get(unit)}`,
     field('Loaded', `loaded (${unitPath(unit)}; ${fileStateOf(node, unit)}; preset: enabled)`),
     ...dropInsOf(nodeFiles(node), unit).flatMap((path, index) => [

@@ -19,7 +19,7 @@ export const services = {
   },
 } as const;
 
-export async function setUnit(node: Node, verb: 'start' | 'stop', unit: string): Promise<void> {
+export async function startOrStopUnit(node: Node, verb: 'start' | 'stop', unit: string): Promise<void> {
   const component = `${unit}/${nodeNameOf(node)}`;
   await systemd(node.sim).change?.(verb === 'stop' ? { stop: component } : { start: component });
   if (verb === 'stop') kernelOf(node).daemons.get(unit)?.exit();

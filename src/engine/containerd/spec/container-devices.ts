@@ -12,7 +12,7 @@ interface RequestedDevice {
 }
 
 /** The node's devices that the kubelet asks for, each with its path in the container. */
-export function askedDevices(node: Node, { config }: Task): RequestedDevice[] {
+export function requestedDevices(node: Node, { config }: Task): RequestedDevice[] {
   return (config.devices ?? []).flatMap(({ containerPath: path, hostPath, permissions: access }) => {
     const device = nodeAt(diskOf(node.sim, nodeNameOf(node)), hostPath);
     if (device?.kind !== 'device' || !device.block) return [];
@@ -23,7 +23,7 @@ export function askedDevices(node: Node, { config }: Task): RequestedDevice[] {
 
 /** Returns the device files that runc should create, and the cgroup's rules for device access. */
 export function devicesOf(node: Node, task: Task): { files: DeviceFile[]; rules: typeof denyAll } {
-  const requested = askedDevices(node, task);
+  const requested = requestedDevices(node, task);
   const files = requested.map(({ file }) => file);
   if (task.config.linux.securityContext.privileged)
     return { files: [...files, ...nodeDevices], rules: [{ allow: true, access: 'rwm' }] };

@@ -6,13 +6,13 @@
 import type { OciSpec } from '../../runc/oci-spec.ts';
 import type { SandboxConfig } from '../tasks/task.ts';
 import { volatileDirectory } from './oci-spec.ts';
-import { checkLevel, idMappings, userOf } from './security-context.ts';
+import { checkSeLinuxLevel, idMappings, userOf } from './security-context.ts';
 
 /** Applies the Pod's settings to the sandbox's config.json. An invalid SELinux level throws a CriError. */
 export function securedSandboxSpec(id: string, spec: OciSpec, { linux: requested }: SandboxConfig): OciSpec {
   const { namespaceOptions, runAsUser, privileged, selinuxOptions } = requested.securityContext;
   const { user: name = '', role = '', type = '', level } = selinuxOptions ?? {};
-  checkLevel(
+  checkSeLinuxLevel(
     selinuxOptions,
     `failed to start sandbox "${id}": failed to generate sandbox container spec: failed to init selinux options &SELinuxOption{User:${name},Role:${role},Type:${type},Level:${level},}`,
   );

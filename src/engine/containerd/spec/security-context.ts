@@ -29,7 +29,7 @@ type OciUser = OciSpec['process']['user'];
 export async function securedSpec(node: Node, task: Task): Promise<OciSpec> {
   const { spec, config, image } = task;
   const requested = config.linux.securityContext;
-  checkLevel(
+  checkSeLinuxLevel(
     requested.selinuxOptions,
     `failed to generate container "${task.id}" spec: failed to generate spec opts`,
   );
@@ -85,7 +85,7 @@ export async function securedSpec(node: Node, task: Task): Promise<OciSpec> {
  * on nodes like ours, where SELinux is off.
  * Source: server/helpers_linux.go.
  */
-export function checkLevel(options: RequestedSecurity['selinuxOptions'], errorPrefix: string): void {
+export function checkSeLinuxLevel(options: RequestedSecurity['selinuxOptions'], errorPrefix: string): void {
   const level = options?.level;
   if (level && !/^s\d(-s\d)?(:c\d{1,4}(\.c\d{1,4})?(,c\d{1,4}(\.c\d{1,4})?)*)?$/.test(level))
     throw new CriError('Unknown', `${errorPrefix}: the format of 'level' "${level}" is not correct`);

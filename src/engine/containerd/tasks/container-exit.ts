@@ -20,7 +20,7 @@ export const UNKNOWN_EXIT_CODE = 255;
 export async function exitContainer(node: Node, task: Task, exitCode: number): Promise<void> {
   const { sim, runc } = node;
   if (task.state !== 'CONTAINER_RUNNING') return;
-  noteExit(node, task, exitCode);
+  recordExit(node, task, exitCode);
   await sim.sleep(EXIT_MICROS);
   await killRemainingProcesses(node, task);
   await remove(runc, task.id);
@@ -34,7 +34,7 @@ async function killRemainingProcesses({ runc }: Node, { id, spec }: Sandbox | Ta
   await kill(runc, id, SIGKILL, true);
 }
 
-export function noteExit(node: Node, task: Task, exitCode: number): void {
+export function recordExit(node: Node, task: Task, exitCode: number): void {
   const { sim, emit } = node;
   task.state = 'CONTAINER_EXITED';
   const { reason = exitCode === 0 ? 'Completed' : 'Error', message } = task;
@@ -58,35 +58,35 @@ export async function exitSandbox(node: Node, sandbox: Sandbox): Promise<void> {
 }
 
 /** Handles an unexpected exit of the pause process. The sandbox keeps its network until it's stopped. */
-export async function pauseEnded(node: Node, sandbox: Sandbox, exitCode: number): Promise<void> {
+export async function handlePauseExit(node: Node, sandbox: Sandbox, exitCode: number): Promise<void> {
   if (sandbox.state !== 'SANDBOX_READY' || sandbox.stopping) return;
-  noteSandboxExit(node, sandbox, exitCode);
+  recordSandboxExit(node, sandbox, exitCode);
   await exitSandbox(node, sandbox);
 }
 
 /**
  * Handles the death of a shim. containerd removes pause, but can no longer reach the Pod's other containers.
  */
-export async function shimEnded(node: Node, sandbox: Sandbox): Promise<void> {
+export async function handleShimExit(node: Node, sandbox: Sandbox): Promise<void> {
   const orphans = tasksIn(node, sandbox).filter(({ state }) => state === 'CONTAINER_RUNNING');
   for (const task of orphans) task.isOrphaned = true;
   if (sandbox.state === 'SANDBOX_READY') {
-    noteSandboxExit(node, sandbox, 128 + SIGKILL);
+    recordSandboxExit(node, sandbox, 128 + SIGKILL);
     await node.sim.inStep(STEP.runPodSandbox, () => ensureRemoved(node.runc, sandbox.id));
   }
   if (orphans.length > 0) await node.sim.sleep(RETRY_MICROS);
-  for (const task of orphans) giveUp(node, task);
+  for (const task of orphans) endOrphanedContainer(node, task);
 }
 
 /** Ends a container that has lost its shim. On a real node, its processes run until the Pod is deleted. */
-export function giveUp(node: Node, task: Task): void {
+export function endOrphanedContainer(node: Node, task: Task): void {
   if (task.state !== 'CONTAINER_RUNNING') return;
-  noteExit(node, task, UNKNOWN_EXIT_CODE);
+  recordExit(node, task, UNKNOWN_EXIT_CODE);
   task.processes?.killAll();
   node.runc.containers.delete(task.id);
 }
 
-export function noteSandboxExit(node: Node, sandbox: Sandbox, exitCode: number): void {
+export function recordSandboxExit(node: Node, sandbox: Sandbox, exitCode: number): void {
   const { emit } = node;
   const { id, config, state, processes } = sandbox;
   if (state !== 'SANDBOX_READY') return;

@@ -6,7 +6,7 @@ import { networkOf } from '../../cni/node-network.ts';
 import { SIGKILL } from '../../linux/signals.ts';
 import { ensureRemoved, ps, remove } from '../../runc/rare-commands.ts';
 import { kernelOf, runningOn, sandboxOf } from '../node/kernel.ts';
-import { noteExit, noteSandboxExit, UNKNOWN_EXIT_CODE } from './container-exit.ts';
+import { recordExit, recordSandboxExit, UNKNOWN_EXIT_CODE } from './container-exit.ts';
 import { processesOf, runPrograms } from './container-processes.ts';
 import { type Node, podKey } from './task.ts';
 
@@ -33,22 +33,22 @@ export async function powerOff(node: Node): Promise<void> {
   for (const task of node.tasks.values()) {
     if (task.state !== 'CONTAINER_RUNNING') continue;
     task.reason = 'Unknown';
-    noteExit(node, task, UNKNOWN_EXIT_CODE);
+    recordExit(node, task, UNKNOWN_EXIT_CODE);
     task.processes?.killAll();
   }
-  for (const sandbox of node.sandboxes.values()) noteSandboxExit(node, sandbox, UNKNOWN_EXIT_CODE);
+  for (const sandbox of node.sandboxes.values()) recordSandboxExit(node, sandbox, UNKNOWN_EXIT_CODE);
 }
 
 /**
  * Stops containerd. It writes no more logs, and abandons the StopContainer calls that are in a grace period.
  */
-export function halt(node: Node): void {
+export function haltContainerd(node: Node): void {
   node.stoppedAt = node.sim.now;
   for (const { abortStop } of node.tasks.values()) abortStop?.();
 }
 
 /** Restarts containerd, which asks the shims what's still running. Source: core/runtime/v2/shim_load.go. */
-export async function recover(node: Node): Promise<void> {
+export async function recoverContainerd(node: Node): Promise<void> {
   node.stoppedAt = undefined;
   for (const { log, processes } of node.tasks.values()) if (processes?.exitCode === undefined) log?.resume();
   for (const owner of runningOn(node)) {
@@ -58,7 +58,7 @@ export async function recover(node: Node): Promise<void> {
     if (owner.processes?.exitCode === undefined) continue;
     // The container exited while containerd was down. containerd removes it without learning the exit code.
     owner.reason = 'Unknown';
-    noteExit(node, owner, UNKNOWN_EXIT_CODE);
+    recordExit(node, owner, UNKNOWN_EXIT_CODE);
     await remove(node.runc, owner.id);
     await ensureRemoved(node.runc, owner.id);
   }

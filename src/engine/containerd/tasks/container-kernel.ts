@@ -2,5 +2,5 @@
  * The entry point through which start-container.ts lazily loads the simulated kernel and the images'
  * programs.
  */
-export { runEverything, runPrograms } from './container-processes.ts';
+export { runPrograms, startAllProcesses } from './container-processes.ts';
 export { findProgram } from './missing-program.ts';

@@ -9,25 +9,25 @@ import { execveError } from '../../linux/execve.ts';
 import { bytesIn, directory } from '../../linux/files.ts';
 import { MountNamespace } from '../../linux/mounts.ts';
 import { LinuxProcess, PidNamespace, ProcessGroup, type ProcessOptions } from '../../linux/process.ts';
-import { onTerminal } from '../../linux/pseudo-terminal.ts';
+import { openTerminal } from '../../linux/pseudo-terminal.ts';
 import { SIGINT, SIGTERM } from '../../linux/signals.ts';
-import { nothing } from '../../linux/streams.ts';
+import { emptyInput } from '../../linux/streams.ts';
 import type { OciSpec } from '../../runc/oci-spec.ts';
 import { STEP } from '../../sim/step.ts';
 import { micros, millis } from '../../sim/time.ts';
-import { execute, locate } from '../../userland/execute.ts';
+import { execute, findExecutable } from '../../userland/execute.ts';
 import { NotExecutable } from '../../userland/program.ts';
-import { writtenBy } from '../images/image-layers.ts';
-import { mayHave } from '../images/image-programs.ts';
+import { writableLayerOf } from '../images/image-layers.ts';
+import { mayHaveProgram } from '../images/image-programs.ts';
 import { originalOf } from '../images/registry.ts';
 import { cgroupOf, kernelOf, namespacesOf, ownerOfNamespace, runningOn, sandboxOf } from '../node/kernel.ts';
 import { runNodeProcesses } from '../node/node-processes.ts';
-import { podNetwork } from '../node/pod-network.ts';
+import { createPodNetwork } from '../node/pod-network.ts';
 import { isStopped } from '../node/units.ts';
-import { exitContainer, pauseEnded } from './container-exit.ts';
+import { exitContainer, handlePauseExit } from './container-exit.ts';
 import { ContainerLog } from './container-log.ts';
 import { healthyApp, runAsHealthy } from './healthy-stand-in.ts';
-import { rootFilesystem } from './root-filesystem.ts';
+import { buildRootFilesystem } from './root-filesystem.ts';
 import { IDLE_BYTES, type Node, type Sandbox, type Task, tasksIn } from './task.ts';
 
 /**
@@ -43,10 +43,10 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
   const group = (task.processes = createProcessGroup(
     node,
     task,
-    (task.files ??= rootFilesystem(node, task)),
+    (task.files ??= buildRootFilesystem(node, task)),
   ));
   group.app = healthyApp(node, task);
-  task.writtenBytes = () => bytesIn(writtenBy(task));
+  task.writtenBytes = () => bytesIn(writableLayerOf(task));
   let tmpfsBytes = 0;
   group.files.charge = (bytes) => {
     tmpfsBytes += bytes;
@@ -59,15 +59,15 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
     if (tty) input.echo = (text) => log.write('stdout', text);
     group.terminal = { input, line: () => (tty ? log.line : '') };
   }
-  const output = group.shared(log.output('stdout'), 0);
+  const output = group.teeToListeners(log.output('stdout'), 0);
   const init = new LinuxProcess(group, {
-    ...surroundings(task.spec),
+    ...processOptionsOf(task.spec),
     hostPid: node.runc.pid(task.id),
-    input: group.terminal?.input ?? nothing,
+    input: group.terminal?.input ?? emptyInput,
     output,
-    errors: group.shared(log.output('stderr'), 1),
+    errors: group.teeToListeners(log.output('stderr'), 1),
     // Without `stdin`, a program that reads from its terminal waits forever.
-    ...(tty && onTerminal(group.files.root, group.terminal?.input ?? new ClientInput(), output)),
+    ...(tty && openTerminal(group.files.root, group.terminal?.input ?? new ClientInput(), output)),
   });
   init.allocate(IDLE_BYTES);
   group.catchingUp = task.startedAt;
@@ -83,7 +83,7 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
     group.cgroup.charge(-tmpfsBytes);
     log.end();
     group.exitCode = exitCode;
-    for (const listener of group.whenOver) listener(exitCode);
+    for (const listener of group.exitListeners) listener(exitCode);
     if (group.cgroup.oomKills > 0) task.reason = 'OOMKilled';
     // If containerd is stopped, it doesn't notice the exit until it restarts.
     if (!task.stopping && !isStopped(node, 'containerd')) await exitContainer(node, task, exitCode);
@@ -98,13 +98,13 @@ function runPause(node: Node, sandbox: Sandbox): ProcessGroup {
   const group = (sandbox.processes = createProcessGroup(node, sandbox, files));
   if (sandbox.state !== 'SANDBOX_READY') return group;
   const pause = new LinuxProcess(group, {
-    ...surroundings(sandbox.spec),
+    ...processOptionsOf(sandbox.spec),
     hostPid: node.runc.pid(sandbox.id),
   });
   pause.allocate(PAUSE_BYTES);
   node.sim.spawn(`${node.name} pause ${sandbox.id.slice(0, 12)}`, async () => {
     const exitCode = await pause.run(() => pause.waitForSignal([SIGINT, SIGTERM]));
-    await node.sim.inStep(STEP.runPodSandbox, () => pauseEnded(node, sandbox, exitCode));
+    await node.sim.inStep(STEP.runPodSandbox, () => handlePauseExit(node, sandbox, exitCode));
   });
   return group;
 }
@@ -118,7 +118,7 @@ export async function runToEnd(process: LinuxProcess): Promise<number> {
   const { group, sim } = process;
   const began = group.now;
   const timeLeft = () => micros(Math.max(0, began + LIFE_MICROS_MIN - group.now));
-  const exitCode = await process.runAlone(async () => {
+  const exitCode = await process.runDetached(async () => {
     const status = await runAsHealthy(process, () => execveOrReport(process));
     if (process === group.main) await process.sleep(timeLeft());
     return status;
@@ -134,7 +134,7 @@ export async function runToEnd(process: LinuxProcess): Promise<number> {
  */
 async function execveOrReport(process: LinuxProcess): Promise<number> {
   const { name, argv, environment, files } = process;
-  const path = locate(process, name);
+  const path = findExecutable(process, name);
   const reportError = ({ message }: Errno): Promise<number> =>
     process.fail(`exec ${name.includes('/') ? name : (path ?? name)}: ${message.toLowerCase()}`, 255);
   const variables = [...environment].map((pair) => pair.join('='));
@@ -157,13 +157,13 @@ export function runPrograms(node: Node, sandbox: Sandbox): void {
  * Starts all of the node's lazily simulated processes. Needed before a node shell or `hostPID` container
  * runs.
  */
-export function runEverything(node: Node): void {
+export function startAllProcesses(node: Node): void {
   for (const owner of runningOn(node)) processesOf(node, owner);
   runNodeProcesses(node, runPrograms);
 }
 
 /** The command, environment, directory and user that a process gets from config.json. */
-export function surroundings({ process, linux }: OciSpec): ProcessOptions {
+export function processOptionsOf({ process, linux }: OciSpec): ProcessOptions {
   const { uid, gid, additionalGids } = process.user;
   const user: User = {
     uid,
@@ -201,11 +201,11 @@ function createProcessGroup(node: Node, owner: Sandbox | Task, files: MountNames
   return new ProcessGroup({
     sim: node.sim,
     files,
-    network: podNetwork(node, sandboxOf(owner), files, runPrograms, now),
+    network: createPodNetwork(node, sandboxOf(owner), files, runPrograms, now),
     uts: findNamespaceOwner('uts')?.uts ?? { hostname: spec.hostname ?? '' },
     pids: findNamespaceOwner('pid')?.pids ?? new PidNamespace(kernel.pids),
     image: originalOf(owner.image.reference),
-    mayHave: (program) => mayHave(owner.image, program),
+    mayHave: (program) => mayHaveProgram(owner.image, program),
     execute,
     cgroup: cgroupOf(node, owner),
     namespaces: namespacesOf(node, owner),

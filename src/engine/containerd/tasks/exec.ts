@@ -6,20 +6,26 @@
 import { type OutputPiece, type ProcessStream, streamUrls } from '../../api/client/pod-streams.ts';
 import { CriError, type CriRequest, type CriResponse } from '../../api/types/cri-v1.ts';
 import { ClientInput } from '../../linux/client-input.ts';
-import { type LogSummary, logLinesIn, summaryOf } from '../../linux/log-files.ts';
+import { type LogSummary, parseLogLines, summaryOf } from '../../linux/log-files.ts';
 import { ConnectionError, type Listener, LOOPBACK, portForwardUrls } from '../../linux/network.ts';
 import { LinuxProcess, type ProcessOptions } from '../../linux/process.ts';
-import { onTerminal } from '../../linux/pseudo-terminal.ts';
-import { Collected, type Output } from '../../linux/streams.ts';
+import { openTerminal } from '../../linux/pseudo-terminal.ts';
+import { type Output, StringOutput } from '../../linux/streams.ts';
 import { exec as runcExec } from '../../runc/rare-commands.ts';
 import { Channel } from '../../sim/channel.ts';
 import { formatDuration, type Micros, seconds } from '../../sim/time.ts';
-import { acceptAt, addressOf, CONNECT_MICROS, checkCable } from '../node/pod-network.ts';
+import { acceptAt, addressOf, CONNECT_MICROS, checkVethPair } from '../node/pod-network.ts';
 import { stackOf } from '../node/routing.ts';
 import { isStopped } from '../node/units.ts';
 import { bundleOf } from '../spec/oci-spec.ts';
 import { logFileOf } from './container-log.ts';
-import { runEverything, runProgram, runPrograms, runToEnd, surroundings } from './container-processes.ts';
+import {
+  processOptionsOf,
+  runProgram,
+  runPrograms,
+  runToEnd,
+  startAllProcesses,
+} from './container-processes.ts';
 import { lookPath } from './missing-program.ts';
 import { identityOf, type Node, type Sandbox, type Task } from './task.ts';
 
@@ -34,7 +40,7 @@ export async function execSync(
   task: Task,
   { cmd, timeout }: CriRequest<'ExecSync'>,
 ): Promise<CriResponse<'ExecSync'>> {
-  const [output, errors] = [new Collected(), new Collected()];
+  const [output, errors] = [new StringOutput(), new StringOutput()];
   const process = await start(node, task, cmd, { output, errors, isProbe: true });
   const limit = seconds(Number(timeout ?? 0));
   let timedOut = false;
@@ -63,7 +69,7 @@ export async function exec(
     const { input, output } = stream.descriptors;
     const descriptors: Descriptors =
       tty && task.state === 'CONTAINER_RUNNING'
-        ? onTerminal(runProgram(node, task).files.root, input, output)
+        ? openTerminal(runProgram(node, task).files.root, input, output)
         : stream.descriptors;
     let process: LinuxProcess;
     try {
@@ -92,7 +98,7 @@ export async function exec(
 
 function withLog(node: Node, task: Task): ReturnType<typeof identityOf> & { log?: LogSummary } {
   const file = logFileOf(node, task);
-  return { ...identityOf(task), ...(file && { log: summaryOf(logLinesIn(file.text)) }) };
+  return { ...identityOf(task), ...(file && { log: summaryOf(parseLogLines(file.text)) }) };
 }
 
 export async function attach(node: Node, task: Task): Promise<CriResponse<'Attach'>> {
@@ -112,7 +118,7 @@ export async function attach(node: Node, task: Task): Promise<CriResponse<'Attac
       stream.end(0);
     };
     // Unlike exec, attach doesn't report how the program ended.
-    group.whenOver.push(() => stream.end(0));
+    group.exitListeners.push(() => stream.end(0));
     return stream;
   });
 }
@@ -140,7 +146,7 @@ export async function connectInside(
   port: number,
   fromNode: boolean,
 ): Promise<Listener> {
-  if (sandbox && fromNode) checkCable(node, sandbox);
+  if (sandbox && fromNode) checkVethPair(node, sandbox);
   // All Pods with `hostNetwork` share the node's ports.
   const sharers = sandbox?.network
     ? [sandbox]
@@ -218,10 +224,10 @@ async function start(
   const group = runProgram(node, task);
   await runcExec(runc, task.id, bundleOf(task.id), id);
   checkRunning(task);
-  if (!group.pids.parent) runEverything(node);
+  if (!group.pids.parent) startAllProcesses(node);
   const lookup = lookPath(group.files, task.spec, cmd[0] ?? '');
   if ('path' in lookup || (/not found|no such file/.test(lookup.error) && group.mayHave(cmd[0] ?? '')))
-    return new LinuxProcess(group, { ...surroundings(task.spec), argv: cmd, ...descriptors });
+    return new LinuxProcess(group, { ...processOptionsOf(task.spec), argv: cmd, ...descriptors });
   throw new CriError(
     'Unknown',
     `failed to exec in container: failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${lookup.error}`,

@@ -9,10 +9,10 @@ import { absolutePath } from '../../linux/files.ts';
 import type { MountNamespace } from '../../linux/mounts.ts';
 import type { OciSpec } from '../../runc/oci-spec.ts';
 import { EPOCH_SECONDS, micros } from '../../sim/time.ts';
-import { noteExit } from './container-exit.ts';
+import { recordExit } from './container-exit.ts';
 import { type CreateFailure, failCreate, OUT_OF_MEMORY } from './failed-create.ts';
 import { mayComeFromVolume } from './healthy-stand-in.ts';
-import { MountError, rootFilesystem } from './root-filesystem.ts';
+import { buildRootFilesystem, MountError } from './root-filesystem.ts';
 import { IDLE_BYTES, type Node, type Task } from './task.ts';
 
 /** The Unix epoch in simulated time, which is the start time of a container that never started. */
@@ -29,7 +29,7 @@ export async function findProgram(node: Node, task: Task): Promise<string | unde
   if (!spec.process.cwd.startsWith('/')) return fail({ why: 'Cwd must be an absolute path' });
   if ((spec.linux.resources.memory?.limit ?? IDLE_BYTES) < IDLE_BYTES) return fail(OUT_OF_MEMORY);
   try {
-    task.files = rootFilesystem(node, task);
+    task.files = buildRootFilesystem(node, task);
   } catch (error) {
     if (!(error instanceof MountError)) throw error;
     return fail({ why: `error during container init: ${error.message}`, before: /dev.null/ });
@@ -69,6 +69,6 @@ export function lookPath(files: MountNamespace, { process }: OciSpec, name: stri
 
 function startError(node: Node, task: Task, message: string): CriError {
   Object.assign(task, { reason: 'StartError', message, startedAt: NEVER });
-  noteExit(node, task, 128);
+  recordExit(node, task, 128);
   return new CriError('Unknown', message);
 }

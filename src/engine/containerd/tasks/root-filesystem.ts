@@ -1,5 +1,5 @@
 /** The files in a container: its image's layers, and what runc mounts on top. Source: runc 1.3, rootfs_linux.go. */
-import { devices, nodeDevices } from '../../linux/devices.ts';
+import { createDevDirectory, nodeDevices } from '../../linux/devices.ts';
 import { Errno } from '../../linux/errno.ts';
 import {
   absolutePath,
@@ -22,10 +22,10 @@ import { procOf } from '../../linux/proc.ts';
 import type { OciMount } from '../../runc/oci-spec.ts';
 import { standInsOf } from '../../sim/stand-ins.ts';
 import { volumesDirectory } from '../images/image-folders.ts';
-import { imageFiles, layersOf } from '../images/image-layers.ts';
+import { buildImageFiles, buildImageLayers } from '../images/image-layers.ts';
 import { cgroupOf, cgroupTree } from '../node/kernel.ts';
 import { nodeFiles } from '../node/node-files.ts';
-import { askedDevices } from '../spec/container-devices.ts';
+import { requestedDevices } from '../spec/container-devices.ts';
 import { bundleOf, stableDirectory, volatileDirectory } from '../spec/oci-spec.ts';
 import { type Node, nodeNameOf, type Sandbox, type Task } from './task.ts';
 
@@ -35,9 +35,9 @@ export class MountError extends Error {
 }
 
 /** Builds a container's filesystem from its image and mounts. Throws a MountError if a mount fails. */
-export function rootFilesystem(node: Node, task: Task): MountNamespace {
+export function buildRootFilesystem(node: Node, task: Task): MountNamespace {
   const { root, mounts, linux, process } = task.spec;
-  const files = new MountNamespace(node.sim, imageFiles(task), root.readonly === true);
+  const files = new MountNamespace(node.sim, buildImageFiles(task), root.readonly === true);
   const readOnlyVolumes = new Set<string>();
   // Create the node's files now, because a privileged container can mount the node's disk.
   if (task.config.linux.securityContext.privileged) nodeFiles(node);
@@ -60,7 +60,7 @@ export function rootFilesystem(node: Node, task: Task): MountNamespace {
     );
     if (isReadOnly && isContentKnown(node, mount)) readOnlyVolumes.add(files.find(destination).path);
   }
-  for (const { file, access, device } of askedDevices(node, task)) {
+  for (const { file, access, device } of requestedDevices(node, task)) {
     const allowed = access.includes('w') ? { ...device, isRestricted: false } : readOnly(device);
     withMountError(`error creating device nodes: mknod ${file.path}`, () =>
       place(files.root, file.path, allowed),
@@ -125,12 +125,12 @@ function typeOf({ type, source }: OciMount): string {
 function contentOf(node: Node, task: Task, { type, source, destination }: OciMount): FileNode {
   const requested = task.config.mounts.find(({ containerPath }) => containerPath === destination);
   const image = requested?.image && node.images.find(requested.image.image);
-  if (image) return find(layersOf(image).reduce(overlay), requested.imageSubPath ?? '/').node;
+  if (image) return find(buildImageLayers(image).reduce(overlay), requested.imageSubPath ?? '/').node;
   const { maskedPaths, namespaces, devices: listed } = task.spec.linux;
   switch (type) {
     case 'bind':
       // A Dockerfile's `VOLUME` starts out with the image's files at that path.
-      if (source.startsWith(volumesDirectory(task.id))) return find(imageFiles(task), destination).node;
+      if (source.startsWith(volumesDirectory(task.id))) return find(buildImageFiles(task), destination).node;
       return sandboxFiles(node, task.sandbox).get(source) ?? ensureHostPath(node, source);
     case 'proc':
       return liveDirectory(() => (task.processes ? procOf(task.processes, maskedPaths).entries : []));
@@ -143,7 +143,7 @@ function contentOf(node: Node, task: Task, { type, source, destination }: OciMou
       );
     case 'tmpfs': {
       const more = listed?.filter((each) => nodeDevices.includes(each));
-      return devices(node.sim, nodeNameOf(node), more);
+      return createDevDirectory(node.sim, nodeNameOf(node), more);
     }
     default:
       return directory();

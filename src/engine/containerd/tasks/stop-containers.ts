@@ -8,7 +8,7 @@ import { SIG_IGN, SIGKILL, signalNames, signalNumber } from '../../linux/signals
 import { ensureRemoved, kill } from '../../runc/rare-commands.ts';
 import { STEP } from '../../sim/step.ts';
 import { type Micros, millis } from '../../sim/time.ts';
-import { exitContainer, exitSandbox, giveUp, noteSandboxExit } from './container-exit.ts';
+import { endOrphanedContainer, exitContainer, exitSandbox, recordSandboxExit } from './container-exit.ts';
 import { identityOf, type Node, type Sandbox, type Task, tasksIn } from './task.ts';
 
 const RETRY_MICROS = millis(10);
@@ -23,7 +23,7 @@ export async function stopSandbox(node: Node, sandbox: Sandbox): Promise<void> {
     if (sandbox.state === 'SANDBOX_READY') {
       await kill(runc, id, SIGKILL, false);
       await exitSandbox(node, sandbox);
-      noteSandboxExit(node, sandbox, 128 + SIGKILL);
+      recordSandboxExit(node, sandbox, 128 + SIGKILL);
     } else if (runc.containers.has(id)) await ensureRemoved(runc, id);
     if (network)
       await sim
@@ -40,7 +40,7 @@ export async function stopSandbox(node: Node, sandbox: Sandbox): Promise<void> {
 export async function killContainer(node: Node, task: Task): Promise<void> {
   const { sim, runc } = node;
   while (task.state === 'CONTAINER_CREATED' && task.starting) await sim.sleep(RETRY_MICROS);
-  if (task.isOrphaned) giveUp(node, task);
+  if (task.isOrphaned) endOrphanedContainer(node, task);
   if (task.state === 'CONTAINER_RUNNING') await stop(node, task, SIGKILL, millis(0));
   // `Unknown` means that the shim may have died before it could delete the container, as in a power loss.
   if (task.reason === 'Unknown' && runc.containers.has(task.id)) await ensureRemoved(runc, task.id);
@@ -90,7 +90,7 @@ async function signalAndWait(
       cancel?.();
       wake(how);
     };
-    processes.whenOver.push(end);
+    processes.exitListeners.push(end);
     task.abortStop = () => end('aborted');
     if (signal) processes.main?.signal(signal);
   });

@@ -20,8 +20,13 @@ import { notesOf, notSimulated } from '../../sim/notes.ts';
 import { rfc3339, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
 import { updateStatus } from '../object-requests.ts';
-import { collectionPath, deletableResources } from '../served-resources.ts';
-import { type PodUsage, type Proposal, proposeReplicas, type ResourceTarget } from './replica-calculator.ts';
+import { collectionPath, discoverDeletableResources } from '../served-resources.ts';
+import {
+  type PodUsage,
+  proposeReplicas,
+  type ReplicaProposal,
+  type ResourceTarget,
+} from './replica-calculator.ts';
 import { ScalingLimits } from './scaling-limits.ts';
 
 const SYNC_PERIOD = seconds(15);
@@ -66,7 +71,7 @@ export function startController(context: ControllerContext): void {
     deleted: (autoscaler) => limits.delete(objectKey(autoscaler)),
   });
   const pods = watch<Pod>('/api/v1/pods');
-  let resources: ReturnType<typeof deletableResources> | undefined;
+  let resources: ReturnType<typeof discoverDeletableResources> | undefined;
 
   async function sync(key: string): Promise<void> {
     const autoscaler = autoscalers.get(key);
@@ -146,7 +151,7 @@ export function startController(context: ControllerContext): void {
       const message = `the HPA controller was able to update the target scale to ${desired}`;
       conditions.set('AbleToScale', true, 'SucceededRescale', message);
       events.event(autoscaler, 'Normal', 'SuccessfulRescale', `New size: ${desired}; reason: ${why}`);
-      limit.scaled(current, desired, sim.now);
+      limit.recordScaling(current, desired, sim.now);
       lastScaleTime = rfc3339(sim.now);
     }
     return {
@@ -161,7 +166,7 @@ export function startController(context: ControllerContext): void {
   async function scalePath({ metadata, spec }: HorizontalPodAutoscaler): Promise<string> {
     const { kind = '', name = '', apiVersion = '' } = spec?.scaleTargetRef ?? {};
     const group = apiVersion.includes('/') ? apiVersion.split('/')[0] : '';
-    resources ??= deletableResources(client);
+    resources ??= discoverDeletableResources(client);
     const resource = (await resources).find((each) => each.kind === kind && each.group === group);
     if (!resource) throw new Error(`no matches for kind "${kind}" in group "${group}"`);
     return `${collectionPath(resource, metadata.namespace)}/${name}/scale`;
@@ -240,7 +245,7 @@ export function startController(context: ControllerContext): void {
     };
   }
 
-  async function propose(namespace: string, scale: Scale, target: ResourceTarget): Promise<Proposal> {
+  async function propose(namespace: string, scale: Scale, target: ResourceTarget): Promise<ReplicaProposal> {
     const labelSelector = scale.status?.selector ?? '';
     const selector = parseLabelSelector(labelSelector);
     const selectedPods = [...pods.values()].filter(
@@ -297,7 +302,7 @@ const messages: Readonly<Record<string, string>> = {
     'recent recommendations were higher than current one, applying the highest recent recommendation',
 };
 
-const metricValue = ({ utilization, average }: Omit<Proposal, 'replicas'>) => ({
+const metricValue = ({ utilization, average }: Omit<ReplicaProposal, 'replicas'>) => ({
   ...(utilization !== undefined && { averageUtilization: utilization }),
   averageValue: average % 1_000 === 0 ? String(average / 1_000) : `${average}m`,
 });

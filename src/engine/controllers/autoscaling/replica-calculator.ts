@@ -27,7 +27,7 @@ export interface ResourceTarget {
   readonly average?: number;
 }
 
-export interface Proposal {
+export interface ReplicaProposal {
   readonly replicas: number;
   readonly utilization?: number;
   /** The measured average usage per Pod, in milli-units such as millicores. */
@@ -44,7 +44,7 @@ export function proposeReplicas(
   measured: PodUsage,
   target: ResourceTarget,
   now: Micros,
-): Proposal {
+): ReplicaProposal {
   if (pods.length === 0) throw new Error('no pods returned by selector while calculating replica count');
   const { ready, ignored, missing } = groupPods(pods, measured, target, now);
   const requests = target.utilization === undefined ? undefined : requestsOf(pods, target);

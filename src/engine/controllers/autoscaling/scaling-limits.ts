@@ -8,7 +8,7 @@ import { type Micros, seconds } from '../../sim/time.ts';
 
 const DOWNSCALE_SECONDS = 300;
 
-export interface Limited {
+export interface LimitedReplicas {
   readonly replicas: number;
   /** Set if an earlier proposal overrides the current one. */
   readonly stabilized?: 'ScaleUpStabilized' | 'ScaleDownStabilized';
@@ -35,7 +35,7 @@ export class ScalingLimits {
     this.#proposals = [{ at: now, replicas: current }];
   }
 
-  limit(current: number, proposed: number, spec: HorizontalPodAutoscalerSpec, now: Micros): Limited {
+  limit(current: number, proposed: number, spec: HorizontalPodAutoscalerSpec, now: Micros): LimitedReplicas {
     const { behavior } = spec;
     const up = behavior?.scaleUp?.stabilizationWindowSeconds ?? 0;
     const down = behavior?.scaleDown?.stabilizationWindowSeconds ?? DOWNSCALE_SECONDS;
@@ -50,7 +50,7 @@ export class ScalingLimits {
     return { ...(stable !== proposed && { stabilized }), ...this.#withinRange(current, stable, spec, now) };
   }
 
-  scaled(from: number, to: number, now: Micros): void {
+  recordScaling(from: number, to: number, now: Micros): void {
     (to > from ? this.#ups : this.#downs).push({ at: now, replicas: Math.abs(to - from) });
   }
 
@@ -59,7 +59,7 @@ export class ScalingLimits {
     wanted: number,
     { minReplicas = 1, maxReplicas, behavior }: HorizontalPodAutoscalerSpec,
     now: Micros,
-  ): Omit<Limited, 'stabilized'> {
+  ): Omit<LimitedReplicas, 'stabilized'> {
     const upMax = behavior
       ? Math.max(current, computePolicyLimit(current, this.#ups, behavior.scaleUp, 1, now))
       : Math.max(2 * current, 4);

@@ -13,10 +13,10 @@ import {
   AUTHORITY_KEY_ID,
   type Bytes,
   der,
-  extension,
-  name,
+  encodeExtension,
+  encodeName,
+  encodeTime,
   objectIdentifier,
-  time,
 } from '../../api/encoding/der-writer.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { micros, rfc3339, seconds } from '../../sim/time.ts';
@@ -63,7 +63,7 @@ const purposes: Readonly<Record<string, string>> = {
 };
 
 /** Returns a certificate as PEM. Like OpenSSL, it puts a summary in front, which this cluster's kubectl reads. */
-export function signedCertificate(
+export function issueCertificate(
   sim: Simulation,
   request: CertificateRequest,
   usages: readonly string[],
@@ -80,9 +80,9 @@ export function signedCertificate(
     der(VERSION, der(tags.integer, [2])),
     der(tags.integer, [1 + random.below(127), ...randomBytes(random, SERIAL_BYTES - 1)]),
     algorithm,
-    name([[attributes.commonName, ['kubernetes']]]),
-    der(tags.sequence, time(rfc3339(notBefore)), time(rfc3339(notAfter))),
-    name(values),
+    encodeName([[attributes.commonName, ['kubernetes']]]),
+    der(tags.sequence, encodeTime(rfc3339(notBefore)), encodeTime(rfc3339(notAfter))),
+    encodeName(values),
     request.publicKey,
     der(EXTENSIONS, der(tags.sequence, ...extensions(request, usages))),
   );
@@ -113,14 +113,14 @@ function extensions({ alternativeNames }: CertificateRequest, usages: readonly s
   const extended = usages.flatMap((usage) => purposes[usage] ?? []).sort();
   const authority = AUTHORITY_KEY_ID.match(/../g)?.map((byte) => Number.parseInt(byte, 16)) ?? [];
   return [
-    ...(bits.length > 0 ? [extension(OID_KEY_USAGE, der(tags.bitString, [7 - last, set]), true)] : []),
+    ...(bits.length > 0 ? [encodeExtension(OID_KEY_USAGE, der(tags.bitString, [7 - last, set]), true)] : []),
     ...(extended.length > 0
-      ? [extension(OID_EXTENDED_KEY_USAGE, der(tags.sequence, ...extended.map(objectIdentifier)))]
+      ? [encodeExtension(OID_EXTENDED_KEY_USAGE, der(tags.sequence, ...extended.map(objectIdentifier)))]
       : []),
-    extension(OID_BASIC_CONSTRAINTS, der(tags.sequence), true),
-    extension(OID_AUTHORITY_KEY_ID, der(tags.sequence, der(KEY_IDENTIFIER, authority))),
+    encodeExtension(OID_BASIC_CONSTRAINTS, der(tags.sequence), true),
+    encodeExtension(OID_AUTHORITY_KEY_ID, der(tags.sequence, der(KEY_IDENTIFIER, authority))),
     ...(alternativeNames.length > 0
-      ? [extension(SUBJECT_ALT_NAME, der(tags.sequence, ...alternativeNames))]
+      ? [encodeExtension(SUBJECT_ALT_NAME, der(tags.sequence, ...alternativeNames))]
       : []),
   ];
 }

@@ -13,7 +13,7 @@ import { type PerSimulation, perSimulation } from '../../sim/per-simulation.ts';
 import { rfc3339 } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
 import { updateStatus } from '../object-requests.ts';
-import { signedCertificate } from './certificate-authority.ts';
+import { issueCertificate } from './certificate-authority.ts';
 
 const REQUESTS = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
 
@@ -63,9 +63,9 @@ export function startController({ sim, client, watch, queue }: ControllerContext
       await updateStatus(client, object, { ...status, conditions: [...conditions, failed] });
       return;
     }
-    const certificate = signedCertificate(sim, request, spec.usages ?? [], spec.expirationSeconds);
+    const certificate = issueCertificate(sim, request, spec.usages ?? [], spec.expirationSeconds);
     const { sign } = outsideSigner(sim);
-    const pem = sign ? await sim.arrival('a signature', () => sign(certificate)) : certificate;
+    const pem = sign ? await sim.waitForOutside('a signature', () => sign(certificate)) : certificate;
     await updateStatus(client, object, { ...status, certificate: base64(pem) });
   }
 }

@@ -14,9 +14,9 @@ import type { Pod } from '../../api/generated/core-v1.ts';
 import { deepCopy, deepEqual } from '../../api/object.ts';
 import type { Deployment, ReplicaSet } from '../../api/types/apps-v1.ts';
 import { type ControllerContext, onAnyChange } from '../controller-context.ts';
-import { claimed, controllerOf, isControlledBy, ownerOf, selects } from '../controller-ref.ts';
+import { claimObjects, controllerOf, isControlledBy, ownerOf, selects } from '../controller-ref.ts';
 import { isNamespaceTerminating } from '../pod-control.ts';
-import { setsOf, wasScaled } from './deployment-replica-sets.ts';
+import { syncReplicaSets, wasScaled } from './deployment-replica-sets.ts';
 import { scale } from './deployment-scale.ts';
 import { writeStatus } from './deployment-status.ts';
 import { recreate, rollOut } from './deployment-strategies.ts';
@@ -63,7 +63,7 @@ export function startController(context: ControllerContext): void {
     const deployment = deployments.get(key);
     if (!deployment) return;
     try {
-      const owned = await claimed(client, deployment, sets.values());
+      const owned = await claimObjects(client, deployment, sets.values());
       await step(new DeploymentSync(context, work, deepCopy<Deployment>(deployment), owned));
     } catch (error) {
       if (!isNamespaceTerminating(error)) throw error;
@@ -72,8 +72,8 @@ export function startController(context: ControllerContext): void {
 
   async function step(sync: DeploymentSync): Promise<void> {
     const { metadata, spec = {} } = sync.deployment;
-    if (metadata.deletionTimestamp) return writeStatus(sync, await setsOf(sync));
-    await sync.notePause();
+    if (metadata.deletionTimestamp) return writeStatus(sync, await syncReplicaSets(sync));
+    await sync.syncPausedCondition();
     if (spec.paused || (await wasScaled(sync))) return scale(sync);
     if (spec.strategy?.type !== 'Recreate') return rollOut(sync);
     return recreate(sync, podsOf);

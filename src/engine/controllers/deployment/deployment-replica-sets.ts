@@ -47,7 +47,7 @@ export const replicasOf = ({ spec }: ReplicaSet): number => spec?.replicas ?? 1;
 export const allSets = ({ current, old }: DeploymentSets): ReplicaSet[] =>
   current ? [...old, current] : [...old];
 
-export const active = (sets: readonly ReplicaSet[]): ReplicaSet[] =>
+export const activeSets = (sets: readonly ReplicaSet[]): ReplicaSet[] =>
   sets.filter((set) => replicasOf(set) > 0);
 
 export const sumOf = (sets: readonly ReplicaSet[], count: (set: ReplicaSet) => number | undefined): number =>
@@ -62,7 +62,7 @@ export function byAge(a: KubeObject, b: KubeObject): number {
 const revisionOf = ({ metadata }: ReplicaSet): number => Number(metadata.annotations?.[REVISION] ?? 0) || 0;
 
 /** Finds the Deployment's ReplicaSets and keeps their revisions up to date. */
-export async function setsOf(sync: DeploymentSync): Promise<DeploymentSets> {
+export async function syncReplicaSets(sync: DeploymentSync): Promise<DeploymentSets> {
   const sets = [...sync.sets].sort(byAge);
   const { template } = sync.deployment.spec ?? {};
   const match = sets.find(({ spec }) => isSameTemplate(spec?.template, template));
@@ -71,8 +71,8 @@ export async function setsOf(sync: DeploymentSync): Promise<DeploymentSets> {
 }
 
 /** Like `syncReplicaSets`, but creates the ReplicaSet for the current template if it's missing. */
-export async function setsWithCurrent(sync: DeploymentSync): Promise<RolloutSets> {
-  const { current, old } = await setsOf(sync);
+export async function ensureCurrentSet(sync: DeploymentSync): Promise<RolloutSets> {
+  const { current, old } = await syncReplicaSets(sync);
   return { current: current ?? (await createSet(sync, old)), old };
 }
 
@@ -241,7 +241,7 @@ function recordScalingEvent(sync: DeploymentSync, { metadata }: ReplicaSet, from
 
 /** Whether the Deployment's `replicas` differs from the value that's recorded in its ReplicaSets. */
 export async function wasScaled(sync: DeploymentSync): Promise<boolean> {
-  return active(allSets(await setsOf(sync))).some(({ metadata }) => {
+  return activeSets(allSets(await syncReplicaSets(sync))).some(({ metadata }) => {
     const desired = metadata.annotations?.[DESIRED_REPLICAS];
     return desired !== undefined && Number(desired) !== sync.replicas;
   });

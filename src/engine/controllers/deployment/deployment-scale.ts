@@ -5,7 +5,7 @@
  */
 import type { ReplicaSet } from '../../api/types/apps-v1.ts';
 import {
-  active,
+  activeSets,
   allSets,
   byAge,
   cleanUp,
@@ -14,15 +14,15 @@ import {
   MAX_REPLICAS,
   replicasOf,
   resize,
-  setsOf,
   sumOf,
+  syncReplicaSets,
 } from './deployment-replica-sets.ts';
 import { writeStatus } from './deployment-status.ts';
 import type { DeploymentSync } from './deployment-sync.ts';
 import { surgeOf } from './rolling-limits.ts';
 
 export async function scale(sync: DeploymentSync): Promise<void> {
-  const sets = await setsOf(sync);
+  const sets = await syncReplicaSets(sync);
   await distributeReplicas(sync, sets);
   if (sync.deployment.spec?.paused) await cleanUp(sync, sets.old);
   await writeStatus(sync, sets);
@@ -30,14 +30,14 @@ export async function scale(sync: DeploymentSync): Promise<void> {
 
 async function distributeReplicas(sync: DeploymentSync, sets: DeploymentSets): Promise<void> {
   const { deployment, replicas } = sync;
-  const setsToScale = active(allSets(sets));
+  const setsToScale = activeSets(allSets(sets));
   const [only] = setsToScale.length > 0 ? setsToScale : [sets.current ?? sets.old.at(-1)];
   if (setsToScale.length <= 1) {
     if (only && replicasOf(only) !== replicas) await resize(sync, only, replicas);
     return;
   }
   if (isSaturated(sync, sets.current)) {
-    for (const old of active(sets.old)) await resize(sync, old, 0);
+    for (const old of activeSets(sets.old)) await resize(sync, old, 0);
     return;
   }
   if (deployment.spec?.strategy?.type !== 'RollingUpdate') return;

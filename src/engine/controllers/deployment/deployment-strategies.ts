@@ -7,16 +7,16 @@ import type { Pod } from '../../api/generated/core-v1.ts';
 import type { ReplicaSet } from '../../api/types/apps-v1.ts';
 import { isTerminal } from '../pod-state.ts';
 import {
-  active,
+  activeSets,
   allSets,
   cleanUp,
+  ensureCurrentSet,
   newReplicas,
   type RolloutSets,
   replicasOf,
   resize,
-  setsOf,
-  setsWithCurrent,
   sumOf,
+  syncReplicaSets,
 } from './deployment-replica-sets.ts';
 import { isComplete, writeRolloutStatus } from './deployment-status.ts';
 import type { DeploymentSync } from './deployment-sync.ts';
@@ -24,7 +24,7 @@ import { unavailableOf } from './rolling-limits.ts';
 
 /** One step of RollingUpdate: adds new Pods up to maxSurge, or else removes old ones down to maxUnavailable. */
 export async function rollOut(sync: DeploymentSync): Promise<void> {
-  const sets = await setsWithCurrent(sync);
+  const sets = await ensureCurrentSet(sync);
   const stepped = (await growCurrent(sync, sets)) || (await shrinkOld(sync, sets));
   if (!stepped && isComplete(sync.deployment, sync.deployment.status)) await cleanUp(sync, sets.old);
   await writeRolloutStatus(sync, sets);
@@ -39,7 +39,7 @@ async function growCurrent(sync: DeploymentSync, sets: RolloutSets): Promise<boo
 }
 
 async function shrinkOld(sync: DeploymentSync, { current, old }: RolloutSets): Promise<boolean> {
-  const sets = active(old);
+  const sets = activeSets(old);
   if (sets.length === 0) return false;
   const availableMin = sync.replicas - unavailableOf(sync.deployment);
   const notYetAvailable = replicasOf(current) - (current.status?.availableReplicas ?? 0);
@@ -71,14 +71,14 @@ async function shrink(
 
 /** One step of Recreate: new Pods only start once the last old Pod is gone. */
 export async function recreate(sync: DeploymentSync, podsOf: (set: ReplicaSet) => Pod[]): Promise<void> {
-  const existing = await setsOf(sync);
-  const shrinking = active(existing.old);
+  const existing = await syncReplicaSets(sync);
+  const shrinking = activeSets(existing.old);
   for (const set of shrinking) await resize(sync, set, 0);
   const oldAreGone =
     shrinking.length === 0 &&
     existing.old.every((set) => (set.status?.replicas ?? 0) === 0 && podsOf(set).every(isTerminal));
   if (!oldAreGone) return writeRolloutStatus(sync, existing);
-  const sets = existing.current ? { ...existing, current: existing.current } : await setsWithCurrent(sync);
+  const sets = existing.current ? { ...existing, current: existing.current } : await ensureCurrentSet(sync);
   if (replicasOf(sets.current) !== sync.replicas) await resize(sync, sets.current, sync.replicas);
   if (isComplete(sync.deployment, sync.deployment.status)) await cleanUp(sync, sets.old);
   await writeRolloutStatus(sync, sets);

@@ -42,7 +42,7 @@ export class DeploymentSync {
   }
 
   /** Records a pause or a resume in the Progressing condition. The progress deadline doesn't apply during a pause. */
-  async notePause(): Promise<void> {
+  async syncPausedCondition(): Promise<void> {
     const { spec = {}, status } = this.deployment;
     const reason = deploymentCondition(status, 'Progressing')?.reason;
     if (!hasProgressDeadline(this.deployment) || reason === 'ProgressDeadlineExceeded') return;

@@ -7,7 +7,11 @@ import type { IntOrString } from '../../api/object.ts';
 import type { Deployment } from '../../api/types/apps-v1.ts';
 
 /** Resolves a value that's either a number or a percentage of `whole`. */
-export function shareOf(value: IntOrString, whole: number, round: (value: number) => number): number {
+export function resolveIntOrPercent(
+  value: IntOrString,
+  whole: number,
+  round: (value: number) => number,
+): number {
   return typeof value === 'number' ? value : round((Number.parseInt(value, 10) * whole) / 100);
 }
 
@@ -15,8 +19,8 @@ function limits({ spec = {} }: Deployment): { readonly surge: number; readonly u
   const { replicas = 1, strategy } = spec;
   if (strategy?.type !== 'RollingUpdate') return { surge: 0, unavailable: 0 };
   const { maxSurge = 0, maxUnavailable = 0 } = strategy.rollingUpdate ?? {};
-  const surge = shareOf(maxSurge, replicas, Math.ceil);
-  const unavailable = shareOf(maxUnavailable, replicas, Math.floor);
+  const surge = resolveIntOrPercent(maxSurge, replicas, Math.ceil);
+  const unavailable = resolveIntOrPercent(maxUnavailable, replicas, Math.floor);
   // If both are rounded to 0, the update could never begin.
   return { surge, unavailable: surge === 0 && unavailable === 0 ? 1 : unavailable };
 }

@@ -27,7 +27,8 @@ export interface SlicePlan {
 }
 
 /** Whether the slice is managed by the EndpointSlice controller. */
-export const isKeptHere = ({ metadata }: EndpointSlice): boolean => metadata.labels?.[MANAGED_BY] === NAME;
+export const isManagedSlice = ({ metadata }: EndpointSlice): boolean =>
+  metadata.labels?.[MANAGED_BY] === NAME;
 
 /**
  * Plans the writes for each IP family. A final plan deletes the slices of families that the Service no longer

@@ -49,7 +49,7 @@ export function startController(context: ControllerContext): void {
       return;
     }
     if (!isManaged(service)) return;
-    const pods = members.of(service);
+    const pods = members.podsOf(service);
     const triggerTime = triggerTimes.next(service, pods);
     const subsets = subsetsOf(service, pods);
     const labels = {
@@ -68,7 +68,7 @@ export function startController(context: ControllerContext): void {
       ...(subsets.length > 0 && { subsets }),
     } as Endpoints;
     try {
-      if (current) endpoints.keep(await client.update(`${path}/${name}`, next));
+      if (current) endpoints.recordWrite(await client.update(`${path}/${name}`, next));
       else await client.create(path, next);
     } catch (error) {
       if (isNamespaceTerminating(error)) return;

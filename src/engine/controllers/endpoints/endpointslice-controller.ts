@@ -13,7 +13,7 @@ import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts'
 import { ExpectedVersions } from '../expected-versions.ts';
 import { isNamespaceTerminating } from '../pod-control.ts';
 import { Retry } from '../work-queue.ts';
-import { isKeptHere, planSlices, SERVICE_NAME, type SlicePlan } from './endpoint-slices.ts';
+import { isManagedSlice, planSlices, SERVICE_NAME, type SlicePlan } from './endpoint-slices.ts';
 import {
   isManaged,
   ServicePods,
@@ -34,12 +34,13 @@ export function startController(context: ControllerContext): void {
   const serviceOf = ({ metadata }: EndpointSlice): string =>
     `${metadata.namespace}/${metadata.labels?.[SERVICE_NAME]}`;
   const onSliceChange = (slice: EndpointSlice): void => {
-    if (isKeptHere(slice) && !expected.saw(slice)) work.addAfter(serviceOf(slice), RESYNC_DELAY);
+    if (isManagedSlice(slice) && !expected.observe(slice)) work.addAfter(serviceOf(slice), RESYNC_DELAY);
   };
   const slices = watch<EndpointSlice>('/apis/discovery.k8s.io/v1/endpointslices', {
     ...onAddOrUpdate(onSliceChange),
     deleted(slice) {
-      if (isKeptHere(slice) && !expected.sawDeletion(slice)) work.addAfter(serviceOf(slice), RESYNC_DELAY);
+      if (isManagedSlice(slice) && !expected.observeDeletion(slice))
+        work.addAfter(serviceOf(slice), RESYNC_DELAY);
     },
   });
   const nodes = watch('/api/v1/nodes');
@@ -49,11 +50,11 @@ export function startController(context: ControllerContext): void {
     if (!service) return triggerTimes.forget(key);
     if (!isManaged(service)) return;
     const serviceSlices = [...slices.values()].filter(
-      (slice) => isKeptHere(slice) && serviceOf(slice) === key && !slice.metadata.deletionTimestamp,
+      (slice) => isManagedSlice(slice) && serviceOf(slice) === key && !slice.metadata.deletionTimestamp,
     );
     if (expected.isWaiting(key))
       throw new Retry(`The copies of the EndpointSlices of ${key} are out of date`);
-    const pods = members.of(service);
+    const pods = members.podsOf(service);
     const triggerTime = triggerTimes.next(service, pods);
     try {
       for (const plan of planSlices(service, pods, serviceSlices, nodes))
@@ -80,11 +81,12 @@ export function startController(context: ControllerContext): void {
       ports: slice.ports?.length ? slice.ports : null,
     });
     if (!service.metadata.deletionTimestamp)
-      for (const slice of created) expected.wrote(key, await client.create(path, bodyOf(slice)), slices);
+      for (const slice of created)
+        expected.expectWrite(key, await client.create(path, bodyOf(slice)), slices);
     for (const slice of updated)
-      expected.wrote(key, await client.update(`${path}/${slice.metadata.name}`, bodyOf(slice)), slices);
+      expected.expectWrite(key, await client.update(`${path}/${slice.metadata.name}`, bodyOf(slice)), slices);
     for (const slice of deleted) {
-      expected.deletes(key, slice);
+      expected.expectDeletion(key, slice);
       await client.delete(`${path}/${slice.metadata.name}`);
     }
   }

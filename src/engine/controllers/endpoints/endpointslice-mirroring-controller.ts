@@ -23,8 +23,8 @@ export function startController({ client, watch, queue }: ControllerContext): vo
   const services = watch<Service>('/api/v1/services', { added: work.enqueue, deleted: work.enqueue });
   const endpoints = watch<Endpoints>('/api/v1/endpoints', onAnyChange(work.enqueue));
   const slices = watch<EndpointSlice>('/apis/discovery.k8s.io/v1/endpointslices', {
-    ...onAddOrUpdate<EndpointSlice>((slice) => expected.saw(slice)),
-    deleted: (slice) => expected.sawDeletion(slice),
+    ...onAddOrUpdate<EndpointSlice>((slice) => expected.observe(slice)),
+    deleted: (slice) => expected.observeDeletion(slice),
   });
 
   async function sync(key: string): Promise<void> {
@@ -47,14 +47,14 @@ export function startController({ client, watch, queue }: ControllerContext): vo
         ({ addressType, ports }) => addressType === slice.addressType && deepEqual(ports, slice.ports),
       );
       const [old] = same < 0 ? [] : unmatched.splice(same, 1);
-      if (!old) expected.wrote(key, await client.create(path, slice), slices);
+      if (!old) expected.expectWrite(key, await client.create(path, slice), slices);
       else if (!deepEqual(old.endpoints, slice.endpoints)) {
         const next = { ...old, endpoints: slice.endpoints };
-        expected.wrote(key, await client.update(`${path}/${old.metadata.name}`, next), slices);
+        expected.expectWrite(key, await client.update(`${path}/${old.metadata.name}`, next), slices);
       }
     }
     for (const slice of unmatched) {
-      expected.deletes(key, slice);
+      expected.expectDeletion(key, slice);
       await client.delete(`${path}/${slice.metadata.name}`);
     }
   }

@@ -4,7 +4,7 @@
  * Source: pkg/controlplane/controller/kubernetesservice, 1.36.4.
  */
 import { type KubeObject, objectKey } from '../../api/object.ts';
-import { ownEndpointSlice, ownEndpoints } from '../../api/own-endpoints.ts';
+import { apiServerEndpointSlice, apiServerEndpoints } from '../../api/own-endpoints.ts';
 import { micros, seconds } from '../../sim/time.ts';
 import type { ControllerContext } from '../controller-context.ts';
 
@@ -35,8 +35,8 @@ export function startController({ sim, client, watch, queue }: ControllerContext
   };
   const managedObjects = [
     { path: '/api/v1', resource: 'services', object: service },
-    { path: '/api/v1', resource: 'endpoints', object: ownEndpoints },
-    { path: '/apis/discovery.k8s.io/v1', resource: 'endpointslices', object: ownEndpointSlice },
+    { path: '/api/v1', resource: 'endpoints', object: apiServerEndpoints },
+    { path: '/apis/discovery.k8s.io/v1', resource: 'endpointslices', object: apiServerEndpointSlice },
   ].map((each) => ({ ...each, known: watch(`${each.path}/${each.resource}`, { deleted }) }));
   const work = queue({
     workers: 1,

@@ -49,7 +49,7 @@ export class ServicePods {
     });
   }
 
-  of(service: Service): Pod[] {
+  podsOf(service: Service): Pod[] {
     return [...this.#pods.values()].filter((pod) => selects(service, pod));
   }
 }

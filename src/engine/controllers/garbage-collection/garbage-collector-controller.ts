@@ -8,23 +8,23 @@
  * server whether the owners are really gone. Source: pkg/controller/garbagecollector, 1.36.4.
  */
 
-import { untilAccepted } from '../../api/client/retry.ts';
+import { retryWithBackoff } from '../../api/client/retry.ts';
 import type { KubeObject, OwnerReference } from '../../api/object.ts';
 import { ifFound, StatusError } from '../../api/status.ts';
 import { seconds } from '../../sim/time.ts';
 import { BoundedMap } from '../bounded-map.ts';
 import type { ControllerContext } from '../controller-context.ts';
 import { inParallel } from '../in-parallel.ts';
-import { collectionPath, deletableResources, type ServedResource } from '../served-resources.ts';
+import { collectionPath, discoverDeletableResources, type ServedResource } from '../served-resources.ts';
 import { Retry } from '../work-queue.ts';
 import {
   blockingDependents,
   type GraphNode,
   isDeletedWith,
   isInOtherNamespace,
-  type Mismatch,
   mismatchOf,
   OwnerGraph,
+  type OwnerMismatch,
 } from './owner-graph.ts';
 
 const FOREGROUND = 'foregroundDeletion';
@@ -62,7 +62,9 @@ export async function startController(context: ControllerContext): Promise<void>
     watch('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', { added: rediscover });
 
   async function watchEverything(): Promise<void> {
-    const served = await untilAccepted(sim, 'garbage-collector-controller', () => deletableResources(client));
+    const served = await retryWithBackoff(sim, 'garbage-collector-controller', () =>
+      discoverDeletableResources(client),
+    );
     for (const resource of served) {
       const key = `${resource.group} ${resource.kind}`;
       if (resources.has(key) || !resource.verbs.includes('watch')) continue;
@@ -92,7 +94,7 @@ export async function startController(context: ControllerContext): Promise<void>
   }
 
   /** Queues a dependent whose owner reference doesn't match the owner. Warns if the namespaces differ. */
-  function handleMismatch(mismatch: Mismatch): void {
+  function handleMismatch(mismatch: OwnerMismatch): void {
     const { dependent, reference, owner } = mismatch;
     toDelete.add(dependent.uid);
     if (!owner.isObserved || !isInOtherNamespace(mismatch)) return;

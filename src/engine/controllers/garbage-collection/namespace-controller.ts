@@ -11,7 +11,7 @@ import { rfc3339, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
 import { updateStatus } from '../object-requests.ts';
 import { isTerminal, timeOf } from '../pod-state.ts';
-import { collectionPath, deletableResources, type ServedResource } from '../served-resources.ts';
+import { collectionPath, discoverDeletableResources, type ServedResource } from '../served-resources.ts';
 import { Retry } from '../work-queue.ts';
 
 /** The delay before a namespace is emptied, so that all API servers have stopped accepting new objects in it. */
@@ -59,7 +59,7 @@ export function startController({ sim, client, watch, queue }: ControllerContext
       estimateSeconds: 0,
     };
     const deletedAt = timeOf(deletionTimestamp);
-    const all = (await deletableResources(client)).filter(({ namespaced }) => namespaced);
+    const all = (await discoverDeletableResources(client)).filter(({ namespaced }) => namespaced);
     const isPods = ({ name, group }: ServedResource): boolean => name === 'pods' && group === '';
     for (const resource of all.filter(isPods))
       await deleteCollection(resource, name, remaining, (sim.now - deletedAt) / 1_000_000);

@@ -30,17 +30,17 @@ export interface GraphNode {
 }
 
 /** A reference whose uid leads to an object of another kind, name or namespace. */
-export interface Mismatch {
+export interface OwnerMismatch {
   readonly dependent: GraphNode;
   readonly reference: OwnerReference;
   readonly owner: GraphNode;
 }
 
-export interface Added {
+export interface GraphUpdate {
   readonly node: GraphNode;
   /** The owners whose existence has to be checked. */
   readonly unseen: readonly GraphNode[];
-  readonly mismatches: readonly Mismatch[];
+  readonly mismatches: readonly OwnerMismatch[];
 }
 
 /** Whether the object is being deleted and still has this finalizer. */
@@ -55,7 +55,7 @@ export class OwnerGraph {
   }
 
   /** Adds or updates an object. */
-  put(object: KubeObject): Added {
+  put(object: KubeObject): GraphUpdate {
     const { apiVersion, kind, metadata } = object;
     const { uid = '', name = '', namespace = '', ownerReferences = [], deletionTimestamp } = metadata;
     const known = this.#nodes.get(uid);
@@ -101,14 +101,14 @@ export class OwnerGraph {
  * Whether the owner is in a different namespace than its dependent, which isn't allowed. False for a
  * cluster-scoped owner.
  */
-export const isInOtherNamespace = ({ dependent, owner }: Omit<Mismatch, 'reference'>): boolean =>
+export const isInOtherNamespace = ({ dependent, owner }: Omit<OwnerMismatch, 'reference'>): boolean =>
   owner.namespace !== '' && owner.namespace !== dependent.namespace;
 
 /**
  * Compares the dependent's owner reference with the actual owner. Returns one mismatch, or none if they
  * agree.
  */
-export function mismatchOf(dependent: GraphNode, owner: GraphNode): Mismatch[] {
+export function mismatchOf(dependent: GraphNode, owner: GraphNode): OwnerMismatch[] {
   const reference = dependent.owners.find(({ uid }) => uid === owner.uid);
   if (!reference) return [];
   const isSame = (['apiVersion', 'kind', 'name'] as const).every(

@@ -8,7 +8,7 @@ import type { Node, Pod } from '../../api/generated/core-v1.ts';
 import { StatusError, succeeds } from '../../api/status.ts';
 import { type Micros, seconds } from '../../sim/time.ts';
 import type { ControllerContext } from '../controller-context.ts';
-import { readyOf } from '../node-lifecycle/node-health.ts';
+import { readyConditionOf } from '../node-lifecycle/node-health.ts';
 import { pathOf } from '../object-requests.ts';
 import { markForDisruption } from '../pod-conditions.ts';
 import { isTerminal } from '../pod-state.ts';
@@ -65,4 +65,5 @@ export function startController({ sim, client, watch }: ControllerContext): void
 }
 
 const isOutOfService = (node: Node): boolean =>
-  readyOf(node)?.status !== 'True' && (node.spec.taints ?? []).some(({ key }) => key === OUT_OF_SERVICE);
+  readyConditionOf(node)?.status !== 'True' &&
+  (node.spec.taints ?? []).some(({ key }) => key === OUT_OF_SERVICE);

@@ -9,7 +9,7 @@ import { EPOCH_SECONDS, rfc3339, seconds } from '../../sim/time.ts';
 /** More missed runs than this suggest that a clock is wrong. */
 const MISSED_MAX = 100;
 
-export interface Due {
+export interface DueRun {
   /** The most recent scheduled time, or undefined if no run is due. */
   readonly time?: number;
   readonly tooMany: boolean;
@@ -19,7 +19,7 @@ export interface Due {
  * Finds the most recent scheduled time between `since` and `now`, and whether too many runs were missed.
  * @param since when the CronJob was last scheduled or was created, or the start of its starting deadline
  */
-export function lastDue(schedule: CronSchedule, since: number, now: number): Due {
+export function findLastDueRun(schedule: CronSchedule, since: number, now: number): DueRun {
   const first = nextTime(schedule, since);
   if (first === undefined || now < first) return { tooMany: false };
   const second = nextTime(schedule, first);
@@ -33,7 +33,7 @@ export function lastDue(schedule: CronSchedule, since: number, now: number): Due
 }
 
 /** Formats a time as RFC 3339 in the schedule's time zone: `2026-11-24T06:25:00+09:00`. */
-export function zonedTime({ zone = utc }: CronSchedule, time: number): string {
+export function formatZonedTime({ zone = utc }: CronSchedule, time: number): string {
   const { offset } = zone(time);
   const local = rfc3339(seconds(time + offset - EPOCH_SECONDS));
   if (offset === 0) return local;

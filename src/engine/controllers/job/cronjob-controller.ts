@@ -11,7 +11,7 @@ import { controllerRef, isControlledBy, ownerOf } from '../controller-ref.ts';
 import { pathOf, updateStatus } from '../object-requests.ts';
 import { isNamespaceTerminating } from '../pod-control.ts';
 import { timeOf } from '../pod-state.ts';
-import { lastDue, zonedTime } from './cron-times.ts';
+import { findLastDueRun, formatZonedTime } from './cron-times.ts';
 import { isFinished, trueJobCondition } from './job-sync.ts';
 
 /** Added to each wait, so that the next sync comes just after the scheduled time. */
@@ -112,7 +112,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     }
     const since = EPOCH_SECONDS + timeOf(status.lastScheduleTime ?? metadata.creationTimestamp) / 1_000_000;
     const { startingDeadlineSeconds = Number.POSITIVE_INFINITY } = spec;
-    const { time, tooMany } = lastDue(times, Math.max(since, now - startingDeadlineSeconds), now);
+    const { time, tooMany } = findLastDueRun(times, Math.max(since, now - startingDeadlineSeconds), now);
     if (tooMany) {
       const message =
         'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew';
@@ -162,7 +162,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
           name,
           namespace,
           ...(labels && { labels }),
-          annotations: { ...annotations, [SCHEDULED_TIME_ANNOTATION]: zonedTime(times, time) },
+          annotations: { ...annotations, [SCHEDULED_TIME_ANNOTATION]: formatZonedTime(times, time) },
           ownerReferences: [controllerRef(cronJob)],
         },
         spec,

@@ -9,12 +9,12 @@ import { timeOf } from '../pod-state.ts';
 const INITIAL_BACKOFF = seconds(10);
 const MAX_BACKOFF = seconds(600);
 
-export interface Failures {
+export interface BackoffRecord {
   readonly count: number;
   readonly lastAt: Micros;
 }
 
-export const noFailures: Failures = { count: 0, lastAt: 0 as Micros };
+export const noFailures: BackoffRecord = { count: 0, lastAt: 0 as Micros };
 
 /**
  * When the Pod's last container exited. Falls back to when the Pod became unready, was deleted or was
@@ -33,14 +33,18 @@ export function finishedAt({ metadata, status }: Pod): Micros {
 }
 
 /** Adds newly finished Pods to the failure record `before`. Only failures since the last success count. */
-export function failuresAfter(before: Failures, succeeded: readonly Pod[], failed: readonly Pod[]): Failures {
+export function updateBackoffRecord(
+  before: BackoffRecord,
+  succeeded: readonly Pod[],
+  failed: readonly Pod[],
+): BackoffRecord {
   const lastSuccess = Math.max(Number.NEGATIVE_INFINITY, ...succeeded.map(finishedAt));
   const later = failed.map(finishedAt).filter((at) => at > lastSuccess);
   const { count, lastAt } = succeeded.length > 0 ? noFailures : before;
   return { count: count + later.length, lastAt: Math.max(lastAt, ...later) as Micros };
 }
 
-export function remainingBackOff({ count, lastAt }: Failures, now: Micros): Micros {
+export function remainingBackOff({ count, lastAt }: BackoffRecord, now: Micros): Micros {
   if (count === 0) return 0 as Micros;
   let delay: number = INITIAL_BACKOFF;
   for (let failure = 1; failure < count && delay < MAX_BACKOFF; failure++) delay *= 2;

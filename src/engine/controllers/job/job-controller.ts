@@ -13,23 +13,23 @@ import type { Pod } from '../../api/generated/core-v1.ts';
 import { deepCopy, deepEqual, objectKey } from '../../api/object.ts';
 import { type Micros, micros, rfc3339, seconds } from '../../sim/time.ts';
 import type { ControllerContext } from '../controller-context.ts';
-import { claimed, controllerOf, isControlledBy, ownerOf, selects } from '../controller-ref.ts';
+import { claimObjects, controllerOf, isControlledBy, ownerOf, selects } from '../controller-ref.ts';
 import { Expectations } from '../expectations.ts';
 import { inParallel } from '../in-parallel.ts';
 import { PodControl } from '../pod-control.ts';
 import { isActive, isReady, isTerminating, timeOf } from '../pod-state.ts';
-import { type Failures, failuresAfter, finishedAt, noFailures } from './job-back-off.ts';
+import { type BackoffRecord, finishedAt, noFailures, updateBackoffRecord } from './job-back-off.ts';
 import { indexOf, isIndexed, parseIndexes } from './job-indexes.ts';
 import { allFailures, countDeletion, countedFailures, managePods, stopTracking } from './job-pods.ts';
-import { failureVerdict, successMessage } from './job-policies.ts';
+import { matchPodFailurePolicy, matchSuccessPolicy } from './job-policies.ts';
 import { trackStatus } from './job-status.ts';
 import {
   hasFailed,
   isFinished,
   isTracked,
+  JOB_TRACKING_FINALIZER,
   type JobSync,
   jobCondition,
-  TRACKING,
   trueJobCondition,
 } from './job-sync.ts';
 
@@ -39,7 +39,7 @@ export function startController(context: ControllerContext): void {
   const { sim, client, events, watch, queue } = context;
   const control = new PodControl(context);
   const expectations = new Expectations(sim);
-  const failures = new Map<string, Failures>();
+  const failures = new Map<string, BackoffRecord>();
   /** The uids of Pods whose tracking finalizer is being removed. */
   const removing = new Set<string>();
   /** The uids of Jobs that have finished, although the informer's cache may not show that yet. */
@@ -69,7 +69,7 @@ export function startController(context: ControllerContext): void {
     const job = jobOf(pod);
     if (!isTracked(pod)) removing.delete(pod.metadata.uid ?? '');
     if (job && !isFinished(job)) {
-      if (pod.metadata.deletionTimestamp) expectations.deleted(objectKey(job), objectKey(pod));
+      if (pod.metadata.deletionTimestamp) expectations.deletionObserved(objectKey(job), objectKey(pod));
       work.addAfter(objectKey(job), SYNC_BATCH_PERIOD);
     } else if (isTracked(pod)) orphans.add(objectKey(pod));
     if (controllerOf(pod)) return;
@@ -78,7 +78,7 @@ export function startController(context: ControllerContext): void {
   const pods = watch<Pod>('/api/v1/pods', {
     added(pod) {
       const job = jobOf(pod);
-      if (job) expectations.created(objectKey(job));
+      if (job) expectations.creationObserved(objectKey(job));
       if (job || !controllerOf(pod)) podChanged(pod);
     },
     updated(before, after) {
@@ -90,7 +90,7 @@ export function startController(context: ControllerContext): void {
       removing.delete(pod.metadata.uid ?? '');
       const job = jobOf(pod);
       if (!job) return;
-      expectations.deleted(objectKey(job), objectKey(pod));
+      expectations.deletionObserved(objectKey(job), objectKey(pod));
       work.addAfter(objectKey(job), SYNC_BATCH_PERIOD);
     },
   });
@@ -152,7 +152,7 @@ export function startController(context: ControllerContext): void {
   }
 
   async function buildSyncState(key: string, stored: Job): Promise<JobSync> {
-    const owned = await claimed(client, stored, pods.values(), { finalizer: TRACKING });
+    const owned = await claimObjects(client, stored, pods.values(), { finalizer: JOB_TRACKING_FINALIZER });
     const copy = deepCopy<Job>(stored);
     const job = { ...copy, spec: copy.spec ?? { template: {} }, status: copy.status ?? {} };
     const { succeeded: counted = [], failed: countedFailed = [] } = job.status.uncountedTerminatedPods ?? {};
@@ -191,8 +191,8 @@ export function startController(context: ControllerContext): void {
       failed:
         (job.status.failed ?? 0) +
         countedFailed.length +
-        failed.filter((pod) => failureVerdict(job, pod).counts).length,
-      failures: failuresAfter(failures.get(key) ?? noFailures, succeeded, failed),
+        failed.filter((pod) => matchPodFailurePolicy(job, pod).counts).length,
+      failures: updateBackoffRecord(failures.get(key) ?? noFailures, succeeded, failed),
       succeededIndexes,
       failedIndexes,
       lastFailed:
@@ -211,7 +211,9 @@ export function startController(context: ControllerContext): void {
     const fails = (reason: string, message: string) => jobCondition('FailureTarget', reason, message, now);
     const known = trueJobCondition(job, 'SuccessCriteriaMet') ?? trueJobCondition(job, 'FailureTarget');
     if (known) return known;
-    const verdict = pods.map((pod) => hasFailed(pod, job) && failureVerdict(job, pod).message).find(Boolean);
+    const verdict = pods
+      .map((pod) => hasFailed(pod, job) && matchPodFailurePolicy(job, pod).message)
+      .find(Boolean);
     if (verdict) return fails('PodFailurePolicy', verdict);
     if (failed > backoffLimit || hasRestartedTooOften(job, pods))
       return fails('BackoffLimitExceeded', 'Job has reached the specified backoff limit');
@@ -227,7 +229,7 @@ export function startController(context: ControllerContext): void {
     }
     if (failedIndexes.size > 0 && failedIndexes.size + succeededIndexes.size >= completions)
       return fails('FailedIndexes', 'Job has failed indexes');
-    const message = successMessage(job, succeededIndexes);
+    const message = matchSuccessPolicy(job, succeededIndexes);
     return message === undefined
       ? undefined
       : jobCondition('SuccessCriteriaMet', 'SuccessPolicy', message, now);
@@ -270,7 +272,7 @@ function hasRestartedTooOften({ spec }: Job, pods: readonly Pod[]): boolean {
 }
 
 const isIndexFailed = (job: Job, pod: Pod): boolean => {
-  const { action, counts } = failureVerdict(job, pod);
+  const { action, counts } = matchPodFailurePolicy(job, pod);
   return action === 'FailIndex' || (counts && countedFailures(pod) >= (job.spec?.backoffLimitPerIndex ?? 0));
 };
 

@@ -5,13 +5,13 @@
 import type { Job } from '../../api/generated/batch-v1.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
 
-export const INDEX = 'batch.kubernetes.io/job-completion-index';
+export const COMPLETION_INDEX_KEY = 'batch.kubernetes.io/job-completion-index';
 
 export const isIndexed = ({ spec }: Job): boolean => spec?.completionMode === 'Indexed';
 
 /** The Pod's completion index, or undefined if it's missing, invalid or not below the Job's `completions`. */
 export function indexOf({ metadata }: Pod, { spec }: Job): number | undefined {
-  const text = metadata.annotations?.[INDEX] ?? '';
+  const text = metadata.annotations?.[COMPLETION_INDEX_KEY] ?? '';
   const index = Number(text);
   return /^\d+$/.test(text) && index < (spec?.completions ?? 0) ? index : undefined;
 }

@@ -12,14 +12,14 @@ import type { ControllerContext } from '../controller-context.ts';
 import type { Expectations } from '../expectations.ts';
 import { inParallel, slowStart } from '../in-parallel.ts';
 import { pathOf } from '../object-requests.ts';
-import { isNamespaceTerminating, type PodControl, podOf } from '../pod-control.ts';
+import { buildPodFromTemplate, isNamespaceTerminating, type PodControl } from '../pod-control.ts';
 import { isReady, isTerminating } from '../pod-state.ts';
 import type { WorkQueue } from '../work-queue.ts';
 import { podsToDelete } from '../workloads/pods-to-delete.ts';
 import { finishedAt, remainingBackOff } from './job-back-off.ts';
-import { INDEX, indexOf, isIndexed } from './job-indexes.ts';
-import { failureVerdict } from './job-policies.ts';
-import { isTracked, type JobSync, replacesOnlyFailed, TRACKING } from './job-sync.ts';
+import { COMPLETION_INDEX_KEY, indexOf, isIndexed } from './job-indexes.ts';
+import { matchPodFailurePolicy } from './job-policies.ts';
+import { isTracked, JOB_TRACKING_FINALIZER, type JobSync, replacesOnlyFailed } from './job-sync.ts';
 
 const PODS_PER_SYNC_MAX = 500;
 const FAILURES = 'batch.kubernetes.io/job-index-failure-count';
@@ -85,7 +85,7 @@ async function deletePods(
       await stopTracking(context, pod);
       await control.delete(pod, job);
     } catch (error) {
-      expectations.deleted(key, objectKey(pod));
+      expectations.deletionObserved(key, objectKey(pod));
       if (!isNotFound(error)) throw error;
     }
     countDeletion(counts, pod);
@@ -102,7 +102,7 @@ export function countDeletion(counts: JobSync['counts'], pod: Pod): void {
 /** Removes the Job's finalizer from a Pod, so that the Pod can be deleted. */
 export async function stopTracking({ client }: ControllerContext, pod: Pod): Promise<void> {
   if (!isTracked(pod)) return;
-  const patch = { metadata: { '$deleteFromPrimitiveList/finalizers': [TRACKING] } };
+  const patch = { metadata: { '$deleteFromPrimitiveList/finalizers': [JOB_TRACKING_FINALIZER] } };
   await client.patch(pathOf(pod), 'application/strategic-merge-patch+json', patch);
 }
 
@@ -127,13 +127,13 @@ async function createPods(options: JobPodsOptions, sync: JobSync, count: number)
       await control.create(buildJobPod(sync, index), job);
       counts.active++;
     } catch (error) {
-      expectations.created(key);
+      expectations.creationObserved(key);
       if (!isNamespaceTerminating(error)) throw error;
     }
   });
   expectations.expect(key, tasks.length);
   const { errors, skipped } = await slowStart(context.sim, `job-controller ${key}`, tasks);
-  expectations.created(key, skipped);
+  expectations.creationObserved(key, skipped);
   return errors[0];
 }
 
@@ -166,14 +166,18 @@ function remainingIndexBackOff({ lastFailed }: JobSync, index: number, now: Micr
 function buildJobPod(sync: JobSync, index: number | undefined): Pod {
   const { job } = sync;
   const { template } = job.spec;
-  const finalizers = [...new Set([...(template.metadata?.finalizers ?? []), TRACKING])];
+  const finalizers = [...new Set([...(template.metadata?.finalizers ?? []), JOB_TRACKING_FINALIZER])];
   const metadata = { ...template.metadata, finalizers };
-  if (index === undefined) return podOf({ ...template, metadata }, job);
+  if (index === undefined) return buildPodFromTemplate({ ...template, metadata }, job);
   const indexed: PodTemplateSpec = {
     metadata: {
       ...metadata,
-      labels: { ...metadata.labels, [INDEX]: String(index) },
-      annotations: { ...metadata.annotations, [INDEX]: String(index), ...failureCounts(sync, index) },
+      labels: { ...metadata.labels, [COMPLETION_INDEX_KEY]: String(index) },
+      annotations: {
+        ...metadata.annotations,
+        [COMPLETION_INDEX_KEY]: String(index),
+        ...failureCounts(sync, index),
+      },
     },
     spec: {
       containers: [],
@@ -186,14 +190,14 @@ function buildJobPod(sync: JobSync, index: number | undefined): Pod {
     },
   };
   const suffix = `-${index}-`;
-  const pod = podOf(indexed, job);
+  const pod = buildPodFromTemplate(indexed, job);
   pod.metadata.generateName = `${job.metadata.name?.slice(0, PREFIX_MAX - suffix.length)}${suffix}`;
   return pod;
 }
 
 function withIndexVariable(container: Container): Container {
   if (container.env?.some(({ name }) => name === INDEX_VARIABLE)) return container;
-  const fieldRef = { fieldPath: `metadata.labels['${INDEX}']` };
+  const fieldRef = { fieldPath: `metadata.labels['${COMPLETION_INDEX_KEY}']` };
   return { ...container, env: [...(container.env ?? []), { name: INDEX_VARIABLE, valueFrom: { fieldRef } }] };
 }
 
@@ -201,7 +205,7 @@ function withIndexVariable(container: Container): Container {
 function failureCounts({ job, lastFailed }: JobSync, index: number): Record<string, string> {
   if (job.spec.backoffLimitPerIndex === undefined) return {};
   const before = lastFailed.get(index);
-  const counts = before ? failureVerdict(job, before).counts : undefined;
+  const counts = before ? matchPodFailurePolicy(job, before).counts : undefined;
   const ignored = (before ? countIn(before, IGNORED_FAILURES) : 0) + (counts === false ? 1 : 0);
   return {
     [FAILURES]: String((before ? countIn(before, FAILURES) : 0) + (counts ? 1 : 0)),

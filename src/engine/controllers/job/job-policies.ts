@@ -12,7 +12,7 @@ export interface FailureVerdict {
 }
 
 /** Applies the Job's `podFailurePolicy` to a failed Pod. The first matching rule decides. */
-export function failureVerdict({ spec }: Job, pod: Pod): FailureVerdict {
+export function matchPodFailurePolicy({ spec }: Job, pod: Pod): FailureVerdict {
   const { namespace, name } = pod.metadata;
   for (const [index, rule] of (spec?.podFailurePolicy?.rules ?? []).entries()) {
     const { action } = rule;
@@ -52,7 +52,7 @@ const matchingPodCondition = (
   );
 
 /** Returns a message that names the first `successPolicy` rule that's met, or undefined if none is. */
-export function successMessage({ spec }: Job, succeeded: ReadonlySet<number>): string | undefined {
+export function matchSuccessPolicy({ spec }: Job, succeeded: ReadonlySet<number>): string | undefined {
   const rules = spec?.successPolicy?.rules ?? [];
   const index = rules.findIndex(({ succeededIndexes, succeededCount = Number.POSITIVE_INFINITY }) => {
     if (succeededIndexes === undefined) return succeeded.size >= succeededCount;

@@ -14,7 +14,7 @@ import { inParallel } from '../in-parallel.ts';
 import { pathOf } from '../object-requests.ts';
 import { formatIndexes, indexOf, isIndexed, parseIndexes } from './job-indexes.ts';
 import { stopTracking } from './job-pods.ts';
-import { failureVerdict } from './job-policies.ts';
+import { matchPodFailurePolicy } from './job-policies.ts';
 import { hasFailed, type JobSync, jobCondition } from './job-sync.ts';
 
 const UNCOUNTED_MAX = 500;
@@ -130,7 +130,7 @@ function addUncounted({ job, finished }: JobSync, pod: Pod, uncounted: Uncounted
   }
   const fails = hasFailed(pod, job) || (finished !== undefined && finished.type !== 'SuccessCriteriaMet');
   if (!fails || (isIndexed(job) && indexOf(pod, job) === undefined)) return false;
-  if (!failureVerdict(job, pod).counts) return false;
+  if (!matchPodFailurePolicy(job, pod).counts) return false;
   uncounted.failed = [...(uncounted.failed ?? []), uid];
   return true;
 }

@@ -2,10 +2,10 @@
 import type { Job, JobCondition, JobSpec, JobStatus } from '../../api/generated/batch-v1.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
 import { type Micros, rfc3339 } from '../../sim/time.ts';
-import type { Failures } from './job-back-off.ts';
+import type { BackoffRecord } from './job-back-off.ts';
 
 /** The finalizer that keeps a Pod until the Job's status has counted it. */
-export const TRACKING = 'batch.kubernetes.io/job-tracking';
+export const JOB_TRACKING_FINALIZER = 'batch.kubernetes.io/job-tracking';
 
 export interface JobSync {
   readonly key: string;
@@ -19,7 +19,7 @@ export interface JobSync {
   readonly counts: { active: number; ready: number; terminating: number };
   succeeded: number;
   failed: number;
-  readonly failures: Failures;
+  readonly failures: BackoffRecord;
   readonly succeededIndexes: Set<number>;
   readonly failedIndexes: Set<number>;
   /**
@@ -30,7 +30,8 @@ export interface JobSync {
   finished: JobCondition | undefined;
 }
 
-export const isTracked = ({ metadata }: Pod): boolean => metadata.finalizers?.includes(TRACKING) ?? false;
+export const isTracked = ({ metadata }: Pod): boolean =>
+  metadata.finalizers?.includes(JOB_TRACKING_FINALIZER) ?? false;
 
 /** Whether the Job waits for a terminating Pod to reach the Failed phase before replacing it. */
 export const replacesOnlyFailed = ({ spec }: Job): boolean =>

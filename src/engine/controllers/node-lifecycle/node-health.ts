@@ -19,7 +19,7 @@ export interface Lease extends KubeObject {
   spec?: { renewTime?: string };
 }
 
-export const readyOf = ({ status }: Node): NodeCondition | undefined =>
+export const readyConditionOf = ({ status }: Node): NodeCondition | undefined =>
   status.conditions?.find(({ type }) => type === 'Ready');
 
 export class NodeHealth {
@@ -28,7 +28,7 @@ export class NodeHealth {
 
   isSilent(node: Node, lease: Lease | undefined, now: Micros): boolean {
     const { name = '' } = node.metadata;
-    const ready = readyOf(node);
+    const ready = readyConditionOf(node);
     const report = `${ready?.lastHeartbeatTime} ${lease?.spec?.renewTime}`;
     const last = this.#reports.get(name);
     if (last?.report !== report) this.#reports.set(name, { report, at: now });

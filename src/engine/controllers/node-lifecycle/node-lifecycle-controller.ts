@@ -10,7 +10,7 @@ import { succeeds } from '../../api/status.ts';
 import { millis, rfc3339, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
 import { updateStatus } from '../object-requests.ts';
-import { type Lease, NodeHealth, readyOf, unknownConditions } from './node-health.ts';
+import { type Lease, NodeHealth, readyConditionOf, unknownConditions } from './node-health.ts';
 import { isSameTaint, swapTaints } from './node-taints.ts';
 
 /** How often the nodes' health is checked (`--node-monitor-period`). */
@@ -69,7 +69,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     // If a request fails, the next check tries again.
     for (const node of [...nodes.values()]) await succeeds(checkHealth(node));
     // If no node is ready, the control plane is probably the one that's cut off, so cancel all evictions.
-    if ([...nodes.values()].every((node) => readyOf(node)?.status !== 'True'))
+    if ([...nodes.values()].every((node) => readyConditionOf(node)?.status !== 'True'))
       for (const node of nodes.values()) await swapTaints(client, node, [], [unreachable, notReady]);
   }
 
@@ -96,13 +96,13 @@ export function startController({ sim, client, events, watch, queue }: Controlle
 
   async function checkHealth(node: Node): Promise<void> {
     const { name = '', uid } = node.metadata;
-    const before = readyOf(node)?.status;
+    const before = readyConditionOf(node)?.status;
     let current = node;
     if (health.isSilent(node, leases.get(`kube-node-lease/${name}`), sim.now) && before !== 'Unknown') {
       const status = { ...node.status, conditions: unknownConditions(node, sim.now) };
       current = await updateStatus(client, node, status);
     }
-    const readyStatus = readyOf(current)?.status;
+    const readyStatus = readyConditionOf(current)?.status;
     if (readyStatus === 'True') {
       await swapTaints(client, current, [], [unreachable, notReady]);
       return;
@@ -131,7 +131,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
   /** Gives the node the NoExecute taint, as soon as its zone allows that. */
   async function evict(name: string): Promise<void> {
     const node = nodes.get(name);
-    const status = node && readyOf(node)?.status;
+    const status = node && readyConditionOf(node)?.status;
     if (!node || !status || status === 'True') return;
     const [taint, opposite] = status === 'Unknown' ? [unreachable, notReady] : [notReady, unreachable];
     const { taints = [] } = node.spec;
@@ -174,7 +174,7 @@ const zoneOf = ({ metadata: { labels = {} } }: Node): string =>
 
 /** The minimum time between node evictions in a zone, or undefined if evictions are suspended there. */
 function evictionInterval(zone: readonly Node[]): number | undefined {
-  const unreadyCount = zone.filter((node) => readyOf(node)?.status !== 'True').length;
+  const unreadyCount = zone.filter((node) => readyConditionOf(node)?.status !== 'True').length;
   const isDisrupted =
     unreadyCount < zone.length && unreadyCount > 2 && unreadyCount / zone.length >= UNHEALTHY_SHARE;
   if (!isDisrupted) return EVICTION_INTERVAL;

@@ -9,12 +9,12 @@ import { collectionPath, type ServedResource } from '../served-resources.ts';
 import { isNamed, type KindFinder } from './kinds.ts';
 import type { CacheRead } from './trace-events.ts';
 
-export interface Cache {
+export interface ResourceCache {
   readonly resource: ServedResource;
   readonly objects: ReadonlyMap<string, KubeObject>;
 }
 
-export interface Write {
+export interface ApiWrite {
   /** The `api` method that made the write, such as `create`. */
   readonly method: string;
   readonly kind: string;
@@ -22,15 +22,15 @@ export interface Write {
   readonly path: string;
 }
 
-export interface ApiParts {
+export interface ControllerApiOptions {
   readonly client: ApiClient;
   readonly kinds: KindFinder;
-  readonly caches: readonly Cache[];
+  readonly caches: readonly ResourceCache[];
   /** The object that's being reconciled. */
   readonly subject: KubeObject;
-  noteRead(read: CacheRead): void;
+  onRead(read: CacheRead): void;
   /** Called after a write has succeeded. */
-  noteWrite(write: Write): void;
+  onWrite(write: ApiWrite): void;
   /** Queues a write, which runs after this reconcile's earlier writes have finished. */
   send<T>(write: () => Promise<T>): Promise<T>;
 }
@@ -43,23 +43,23 @@ const createOptions = optional(
   options({ owner: objectWith({ kind: string, metadata: objectWith({ uid: string }) }) }),
 );
 
-export function controllerApi(parts: ApiParts): ControllerApi {
-  const { client, kinds, caches, subject, noteRead, noteWrite, send } = parts;
+export function createControllerApi(parts: ControllerApiOptions): ControllerApi {
+  const { client, kinds, caches, subject, onRead, onWrite, send } = parts;
   const defaultNamespace = subject.metadata.namespace ?? 'default';
 
-  function cacheOf(method: string, kind: string): Cache {
+  function cacheOf(method: string, kind: string): ResourceCache {
     string(kind, `api.${method}: the kind`);
     const cache = caches.find(({ resource }) => isNamed(resource, kind));
     if (cache) return cache;
     const cached = [...new Set(caches.map(({ resource }) => resource.kind))].join(', ');
     throw new Error(
-      `api.${method} can't read ${kind}, because the controller only watches ${cached}. Add '${kinds.spelled(kind) ?? kind}' to owns or alsoWatch, and use that name.`,
+      `api.${method} can't read ${kind}, because the controller only watches ${cached}. Add '${kinds.canonicalKind(kind) ?? kind}' to owns or alsoWatch, and use that name.`,
     );
   }
 
   function listCached(method: string, kind: string, isWanted: (each: KubeObject) => boolean): KubeObject[] {
     const found = [...cacheOf(method, kind).objects.values()].filter(isWanted);
-    noteRead({ kind, found: found.length });
+    onRead({ kind, found: found.length });
     return deepCopy(found);
   }
 
@@ -72,7 +72,9 @@ export function controllerApi(parts: ApiParts): ControllerApi {
       );
     const other = await kinds.find(kind);
     throw new Error(
-      other ? `The apiVersion of a ${kind} is ${other.apiVersion}, not ${apiVersion}.` : kinds.missing(kind),
+      other
+        ? `The apiVersion of a ${kind} is ${other.apiVersion}, not ${apiVersion}.`
+        : kinds.describeMissingKind(kind),
     );
   }
 
@@ -93,7 +95,7 @@ export function controllerApi(parts: ApiParts): ControllerApi {
       const collection = await collectionOf(copies.target);
       const response = (await request(collection + name, copies.body)) as KubeObject | undefined;
       const { metadata } = response ?? copies.target;
-      noteWrite({ method, kind: copies.target.kind, path: `${collection}/${metadata.name}` });
+      onWrite({ method, kind: copies.target.kind, path: `${collection}/${metadata.name}` });
       return deepCopy(response);
     });
   }
@@ -105,7 +107,7 @@ export function controllerApi(parts: ApiParts): ControllerApi {
       const found = objects.get(
         resource.namespaced && !name.includes('/') ? `${defaultNamespace}/${name}` : name,
       );
-      noteRead({ kind, name, found: found ? 1 : 0 });
+      onRead({ kind, name, found: found ? 1 : 0 });
       return deepCopy(found);
     },
     list: (kind: string) => listCached('list', kind, () => true),

@@ -5,7 +5,7 @@ import type { TraceEvent } from '../../trace/events.ts';
 import type { Trace } from '../../trace/trace.ts';
 
 /** A sequence of reconciles, each triggered by a write of the previous one. */
-export interface Chain {
+export interface ReconcileChain {
   readonly length: number;
   /** The write that triggered the chain's last reconcile, such as `PATCH /api/v1/…`. */
   readonly write?: string;
@@ -38,22 +38,22 @@ const TREE_LIMITS = { sizeMax: 300, length: 4 };
 const EFFECT_WINDOW = seconds(1);
 
 /** The chain of each `reconcile.started` event. Controllers share them, because two can trigger each other. */
-export const chainsOf = perSimulation(() => new WeakMap<TraceEvent, Chain>());
+export const chainsOf = perSimulation(() => new WeakMap<TraceEvent, ReconcileChain>());
 
-export const newChain = (): Chain => ({ length: 0, tree: { size: 0, written: new Set() } });
+export const newChain = (): ReconcileChain => ({ length: 0, tree: { size: 0, written: new Set() } });
 
-export const isHot = ({ length, tree }: Chain): boolean =>
+export const isHotLoop = ({ length, tree }: ReconcileChain): boolean =>
   Math.min(length, tree.size) >= LENGTH_MAX ||
   (length >= TREE_LIMITS.length && tree.size >= TREE_LIMITS.sizeMax);
 
-export const isInsatiable = ({ length, tree }: Chain): boolean =>
+export const hasWrittenTooManyObjects = ({ length, tree }: ReconcileChain): boolean =>
   length >= LENGTH_MAX && tree.written.size > OBJECTS_MAX;
 
 /**
  * Records a write. The first write to each object counts as progress, and resets the loop count. That allows
  * a controller to add one Pod per reconcile, for example.
  */
-export function noteProgress({ tree }: Chain, path: string): void {
+export function recordProgress({ tree }: ReconcileChain, path: string): void {
   if (!tree.written.has(path)) tree.size = 0;
   tree.written.add(path);
 }
@@ -62,11 +62,11 @@ export function noteProgress({ tree }: Chain, path: string): void {
  * Follows a `reconcile.queued` event's causes back to a recent write by a reconcile, and returns that
  * reconcile's chain, one longer. Returns undefined if there's no such write.
  */
-export function chainBehind(
+export function findTriggeringChain(
   trace: Trace,
-  chains: WeakMap<TraceEvent, Chain>,
+  chains: WeakMap<TraceEvent, ReconcileChain>,
   queued: TraceEvent,
-): Chain | undefined {
+): ReconcileChain | undefined {
   let write: string | undefined;
   for (let event: TraceEvent | undefined = queued; event; event = trace.event(event.cause ?? 0)) {
     const chain = chains.get(event);

@@ -1,7 +1,7 @@
 /** Finds the resource for a kind that a reader has named. Source: client-go restmapper. */
 import type { ApiClient } from '../../api/client/client.ts';
 import { nearest } from '../../api/validation/spelling.ts';
-import { deletableResources, type ServedResource } from '../served-resources.ts';
+import { discoverDeletableResources, type ServedResource } from '../served-resources.ts';
 
 export const isNamed = (resource: ServedResource, name: string): boolean =>
   name === resource.kind || name === `${resource.kind}.${resource.group}`;
@@ -20,20 +20,20 @@ export class KindFinder {
    */
   async find(name: string): Promise<ServedResource | undefined> {
     const known = (): ServedResource | undefined => this.#served.find((each) => isNamed(each, name));
-    if (!known()) this.#served = await deletableResources(this.#client);
+    if (!known()) this.#served = await discoverDeletableResources(this.#client);
     return known();
   }
 
   /** Returns the kind for a plural or wrongly capitalized name, such as `Pod` for `pods`. */
-  spelled(name: string): string | undefined {
+  canonicalKind(name: string): string | undefined {
     const lower = name.toLowerCase();
     return this.#served.find((each) => each.name === lower || each.kind.toLowerCase() === lower)?.kind;
   }
 
   /** Returns the error message for an unknown kind, with a suggestion. */
-  missing(name: string): string {
+  describeMissingKind(name: string): string {
     const kinds = this.#served.map(({ kind }) => kind);
-    const suggestion = this.spelled(name) ?? nearest(name, kinds);
+    const suggestion = this.canonicalKind(name) ?? nearest(name, kinds);
     const advice = suggestion
       ? `Did you mean ${suggestion}?`
       : "If it's a custom resource, create its CustomResourceDefinition.";

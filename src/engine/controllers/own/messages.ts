@@ -4,7 +4,7 @@ import { host, ignoreReaderError } from '../../sim/host.ts';
 import { isLanguageError } from '../../sim/language-errors.ts';
 import { printInNode } from '../../sim/node-watchdog.ts';
 import { ProcessError } from '../../sim/simulation.ts';
-import { type Chain, OBJECTS_MAX } from './hot-loops.ts';
+import { OBJECTS_MAX, type ReconcileChain } from './hot-loops.ts';
 
 /**
  * Formats an error for the trace. A JavaScript error only gives its name, as its message varies by browser.
@@ -20,14 +20,18 @@ export const asError = (thrown: unknown): Error =>
       );
 
 /** Whether the error is a 404 or 409. A slightly stale cache causes these, and a retry usually works. */
-export const isRoutine = (error: Error): boolean =>
+export const isStaleCacheError = (error: Error): boolean =>
   error instanceof StatusError && [404, 409].includes(error.status.code);
 
 /**
  * Asks the host to show an error at the line of the reader's code. In plain Node.js, prints the error
  * instead.
  */
-export function report(name: string, { name: type, message, stack = '' }: Error, hint: string): void {
+export function reportControllerError(
+  name: string,
+  { name: type, message, stack = '' }: Error,
+  hint: string,
+): void {
   host.readerError(name, Object.assign(new Error(message), { name: type, stack, hint }));
   if (host.readerError !== ignoreReaderError) return;
   const readerFrame = stack.split('\n').find((line) => /^\s+at .*:\d+/.test(line) && !isEngineFrame(line));
@@ -53,14 +57,14 @@ export const endlessError = (name: string, key: string, endless: string): Proces
     "Look for a loop or an await that never ends. To check again later, return { requeueAfter: '1s' }.",
   );
 
-export const insatiableError = (name: string, { write }: Chain): ProcessError =>
+export const tooManyObjectsError = (name: string, { write }: ReconcileChain): ProcessError =>
   stoppedError(
     name,
     `its reconciles have triggered each other, and written more than ${OBJECTS_MAX} objects. The last write was ${write}`,
     "A real cluster has no such limit. If you didn't expect that many, check that reconcile finds the objects that it has already created.",
   );
 
-export const hotLoopError = (name: string, { tree, write }: Chain): ProcessError =>
+export const hotLoopError = (name: string, { tree, write }: ReconcileChain): ProcessError =>
   stoppedError(
     name,
     `it's in a hot loop. For ${tree.size} reconciles, a write of one has triggered the next. The last was ${write}`,

@@ -15,19 +15,19 @@ import { STEP } from '../../sim/step.ts';
 import { type Duration, formatDuration, type Micros, parseDuration } from '../../sim/time.ts';
 import type { Emit, Trace } from '../../trace/trace.ts';
 import { controllerOf } from '../controller-ref.ts';
-import { DEFAULT_RATE_LIMIT, rateLimited } from '../rate-limit.ts';
+import { DEFAULT_RATE_LIMIT, withRateLimit } from '../rate-limit.ts';
 import { collectionPath, type ServedResource } from '../served-resources.ts';
 import { SharedInformers } from '../shared-informers.ts';
 import { Retry, WorkQueue } from '../work-queue.ts';
-import { type Cache, controllerApi, type Write } from './controller-api.ts';
+import { type ApiWrite, createControllerApi, type ResourceCache } from './controller-api.ts';
 import {
-  type Chain,
-  chainBehind,
   chainsOf,
-  isHot,
-  isInsatiable,
+  findTriggeringChain,
+  hasWrittenTooManyObjects,
+  isHotLoop,
   newChain,
-  noteProgress,
+  type ReconcileChain,
+  recordProgress,
 } from './hot-loops.ts';
 import { KindFinder } from './kinds.ts';
 import {
@@ -35,9 +35,9 @@ import {
   endlessError,
   errorText,
   hotLoopError,
-  insatiableError,
-  isRoutine,
-  report,
+  isStaleCacheError,
+  reportControllerError,
+  tooManyObjectsError,
 } from './messages.ts';
 import { callReconcile } from './reconcile-call.ts';
 import type { CacheRead, ControllerEvents, Reconcile } from './trace-events.ts';
@@ -68,9 +68,9 @@ export class OwnController {
   readonly #writer: ApiClient;
   readonly #emit: Emit;
   /** The informers' caches. The first one holds the kind that the controller reconciles. */
-  readonly #caches: Cache[] = [];
+  readonly #caches: ResourceCache[] = [];
   /** For each queued key, the longest chain of reconciles that led to it. Used to detect hot loops. */
-  readonly #chains = new Map<string, Chain>();
+  readonly #chains = new Map<string, ReconcileChain>();
   readonly #reported = new Set<string>();
   #kind = '';
   #lastError = new Error();
@@ -88,10 +88,10 @@ export class OwnController {
       name,
       workers: 1,
       sync: (key) => this.#reconcile(key),
-      retrying: (key, after) => this.#handleRetry(key, after),
+      onRetry: (key, after) => this.#handleRetry(key, after),
     });
     this.#options = options;
-    this.#writer = rateLimited(sim, client, DEFAULT_RATE_LIMIT);
+    this.#writer = withRateLimit(sim, client, DEFAULT_RATE_LIMIT);
     this.#emit = trace.emitter(`controller/${name}`);
   }
 
@@ -146,7 +146,7 @@ export class OwnController {
     const queued = trace.event(
       this.#emit('reconcile.queued', CONTROLLER_STEP, { ...this.#eventFields(key), change }),
     );
-    const chain = queued && chainBehind(trace, chainsOf(sim), queued);
+    const chain = queued && findTriggeringChain(trace, chainsOf(sim), queued);
     if (chain && chain.length > (this.#chains.get(key)?.length ?? 0)) this.#chains.set(key, chain);
     this.queue.add(key);
     sim.cause = cause;
@@ -155,13 +155,13 @@ export class OwnController {
   async #reconcile(key: string): Promise<void> {
     const { sim, trace, watchdog, controller } = this.#options;
     const { name, kinds } = this;
-    await sim.outages.over(`controller/${name}`);
+    await sim.outages.waitUntilUp(`controller/${name}`);
     const chain = this.#chains.get(key) ?? newChain();
     this.#chains.delete(key);
     const subject = this.#subject(key);
     if (!subject) return;
-    if (isHot(chain)) this.#stop(key, hotLoopError(name, chain));
-    if (isInsatiable(chain)) this.#stop(key, insatiableError(name, chain));
+    if (isHotLoop(chain)) this.#stop(key, hotLoopError(name, chain));
+    if (hasWrittenTooManyObjects(chain)) this.#stop(key, tooManyObjectsError(name, chain));
     chain.tree.size++;
 
     const failures = this.queue.failures(key);
@@ -170,22 +170,24 @@ export class OwnController {
     );
     if (started) chainsOf(sim).set(started, chain);
     const reads: CacheRead[] = [];
-    const noteRead = (read: CacheRead): void => void (reads.length < READS_TRACED && reads.push(read));
+    const onRead = (read: CacheRead): void => void (reads.length < READS_TRACED && reads.push(read));
     const written = new Set<string>();
-    const noteWrite = ({ method, kind, path }: Write): void => {
+    const onWrite = ({ method, kind, path }: ApiWrite): void => {
       written.add(path);
       // A create doesn't count as progress if it could repeat forever: when the controller hasn't checked
       // what exists, or when the new object needs a reconcile too.
-      if (method !== 'create' || (reads.length > 0 && kind !== this.#kind)) noteProgress(chain, path);
+      if (method !== 'create' || (reads.length > 0 && kind !== this.#kind)) recordProgress(chain, path);
     };
-    const parts = { client: this.#writer, kinds, caches: this.#caches, subject, noteRead, noteWrite };
+    const parts = { client: this.#writer, kinds, caches: this.#caches, subject, onRead, onWrite };
     const outcome = await callReconcile({
       sim,
       name,
       watchdog,
       written,
       run: async (send) =>
-        parseRequeueAfter(await controller().reconcile(deepCopy(subject), controllerApi({ ...parts, send }))),
+        parseRequeueAfter(
+          await controller().reconcile(deepCopy(subject), createControllerApi({ ...parts, send })),
+        ),
     });
 
     if ('endless' in outcome) this.#stop(key, endlessError(name, key, outcome.endless));
@@ -210,12 +212,12 @@ export class OwnController {
       error: errorText(error),
       retryAfter,
     });
-    if (isRoutine(error) && this.queue.failures(key) < ROUTINE_FAILURES) return;
+    if (isStaleCacheError(error) && this.queue.failures(key) < ROUTINE_FAILURES) return;
     const identity = `${error.message} ${error.stack?.split('\n', 2)}`;
     if (this.#reported.has(identity)) return;
     this.#reported.add(identity);
     const retry = `It's tried again in ${formatDuration(retryAfter)}, and the wait doubles with each failure.`;
-    report(this.name, error, `The reconcile of ${key} has failed. ${retry}`);
+    reportControllerError(this.name, error, `The reconcile of ${key} has failed. ${retry}`);
   }
 
   /** Stops the controller. The error rejects the Cluster calls that the reader's code is awaiting. */

@@ -3,7 +3,7 @@ import { host } from '../../sim/host.ts';
 import type { Watchdog } from '../../sim/node-watchdog.ts';
 import { NeverSettledError, type Simulation } from '../../sim/simulation.ts';
 import { formatDuration, seconds } from '../../sim/time.ts';
-import type { ApiParts } from './controller-api.ts';
+import type { ControllerApiOptions } from './controller-api.ts';
 import { OBJECTS_MAX } from './hot-loops.ts';
 
 const REQUESTS_MAX = 100;
@@ -22,16 +22,22 @@ export type ReconcileEnd =
   | { readonly error: unknown }
   | { readonly endless: string };
 
-export interface Call {
+export interface ReconcileCall {
   readonly sim: Simulation;
   readonly name: string;
   readonly watchdog: Watchdog | undefined;
   /** The paths of the objects that this reconcile has written so far. */
   readonly written: ReadonlySet<string>;
-  run(send: ApiParts['send']): unknown;
+  run(send: ControllerApiOptions['send']): unknown;
 }
 
-export async function callReconcile({ sim, name, watchdog, written, run }: Call): Promise<ReconcileEnd> {
+export async function callReconcile({
+  sim,
+  name,
+  watchdog,
+  written,
+  run,
+}: ReconcileCall): Promise<ReconcileEnd> {
   let end: (outcome: ReconcileEnd) => void = () => {};
   let isOver = false;
   let requests = 0;
@@ -74,7 +80,7 @@ export async function callReconcile({ sim, name, watchdog, written, run }: Call)
 
   async function runReconcile(): Promise<ReconcileEnd> {
     try {
-      const value = await sim.readerCode(name, () => run(send));
+      const value = await sim.runReaderCode(name, () => run(send));
       // Wait for the writes that the reader's code didn't await, so that their errors fail the reconcile too.
       for (const response of pendingWrites) await response;
       return { value };

@@ -1,13 +1,13 @@
 /** Starts a reader's controllers, each as soon as the API server has the kinds that it watches. */
 import type { ApiClient } from '../../api/client/client.ts';
 import type { Controller } from '../../plugin-api/controllers/controller.ts';
-import { nodeWatchdog } from '../../sim/node-watchdog.ts';
+import { startNodeWatchdog } from '../../sim/node-watchdog.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { seconds } from '../../sim/time.ts';
 import type { Trace } from '../../trace/trace.ts';
 import type { ServedResource } from '../served-resources.ts';
 import { WorkQueue } from '../work-queue.ts';
-import { report } from './messages.ts';
+import { reportControllerError } from './messages.ts';
 import { OwnController } from './own-controller.ts';
 
 export interface OwnControllerHost {
@@ -30,10 +30,10 @@ export async function startOwnControllers(
 ): Promise<void> {
   const { sim, trace, options } = cluster;
   const { controllers = [] } = options;
-  const watchdog = nodeWatchdog();
+  const watchdog = startNodeWatchdog();
   // Count trace events as signs of life, because a big cluster can keep the thread busy while a reconcile
   // waits.
-  if (watchdog) trace.subscribe(watchdog.showLife);
+  if (watchdog) trace.subscribe(watchdog.heartbeat);
   const ready: OwnController[] = [];
   for (const [index, first] of controllers.entries()) {
     const { name } = first;
@@ -78,7 +78,7 @@ async function waitForKind(
   kind: string,
 ): Promise<void> {
   const { name, kinds, informers } = runner;
-  const suggestion = kinds.spelled(kind);
+  const suggestion = kinds.canonicalKind(kind);
   if (suggestion || !/^[A-Z]/.test(kind))
     throw optionError(
       name,
@@ -101,6 +101,10 @@ async function waitForKind(
   attempts.start();
   sim.after(MISSING_KIND_TIMEOUT, () => {
     if (missing !== undefined)
-      report(name, new Error(kinds.missing(missing)), 'The controller starts when that kind exists.');
+      reportControllerError(
+        name,
+        new Error(kinds.describeMissingKind(missing)),
+        'The controller starts when that kind exists.',
+      );
   });
 }

@@ -62,7 +62,7 @@ interface OpenApiDocument extends KubeObject {
  * Type-checks a policy, and returns a warning for each expression that has type errors.
  * @param isOpen selects the schemas to treat as `dyn`, which accepts any value
  */
-export async function typeWarnings(
+export async function findTypeWarnings(
   client: ApiClient,
   { spec }: ValidatingPolicy,
   isOpen: (schema: OpenApiSchema) => boolean = () => false,

@@ -14,7 +14,7 @@ import { seconds } from '../../sim/time.ts';
 import type { ControllerContext } from '../controller-context.ts';
 import { updateStatus } from '../object-requests.ts';
 import { repeat } from '../repeat.ts';
-import { collectionPath, deletableResources } from '../served-resources.ts';
+import { collectionPath, discoverDeletableResources } from '../served-resources.ts';
 
 /** How often everything is counted again (`--resource-quota-sync-period`). */
 const RESYNC_PERIOD = seconds(300);
@@ -62,7 +62,7 @@ export function startController(context: ControllerContext): void {
     const isKnown = (name: string): boolean =>
       [...counted.values()].some(({ evaluator }) => evaluator.measures(name));
     if (names.every(isKnown)) return;
-    for (const resource of await deletableResources(client)) {
+    for (const resource of await discoverDeletableResources(client)) {
       const evaluator = evaluatorOf({ group: resource.group, resource: resource.name });
       const path = collectionPath(resource);
       if (counted.has(path) || !resource.namespaced || !evaluator || !names.some(evaluator.measures))

@@ -3,7 +3,7 @@
  * Source: pkg/controller/validatingadmissionpolicystatus, 1.36.4.
  */
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
-import { typeWarnings, type ValidatingPolicy } from './policy-type-checker.ts';
+import { findTypeWarnings, type ValidatingPolicy } from './policy-type-checker.ts';
 
 const POLICIES = '/apis/admissionregistration.k8s.io/v1/validatingadmissionpolicies';
 const NAME = 'validatingadmissionpolicy-status-controller';
@@ -16,7 +16,7 @@ export function startController({ client, watch, queue }: ControllerContext): vo
     const policy = policies.get(name);
     const { generation = 0 } = policy?.metadata ?? {};
     if (!policy || generation <= (policy.status?.observedGeneration ?? 0)) return;
-    const warnings = await typeWarnings(client, policy);
+    const warnings = await findTypeWarnings(client, policy);
     const typeChecking = warnings.length > 0 ? { expressionWarnings: warnings } : {};
     const { apiVersion, kind } = policy;
     const applied = {

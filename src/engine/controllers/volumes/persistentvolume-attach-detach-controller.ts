@@ -13,7 +13,7 @@ import type { CSIDriver, VolumeAttachment } from '../../api/types/storage-v1.ts'
 import { claimNameOf } from '../../plugin-api/scheduling/volume-claims.ts';
 import { type Micros, micros, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAnyChange } from '../controller-context.ts';
-import { readyOf } from '../node-lifecycle/node-health.ts';
+import { readyConditionOf } from '../node-lifecycle/node-health.ts';
 import { isTerminal } from '../pod-state.ts';
 
 const ATTACHMENTS = '/apis/storage.k8s.io/v1/volumeattachments';
@@ -141,7 +141,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     unwantedSince.set(name, since);
     const left = micros(since + UNMOUNT_MICROS_MAX - sim.now);
     if (left > 0) work.addAfter(QUEUE_KEY, left);
-    return left <= 0 && (!node || readyOf(node)?.status !== 'True');
+    return left <= 0 && (!node || readyConditionOf(node)?.status !== 'True');
   }
 
   async function updateVolumesAttached(

@@ -27,8 +27,8 @@ import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts'
 import { NewestVersions } from '../newest-versions.ts';
 import { isTerminal } from '../pod-state.ts';
 import { repeat } from '../repeat.ts';
-import { volumeLinks } from './volume-links.ts';
-import { volumeReclaimer, wasProvisionedForClaim } from './volume-reclaim.ts';
+import { createVolumeLinks } from './volume-links.ts';
+import { createVolumeReclaimer, wasProvisionedForClaim } from './volume-reclaim.ts';
 
 /**
  * How often all claims and volumes are synced again, which retries unbound claims
@@ -60,8 +60,8 @@ export function startController(context: ControllerContext): void {
     added: () => claims.values().filter(isPending).forEach(claimQueue.enqueue),
   });
   const pods = watch<Pod>('/api/v1/pods');
-  const links = volumeLinks(context, volumes, claims);
-  const release = volumeReclaimer(context, links, pods);
+  const links = createVolumeLinks(context, volumes, claims);
+  const release = createVolumeReclaimer(context, links, pods);
   repeat(sim, 'persistentvolume-binder-controller resync', RESYNC_PERIOD, () => {
     claims.values().forEach(claimQueue.enqueue);
     volumes.values().forEach(volumeQueue.enqueue);

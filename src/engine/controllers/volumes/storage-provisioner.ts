@@ -22,7 +22,7 @@ import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts'
 import { EventRecorder } from '../event-recorder.ts';
 import { updateStatus } from '../object-requests.ts';
 import { provisionedBy } from './volume-reclaim.ts';
-import { affinityFor } from './volume-topology.ts';
+import { chooseVolumeAffinity } from './volume-topology.ts';
 
 const CLASSES = '/apis/storage.k8s.io/v1/storageclasses';
 const VOLUMES = '/api/v1/persistentvolumes';
@@ -83,7 +83,12 @@ export function startController({ sim, client, watch, queue }: ControllerContext
       if (fsType) volume.spec.csi.fsType = fsType;
       const picked = nodes.get(annotations[selectedNode] ?? '');
       const candidates = picked ? [picked] : [...nodes.values()];
-      const affinity = affinityFor(storageClass, provisioner, candidates, sim.random('storage-provisioner'));
+      const affinity = chooseVolumeAffinity(
+        storageClass,
+        provisioner,
+        candidates,
+        sim.random('storage-provisioner'),
+      );
       if (affinity) volume.spec.nodeAffinity = affinity;
     }
     await client.create(VOLUMES, volume);

@@ -10,23 +10,23 @@ import { compareQuantities } from '../../api/quantities.ts';
 import {
   bindCompleted,
   boundByController,
-  reservedFor,
+  withClaimRef,
 } from '../../plugin-api/scheduling/persistent-volumes.ts';
 import { rfc3339 } from '../../sim/time.ts';
 import type { ControllerContext } from '../controller-context.ts';
 import type { NewestVersions } from '../newest-versions.ts';
 import { pathOf, updateStatus } from '../object-requests.ts';
 
-export type VolumeLinks = ReturnType<typeof volumeLinks>;
+export type VolumeLinks = ReturnType<typeof createVolumeLinks>;
 
-export function volumeLinks(
+export function createVolumeLinks(
   { sim, client }: ControllerContext,
   volumes: NewestVersions<PersistentVolume>,
   claims: NewestVersions<PersistentVolumeClaim>,
 ) {
   /** Binds a volume and a claim. That takes up to four writes: a reference and a phase in each object. */
   async function bind(volume: PersistentVolume, claim: PersistentVolumeClaim): Promise<void> {
-    const reserved = reservedFor(volume, claim) as PersistentVolume;
+    const reserved = withClaimRef(volume, claim) as PersistentVolume;
     const stored = reserved === volume ? volume : await updateVolume(reserved);
     const bound = await setVolumePhase(stored, 'Bound');
     await setClaimPhase(await bindClaimToVolume(claim, bound), 'Bound', bound);
@@ -75,7 +75,7 @@ export function volumeLinks(
       ...(volume && attributes && { currentVolumeAttributesClassName: attributes }),
     };
     if (deepEqual(status, claim.status)) return claim;
-    return claims.keep(await updateStatus(client, claim, status));
+    return claims.recordWrite(await updateStatus(client, claim, status));
   }
 
   async function setVolumePhase(
@@ -87,16 +87,16 @@ export function volumeLinks(
     const { message: _, ...others } = volume.status ?? {};
     const lastPhaseTransitionTime = rfc3339(sim.now);
     const status = { ...others, phase, lastPhaseTransitionTime, ...(message && { message }) };
-    return volumes.keep(await updateStatus(client, volume, status));
+    return volumes.recordWrite(await updateStatus(client, volume, status));
   }
 
   /** Writes a claim to the API server, and caches and returns the stored version. */
   async function updateClaim(claim: PersistentVolumeClaim): Promise<PersistentVolumeClaim> {
-    return claims.keep(await client.update(pathOf(claim), claim));
+    return claims.recordWrite(await client.update(pathOf(claim), claim));
   }
 
   async function updateVolume(volume: KubeObject): Promise<PersistentVolume> {
-    return volumes.keep(await client.update(pathOf(volume), volume));
+    return volumes.recordWrite(await client.update(pathOf(volume), volume));
   }
 
   async function bindClaimToVolume(

@@ -23,7 +23,7 @@ export const wasProvisionedForClaim = ({ metadata, spec }: PersistentVolume): bo
   metadata.annotations?.[provisionedBy] !== undefined && spec?.persistentVolumeReclaimPolicy === 'Delete';
 
 /** Returns a function that releases a volume and applies its reclaim policy. */
-export function volumeReclaimer(
+export function createVolumeReclaimer(
   { client, events }: ControllerContext,
   links: VolumeLinks,
   pods: ReadonlyMap<string, Pod>,

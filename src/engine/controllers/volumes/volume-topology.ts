@@ -12,7 +12,7 @@ const ZONE = 'topology.kubernetes.io/zone';
  * volume gets its class's `allowedTopologies`.
  * @param candidates the node that the scheduler has picked, or else all nodes
  */
-export function affinityFor(
+export function chooseVolumeAffinity(
   storageClass: StorageClass,
   driver: string,
   candidates: readonly Node[],

@@ -33,7 +33,7 @@ export function withRevision<T extends Revisioned>(object: T, { data }: Controll
 }
 
 /** Formats JSON as Go does, with sorted keys and with HTML's special characters escaped. */
-export function goJson(value: unknown): string {
+export function formatGoJson(value: unknown): string {
   const sorted = (part: unknown): unknown => {
     if (typeof part !== 'object' || part === null) return part;
     if (Array.isArray(part)) return part.map(sorted);
@@ -59,7 +59,7 @@ export const nextRevision = (revisions: readonly ControllerRevision[]): number =
   Math.max(0, ...revisions.map(({ revision }) => revision)) + 1;
 
 /** Updates a ControllerRevision's number, as when a rollback makes an old revision the newest. */
-export const renumbered = async (client: ApiClient, old: ControllerRevision, revision: number) =>
+export const renumberRevision = async (client: ApiClient, old: ControllerRevision, revision: number) =>
   old.revision === revision ? old : client.update<ControllerRevision>(pathOf(old), { ...old, revision });
 
 export interface NewRevision {

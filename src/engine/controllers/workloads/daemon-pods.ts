@@ -4,7 +4,7 @@ import type { DaemonSet } from '../../api/types/daemonsets-v1.ts';
 import { matchesRequiredNodeAffinity } from '../../plugin-api/scheduling/node-affinity.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { findUntoleratedTaint } from '../../plugin-api/scheduling/taints.ts';
-import { podOf } from '../pod-control.ts';
+import { buildPodFromTemplate } from '../pod-control.ts';
 
 export const HASH_LABEL = 'controller-revision-hash';
 const GENERATION_LABEL = 'pod-template-generation';
@@ -37,9 +37,12 @@ function tolerationsOf({ spec }: DaemonSet): Toleration[] {
  * Whether the DaemonSet should start a Pod on the node (`runs`), and whether an existing Pod may remain
  * (`stays`).
  */
-export function fit(set: DaemonSet, node: Node): { readonly runs: boolean; readonly stays: boolean } {
+export function nodeShouldRunDaemonPod(
+  set: DaemonSet,
+  node: Node,
+): { readonly runs: boolean; readonly stays: boolean } {
   const { name = '', labels = {} } = node.metadata;
-  const pod: ReadonlyPod = podOf(set.spec?.template, set);
+  const pod: ReadonlyPod = buildPodFromTemplate(set.spec?.template, set);
   const isChosen = (pod.spec.nodeName ?? name) === name;
   if (!isChosen || !matchesRequiredNodeAffinity(pod, { name, labels })) return { runs: false, stays: false };
   const taints = node.spec.taints ?? [];
@@ -49,7 +52,7 @@ export function fit(set: DaemonSet, node: Node): { readonly runs: boolean; reado
 }
 
 /** Builds the Pod for one node. Its node affinity makes the scheduler bind it to that node. */
-export function daemonPod(set: DaemonSet, node: string, hash: string): Pod {
+export function buildDaemonPod(set: DaemonSet, node: string, hash: string): Pod {
   const { template = {} } = set.spec ?? {};
   const generation = set.metadata.annotations?.[GENERATION];
   const terms = [{ matchFields: [{ key: 'metadata.name', operator: 'In', values: [node] }] }];
@@ -71,7 +74,7 @@ export function daemonPod(set: DaemonSet, node: string, hash: string): Pod {
     },
     tolerations: tolerationsOf(set),
   };
-  return podOf({ metadata: { ...template.metadata, labels }, spec }, set);
+  return buildPodFromTemplate({ metadata: { ...template.metadata, labels }, spec }, set);
 }
 
 /** The node that the Pod is for, whether it has been bound or not. */

@@ -9,22 +9,22 @@ import { isNotFound, succeeds } from '../../api/status.ts';
 import type { ControllerRevision, DaemonSet, DaemonSetStatus } from '../../api/types/daemonsets-v1.ts';
 import { type Micros, micros, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAnyChange } from '../controller-context.ts';
-import { claimed, controllerOf, ownerOf, selects } from '../controller-ref.ts';
+import { claimObjects, controllerOf, ownerOf, selects } from '../controller-ref.ts';
 import { podTemplateHash } from '../deployment/pod-template-hash.ts';
-import { shareOf } from '../deployment/rolling-limits.ts';
+import { resolveIntOrPercent } from '../deployment/rolling-limits.ts';
 import { Expectations } from '../expectations.ts';
 import { inParallel, slowStart } from '../in-parallel.ts';
 import { pathOf, updateStatus } from '../object-requests.ts';
 import { isNamespaceTerminating, PodControl } from '../pod-control.ts';
-import { isReady, isTerminal, untilAvailable } from '../pod-state.ts';
+import { isReady, isTerminal, timeUntilAvailable } from '../pod-state.ts';
 import {
   createRevision,
   hasTemplateOf,
   nextRevision,
-  renumbered,
+  renumberRevision,
   truncateHistory,
 } from './controller-revisions.ts';
-import { daemonPod, fit, HASH_LABEL, hasHash, targetNode } from './daemon-pods.ts';
+import { buildDaemonPod, HASH_LABEL, hasHash, nodeShouldRunDaemonPod, targetNode } from './daemon-pods.ts';
 
 /** The most Pods that one batch creates, and the most that it deletes. */
 const BURST = 250;
@@ -60,7 +60,7 @@ export function startController(context: ControllerContext): void {
   const podChanged = (pod: Pod): void => {
     const owner = setOf(pod);
     if (owner) {
-      if (pod.metadata.deletionTimestamp) expectations.deleted(objectKey(owner), objectKey(pod));
+      if (pod.metadata.deletionTimestamp) expectations.deletionObserved(objectKey(owner), objectKey(pod));
       return work.enqueue(owner);
     }
     if (controllerOf(pod)) return;
@@ -69,13 +69,13 @@ export function startController(context: ControllerContext): void {
   const pods = watch<Pod>('/api/v1/pods', {
     added(pod) {
       const owner = setOf(pod);
-      if (owner) expectations.created(objectKey(owner));
+      if (owner) expectations.creationObserved(objectKey(owner));
       podChanged(pod);
     },
     updated: (_, after) => podChanged(after),
     deleted(pod) {
       const owner = setOf(pod);
-      if (owner) expectations.deleted(objectKey(owner), objectKey(pod));
+      if (owner) expectations.deletionObserved(objectKey(owner), objectKey(pod));
       podChanged(pod);
     },
   });
@@ -113,14 +113,14 @@ export function startController(context: ControllerContext): void {
   }
 
   async function constructHistory(set: DaemonSet) {
-    const all = await claimed(client, set, revisions.values());
+    const all = await claimObjects(client, set, revisions.values());
     const equal = all.filter((revision) => hasTemplateOf(revision, set));
     const old = all.filter((revision) => !equal.includes(revision));
     const number = nextRevision(old);
     const [matching] = equal.sort((a, b) => b.revision - a.revision);
     if (matching)
       return {
-        current: matching.revision < number ? await renumbered(client, matching, number) : matching,
+        current: matching.revision < number ? await renumberRevision(client, matching, number) : matching,
         old,
       };
     const { collisionCount } = set.status ?? {};
@@ -136,7 +136,7 @@ export function startController(context: ControllerContext): void {
   }
 
   async function buildSyncState(key: string, set: DaemonSet, hash: string): Promise<DaemonSetSync> {
-    const ownedPods = await claimed(client, set, pods.values());
+    const ownedPods = await claimObjects(client, set, pods.values());
     const podsOn = new Map<string, Pod[]>();
     for (const pod of ownedPods.sort(scheduledFirst)) {
       const node = targetNode(pod);
@@ -151,7 +151,7 @@ export function startController(context: ControllerContext): void {
     const { set, podsOn } = daemon;
     for (const node of nodes.values()) {
       const { name = '' } = node.metadata;
-      const { runs, stays } = fit(set, node);
+      const { runs, stays } = nodeShouldRunDaemonPod(set, node);
       const nodePods = podsOn.get(name);
       const staying = nodePods?.filter(({ metadata }) => !metadata.deletionTimestamp) ?? [];
       if (runs && !nodePods) changes.nodes.push(name);
@@ -195,7 +195,7 @@ export function startController(context: ControllerContext): void {
   }
 
   const isAvailable = (set: DaemonSet, pod: Pod | undefined): boolean =>
-    pod !== undefined && untilAvailable(pod, set.spec?.minReadySeconds ?? 0, sim.now) === 0;
+    pod !== undefined && timeUntilAvailable(pod, set.spec?.minReadySeconds ?? 0, sim.now) === 0;
 
   /**
    * Picks the Pods to delete from one node when maxSurge is set: duplicates, and the old Pod if it isn't
@@ -210,10 +210,11 @@ export function startController(context: ControllerContext): void {
 
   /** The next step of a rolling update, as far as maxUnavailable or maxSurge allows. */
   function planRollingUpdate({ set, hash, podsOn }: DaemonSetSync): Changes {
-    const running = [...nodes.values()].filter((node) => fit(set, node).runs);
+    const running = [...nodes.values()].filter((node) => nodeShouldRunDaemonPod(set, node).runs);
     const { maxUnavailable = 1 } = set.spec?.updateStrategy?.rollingUpdate ?? {};
     const surge = surgeOf(set, running.length);
-    const unavailableMax = shareOf(maxUnavailable, running.length, Math.ceil) || (surge === 0 ? 1 : 0);
+    const unavailableMax =
+      resolveIntOrPercent(maxUnavailable, running.length, Math.ceil) || (surge === 0 ? 1 : 0);
     const broken: Pod[] = [];
     const working: Pod[] = [];
     let unavailable = 0;
@@ -244,19 +245,19 @@ export function startController(context: ControllerContext): void {
     const name = `daemonset-controller ${key}`;
     const creations = created.map((node) => async () => {
       try {
-        await control.create(daemonPod(set, node, hash), set);
+        await control.create(buildDaemonPod(set, node, hash), set);
       } catch (error) {
-        expectations.created(key);
+        expectations.creationObserved(key);
         if (!isNamespaceTerminating(error)) throw error;
       }
     });
     const { errors, skipped } = await slowStart(sim, name, creations);
-    expectations.created(key, skipped);
+    expectations.creationObserved(key, skipped);
     const deletions = deleted.map((pod) => async () => {
       try {
         await control.delete(pod, set);
       } catch (error) {
-        expectations.deleted(key, objectKey(pod));
+        expectations.deletionObserved(key, objectKey(pod));
         if (!isNotFound(error)) throw error;
       }
     });
@@ -274,7 +275,7 @@ export function startController(context: ControllerContext): void {
     const counts = { desired: 0, current: 0, wrong: 0, ready: 0, updated: 0, available: 0 };
     for (const node of nodes.values()) {
       const [pod] = podsOn.get(node.metadata.name ?? '') ?? [];
-      if (!fit(set, node).runs) {
+      if (!nodeShouldRunDaemonPod(set, node).runs) {
         if (pod) counts.wrong++;
         continue;
       }
@@ -310,7 +311,7 @@ export function startController(context: ControllerContext): void {
 
 function surgeOf({ spec }: DaemonSet, count: number): number {
   const { type, rollingUpdate } = spec?.updateStrategy ?? {};
-  return type === 'RollingUpdate' ? shareOf(rollingUpdate?.maxSurge ?? 0, count, Math.ceil) : 0;
+  return type === 'RollingUpdate' ? resolveIntOrPercent(rollingUpdate?.maxSurge ?? 0, count, Math.ceil) : 0;
 }
 
 function scheduledFirst(a: Pod, b: Pod): number {

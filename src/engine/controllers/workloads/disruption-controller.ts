@@ -13,10 +13,10 @@ import type { PodDisruptionBudget } from '../../api/types/policy-v1.ts';
 import { micros, rfc3339, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate, onAnyChange } from '../controller-context.ts';
 import { controllerOf, ownerOf, selects } from '../controller-ref.ts';
-import { shareOf } from '../deployment/rolling-limits.ts';
+import { resolveIntOrPercent } from '../deployment/rolling-limits.ts';
 import { updateStatus } from '../object-requests.ts';
 import { isReady, timeOf } from '../pod-state.ts';
-import { collectionPath, deletableResources } from '../served-resources.ts';
+import { collectionPath, discoverDeletableResources } from '../served-resources.ts';
 
 /** How long a Pod counts as disrupted after its eviction is accepted, if it isn't deleted. */
 const DELETION_TIMEOUT = seconds(120);
@@ -136,8 +136,8 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     const expected = await expectedScale(budget, covered);
     const desired =
       maxUnavailable === undefined
-        ? shareOf(minAvailable ?? 0, expected, Math.ceil)
-        : Math.max(0, expected - shareOf(maxUnavailable, expected, Math.ceil));
+        ? resolveIntOrPercent(minAvailable ?? 0, expected, Math.ceil)
+        : Math.max(0, expected - resolveIntOrPercent(maxUnavailable, expected, Math.ceil));
     return { expected, desired };
   }
 
@@ -171,7 +171,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
       ownerOf(pod, 'StatefulSet', statefulSets) ??
       ownerOf(pod, 'ReplicationController', replicationControllers);
     if (known) return known;
-    const resource = (await deletableResources(client)).find(
+    const resource = (await discoverDeletableResources(client)).find(
       ({ kind, apiVersion }) => kind === owner.kind && apiVersion === owner.apiVersion,
     );
     if (!resource)

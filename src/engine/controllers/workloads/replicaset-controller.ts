@@ -7,22 +7,22 @@ import { isNotFound, succeeds } from '../../api/status.ts';
 import type { ReplicaSet, ReplicationController } from '../../api/types/apps-v1.ts';
 import { type Micros, rfc3339, seconds } from '../../sim/time.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
-import { claimed, controllerOf, isControlledBy, ownerOf, selects } from '../controller-ref.ts';
+import { claimObjects, controllerOf, isControlledBy, ownerOf, selects } from '../controller-ref.ts';
 import { Expectations } from '../expectations.ts';
 import { inParallel, slowStart } from '../in-parallel.ts';
 import { pathOf, updateStatus } from '../object-requests.ts';
-import { isNamespaceTerminating, PodControl, podOf } from '../pod-control.ts';
-import { isActive, isReady, isTerminating, untilAvailable } from '../pod-state.ts';
+import { buildPodFromTemplate, isNamespaceTerminating, PodControl } from '../pod-control.ts';
+import { isActive, isReady, isTerminating, timeUntilAvailable } from '../pod-state.ts';
 import { podsToDelete } from './pods-to-delete.ts';
 
 /** The most Pods that one sync creates or deletes. */
 const BURST = 500;
 
 export const startController = (context: ControllerContext): void =>
-  keepReplicas<ReplicaSet>(context, 'ReplicaSet', '/apis/apps/v1');
+  startReplicaController<ReplicaSet>(context, 'ReplicaSet', '/apis/apps/v1');
 
 /** Runs the controller for ReplicaSets, or for their predecessor, ReplicationControllers. */
-export function keepReplicas<T extends ReplicaSet | ReplicationController>(
+export function startReplicaController<T extends ReplicaSet | ReplicationController>(
   context: ControllerContext,
   kind: T['kind'],
   root: string,
@@ -47,7 +47,7 @@ export function keepReplicas<T extends ReplicaSet | ReplicationController>(
   const deleted = (pod: Pod): void => {
     const owner = setOf(pod);
     if (!owner) return;
-    expectations.deleted(objectKey(owner), objectKey(pod));
+    expectations.deletionObserved(objectKey(owner), objectKey(pod));
     work.enqueue(owner);
   };
   const pods = watch<Pod>('/api/v1/pods', {
@@ -56,7 +56,7 @@ export function keepReplicas<T extends ReplicaSet | ReplicationController>(
       if (!controllerOf(pod)) return enqueueMatching(pod);
       const owner = setOf(pod);
       if (!owner) return;
-      expectations.created(objectKey(owner));
+      expectations.creationObserved(objectKey(owner));
       work.enqueue(owner);
     },
     updated(before, after) {
@@ -85,7 +85,7 @@ export function keepReplicas<T extends ReplicaSet | ReplicationController>(
       const owner = controllerOf(pod);
       return !owner || owner.uid === set.metadata.uid;
     });
-    const active = await claimed(client, set, candidates.filter(isActive));
+    const active = await claimObjects(client, set, candidates.filter(isActive));
     const terminating = candidates.filter((pod) => isTerminating(pod) && isControlledBy(pod, set)).length;
     const failure = needsSync && !set.metadata.deletionTimestamp ? await manage(key, set, active) : undefined;
     const status = calculateStatus(set, active, terminating, failure);
@@ -93,7 +93,7 @@ export function keepReplicas<T extends ReplicaSet | ReplicationController>(
     if (!deepEqual({ replicas: replicas ?? 0, ...before }, status)) await writeStatus(set, status);
     if (failure) throw failure;
     const { minReadySeconds = 0 } = set.spec ?? {};
-    const waits = active.flatMap((pod) => untilAvailable(pod, minReadySeconds, sim.now) || []);
+    const waits = active.flatMap((pod) => timeUntilAvailable(pod, minReadySeconds, sim.now) || []);
     if (waits.length > 0) work.addAfter(key, Math.min(...waits) as Micros);
   }
 
@@ -116,7 +116,7 @@ export function keepReplicas<T extends ReplicaSet | ReplicationController>(
         try {
           await control.delete(pod, set);
         } catch (error) {
-          expectations.deleted(key, objectKey(pod));
+          expectations.deletionObserved(key, objectKey(pod));
           if (!isNotFound(error)) throw error;
         }
       }),
@@ -129,13 +129,13 @@ export function keepReplicas<T extends ReplicaSet | ReplicationController>(
   async function create(key: string, set: T, count: number): Promise<unknown> {
     const createOne = async (): Promise<void> => {
       try {
-        await control.create(podOf(set.spec?.template, set), set);
+        await control.create(buildPodFromTemplate(set.spec?.template, set), set);
       } catch (error) {
         if (!isNamespaceTerminating(error)) throw error;
       }
     };
     const { errors, skipped } = await slowStart(sim, `${plural} ${key}`, Array(count).fill(createOne));
-    expectations.created(key, errors.length + skipped);
+    expectations.creationObserved(key, errors.length + skipped);
     return errors[0];
   }
 
@@ -156,7 +156,9 @@ export function keepReplicas<T extends ReplicaSet | ReplicationController>(
   ): T['status'] {
     const { spec = {}, metadata } = set;
     const ready = active.filter(isReady);
-    const available = ready.filter((pod) => untilAvailable(pod, spec.minReadySeconds ?? 0, sim.now) === 0);
+    const available = ready.filter(
+      (pod) => timeUntilAvailable(pod, spec.minReadySeconds ?? 0, sim.now) === 0,
+    );
     const template = selectorFromSet(spec.template?.metadata?.labels ?? {});
     const labeled = active.filter((pod) => template.matches(pod.metadata.labels));
     const conditions = withFailureCondition(set, active.length, failure);

@@ -5,7 +5,7 @@
 
 import type { ReplicationController } from '../../api/types/apps-v1.ts';
 import type { ControllerContext } from '../controller-context.ts';
-import { keepReplicas } from './replicaset-controller.ts';
+import { startReplicaController } from './replicaset-controller.ts';
 
 export const startController = (context: ControllerContext): void =>
-  keepReplicas<ReplicationController>(context, 'ReplicationController', '/api/v1');
+  startReplicaController<ReplicationController>(context, 'ReplicationController', '/api/v1');

@@ -11,7 +11,7 @@ import type { StatefulSet } from '../../api/types/apps-v1.ts';
 import type { ControllerContext } from '../controller-context.ts';
 import { controllerRef } from '../controller-ref.ts';
 import { pathOf } from '../object-requests.ts';
-import { podOf, podsPath } from '../pod-control.ts';
+import { buildPodFromTemplate, podsPath } from '../pod-control.ts';
 import { Retry } from '../work-queue.ts';
 
 const POD_NAME = 'statefulset.kubernetes.io/pod-name';
@@ -43,9 +43,9 @@ export function claimsOf(set: StatefulSet, ordinal: number): readonly Persistent
 }
 
 /** Builds the Pod with this ordinal from the set's template, and labels it with the name of the revision. */
-export function statefulPod(set: StatefulSet, ordinal: number, revision: string): Pod {
+export function buildStatefulPod(set: StatefulSet, ordinal: number, revision: string): Pod {
   const name = `${set.metadata.name}-${ordinal}`;
-  const pod = podOf(set.spec?.template, set, name);
+  const pod = buildPodFromTemplate(set.spec?.template, set, name);
   const templates = set.spec?.volumeClaimTemplates ?? [];
   const claims = templates.map((template) => ({
     name: template.metadata.name ?? '',
@@ -72,7 +72,7 @@ export function statefulPod(set: StatefulSet, ordinal: number, revision: string)
  * Returns the functions that write a StatefulSet's Pods and claims, and record Events about them. `claims` is
  * the informer's cache.
  */
-export function statefulPodControl(
+export function createStatefulPodControl(
   { client, events }: ControllerContext,
   claims: ReadonlyMap<string, PersistentVolumeClaim>,
 ) {

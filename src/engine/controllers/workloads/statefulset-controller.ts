@@ -11,23 +11,23 @@ import type { StatefulSet, StatefulSetStatus } from '../../api/types/apps-v1.ts'
 import type { ControllerRevision } from '../../api/types/daemonsets-v1.ts';
 import type { Micros } from '../../sim/time.ts';
 import { type ControllerContext, onAnyChange } from '../controller-context.ts';
-import { claimed, controllerOf, ownerOf } from '../controller-ref.ts';
+import { claimObjects, controllerOf, ownerOf } from '../controller-ref.ts';
 import { revisionHash } from '../deployment/pod-template-hash.ts';
 import { slowStart } from '../in-parallel.ts';
 import { pathOf, updateStatus } from '../object-requests.ts';
-import { isReady, isTerminal, untilAvailable } from '../pod-state.ts';
+import { isReady, isTerminal, timeUntilAvailable } from '../pod-state.ts';
 import {
   byRevision,
   createRevision,
-  goJson,
+  formatGoJson,
   hasTemplateOf,
   nextRevision,
-  renumbered,
+  renumberRevision,
   templatePatch,
   truncateHistory,
   withRevision,
 } from './controller-revisions.ts';
-import { ordinalOf, REVISION_LABEL, statefulPod, statefulPodControl } from './stateful-pods.ts';
+import { buildStatefulPod, createStatefulPodControl, ordinalOf, REVISION_LABEL } from './stateful-pods.ts';
 
 /** With podManagementPolicy Parallel, one sync creates about this many Pods at most. */
 const BURST = 500;
@@ -72,13 +72,15 @@ export function startController(context: ControllerContext): void {
   });
   const revisions = watch<ControllerRevision>('/apis/apps/v1/controllerrevisions');
   const claims = watch<PersistentVolumeClaim>('/api/v1/persistentvolumeclaims');
-  const control = statefulPodControl(context, claims);
+  const control = createStatefulPodControl(context, claims);
 
   async function sync(key: string): Promise<void> {
     const set = sets.get(key);
     if (!set) return;
-    const history = await claimed(client, set, revisions.values());
-    const ownedPods = await claimed(client, set, pods.values(), { fits: (pod) => ordinalOf(pod, set) >= 0 });
+    const history = await claimObjects(client, set, revisions.values());
+    const ownedPods = await claimObjects(client, set, pods.values(), {
+      fits: (pod) => ordinalOf(pod, set) >= 0,
+    });
     const versions = await syncRevisions(set, history.sort(byRevision));
     const members = membersOf(set, ownedPods, versions);
     let failure: unknown;
@@ -95,7 +97,7 @@ export function startController(context: ControllerContext): void {
     await truncateHistory(client, versions.all, isLive, set.spec?.revisionHistoryLimit);
     if (failure) throw failure;
     const waits = ownedPods.flatMap(
-      (pod) => untilAvailable(pod, set.spec?.minReadySeconds ?? 0, sim.now) || [],
+      (pod) => timeUntilAvailable(pod, set.spec?.minReadySeconds ?? 0, sim.now) || [],
     );
     if (waits.length > 0) work.addAfter(key, Math.min(...waits) as Micros);
   }
@@ -109,12 +111,15 @@ export function startController(context: ControllerContext): void {
     const equal = all.filter((revision) => hasTemplateOf(revision, set)).at(-1);
     const number = nextRevision(all);
     const latest = equal
-      ? { revision: equal === all.at(-1) ? equal : await renumbered(client, equal, number), collisionCount }
+      ? {
+          revision: equal === all.at(-1) ? equal : await renumberRevision(client, equal, number),
+          collisionCount,
+        }
       : await createRevision(client, {
           owner: set,
           number,
           label: 'controller.kubernetes.io/hash',
-          hash: (collisions) => revisionHash(goJson(templatePatch(set)), collisions),
+          hash: (collisions) => revisionHash(formatGoJson(templatePatch(set)), collisions),
           collisionCount,
         });
     const current = all.find(({ metadata }) => metadata.name === currentRevision) ?? latest.revision;
@@ -134,7 +139,7 @@ export function startController(context: ControllerContext): void {
       const ordinal = start + index;
       const revision = index < partition ? current : update;
       const { name = '' } = revision.metadata;
-      return byOrdinal.get(ordinal) ?? statefulPod(withRevision(set, revision), ordinal, name);
+      return byOrdinal.get(ordinal) ?? buildStatefulPod(withRevision(set, revision), ordinal, name);
     });
     const surplus = [...byOrdinal].flatMap(([ordinal, pod]) =>
       ordinal < start || ordinal >= start + replicas ? pod : [],
@@ -149,7 +154,8 @@ export function startController(context: ControllerContext): void {
   async function update(set: StatefulSet, { replicas, surplus }: Members, revisions: Revisions) {
     const isOrdered = set.spec?.podManagementPolicy !== 'Parallel';
     const isAvailable = (pod: Pod): boolean =>
-      !pod.metadata.deletionTimestamp && untilAvailable(pod, set.spec?.minReadySeconds ?? 0, sim.now) === 0;
+      !pod.metadata.deletionTimestamp &&
+      timeUntilAvailable(pod, set.spec?.minReadySeconds ?? 0, sim.now) === 0;
     const firstDown = [...replicas, ...[...surplus].reverse()].find((pod) => !isAvailable(pod));
     /** Creates or repairs one Pod. Returns whether the next Pod has to wait for this one. */
     const processReplica = async (pod: Pod): Promise<boolean> => {
@@ -206,7 +212,7 @@ export function startController(context: ControllerContext): void {
     const { replicas = 1, minReadySeconds = 0, updateStrategy } = set.spec ?? {};
     const created = ownedPods.filter(({ status }) => status?.phase);
     const ready = created.filter((pod) => pod.status?.phase === 'Running' && isReady(pod));
-    const available = ready.filter((pod) => untilAvailable(pod, minReadySeconds, sim.now) === 0);
+    const available = ready.filter((pod) => timeUntilAvailable(pod, minReadySeconds, sim.now) === 0);
     const countOf = ({ metadata }: ControllerRevision): number =>
       created.filter(
         (pod) => !pod.metadata.deletionTimestamp && pod.metadata.labels?.[REVISION_LABEL] === metadata.name,

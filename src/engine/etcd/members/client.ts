@@ -21,7 +21,7 @@ export interface CallOptions {
   /** If set, the request only goes to this member, with no failover. */
   readonly member?: string | undefined;
   /** Called on each attempt with the member that gets the request, or with undefined if none can take it. */
-  routed?(member: string | undefined): void;
+  onRouted?(member: string | undefined): void;
 }
 
 interface Call extends CallOptions {
@@ -36,7 +36,7 @@ export interface Watcher {
   revision: number;
   receive(events: readonly StoreEvent[]): void;
   /** Called when the watch ends because the changes that it needs have been compacted. */
-  compacted(revision: number): void;
+  onCompacted(revision: number): void;
 }
 
 export class EtcdClient {
@@ -80,7 +80,7 @@ export class EtcdClient {
     const name = call.member ?? this.#connect();
     const server = this.#cluster.serverOf(name);
     const accepts = server && (server.hasLeader || (request.type === 'range' && request.serializable));
-    call.routed?.(accepts ? name : undefined);
+    call.onRouted?.(accepts ? name : undefined);
     if (!accepts) return this.#after(BACKOFF, call, () => this.#attempt(call));
     server.serve(id, request, (outcome) =>
       this.#after(LATENCY, call, () => this.#handleResponse(call, name, outcome)),
@@ -149,7 +149,7 @@ export class EtcdClient {
           this.#watching = undefined;
           if (compactRevision === undefined) return this.#resumeWatch();
           this.#watcher = undefined;
-          watcher.compacted(compactRevision);
+          watcher.onCompacted(compactRevision);
         }),
     };
     this.#watching?.server.watches.delete(this.#watching.stream);

@@ -2,12 +2,12 @@ import type { RandomStream } from '../../sim/random.ts';
 import { type Micros, millis } from '../../sim/time.ts';
 import type { Clock } from './clock.ts';
 
-export const FSYNC: Micros = millis(2);
+export const FSYNC_LATENCY: Micros = millis(2);
 
 /** A member's disk, with a snapshot file and a log file. Writes are only durable after `sync`. */
 export class Disk<Snapshot> {
   /** How long `sync` takes. */
-  latency: Micros = FSYNC;
+  latency: Micros = FSYNC_LATENCY;
   readonly #clock: Clock;
   #snapshot: Snapshot;
   #log = '';

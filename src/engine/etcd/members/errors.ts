@@ -21,7 +21,7 @@ export const CONNECTION_CLOSED = 'rpc error: code = Unavailable desc = error rea
 
 export type ApplyResult = { readonly response: unknown } | { readonly error: EtcdError };
 
-export function applyResultOf(work: () => unknown): ApplyResult {
+export function catchEtcdError(work: () => unknown): ApplyResult {
   try {
     return { response: work() };
   } catch (error) {

@@ -15,7 +15,7 @@ import { Disk } from './disk.ts';
 import { PeerNetwork } from './network.ts';
 import type { MemberDisk, PeerMessage } from './raft-node.ts';
 import { EtcdServer } from './server.ts';
-import { type Settings, TICK } from './settings.ts';
+import { type EtcdSettings, TICK } from './settings.ts';
 import { type Command, type Preload, StateMachine } from './state-machine.ts';
 
 export interface Member {
@@ -39,7 +39,7 @@ export interface Observer {
 export interface EtcdClusterOptions {
   readonly clock: Clock;
   readonly seed: number;
-  readonly settings: Settings;
+  readonly settings: EtcdSettings;
   /** The keys and leases that every member starts with. */
   readonly state?: StateMachine;
   /** The clock for the members' Raft ticks. The default is `clock`. */

@@ -4,7 +4,7 @@ import type { EtcdCluster } from './etcd-cluster.ts';
 import { linkName, reliable } from './network.ts';
 
 /** Creates the fault methods. Each one checks its arguments before it changes anything. */
-export function faultsOf(cluster: EtcdCluster): EtcdFaults<void> {
+export function createEtcdFaults(cluster: EtcdCluster): EtcdFaults<void> {
   const { network } = cluster;
   const link = (from: string, to: string): string => {
     if (cluster.member(from) === cluster.member(to)) throw new Error('A link needs two different members.');

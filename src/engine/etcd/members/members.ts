@@ -8,14 +8,14 @@ import type { Simulation } from '../../sim/simulation.ts';
 import { STEP, type Step } from '../../sim/step.ts';
 import { seconds } from '../../sim/time.ts';
 import { type Trace, UNTRACED } from '../../trace/trace.ts';
-import { type Etcd, type Replicas, storedAs } from '../etcd.ts';
+import { type Etcd, type Replicas, toPutEventData } from '../etcd.ts';
 import type { RangeRequest, RangeResponse, StoreEvent } from '../key-value-store.ts';
 import type { Request, ResponseTo } from '../requests.ts';
 import { byRevision, eventsAfter } from '../store-history.ts';
 import { type CallOptions, EtcdClient, type Watcher } from './client.ts';
 import { type ApplyResult, DeadlineExceeded } from './errors.ts';
 import { EtcdCluster } from './etcd-cluster.ts';
-import type { Settings } from './settings.ts';
+import type { EtcdSettings } from './settings.ts';
 import { type Command, StateMachine } from './state-machine.ts';
 import { pathOf, Tracer } from './tracer.ts';
 
@@ -50,7 +50,7 @@ export class Members implements Replicas {
   /** The revisions that are committed, but haven't reached the API server's watch yet. Oldest first. */
   readonly #unwatched = new Map<number, Origin>();
 
-  constructor(sim: Simulation, trace: Trace, etcd: Etcd, settings: Settings) {
+  constructor(sim: Simulation, trace: Trace, etcd: Etcd, settings: EtcdSettings) {
     this.#sim = sim;
     this.#trace = trace;
     this.#etcd = etcd;
@@ -74,19 +74,19 @@ export class Members implements Replicas {
       }),
     });
     this.cluster.observer = {
-      changed: (member) => tracer.changed(member),
-      sent: (message, span) => tracer.sent(message, span),
+      changed: (member) => tracer.traceState(member),
+      sent: (message, span) => tracer.traceMessage(message, span),
       applied: (member, { data }, isFirst) => {
         if (!isFirst || !data) return;
-        tracer.changed(member);
+        tracer.traceState(member);
         this.#commit(member.name, data);
       },
     };
-    for (const member of this.cluster.members.values()) tracer.changed(member);
+    for (const member of this.cluster.members.values()) tracer.traceState(member);
     this.#watcher = {
       revision: etcd.revision,
       receive: (events) => this.#notify(events),
-      compacted(revision) {
+      onCompacted(revision) {
         throw new Error(`etcd has compacted revision ${revision} before the API server's watch got there.`);
       },
     };
@@ -146,7 +146,7 @@ export class Members implements Replicas {
     const call = this.#client.nextId;
     const serializable = request.type === 'range' && request.serializable && { serializable: true };
     emit('etcd.requested', STEP.etcd, { call, type: request.type, ...pathOf(request), ...serializable });
-    const origin = { cause: this.tracer.aside.cause, step: sim.step, request };
+    const origin = { cause: this.tracer.emitOptions.cause, step: sim.step, request };
     if (request.type !== 'range') this.#writes.set(call, origin);
     let route: string | undefined = '';
     const routed = (member: string | undefined): void => {
@@ -155,7 +155,7 @@ export class Members implements Replicas {
       route = member;
     };
     const outcome = await sim.block<ApplyResult>('etcd', (wake) =>
-      this.#client.call(request, { ...options, routed }, wake),
+      this.#client.call(request, { ...options, onRouted: routed }, wake),
     );
     const error = 'error' in outcome && { error: outcome.error.message };
     emit('etcd.answered', STEP.etcd, { call, ...error }, { cause: origin.cause });
@@ -192,7 +192,7 @@ export class Members implements Replicas {
     for (const { type, kv } of changes) {
       origin.cause =
         type === 'PUT'
-          ? emit('etcd.put', step, storedAs(kv), options)
+          ? emit('etcd.put', step, toPutEventData(kv), options)
           : emit('etcd.deleted', step, { key: kv.key, revision: kv.modRevision }, options);
       this.#unwatched.set(kv.modRevision, origin);
     }

@@ -14,7 +14,7 @@ interface Peers {
 }
 
 /** Returns the Raft configuration after the change, or an error if the change isn't allowed. */
-export function changedMembers(
+export function applyMemberChange(
   conf: ConfState,
   { type, member }: MemberChange,
   peers: Peers,

@@ -6,11 +6,11 @@ import type { Trace } from '../../trace/trace.ts';
 import { type Etcd, EtcdError } from '../etcd.ts';
 import type { MemberChange, Request, ResponseTo } from '../requests.ts';
 import type { EtcdControls, EtcdFaults, MemberStatus } from './controls.ts';
-import { FSYNC } from './disk.ts';
-import { faultsOf } from './faults.ts';
+import { FSYNC_LATENCY } from './disk.ts';
+import { createEtcdFaults } from './faults.ts';
 import { Members } from './members.ts';
-import { MEMBERS_MAX, type Settings } from './settings.ts';
-import { asTable, statusOf } from './status.ts';
+import { type EtcdSettings, MEMBERS_MAX } from './settings.ts';
+import { statusOf, withTableView } from './status.ts';
 
 /** etcdctl's `--command-timeout`. */
 export const COMMAND_TIMEOUT: Micros = seconds(5);
@@ -24,11 +24,11 @@ export class Operator implements Omit<EtcdControls, keyof EtcdFaults> {
   readonly #faults: EtcdFaults<void>;
 
   /** Switches etcd from a single member to Raft. */
-  constructor(sim: Simulation, trace: Trace, etcd: Etcd, settings: Settings) {
+  constructor(sim: Simulation, trace: Trace, etcd: Etcd, settings: EtcdSettings) {
     this.#sim = sim;
     this.#trace = trace;
     etcd.replicas = this.members = new Members(sim, trace, etcd, settings);
-    this.#faults = faultsOf(this.members.cluster);
+    this.#faults = createEtcdFaults(this.members.cluster);
   }
 
   /** Runs one of the methods of `cluster.etcd`. */
@@ -36,7 +36,7 @@ export class Operator implements Omit<EtcdControls, keyof EtcdFaults> {
     if (!this.#isFault(method)) return Reflect.apply(this[method], this, args);
     Reflect.apply(this.#faults[method], undefined, args);
     const { network, members } = this.members.cluster;
-    const slow = [...members.values()].filter(({ disk }) => disk.latency > FSYNC);
+    const slow = [...members.values()].filter(({ disk }) => disk.latency > FSYNC_LATENCY);
     const emit = this.#trace.emitter('operator');
     emit('etcd.fault', STEP.etcd, {
       fault: method,
@@ -77,7 +77,7 @@ export class Operator implements Omit<EtcdControls, keyof EtcdFaults> {
       const server = cluster.serverOf(last.name);
       return server ? statusOf(server.node) : last;
     });
-    return asTable(all.filter(({ role }) => role !== 'removed'));
+    return withTableView(all.filter(({ role }) => role !== 'removed'));
   }
 
   async get(key: string, { member, serializable }: RequestOptions = {}): Promise<unknown> {

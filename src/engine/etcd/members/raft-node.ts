@@ -4,7 +4,7 @@ import { Raft } from '../../raft/raft.ts';
 import type { RandomStream } from '../../sim/random.ts';
 import type { Disk } from './disk.ts';
 import type { ApplyResult } from './errors.ts';
-import { ELECTION_TICKS, type Settings } from './settings.ts';
+import { ELECTION_TICKS, type EtcdSettings } from './settings.ts';
 import type { Command, Preload, StateMachine } from './state-machine.ts';
 import { Wal } from './wal.ts';
 
@@ -13,7 +13,7 @@ export type MemberDisk = Disk<Snapshot<StateMachine>>;
 
 export interface NodeOptions {
   readonly name: string;
-  readonly settings: Settings;
+  readonly settings: EtcdSettings;
   readonly disk: MemberDisk;
   readonly random: RandomStream;
   readonly preloads: readonly Preload[];

@@ -12,8 +12,8 @@ import { eventsAfter } from '../store-history.ts';
 import type { Clock } from './clock.ts';
 import {
   type ApplyResult,
-  applyResultOf,
   CONNECTION_CLOSED,
+  catchEtcdError,
   LEASE_NOT_FOUND,
   NO_LEADER,
   NOT_LEADER,
@@ -22,7 +22,7 @@ import {
   Unavailable,
 } from './errors.ts';
 import { Lessor } from './lessor.ts';
-import { changedMembers } from './membership.ts';
+import { applyMemberChange } from './membership.ts';
 import { type NodeOptions, type PeerMessage, RaftNode } from './raft-node.ts';
 import { ELECTION_TICKS, REQUEST_TIMEOUT, TICK } from './settings.ts';
 import type { Command } from './state-machine.ts';
@@ -113,7 +113,7 @@ export class EtcdServer {
   /** Handles a client's request. Calls `answer` exactly once, within `REQUEST_TIMEOUT`. */
   serve(id: number, request: Request, answer: (outcome: ApplyResult) => void): void {
     if (request.type === 'range' && request.serializable)
-      return answer(applyResultOf(() => this.node.state.store.range(request.range)));
+      return answer(catchEtcdError(() => this.node.state.store.range(request.range)));
     const { clock } = this.#options;
     const startedAt = clock.now;
     const cancel = clock.after(REQUEST_TIMEOUT, () =>
@@ -123,7 +123,7 @@ export class EtcdServer {
       cancel();
       answer(outcome);
     });
-    const begun = applyResultOf(() => this.#begin(id, request));
+    const begun = catchEtcdError(() => this.#begin(id, request));
     if ('error' in begun) this.#answer(id, begun);
     this.node.run();
   }
@@ -175,7 +175,7 @@ export class EtcdServer {
   #changeMembers(id: number, write: MemberChange): void {
     const { leadership, log } = this.node.raft;
     if (!leadership || !log.isConfCommitted) throw new NotAccepted(NOT_LEADER);
-    const conf = changedMembers(log.conf, write, {
+    const conf = applyMemberChange(log.conf, write, {
       isConnected: this.#options.isConnected,
       shareOfLog: (member) => (leadership.progress.get(member)?.match ?? 0) / log.lastIndex,
     });
@@ -189,7 +189,7 @@ export class EtcdServer {
     this.#options.changed();
     this.#feedWatches();
     for (const [id, { index, read }] of this.#reads)
-      if (index <= applied) this.#answer(id, applyResultOf(read));
+      if (index <= applied) this.#answer(id, catchEtcdError(read));
     for (const [id, member] of this.#transfers)
       if (member === raft.lead) this.#answer(id, { response: undefined });
   }

@@ -20,7 +20,7 @@ export interface EtcdOptions {
   readonly readOnlyOption?: 'ReadOnlySafe' | 'ReadOnlyLeaseBased';
 }
 
-export type Settings = Required<EtcdOptions>;
+export type EtcdSettings = Required<EtcdOptions>;
 
 export const MEMBERS_MAX = 7;
 /** The length of a Raft tick (`--heartbeat-interval`). */
@@ -33,7 +33,7 @@ export const ELECTION_TICKS = 10;
  */
 export const REQUEST_TIMEOUT: Micros = seconds(7);
 
-const defaults: Settings = {
+const defaults: EtcdSettings = {
   members: 1,
   snapshotCount: 10_000,
   snapshotCatchUpEntries: 5_000,
@@ -43,7 +43,7 @@ const defaults: Settings = {
 };
 
 /** Fills in the defaults and validates the options. Throws an Error that names an invalid option. */
-export function settingsOf(options: EtcdOptions = {}): Settings {
+export function resolveEtcdSettings(options: EtcdOptions = {}): EtcdSettings {
   const settings = { ...defaults, ...options };
   const { readOnlyOption, ...counts } = settings;
   for (const [name, count] of Object.entries(counts)) {

@@ -2,7 +2,7 @@
 import { checkLeases, EtcdError, KeyValueStore } from '../key-value-store.ts';
 import type { Write } from '../requests.ts';
 import { compactStore, copyStore } from '../store-history.ts';
-import { type ApplyResult, applyResultOf, LEASE_NOT_FOUND } from './errors.ts';
+import { type ApplyResult, catchEtcdError, LEASE_NOT_FOUND } from './errors.ts';
 
 /**
  * The payload of a Raft entry. `id` identifies the client request that waits for it, or is 0 for a write by
@@ -42,7 +42,7 @@ export class StateMachine {
   }
 
   apply(write: Write): ApplyResult {
-    return applyResultOf(() => {
+    return catchEtcdError(() => {
       if (write.type === 'txn') {
         checkLeases(write.transaction, this.leases);
         return this.store.apply(write.transaction).response;

@@ -19,7 +19,7 @@ export function statusOf({ raft, applied, state }: RaftNode): MemberStatus {
 }
 
 /** Adds a non-enumerable `view` method to the list, so that `display` shows it as a table. */
-export function asTable(members: MemberStatus[]): MemberStatus[] & Displayable {
+export function withTableView(members: MemberStatus[]): MemberStatus[] & Displayable {
   const view = (): View => ({
     kind: 'table',
     columns: [

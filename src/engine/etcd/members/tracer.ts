@@ -37,13 +37,13 @@ export class Tracer implements Clock {
   }
 
   /** The options for a trace event that's caused by the running timer or process. */
-  get aside(): EmitOptions {
+  get emitOptions(): EmitOptions {
     const cause = this.#cause ?? this.#sim.cause;
     return { cause: cause !== undefined && cause > 0 ? cause : undefined, aside: true };
   }
 
   after(span: Micros, fire: () => void): () => void {
-    const { cause } = this.aside;
+    const { cause } = this.emitOptions;
     return this.#sim.after(span, () => {
       this.#cause = cause;
       fire();
@@ -51,7 +51,7 @@ export class Tracer implements Clock {
     });
   }
 
-  changed({ name, server, removed }: Member): void {
+  traceState({ name, server, removed }: Member): void {
     const before = this.states.get(name);
     if (server && before && isCurrent(before, server.node)) return;
     const state = server
@@ -60,10 +60,10 @@ export class Tracer implements Clock {
     if (!state) return;
     this.states.set(name, state);
     const emit = this.#trace.emitter(name);
-    emit('raft.state', STEP.etcd, state, this.aside);
+    emit('raft.state', STEP.etcd, state, this.emitOptions);
   }
 
-  sent(message: PeerMessage, span: Micros | undefined): void {
+  traceMessage(message: PeerMessage, span: Micros | undefined): void {
     const { from, to, type, term } = message;
     if (type === 'MsgHeartbeat' || type === 'MsgHeartbeatResp') return;
     const emit = this.#trace.emitter(from);
@@ -75,7 +75,7 @@ export class Tracer implements Clock {
       ...(('rejectHint' in message || ('reject' in message && message.reject)) && { reject: true }),
       ...(span !== undefined && { arrivesAt: this.now + span }),
     };
-    emit('raft.sent', STEP.etcd, data, this.aside);
+    emit('raft.sent', STEP.etcd, data, this.emitOptions);
   }
 }
 

@@ -10,24 +10,24 @@ import { deleteOptions } from '../cmd/delete-options.ts';
 import type { StringMap } from '../cmd/records.ts';
 import { sendDelete, sendGet, sendPost } from '../cmd/requests.ts';
 import { deletionFlags } from '../cmd/shared-flags.ts';
-import { type DryRun, dryRunOf } from '../command-line/dry-run.ts';
+import { type DryRun, parseDryRun } from '../command-line/dry-run.ts';
 import { type FlagSpecs, type Flags, quote } from '../command-line/flags.ts';
 import { CommandError, usageError } from '../errors/errors.ts';
-import { verbose } from '../errors/klog.ts';
+import { logVerbose } from '../errors/klog.ts';
 import { isConflict } from '../errors/printed-error.ts';
-import { cacheOldOpenApi, cacheOpenApi } from '../explain/open-api-client.ts';
-import { reportingFor, writeQuery, writingFlags } from '../printers/reporting.ts';
-import { sorted } from '../printers/sorted-entries.ts';
+import { cacheOpenApi, cacheOpenApiV2 } from '../explain/open-api-client.ts';
+import { createReporterWithDryRun, writeQuery, writingFlags } from '../printers/reporting.ts';
+import { withSortedKeys } from '../printers/sorted-entries.ts';
 import { infoOf } from '../resource/builder.ts';
-import { recorded } from '../resource/change-cause.ts';
-import { forEach } from '../resource/for-each.ts';
+import { withChangeCause } from '../resource/change-cause.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
 import {
   fieldValidation,
   type Manifest,
   manifestFlags,
-  manifestsOf,
   pathOf,
-  withoutVersion,
+  readManifests,
+  withoutResourceVersion,
   withSource,
 } from '../resource/manifests.ts';
 import { getNamed } from '../resource/named-object.ts';
@@ -70,32 +70,34 @@ export async function apply(session: Session): Promise<void> {
   if (flags.args.length > 0) throw usageError(command, `Unexpected args: [${flags.args.join(' ')}]`);
   // Don't validate `-o` yet. As in kubectl, a bad format only fails at printing, after the objects are
   // applied.
-  const dryRun = dryRunOf(session);
+  const dryRun = parseDryRun(session);
   checkFlags(flags, dryRun);
-  const { manifests, errors } = await manifestsOf(session, 'apply');
+  const { manifests, errors } = await readManifests(session, 'apply');
   // With a format such as `-o yaml`, the objects are printed at the end, as one list.
   const printsObjects = !['', 'name'].includes(flags.get('output'));
   const items: KubeObject[] = [];
-  await forEach(manifests, [...errors], async (manifest) => {
-    const wanted = { ...manifest, object: recorded(session, manifest.object) };
+  await forEachCollectingErrors(manifests, [...errors], async (manifest) => {
+    const wanted = { ...manifest, object: withChangeCause(session, manifest.object) };
     const { object, outcome } = await applyOne(session, wanted, dryRun);
     const { name, deletionTimestamp } = object.metadata;
     if (deletionTimestamp)
       session.stderr += `Warning: Detected changes to resource ${name} which is currently being deleted.\n`;
     items.push(object);
-    if (!printsObjects) (await reportingFor(session, dryRun)).report(object, outcome);
+    if (!printsObjects) (await createReporterWithDryRun(session, dryRun)).report(object, outcome);
   });
-  verbose(session, 4, 'apply.go:546', 'Running apply post-processor function');
+  logVerbose(session, 4, 'apply.go:546', 'Running apply post-processor function');
   const list = { kind: 'List', apiVersion: 'v1', metadata: {}, items };
   if (printsObjects)
-    (await reportingFor(session, dryRun, true)).report(
-      items.length > 1 ? { ...list, ...(sorted({ items }) as object) } : (sorted(items[0]) as KubeObject),
+    (await createReporterWithDryRun(session, dryRun, true)).report(
+      items.length > 1
+        ? { ...list, ...(withSortedKeys({ items }) as object) }
+        : (withSortedKeys(items[0]) as KubeObject),
       '',
     );
   if (!flags.on('prune')) return;
-  const { prunable } = await environment.sim.load(() => import('./prune.ts'));
-  const { report } = await reportingFor(session, dryRun);
-  for await (const info of prunable(session, items)) {
+  const { findPrunable } = await environment.sim.load(() => import('./prune.ts'));
+  const { report } = await createReporterWithDryRun(session, dryRun);
+  for await (const info of findPrunable(session, items)) {
     const options = deleteOptions(session, dryRun);
     if (dryRun !== 'client') await sendDelete(session, resourcePath(info, info.namespace), options);
     report(info.object, 'pruned');
@@ -142,7 +144,7 @@ async function applyOne(session: Session, manifest: Manifest, dryRun: DryRun): P
     const result = await applyOnServer({ session, manifest, query: queryOf(session, dryRun) });
     return { object: result, outcome: 'serverside-applied' };
   }
-  const current = await liveObject(session, manifest).catch((error: unknown) => {
+  const current = await getLiveObject(session, manifest).catch((error: unknown) => {
     const doing = `retrieving current configuration of:\n${describeManifest(manifest)}\nfrom server for:`;
     throw withSource(error, doing, manifest.source);
   });
@@ -170,13 +172,13 @@ function withoutNulls<T>(value: T): T {
   return Object.fromEntries(entries.map(([key, each]) => [key, withoutNulls(each)])) as T;
 }
 
-export const liveObject = async (session: Session, manifest: Manifest): Promise<KubeObject | undefined> =>
+export const getLiveObject = async (session: Session, manifest: Manifest): Promise<KubeObject | undefined> =>
   ifFound(getNamed<KubeObject>(session, { method: 'GET', path: pathOf(manifest) }, manifest.namespace));
 
 /**
  * Applies a manifest as a server-side dry run, and returns the result. `live` is the server's current object.
  */
-export async function applied(
+export async function dryRunApply(
   session: Session,
   manifest: Manifest,
   live: KubeObject | undefined,
@@ -205,7 +207,7 @@ async function createFromManifest(session: Session, manifest: Manifest, object: 
   const { type, namespace, source } = manifest;
   try {
     const path = resourcePath({ type }, namespace);
-    return await sendPost(session, path, withoutVersion(object), { query: queryOf(session, dryRun) });
+    return await sendPost(session, path, withoutResourceVersion(object), { query: queryOf(session, dryRun) });
   } catch (error) {
     throw withSource(error, 'creating', source);
   }
@@ -241,7 +243,7 @@ async function patchFromManifest(
     // kubectl tries OpenAPI v3, then v2, and then its built-in types. The first two failures are only
     // warnings.
     session.stderr += `warning: error calculating patch from openapi v3 spec: ${conflict}\n`;
-    await cacheOldOpenApi(session);
+    await cacheOpenApiV2(session);
     session.stderr += `warning: error calculating patch from openapi spec: ${conflict}\n`;
     const inputs = Object.entries({ original: lastApplied(current), modified, current }).map(
       ([name, value]) => `${name}:\n${value ? `${goJson(value, '', true)}\n` : ''}\n`,
@@ -250,8 +252,8 @@ async function patchFromManifest(
   }
   try {
     if (dryRun === 'client') {
-      const { patchedHere } = await sim.load(() => import('../cmd/patch.ts'));
-      return { object: await patchedHere(session, info, 'strategic', patch), outcome: 'configured' };
+      const { applyPatchLocally } = await sim.load(() => import('../cmd/patch.ts'));
+      return { object: await applyPatchLocally(session, info, 'strategic', patch), outcome: 'configured' };
     }
     const body = resourceVersion ? applyMergePatch(patch, { metadata: { resourceVersion } }) : patch;
     return {
@@ -292,7 +294,10 @@ async function deleteAndRecreate(
   modified: KubeObject,
 ) {
   await session.request({ method: 'DELETE', path: pathOf(manifest), body: deleteOptions(session, 'none') });
-  await (await session.environment.sim.load(() => import('../cmd/replace.ts'))).untilFree(session, manifest);
+  await (await session.environment.sim.load(() => import('../cmd/replace.ts'))).waitUntilNameFree(
+    session,
+    manifest,
+  );
   try {
     return await createFromManifest(session, manifest, modified, 'none');
   } catch (error) {

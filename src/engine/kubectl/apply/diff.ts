@@ -13,12 +13,12 @@ import { describeError } from '../errors/error-messages.ts';
 import { ExitError, usageError } from '../errors/errors.ts';
 import { klog } from '../errors/klog.ts';
 import { isConflict, isFailure } from '../errors/printed-error.ts';
-import { fileFlags, type Info, infoOf } from '../resource/builder.ts';
-import { forEach } from '../resource/for-each.ts';
-import { type Manifest, manifestsOf } from '../resource/manifests.ts';
+import { fileFlags, infoOf, type ResourceInfo } from '../resource/builder.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
+import { type Manifest, readManifests } from '../resource/manifests.ts';
 import type { Session } from '../session.ts';
-import { applied, liveObject, sharedApplyFlags } from './apply.ts';
-import { prunable } from './prune.ts';
+import { dryRunApply, getLiveObject, sharedApplyFlags } from './apply.ts';
+import { findPrunable } from './prune.ts';
 
 export const diffFlags: FlagSpecs = {
   ...fileFlags,
@@ -49,13 +49,13 @@ async function buildDiff(session: Session): Promise<string> {
   const { flags, command } = session;
   const { sim } = session.environment;
   if (flags.args.length > 0) throw usageError(command, `Unexpected args: [${flags.args.join(' ')}]`);
-  const { manifests, errors } = await manifestsOf(session, 'diff');
+  const { manifests, errors } = await readManifests(session, 'diff');
   const [left, right] = ['LIVE', 'MERGED'].map(
     (name) => `/tmp/${name}-${sim.random('kubectl-diff').text(10, '0123456789')}`,
   );
   const time = rfc3339Micro(sim.now).replace('T', ' ').replace('Z', '000 +0000');
   const texts: string[] = [];
-  const compare = ({ type, namespace, name }: Info, live?: KubeObject, merged?: KubeObject): void => {
+  const compare = ({ type, namespace, name }: ResourceInfo, live?: KubeObject, merged?: KubeObject): void => {
     const hides = type.kind === 'Secret' && !flags.on('show-secrets');
     const [before = '', after = ''] = (hides ? maskSecrets(live, merged) : [live, merged]).map(
       (object) =>
@@ -67,12 +67,12 @@ async function buildDiff(session: Session): Promise<string> {
     texts.push(head + (before && after ? unifiedDiff(before, after) : wholeFileDiff(before, after)));
   };
   const results: KubeObject[] = [];
-  await forEach(manifests, [...errors], async (manifest) => {
+  await forEachCollectingErrors(manifests, [...errors], async (manifest) => {
     const { live, merged } = await fetchLiveAndMerged(session, manifest);
     results.push(merged);
     compare(infoOf(manifest.type, merged), live, merged);
   });
-  if (flags.on('prune')) for await (const info of prunable(session, results)) compare(info, info.object);
+  if (flags.on('prune')) for await (const info of findPrunable(session, results)) compare(info, info.object);
   return texts.sort().join('');
 }
 
@@ -82,12 +82,12 @@ async function buildDiff(session: Session): Promise<string> {
 async function fetchLiveAndMerged(session: Session, manifest: Manifest) {
   const { type, object } = manifest;
   for (let attempt = 1; ; attempt++) {
-    const live = await liveObject(session, manifest);
+    const live = await getLiveObject(session, manifest);
     const what = `${type.group}/${type.version}, Kind=${type.kind}: ${object.metadata.name}`;
     if (attempt === ATTEMPTS_MAX)
       klog(session, 'W', 'diff.go:723', `Object (${what}) keeps changing, diffing without lock`);
     try {
-      return { live, merged: await applied(session, manifest, live) };
+      return { live, merged: await dryRunApply(session, manifest, live) };
     } catch (error) {
       if (!isConflict(error) || attempt === ATTEMPTS_MAX) throw error;
     }

@@ -7,8 +7,8 @@
 import { goJson } from '../../api/encoding/go-values.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { Json } from '../cmd/records.ts';
-import { sorted } from '../printers/sorted-entries.ts';
-import { jsonOrError } from '../resource/json-input.ts';
+import { withSortedKeys } from '../printers/sorted-entries.ts';
+import { parseJsonOrThrow } from '../resource/json-input.ts';
 
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
@@ -19,20 +19,20 @@ export function withLastApplied(object: KubeObject): KubeObject {
   const annotations = Object.fromEntries(
     Object.entries(otherAnnotations).map(([key, text]) => [key, text ?? '']),
   );
-  const bare = sorted({ ...object, metadata: { ...object.metadata, annotations } });
+  const bare = withSortedKeys({ ...object, metadata: { ...object.metadata, annotations } });
   annotations[LAST_APPLIED] = `${goJson(bare, '', true)}\n`;
-  return sorted({ ...object, metadata: { ...object.metadata, annotations } }) as KubeObject;
+  return withSortedKeys({ ...object, metadata: { ...object.metadata, annotations } }) as KubeObject;
 }
 
 /** The object that was applied last, or undefined if none was. */
 export function lastApplied({ metadata }: KubeObject): KubeObject | undefined {
   const text = metadata.annotations?.[LAST_APPLIED];
-  return text === undefined ? undefined : (jsonOrError(text) as KubeObject);
+  return text === undefined ? undefined : (parseJsonOrThrow(text) as KubeObject);
 }
 
 /** Like `withLastApplied`, but the fields keep the order of the object's Go struct. */
 export function typedWithLastApplied(object: Json): Json {
   const { kind, apiVersion, metadata, ...rest } = object as Json & KubeObject;
   const annotations = { ...metadata.annotations, [LAST_APPLIED]: `${goJson(object, '', false)}\n` };
-  return { kind, apiVersion, metadata: { ...metadata, annotations: sorted(annotations) }, ...rest };
+  return { kind, apiVersion, metadata: { ...metadata, annotations: withSortedKeys(annotations) }, ...rest };
 }

@@ -4,10 +4,10 @@ import type { KubeObject } from '../../api/object.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { klog } from '../errors/klog.ts';
-import { wrapped } from '../errors/printed-error.ts';
-import { type Info, infoOf } from '../resource/builder.ts';
+import { withErrorPrefix } from '../errors/printed-error.ts';
+import { infoOf, type ResourceInfo } from '../resource/builder.ts';
 import { withTypes } from '../resource/discovery.ts';
-import { listed } from '../resource/lists.ts';
+import { listAllPages } from '../resource/lists.ts';
 import {
   apiVersionOf,
   findType,
@@ -24,7 +24,10 @@ const defaultTypes = 'cm ep pvc po rc secrets svc jobs cj ing ds deploy rs sts n
  * Yields the objects to prune: those that have a last-applied annotation, but aren't in `applied`. Searches
  * `--namespace`, the namespaces of `applied`, and the cluster scope.
  */
-export async function* prunable(session: Session, applied: readonly KubeObject[]): AsyncGenerator<Info> {
+export async function* findPrunable(
+  session: Session,
+  applied: readonly KubeObject[],
+): AsyncGenerator<ResourceInfo> {
   const { flags } = session;
   const types = await typesOf(session);
   const namespaces = new Set(
@@ -35,9 +38,9 @@ export async function* prunable(session: Session, applied: readonly KubeObject[]
   for (const namespace of [...namespaces, ''])
     for (const type of types.filter(({ namespaced }) => namespaced === (namespace !== ''))) {
       const { group, version, kind } = type;
-      const { items } = await wrapped(
+      const { items } = await withErrorPrefix(
         `error pruning ${namespace ? 'namespaced' : 'nonNamespaced'} object ${group}/${version}, Kind=${kind}: `,
-        listed(session, resourcePath({ type }, namespace), { ...(labelSelector && { labelSelector }) }),
+        listAllPages(session, resourcePath({ type }, namespace), { ...(labelSelector && { labelSelector }) }),
       );
       for (const item of items)
         if (item.metadata.annotations?.[LAST_APPLIED] !== undefined && !appliedUids.has(item.metadata.uid))

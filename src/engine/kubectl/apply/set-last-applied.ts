@@ -11,10 +11,10 @@ import type { FlagSpecs } from '../command-line/flags.ts';
 import { editOnce } from '../edit/edit-once.ts';
 import { CommandError } from '../errors/errors.ts';
 import { cacheOpenApi } from '../explain/open-api-client.ts';
-import { reportingOf, writeQuery, writingFlags } from '../printers/reporting.ts';
-import { fileFlags, infoOf, infosOf } from '../resource/builder.ts';
-import { forEach } from '../resource/for-each.ts';
-import { fieldValidation, manifestFlags, manifestsOf } from '../resource/manifests.ts';
+import { createReporter, writeQuery, writingFlags } from '../printers/reporting.ts';
+import { fetchInfos, fileFlags, infoOf } from '../resource/builder.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
+import { fieldValidation, manifestFlags, readManifests } from '../resource/manifests.ts';
 import { patchObject } from '../resource/patch-objects.ts';
 import { apiVersionOf, resourcePath } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
@@ -39,9 +39,9 @@ const annotationPatch = (applied: KubeObject) => ({
 const asMergePatch = { contentType: 'application/merge-patch+json' };
 
 export async function setLastApplied(session: Session): Promise<void> {
-  const { dryRun, report } = await reportingOf(session);
-  const { manifests, errors } = await manifestsOf(session, 'set-last-applied');
-  await forEach(manifests, [...errors], async ({ type, namespace, object }) => {
+  const { dryRun, report } = await createReporter(session);
+  const { manifests, errors } = await readManifests(session, 'set-last-applied');
+  await forEachCollectingErrors(manifests, [...errors], async ({ type, namespace, object }) => {
     const { name = '' } = object.metadata;
     const live = await sendGet(session, resourcePath({ type, name }, namespace));
     const before = lastApplied(live);
@@ -59,9 +59,9 @@ export async function setLastApplied(session: Session): Promise<void> {
 }
 
 export async function editLastApplied(session: Session): Promise<void> {
-  const { dryRun, report } = await reportingOf(session);
-  const { infos, errors } = await infosOf(session, session.flags.args, true);
-  await forEach(infos, errors, async (info) => {
+  const { dryRun, report } = await createReporter(session);
+  const { infos, errors } = await fetchInfos(session, session.flags.args, true);
+  await forEachCollectingErrors(infos, errors, async (info) => {
     const before = lastApplied(info.object);
     if (!before)
       throw new CommandError(

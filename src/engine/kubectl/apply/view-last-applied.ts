@@ -2,7 +2,7 @@
 import { toYaml } from '../../api/encoding/yaml.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { aggregate, usageError } from '../errors/errors.ts';
-import { fileFlags, infosOf } from '../resource/builder.ts';
+import { fetchInfos, fileFlags } from '../resource/builder.ts';
 import type { Session } from '../session.ts';
 import { lastApplied } from './last-applied.ts';
 
@@ -16,7 +16,7 @@ export const viewLastAppliedFlags: FlagSpecs = {
 export async function viewLastApplied(session: Session): Promise<void> {
   const { flags, command } = session;
   const output = flags.get('output');
-  const { infos, errors } = await infosOf(session, flags.args);
+  const { infos, errors } = await fetchInfos(session, flags.args);
   if (errors.length > 0) throw aggregate(errors);
   // kubectl silently skips an object that has no last-applied annotation.
   const applied = infos.flatMap(({ object }) => lastApplied(object) ?? []);

@@ -3,7 +3,7 @@
  * Source: k8s.io/client-go/tools/clientcmd, client_config.go and merged_client_builder.go.
  */
 
-import { Files, type Loaded, loadConfig } from '../load-kubeconfig.ts';
+import { Files, type LoadedKubeconfig, loadConfig } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
 import type { Kubeconfig } from './kubeconfig.ts';
 
@@ -20,9 +20,9 @@ export async function clientConfig(session: Session): Promise<(() => Kubeconfig)
   const files = new Files(environment.files);
   // Don't throw yet. A broken kubeconfig is only an error for commands that use the kubeconfig.
   const loaded = await loadConfig(session, files).catch((error: Error) => error);
-  const { names = [] } = loaded as Partial<Loaded>;
+  const { names = [] } = loaded as Partial<LoadedKubeconfig>;
   const isBuiltIn = names.length === 1 && !names.some((name) => files.has(name));
   if (isBuiltIn && !flags.names.some((name) => overriding.test(name))) return undefined;
-  const { restConfig } = await environment.sim.load(() => import('./rest-config.ts'));
-  return () => restConfig(session, files, loaded);
+  const { buildRestConfig } = await environment.sim.load(() => import('./rest-config.ts'));
+  return () => buildRestConfig(session, files, loaded);
 }

@@ -6,11 +6,11 @@
 
 import { toYaml } from '../../api/encoding/yaml.ts';
 import { deepEqual } from '../../api/object.ts';
-import { absolute, Files, shownPath } from '../load-kubeconfig.ts';
+import { absolutePath, expandHome, Files } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
 import { type Config, emptyConfig } from './config-file.ts';
 import { configObject } from './config-object.ts';
-import { logLoaded, startingConfig } from './missing-files.ts';
+import { loadStartingConfig, logLoaded } from './missing-files.ts';
 import { pathFields } from './overrides.ts';
 
 const kinds = ['clusters', 'users', 'contexts'] as const;
@@ -22,10 +22,10 @@ export interface ChangeableConfig {
   write(changed: Config): void;
 }
 
-export async function changeableConfig(session: Session): Promise<ChangeableConfig> {
+export async function loadChangeableConfig(session: Session): Promise<ChangeableConfig> {
   const { environment, flags } = session;
   const files = new Files(environment.files);
-  const { names, configs, config } = await startingConfig(session, files);
+  const { names, configs, config } = await loadStartingConfig(session, files);
   const envPaths = (environment.env?.KUBECONFIG ?? '').split(':').filter(Boolean);
   const target =
     flags.get('kubeconfig') ||
@@ -34,7 +34,7 @@ export async function changeableConfig(session: Session): Promise<ChangeableConf
     '~/.kube/config';
   return {
     config,
-    path: shownPath(target),
+    path: expandHome(target),
     write(changed) {
       // Log the same reads as kubectl, which reloads all files to find the changes, and then each file that
       // it writes.
@@ -76,7 +76,7 @@ export async function changeableConfig(session: Session): Promise<ChangeableConf
         }
       const existingPaths = Object.keys(environment.files ?? {});
       const existingPathOf = (name: string) =>
-        existingPaths.find((each) => absolute(each) === absolute(name)) ?? name;
+        existingPaths.find((each) => absolutePath(each) === absolutePath(name)) ?? name;
       session.files = Object.fromEntries(
         Array.from(written, ([name, each]) => [existingPathOf(name), toYaml(configObject(each))]),
       );
@@ -86,7 +86,7 @@ export async function changeableConfig(session: Session): Promise<ChangeableConf
 
 /** Makes an entry's file paths relative if they're inside the kubeconfig's folder. */
 function relativeTo(file: string, entry: object): object {
-  const folder = `${absolute(`${file}/..`)}/`;
+  const folder = `${absolutePath(`${file}/..`)}/`;
   return Object.fromEntries(
     Object.entries(entry).map(([field, value]) => [
       field,

@@ -7,9 +7,9 @@ import { printedAs } from '../../api/go-json/go-printer.ts';
 import { goType } from '../../api/go-types/go-types.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { sorted } from '../printers/sorted-entries.ts';
-import { noteSkippedConfig, withCause } from '../resource/file-notes.ts';
-import { decoded } from '../resource/file-text.ts';
+import { withSortedKeys } from '../printers/sorted-entries.ts';
+import { noteSkippedConfig, withLikelyCause } from '../resource/file-notes.ts';
+import { decodeFileText } from '../resource/file-text.ts';
 import type { Session } from '../session.ts';
 import type { AuthInfo, ClusterEntry, Config, ContextEntry } from './config-file.ts';
 
@@ -19,10 +19,10 @@ type Json = Readonly<Record<string, unknown>>;
 export async function parseConfig(session: Session, path: string, text: string): Promise<Config> {
   try {
     noteSkippedConfig(session, path, text);
-    return decodeConfig(await readValue(decoded(text)));
+    return decodeConfig(await readValue(decodeFileText(text)));
   } catch (error) {
     const message = `error loading config file "${path}": ${(error as Error).message}`;
-    throw withCause(session, new CommandError(message), text);
+    throw withLikelyCause(session, new CommandError(message), text);
   }
 }
 
@@ -36,17 +36,17 @@ async function readValue(text: string): Promise<unknown> {
 }
 
 /** Returns Go's error message for a document that isn't an object, and so has no kind. */
-export const noKindIn = (value: unknown): string =>
+export const describeNonObject = (value: unknown): string =>
   `couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonKind(value)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`;
 
 /** Go's error for a kind that its decoder doesn't know. */
-export const unregistered = (kind: unknown, apiVersion: unknown, scheme: string): CommandError =>
+export const unregisteredKindError = (kind: unknown, apiVersion: unknown, scheme: string): CommandError =>
   new CommandError(
     `no kind ${quote(String(kind))} is registered for version ${quote(String(apiVersion))} in scheme "${scheme}"`,
   );
 
 function decodeConfig(value: unknown): Config {
-  if (jsonKind(value ?? {}) !== 'object') throw new Error(noKindIn(value));
+  if (jsonKind(value ?? {}) !== 'object') throw new Error(describeNonObject(value));
   for (const field of ['apiVersion', 'kind']) {
     const kind = jsonKind((value as Json | null)?.[field] ?? '');
     if (kind !== 'string')
@@ -55,10 +55,10 @@ function decodeConfig(value: unknown): Config {
       );
   }
   const type = goType('clientcmd.Config');
-  const file = printedAs(type, decodeAs(type, sorted(value)).value, 'whole') as Json;
+  const file = printedAs(type, decodeAs(type, withSortedKeys(value)).value, 'whole') as Json;
   const { apiVersion = 'v1', kind = 'Config', clusters, users, contexts, preferences, extensions } = file;
   if (apiVersion !== 'v1' || kind !== 'Config')
-    throw unregistered(kind, apiVersion, 'k8s.io/client-go/tools/clientcmd/api/latest/latest.go:50');
+    throw unregisteredKindError(kind, apiVersion, 'k8s.io/client-go/tools/clientcmd/api/latest/latest.go:50');
   return {
     clusters: indexByName<ClusterEntry>(clusters, 'cluster'),
     users: new Map(

@@ -69,7 +69,7 @@ export const emptyConfig: Config = {
 };
 
 /** The context, cluster and user that a command uses, after its flags are applied. */
-export interface Chosen {
+export interface ChosenContext {
   readonly contextName: string;
   readonly clusterName: string;
   readonly userName: string;

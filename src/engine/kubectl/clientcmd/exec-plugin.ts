@@ -11,10 +11,10 @@ import { shellQuoted } from '../command-line/shell-words.ts';
 import { CommandError } from '../errors/errors.ts';
 import { loadPreference } from '../kuberc/kuberc-file.ts';
 import { Files } from '../load-kubeconfig.ts';
-import { jsonOrError } from '../resource/json-input.ts';
+import { parseJsonOrThrow } from '../resource/json-input.ts';
 import type { Session } from '../session.ts';
 import { keyPairError, parseCertificate } from './certificate-text.ts';
-import { noKindIn, unregistered } from './config-decoding.ts';
+import { describeNonObject, unregisteredKindError } from './config-decoding.ts';
 import type { ClusterEntry, ExecConfig } from './config-file.ts';
 import type { Credentials, TlsConfig } from './kubeconfig.ts';
 
@@ -42,7 +42,7 @@ const credentialError = (why: string): TransportError => new TransportError(`get
  * Runs a credential plugin, and parses its output. The plugin can be a shell script, or a command of the
  * simulated shell, such as `cat`.
  */
-export async function pluginCredentials(
+export async function runCredentialPlugin(
   session: Session,
   exec: ExecConfig,
   cluster: ClusterEntry,
@@ -108,9 +108,9 @@ const clusterInfo = (cluster: ClusterEntry, { serverName, insecure, authority }:
 function parseExecCredential(stdout: string): ExecCredential {
   try {
     const value = /^\s*\{/.test(stdout)
-      ? jsonOrError(stdout, "couldn't get version/kind; json parse error: ")
+      ? parseJsonOrThrow(stdout, "couldn't get version/kind; json parse error: ")
       : (readYaml(stdout).value ?? {});
-    if (jsonKind(value) !== 'object') throw new CommandError(noKindIn(value));
+    if (jsonKind(value) !== 'object') throw new CommandError(describeNonObject(value));
     checkFields(value as ExecCredential);
     return value as ExecCredential;
   } catch (error) {
@@ -122,7 +122,8 @@ function parseExecCredential(stdout: string): ExecCredential {
 
 /** Throws a CommandError if Go couldn't decode the fields as an ExecCredential. */
 function checkFields({ apiVersion = '', kind = 'ExecCredential', status }: ExecCredential): void {
-  if (kind !== 'ExecCredential') throw unregistered(kind, apiVersion, 'pkg/client/auth/exec/exec.go:64');
+  if (kind !== 'ExecCredential')
+    throw unregisteredKindError(kind, apiVersion, 'pkg/client/auth/exec/exec.go:64');
   for (const field of ['token', 'clientCertificateData', 'clientKeyData'] as const) {
     const type = jsonKind(status?.[field] ?? '');
     if (type !== 'string')

@@ -9,12 +9,12 @@ import { fromBase64, textOrBytes } from '../../api/encoding/base64-text.ts';
 import { ownValue } from '../../api/own-value.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { klog, verbose } from '../errors/klog.ts';
+import { klog, logVerbose } from '../errors/klog.ts';
 import { PrintedError } from '../errors/printed-error.ts';
 import type { Files } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
 import { isPem, keyPairError, parseCertificate, subjectOf } from './certificate-text.ts';
-import type { AuthInfo, Chosen, ClusterEntry } from './config-file.ts';
+import type { AuthInfo, ChosenContext, ClusterEntry } from './config-file.ts';
 import type { Kubeconfig, KubeconfigFile, TlsConfig } from './kubeconfig.ts';
 
 type Identity = Pick<Kubeconfig, 'headers' | 'repeatedHeaders' | 'tls' | 'credentials'>;
@@ -23,15 +23,15 @@ type Identity = Pick<Kubeconfig, 'headers' | 'repeatedHeaders' | 'tls' | 'creden
  * Builds the credentials and TLS settings for a server. Over plain HTTP, only the impersonation headers are
  * sent.
  */
-export function identityOf(
+export function buildIdentity(
   session: Session,
   server: string,
-  chosen: Chosen,
+  chosen: ChosenContext,
   files: Files,
   loaded: readonly KubeconfigFile[],
 ): Identity {
   const { user, cluster } = chosen;
-  const impersonated = impersonation(user);
+  const impersonated = impersonationHeaders(user);
   if (!server.startsWith('https://')) return impersonated;
   const authorization = authorizationOf(user, files);
   // If the environment has no default context, its certificate is the fallback credential.
@@ -57,8 +57,8 @@ export function identityOf(
       throw new CommandError(`exec plugin: invalid apiVersion ${quote(exec.apiVersion ?? '')}`);
     if (!authorization)
       credentials ??= async () => {
-        const { pluginCredentials } = await session.environment.sim.load(() => import('./exec-plugin.ts'));
-        return pluginCredentials(session, exec, cluster, tls);
+        const { runCredentialPlugin } = await session.environment.sim.load(() => import('./exec-plugin.ts'));
+        return runCredentialPlugin(session, exec, cluster, tls);
       };
   }
   if (!context && certificate) credentials ??= async () => ({ certificate });
@@ -70,7 +70,7 @@ export function identityOf(
   };
 }
 
-export function impersonation(user: AuthInfo): Identity {
+export function impersonationHeaders(user: AuthInfo): Identity {
   const extra = Object.entries(user['as-user-extra'] ?? {}).map(([key, values]) => [
     `impersonate-extra-${encodeURIComponent(key).toLowerCase()}`,
     values,
@@ -166,7 +166,7 @@ function createCertificateLoader(session: Session, user: AuthInfo, files: Files)
   const text = contentOf(data, path, files);
   const error = keyPairError(text, contentOf(user['client-key-data'], user['client-key'], files));
   const rotating = '"Starting client certificate rotation controller" logger="tls-transport-cache"';
-  if (path && user['client-key']) verbose(session, 3, 'cert_rotation.go:141', rotating);
+  if (path && user['client-key']) logVerbose(session, 3, 'cert_rotation.go:141', rotating);
   else if (error) throw new CommandError(error);
   if (error)
     klog(session, 'E', 'cert_rotation.go:172', `"Loading client cert failed" err=${quote(error)} key="key"`);

@@ -7,7 +7,7 @@ import type { Files } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
 import { type Kubeconfig, SERVICE_ACCOUNT } from './kubeconfig.ts';
 
-export function inCluster(
+export function inClusterConfig(
   { environment: { env = {} }, flags }: Session,
   files: Files,
 ): Kubeconfig | undefined {

@@ -4,31 +4,38 @@
  */
 
 import { CommandError } from '../errors/errors.ts';
-import { verbose } from '../errors/klog.ts';
-import { absolute, type Files, type Loaded, loadConfig, shownPath } from '../load-kubeconfig.ts';
+import { logVerbose } from '../errors/klog.ts';
+import {
+  absolutePath,
+  expandHome,
+  type Files,
+  type LoadedKubeconfig,
+  loadConfig,
+} from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
 import { emptyConfig } from './config-file.ts';
 
 export function isFolder({ environment }: Session, path: string): boolean {
-  const prefix = `${absolute(path)}/`.replace('//', '/');
+  const prefix = `${absolutePath(path)}/`.replace('//', '/');
   // Folders only exist as prefixes of file paths. The two dummy files make `.` and `~/.kube` always exist.
   return ['./file', '~/.kube/file', ...Object.keys(environment.files ?? {})].some((name) =>
-    absolute(name.replace(/\/$/, '/file')).startsWith(prefix),
+    absolutePath(name.replace(/\/$/, '/file')).startsWith(prefix),
   );
 }
 
 /** Throws a CommandError if `--kubeconfig` or KUBECONFIG names a folder. */
 export function refuseFolders(session: Session): void {
   const names = session.flags.get('kubeconfig') || session.environment.env?.KUBECONFIG || '';
-  const folder = shownPath(names.split(':').find((name) => name && isFolder(session, name)) ?? '');
+  const folder = expandHome(names.split(':').find((name) => name && isFolder(session, name)) ?? '');
   if (folder) throw new CommandError(`error loading config file "${folder}": read ${folder}: is a directory`);
 }
 
 /** Loads the kubeconfigs for `kubectl config`, which treats a missing file as empty. */
-export async function startingConfig(session: Session, files: Files): Promise<Loaded> {
+export async function loadStartingConfig(session: Session, files: Files): Promise<LoadedKubeconfig> {
   refuseFolders(session);
   const explicit = session.flags.get('kubeconfig');
-  const isMissing = explicit && !files.has(explicit) && absolute(explicit) !== absolute('~/.kube/config');
+  const isMissing =
+    explicit && !files.has(explicit) && absolutePath(explicit) !== absolutePath('~/.kube/config');
   const loaded = isMissing
     ? { names: [], configs: [], config: emptyConfig }
     : await loadConfig(session, files);
@@ -39,7 +46,12 @@ export async function startingConfig(session: Session, files: Files): Promise<Lo
 export function logLoaded(session: Session, names: readonly string[]): void {
   const listed = session.environment.env?.KUBECONFIG;
   if (listed && names.length === 0 && !session.flags.get('kubeconfig'))
-    verbose(session, 1, 'loader.go:141', `Config not found: ${listed.split(':').filter(Boolean).join(', ')}`);
+    logVerbose(
+      session,
+      1,
+      'loader.go:141',
+      `Config not found: ${listed.split(':').filter(Boolean).join(', ')}`,
+    );
   for (const name of names)
-    verbose(session, 6, 'loader.go:407', `Config loaded from file:  ${shownPath(name)}`);
+    logVerbose(session, 6, 'loader.go:407', `Config loaded from file:  ${expandHome(name)}`);
 }

@@ -3,11 +3,11 @@
  * client_config.go.
  */
 
-import { absolute, type Loaded } from '../load-kubeconfig.ts';
+import { absolutePath, type LoadedKubeconfig } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
-import type { AuthInfo, Chosen, ClusterEntry } from './config-file.ts';
+import type { AuthInfo, ChosenContext, ClusterEntry } from './config-file.ts';
 
-export function choose(session: Session, loaded: Loaded): Chosen {
+export function chooseContext(session: Session, loaded: LoadedKubeconfig): ChosenContext {
   const { config } = loaded;
   const flag = (name: string): string => flagOf(session, name);
   const contextName = flag('context') || config.currentContext;
@@ -15,7 +15,7 @@ export function choose(session: Session, loaded: Loaded): Chosen {
   const clusterName = flag('cluster') || (context.cluster ?? '');
   const userName = flag('user') || (context.user ?? '');
   const isClusterMissing = flag('cluster') !== '' && !config.clusters.has(clusterName);
-  const cluster: ClusterEntry = resolved(loaded, 'clusters', clusterName);
+  const cluster: ClusterEntry = resolveEntryPaths(loaded, 'clusters', clusterName);
   return {
     contextName,
     clusterName,
@@ -24,7 +24,7 @@ export function choose(session: Session, loaded: Loaded): Chosen {
     cluster: isClusterMissing
       ? {}
       : { ...cluster, server: cluster.server || defaultServer(session), ...clusterFlags(session) },
-    user: { ...resolved(loaded, 'users', userName), ...userFlags(session) },
+    user: { ...resolveEntryPaths(loaded, 'users', userName), ...userFlags(session) },
   };
 }
 
@@ -48,13 +48,17 @@ export const pathFields: readonly string[] = [
  * Returns a cluster or user entry with its paths made absolute. They're relative to the kubeconfig's folder,
  * and `~` isn't expanded.
  */
-export function resolved({ names, configs }: Loaded, kind: 'clusters' | 'users', name: string): object {
+export function resolveEntryPaths(
+  { names, configs }: LoadedKubeconfig,
+  kind: 'clusters' | 'users',
+  name: string,
+): object {
   const at = configs.findIndex((config) => config[kind].has(name));
-  const folder = absolute(`${names[at]}/..`);
+  const folder = absolutePath(`${names[at]}/..`);
   const fields = Object.entries(configs[at]?.[kind].get(name) ?? {}).map(([field, value]) => {
-    if (pathFields.includes(field)) return [field, absolute(value.replace(/^~/, './~'), folder)];
+    if (pathFields.includes(field)) return [field, absolutePath(value.replace(/^~/, './~'), folder)];
     const isPath = field === 'exec' && value.command.includes('/');
-    return [field, isPath ? { ...value, command: absolute(value.command, folder) } : value];
+    return [field, isPath ? { ...value, command: absolutePath(value.command, folder) } : value];
   });
   return Object.fromEntries(fields);
 }

@@ -4,15 +4,15 @@ import { goDuration } from '../../api/encoding/go-duration.ts';
 import { type Micros, micros } from '../../sim/time.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { logInCluster, verbose } from '../errors/klog.ts';
-import type { Files, Loaded } from '../load-kubeconfig.ts';
+import { logInCluster, logVerbose } from '../errors/klog.ts';
+import type { Files, LoadedKubeconfig } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
 import type { Config } from './config-file.ts';
-import { identityOf } from './identity.ts';
-import { inCluster } from './in-cluster.ts';
+import { buildIdentity } from './identity.ts';
+import { inClusterConfig } from './in-cluster.ts';
 import type { Kubeconfig, KubeconfigFile } from './kubeconfig.ts';
 import { logLoaded, refuseFolders } from './missing-files.ts';
-import { choose, defaultServer, flagOf } from './overrides.ts';
+import { chooseContext, defaultServer, flagOf } from './overrides.ts';
 import { checkUsable } from './validation.ts';
 
 /**
@@ -37,12 +37,16 @@ const clientFeatureGates = {
 /**
  * Builds the connection settings. If the config is unusable, throws a CommandError with kubectl's message.
  */
-export function restConfig(session: Session, files: Files, loaded: Loaded | Error): Kubeconfig {
+export function buildRestConfig(
+  session: Session,
+  files: Files,
+  loaded: LoadedKubeconfig | Error,
+): Kubeconfig {
   refuseFolders(session);
   if (loaded instanceof Error) throw loaded;
   const { names, config } = loaded;
   logLoaded(session, names);
-  const chosen = choose(session, loaded);
+  const chosen = chooseContext(session, loaded);
   const { contextName, clusterName, userName, context, cluster } = chosen;
   if (contextName && !config.contexts.has(contextName))
     session.emit('context.missing', { context: contextName, files: filesOf(loaded) });
@@ -53,13 +57,18 @@ export function restConfig(session: Session, files: Files, loaded: Loaded | Erro
   checkUsable(config, chosen, files);
   if (missing) throw missing;
   const timeout = parseTimeout(session.flags.get('request-timeout'));
-  const inPod = inCluster(session, files);
+  const inPod = inClusterConfig(session, files);
   if (inPod && !context.namespace && !session.flags.get('namespace'))
-    verbose(session, 4, 'merged_client_builder.go:165', 'Using in-cluster namespace');
+    logVerbose(session, 4, 'merged_client_builder.go:165', 'Using in-cluster namespace');
   const usesPod = inPod && cluster.server === defaultServer(session) && !timeout && !chosen.user.as;
   if (usesPod) logInCluster(session);
   for (const [gate, enabled] of Object.entries(clientFeatureGates))
-    verbose(session, 1, 'envvar.go:195', `"Feature gate default state" feature="${gate}" enabled=${enabled}`);
+    logVerbose(
+      session,
+      1,
+      'envvar.go:195',
+      `"Feature gate default state" feature="${gate}" enabled=${enabled}`,
+    );
   if (usesPod) return inPod;
   const server = serverOf(cluster.server ?? '');
   return {
@@ -74,11 +83,11 @@ export function restConfig(session: Session, files: Files, loaded: Loaded | Erro
     proxy: cluster['proxy-url'] ?? '',
     // Plain HTTP uses Go's default transport, which ignores `disable-compression`.
     uncompressed: server.startsWith('https:') && cluster['disable-compression'] === true,
-    ...identityOf(session, server, chosen, files, filesOf(loaded)),
+    ...buildIdentity(session, server, chosen, files, filesOf(loaded)),
   };
 }
 
-const filesOf = ({ names, configs }: Loaded): KubeconfigFile[] =>
+const filesOf = ({ names, configs }: LoadedKubeconfig): KubeconfigFile[] =>
   configs.map(({ currentContext, contexts, clusters }, index) => ({
     path: names[index] ?? '',
     currentContext,

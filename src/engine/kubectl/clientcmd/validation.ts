@@ -4,13 +4,13 @@ import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { PrintedError } from '../errors/printed-error.ts';
 import type { Files } from '../load-kubeconfig.ts';
-import type { AuthInfo, Chosen, ClusterEntry, Config } from './config-file.ts';
+import type { AuthInfo, ChosenContext, ClusterEntry, Config } from './config-file.ts';
 
 /** The result of each check: an error message, or a falsy value if the check passed. */
 type Findings = (string | false | undefined)[];
 
 /** Checks the context, user and cluster that are in use. Throws a CommandError if any is invalid. */
-export function checkUsable(config: Config, chosen: Chosen, files: Files): void {
+export function checkUsable(config: Config, chosen: ChosenContext, files: Files): void {
   const { contextName, clusterName, userName } = chosen;
   if (contextName && !config.contexts.has(contextName)) {
     throw new PrintedError(

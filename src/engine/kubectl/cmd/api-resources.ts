@@ -2,13 +2,13 @@
 
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError, usageError } from '../errors/errors.ts';
-import { wrapped } from '../errors/printed-error.ts';
-import { printerFor } from '../printers/output.ts';
+import { withErrorPrefix } from '../errors/printed-error.ts';
+import { loadPrinter } from '../printers/output.ts';
 import { alignColumns } from '../printers/table.ts';
 import {
   cachedGroups,
   readKubeconfig,
-  refreshedGroups,
+  refreshGroups,
   type ServedType,
   servedTypes,
 } from '../resource/discovery.ts';
@@ -39,7 +39,7 @@ export async function apiResources(session: Session): Promise<void> {
     );
   const matches = (flag: string, values: readonly string[]): boolean =>
     listFlag(flags, flag).every((wanted) => values.includes(wanted));
-  const groups = (flags.on('cached') && cachedGroups(session)) || (await refreshedGroups(session));
+  const groups = (flags.on('cached') && cachedGroups(session)) || (await refreshGroups(session));
   // The first version of each resource is the preferred one.
   const preferred = servedTypes(groups).filter(
     (type, at, all) =>
@@ -59,7 +59,7 @@ export async function apiResources(session: Session): Promise<void> {
     for (const { plural, group } of shown) session.stdout += `${plural}${group && `.${group}`}\n`;
     return;
   }
-  const printer = await printerFor(session, { forGet: true });
+  const printer = await loadPrinter(session, { forGet: true });
   if (printer) {
     const resources = shown.map(apiResource);
     session.stdout += printer({ kind: 'APIResourceList', apiVersion: 'v1', groupVersion: '', resources });
@@ -93,7 +93,10 @@ const apiResource = (type: ServedType): object => ({
 export async function apiVersions(session: Session): Promise<void> {
   refuseArguments(session);
   readKubeconfig(session);
-  const groups = await wrapped("couldn't get available api versions from server: ", refreshedGroups(session));
+  const groups = await withErrorPrefix(
+    "couldn't get available api versions from server: ",
+    refreshGroups(session),
+  );
   const names = groups.flatMap(({ metadata, versions = [] }) =>
     versions.map(({ version }) => (metadata?.name ? `${metadata.name}/${version}` : version)),
   );

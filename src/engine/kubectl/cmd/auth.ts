@@ -6,7 +6,7 @@ import type { FlagSpecs } from '../command-line/flags.ts';
 import { CommandError, ExitError } from '../errors/errors.ts';
 import { isFailure, unlessFailed } from '../errors/printed-error.ts';
 import { apiPathOf } from '../explain/open-api-client.ts';
-import { outputFlags, printerFor } from '../printers/output.ts';
+import { loadPrinter, outputFlags } from '../printers/output.ts';
 import { alignColumns } from '../printers/table.ts';
 import { readKubeconfig, withTypes } from '../resource/discovery.ts';
 import { apiVersionOf, findType, type ResourceType } from '../resource/resources.ts';
@@ -211,7 +211,7 @@ async function reviewSelf(session: Session, versions: readonly string[]): Promis
 }
 
 export async function whoAmI(session: Session): Promise<void> {
-  const printer = await printerFor(session, {});
+  const printer = await loadPrinter(session, {});
   const review = await reviewSelf(session, ['v1', 'v1beta1', 'v1alpha1']).catch((error: unknown) => {
     if (isNotFound(error)) throw new CommandError('the selfsubjectreviews API is not enabled in the cluster');
     if (!(error instanceof StatusError) || error.status.code !== 403) throw error;

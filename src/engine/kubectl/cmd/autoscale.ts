@@ -3,11 +3,11 @@
 import { isQuantity } from '../../api/quantities.ts';
 import { StatusError } from '../../api/status.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
-import { asGoPrints, whole, withEmptyFields } from '../create/generator.ts';
+import { asGoPrints, finalizeObject, withEmptyFields } from '../create/generator.ts';
 import { CommandError } from '../errors/errors.ts';
-import { reportingOf, writeQuery, writingFlags } from '../printers/reporting.ts';
-import { fileFlags, writtenOrNamed } from '../resource/builder.ts';
-import { forEach } from '../resource/for-each.ts';
+import { createReporter, writeQuery, writingFlags } from '../printers/reporting.ts';
+import { fileFlags, readOrFetchInfos } from '../resource/builder.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
 import { apiVersionOf, findType, resourcePath } from '../resource/resources.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
@@ -47,11 +47,11 @@ export async function autoscale(session: Session): Promise<void> {
     ...(flags.get('cpu') ? [parseMetric('cpu', flags.get('cpu'))] : []),
     ...(flags.get('memory') ? [parseMetric('memory', flags.get('memory'))] : []),
   ];
-  const { dryRun, report } = await reportingOf(session, true);
-  const { infos, errors } = await writtenOrNamed(session, flags.args);
+  const { dryRun, report } = await createReporter(session, true);
+  const { infos, errors } = await readOrFetchInfos(session, flags.args);
   if (infos.length === 0 && errors.length === 0) throw new CommandError('no objects passed to autoscale');
   const type = findType('horizontalpodautoscalers');
-  await forEach(infos, errors, async ({ type: target, name }) => {
+  await forEachCollectingErrors(infos, errors, async ({ type: target, name }) => {
     if (!scalable.includes(target.kind))
       throw new CommandError(
         `cannot autoscale a ${target.kind}: could not find scale subresource for ${target.group}/${target.version}, Resource=${target.plural} in discovery information`,
@@ -66,7 +66,7 @@ export async function autoscale(session: Session): Promise<void> {
     const create = async (version: string, targets: object): Promise<void> => {
       const apiVersion = `${type.group}/${version}`;
       const built = { kind: type.kind, apiVersion, metadata, spec: { ...spec, ...targets } };
-      const body = whole(session, asGoPrints(type.group, built));
+      const body = finalizeObject(session, asGoPrints(type.group, built));
       if (dryRun === 'client') return report(body, 'created');
       const path = resourcePath({ type: { ...type, version } }, session.namespace);
       const query = writeQuery(session, dryRun);

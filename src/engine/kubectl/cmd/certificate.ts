@@ -5,10 +5,10 @@ import { rfc3339 } from '../../sim/time.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { isConflict } from '../errors/printed-error.ts';
-import { outputFlags, printerFor } from '../printers/output.ts';
-import { fileFlags, infosOf, namesFiles } from '../resource/builder.ts';
-import { forEach } from '../resource/for-each.ts';
-import { ofType } from '../resource/targets.ts';
+import { loadPrinter, outputFlags } from '../printers/output.ts';
+import { fetchInfos, fileFlags, hasFileFlags } from '../resource/builder.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
+import { withTypePrefix } from '../resource/targets.ts';
 import type { Session } from '../session.ts';
 import { sendGet } from './requests.ts';
 import { printResult } from './result-lines.ts';
@@ -23,11 +23,11 @@ const TRIES = 10;
 
 async function decide(session: Session, type: 'Approved' | 'Denied'): Promise<void> {
   const { flags } = session;
-  if (flags.args.length === 0 && !namesFiles(session))
+  if (flags.args.length === 0 && !hasFileFlags(session))
     throw new CommandError('one or more CSRs must be specified as <name> or -f <filename>');
-  const printer = await printerFor(session, { sorted: true });
-  const { infos, errors } = await infosOf(session, ofType(RESOURCE, flags.args));
-  await forEach(infos, errors, async ({ name, object }) => {
+  const printer = await loadPrinter(session, { sorted: true });
+  const { infos, errors } = await fetchInfos(session, withTypePrefix(RESOURCE, flags.args));
+  await forEachCollectingErrors(infos, errors, async ({ name, object }) => {
     if (object.kind !== 'CertificateSigningRequest') {
       const [group = ''] = object.apiVersion.split('/');
       throw new CommandError(

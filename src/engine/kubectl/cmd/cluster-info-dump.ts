@@ -7,7 +7,7 @@ import { isFailure } from '../errors/printed-error.ts';
 import { outputFlags } from '../printers/output.ts';
 import type { Printable } from '../printers/printable.ts';
 import { outputPrinter } from '../printers/printers.ts';
-import { listed } from '../resource/lists.ts';
+import { listAllPages } from '../resource/lists.ts';
 import { findType, resourcePath } from '../resource/resources.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
@@ -36,7 +36,7 @@ export async function dump(session: Session): Promise<void> {
   const extension = /^(json|yaml)$/.exec(flags.get('output'))?.[0] ?? 'txt';
   const dumpList = async (name: string, namespace = ''): Promise<KubeList> => {
     const type = findType(name.replace('-', ''));
-    const list = await listed(session, resourcePath({ type }, namespace), {});
+    const list = await listAllPages(session, resourcePath({ type }, namespace), {});
     write(`${namespace && `${namespace}/`}${name}.${extension}`, print({ ...list } as unknown as Printable));
     return list;
   };
@@ -52,7 +52,9 @@ export async function dump(session: Session): Promise<void> {
 async function namespacesOf(session: Session): Promise<readonly string[]> {
   const { flags } = session;
   if (flags.on('all-namespaces'))
-    return (await listed(session, '/api/v1/namespaces', {})).items.map(({ metadata }) => metadata.name ?? '');
+    return (await listAllPages(session, '/api/v1/namespaces', {})).items.map(
+      ({ metadata }) => metadata.name ?? '',
+    );
   return flags.changed('namespaces')
     ? flags.all('namespaces').join().split(',')
     : ['kube-system', session.namespace];

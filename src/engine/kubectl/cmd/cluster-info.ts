@@ -2,8 +2,8 @@
 
 import type { Service } from '../../api/generated/core-v1.ts';
 import type { KubeList } from '../../api/object.ts';
-import { withSelection } from '../resource/lists.ts';
-import { targetsOf } from '../resource/targets.ts';
+import { withListContext } from '../resource/lists.ts';
+import { resolveTargets } from '../resource/targets.ts';
 import type { Session } from '../session.ts';
 import { sendGet } from './requests.ts';
 
@@ -17,11 +17,11 @@ export async function clusterInfo(session: Session): Promise<void> {
 }
 
 async function printAddresses(session: Session, server: string): Promise<void> {
-  await targetsOf(session, ['services']);
+  await resolveTargets(session, ['services']);
   const query = { labelSelector: 'kubernetes.io/cluster-service=true' };
   const path = `/api/v1/namespaces/${session.flags.get('namespace') || 'kube-system'}/services`;
   const { items } = await sendGet<KubeList<Service>>(session, path, { query }).catch((error: unknown) => {
-    throw withSelection(error, '/v1, Resource=services', query);
+    throw withListContext(error, '/v1, Resource=services', query);
   });
   session.stdout += `Kubernetes control plane is running at ${server}\n`;
   for (const service of items ?? []) {

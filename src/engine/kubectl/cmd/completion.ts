@@ -9,7 +9,7 @@ import type { CustomResourceDefinition } from '../../api/generated/apiextensions
 import type { Pod } from '../../api/generated/core-v1.ts';
 import { ownValue } from '../../api/own-value.ts';
 import { kubeconfig } from '../clientcmd/kubeconfig.ts';
-import { type FlagHelp, flagsOf } from '../help/flag-help.ts';
+import { type FlagHelp, loadFlagHelp } from '../help/flag-help.ts';
 import { subcommands } from '../help/help.ts';
 import { findType, type ResourceType, resourceTypes } from '../resource/resources.ts';
 import { sortByKey } from './records.ts';
@@ -81,7 +81,7 @@ interface ParsedLine {
 }
 
 async function parseLine(words: readonly string[], current: string): Promise<ParsedLine> {
-  const shared = await flagsOf('options');
+  const shared = await loadFlagHelp('options');
   let flags = shared;
   let command = '';
   const args: string[] = [];
@@ -100,7 +100,7 @@ async function parseLine(words: readonly string[], current: string): Promise<Par
       else if (flag && value === undefined && needsValue(flag)) open = flag.long;
     } else if (args.length === 0 && subcommands(command).some(({ name }) => name === word)) {
       command = command ? `${command} ${word}` : word;
-      flags = [...(await flagsOf(command)), ...shared];
+      flags = [...(await loadFlagHelp(command)), ...shared];
     } else {
       args.push(word);
     }

@@ -3,12 +3,12 @@
 import { base64 } from '../../api/encoding/base64.ts';
 import { goText } from '../../api/encoding/go-values.ts';
 import { readBase64 } from '../../api/go-json/own-forms.ts';
-import { changeableConfig } from '../clientcmd/config-changes.ts';
+import { loadChangeableConfig } from '../clientcmd/config-changes.ts';
 import type { AuthInfo, ClusterEntry, Config, ExecConfig } from '../clientcmd/config-file.ts';
-import { boolOf, type FlagSpecs, type Flags, quote } from '../command-line/flags.ts';
+import { type FlagSpecs, type Flags, parseGoBool, quote } from '../command-line/flags.ts';
 import { parsePairs } from '../command-line/pairs.ts';
 import { CommandError, usageError, WrongArguments } from '../errors/errors.ts';
-import { absolute, Files } from '../load-kubeconfig.ts';
+import { absolutePath, Files } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
 import type { StringMap } from './records.ts';
 
@@ -65,7 +65,7 @@ const omitFalsy = <T extends object>(fields: T): T =>
 
 export async function useContext(session: Session): Promise<void> {
   const [name = ''] = requireArgs(session, 1);
-  const { config, write } = await changeableConfig(session);
+  const { config, write } = await loadChangeableConfig(session);
   if (!name) throw new CommandError('empty context names are not allowed');
   if (!config.contexts.has(name)) throw new CommandError(`no context exists with the name: ${quote(name)}`);
   write({ ...config, currentContext: name });
@@ -79,7 +79,7 @@ export async function setContext(session: Session): Promise<void> {
     throw new CommandError('you must specify a non-empty context name or --current');
   if (nameArg && flags.on('current'))
     throw new CommandError('you cannot specify both a context name and --current');
-  const { config, write } = await changeableConfig(session);
+  const { config, write } = await loadChangeableConfig(session);
   const name = nameArg ?? config.currentContext;
   if (!name) throw new CommandError('no current context is set');
   const entry = { ...config.contexts.get(name) };
@@ -94,7 +94,7 @@ function fileFields(session: Session, field: string): StringMap {
   const { flags, environment } = session;
   if (!flags.changed(field)) return {};
   const path = flags.get(field);
-  if (!flags.on('embed-certs')) return { [field]: absolute(path), [`${field}-data`]: '' };
+  if (!flags.on('embed-certs')) return { [field]: absolutePath(path), [`${field}-data`]: '' };
   const files = new Files(environment.files);
   if (!files.has(path))
     throw new CommandError(`could not stat ${field} file ${path}: stat ${path}: no such file or directory`);
@@ -110,7 +110,7 @@ export async function setCluster(session: Session): Promise<void> {
   if (flags.on('embed-certs') && !flags.get('certificate-authority'))
     throw new CommandError('you must specify a --certificate-authority to embed');
   const authority = fileFields(session, 'certificate-authority');
-  const { config, write } = await changeableConfig(session);
+  const { config, write } = await loadChangeableConfig(session);
   const entry: ClusterEntry = {
     ...config.clusters.get(name),
     ...(flags.changed('server') && { server: flags.get('server'), 'tls-server-name': '' }),
@@ -143,7 +143,7 @@ export async function setCredentials(session: Session): Promise<void> {
   const mode = flags.get('exec-interactive-mode');
   if (flags.changed('exec-interactive-mode') && !/^(IfAvailable|Never|Always)$/.test(mode))
     throw new CommandError('invalid interactive mode type, can be only IfAvailable, Never, Always');
-  const { config, write } = await changeableConfig(session);
+  const { config, write } = await loadChangeableConfig(session);
   const before = config.users.get(name);
   const entry: AuthInfo = {
     ...before,
@@ -198,7 +198,7 @@ function pluginOf(flags: Flags, before: ExecConfig = {}): AuthInfo {
 export function deleteEntry(kind: 'context' | 'cluster' | 'user'): (session: Session) => Promise<void> {
   const list = `${kind}s` as const;
   return async (session) => {
-    const { config, path, write } = await changeableConfig(session);
+    const { config, path, write } = await loadChangeableConfig(session);
     const [name, ...more] = session.flags.args;
     if (name === undefined || more.length > 0) {
       if (kind === 'user') throw usageError(session.command, 'user to delete is required');
@@ -215,7 +215,7 @@ export function deleteEntry(kind: 'context' | 'cluster' | 'user'): (session: Ses
 
 export async function renameContext(session: Session): Promise<void> {
   const [name = '', newName = ''] = requireArgs(session, 2);
-  const { config, path, write } = await changeableConfig(session);
+  const { config, path, write } = await loadChangeableConfig(session);
   const context = config.contexts.get(name);
   if (!context) throw new CommandError(`cannot rename the context ${quote(name)}, it's not in ${path}`);
   if (config.contexts.has(newName))
@@ -237,7 +237,7 @@ const textFields = {
 };
 
 function parseBool(text: string): boolean {
-  const truth = boolOf(text);
+  const truth = parseGoBool(text);
   if (truth === undefined)
     throw new CommandError(`strconv.ParseBool: parsing ${quote(text)}: invalid syntax`);
   return truth;
@@ -289,7 +289,7 @@ function checkImpersonation(user: AuthInfo | undefined, path: string, value: str
 
 export async function setProperty(session: Session): Promise<void> {
   const [property = '', value = ''] = requireArgs(session, 2);
-  const { config, write } = await changeableConfig(session);
+  const { config, write } = await loadChangeableConfig(session);
   const [isData, isRaw] = [property.endsWith('-data'), session.flags.on('set-raw-bytes')];
   const error = isData && !isRaw && readBase64(value).error;
   if (error) throw new CommandError(`error decoding input value: ${error.message}`);
@@ -299,7 +299,7 @@ export async function setProperty(session: Session): Promise<void> {
 
 export async function unsetProperty(session: Session): Promise<void> {
   const [property = ''] = requireArgs(session, 1);
-  const { config, write } = await changeableConfig(session);
+  const { config, write } = await loadChangeableConfig(session);
   write(withProperty(config, property, undefined));
   session.stdout += `Property ${quote(property)} unset.\n`;
 }

@@ -6,11 +6,11 @@
 import { base64 } from '../../api/encoding/base64.ts';
 import type { Config } from '../clientcmd/config-file.ts';
 import { configObject } from '../clientcmd/config-object.ts';
-import { startingConfig } from '../clientcmd/missing-files.ts';
-import { resolved } from '../clientcmd/overrides.ts';
+import { loadStartingConfig } from '../clientcmd/missing-files.ts';
+import { resolveEntryPaths } from '../clientcmd/overrides.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { aggregate, CommandError, usageError } from '../errors/errors.ts';
-import { Files, type Loaded } from '../load-kubeconfig.ts';
+import { Files, type LoadedKubeconfig } from '../load-kubeconfig.ts';
 import { outputFlags } from '../printers/output.ts';
 import { outputPrinter } from '../printers/printers.ts';
 import { alignColumns } from '../printers/table.ts';
@@ -33,7 +33,7 @@ export const getContextsFlags: FlagSpecs = {
 export const currentContextFlags: FlagSpecs = {};
 
 const load = async (session: Session): Promise<Config> =>
-  (await startingConfig(session, new Files(session.environment.files))).config;
+  (await loadStartingConfig(session, new Files(session.environment.files))).config;
 
 export async function view(session: Session): Promise<void> {
   const { flags } = session;
@@ -42,7 +42,7 @@ export async function view(session: Session): Promise<void> {
   if (!flags.on('merge') && !flags.get('kubeconfig'))
     throw new CommandError('if merge==false a precise file must be specified');
   const files = new Files(session.environment.files);
-  const loaded = await startingConfig(session, files);
+  const loaded = await loadStartingConfig(session, files);
   const kept = Object.assign({}, ...loaded.configs.toReversed().map((each) => each.kept));
   const all = { ...loaded.config, kept };
   const config = flags.on('minify') ? minifyConfig(all, flags.get('context') || all.currentContext) : all;
@@ -53,11 +53,11 @@ export async function view(session: Session): Promise<void> {
 }
 
 /** Replaces the paths of certificates and keys with the content of those files. */
-function flattenConfig(config: Config, loaded: Loaded, files: Files): Config {
+function flattenConfig(config: Config, loaded: LoadedKubeconfig, files: Files): Config {
   const embedded = (kind: 'clusters' | 'users') =>
     new Map(
       Array.from(config[kind] as ReadonlyMap<string, object>, ([name, entry]) => {
-        const paths = new Map(Object.entries(resolved(loaded, kind, name)));
+        const paths = new Map(Object.entries(resolveEntryPaths(loaded, kind, name)));
         const fields = Object.entries(entry).map(([field, value]) =>
           `${field}-data` in secrets
             ? [`${field}-data`, base64(files.read(paths.get(field)))]

@@ -4,10 +4,10 @@ import type { Node } from '../../api/generated/core-v1.ts';
 import { StatusError } from '../../api/status.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { aggregate, CommandError, usageError } from '../errors/errors.ts';
-import { type Reporting, reportingOf } from '../printers/reporting.ts';
-import { type Info, infosOf } from '../resource/builder.ts';
+import { createReporter, type ResultReporter } from '../printers/reporting.ts';
+import { fetchInfos, type ResourceInfo } from '../resource/builder.ts';
 import { patchObject } from '../resource/patch-objects.ts';
-import { ofType } from '../resource/targets.ts';
+import { withTypePrefix } from '../resource/targets.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 
@@ -17,20 +17,20 @@ export const cordonFlags: FlagSpecs = {
 };
 
 export const cordon = async (session: Session): Promise<void> =>
-  close(session, await nodesOf(session), true, await reportingOf(session));
+  setUnschedulable(session, await fetchSelectedNodes(session), true, await createReporter(session));
 
 export const uncordon = async (session: Session): Promise<void> =>
-  close(session, await nodesOf(session), false, await reportingOf(session));
+  setUnschedulable(session, await fetchSelectedNodes(session), false, await createReporter(session));
 
 /** The nodes that the command names or selects. */
-export async function nodesOf(session: Session): Promise<readonly Info[]> {
+export async function fetchSelectedNodes(session: Session): Promise<readonly ResourceInfo[]> {
   const { flags, command } = session;
   if (flags.args.length === 0 && !flags.changed('selector'))
     throw usageError(command, `USAGE: ${command.replace('kubectl ', '')} NODE [flags]`);
   if (flags.args.length > 0 && flags.get('selector'))
     throw usageError(command, 'error: cannot specify both a node name and a --selector option');
-  const words = flags.args.length > 0 ? ofType('nodes', flags.args) : ['nodes'];
-  const { infos, errors } = await infosOf(session, words);
+  const words = flags.args.length > 0 ? withTypePrefix('nodes', flags.args) : ['nodes'];
+  const { infos, errors } = await fetchInfos(session, words);
   if (errors.length > 0) throw aggregate(errors);
   const { type } = infos.find(({ type }) => type.kind !== 'Node') ?? {};
   if (type)
@@ -42,11 +42,11 @@ export async function nodesOf(session: Session): Promise<readonly Info[]> {
 }
 
 /** Marks nodes as unschedulable, or as schedulable again. */
-export async function close(
+export async function setUnschedulable(
   session: Session,
-  nodes: readonly Info[],
+  nodes: readonly ResourceInfo[],
   unschedulable: boolean,
-  reporting: Reporting,
+  reporting: ResultReporter,
 ) {
   const { dryRun, report } = reporting;
   const query = dryRun === 'server' ? { dryRun: 'All' } : {};

@@ -7,13 +7,13 @@ import { packTar, unpackTar } from '../../api/encoding/tar.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { absolute } from '../load-kubeconfig.ts';
-import { containerOf } from '../resource/pod-targets.ts';
+import { absolutePath } from '../load-kubeconfig.ts';
+import { pickContainer } from '../resource/pod-targets.ts';
 import { findType, resourcePath } from '../resource/resources.ts';
 import { upgrade } from '../rest/upgrade.ts';
 import type { Session } from '../session.ts';
 import { showStream } from '../terminal/streaming.ts';
-import { passOnExitCode, refuseEnded } from './exec.ts';
+import { passOnExitCode, throwIfPodEnded } from './exec.ts';
 
 export const cpFlags: FlagSpecs = {
   container: { kind: 'string', short: 'c' },
@@ -46,10 +46,10 @@ function parseFileSpec(word: string): FileSpec {
 
 /** The local files to copy: the file at `path`, or those in that folder. Their names are relative to `path`. */
 function filesAt({ environment }: Session, path: string): [rest: string, text: string][] {
-  const root = absolute(path);
+  const root = absolutePath(path);
   return Object.entries(environment.files ?? {})
-    .filter(([name]) => `${absolute(name)}/`.startsWith(`${root}/`))
-    .map(([name, text]) => [absolute(name).slice(root.length), text]);
+    .filter(([name]) => `${absolutePath(name)}/`.startsWith(`${root}/`))
+    .map(([name, text]) => [absolutePath(name).slice(root.length), text]);
 }
 
 async function upload(session: Session, path: string, to: FileSpec): Promise<void> {
@@ -79,10 +79,10 @@ async function download(session: Session, from: FileSpec, path: string): Promise
   if (error) throw new CommandError(error);
   const entries = unpackTar(stdout);
   if (!entries) throw new CommandError('unexpected EOF');
-  const prefix = absolute(from.path, '').replace(/\/$/, '');
+  const prefix = absolutePath(from.path, '').replace(/\/$/, '');
   let advice = ` (consider using "kubectl exec -n ${quote(from.namespace ?? '')} ${quote(from.pod ?? '')} -- tar cf - ${quote(from.path)} | tar xf -")`;
   for (const { name, kind, text } of entries) {
-    const inside = absolute(name, '');
+    const inside = absolutePath(name, '');
     if (!`${inside}/`.startsWith(`${prefix}/`)) throw new CommandError('tar contents corrupted');
     const target = (path + inside.slice(prefix.length)).replace(/^\.\//, '');
     if (kind === 'link') {
@@ -100,10 +100,10 @@ async function execInPod(session: Session, place: FileSpec, command: readonly st
   const { namespace, pod: name = '' } = place;
   const path = resourcePath({ type: findType('pods'), name }, namespace || session.namespace);
   const pod = await session.request<Pod>({ method: 'GET', path });
-  refuseEnded(pod, 'exec into');
+  throwIfPodEnded(pod, 'exec into');
   // During a download, kubectl prints notices such as "Defaulted container" on stdout instead of stderr.
   const notes = { stderr: '' };
-  const container = containerOf(session, pod, session.flags.get('container'), command[0] === 'test', notes);
+  const container = pickContainer(session, pod, session.flags.get('container'), command[0] === 'test', notes);
   session[stdin ? 'stderr' : 'stdout'] += notes.stderr;
   const stream = await upgrade<ProcessStream>(session, {
     path: `${path}/exec`,

@@ -9,15 +9,15 @@ import type { KubeObject } from '../../api/object.ts';
 import { applyMergePatch } from '../../api/patch/json-patch.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { PATIENCE_MICROS } from '../errors/wait-limit.ts';
-import { sorted } from '../printers/sorted-entries.ts';
-import { inFiles, namesFiles } from '../resource/builder.ts';
-import { valuesOf } from '../resource/documents.ts';
-import { textOf } from '../resource/manifests.ts';
-import { objectNamed } from '../resource/pod-targets.ts';
-import { untilPod } from '../resource/wait-for-pod.ts';
+import { WAIT_LIMIT_MICROS } from '../errors/wait-limit.ts';
+import { withSortedKeys } from '../printers/sorted-entries.ts';
+import { hasFileFlags, readFileTargets } from '../resource/builder.ts';
+import { parseDocuments } from '../resource/documents.ts';
+import { readFileOrStdin } from '../resource/manifests.ts';
+import { fetchTargetObject } from '../resource/pod-targets.ts';
+import { waitForPod } from '../resource/wait-for-pod.ts';
 import { accept } from '../rest/media-types.ts';
-import { escaped } from '../rest/path-segment.ts';
+import { escapePathSegment } from '../rest/path-segment.ts';
 import type { Session } from '../session.ts';
 import { ATTACH_NOTICE, attachTo } from './exec.ts';
 import { omitEmpty } from './records.ts';
@@ -56,11 +56,11 @@ export async function debug(session: Session): Promise<void> {
   const { flags } = session;
   const count = session.flags.beforeDash;
   const [names, program] = [flags.args.slice(0, count), flags.args.slice(count)];
-  if (namesFiles(session))
-    names.push(...(await inFiles(session, [], [])).map(({ type, name }) => `${type.plural}/${name}`));
+  if (hasFileFlags(session))
+    names.push(...(await readFileTargets(session, [], [])).map(({ type, name }) => `${type.plural}/${name}`));
   checkFlags(session, names, program);
   for (const name of names) {
-    const object = await objectNamed(session, name);
+    const object = await fetchTargetObject(session, name);
     const { kind, apiVersion, metadata } = object;
     if (kind !== 'Node' && kind !== 'Pod')
       throw new CommandError(`"${apiVersion.replace(/^v1$/, '/v1')}, Kind=${kind}" not supported by debug`);
@@ -113,7 +113,7 @@ function checkFlags(session: Session, names: readonly string[], program: readonl
 }
 
 const pathOf = ({ namespace }: Session, name = ''): string =>
-  `/api/v1/namespaces/${escaped(namespace)}/pods${name && `/${name}`}`;
+  `/api/v1/namespaces/${escapePathSegment(namespace)}/pods${name && `/${name}`}`;
 
 const suffix = ({ environment }: Session): string => environment.sim.random('kubectl debug').suffix(5);
 
@@ -160,7 +160,7 @@ const profiles: Readonly<Record<string, object | undefined>> = {
 function profileOf(session: Session, isInPod: boolean): Partial<Container> {
   const [name, file] = [session.flags.get('profile'), session.flags.get('custom')];
   const securityContext = (isInPod || name !== 'general') && profiles[name];
-  const [custom] = file ? valuesOf(file, textOf(session, file)) : [];
+  const [custom] = file ? parseDocuments(file, readFileOrStdin(session, file)) : [];
   const fields = applyMergePatch(omitEmpty({ securityContext }), Object(custom)) as Partial<Container>;
   if (['name', 'command', 'image', 'lifecycle', 'volumeDevices'].some((field) => field in fields))
     throw new CommandError(
@@ -189,7 +189,7 @@ async function debugByEphemeralContainer(
     accept: accept.protobuf,
     path: `${pathOf(session, metadata.name)}/ephemeralcontainers`,
     headers: { 'content-type': 'application/strategic-merge-patch+json' },
-    body: { spec: { ...order, ephemeralContainers: [sorted(added)] } },
+    body: { spec: { ...order, ephemeralContainers: [withSortedKeys(added)] } },
   });
   return { pod, container };
 }
@@ -300,7 +300,7 @@ async function attachWhenStarted(session: Session, { metadata }: Pod, container:
       ({ name }) => name === container,
     )?.state;
   const hasStarted = (now: Pod) => Boolean(stateOf(now)?.running || stateOf(now)?.terminated);
-  const pod = await untilPod(session, metadata, hasStarted, PATIENCE_MICROS);
+  const pod = await waitForPod(session, metadata, hasStarted, WAIT_LIMIT_MICROS);
   const before = session.stdout;
   try {
     if (stateOf(pod)?.running) await attachTo(session, pod, container);

@@ -1,13 +1,13 @@
 /** Turns `--cascade` and `--grace-period` into DeleteOptions. Source: k8s.io/kubectl/pkg/cmd/delete/delete_flags.go. */
 
 import type { DryRun } from '../command-line/dry-run.ts';
-import { boolOf, type Flags } from '../command-line/flags.ts';
+import { type Flags, parseGoBool } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import type { Session } from '../session.ts';
 
-export function policyOf(flags: Flags): string {
+export function parseCascadeFlag(flags: Flags): string {
   const cascade = flags.get('cascade');
-  const truth = boolOf(cascade);
+  const truth = parseGoBool(cascade);
   if (truth !== undefined) return truth ? 'Background' : 'Orphan';
   const policy = ['Background', 'Foreground', 'Orphan'].find((name) => name.toLowerCase() === cascade);
   if (policy) return policy;
@@ -18,8 +18,8 @@ export function policyOf(flags: Flags): string {
 
 /** The propagation policy for `--cascade`. Warns about the deprecated values `true` and `false`. */
 export function propagationOf(session: Session): string {
-  const [cascade, policy] = [session.flags.get('cascade'), policyOf(session.flags)];
-  if (boolOf(cascade) !== undefined)
+  const [cascade, policy] = [session.flags.get('cascade'), parseCascadeFlag(session.flags)];
+  if (parseGoBool(cascade) !== undefined)
     session.stderr += `warning: --cascade=${cascade} is deprecated (boolean value) and can be replaced with --cascade=${policy.toLowerCase()}.\n`;
   return policy;
 }

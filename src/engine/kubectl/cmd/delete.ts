@@ -2,29 +2,29 @@
 
 import type { KubeObject } from '../../api/object.ts';
 import { isNotFound, StatusError } from '../../api/status.ts';
-import { type DryRun, dryRunNote, dryRunOf } from '../command-line/dry-run.ts';
+import { type DryRun, dryRunNote, parseDryRun } from '../command-line/dry-run.ts';
 import type { FlagSpecs, Flags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { klog } from '../errors/klog.ts';
-import { patienceUntil } from '../errors/wait-limit.ts';
+import { createWaitDeadline } from '../errors/wait-limit.ts';
 import {
   fileFlags,
-  namesFiles,
-  nothingNamed,
+  hasFileFlags,
+  missingResourceError,
   selectionFlags,
   visitFiles,
   visitTargets,
 } from '../resource/builder.ts';
-import { forEach } from '../resource/for-each.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
 import { withSource } from '../resource/manifests.ts';
 import { checkNamed } from '../resource/named-object.ts';
-import { kindName, resourcePath, type Target } from '../resource/resources.ts';
-import { targetsOf } from '../resource/targets.ts';
+import { kindName, type ResourceTarget, resourcePath } from '../resource/resources.ts';
+import { resolveTargets } from '../resource/targets.ts';
 import type { Session } from '../session.ts';
 import { answersYes } from '../terminal/confirmation.ts';
 import { deleteOptions } from './delete-options.ts';
 import { deletionFlags } from './shared-flags.ts';
-import { type Subject, untilGone } from './wait.ts';
+import { type Subject, waitUntilGone } from './wait.ts';
 
 export const deleteFlags: FlagSpecs = {
   output: { kind: 'string', short: 'o' },
@@ -51,8 +51,8 @@ export async function deleteResources(session: Session): Promise<void> {
     if (flags.on('interactive')) throw new CommandError('--interactive can not be used with --raw');
     return (await session.environment.sim.load(() => import('../rest/raw.ts'))).sendRaw(session, 'DELETE');
   }
-  if (flags.args.length === 0 && !namesFiles(session)) throw nothingNamed(session);
-  const dryRun = dryRunOf(session);
+  if (flags.args.length === 0 && !hasFileFlags(session)) throw missingResourceError(session);
+  const dryRun = parseDryRun(session);
   const body = deleteOptions(session, dryRun, gracePeriod(flags));
   const selector = ['selector', 'field-selector'].find((name) => flags.get(name));
   if (!['', 'name'].includes(flags.get('output')))
@@ -63,9 +63,9 @@ export async function deleteResources(session: Session): Promise<void> {
     ? flags.on('ignore-not-found')
     : selector || flags.on('all');
   const errors: Error[] = [];
-  const targets = namesFiles(session)
+  const targets = hasFileFlags(session)
     ? visitFiles(session, flags.args, errors)
-    : await targetsOf(session, flags.args);
+    : await resolveTargets(session, flags.args);
   if (flags.on('force')) session.stderr += FORCE_WARNING;
   const found = select(session, targets, errors);
   const subjects = flags.on('interactive') ? await askForConfirmation(session, found) : found;
@@ -89,14 +89,14 @@ export async function deleteResources(session: Session): Promise<void> {
       deleted.push(subject);
     }
   };
-  await forEach(subjects, errors, remove);
+  await forEachCollectingErrors(subjects, errors, remove);
   if (deleted.length === 0) session.stdout += 'No resources found\n';
   if (dryRun !== 'none' || !flags.on('wait')) return;
   if (flags.micros('timeout') < 0)
     klog(session, 'E', 'until.go:159', '"Timeout for context shall not be negative"');
-  const deadline = patienceUntil(session, flags.micros('timeout'));
+  const deadline = createWaitDeadline(session, flags.micros('timeout'));
   try {
-    for (const subject of deleted) await untilGone(session, subject, deadline);
+    for (const subject of deleted) await waitUntilGone(session, subject, deadline);
   } catch (error) {
     // Stop waiting on a 403 or 405: a user may be allowed to delete an object, but not to read or watch it.
     if (!(error instanceof StatusError) || ![403, 405].includes(error.status.code)) throw error;
@@ -124,14 +124,14 @@ type Deleted = KubeObject & { readonly details?: { readonly uid?: string } };
 /** The objects to delete. Only selectors need a request to find them. */
 async function* select(
   session: Session,
-  targets: Iterable<Target> | AsyncIterable<Target>,
+  targets: Iterable<ResourceTarget> | AsyncIterable<ResourceTarget>,
   errors: Error[],
 ): AsyncGenerator<DeletionTarget> {
   for await (const target of targets) {
     const { type, name } = target;
     if (name === undefined) yield* visitTargets(session, [target], errors);
     else {
-      if (!namesFiles(session)) checkNamed(session, target);
+      if (!hasFileFlags(session)) checkNamed(session, target);
       yield { namespace: type.namespaced ? session.namespace : '', ...target, name };
     }
   }

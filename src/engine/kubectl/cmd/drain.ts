@@ -10,11 +10,11 @@ import { seconds } from '../../sim/time.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { AggregateCommandError, aggregate, CommandError, ExitError, INTERRUPTED } from '../errors/errors.ts';
 import { isFailure } from '../errors/printed-error.ts';
-import { type Patience, patienceUntil } from '../errors/wait-limit.ts';
-import { reportingOf } from '../printers/reporting.ts';
+import { createWaitDeadline, type WaitDeadline } from '../errors/wait-limit.ts';
+import { createReporter } from '../printers/reporting.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
-import { close, cordonFlags, nodesOf } from './cordon.ts';
+import { cordonFlags, fetchSelectedNodes, setUnschedulable } from './cordon.ts';
 import { controllerOf, hasEnded, podPath } from './pods.ts';
 import { omitEmpty } from './records.ts';
 import { sendDelete, sendGet, sendPost } from './requests.ts';
@@ -37,9 +37,9 @@ const RETRY_MICROS = seconds(5);
 const POLL_MICROS = seconds(1);
 
 export async function drain(session: Session): Promise<void> {
-  const nodes = await nodesOf(session);
-  const reporting = await reportingOf(session);
-  await close(session, nodes, true, reporting);
+  const nodes = await fetchSelectedNodes(session);
+  const reporting = await createReporter(session);
+  await setUnschedulable(session, nodes, true, reporting);
   const failed: { name: string; error: Error }[] = [];
   for (const { name, object } of nodes) {
     try {
@@ -72,7 +72,7 @@ async function drainNode(session: Session, node: string, dryRun: string): Promis
   // kubectl looks up which version of Eviction the server has.
   if (pods.length > 0 && !flags.on('disable-eviction'))
     await session.request({ method: 'GET', path: '/api/v1', client: 'discovery', accept: accept.any });
-  const deadline = patienceUntil(session, flags.micros('timeout'));
+  const deadline = createWaitDeadline(session, flags.micros('timeout'));
   const errors: Error[] = [];
   const evictions = pods.map((pod) =>
     environment.sim.spawn('kubectl drain', async () => {
@@ -152,7 +152,7 @@ async function selectPodsToEvict(session: Session, pods: readonly Pod[]): Promis
   return evictable;
 }
 
-async function evict(session: Session, pod: Pod, deadline: Patience, dry: boolean): Promise<void> {
+async function evict(session: Session, pod: Pod, deadline: WaitDeadline, dry: boolean): Promise<void> {
   const { flags, environment } = session;
   const { name = '', namespace = '' } = pod.metadata;
   const path = podPath(pod);
@@ -178,7 +178,7 @@ async function evict(session: Session, pod: Pod, deadline: Patience, dry: boolea
       if (error.status.code !== 429) throw new CommandError(`error when evicting ${what}: ${error.message}`);
       session.stderr += `error when evicting ${what} (will retry after 5s): ${error.message}\n`;
       if (environment.sim.now + RETRY_MICROS > deadline.until)
-        throw deadline.isOver(
+        throw deadline.timeoutError(
           `a disruption budget keeps pod ${namespace}/${name} on its node`,
           `error when evicting ${what}: global timeout reached: ${flags.get('timeout')}`,
         );
@@ -190,14 +190,14 @@ async function evict(session: Session, pod: Pod, deadline: Patience, dry: boolea
   session.stdout += `pod/${name} ${evicts ? 'evicted' : 'deleted'}\n`;
 }
 
-async function untilPodGone(session: Session, pod: Pod, deadline: Patience): Promise<void> {
+async function untilPodGone(session: Session, pod: Pod, deadline: WaitDeadline): Promise<void> {
   const { sim } = session.environment;
   const { name, namespace, uid } = pod.metadata;
   for (;;) {
     const current = await ifFound(sendGet(session, podPath(pod)));
     if (!current || current.metadata.uid !== uid) return;
     if (sim.now + POLL_MICROS > deadline.until)
-      throw deadline.isOver(
+      throw deadline.timeoutError(
         `pod ${namespace}/${name} hasn't ended`,
         `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: context deadline exceeded`,
       );

@@ -3,15 +3,15 @@
 import type { Event } from '../../api/generated/core-v1.ts';
 import type { KubeList, KubeObject } from '../../api/object.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
-import { agesOf, sortableTime } from '../describe/describe-object.ts';
+import { formatEventAge, sortableTime } from '../describe/describe-object.ts';
 import { CommandError, ExitError } from '../errors/errors.ts';
-import { outputFlags, printerFor } from '../printers/output.ts';
+import { loadPrinter, outputFlags } from '../printers/output.ts';
 import type { Printable } from '../printers/printable.ts';
 import { alignColumns } from '../printers/table.ts';
-import { withoutPrefix } from '../resource/discovery.ts';
-import { listed, withSelection } from '../resource/lists.ts';
+import { rethrowWithoutPrefix } from '../resource/discovery.ts';
+import { listAllPages, withListContext } from '../resource/lists.ts';
 import { apiVersionOf } from '../resource/resources.ts';
-import { targetsOf } from '../resource/targets.ts';
+import { resolveTargets } from '../resource/targets.ts';
 import type { Session } from '../session.ts';
 import { type StringMap, sortByKey } from './records.ts';
 
@@ -30,7 +30,7 @@ export async function events(session: Session): Promise<void> {
   const types = flags.all('types').flatMap((list) => list.toLowerCase().split(','));
   if (types.some((type) => type !== 'normal' && type !== 'warning'))
     throw new CommandError('valid --types are Normal or Warning');
-  const printer = await printerFor(session, {});
+  const printer = await loadPrinter(session, {});
   const allNamespaces = flags.on('all-namespaces');
   const path = `/api/v1${allNamespaces ? '' : `/namespaces/${session.namespace}`}/events`;
   const selector = await selectorOf(session);
@@ -41,7 +41,7 @@ export async function events(session: Session): Promise<void> {
   const print = (found: readonly Event[]): void => {
     const rows = found.map((event) => [
       ...(allNamespaces ? [event.metadata.namespace ?? ''] : []),
-      agesOf(event, environment.sim.now),
+      formatEventAge(event, environment.sim.now),
       event.type ?? '',
       event.reason ?? '',
       `${event.involvedObject.kind}/${event.involvedObject.name}`,
@@ -73,9 +73,11 @@ export async function events(session: Session): Promise<void> {
     }
     throw new ExitError(session.interrupted ? 1 : 0);
   }
-  const { items } = (await listed(session, path, { ...selector, limit: '500' }).catch((error: unknown) => {
-    throw withSelection(error, 'events', selector);
-  })) as KubeList<Event>;
+  const { items } = (await listAllPages(session, path, { ...selector, limit: '500' }).catch(
+    (error: unknown) => {
+      throw withListContext(error, 'events', selector);
+    },
+  )) as KubeList<Event>;
   const found = sortByKey(items.filter(isWanted), (event) => sortableTime(timeOf(event)));
   if (found.length === 0)
     session.stderr += allNamespaces
@@ -102,7 +104,7 @@ async function selectorOf(session: Session): Promise<StringMap> {
   if (!text) return {};
   if (!text.includes('/')) throw new CommandError('--for must be in resource/name form');
   if (text.endsWith('/')) return {};
-  const [target] = await targetsOf(session, [text], 2).catch(withoutPrefix);
+  const [target] = await resolveTargets(session, [text], 2).catch(rethrowWithoutPrefix);
   if (!target) return {};
   const { type, name } = target;
   const terms = [`kind=${type.kind}`, `apiVersion=${apiVersionOf(type)}`, `name=${name}`];

@@ -4,11 +4,11 @@ import type { ProcessStream } from '../../api/client/pod-streams.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { CommandError, ExitError, usageError } from '../errors/errors.ts';
-import { wrapped } from '../errors/printed-error.ts';
-import { containerOf, objectNamed, podsOf } from '../resource/pod-targets.ts';
+import { withErrorPrefix } from '../errors/printed-error.ts';
+import { fetchTargetObject, findPodsFor, pickContainer } from '../resource/pod-targets.ts';
 import { upgrade } from '../rest/upgrade.ts';
 import type { Session } from '../session.ts';
-import { ask } from '../terminal/pacing.ts';
+import { pollTerminal } from '../terminal/pacing.ts';
 import { showStream } from '../terminal/streaming.ts';
 import { hasEnded, podPath } from './pods.ts';
 
@@ -40,9 +40,9 @@ export async function exec(session: Session): Promise<void> {
     throw new CommandError('pod, type/name or --filename must be specified');
   const program = hasDash ? flags.args.slice(before) : [];
   if (program.length === 0) throw new CommandError('you must specify at least one command for the container');
-  const [pod] = await podsOf(session, await objectNamed(session, name));
-  refuseEnded(pod, 'exec into');
-  const container = containerOf(session, pod, flags.get('container'));
+  const [pod] = await findPodsFor(session, await fetchTargetObject(session, name));
+  throwIfPodEnded(pod, 'exec into');
+  const container = pickContainer(session, pod, flags.get('container'));
   if (lacksTerminal(session)) session.stderr += NO_TTY;
   await follow(session, await connect(session, pod, 'exec', container, program));
 }
@@ -55,13 +55,13 @@ export async function attach(session: Session): Promise<void> {
     throw new CommandError(
       `expected POD, TYPE/NAME, or TYPE NAME, (at most 2 arguments) saw ${args.length}: [${args.join(' ')}]`,
     );
-  const [pod] = await podsOf(session, await objectNamed(session, args.join('/')));
-  refuseEnded(pod, 'attach');
-  const chosen = async () => containerOf(session, pod, flags.get('container'));
-  await attachTo(session, pod, await wrapped('cannot attach to the container: ', chosen()));
+  const [pod] = await findPodsFor(session, await fetchTargetObject(session, args.join('/')));
+  throwIfPodEnded(pod, 'attach');
+  const chosen = async () => pickContainer(session, pod, flags.get('container'));
+  await attachTo(session, pod, await withErrorPrefix('cannot attach to the container: ', chosen()));
 }
 
-export function refuseEnded(pod: Pod, action: 'exec into' | 'attach'): void {
+export function throwIfPodEnded(pod: Pod, action: 'exec into' | 'attach'): void {
   if (!hasEnded(pod)) return;
   const { phase } = pod.status;
   throw new CommandError(`cannot ${action} a container in a completed pod; current phase is ${phase}`);
@@ -106,7 +106,7 @@ function forwardTypedInput(session: Session, stream: ProcessStream): void {
       await sim.settled();
       if (session.interrupted) return;
       session.streams = true;
-      const answer = await ask(session, true);
+      const answer = await pollTerminal(session, true);
       if (typeof answer !== 'object' || !('typed' in answer)) return session.interrupt();
       const line = answer.typed.replace('\x04', '');
       // With -t, the container's terminal echoes the line, so the line is part of the output.

@@ -7,12 +7,12 @@
 import type { Container, LabelSelector } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
-import { whole } from '../create/generator.ts';
+import { finalizeObject } from '../create/generator.ts';
 import { CommandError } from '../errors/errors.ts';
-import { reportingOf, writeQuery, writingFlags } from '../printers/reporting.ts';
-import { sorted } from '../printers/sorted-entries.ts';
-import { fileFlags, type Info, writtenOrNamed } from '../resource/builder.ts';
-import { forEach } from '../resource/for-each.ts';
+import { createReporter, writeQuery, writingFlags } from '../printers/reporting.ts';
+import { withSortedKeys } from '../printers/sorted-entries.ts';
+import { fileFlags, type ResourceInfo, readOrFetchInfos } from '../resource/builder.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
 import { findType, resourcePath } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
 import type { Json, StringMap } from './records.ts';
@@ -49,21 +49,24 @@ interface Port {
 
 export async function expose(session: Session): Promise<void> {
   const { flags } = session;
-  const { dryRun, report } = await reportingOf(session, true);
-  const { infos, errors } = await writtenOrNamed(session, flags.args);
-  await forEach(infos, errors, async (info) => {
+  const { dryRun, report } = await createReporter(session, true);
+  const { infos, errors } = await readOrFetchInfos(session, flags.args);
+  await forEachCollectingErrors(infos, errors, async (info) => {
     const built = buildService(session, info);
     const overrides =
       flags.get('overrides') &&
       (await session.environment.sim.load(() => import('../resource/overrides.ts')));
-    const object = whole(session, overrides ? overrides.overridden(built, flags) : built);
+    const object = finalizeObject(session, overrides ? overrides.applyOverrides(built, flags) : built);
     if (dryRun === 'client') return report(object, 'exposed');
     const path = resourcePath({ type: findType('services') }, session.namespace);
-    report(await sendPost(session, path, sorted(object), { query: writeQuery(session, dryRun) }), 'exposed');
+    report(
+      await sendPost(session, path, withSortedKeys(object), { query: writeQuery(session, dryRun) }),
+      'exposed',
+    );
   });
 }
 
-function buildService(session: Session, info: Info): Json {
+function buildService(session: Session, info: ResourceInfo): Json {
   const { flags } = session;
   const { type, name, object } = info;
   if (!exposableKinds.includes(type.kind))
@@ -96,7 +99,7 @@ function buildService(session: Session, info: Info): Json {
   };
 }
 
-function portsFor({ flags }: Session, info: Info): object[] {
+function portsFor({ flags }: Session, info: ResourceInfo): object[] {
   const declaredPorts = portsOf(info);
   const numbers = flags.get('port')
     ? flags.get('port').split(',').map(parsePort)
@@ -118,7 +121,7 @@ function portsFor({ flags }: Session, info: Info): object[] {
   });
 }
 
-function portsOf({ type, object }: Info): Port[] {
+function portsOf({ type, object }: ResourceInfo): Port[] {
   const { spec } = object as KubeObject & {
     spec: {
       ports?: readonly Port[];
@@ -137,7 +140,7 @@ function portsOf({ type, object }: Info): Port[] {
  * Derives the Service's selector from a Pod's labels, or from another object's selector. Source:
  * `mapBasedSelectorForObject`.
  */
-function selectorOf({ type, object }: Info): StringMap {
+function selectorOf({ type, object }: ResourceInfo): StringMap {
   const selectorError = (why: string): CommandError =>
     new CommandError(`couldn't retrieve selectors via --selector flag or introspection: ${why}`);
   const { labels = {} } = object.metadata;

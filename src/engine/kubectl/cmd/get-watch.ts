@@ -7,12 +7,12 @@ import { goJson } from '../../api/encoding/go-values.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { type ApiStatus, ifFound } from '../../api/status.ts';
 import { CommandError, ExitError } from '../errors/errors.ts';
-import { printerFor } from '../printers/output.ts';
+import { loadPrinter } from '../printers/output.ts';
 import type { Printable } from '../printers/printable.ts';
 import { alignColumns, type Table, tableLines } from '../printers/table.ts';
 import { asTable, tableOptions } from '../printers/table-options.ts';
 import { getNamed } from '../resource/named-object.ts';
-import { resourcePath, type Target } from '../resource/resources.ts';
+import { type ResourceTarget, resourcePath } from '../resource/resources.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 import { omitEmpty } from './records.ts';
@@ -20,7 +20,7 @@ import { itemsOf, sendGet } from './requests.ts';
 
 type PrintChange = (type: string, object: unknown) => void;
 
-export async function watch(session: Session, targets: readonly Target[]): Promise<void> {
+export async function watch(session: Session, targets: readonly ResourceTarget[]): Promise<void> {
   const { flags, environment } = session;
   if (flags.get('sort-by'))
     session.stderr += `warning: ${flags.on('watch') ? '--watch requested, --sort-by will be ignored for watch events received' : '--watch-only requested, --sort-by will be ignored'}\n`;
@@ -40,7 +40,7 @@ export async function watch(session: Session, targets: readonly Target[]): Promi
       "a watch runs until you interrupt it. Say when to stop, as in cluster.kubectl('get pods -w', { interruptAfter: '10s' })",
     );
   }
-  const printer = await printerFor(session, { forGet: true, sorted: true });
+  const printer = await loadPrinter(session, { forGet: true, sorted: true });
   const kind = printer || !flags.on('server-print') ? accept.json : accept.table;
   const print: PrintChange = printer
     ? (type, object) => {
@@ -109,7 +109,7 @@ export async function watch(session: Session, targets: readonly Target[]): Promi
 }
 
 /** Prints each change as a row. The header is printed once, and columns only get wider. */
-function tablePrinter(session: Session, { type }: Target): PrintChange {
+function tablePrinter(session: Session, { type }: ResourceTarget): PrintChange {
   const { flags } = session;
   const options = tableOptions(session, type, flags.on('show-kind'));
   const widths: number[] = [];

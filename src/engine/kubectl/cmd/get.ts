@@ -4,22 +4,22 @@ import type { KubeList, KubeObject } from '../../api/object.ts';
 import { isNotFound, StatusError } from '../../api/status.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { AggregateCommandError, aggregate, CommandError, usageError } from '../errors/errors.ts';
-import { verbose } from '../errors/klog.ts';
+import { logVerbose } from '../errors/klog.ts';
 import { isFailure } from '../errors/printed-error.ts';
-import { outputFlags, printerFor } from '../printers/output.ts';
+import { loadPrinter, outputFlags } from '../printers/output.ts';
 import type { Printable, Printer } from '../printers/printable.ts';
-import type { Sorted } from '../printers/sort-by.ts';
+import type { SortTarget } from '../printers/sort-by.ts';
 import { printTable, type Table, type TableRow } from '../printers/table.ts';
 import { asTable, tableOptions } from '../printers/table-options.ts';
 import { listError } from '../resource/lists.ts';
 import { checkNamed, getNamed } from '../resource/named-object.ts';
-import { type ResourceType, resourcePath, type Target } from '../resource/resources.ts';
-import { targetsOf } from '../resource/targets.ts';
+import { type ResourceTarget, type ResourceType, resourcePath } from '../resource/resources.ts';
+import { resolveTargets } from '../resource/targets.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 import { omitEmpty, type StringMap } from './records.ts';
 import { itemsOf } from './requests.ts';
-import { sayNothingFound } from './result-lines.ts';
+import { printNoResourcesFound } from './result-lines.ts';
 
 export const getFlags: FlagSpecs = {
   ...outputFlags,
@@ -63,7 +63,11 @@ export async function get(session: Session): Promise<void> {
   return printTables(session, targets, sort);
 }
 
-async function printObjects(session: Session, targets: readonly Target[], sort: Sorter): Promise<void> {
+async function printObjects(
+  session: Session,
+  targets: readonly ResourceTarget[],
+  sort: Sorter,
+): Promise<void> {
   const { flags } = session;
   const { answers, errors } = await fetchAll<KubeObject | KubeList>(session, targets, accept.json, {});
   const found = answers.flatMap(({ pages }) => pages.flatMap(itemsOf));
@@ -72,9 +76,9 @@ async function printObjects(session: Session, targets: readonly Target[], sort: 
     return;
   }
   // Like the real kubectl, this only rejects an unknown format after the requests.
-  const printer = (await printerFor(session, { forGet: true, sorted: true })) as Printer;
+  const printer = (await loadPrinter(session, { forGet: true, sorted: true })) as Printer;
   const expectsTable = flags.on('server-print') && !/custom-columns|json|^yaml$/.test(flags.get('output'));
-  if (expectsTable && answers.length > 0) verbose(session, 2, 'table_printer.go:45', NOT_A_TABLE);
+  if (expectsTable && answers.length > 0) logVerbose(session, 2, 'table_printer.go:45', NOT_A_TABLE);
   // An object that the command names is printed by itself. Anything else is printed as one list.
   if (isSingle(targets)) {
     session.stdout += printer(found[0] as Printable);
@@ -86,12 +90,12 @@ async function printObjects(session: Session, targets: readonly Target[], sort: 
 }
 
 /** Sorts items by the `--sort-by` field of `object(item)`. Without that flag, the order doesn't change. */
-type Sorter = <T>(what: Sorted, items: readonly T[], object: (item: T) => unknown) => readonly T[];
+type Sorter = <T>(what: SortTarget, items: readonly T[], object: (item: T) => unknown) => readonly T[];
 
 async function loadSorter(session: Session): Promise<Sorter> {
   if (!session.flags.get('sort-by')) return (_, items) => items;
-  const { sortedBy } = await session.environment.sim.load(() => import('../printers/sort-by.ts'));
-  return (what, items, object) => sortedBy(session, what, items, object);
+  const { sortByFlag } = await session.environment.sim.load(() => import('../printers/sort-by.ts'));
+  return (what, items, object) => sortByFlag(session, what, items, object);
 }
 
 function checkFlags({ flags }: Session): void {
@@ -109,17 +113,19 @@ function checkFlags({ flags }: Session): void {
     throw new CommandError('--output-watch-events option can only be used with --watch or --watch-only');
 }
 
-async function chosenTargets(session: Session): Promise<Target[]> {
+async function chosenTargets(session: Session): Promise<ResourceTarget[]> {
   const { flags, command } = session;
   if (flags.changed('filename') || flags.get('kustomize')) {
-    const { inFiles } = await session.environment.sim.load(() => import('../resource/builder.ts'));
+    const { readFileTargets } = await session.environment.sim.load(() => import('../resource/builder.ts'));
     const errors: Error[] = [];
-    const targets = await inFiles(session, flags.args, errors);
+    const targets = await readFileTargets(session, flags.args, errors);
     if (errors.length > 0) throw aggregate(errors);
     return targets;
   }
   if (flags.args.length === 0 && (flags.on('watch') || flags.on('watch-only')))
-    throw (await session.environment.sim.load(() => import('../resource/builder.ts'))).nothingNamed(session);
+    throw (await session.environment.sim.load(() => import('../resource/builder.ts'))).missingResourceError(
+      session,
+    );
   if (flags.args.length === 0) {
     session.stderr +=
       'You must specify the type of resource to get. Use "kubectl api-resources" for a complete list of supported resources.\n\n';
@@ -128,7 +134,7 @@ async function chosenTargets(session: Session): Promise<Target[]> {
       'Required resource not specified.\nUse "kubectl explain <resource>" for a detailed description of that resource (e.g. kubectl explain pods).',
     );
   }
-  const targets = await targetsOf(session, flags.args);
+  const targets = await resolveTargets(session, flags.args);
   for (const target of targets) if (target.name !== undefined) checkNamed(session, target);
   if (flags.get('subresource') && targets.some(({ name }) => name === undefined))
     throw new CommandError('subresource cannot be used when bulk resources are specified');
@@ -141,7 +147,12 @@ interface Fetched<T> {
 }
 
 /** Requests each target in turn. An error is collected, and doesn't stop the remaining requests. */
-async function fetchAll<T>(session: Session, targets: readonly Target[], kind: string, query: StringMap) {
+async function fetchAll<T>(
+  session: Session,
+  targets: readonly ResourceTarget[],
+  kind: string,
+  query: StringMap,
+) {
   const fetched: Fetched<T> = { answers: [], errors: [] };
   for (const target of targets) {
     try {
@@ -156,9 +167,9 @@ async function fetchAll<T>(session: Session, targets: readonly Target[], kind: s
   return fetched;
 }
 
-async function fetchPages<T>(session: Session, target: Target, kind: string, parameters: StringMap) {
+async function fetchPages<T>(session: Session, target: ResourceTarget, kind: string, parameters: StringMap) {
   const { flags } = session;
-  const { namespace = session.namespace } = target as Target & { readonly namespace?: string };
+  const { namespace = session.namespace } = target as ResourceTarget & { readonly namespace?: string };
   const subresource = flags.get('subresource');
   const path =
     resourcePath(target, flags.on('all-namespaces') ? '' : namespace) + (subresource && `/${subresource}`);
@@ -178,10 +189,14 @@ async function fetchPages<T>(session: Session, target: Target, kind: string, par
   return pages;
 }
 
-const isSingle = (targets: readonly Target[]): boolean =>
+const isSingle = (targets: readonly ResourceTarget[]): boolean =>
   targets.length === 1 && targets[0]?.name !== undefined;
 
-async function printTables(session: Session, targets: readonly Target[], sort: Sorter): Promise<void> {
+async function printTables(
+  session: Session,
+  targets: readonly ResourceTarget[],
+  sort: Sorter,
+): Promise<void> {
   const { flags } = session;
   const kind = flags.on('server-print') ? accept.table : accept.json;
   const query = flags.get('sort-by') && flags.on('server-print') ? { includeObject: 'Object' } : {};
@@ -212,7 +227,7 @@ async function printTables(session: Session, targets: readonly Target[], sort: S
   // Unless the command names one object, even a single error is printed in the format for a list of errors.
   if (errors.length > 0) throw isSingle(targets) ? errors[0] : new AggregateCommandError(errors);
   const inNamespace = !flags.on('all-namespaces') && targets.every(({ type }) => type.namespaced);
-  if (text === '' && !flags.on('ignore-not-found')) sayNothingFound(session, inNamespace);
+  if (text === '' && !flags.on('ignore-not-found')) printNoResourcesFound(session, inNamespace);
 }
 
 /**

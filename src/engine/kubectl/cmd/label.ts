@@ -4,16 +4,22 @@ import type { KubeObject } from '../../api/object.ts';
 import { setOwn } from '../../api/own-value.ts';
 import { applyMergePatch } from '../../api/patch/json-patch.ts';
 import { labelValueErrors } from '../../api/validation/names.ts';
-import { dryRunOf } from '../command-line/dry-run.ts';
+import { parseDryRun } from '../command-line/dry-run.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { type Pairs, parsePairs } from '../command-line/pairs.ts';
-import { resourcesAndPairs } from '../command-line/resources-and-pairs.ts';
+import { splitResourcesAndPairs } from '../command-line/resources-and-pairs.ts';
 import { aggregate, CommandError } from '../errors/errors.ts';
-import { reportingFor, writeQuery, writingFlags } from '../printers/reporting.ts';
-import { sorted } from '../printers/sorted-entries.ts';
-import { fileFlags, type Info, namesFiles, selectionFlags, visitInfos } from '../resource/builder.ts';
-import { CHANGE_CAUSE, recorded } from '../resource/change-cause.ts';
-import { forEach } from '../resource/for-each.ts';
+import { createReporterWithDryRun, writeQuery, writingFlags } from '../printers/reporting.ts';
+import { withSortedKeys } from '../printers/sorted-entries.ts';
+import {
+  fileFlags,
+  hasFileFlags,
+  type ResourceInfo,
+  selectionFlags,
+  visitInfos,
+} from '../resource/builder.ts';
+import { CHANGE_CAUSE, withChangeCause } from '../resource/change-cause.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
 import { patchObject } from '../resource/patch-objects.ts';
 import type { Session } from '../session.ts';
 import { type StringMap, sortedEntries } from './records.ts';
@@ -40,7 +46,7 @@ async function change(session: Session, field: Field): Promise<void> {
   const { flags } = session;
   const word = field.slice(0, -1);
   const example = field === 'labels' ? 'pod' : 'rsrc';
-  const { resources, pairs } = resourcesAndPairs(flags.args, word);
+  const { resources, pairs } = splitResourcesAndPairs(flags.args, word);
   const wanted = field === 'labels' ? labelPairs(pairs) : annotationPairs(pairs);
   if (flags.on('list') && flags.get('output'))
     throw new CommandError('--list and --output may not be specified together');
@@ -48,11 +54,11 @@ async function change(session: Session, field: Field): Promise<void> {
     throw new CommandError('cannot set --all and --selector at the same time');
   if (flags.on('all') && flags.get('field-selector'))
     throw new CommandError('cannot set --all and --field-selector at the same time');
-  if (flags.on('local') && resources.length === 0 && !namesFiles(session))
+  if (flags.on('local') && resources.length === 0 && !hasFileFlags(session))
     throw new CommandError(
       `one or more files must be specified as -f ${example}.yaml or --filename=${example}.json`,
     );
-  if (resources.length === 0 && !namesFiles(session))
+  if (resources.length === 0 && !hasFileFlags(session))
     throw new CommandError(
       'one or more resources must be specified as <resource> <name> or <resource>/<name>',
     );
@@ -64,12 +70,12 @@ async function change(session: Session, field: Field): Promise<void> {
   if (pairs.length === 0 && !flags.on('list'))
     throw new CommandError(`at least one ${word} update is required`);
   // `label` only reads `-o` when it prints, so a bad format doesn't stop the change.
-  const dryRun = dryRunOf(session);
-  let reporting = field === 'annotations' ? await reportingFor(session, dryRun) : undefined;
+  const dryRun = parseDryRun(session);
+  let reporting = field === 'annotations' ? await createReporterWithDryRun(session, dryRun) : undefined;
   const found = await visitInfos(session, resources);
   if (flags.get('resource-version') && !found.single)
     throw new CommandError('--resource-version may only be used with a single resource');
-  await forEach(found.infos, found.errors, async (info) => {
+  await forEachCollectingErrors(found.infos, found.errors, async (info) => {
     const before = info.object.metadata[field] ?? {};
     const writes = dryRun !== 'client' && !flags.on('list') && !flags.on('local');
     for (const key of field === 'labels' && writes ? wanted.removed : []) {
@@ -82,7 +88,9 @@ async function change(session: Session, field: Field): Promise<void> {
     const hasChanged = Object.keys(changes).length > 0;
     let after = hasChanged ? (applyMergePatch(info.object, patch) as KubeObject) : info.object;
     if (writes && (hasChanged || field === 'annotations')) {
-      const body = sorted(recorded(session, hasChanged || !info.object.metadata[field] ? patch : {}));
+      const body = withSortedKeys(
+        withChangeCause(session, hasChanged || !info.object.metadata[field] ? patch : {}),
+      );
       const saved = await patchObject(session, info, body, writeQuery(session, dryRun), {
         contentType: 'application/merge-patch+json',
       });
@@ -90,7 +98,7 @@ async function change(session: Session, field: Field): Promise<void> {
       if (field === 'annotations') after = saved;
     }
     if (flags.on('list')) return list(session, { ...info, object: after }, field, found.single);
-    reporting ??= await reportingFor(session, dryRun);
+    reporting ??= await createReporterWithDryRun(session, dryRun);
     reporting.report(after, field === 'labels' ? outcomeOf(before, wanted) : 'annotated');
   });
 }
@@ -106,7 +114,7 @@ function outcomeOf(before: StringMap, { changes, removed }: Pairs): string {
   return removes ? 'unlabeled' : 'not labeled';
 }
 
-function list(session: Session, { type, name, object }: Info, field: Field, single: boolean): void {
+function list(session: Session, { type, name, object }: ResourceInfo, field: Field, single: boolean): void {
   const values = object.metadata[field] ?? {};
   if (!single) session.stdout += `Listing ${field} for ${type.kind}.${type.group}/${name}:\n`;
   for (const [key, value] of sortedEntries(values)) session.stdout += `${single ? '' : ' '}${key}=${value}\n`;

@@ -7,16 +7,16 @@ import { StatusError } from '../../api/status.ts';
 import { EPOCH_SECONDS, type Micros, parseDuration, parseRfc3339, rfc3339, seconds } from '../../sim/time.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError, ExitError, usageError } from '../errors/errors.ts';
-import { MISSING } from '../resource/builder.ts';
+import { MISSING_RESOURCE_MESSAGE } from '../resource/builder.ts';
 import { listError } from '../resource/lists.ts';
-import { containerOf, objectNamed, podsOf } from '../resource/pod-targets.ts';
+import { fetchTargetObject, findPodsFor, pickContainer } from '../resource/pod-targets.ts';
 import { findType } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
 import { showStream } from '../terminal/streaming.ts';
 import { podPath } from './pods.ts';
 import type { StringMap } from './records.ts';
 import { sendGet } from './requests.ts';
-import { sayNothingFound } from './result-lines.ts';
+import { printNoResourcesFound } from './result-lines.ts';
 
 export const logsFlags: FlagSpecs = {
   'all-containers': { kind: 'bool' },
@@ -53,7 +53,7 @@ export async function logs(session: Session): Promise<void> {
   if ((word === undefined && !selector) || more.length > 0) throw usageError(command, USAGE);
   if (word !== undefined && selector)
     throw usageError(command, 'only a selector (-l) or a POD name is allowed');
-  if (word === '') throw new CommandError(MISSING);
+  if (word === '') throw new CommandError(MISSING_RESOURCE_MESSAGE);
   const container = inline ?? flags.get('container');
   const sinceTime = flags.get('since-time') && parseSinceTime(flags.get('since-time'));
   const pods =
@@ -63,7 +63,7 @@ export async function logs(session: Session): Promise<void> {
     throw new CommandError('only one of -c or an inline [CONTAINER] arg is allowed');
   const found = pods.flatMap((pod): Log[] => {
     if (!flags.on('all-containers'))
-      return [{ pod, container: containerOf(session, pod, container, flags.on('all-pods')) }];
+      return [{ pod, container: pickContainer(session, pod, container, flags.on('all-pods')) }];
     const { initContainers = [], containers, ephemeralContainers = [] } = pod.spec;
     const all = [...initContainers, ...containers, ...ephemeralContainers];
     return all.map(({ name }) => ({ pod, container: name }));
@@ -92,11 +92,11 @@ export async function logs(session: Session): Promise<void> {
 
 async function fetchNamedPods(session: Session, word: string): Promise<readonly Pod[]> {
   try {
-    const object = await objectNamed(session, word);
-    const pods = await podsOf(session, object, 'get the logs from');
+    const object = await fetchTargetObject(session, word);
+    const pods = await findPodsFor(session, object, 'get the logs from');
     const [first] = pods;
     if (pods.length === 1) return pods;
-    if (session.flags.on('all-pods')) return await podsOf(session, object);
+    if (session.flags.on('all-pods')) return await findPodsFor(session, object);
     session.stderr += `Found ${pods.length} pods, using pod/${first.metadata.name}\n`;
     return [first];
   } catch (error) {
@@ -113,7 +113,7 @@ async function fetchSelectedPods(session: Session, labelSelector: string): Promi
   const { items } = await sendGet<KubeList<Pod>>(session, path, { query }).catch((error: unknown) => {
     throw error instanceof StatusError ? listError(session, findType('pods'), error) : error;
   });
-  if (items.length === 0) sayNothingFound(session);
+  if (items.length === 0) printNoResourcesFound(session);
   return items;
 }
 

@@ -9,15 +9,15 @@ import { applyStrategicMergePatch } from '../../api/patch/strategic-merge.ts';
 import { StatusError } from '../../api/status.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { reportingOf, writeQuery, writingFlags } from '../printers/reporting.ts';
-import { sorted } from '../printers/sorted-entries.ts';
-import { fileFlags, type Info, writtenOrNamed } from '../resource/builder.ts';
-import { recorded } from '../resource/change-cause.ts';
-import { valuesOf } from '../resource/documents.ts';
-import { forEach } from '../resource/for-each.ts';
-import { jsonOrError } from '../resource/json-input.ts';
-import { jsonPatched } from '../resource/json-patched.ts';
-import { textOf } from '../resource/manifests.ts';
+import { createReporter, writeQuery, writingFlags } from '../printers/reporting.ts';
+import { withSortedKeys } from '../printers/sorted-entries.ts';
+import { fileFlags, type ResourceInfo, readOrFetchInfos } from '../resource/builder.ts';
+import { withChangeCause } from '../resource/change-cause.ts';
+import { parseDocuments } from '../resource/documents.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
+import { parseJsonOrThrow } from '../resource/json-input.ts';
+import { applyClientJsonPatch } from '../resource/json-patched.ts';
+import { readFileOrStdin } from '../resource/manifests.ts';
 import { patchObject } from '../resource/patch-objects.ts';
 import type { Session } from '../session.ts';
 
@@ -47,17 +47,17 @@ export async function patch(session: Session): Promise<void> {
   const contentType = ownValue(contentTypes, type);
   if (!contentType)
     throw new CommandError(`--type must be one of [json merge strategic], not ${quote(flags.get('type'))}`);
-  const patchText = file ? textOf(session, file) : text;
+  const patchText = file ? readFileOrStdin(session, file) : text;
   // A patch that starts with `{` is sent verbatim, even if it isn't valid JSON.
   const bodyText = /^\s*\{/.test(patchText) ? patchText : undefined;
-  const body = bodyText === undefined ? sorted(parsePatch(patchText)) : jsonIfValid(patchText);
-  const { dryRun, report } = await reportingOf(session, false, false);
-  const { infos, errors } = await writtenOrNamed(session, flags.args);
+  const body = bodyText === undefined ? withSortedKeys(parsePatch(patchText)) : jsonIfValid(patchText);
+  const { dryRun, report } = await createReporter(session, false, false);
+  const { infos, errors } = await readOrFetchInfos(session, flags.args);
   if (infos.length === 0 && errors.length === 0) throw new CommandError('no objects passed to patch');
-  await forEach(infos, errors, async (info) => {
+  await forEachCollectingErrors(infos, errors, async (info) => {
     const after =
       dryRun === 'client'
-        ? await patchedHere(session, info, type, bodyText ? jsonOrError(bodyText) : body)
+        ? await applyPatchLocally(session, info, type, bodyText ? parseJsonOrThrow(bodyText) : body)
         : await patchObject(session, info, body, writeQuery(session, dryRun), {
             contentType,
             ...(bodyText && { bodyText }),
@@ -69,7 +69,8 @@ export async function patch(session: Session): Promise<void> {
               `${contentType} is not supported by ${group}/${version}, Kind=${kind}: ${error.message}`,
             );
           });
-    if (flags.on('record') && dryRun === 'none') await patchObject(session, info, recorded(session, {}), {});
+    if (flags.on('record') && dryRun === 'none')
+      await patchObject(session, info, withChangeCause(session, {}), {});
     report(after, deepEqual(info.object, after) ? 'patched (no change)' : 'patched');
   });
 }
@@ -77,7 +78,7 @@ export async function patch(session: Session): Promise<void> {
 /** Parses a patch in YAML or JSON. */
 function parsePatch(text: string): unknown {
   try {
-    const [value] = valuesOf('', text);
+    const [value] = parseDocuments('', text);
     return value;
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
@@ -87,15 +88,15 @@ function parsePatch(text: string): unknown {
 }
 
 /** Applies a patch without the server, for a client-side dry run. */
-export async function patchedHere(
+export async function applyPatchLocally(
   session: Session,
-  { type, object }: Info,
+  { type, object }: ResourceInfo,
   patchType: string,
   body: unknown,
 ) {
   const { sim } = session.environment;
   try {
-    if (patchType === 'json') return jsonPatched(object, body) as KubeObject;
+    if (patchType === 'json') return applyClientJsonPatch(object, body) as KubeObject;
     if (patchType === 'merge') return applyMergePatch(object, body) as KubeObject;
     const { patchSchema } = await sim.load(() => import('../../api/patch/patch-schema.ts'));
     return applyStrategicMergePatch(object, body, patchSchema(type.group, type.kind)) as KubeObject;

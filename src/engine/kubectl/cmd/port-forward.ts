@@ -6,9 +6,9 @@ import type { Pod, Service } from '../../api/generated/core-v1.ts';
 import { Channel } from '../../sim/channel.ts';
 import { type FlagSpecs, type Flags, quote } from '../command-line/flags.ts';
 import { CommandError, usageError } from '../errors/errors.ts';
-import { klogText } from '../errors/klog.ts';
-import { wrapped } from '../errors/printed-error.ts';
-import { objectNamed, podsOf } from '../resource/pod-targets.ts';
+import { formatKlogLine } from '../errors/klog.ts';
+import { withErrorPrefix } from '../errors/printed-error.ts';
+import { fetchTargetObject, findPodsFor } from '../resource/pod-targets.ts';
 import { accept } from '../rest/media-types.ts';
 import { upgrade } from '../rest/upgrade.ts';
 import type { Session } from '../session.ts';
@@ -33,8 +33,8 @@ export async function portForward(session: Session): Promise<void> {
   const [word, ...specs] = flags.args;
   if (specs.length === 0)
     throw usageError(command, 'TYPE/NAME and list of ports are required for port-forward');
-  const object = await objectNamed(session, word);
-  const [pod] = await podsOf(session, object);
+  const object = await fetchTargetObject(session, word);
+  const [pod] = await findPodsFor(session, object);
   const service = object.kind === 'Service' ? (object as Service) : undefined;
   const named = specs.map((spec) => resolvePorts(spec, pod, service));
   const path = `/api/v1/namespaces/${pod.metadata.namespace}/pods/${pod.metadata.name}`;
@@ -47,7 +47,7 @@ export async function portForward(session: Session): Promise<void> {
   const pairs = named.map(parsePorts);
   const protocols = ['SPDY/3.1+portforward.k8s.io', 'portforward.k8s.io'] as const;
   const upgrading = upgrade<PortForwarder<LocalServer>>(session, { path: `${path}/portforward` }, protocols);
-  const forwarder = await wrapped('error upgrading connection: ', upgrading);
+  const forwarder = await withErrorPrefix('error upgrading connection: ', upgrading);
   let isLost = false;
   const output = new Channel<OutputPiece>(sim, 'a connection to forward');
   const isForeground = !isProcess && interruptAfter !== undefined;
@@ -69,7 +69,7 @@ export async function portForward(session: Session): Promise<void> {
         handleLostConnection(
           connection.error === LOST
             ? ''
-            : klogText(session, 'E', 'portforward.go:522', `"Unhandled Error" err=${err}`),
+            : formatKlogLine(session, 'E', 'portforward.go:522', `"Unhandled Error" err=${err}`),
         );
         forwarder.close?.();
         onHangUp?.();

@@ -10,10 +10,10 @@ import { ifFound } from '../../api/status.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { asGoPrints } from '../create/generator.ts';
 import { CommandError } from '../errors/errors.ts';
-import { type Reporting, reportingOf, writingFlags } from '../printers/reporting.ts';
+import { createReporter, type ResultReporter, writingFlags } from '../printers/reporting.ts';
 import { fileFlags } from '../resource/builder.ts';
-import { forEach } from '../resource/for-each.ts';
-import { type Manifest, manifestsOf, pathOf } from '../resource/manifests.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
+import { type Manifest, pathOf, readManifests } from '../resource/manifests.ts';
 import { resourcePath } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
 import { omitEmpty } from './records.ts';
@@ -40,13 +40,15 @@ type RoleOrBinding = KubeObject & {
 
 export async function reconcile(session: Session): Promise<void> {
   if (session.flags.args.length > 0) throw new CommandError('no arguments are allowed');
-  const reporting = await reportingOf(session, true);
-  const { manifests, errors } = await manifestsOf(session, 'reconcile');
+  const reporting = await createReporter(session, true);
+  const { manifests, errors } = await readManifests(session, 'reconcile');
   const rbacManifests = manifests.filter(({ type }) => type.group === GROUP);
-  await forEach(rbacManifests, [...errors], (manifest) => reconcileOne(session, manifest, reporting));
+  await forEachCollectingErrors(rbacManifests, [...errors], (manifest) =>
+    reconcileOne(session, manifest, reporting),
+  );
 }
 
-async function reconcileOne(session: Session, manifest: Manifest, { dryRun, report }: Reporting) {
+async function reconcileOne(session: Session, manifest: Manifest, { dryRun, report }: ResultReporter) {
   const wanted = normalize(manifest.object);
   const field = wanted.kind.endsWith('Binding') ? 'subjects' : 'rules';
   const path = pathOf(manifest);

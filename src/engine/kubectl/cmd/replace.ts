@@ -6,20 +6,20 @@ import { seconds } from '../../sim/time.ts';
 import { withLastApplied } from '../apply/last-applied.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { patienceUntil } from '../errors/wait-limit.ts';
+import { createWaitDeadline } from '../errors/wait-limit.ts';
 import { cacheOpenApi } from '../explain/open-api-client.ts';
-import { reportingOf, writeQuery, writingFlags } from '../printers/reporting.ts';
+import { createReporter, writeQuery, writingFlags } from '../printers/reporting.ts';
 import { infoOf } from '../resource/builder.ts';
-import { recorded } from '../resource/change-cause.ts';
-import { forEach } from '../resource/for-each.ts';
+import { withChangeCause } from '../resource/change-cause.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
 import {
   fieldValidation,
   type Manifest,
   manifestFlags,
-  manifestsOf,
   pathOf,
+  readManifests,
   visitManifests,
-  withoutVersion,
+  withoutResourceVersion,
   withSource,
 } from '../resource/manifests.ts';
 import { kindName, resourcePath } from '../resource/resources.ts';
@@ -28,7 +28,7 @@ import { deleteOptions } from './delete-options.ts';
 import { omitEmpty, sortedEntries } from './records.ts';
 import { sendGet, sendPost } from './requests.ts';
 import { deletionFlags } from './shared-flags.ts';
-import { untilGone } from './wait.ts';
+import { waitUntilGone } from './wait.ts';
 
 export const replaceFlags: FlagSpecs = {
   ...writingFlags('kubectl-replace'),
@@ -48,7 +48,7 @@ export async function replace(session: Session): Promise<void> {
     throw new CommandError('--grace-period must have --force specified');
   if (flags.micros('timeout') !== 0 && !forces)
     throw new CommandError('--timeout must have --force specified');
-  const { dryRun, report } = await reportingOf(session);
+  const { dryRun, report } = await createReporter(session);
   if (forces && dryRun !== 'none') throw new CommandError('--dry-run can not be used when --force is set');
   const validates = fieldValidation(session) !== 'Ignore';
   const errors: Error[] = [];
@@ -59,12 +59,12 @@ export async function replace(session: Session): Promise<void> {
   const write = async (manifest: Manifest): Promise<void> => {
     const { type, namespace, source } = manifest;
     const wanted = flags.on('save-config') ? withLastApplied(manifest.object) : manifest.object;
-    const object = recorded(session, wanted);
+    const object = withChangeCause(session, wanted);
     if (forces && validates) await cacheOpenApi(session, object.apiVersion);
     if (dryRun === 'client') return report(object, 'replaced');
     if (forces) {
       const path = resourcePath({ type }, namespace);
-      return report(await sendPost(session, path, withoutVersion(object), { query }), 'replaced');
+      return report(await sendPost(session, path, withoutResourceVersion(object), { query }), 'replaced');
     }
     try {
       const path = pathOf(manifest) + (flags.get('subresource') && `/${flags.get('subresource')}`);
@@ -74,7 +74,7 @@ export async function replace(session: Session): Promise<void> {
       throw withSource(error, 'replacing', source);
     }
   };
-  await forEach(manifests, errors, write);
+  await forEachCollectingErrors(manifests, errors, write);
 }
 
 /**
@@ -83,13 +83,13 @@ export async function replace(session: Session): Promise<void> {
  */
 async function deleteAllAndWait(session: Session, errors: Error[]): Promise<readonly Manifest[]> {
   const { flags } = session;
-  const { manifests, errors: unreadable } = await manifestsOf(session, 'replace', false);
+  const { manifests, errors: unreadable } = await readManifests(session, 'replace', false);
   errors.push(...unreadable);
-  await forEach(manifests, [], (manifest) => remove(session, manifest));
-  const deadline = patienceUntil(session, flags.micros('timeout'));
+  await forEachCollectingErrors(manifests, [], (manifest) => remove(session, manifest));
+  const deadline = createWaitDeadline(session, flags.micros('timeout'));
   if (flags.on('wait') || flags.int('grace-period') === 0)
-    for (const { type, object } of manifests) await untilGone(session, infoOf(type, object), deadline);
-  for (const manifest of manifests) await untilFree(session, manifest);
+    for (const { type, object } of manifests) await waitUntilGone(session, infoOf(type, object), deadline);
+  for (const manifest of manifests) await waitUntilNameFree(session, manifest);
   return manifests;
 }
 
@@ -126,12 +126,12 @@ async function remove(session: Session, manifest: Manifest): Promise<void> {
 }
 
 /** Waits until the name of a deleted object can be used again. */
-export async function untilFree(session: Session, manifest: Manifest): Promise<void> {
+export async function waitUntilNameFree(session: Session, manifest: Manifest): Promise<void> {
   const { sim } = session.environment;
-  const deadline = patienceUntil(session, session.flags.micros('timeout') || seconds(300));
+  const deadline = createWaitDeadline(session, session.flags.micros('timeout') || seconds(300));
   while (await ifFound(sendGet(session, pathOf(manifest)))) {
     if (sim.now + seconds(1) > deadline.until)
-      throw deadline.isOver(
+      throw deadline.timeoutError(
         `${manifest.type.plural}/${manifest.object.metadata.name} is still there`,
         'context deadline exceeded',
       );

@@ -28,6 +28,6 @@ export function itemsOf(page: KubeObject | KubeList): Printable[] {
 }
 
 /** Creates a `catch` handler that puts `prefix` in front of the message of an error from the server. */
-export const prefixRefusal = (prefix: string) => (error: unknown) => {
+export const prefixServerError = (prefix: string) => (error: unknown) => {
   throw error instanceof StatusError ? new CommandError(prefix + error.message) : error;
 };

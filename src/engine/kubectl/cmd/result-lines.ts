@@ -10,6 +10,9 @@ export function printResult(session: Session, printer: Printer | undefined, obje
     : `${printedName(object as Printable)} ${result}\n`;
 }
 
-export function sayNothingFound(session: Session, inNamespace = !session.flags.on('all-namespaces')): void {
+export function printNoResourcesFound(
+  session: Session,
+  inNamespace = !session.flags.on('all-namespaces'),
+): void {
   session.stderr += `No resources found${inNamespace ? ` in ${session.namespace} namespace.` : ''}\n`;
 }

@@ -8,23 +8,23 @@ import type { PodTemplateSpec } from '../../api/types/apps-v1.ts';
 import { LAST_APPLIED } from '../apply/last-applied.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { withEmptyFields } from '../create/generator.ts';
-import { podTemplateLines } from '../describe/describe-containers.ts';
+import { writePodTemplate } from '../describe/describe-containers.ts';
 import { TabbedText } from '../describe/tabbed-text.ts';
 import { CommandError } from '../errors/errors.ts';
-import { printerFor } from '../printers/output.ts';
+import { loadPrinter } from '../printers/output.ts';
 import { type Printable, printedName } from '../printers/printable.ts';
-import { reportingOf, writingFlags } from '../printers/reporting.ts';
-import { sorted } from '../printers/sorted-entries.ts';
-import type { Info } from '../resource/builder.ts';
+import { createReporter, writingFlags } from '../printers/reporting.ts';
+import { withSortedKeys } from '../printers/sorted-entries.ts';
+import type { ResourceInfo } from '../resource/builder.ts';
 import { CHANGE_CAUSE } from '../resource/change-cause.ts';
-import { forEach } from '../resource/for-each.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
 import { patchObject } from '../resource/patch-objects.ts';
 import { resourcePath } from '../resource/resources.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 import { omitEmpty, type StringMap } from './records.ts';
-import { prefixRefusal, sendGet } from './requests.ts';
-import { rolledOut, rolloutFlags } from './rollout.ts';
+import { prefixServerError, sendGet } from './requests.ts';
+import { fetchRolloutTargets, rolloutFlags } from './rollout.ts';
 import { withoutFlags } from './shared-flags.ts';
 
 export const historyFlags: FlagSpecs = {
@@ -66,7 +66,10 @@ type WithTemplate = KubeObject & {
 };
 
 /** The object's revisions, oldest first. */
-async function fetchRevisions(session: Session, { type, namespace, object }: Info): Promise<Revision[]> {
+async function fetchRevisions(
+  session: Session,
+  { type, namespace, object }: ResourceInfo,
+): Promise<Revision[]> {
   if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(type.kind))
     throw new CommandError(
       `no ${session.command.endsWith('undo') ? 'rollbacker' : 'history viewer'} has been implemented for "${type.kind}${type.group && `.${type.group}`}"`,
@@ -103,9 +106,9 @@ export async function history(session: Session): Promise<void> {
   const { flags } = session;
   const wanted = flags.int('revision');
   if (wanted < 0) throw new CommandError(`revision must be a positive integer: ${wanted}`);
-  const printer = await printerFor(session, {});
-  const { infos, errors } = await rolledOut(session);
-  await forEach(infos, errors, async (info) => {
+  const printer = await loadPrinter(session, {});
+  const { infos, errors } = await fetchRolloutTargets(session);
+  await forEachCollectingErrors(infos, errors, async (info) => {
     const revisions = await fetchRevisions(session, info);
     const chosen = revisions.find(({ number }) => number === wanted);
     if (wanted > 0 && !chosen && (printer || revisions.length > 0))
@@ -141,15 +144,15 @@ function formatHistory(revisions: readonly Revision[]): string {
 /** Describes a Pod template. kubectl prints the tabs here without aligning them. */
 function formatTemplate(template: PodTemplateSpec): string {
   const text = new TabbedText({ aligned: false });
-  podTemplateLines(text, template);
+  writePodTemplate(text, template);
   return text.toString();
 }
 
 export async function undo(session: Session): Promise<void> {
-  const { dryRun, report } = await reportingOf(session, true);
-  const { infos, errors } = await rolledOut(session);
+  const { dryRun, report } = await createReporter(session, true);
+  const { infos, errors } = await fetchRolloutTargets(session);
   const wanted = session.flags.int('to-revision');
-  await forEach(infos, errors, async (info) => {
+  await forEachCollectingErrors(infos, errors, async (info) => {
     const { type, name, object } = info;
     if (object.metadata.annotations?.[LAST_APPLIED] !== undefined)
       session.stderr += `Warning: resource ${type.plural}/${name} was previously managed with 'kubectl apply'. Rolling back will not update the ${LAST_APPLIED} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n`;
@@ -172,7 +175,7 @@ export async function undo(session: Session): Promise<void> {
     const query = dryRun === 'server' ? { dryRun: 'All' } : {};
     const patch = target.patch || buildRollbackPatch(object, target);
     const options = target.patch ? {} : { contentType: 'application/json-patch+json' };
-    const failed = prefixRefusal(`failed restoring revision ${wanted}: `);
+    const failed = prefixServerError(`failed restoring revision ${wanted}: `);
     await patchObject(session, info, patch, query, options).catch(failed);
     report(object, 'rolled back');
   });
@@ -205,6 +208,6 @@ function buildRollbackPatch({ metadata }: KubeObject, { object }: Revision): unk
   const annotations = Object.fromEntries([...pick(metadata, true), ...pick(object.metadata, false)]);
   return [
     { op: 'replace', path: '/spec/template', value: withoutHash(spec.template) },
-    { op: 'replace', path: '/metadata/annotations', value: sorted(annotations) },
+    { op: 'replace', path: '/metadata/annotations', value: withSortedKeys(annotations) },
   ];
 }

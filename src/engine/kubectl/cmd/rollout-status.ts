@@ -5,14 +5,14 @@ import type { DaemonSet } from '../../api/types/daemonsets-v1.ts';
 import type { Micros } from '../../sim/time.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { type Patience, patienceUntil } from '../errors/wait-limit.ts';
-import type { Info } from '../resource/builder.ts';
-import { forEach } from '../resource/for-each.ts';
+import { createWaitDeadline, type WaitDeadline } from '../errors/wait-limit.ts';
+import type { ResourceInfo } from '../resource/builder.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
 import { resourcePath } from '../resource/resources.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
-import { sayNothingFound } from './result-lines.ts';
-import { rolledOut, rolloutFlags } from './rollout.ts';
+import { printNoResourcesFound } from './result-lines.ts';
+import { fetchRolloutTargets, rolloutFlags } from './rollout.ts';
 
 export const statusFlags: FlagSpecs = {
   ...rolloutFlags,
@@ -36,15 +36,19 @@ export async function rolloutStatus(session: Session): Promise<void> {
   const { flags } = session;
   if (flags.int('revision') < 0)
     throw new CommandError(`revision must be a positive integer: ${flags.int('revision')}`);
-  const { infos, errors } = await rolledOut(session);
-  if (infos.length === 0 && errors.length === 0) return sayNothingFound(session);
-  await forEach(infos, errors, (info) =>
-    follow(session, info, patienceUntil(session, flags.micros('timeout'), WAIT_MINUTES_MAX)),
+  const { infos, errors } = await fetchRolloutTargets(session);
+  if (infos.length === 0 && errors.length === 0) return printNoResourcesFound(session);
+  await forEachCollectingErrors(infos, errors, (info) =>
+    follow(session, info, createWaitDeadline(session, flags.micros('timeout'), WAIT_MINUTES_MAX)),
   );
 }
 
 /** Watches the object, and prints its progress after each change, until the rollout is complete. */
-async function follow(session: Session, { type, name, namespace }: Info, deadline: Patience): Promise<void> {
+async function follow(
+  session: Session,
+  { type, name, namespace }: ResourceInfo,
+  deadline: WaitDeadline,
+): Promise<void> {
   const { sim } = session.environment;
   const progressOf = progress[type.kind];
   if (!progressOf)
@@ -79,7 +83,10 @@ async function follow(session: Session, { type, name, namespace }: Info, deadlin
       watch.stop();
     }
   }
-  throw deadline.isOver(`${type.plural}/${name} isn't rolled out`, 'timed out waiting for the condition');
+  throw deadline.timeoutError(
+    `${type.plural}/${name} isn't rolled out`,
+    'timed out waiting for the condition',
+  );
 }
 
 const progress: Readonly<Record<string, (object: never, revision: number) => Progress>> = {

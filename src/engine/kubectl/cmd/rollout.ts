@@ -7,14 +7,20 @@ import type { KubeObject } from '../../api/object.ts';
 import { rfc3339 } from '../../sim/time.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { reportingOf, writeQuery, writingFlags } from '../printers/reporting.ts';
-import { fileFlags, type Info, type Infos, infosOf, namesFiles } from '../resource/builder.ts';
-import { forEach } from '../resource/for-each.ts';
-import { changedAt, differences, patchObject } from '../resource/patch-objects.ts';
+import { createReporter, writeQuery, writingFlags } from '../printers/reporting.ts';
+import {
+  fetchInfos,
+  fileFlags,
+  hasFileFlags,
+  type ResourceInfo,
+  type ResourceInfos,
+} from '../resource/builder.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
+import { calculatePatch, patchObject, updateAtPath } from '../resource/patch-objects.ts';
 import type { Session } from '../session.ts';
 import type { Json } from './records.ts';
-import { prefixRefusal } from './requests.ts';
-import { sayNothingFound } from './result-lines.ts';
+import { prefixServerError } from './requests.ts';
+import { printNoResourcesFound } from './result-lines.ts';
 import { withoutFlags } from './shared-flags.ts';
 
 /** The flags that all `rollout` subcommands share. */
@@ -29,10 +35,10 @@ export const changeFlags: FlagSpecs = {
  * Fetches the objects that a `rollout` subcommand names. A type without a name selects all objects of that
  * type.
  */
-export async function rolledOut(session: Session): Promise<Infos> {
-  if (session.flags.args.length === 0 && !namesFiles(session))
+export async function fetchRolloutTargets(session: Session): Promise<ResourceInfos> {
+  if (session.flags.args.length === 0 && !hasFileFlags(session))
     throw new CommandError('required resource not specified');
-  return infosOf(session, session.flags.args, true);
+  return fetchInfos(session, session.flags.args, true);
 }
 
 export const pause = (session: Session): Promise<void> =>
@@ -58,20 +64,20 @@ export function restart(session: Session): Promise<void> {
     if (specOf(info)['paused'])
       throw new CommandError("can't restart paused deployment (run rollout resume first)");
     const path = ['spec', 'template', 'metadata', 'annotations'];
-    return changedAt(info.object as unknown as Json, path, (annotations) => ({
+    return updateAtPath(info.object as unknown as Json, path, (annotations) => ({
       ...annotations,
       'kubectl.kubernetes.io/restartedAt': now,
     })) as unknown as KubeObject;
   });
 }
 
-const specOf = ({ object }: Info): Json => (object as unknown as { spec: Json }).spec;
+const specOf = ({ object }: ResourceInfo): Json => (object as unknown as { spec: Json }).spec;
 
-async function change(session: Session, operation: string, wanted: (info: Info) => KubeObject) {
-  const { dryRun, report } = await reportingOf(session, true);
-  const { infos, errors } = await rolledOut(session);
-  if (infos.length === 0 && errors.length === 0) return sayNothingFound(session);
-  await forEach(infos, errors, async (info) => {
+async function change(session: Session, operation: string, wanted: (info: ResourceInfo) => KubeObject) {
+  const { dryRun, report } = await createReporter(session, true);
+  const { infos, errors } = await fetchRolloutTargets(session);
+  if (infos.length === 0 && errors.length === 0) return printNoResourcesFound(session);
+  await forEachCollectingErrors(infos, errors, async (info) => {
     const { type, name } = info;
     let object: KubeObject;
     try {
@@ -81,12 +87,12 @@ async function change(session: Session, operation: string, wanted: (info: Info) 
       const kind = type.plural + (type.group && `.${type.group}`);
       throw new CommandError(`error: ${kind} ${quote(name)} ${error.message}`);
     }
-    const patch = await differences(session, info, object);
+    const patch = await calculatePatch(session, info, object);
     if (Object.keys(patch).length === 0)
       throw new CommandError(
         `failed to create patch for ${name}: if restart has already been triggered within the past second, please wait before attempting to trigger another`,
       );
     const patching = patchObject(session, info, patch, writeQuery(session, dryRun));
-    report(await patching.catch(prefixRefusal('failed to patch: ')), operation);
+    report(await patching.catch(prefixServerError('failed to patch: ')), operation);
   });
 }

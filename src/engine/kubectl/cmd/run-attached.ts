@@ -12,12 +12,12 @@ import { CommandError, ExitError } from '../errors/errors.ts';
 import { isFailure } from '../errors/printed-error.ts';
 import type { Printer } from '../printers/printable.ts';
 import { writeQuery } from '../printers/reporting.ts';
-import { recorded } from '../resource/change-cause.ts';
-import { containerOf } from '../resource/pod-targets.ts';
-import { untilPod } from '../resource/wait-for-pod.ts';
-import { escaped } from '../rest/path-segment.ts';
+import { withChangeCause } from '../resource/change-cause.ts';
+import { pickContainer } from '../resource/pod-targets.ts';
+import { waitForPod } from '../resource/wait-for-pod.ts';
+import { escapePathSegment } from '../rest/path-segment.ts';
 import type { Session } from '../session.ts';
-import { policyOf } from './delete-options.ts';
+import { parseCascadeFlag } from './delete-options.ts';
 import { attachTo } from './exec.ts';
 import { hasEnded, podPath } from './pods.ts';
 import { sendDelete, sendGet, sendPost } from './requests.ts';
@@ -71,7 +71,7 @@ async function expose(session: Session, dryRun: DryRun): Promise<KubeObject> {
   const port = parsePort(flags.get('port'));
   const labels = flags.get('labels') && parseLabels(flags.get('labels'));
   const namespace = flags.get('namespace');
-  const service = recorded(session, {
+  const service = withChangeCause(session, {
     kind: 'Service',
     apiVersion: 'v1',
     metadata: { name, ...(dryRun === 'client' && namespace && { namespace }), ...(labels && { labels }) },
@@ -79,7 +79,7 @@ async function expose(session: Session, dryRun: DryRun): Promise<KubeObject> {
     status: { loadBalancer: {} },
   });
   if (dryRun === 'client') return service;
-  const path = `/api/v1/namespaces/${escaped(session.namespace)}/services`;
+  const path = `/api/v1/namespaces/${escapePathSegment(session.namespace)}/services`;
   const body = flags.on('save-config') ? typedWithLastApplied(service) : service;
   return sendPost(session, path, body, { query: writeQuery(session, dryRun) });
 }
@@ -90,8 +90,8 @@ const isReady = ({ status }: Pod): boolean =>
 
 async function follow(session: Session, { metadata }: Pod): Promise<void> {
   const { flags } = session;
-  const pod = await untilPod(session, metadata, (now) => hasEnded(now) || isReady(now));
-  const container = containerOf(session, pod, '');
+  const pod = await waitForPod(session, metadata, (now) => hasEnded(now) || isReady(now));
+  const container = pickContainer(session, pod, '');
   const printLog = async (): Promise<void> => {
     const text = await sendGet(session, `${podPath(pod)}/log`, { query: { container }, client: 'stream' });
     if (typeof text === 'string') session.stdout += text;
@@ -113,7 +113,7 @@ async function follow(session: Session, { metadata }: Pod): Promise<void> {
   const restart = flags.get('restart') || (flags.on('stdin') ? 'OnFailure' : 'Always');
   if (flags.on('leave-stdin-open') || !['Never', 'OnFailure'].includes(restart)) return;
   const isDone = (now: Pod) => (restart === 'Never' ? hasEnded(now) : now.status?.phase === 'Succeeded');
-  exitWithContainerCode(session, await untilPod(session, metadata, isDone));
+  exitWithContainerCode(session, await waitForPod(session, metadata, isDone));
 }
 
 /** Ends the command with the container's exit code. */
@@ -128,7 +128,7 @@ function exitWithContainerCode(session: Session, { metadata, status }: Pod): voi
 
 /** Deletes the Pod or its Service for `--rm`. */
 async function remove(session: Session, { kind, metadata }: KubeObject): Promise<void> {
-  const propagationPolicy = policyOf(session.flags);
+  const propagationPolicy = parseCascadeFlag(session.flags);
   const { name, namespace } = metadata;
   const path = `/api/v1/namespaces/${namespace}/${kind.toLowerCase()}s/${name}`;
   session.interrupted = false;

@@ -4,12 +4,12 @@ import type { KubeObject } from '../../api/object.ts';
 import { millis, seconds } from '../../sim/time.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { patienceUntil } from '../errors/wait-limit.ts';
-import { reportingOf, writingFlags } from '../printers/reporting.ts';
-import { fileFlags, type Info, writtenOrNamed } from '../resource/builder.ts';
-import { recorded } from '../resource/change-cause.ts';
-import { forEach } from '../resource/for-each.ts';
-import { changedAt, patchObject } from '../resource/patch-objects.ts';
+import { createWaitDeadline } from '../errors/wait-limit.ts';
+import { createReporter, writingFlags } from '../printers/reporting.ts';
+import { fileFlags, type ResourceInfo, readOrFetchInfos } from '../resource/builder.ts';
+import { withChangeCause } from '../resource/change-cause.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
+import { patchObject, updateAtPath } from '../resource/patch-objects.ts';
 import { resourcePath } from '../resource/resources.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
@@ -37,29 +37,30 @@ export async function scale(session: Session): Promise<void> {
     throw new CommandError(
       'The --replicas=COUNT flag is required, and COUNT must be greater than or equal to 0',
     );
-  const { dryRun, report } = await reportingOf(session);
-  const { infos, errors } = await writtenOrNamed(session, flags.args);
+  const { dryRun, report } = await createReporter(session);
+  const { infos, errors } = await readOrFetchInfos(session, flags.args);
   if (flags.get('resource-version') && infos.length > 1)
     throw new CommandError('cannot use --resource-version with multiple resources');
   if (infos.length === 0 && errors.length === 0) throw new CommandError('no objects passed to scale');
   session.accept = accept.any;
-  await forEach(infos, errors, async (info) => {
+  await forEachCollectingErrors(infos, errors, async (info) => {
     if (dryRun !== 'client') await scaleTo(session, info, replicas, dryRun === 'server');
     if (dryRun === 'none' && flags.micros('timeout') > 0) await untilScaled(session, info, replicas);
-    if (flags.on('record') && dryRun === 'none') await patchObject(session, info, recorded(session, {}), {});
+    if (flags.on('record') && dryRun === 'none')
+      await patchObject(session, info, withChangeCause(session, {}), {});
     const { group } = info.type;
     const spec = (value: object) => ({ ...value, replicas });
     const scaled = ['', 'apps'].includes(group)
-      ? changedAt(info.object as never, ['spec'], spec)
+      ? updateAtPath(info.object as never, ['spec'], spec)
       : info.object;
     report(scaled as KubeObject, 'scaled');
   });
 }
 
-const scalePath = ({ type, name, namespace }: Info): string =>
+const scalePath = ({ type, name, namespace }: ResourceInfo): string =>
   `${resourcePath({ type, name }, namespace)}/scale`;
 
-async function scaleTo(session: Session, info: Info, replicas: number, dry: boolean): Promise<void> {
+async function scaleTo(session: Session, info: ResourceInfo, replicas: number, dry: boolean): Promise<void> {
   const { flags } = session;
   const path = scalePath(info);
   const query = dry ? { dryRun: 'All' } : {};
@@ -84,14 +85,14 @@ async function scaleTo(session: Session, info: Info, replicas: number, dry: bool
  * Waits until the object has `replicas` Pods, or is scaled to another size. Polls once a second, like the
  * real kubectl.
  */
-async function untilScaled(session: Session, info: Info, replicas: number): Promise<void> {
+async function untilScaled(session: Session, info: ResourceInfo, replicas: number): Promise<void> {
   const { sim } = session.environment;
-  const deadline = patienceUntil(session, session.flags.micros('timeout'));
+  const deadline = createWaitDeadline(session, session.flags.micros('timeout'));
   for (;;) {
     const { spec, status } = await session.request<Scale>({ method: 'GET', path: scalePath(info) });
     if (spec.replicas !== replicas || status.replicas === replicas) return;
     if (sim.now + seconds(1) > deadline.until)
-      throw deadline.isOver(
+      throw deadline.timeoutError(
         `${info.type.plural}/${info.name} has ${status.replicas} of ${replicas} Pods`,
         `timed out waiting for ${quote(info.name)} to be synced`,
       );

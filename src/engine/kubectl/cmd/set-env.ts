@@ -10,7 +10,7 @@ import { ownValue } from '../../api/own-value.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { invalidVariableName } from '../create/data-sources.ts';
 import { CommandError } from '../errors/errors.ts';
-import { type Info, infosOf, namesFiles } from '../resource/builder.ts';
+import { fetchInfos, hasFileFlags, type ResourceInfo } from '../resource/builder.ts';
 import { changeEach, withPodSpec } from '../resource/patch-objects.ts';
 import { refuseMixedForms } from '../resource/targets.ts';
 import { accept } from '../rest/media-types.ts';
@@ -48,7 +48,7 @@ export async function setEnv(session: Session): Promise<void> {
       `all resources must be specified before environment changes: ${flags.args.join(' ')}`,
     );
   refuseMixedForms(resources);
-  if (resources.length === 0 && !namesFiles(session))
+  if (resources.length === 0 && !hasFileFlags(session))
     throw new CommandError(
       'one or more resources must be specified as <resource> <name> or <resource>/<name>',
     );
@@ -60,7 +60,7 @@ export async function setEnv(session: Session): Promise<void> {
     ...one,
     name: prefix + one.name,
   }));
-  const found = await infosOf(session, resources);
+  const found = await fetchInfos(session, resources);
   const listings: [KubeObject, container: string, env: readonly EnvVar[]][] = [];
   await changeEach(session, found, {
     operation: 'env updated',
@@ -115,7 +115,7 @@ async function fetchSourceVariables(session: Session): Promise<EnvVar[]> {
   const from = flags.get('from');
   if (!from) return [];
   const wanted = listFlag(flags, 'keys');
-  const { infos, errors } = await infosOf(session, [from]);
+  const { infos, errors } = await fetchInfos(session, [from]);
   if (errors[0]) throw errors[0];
   return infos.flatMap(({ type, name, object }) => {
     const reference = { ConfigMap: 'configMapKeyRef', Secret: 'secretKeyRef' }[type.kind];
@@ -140,7 +140,7 @@ function updateEnv(before: readonly EnvVar[], { set, removed }: Variables): EnvV
   return [...kept, ...added.filter(({ name }) => !removed.includes(name))];
 }
 
-function refuseOverwrites(info: Info, before: readonly EnvVar[], set: readonly EnvVar[]): void {
+function refuseOverwrites(info: ResourceInfo, before: readonly EnvVar[], set: readonly EnvVar[]): void {
   for (const { name, value } of set) {
     const current = before.find((one) => one.name === name);
     if (current && current.value !== value)

@@ -7,11 +7,11 @@ import { compareQuantities, isQuantity } from '../../api/quantities.ts';
 import type { Subject } from '../../api/types/rbac-v1.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { parsePairs } from '../command-line/pairs.ts';
-import { resourcesAndPairs } from '../command-line/resources-and-pairs.ts';
+import { splitResourcesAndPairs } from '../command-line/resources-and-pairs.ts';
 import { CommandError } from '../errors/errors.ts';
 import { writingFlags } from '../printers/reporting.ts';
-import { fileFlags, infosOf, MISSING, namesFiles } from '../resource/builder.ts';
-import { changedAt, changeEach, withPodSpec } from '../resource/patch-objects.ts';
+import { fetchInfos, fileFlags, hasFileFlags, MISSING_RESOURCE_MESSAGE } from '../resource/builder.ts';
+import { changeEach, updateAtPath, withPodSpec } from '../resource/patch-objects.ts';
 import type { Session } from '../session.ts';
 import type { Json, StringMap } from './records.ts';
 import { withoutFlags } from './shared-flags.ts';
@@ -52,13 +52,13 @@ export function matchesContainer(pattern: string): (name: string) => boolean {
 export const setImageFlags = commonFlags;
 
 export async function setImage(session: Session): Promise<void> {
-  const { resources, pairs } = resourcesAndPairs(session.flags.args, 'image');
+  const { resources, pairs } = splitResourcesAndPairs(session.flags.args, 'image');
   const { changes } = parsePairs(pairs, 'image', false);
   const images = Object.entries(changes);
   if (session.flags.on('all') && session.flags.get('selector'))
     throw new CommandError('cannot set --all and --selector at the same time');
-  if (resources.length === 0 && !namesFiles(session)) throw new CommandError(MISSING);
-  const found = await infosOf(session, resources);
+  if (resources.length === 0 && !hasFileFlags(session)) throw new CommandError(MISSING_RESOURCE_MESSAGE);
+  const found = await fetchInfos(session, resources);
   if (images.length === 0) throw new CommandError('at least one image update is required');
   if (images.length > 1 && '*' in changes)
     throw new CommandError(
@@ -89,8 +89,8 @@ export const setResourcesFlags: FlagSpecs = {
 
 export async function setResources(session: Session): Promise<void> {
   const { flags } = session;
-  const found = await infosOf(session, flags.args);
-  const [limits, requests] = ['limits', 'requests'].map((name) => resourceList(flags.get(name)));
+  const found = await fetchInfos(session, flags.args);
+  const [limits, requests] = ['limits', 'requests'].map((name) => parseResourceList(flags.get(name)));
   if (!flags.get('limits') && !flags.get('requests'))
     throw new CommandError(
       'you must specify an update to requests or limits (in the form of --requests/--limits)',
@@ -120,7 +120,7 @@ export async function setResources(session: Session): Promise<void> {
  * Parses a list such as `cpu=100m,memory=256Mi`. Returns undefined for ''. Source:
  * pkg/generate/versioned/run.go, `populateResourceListV1`.
  */
-export function resourceList(spec: string): StringMap | undefined {
+export function parseResourceList(spec: string): StringMap | undefined {
   if (spec === '') return undefined;
   return Object.fromEntries(
     spec.split(',').map((part) => {
@@ -142,7 +142,7 @@ export async function setServiceAccount(session: Session): Promise<void> {
   const words = session.flags.args;
   const name = words.at(-1);
   if (name === undefined) throw new CommandError('serviceaccount is required');
-  await changeEach(session, await infosOf(session, words.slice(0, -1)), {
+  await changeEach(session, await fetchInfos(session, words.slice(0, -1)), {
     operation: 'serviceaccount updated',
     failure: 'failed to patch ServiceAccountName ',
     change: (info) => withPodSpec(info, (spec) => ({ ...spec, serviceAccountName: name })),
@@ -161,7 +161,7 @@ export async function setSelector(session: Session): Promise<void> {
   if (text === undefined) throw new CommandError('one selector is required');
   const [, key, operator = '', values = ''] = /([^\s,]+) +(in|notin) *\((.*?)\)/.exec(text) ?? [];
   const { changes } = parsePairs(key ? [] : text.split(','), 'selector', false);
-  await changeEach(session, await infosOf(session, words.slice(0, -1)), {
+  await changeEach(session, await fetchInfos(session, words.slice(0, -1)), {
     operation: 'selector updated',
     change: ({ type, object }) => {
       if (type.kind !== 'Service')
@@ -170,7 +170,7 @@ export async function setSelector(session: Session): Promise<void> {
         throw new CommandError(
           `match expression [{${key} ${operator === 'in' ? 'In' : 'NotIn'} [${values.split(/, */).sort().join(' ')}]}] not supported on this object`,
         );
-      return changedAt(object as unknown as Json, ['spec', 'selector'], () => changes) as never;
+      return updateAtPath(object as unknown as Json, ['spec', 'selector'], () => changes) as never;
     },
   });
 }
@@ -185,7 +185,7 @@ export const setSubjectFlags: FlagSpecs = {
 export async function setSubject(session: Session): Promise<void> {
   const { flags, namespace } = session;
   const subjects = subjectsOf(session, namespace);
-  const found = await infosOf(session, flags.args);
+  const found = await fetchInfos(session, flags.args);
   if (subjects.length === 0)
     throw new CommandError('you must specify at least one value of user, group or serviceaccount');
   await changeEach(session, found, {

@@ -5,12 +5,12 @@ import type { KubeObject } from '../../api/object.ts';
 import { labelValueErrors, qualifiedNameErrors } from '../../api/validation/names.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError, usageError } from '../errors/errors.ts';
-import { reportingOf, writeQuery, writingFlags } from '../printers/reporting.ts';
-import { type Info, infosOf } from '../resource/builder.ts';
-import { withoutPrefix, withTypes } from '../resource/discovery.ts';
-import { forEach } from '../resource/for-each.ts';
+import { createReporter, writeQuery, writingFlags } from '../printers/reporting.ts';
+import { fetchInfos, type ResourceInfo } from '../resource/builder.ts';
+import { rethrowWithoutPrefix, withTypes } from '../resource/discovery.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
 import { fieldValidation } from '../resource/manifests.ts';
-import { differences, patchObject } from '../resource/patch-objects.ts';
+import { calculatePatch, patchObject } from '../resource/patch-objects.ts';
 import { findType } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
 
@@ -39,7 +39,7 @@ export async function taint(session: Session): Promise<void> {
     throw new CommandError('one or more resources must be specified as <resource> <name>');
   if (words.length === 0) throw new CommandError('at least one taint update is required');
   const { added, removed } = parseTaints(words, command);
-  const type = await withTypes(session, (types) => findType(kind, types)).catch(withoutPrefix);
+  const type = await withTypes(session, (types) => findType(kind, types)).catch(rethrowWithoutPrefix);
   if (type.kind !== 'Node')
     throw new CommandError(`invalid resource type ${kind}, only node types are supported`);
   const both = removed.filter(({ key, effect }) =>
@@ -51,21 +51,21 @@ export async function taint(session: Session): Promise<void> {
     );
   if (names.length === 0 && !flags.on('all') && !flags.get('selector'))
     throw new CommandError("at least one resource name must be specified since 'all' parameter is not set");
-  const { dryRun, report } = await reportingOf(session, true, false);
-  const { infos, errors } = await infosOf(session, ['nodes', ...names]);
-  await forEach(infos, errors, async (info) => {
+  const { dryRun, report } = await createReporter(session, true, false);
+  const { infos, errors } = await fetchInfos(session, ['nodes', ...names]);
+  await forEachCollectingErrors(infos, errors, async (info) => {
     const { taints, operation } = applyTaintChanges(info, added, removed, flags.on('overwrite'));
     const { spec } = info.object as unknown as Node;
     const wanted = { ...info.object, spec: { ...spec, taints } } as KubeObject;
     if (dryRun === 'client') return report(wanted, operation);
-    const patch = await differences(session, info, wanted);
+    const patch = await calculatePatch(session, info, wanted);
     const query = { ...writeQuery(session, dryRun), fieldValidation: fieldValidation(session) };
     report(await patchObject(session, info, patch, query), operation);
   });
 }
 
 function applyTaintChanges(
-  info: Info,
+  info: ResourceInfo,
   added: readonly Taint[],
   removed: readonly TaintToRemove[],
   overwrites: boolean,

@@ -10,7 +10,7 @@ import { discoverGroups } from '../resource/discovery.ts';
 import type { Session } from '../session.ts';
 import { omitEmpty, sortByKey } from './records.ts';
 import { sendGet } from './requests.ts';
-import { sayNothingFound } from './result-lines.ts';
+import { printNoResourcesFound } from './result-lines.ts';
 
 const commonFlags: FlagSpecs = {
   'no-headers': { kind: 'bool' },
@@ -95,7 +95,7 @@ export async function topPod(session: Session): Promise<void> {
   const everywhere = flags.on('all-namespaces');
   const path = everywhere ? '/pods' : `/namespaces/${session.namespace}/pods`;
   const metrics = await fetchMetrics<PodMetrics>(session, path);
-  if (metrics.length === 0) return sayNothingFound(session);
+  if (metrics.length === 0) return printNoResourcesFound(session);
   const pods = metrics.map(({ metadata: { name = '', namespace = '' }, containers }) => {
     return { name, namespace, containers, usage: total(containers) };
   });

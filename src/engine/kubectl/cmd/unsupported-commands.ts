@@ -7,4 +7,4 @@ const commands: ReadonlyMap<string, string> = new Map([
   ['plugin', 'kubectl plugin looks for programs on your own machine, and this page has none.'],
 ]);
 
-export const notHere = (command: string): string | undefined => commands.get(command);
+export const describeUnsupportedCommand = (command: string): string | undefined => commands.get(command);

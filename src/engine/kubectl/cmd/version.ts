@@ -5,7 +5,7 @@ import { toYaml } from '../../api/encoding/yaml.ts';
 import { KUBERNETES_VERSION, MINOR_VERSION } from '../../api/kubernetes-version.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { wrapped } from '../errors/printed-error.ts';
+import { withErrorPrefix } from '../errors/printed-error.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 import { sendGet } from './requests.ts';
@@ -52,7 +52,7 @@ export async function version(session: Session): Promise<void> {
  * Implements `--match-server-version`: throws unless the server was built from the same commit as kubectl.
  */
 export async function matchVersion(session: Session): Promise<void> {
-  const server = await wrapped("couldn't read version from server: ", fetchServerVersion(session));
+  const server = await withErrorPrefix("couldn't read version from server: ", fetchServerVersion(session));
   const compared = ['gitVersion', 'gitCommit', 'gitTreeState'] as const;
   if (compared.every((key) => server[key] === clientVersion[key])) return;
   throw new CommandError(

@@ -11,22 +11,22 @@ import { ifFound, isNotFound, notFound, StatusError } from '../../api/status.ts'
 import { millis } from '../../sim/time.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { type Patience, patienceUntil } from '../errors/wait-limit.ts';
-import { JsonPath, relaxed } from '../printers/jsonpath.ts';
-import { outputFlags, printerFor } from '../printers/output.ts';
+import { createWaitDeadline, type WaitDeadline } from '../errors/wait-limit.ts';
+import { JsonPath, normalizeJsonPath } from '../printers/jsonpath.ts';
+import { loadPrinter, outputFlags } from '../printers/output.ts';
 import {
   fileFlags,
-  inFiles,
-  namesFiles,
+  hasFileFlags,
+  missingResourceError,
   namespaceOf,
-  nothingNamed,
+  readFileTargets,
   readTarget,
   selectionFlags,
 } from '../resource/builder.ts';
-import { forEach } from '../resource/for-each.ts';
-import { eventsOf } from '../resource/informer.ts';
-import { type ResourceType, resourcePath, type Target } from '../resource/resources.ts';
-import { targetsOf } from '../resource/targets.ts';
+import { forEachCollectingErrors } from '../resource/for-each.ts';
+import { watchObject } from '../resource/informer.ts';
+import { type ResourceTarget, type ResourceType, resourcePath } from '../resource/resources.ts';
+import { resolveTargets } from '../resource/targets.ts';
 import type { Session } from '../session.ts';
 import type { StringMap } from './records.ts';
 import { sendGet } from './requests.ts';
@@ -63,33 +63,42 @@ export async function wait(session: Session): Promise<void> {
   const conditions = forValues.map(parseCondition);
   if (conditions.length === 0) throw new CommandError('unrecognized condition: []');
   const deletes = conditions.includes('delete');
-  const printer = await printerFor(session, { sorted: true });
-  if (flags.args.length === 0 && !namesFiles(session)) throw nothingNamed(session);
+  const printer = await loadPrinter(session, { sorted: true });
+  if (flags.args.length === 0 && !hasFileFlags(session)) throw missingResourceError(session);
   const errors: Error[] = [];
-  const targets = namesFiles(session)
-    ? await inFiles(session, flags.args, errors)
-    : await targetsOf(session, flags.args);
+  const targets = hasFileFlags(session)
+    ? await readFileTargets(session, flags.args, errors)
+    : await resolveTargets(session, flags.args);
   // With a timeout of zero, kubectl only checks once.
   const deadline =
-    flags.micros('timeout') === 0 ? undefined : patienceUntil(session, flags.micros('timeout'));
+    flags.micros('timeout') === 0 ? undefined : createWaitDeadline(session, flags.micros('timeout'));
   if (conditions.includes('create')) await waitUntilCreated(session, targets, deadline);
   let visited = 0;
-  await forEach(visit(session, targets, errors, deletes), errors, async ({ object, type }) => {
-    visited++;
-    const { name = '', namespace = '', uid } = object.metadata;
-    const subject = { type, name, namespace, ...(uid && { uid }) };
-    let met = object;
-    for (const condition of conditions) {
-      if (condition === 'delete') await untilGone(session, subject, deadline);
-      else if (condition !== 'create') met = await waitUntilMet(session, subject, condition, deadline);
-      printResult(session, printer, met, 'condition met');
-    }
-  });
+  await forEachCollectingErrors(
+    visit(session, targets, errors, deletes),
+    errors,
+    async ({ object, type }) => {
+      visited++;
+      const { name = '', namespace = '', uid } = object.metadata;
+      const subject = { type, name, namespace, ...(uid && { uid }) };
+      let met = object;
+      for (const condition of conditions) {
+        if (condition === 'delete') await waitUntilGone(session, subject, deadline);
+        else if (condition !== 'create') met = await waitUntilMet(session, subject, condition, deadline);
+        printResult(session, printer, met, 'condition met');
+      }
+    },
+  );
   if (visited === 0 && !deletes) throw new CommandError('no matching resources found');
 }
 
 /** Reads each of the objects that the command names. */
-async function* visit(session: Session, targets: readonly Target[], errors: Error[], mayBeGone: boolean) {
+async function* visit(
+  session: Session,
+  targets: readonly ResourceTarget[],
+  errors: Error[],
+  mayBeGone: boolean,
+) {
   for (const target of targets) {
     try {
       for (const object of await readTarget(session, target, namespaceOf(target)))
@@ -137,7 +146,7 @@ function jsonPathCondition(input: string): Condition {
     );
   }
   if (expression === '') throw new CommandError('jsonpath expression cannot be empty');
-  const template = relaxed(expression);
+  const template = normalizeJsonPath(expression);
   if (expected !== undefined && /^['"]*$/.test(expected)) {
     throw new CommandError(
       "jsonpath wait has to have a value after equal sign, like --for=jsonpath='{.status.readyReplicas}'=3",
@@ -161,7 +170,11 @@ function jsonPathCondition(input: string): Condition {
 /** Splits `EXPRESSION=VALUE` at a single `=`. A `==` is part of a JSONPath filter, and doesn't split. */
 const splitAtEquals = (input: string): string[] => input.split(/(?<=(?:^|[^=])(?:==)*)=(?!=)/);
 
-async function waitUntilCreated(session: Session, targets: readonly Target[], deadline?: Patience) {
+async function waitUntilCreated(
+  session: Session,
+  targets: readonly ResourceTarget[],
+  deadline?: WaitDeadline,
+) {
   const { sim } = session.environment;
   for (;;) {
     try {
@@ -174,7 +187,7 @@ async function waitUntilCreated(session: Session, targets: readonly Target[], de
     const timedOut = 'timed out waiting for the condition';
     if (deadline === undefined) throw new CommandError(timedOut);
     if (sim.now + CREATE_POLL_MICROS >= deadline.until)
-      throw deadline.isOver(
+      throw deadline.timeoutError(
         `${targets.map(({ type, name }) => `${type.plural}/${name}`).join(', ')} doesn't exist yet`,
         timedOut,
       );
@@ -182,7 +195,12 @@ async function waitUntilCreated(session: Session, targets: readonly Target[], de
   }
 }
 
-async function waitUntilMet(session: Session, subject: Subject, condition: Condition, deadline?: Patience) {
+async function waitUntilMet(
+  session: Session,
+  subject: Subject,
+  condition: Condition,
+  deadline?: WaitDeadline,
+) {
   if (deadline === undefined) {
     const now = await read(session, subject);
     if (condition(now)) return now;
@@ -199,7 +217,11 @@ async function waitUntilMet(session: Session, subject: Subject, condition: Condi
 }
 
 /** Waits until the object is deleted. A new object with the same name doesn't count. */
-export async function untilGone(session: Session, subject: Subject, deadline?: Patience): Promise<void> {
+export async function waitUntilGone(
+  session: Session,
+  subject: Subject,
+  deadline?: WaitDeadline,
+): Promise<void> {
   const isOther = (now: KubeObject): boolean => subject.uid !== undefined && now.metadata.uid !== subject.uid;
   const current = await ifFound(read(session, subject));
   if (!current || isOther(current)) return;
@@ -237,18 +259,18 @@ function whyStillThere(object: KubeObject | undefined): string {
 async function watchUntil(
   session: Session,
   subject: Subject,
-  deadline: Patience,
+  deadline: WaitDeadline,
   done: (change: string, object: KubeObject) => boolean,
   state: () => string,
 ): Promise<KubeObject> {
   const { explain } = session.environment;
   const path = resourcePath({ type: subject.type }, subject.namespace);
   const informed = { path, name: subject.name, goType: '*unstructured.Unstructured' } as const;
-  for await (const { type, object } of eventsOf(session, informed, deadline.until))
+  for await (const { type, object } of watchObject(session, informed, deadline.until))
     if (done(type, object)) return object;
   const why = await explain?.(subject.type.plural, subject.namespace, subject.name);
   const more = why ? `\n${why}` : '';
-  throw deadline.isOver(
+  throw deadline.timeoutError(
     `${formatSubject(subject)} ${state()}`,
     `timed out waiting for the condition on ${formatSubject(subject)}${more}`,
   );

@@ -2,7 +2,7 @@
 
 import { ownValue } from '../../api/own-value.ts';
 import { creatable } from '../create/creatable.ts';
-import { bareOf, type FlagSpecs } from './flags.ts';
+import { bareValueOf, type FlagSpecs } from './flags.ts';
 import { globalFlags } from './global-flags.ts';
 import { leadsToVerb } from './verbs.ts';
 
@@ -49,7 +49,7 @@ export function verbIndex(words: readonly string[], globals: FlagSpecs): number 
       ? ownValue(globals, word.slice(2))
       : Object.values(globals).find((candidate) => candidate.short === word[1]);
     const takesNext = word.startsWith('--') || word.length === 2;
-    if (takesNext && (!spec || bareOf(spec) === undefined)) at++;
+    if (takesNext && (!spec || bareValueOf(spec) === undefined)) at++;
   }
   return -1;
 }

@@ -1,7 +1,7 @@
 import { CommandError } from '../errors/errors.ts';
 import { klog } from '../errors/klog.ts';
 import type { Session } from '../session.ts';
-import { boolOf } from './flags.ts';
+import { parseGoBool } from './flags.ts';
 
 /** The value of `--dry-run`. With `server`, the API server checks the request but stores nothing. */
 export type DryRun = 'none' | 'client' | 'server';
@@ -14,11 +14,11 @@ export const dryRunNote: Readonly<Record<DryRun, string>> = {
 };
 
 /** Reads `--dry-run`, including its deprecated forms. Source: `cmdutil.GetDryRunStrategy`. */
-export function dryRunOf(session: Session): DryRun {
+export function parseDryRun(session: Session): DryRun {
   // A command that doesn't have the flag always writes.
   const value = session.flags.changed('dry-run') ? session.flags.get('dry-run') : 'none';
   if (value === 'none' || value === 'client' || value === 'server') return value;
-  const truth = boolOf(value);
+  const truth = parseGoBool(value);
   if (truth !== undefined) {
     const strategy = truth ? 'client' : 'none';
     const warning = `--dry-run=${value} is deprecated (boolean value) and can be replaced with --dry-run=${strategy}.`;

@@ -1,12 +1,12 @@
 /** Parses flag values such as numbers and durations, the way Go does. */
 
 import { durationError } from '../../api/encoding/go-duration.ts';
-import { boolOf, quote, type ValueReader } from './flags.ts';
+import { parseGoBool, quote, type ValueReader } from './flags.ts';
 
-export const readValue: ValueReader = (kind, value, flag) => {
+export const parseFlagValue: ValueReader = (kind, value, flag) => {
   const number = kind === 'int' ? parseGoInt(value) : undefined;
   const error =
-    (kind === 'bool' && boolOf(value) === undefined && syntaxError('Bool', value)) ||
+    (kind === 'bool' && parseGoBool(value) === undefined && syntaxError('Bool', value)) ||
     (kind === 'int' && intError(value, number)) ||
     (kind === 'duration' && durationError(value)) ||
     (flag === '--vmodule' && modulesError(value));

@@ -72,7 +72,7 @@ export class Flags {
   }
 
   on(name: string): boolean {
-    return boolOf(this.get(name)) ?? false;
+    return parseGoBool(this.get(name)) ?? false;
   }
 
   int(name: string): number {
@@ -92,7 +92,7 @@ export class Flags {
 }
 
 /** Parses a boolean like Go's `strconv.ParseBool`. Returns undefined if the text is invalid. */
-export const boolOf = (text: string): boolean | undefined =>
+export const parseGoBool = (text: string): boolean | undefined =>
   /^(1|t|T|true|True|TRUE)$/.test(text) || (/^(0|f|F|false|False|FALSE)$/.test(text) ? false : undefined);
 
 /** Parses the words after the verb. `command` is the command's full name, for error messages. */
@@ -130,7 +130,7 @@ function parseLong(flags: Flags, specs: FlagSpecs, word: string, next: string | 
   if (name === '' || name.startsWith('-')) throw new Error(`bad flag syntax: ${word}`);
   const spec = Object.hasOwn(specs, name) ? specs[name] : undefined;
   if (!spec) throw new Error(`unknown flag: ${word.split('=')[0]}`);
-  const value = equals >= 0 ? word.slice(equals + 1) : bareOf(spec);
+  const value = equals >= 0 ? word.slice(equals + 1) : bareValueOf(spec);
   const text = value ?? next;
   if (text === undefined) throw new Error(`flag needs an argument: --${name}`);
   flags.set(name, spec, text);
@@ -152,7 +152,7 @@ function parseShort(flags: Flags, specs: FlagSpecs, word: string, next: string |
         `unknown shorthand flag: '${String.fromCharCode(utf8(word.slice(at))[0] ?? 0)}' in -${word.slice(at)}`,
       );
     const hasEquals = rest.length > 1 && rest.startsWith('=');
-    const bare = bareOf(spec);
+    const bare = bareValueOf(spec);
     if (bare !== undefined && !hasEquals) {
       flags.set(name, spec, bare);
       continue;
@@ -166,7 +166,8 @@ function parseShort(flags: Flags, specs: FlagSpecs, word: string, next: string |
 }
 
 /** Returns the value of a flag that's typed without one, or undefined if the flag requires a value. */
-export const bareOf = (spec: FlagSpec): string | undefined => (spec.kind === 'bool' ? 'true' : spec.bare);
+export const bareValueOf = (spec: FlagSpec): string | undefined =>
+  spec.kind === 'bool' ? 'true' : spec.bare;
 
 /** Quotes a string like Go's `%q`. */
 export const quote = (text: string): string => `"${Array.from(text, goEscape).join('')}"`;

@@ -3,15 +3,15 @@
 import { goJson } from '../../api/encoding/go-values.ts';
 import { StatusError } from '../../api/status.ts';
 import type { Simulation } from '../../sim/simulation.ts';
-import { notHere } from '../cmd/unsupported-commands.ts';
+import { describeUnsupportedCommand } from '../cmd/unsupported-commands.ts';
 import { AggregateCommandError, CommandError, WrongArguments } from '../errors/errors.ts';
-import { verbose } from '../errors/klog.ts';
+import { logVerbose } from '../errors/klog.ts';
 import { PrintedError } from '../errors/printed-error.ts';
 import { accept, acceptOf } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 import type { CommandOptions } from '../terminal/terminal.ts';
 import { findCommand } from './command-path.ts';
-import { readValue } from './flag-values.ts';
+import { parseFlagValue } from './flag-values.ts';
 import { type FlagSpecs, parseFlags } from './flags.ts';
 import { globalFlags } from './global-flags.ts';
 import type { Invocation } from './verb.ts';
@@ -25,7 +25,7 @@ const commandsWithRecordFlag =
 const profiles = /^(|none|allocs|block|cpu|goroutine|heap|mutex|threadcreate|trace)$/;
 
 /** Finds and loads a command line's verb, and parses its flags. Throws a CommandError if either is invalid. */
-export async function invocationOf(
+export async function parseInvocation(
   words: readonly string[],
   options: CommandOptions,
   sim: Pick<Simulation, 'load'>,
@@ -34,23 +34,26 @@ export async function invocationOf(
     [...Object.keys({ ...options.files, ...options.env }), ...words].join(),
   );
   const preferences = mayHaveKuberc
-    ? (await sim.load(() => import('../kuberc/kuberc.ts'))).preferred(words, options)
+    ? (await sim.load(() => import('../kuberc/kuberc.ts'))).applyPreferences(words, options)
     : undefined;
   const { name, rest } = preferences?.path ?? findCommand(words);
   const command = `kubectl ${preferences?.alias ?? name}`.trim();
   const verb = hasVerb(name)
     ? await loadVerb(name, sim)
-    : (await sim.load(() => import('./unknown-command.ts'))).group(name, rest);
+    : (await sim.load(() => import('./unknown-command.ts'))).createGroupVerb(name, rest);
   const specs: FlagSpecs = {
     ...globalFlags,
     ...verb.flags,
     ...(commandsWithRecordFlag.test(name) && { record: { kind: 'bool' } }),
   };
-  const flags = parseFlags(rest, specs, command, readValue);
+  const flags = parseFlags(rest, specs, command, parseFlagValue);
   preferences?.setDefaults(flags, specs);
   const helpText = async (): Promise<string> => {
-    const { helpOf } = await sim.load(() => import('../help/help.ts'));
-    return helpOf(name ? name.split(' ') : flags.args.filter((word) => notHere(word)), sim);
+    const { buildHelp } = await sim.load(() => import('../help/help.ts'));
+    return buildHelp(
+      name ? name.split(' ') : flags.args.filter((word) => describeUnsupportedCommand(word)),
+      sim,
+    );
   };
   const help = flags.on('help') && (await helpText());
   const body = async (session: Session): Promise<void> => {
@@ -85,7 +88,7 @@ function logError(session: Session, error: unknown): void {
   else if (error instanceof StatusError && error.status.reason !== 'Invalid') {
     const { kind: _kind, apiVersion: _version, ...status } = error.status;
     const shown = session.accept === accept.json ? error.status : status;
-    verbose(session, 4, 'helpers.go:246', `server response object: %s[${goJson(shown, '  ', false)}]`);
+    logVerbose(session, 4, 'helpers.go:246', `server response object: %s[${goJson(shown, '  ', false)}]`);
   } else if (error instanceof PrintedError && error.printed !== error.message)
-    verbose(session, 4, 'helpers.go:264', `Connection error: ${error.message.replace(/"(.*?)"/, '$1')}`);
+    logVerbose(session, 4, 'helpers.go:264', `Connection error: ${error.message.replace(/"(.*?)"/, '$1')}`);
 }

@@ -11,7 +11,7 @@ const isPair = (word: string): boolean =>
  * Splits the arguments into resources (`pod nginx`) and pairs (`app=web`).
  * The `what` parameter is a word for the error message, such as "label".
  */
-export function resourcesAndPairs(
+export function splitResourcesAndPairs(
   words: readonly string[],
   what: string,
 ): { resources: readonly string[]; pairs: readonly string[] } {

@@ -1,7 +1,7 @@
 /** Splits a command line into words with a shell's rules for quotes and escapes. Source: POSIX, XCU 2.2. */
 
 /** Splits a line into words. Returns undefined if the line uses shell features such as pipes or `$NAME`. */
-export function shellWords(line: string): string[] | undefined {
+export function splitShellWords(line: string): string[] | undefined {
   const text = line.trim();
   const words: string[] = [];
   let word: string | undefined;

@@ -1,9 +1,9 @@
 /** Handles a command line that names nothing to run, such as `kubectl`, `kubectl rollout` or a typo. */
 import { editDistance } from '../../api/validation/spelling.ts';
-import { notHere } from '../cmd/unsupported-commands.ts';
+import { describeUnsupportedCommand } from '../cmd/unsupported-commands.ts';
 import { CommandError, ExitError, usageError } from '../errors/errors.ts';
 import { PrintedError } from '../errors/printed-error.ts';
-import { helpOf, isCommand, topCommands } from '../help/help.ts';
+import { buildHelp, isCommand, topCommands } from '../help/help.ts';
 import { findCommand, verbIndex } from './command-path.ts';
 import { quote } from './flags.ts';
 import { globalFlags } from './global-flags.ts';
@@ -16,7 +16,7 @@ const ALPHA = 'alpha';
  * Returns a verb that prints the help for a command group such as `rollout`, or for kubectl itself if `name`
  * is ''. Throws if the top-level command is unknown.
  */
-export function group(name: string, rest: readonly string[]): Verb {
+export function createGroupVerb(name: string, rest: readonly string[]): Verb {
   const word = rest[verbIndex(rest, globalFlags)];
   // Like the real kubectl, this check mistakes a flag's value for the command, as in `kubectl -n web help`.
   const asksForHelp = rest.find((each) => !each.startsWith('-')) === 'help';
@@ -26,12 +26,12 @@ export function group(name: string, rest: readonly string[]): Verb {
     flags: {},
     async body(session) {
       const { command, flags } = session;
-      const help = (words: readonly string[]): Promise<string> => helpOf(words, session.environment.sim);
+      const help = (words: readonly string[]): Promise<string> => buildHelp(words, session.environment.sim);
       if (!name && word === ALPHA) {
         session.stderr += 'No alpha commands are available in this version of kubectl\n';
         return;
       }
-      const unsupportedMessage = notHere(name || (word ?? ''));
+      const unsupportedMessage = describeUnsupportedCommand(name || (word ?? ''));
       if (unsupportedMessage) throw new CommandError(unsupportedMessage);
       if (name && word) throw usageError(command, `unknown command ${quote(flags.args.join(' '))}`);
       if (name && name !== 'certificate') {

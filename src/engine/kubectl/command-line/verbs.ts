@@ -73,7 +73,7 @@ const loaders: Readonly<Record<string, Loader>> = {
   ...Object.fromEntries(
     Array.from(creatable, ([words, kind]) => [
       `create ${words}`,
-      () => import('../create/create-kind.ts').then(({ createKind }) => createKind(kind)),
+      () => import('../create/create-kind.ts').then(({ loadCreateVerb }) => loadCreateVerb(kind)),
     ]),
   ),
   'create token': () =>

@@ -3,14 +3,14 @@ import { base64 } from '../../api/encoding/base64.ts';
 import { CommandError } from '../errors/errors.ts';
 import { Files } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
-import { dataFlags, dataOf, fileText } from './data-sources.ts';
-import type { Generator } from './generator.ts';
+import { dataFlags, readDataSources, readSourceFile } from './data-sources.ts';
+import type { ObjectGenerator } from './generator.ts';
 
-export const configMap: Generator = {
+export const configMap: ObjectGenerator = {
   flags: dataFlags,
   failure: 'failed to create configmap: ',
   build(session, name) {
-    const data = dataOf(session, { kind: 'ConfigMap', name });
+    const data = readDataSources(session, { kind: 'ConfigMap', name });
     return Object.keys(data).length > 0 ? { data } : {};
   },
 };
@@ -20,22 +20,22 @@ const encodeValues = (data: Readonly<Record<string, string>>): Readonly<Record<s
 
 const FAILURE = 'failed to create secret ';
 
-export const genericSecret: Generator = {
+export const genericSecret: ObjectGenerator = {
   flags: { ...dataFlags, type: { kind: 'string' } },
   failure: FAILURE,
   build(session, name) {
-    const data = dataOf(session, { kind: 'Secret', name });
+    const data = readDataSources(session, { kind: 'Secret', name });
     const type = session.flags.get('type');
     return { ...(Object.keys(data).length > 0 && { data: encodeValues(data) }), ...(type && { type }) };
   },
 };
 
 function readPemFile(session: Session, path: string): string {
-  if (new Files(session.environment.files).has(path)) return fileText(session, path);
+  if (new Files(session.environment.files).has(path)) return readSourceFile(session, path);
   throw new CommandError(`Cannot read file ${path}, open ${path}: no such file or directory`);
 }
 
-export const tlsSecret: Generator = {
+export const tlsSecret: ObjectGenerator = {
   flags: { 'append-hash': { kind: 'bool' }, cert: { kind: 'string' }, key: { kind: 'string' } },
   failure: FAILURE,
   build(session) {
@@ -52,7 +52,7 @@ export const tlsSecret: Generator = {
 
 const DOCKER_CONFIG_KEY = '.dockerconfigjson';
 
-export const registrySecret: Generator = {
+export const registrySecret: ObjectGenerator = {
   flags: {
     'append-hash': { kind: 'bool' },
     'docker-email': { kind: 'string' },
@@ -68,7 +68,7 @@ export const registrySecret: Generator = {
     const type = 'kubernetes.io/dockerconfigjson';
     if (file)
       return {
-        data: encodeValues({ [DOCKER_CONFIG_KEY]: fileText(session, file.replace(/^[^=]*=/, '')) }),
+        data: encodeValues({ [DOCKER_CONFIG_KEY]: readSourceFile(session, file.replace(/^[^=]*=/, '')) }),
         type,
       };
     const [username, password, email, server] = ['username', 'password', 'email', 'server'].map((name) =>

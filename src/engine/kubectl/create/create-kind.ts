@@ -3,16 +3,16 @@
  * Source: k8s.io/kubectl/pkg/cmd/create.
  */
 
-import { prefixRefusal, sendPost } from '../cmd/requests.ts';
+import { prefixServerError, sendPost } from '../cmd/requests.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import type { Verb } from '../command-line/verb.ts';
 import { CommandError, usageError } from '../errors/errors.ts';
-import { reportingOf, writeQuery, writingFlags } from '../printers/reporting.ts';
+import { createReporter, writeQuery, writingFlags } from '../printers/reporting.ts';
 import { fieldValidation } from '../resource/manifests.ts';
 import { apiVersionOf, findType, resourcePath } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
 import type { Creatable } from './creatable.ts';
-import { asGoPrints, type Generator, whole, withEmptyFields } from './generator.ts';
+import { asGoPrints, finalizeObject, type ObjectGenerator, withEmptyFields } from './generator.ts';
 
 const commonFlags: FlagSpecs = {
   ...writingFlags('kubectl-create'),
@@ -20,9 +20,9 @@ const commonFlags: FlagSpecs = {
   validate: { kind: 'string', initial: 'strict', bare: 'strict' },
 };
 
-const plain: Generator = { flags: {}, build: () => ({}) };
+const plain: ObjectGenerator = { flags: {}, build: () => ({}) };
 
-const generators: Readonly<Record<Creatable, () => Promise<Generator>>> = {
+const generators: Readonly<Record<Creatable, () => Promise<ObjectGenerator>>> = {
   clusterrole: async () => (await import('./create-rbac.ts')).clusterRole,
   clusterrolebinding: async () => (await import('./create-rbac.ts')).clusterRoleBinding,
   configmap: async () => (await import('./create-data.ts')).configMap,
@@ -47,7 +47,7 @@ const generators: Readonly<Record<Creatable, () => Promise<Generator>>> = {
 };
 
 /** Loads a kind's generator, and returns the verb that runs `kubectl create KIND`. */
-export async function createKind(kind: Creatable): Promise<Verb> {
+export async function loadCreateVerb(kind: Creatable): Promise<Verb> {
   const generator = await generators[kind]();
   return {
     flags: { ...commonFlags, ...generator.flags },
@@ -55,14 +55,14 @@ export async function createKind(kind: Creatable): Promise<Verb> {
   };
 }
 
-async function create(session: Session, generator: Generator, kind: Creatable): Promise<void> {
+async function create(session: Session, generator: ObjectGenerator, kind: Creatable): Promise<void> {
   const { flags, command } = session;
   const missing = generator.required?.filter((flag) => !flags.changed(flag)) ?? [];
   if (missing.length > 0) throw new CommandError(`required flag(s) ${missing.map(quote).join(', ')} not set`);
   const before = session.flags.beforeDash;
   const [name = '', ...words] = flags.args;
   if (before !== 1) throw usageError(command, `exactly one NAME is required, got ${before}`);
-  const { dryRun, report } = await reportingOf(session, true);
+  const { dryRun, report } = await createReporter(session, true);
   const type = findType(kind === 'quota' ? 'resourcequota' : kind.replace(/ .*/, ''));
   const { namespace } = session;
   const { metadata, ...content } = await generator.build(session, name, words);
@@ -76,11 +76,11 @@ async function create(session: Session, generator: Generator, kind: Creatable): 
     metadata: { name: name + suffix, ...namespaceField, ...metadata },
     ...content,
   });
-  const object = whole(session, built);
+  const object = finalizeObject(session, built);
   if (dryRun === 'client') return report(object, 'created');
   const path = resourcePath({ type }, namespace);
   const query = { ...writeQuery(session, dryRun), fieldValidation: fieldValidation(session) };
   const sent = sendPost(session, path, object, { query });
-  const created = await (generator.failure ? sent.catch(prefixRefusal(generator.failure)) : sent);
+  const created = await (generator.failure ? sent.catch(prefixServerError(generator.failure)) : sent);
   report(withEmptyFields(type.group, created), 'created');
 }

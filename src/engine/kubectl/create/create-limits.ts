@@ -4,16 +4,16 @@
  */
 
 import { omitEmpty } from '../cmd/records.ts';
-import { resourceList } from '../cmd/set.ts';
+import { parseResourceList } from '../cmd/set.ts';
 import { parsePairs } from '../command-line/pairs.ts';
 import { CommandError } from '../errors/errors.ts';
-import type { Generator } from './generator.ts';
+import type { ObjectGenerator } from './generator.ts';
 
-export const quota: Generator = {
+export const quota: ObjectGenerator = {
   flags: { hard: { kind: 'string' }, scopes: { kind: 'string' } },
   failure: 'failed to create quota: ',
   build({ flags }) {
-    const hard = resourceList(flags.get('hard'));
+    const hard = parseResourceList(flags.get('hard'));
     const scopes = flags.get('scopes') ? flags.get('scopes').split(',') : undefined;
     if (scopes?.includes('')) throw new CommandError('invalid resource quota scope ""');
     return { spec: { ...(hard && { hard }), ...(scopes && { scopes }) } };
@@ -22,7 +22,7 @@ export const quota: Generator = {
 
 const amount = (text: string): string | number => (text.endsWith('%') ? text : Number(text));
 
-export const podDisruptionBudget: Generator = {
+export const podDisruptionBudget: ObjectGenerator = {
   flags: {
     'max-unavailable': { kind: 'string' },
     'min-available': { kind: 'string' },
@@ -43,7 +43,7 @@ export const podDisruptionBudget: Generator = {
   },
 };
 
-export const priorityClass: Generator = {
+export const priorityClass: ObjectGenerator = {
   flags: {
     description: { kind: 'string' },
     'global-default': { kind: 'bool' },

@@ -5,10 +5,10 @@ import { omitEmpty } from '../cmd/records.ts';
 import { listFlag } from '../cmd/shared-flags.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import type { Generator } from './generator.ts';
+import type { ObjectGenerator } from './generator.ts';
 
 /** Returns the generator for `kubectl create service TYPE`. */
-function serviceGenerator(type: string, extraFlags: FlagSpecs): Generator {
+function serviceGenerator(type: string, extraFlags: FlagSpecs): ObjectGenerator {
   return {
     flags: { tcp: { kind: 'strings' }, ...extraFlags },
     required: type === 'ExternalName' ? ['external-name'] : [],
@@ -60,7 +60,7 @@ function parsePorts(pair: string): { port: number; targetPort: number | string }
 /** Matches a `--rule` value: `HOST/PATH=SERVICE:PORT`, optionally followed by `,tls` or `,tls=SECRET`. */
 const rulePattern = /^([\w*.-]*)(\/.*)=([\w-]+):([\w-]+)(?:,tls(?:=([\w-]+))?)?/;
 
-export const ingress: Generator = {
+export const ingress: ObjectGenerator = {
   flags: {
     annotation: { kind: 'strings' },
     class: { kind: 'string' },

@@ -6,10 +6,10 @@ import type { Json } from '../cmd/records.ts';
 import { listFlag } from '../cmd/shared-flags.ts';
 import type { FlagSpecs, Flags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { typesNow, withoutPrefix, withTypes } from '../resource/discovery.ts';
+import { discoverTypes, rethrowWithoutPrefix, withTypes } from '../resource/discovery.ts';
 import { findType, type ResourceType } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
-import type { Generator } from './generator.ts';
+import type { ObjectGenerator } from './generator.ts';
 
 const roleFlags: FlagSpecs = {
   resource: { kind: 'strings' },
@@ -17,12 +17,12 @@ const roleFlags: FlagSpecs = {
   verb: { kind: 'strings' },
 };
 
-export const role: Generator = {
+export const role: ObjectGenerator = {
   flags: roleFlags,
   build: async (session) => ({ rules: await buildRules(session, 'role') }),
 };
 
-export const clusterRole: Generator = {
+export const clusterRole: ObjectGenerator = {
   flags: {
     ...roleFlags,
     'aggregation-rule': { kind: 'string', shownInitial: '' },
@@ -49,13 +49,13 @@ const bindingFlags: FlagSpecs = {
   user: { kind: 'strings' },
 };
 
-export const roleBinding: Generator = {
+export const roleBinding: ObjectGenerator = {
   flags: { ...bindingFlags, role: { kind: 'string' } },
   failure: 'failed to create rolebinding: ',
   build: ({ flags }) => buildBinding(flags, 'rolebinding'),
 };
 
-export const clusterRoleBinding: Generator = {
+export const clusterRoleBinding: ObjectGenerator = {
   flags: bindingFlags,
   required: ['clusterrole'],
   failure: 'failed to create clusterrolebinding: ',
@@ -114,9 +114,9 @@ async function buildRules(session: Session, kind: string): Promise<unknown[]> {
     const [word = '', subresource] = text.split('/', 2);
     if (word === '') throw new CommandError('resource must be specified if apiGroup/subresource specified');
     // The real kubectl finds no type called `*` in its discovery cache, so it runs discovery again.
-    if (word.startsWith('*')) await typesNow(session);
+    if (word.startsWith('*')) await discoverTypes(session);
     const resolved = withTypes(session, (types) => resolveResource(word, verbs, types));
-    const { group, plural } = await resolved.catch(withoutPrefix);
+    const { group, plural } = await resolved.catch(rethrowWithoutPrefix);
     const resource = subresource ? `${plural}/${subresource}` : plural;
     byGroup.set(group, [...new Set(byGroup.get(group)).add(resource)]);
   }

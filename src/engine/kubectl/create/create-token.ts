@@ -1,10 +1,10 @@
 /** `kubectl create token`. Source: k8s.io/kubectl/pkg/cmd/create/create_token.go. */
 
-import { prefixRefusal, sendPost } from '../cmd/requests.ts';
+import { prefixServerError, sendPost } from '../cmd/requests.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { CommandError, usageError } from '../errors/errors.ts';
-import { outputFlags, printerFor } from '../printers/output.ts';
-import { escaped } from '../rest/path-segment.ts';
+import { loadPrinter, outputFlags } from '../printers/output.ts';
+import { escapePathSegment } from '../rest/path-segment.ts';
 import type { Session } from '../session.ts';
 
 export const createTokenFlags: FlagSpecs = {
@@ -24,7 +24,7 @@ export async function createToken(session: Session): Promise<void> {
   const [name = ''] = flags.args;
   if (flags.args.length !== 1)
     throw usageError(command, `exactly one NAME is required, got ${flags.args.length}`);
-  const printer = await printerFor(session, {});
+  const printer = await loadPrinter(session, {});
   const [kind, bound, uid] = ['kind', 'name', 'uid'].map((part) => flags.get(`bound-object-${part}`));
   if (!kind && bound)
     throw new CommandError('--bound-object-name can only be set if --bound-object-kind is provided');
@@ -47,9 +47,9 @@ export async function createToken(session: Session): Promise<void> {
   };
   const status = { token: '', expirationTimestamp: null };
   const body = { kind: 'TokenRequest', apiVersion: 'authentication.k8s.io/v1', metadata: {}, spec, status };
-  const path = `/api/v1/namespaces/${escaped(namespace)}/serviceaccounts/${escaped(name)}/token`;
+  const path = `/api/v1/namespaces/${escapePathSegment(namespace)}/serviceaccounts/${escapePathSegment(name)}/token`;
   const answer = await sendPost<typeof body>(session, path, body).catch(
-    prefixRefusal('failed to create token: '),
+    prefixServerError('failed to create token: '),
   );
   const end = session.environment.terminal ? '\n' : '';
   session.stdout += printer ? printer(answer) : answer.status.token + end;

@@ -3,12 +3,12 @@ import type { KubeObject } from '../../api/object.ts';
 import type { Json } from '../cmd/records.ts';
 import { listFlag } from '../cmd/shared-flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { infosOf } from '../resource/builder.ts';
+import { fetchInfos } from '../resource/builder.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
-import type { Generator } from './generator.ts';
+import type { ObjectGenerator } from './generator.ts';
 
-export const deployment: Generator = {
+export const deployment: ObjectGenerator = {
   flags: {
     image: { kind: 'strings' },
     port: { kind: 'int', initial: '-1' },
@@ -53,7 +53,7 @@ const podSpec = (name: string, image: string, command: readonly string[], restar
   restartPolicy,
 });
 
-export const job: Generator = {
+export const job: ObjectGenerator = {
   flags: { from: { kind: 'string' }, image: { kind: 'string' } },
   failure: 'failed to create job: ',
   build(session, name, command) {
@@ -68,7 +68,7 @@ export const job: Generator = {
 
 async function buildJobFromCronJob(session: Session, from: string) {
   session.accept = accept.any;
-  const { infos, errors } = await infosOf(session, [from]);
+  const { infos, errors } = await fetchInfos(session, [from]);
   session.accept = accept.protobuf;
   if (errors[0]) throw errors[0];
   const [info] = infos;
@@ -91,7 +91,7 @@ async function buildJobFromCronJob(session: Session, from: string) {
   };
 }
 
-export const cronJob: Generator = {
+export const cronJob: ObjectGenerator = {
   flags: { image: { kind: 'string' }, restart: { kind: 'string' }, schedule: { kind: 'string' } },
   required: ['image', 'schedule'],
   failure: 'failed to create cronjob: ',

@@ -21,10 +21,10 @@ export const dataFlags: FlagSpecs = {
 };
 
 /** The object that gets the data. ConfigMaps and Secrets have different error messages. */
-export type Holder = { readonly kind: 'ConfigMap' | 'Secret'; readonly name: string };
+export type DataOwner = { readonly kind: 'ConfigMap' | 'Secret'; readonly name: string };
 
 /** Reads the data that the flags name. Throws a CommandError for a bad source, or an invalid or repeated key. */
-export function dataOf(session: Session, holder: Holder): Record<string, string> {
+export function readDataSources(session: Session, holder: DataOwner): Record<string, string> {
   const { flags } = session;
   const literals = flags.all('from-literal');
   const [files, variables] = [listFlag(flags, 'from-file'), listFlag(flags, 'from-env-file')];
@@ -49,12 +49,12 @@ export function dataOf(session: Session, holder: Holder): Record<string, string>
     setOwn(data, key, value);
   };
   for (const source of files) for (const entry of readFileSource(session, source)) add(entry);
-  for (const literal of literals) add(inLiteral(literal));
-  for (const file of variables) for (const entry of parseEnvFile(fileText(session, file))) add(entry);
+  for (const literal of literals) add(parseLiteralSource(literal));
+  for (const file of variables) for (const entry of parseEnvFile(readSourceFile(session, file))) add(entry);
   return Object.fromEntries(sortedEntries(data));
 }
 
-export function inLiteral(literal: string): [string, string] {
+export function parseLiteralSource(literal: string): [string, string] {
   const equals = literal.indexOf('=');
   if (equals < 1) throw new CommandError(`invalid literal source ${literal}, expected key=value`);
   return [literal.slice(0, equals), literal.slice(equals + 1)];
@@ -75,14 +75,14 @@ function readFileSource(session: Session, source: string): [string, string][] {
   );
   if (below.length === 0) {
     const file = path ?? first;
-    return [[path === undefined ? (file.split('/').at(-1) ?? '') : first, fileText(session, file)]];
+    return [[path === undefined ? (file.split('/').at(-1) ?? '') : first, readSourceFile(session, file)]];
   }
   if (path !== undefined) throw new CommandError('cannot give a key name for a directory path');
   return below.map(([name, text]) => [name.slice(folder.length), text]);
 }
 
 /** Reads one of the files that the command can see. */
-export function fileText({ environment }: Session, name: string): string {
+export function readSourceFile({ environment }: Session, name: string): string {
   const files = new Files(environment.files);
   if (!files.has(name)) throw new CommandError(`error reading ${name}: no such file or directory`);
   return files.read(name);

@@ -9,14 +9,14 @@ import { typedWithLastApplied } from '../apply/last-applied.ts';
 import type { Json } from '../cmd/records.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { recorded } from '../resource/change-cause.ts';
+import { withChangeCause } from '../resource/change-cause.ts';
 import { withFineQuantities } from '../resource/fine-quantities.ts';
 import type { Session } from '../session.ts';
 
 /** The fields of a new object, except for its kind, name and namespace. */
-export type Content = Json & { readonly metadata?: KubeObject['metadata'] };
+export type GeneratedFields = Json & { readonly metadata?: KubeObject['metadata'] };
 
-export interface Generator {
+export interface ObjectGenerator {
   readonly flags: FlagSpecs;
   /** Flags that have to be given. They're checked before anything else. */
   readonly required?: readonly string[];
@@ -25,7 +25,11 @@ export interface Generator {
   /**
    * Builds the object's fields. `command` has the arguments after the name, such as a container's command.
    */
-  build(session: Session, name: string, command: readonly string[]): Content | Promise<Content>;
+  build(
+    session: Session,
+    name: string,
+    command: readonly string[],
+  ): GeneratedFields | Promise<GeneratedFields>;
 }
 
 /** Adds the fields that a Go program always prints, and puts all fields in the order of the Go struct. */
@@ -51,8 +55,11 @@ export function withEmptyFields(group: string, object: KubeObject): KubeObject {
 }
 
 /** Adds the annotations of `--save-config` and `--record` to a new object, which is then ready to send. */
-export function whole(session: Session, built: Json): KubeObject {
-  const object = recorded(session, session.flags.on('save-config') ? typedWithLastApplied(built) : built);
+export function finalizeObject(session: Session, built: Json): KubeObject {
+  const object = withChangeCause(
+    session,
+    session.flags.on('save-config') ? typedWithLastApplied(built) : built,
+  );
   session.emit('object.built', { object });
   return object as unknown as KubeObject;
 }

@@ -8,16 +8,16 @@ import type {
   MetricTarget,
   MetricValueStatus,
 } from '../../api/generated/autoscaling-v2.ts';
-import { longTime } from './describe-object.ts';
-import type { Described } from './describer.ts';
+import { formatLongTime } from './describe-object.ts';
+import type { ObjectDescription } from './describer.ts';
 
-export function describeAutoscaler(description: Described): void {
+export function describeAutoscaler(description: ObjectDescription): void {
   const { text } = description;
   const { metadata, spec, status } = description.object as HorizontalPodAutoscaler;
   const { metrics = [], minReplicas, maxReplicas = 0, behavior } = spec ?? {};
   const target = spec?.scaleTargetRef ?? { kind: '', name: '' };
-  description.head();
-  description.line('CreationTimestamp', longTime(metadata.creationTimestamp));
+  description.writeHeader();
+  description.line('CreationTimestamp', formatLongTime(metadata.creationTimestamp));
   description.line('Reference', `${target.kind}/${target.name}`);
   description.line('Metrics', '( current / target )');
   for (const [index, metric] of metrics.entries())
@@ -75,7 +75,11 @@ const valueText = (target: MetricTarget, current?: MetricValueStatus): string =>
     ? `(target value):\t${current?.value ?? '<unknown>'} / ${target.value}`
     : `(target average value):\t${current?.averageValue ?? '<unknown>'} / ${target.averageValue}`;
 
-function writeScalingRules({ text }: Described, direction: string, rules: HPAScalingRules | undefined): void {
+function writeScalingRules(
+  { text }: ObjectDescription,
+  direction: string,
+  rules: HPAScalingRules | undefined,
+): void {
   if (!rules) return;
   const { stabilizationWindowSeconds: window, policies = [], selectPolicy = 'Max' } = rules;
   text.line(1, `${direction}:`);

@@ -5,8 +5,8 @@ import type { CertificateSigningRequest } from '../../api/generated/certificates
 import { labelsText } from '../../api/selector-text.ts';
 import { humanDuration } from '../../api/tables.ts';
 import { CommandError } from '../errors/errors.ts';
-import { longTime } from './describe-object.ts';
-import type { Described } from './describer.ts';
+import { formatLongTime } from './describe-object.ts';
+import type { ObjectDescription } from './describer.ts';
 
 const SERIAL_NUMBER = '2.5.4.5';
 
@@ -24,7 +24,7 @@ const subjectLists = {
 /** The DER tag byte for each kind of subject alternative name. */
 const nameTags = { 'DNS Names': 130, 'Email Addresses': 129, URIs: 134, 'IP Addresses': 135 };
 
-export async function describeCertificateRequest(description: Described): Promise<void> {
+export async function describeCertificateRequest(description: ObjectDescription): Promise<void> {
   const { text } = description;
   const { metadata, spec, status } = description.object as Required<CertificateSigningRequest>;
   await description.readEvents();
@@ -35,7 +35,7 @@ export async function describeCertificateRequest(description: Described): Promis
   description.line('Name', metadata.name);
   description.line('Labels', labelsText(metadata.labels));
   description.line('Annotations', labelsText(metadata.annotations));
-  description.line('CreationTimestamp', longTime(metadata.creationTimestamp));
+  description.line('CreationTimestamp', formatLongTime(metadata.creationTimestamp));
   description.line('Requesting User', spec.username ?? '');
   description.line('Signer', spec.signerName);
   if (spec.expirationSeconds) description.line('Requested Duration', humanDuration(spec.expirationSeconds));

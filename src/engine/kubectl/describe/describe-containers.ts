@@ -17,34 +17,34 @@ import type {
 import { selectorText } from '../../api/selector-text.ts';
 import type { PodTemplateSpec } from '../../api/types/apps-v1.ts';
 import { omitEmpty, type StringMap, sortByKey, sortedEntries } from '../cmd/records.ts';
-import { escaped } from '../rest/path-segment.ts';
-import { environmentLines } from './describe-environment.ts';
-import { annotationLines, labelLines, longTime } from './describe-object.ts';
-import { volumeLines } from './describe-volumes.ts';
+import { escapePathSegment } from '../rest/path-segment.ts';
+import { writeEnvVar } from './describe-environment.ts';
+import { formatLongTime, writeAnnotations, writeLabels } from './describe-object.ts';
+import { writeVolumes } from './describe-volumes.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
 /** Describes the Pod template of an object such as a Deployment. */
-export function podTemplateLines(text: TabbedText, template: PodTemplateSpec): void {
+export function writePodTemplate(text: TabbedText, template: PodTemplateSpec): void {
   const { metadata = {}, spec = { containers: [] } } = template;
   text.line(0, 'Pod Template:');
-  labelLines(text, '  Labels', metadata.labels);
+  writeLabels(text, '  Labels', metadata.labels);
   if (Object.keys(metadata.annotations ?? {}).length > 0)
-    annotationLines(text, metadata.annotations, '  Annotations');
+    writeAnnotations(text, metadata.annotations, '  Annotations');
   if (spec.serviceAccountName) text.line(1, `Service Account:\t${spec.serviceAccountName}`);
-  if (spec.initContainers?.length) containerLines(text, '  Init Containers', spec.initContainers);
-  containerLines(text, '  Containers', spec.containers);
-  volumeLines(text, spec.volumes, '  ');
-  spreadLines(text, spec.topologySpreadConstraints, '  ');
+  if (spec.initContainers?.length) writeContainers(text, '  Init Containers', spec.initContainers);
+  writeContainers(text, '  Containers', spec.containers);
+  writeVolumes(text, spec.volumes, '  ');
+  writeSpreadConstraints(text, spec.topologySpreadConstraints, '  ');
   if (spec.priorityClassName) text.line(1, `Priority Class Name:\t${spec.priorityClassName}`);
-  labelLines(text, '  Node-Selectors', spec.nodeSelector);
-  tolerationLines(text, spec.tolerations, '  ');
+  writeLabels(text, '  Node-Selectors', spec.nodeSelector);
+  writeTolerations(text, spec.tolerations, '  ');
 }
 
 /**
  * Writes a section that describes these containers. `live` has the Pod and its container statuses, and is
  * omitted for a Pod template.
  */
-export function containerLines(
+export function writeContainers(
   text: TabbedText,
   title: string,
   containers: readonly Container[],
@@ -86,7 +86,7 @@ function describeContainer(text: TabbedText, container: Container, pod?: Pod, st
     line('Ready', status.ready ? 'True' : 'False');
     line('Restart Count', status.restartCount ?? 0);
   }
-  resourceLines(text, container.resources);
+  writeResources(text, container.resources);
   if (container.livenessProbe) line('Liveness', probeText(container.livenessProbe));
   if (container.readinessProbe) line('Readiness', probeText(container.readinessProbe));
   if (container.startupProbe) line('Startup', probeText(container.startupProbe));
@@ -100,7 +100,7 @@ function describeContainer(text: TabbedText, container: Container, pod?: Pod, st
     }
   }
   text.line(2, container.env?.length ? 'Environment:' : 'Environment:\t<none>');
-  for (const variable of container.env ?? []) environmentLines(text, variable, container, pod);
+  for (const variable of container.env ?? []) writeEnvVar(text, variable, container, pod);
   text.line(2, container.volumeMounts?.length ? 'Mounts:' : 'Mounts:\t<none>');
   const mounts = sortByKey(container.volumeMounts ?? [], ({ mountPath }) => mountPath);
   for (const { mountPath, name, readOnly, subPath } of mounts) {
@@ -115,7 +115,7 @@ function describeContainer(text: TabbedText, container: Container, pod?: Pod, st
 function writeState(text: TabbedText, title: string, state: ContainerState | undefined): void {
   if (state?.running) {
     text.line(2, `${title}:\tRunning`);
-    text.fields(3, { Started: longTime(state.running.startedAt) });
+    text.fields(3, { Started: formatLongTime(state.running.startedAt) });
   } else if (state?.terminated) {
     const { reason, message, exitCode, signal, startedAt, finishedAt } = state.terminated;
     text.line(2, `${title}:\tTerminated`);
@@ -123,7 +123,7 @@ function writeState(text: TabbedText, title: string, state: ContainerState | und
     text.line(3, `Exit Code:\t${exitCode}`);
     text.fields(
       3,
-      omitEmpty({ Signal: signal, Started: longTime(startedAt), Finished: longTime(finishedAt) }),
+      omitEmpty({ Signal: signal, Started: formatLongTime(startedAt), Finished: formatLongTime(finishedAt) }),
     );
   } else {
     text.line(2, `${title}:\tWaiting`);
@@ -131,12 +131,12 @@ function writeState(text: TabbedText, title: string, state: ContainerState | und
   }
 }
 
-export function resourceLines(text: TabbedText, resources?: ResourceRequirements, level = 2): void {
-  amountLines(text, level, 'Limits', resources?.limits);
-  amountLines(text, level, 'Requests', resources?.requests);
+export function writeResources(text: TabbedText, resources?: ResourceRequirements, level = 2): void {
+  writeQuantities(text, level, 'Limits', resources?.limits);
+  writeQuantities(text, level, 'Requests', resources?.requests);
 }
 
-export function amountLines(text: TabbedText, level: number, title: string, amounts?: StringMap): void {
+export function writeQuantities(text: TabbedText, level: number, title: string, amounts?: StringMap): void {
   const entries = sortedEntries(amounts);
   if (entries.length > 0) text.line(level, `${title}:`);
   for (const [name, amount] of entries) text.line(level + 1, `${name}:\t${amount}`);
@@ -151,7 +151,7 @@ function probeText(probe: Probe): string {
     const { scheme = 'HTTP', host = '', port, path = '' } = probe.httpGet;
     // Go treats a query as part of the path, and escapes it.
     const segments = path.replace(/^(?=[^/])/, '/').split('/');
-    const rest = segments.map(escaped).join('/');
+    const rest = segments.map(escapePathSegment).join('/');
     return `http-get ${scheme.toLowerCase()}://${host.includes(':') ? `[${host}]` : host}:${port}${rest} ${attributes}`;
   }
   if (probe.tcpSocket)
@@ -160,7 +160,7 @@ function probeText(probe: Probe): string {
   return `unknown ${attributes}`;
 }
 
-export function tolerationLines(text: TabbedText, tolerations?: readonly Toleration[], indent = ''): void {
+export function writeTolerations(text: TabbedText, tolerations?: readonly Toleration[], indent = ''): void {
   const sorted = sortByKey(tolerations ?? [], ({ key }) => key ?? '');
   const lines = sorted.map(({ key = '', value, effect, operator, tolerationSeconds }) => {
     const what = `${key}${value ? `=${value}` : ''}${effect ? `:${effect}` : ''}`;
@@ -171,7 +171,11 @@ export function tolerationLines(text: TabbedText, tolerations?: readonly Tolerat
   text.list(0, `${indent}Tolerations`, lines);
 }
 
-export function spreadLines(text: TabbedText, constraints?: TopologySpreadConstraint[], indent = ''): void {
+export function writeSpreadConstraints(
+  text: TabbedText,
+  constraints?: TopologySpreadConstraint[],
+  indent = '',
+): void {
   const sorted = sortByKey(constraints ?? [], ({ topologyKey }) => topologyKey);
   sorted.forEach(({ topologyKey, whenUnsatisfiable, maxSkew, labelSelector }, index) => {
     const title = index === 0 ? `${indent}Topology Spread Constraints:` : indent;

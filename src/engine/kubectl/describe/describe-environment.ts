@@ -5,7 +5,7 @@ import { quantityMillis } from '../../api/quantities.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
 /** Writes one environment variable. `pod` is undefined for a container in a Pod template. */
-export function environmentLines(text: TabbedText, variable: EnvVar, container: Container, pod?: Pod): void {
+export function writeEnvVar(text: TabbedText, variable: EnvVar, container: Container, pod?: Pod): void {
   const { name, value = '', valueFrom } = variable;
   if (!valueFrom) return text.list(3, name, value.split('\n'));
   const { fieldRef, resourceFieldRef, secretKeyRef, configMapKeyRef } = valueFrom;

@@ -4,19 +4,19 @@ import type { CronJob, Job, JobSpec } from '../../api/generated/batch-v1.ts';
 import { selectorText } from '../../api/selector-text.ts';
 import { humanDuration } from '../../api/tables.ts';
 import { parseRfc3339 } from '../../sim/time.ts';
-import { podTemplateLines } from './describe-containers.ts';
-import { longTime } from './describe-object.ts';
-import { type Described, yesOrNo } from './describer.ts';
+import { writePodTemplate } from './describe-containers.ts';
+import { formatLongTime } from './describe-object.ts';
+import { formatOptionalBool, type ObjectDescription } from './describer.ts';
 
 /** The length after which the list of completed indexes is truncated. */
 const INDEXES_CHARS_MAX = 50;
 
-export function describeJob(description: Described): void {
+export function describeJob(description: ObjectDescription): void {
   const { spec, status = {} } = description.object as Job;
-  description.name();
+  description.writeName();
   description.line('Selector', selectorText(spec?.selector));
-  description.labels();
-  description.controller();
+  description.writeLabelsAndAnnotations();
+  description.writeController();
   description.text.fields(0, {
     Parallelism: spec?.parallelism,
     Completions: spec?.completions ?? '<unset>',
@@ -26,8 +26,8 @@ export function describeJob(description: Described): void {
     'TTL Seconds After Finished': spec?.ttlSecondsAfterFinished,
   });
   const { startTime, completionTime } = status;
-  if (startTime) description.line('Start Time', longTime(startTime));
-  if (completionTime) description.line('Completed At', longTime(completionTime));
+  if (startTime) description.line('Start Time', formatLongTime(startTime));
+  if (completionTime) description.line('Completed At', formatLongTime(completionTime));
   if (startTime && completionTime) {
     const seconds = (parseRfc3339(completionTime) ?? 0) - (parseRfc3339(startTime) ?? 0);
     description.line('Duration', humanDuration(seconds));
@@ -42,7 +42,7 @@ export function describeJob(description: Described): void {
   );
   if (spec?.completionMode === 'Indexed')
     description.line('Completed Indexes', truncateIndexes(status.completedIndexes ?? ''));
-  podTemplateLines(description.text, spec?.template ?? {});
+  writePodTemplate(description.text, spec?.template ?? {});
 }
 
 /** Cuts a long list at the first comma after the limit. */
@@ -51,14 +51,14 @@ function truncateIndexes(indexes: string): string {
   return comma < 0 ? indexes || '<none>' : `${indexes.slice(0, comma + 1)}...`;
 }
 
-export function describeCronJob(description: Described): void {
+export function describeCronJob(description: ObjectDescription): void {
   const { spec, status } = description.object as CronJob;
   const orUnset = (value: unknown, unit = ''): string =>
     value === undefined ? '<unset>' : `${value}${unit}`;
-  description.head();
+  description.writeHeader();
   description.line('Schedule', spec?.schedule);
   description.line('Concurrency Policy', spec?.concurrencyPolicy ?? '');
-  description.line('Suspend', yesOrNo(spec?.suspend));
+  description.line('Suspend', formatOptionalBool(spec?.suspend));
   description.line('Time Zone', orUnset(spec?.timeZone));
   description.line('Successful Job History Limit', orUnset(spec?.successfulJobsHistoryLimit));
   description.line('Failed Job History Limit', orUnset(spec?.failedJobsHistoryLimit));
@@ -66,16 +66,16 @@ export function describeCronJob(description: Described): void {
   writeJobTemplate(description, spec?.jobTemplate.spec);
   description.line(
     'Last Schedule Time',
-    status?.lastScheduleTime ? longTime(status.lastScheduleTime) : '<unset>',
+    status?.lastScheduleTime ? formatLongTime(status.lastScheduleTime) : '<unset>',
   );
   description.line('Active Jobs', (status?.active ?? []).map(({ name }) => name).join(', ') || '<none>');
 }
 
-function writeJobTemplate(description: Described, spec: JobSpec | undefined): void {
+function writeJobTemplate(description: ObjectDescription, spec: JobSpec | undefined): void {
   description.line('Selector', spec?.selector ? selectorText(spec.selector) : '<unset>');
   description.line('Parallelism', spec?.parallelism ?? '<unset>');
   description.line('Completions', spec?.completions ?? '<unset>');
   if (spec?.activeDeadlineSeconds !== undefined)
     description.line('Active Deadline Seconds', `${spec.activeDeadlineSeconds}s`);
-  podTemplateLines(description.text, spec?.template ?? {});
+  writePodTemplate(description.text, spec?.template ?? {});
 }

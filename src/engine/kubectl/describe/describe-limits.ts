@@ -8,19 +8,19 @@ import { binaryMultiples, quantityValue } from '../../api/quantities.ts';
 import { selectorText } from '../../api/selector-text.ts';
 import type { PodDisruptionBudget } from '../../api/types/policy-v1.ts';
 import { type StringMap, sortByKey, sortedEntries } from '../cmd/records.ts';
-import { conditionTable } from './describe-object.ts';
-import type { Described } from './describer.ts';
+import { writeConditionTable } from './describe-object.ts';
+import type { ObjectDescription } from './describer.ts';
 
-export async function describeNamespace(description: Described): Promise<void> {
+export async function describeNamespace(description: ObjectDescription): Promise<void> {
   const { text } = description;
   const { metadata, status } = description.object as Namespace;
   const path = `/api/v1/namespaces/${metadata.name}`;
   const quotas = await description.list<ResourceQuota>(`${path}/resourcequotas`, {});
   const limits = await description.list<LimitRange>(`${path}/limitranges`, {});
   description.line('Name', metadata.name);
-  description.labels();
+  description.writeLabelsAndAnnotations();
   description.line('Status', status?.phase ?? '');
-  conditionTable(text, 'Conditions:', status?.conditions);
+  writeConditionTable(text, 'Conditions:', status?.conditions);
   text.line(0, '');
   text.line(0, quotas.length > 0 ? 'Resource Quotas' : 'No resource quota.');
   for (const quota of sortByKey(quotas, ({ metadata }) => metadata.name ?? '')) {
@@ -58,15 +58,15 @@ function limitRows(item: LimitRangeItem): string[][] {
     .map((resource) => [item.type, resource, ...columns.map((column) => column?.[resource] ?? '-')]);
 }
 
-export function describeLimitRange(description: Described): void {
+export function describeLimitRange(description: ObjectDescription): void {
   const { spec } = description.object as LimitRange;
-  description.name();
+  description.writeName();
   description.text.table(0, limitTitles, (spec?.limits ?? []).flatMap(limitRows));
 }
 
-export function describeResourceQuota(description: Described): void {
+export function describeResourceQuota(description: ObjectDescription): void {
   const quota = description.object as ResourceQuota;
-  description.name();
+  description.writeName();
   writeScopes(description, quota, 0, ' * ');
   const rows = amountsOf(quota).map(([name, used = '', hard = '']) => [
     name,
@@ -100,16 +100,21 @@ const scopes: StringMap = {
     'Matches all pods that have at least one resource requirement set. These pods have a burstable or guaranteed quality of service.',
 };
 
-function writeScopes({ text }: Described, { spec }: ResourceQuota, level: number, bullet: string): void {
+function writeScopes(
+  { text }: ObjectDescription,
+  { spec }: ResourceQuota,
+  level: number,
+  bullet: string,
+): void {
   const names = [...(spec?.scopes ?? [])].sort();
   if (names.length > 0) text.line(level, `Scopes:\t${names.join(', ')}`);
   for (const name of names) if (scopes[name]) text.line(level, `${bullet}${scopes[name]}`);
 }
 
-export function describePodDisruptionBudget(description: Described): void {
+export function describePodDisruptionBudget(description: ObjectDescription): void {
   const { text } = description;
   const { spec = {}, status = {} } = description.object as PodDisruptionBudget;
-  description.name();
+  description.writeName();
   if (spec.minAvailable !== undefined) description.line('Min available', spec.minAvailable);
   else if (spec.maxUnavailable !== undefined) description.line('Max unavailable', spec.maxUnavailable);
   description.line('Selector', spec.selector ? selectorText(spec.selector) || '<none>' : '<unset>');

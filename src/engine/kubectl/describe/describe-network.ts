@@ -12,16 +12,16 @@ import type {
 } from '../../api/generated/networking-v1.ts';
 import { selectorText } from '../../api/selector-text.ts';
 import { CommandError } from '../errors/errors.ts';
-import { annotationLines, conditionTable, labelLines } from './describe-object.ts';
-import { endpointText, slicesOf } from './describe-service.ts';
-import type { Described } from './describer.ts';
+import { writeAnnotations, writeConditionTable, writeLabels } from './describe-object.ts';
+import { formatEndpoints, listEndpointSlices } from './describe-service.ts';
+import type { ObjectDescription } from './describer.ts';
 
-export async function describeIngress(description: Described): Promise<void> {
+export async function describeIngress(description: ObjectDescription): Promise<void> {
   const { text } = description;
   const { metadata, spec = {}, status } = description.object as Ingress;
   await description.readEvents();
   description.line('Name', metadata.name);
-  labelLines(text, 'Labels', metadata.labels);
+  writeLabels(text, 'Labels', metadata.labels);
   description.line('Namespace', metadata.namespace);
   const addresses = (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip || hostname);
   description.line('Address', addresses.filter(Boolean).join(','));
@@ -42,12 +42,12 @@ export async function describeIngress(description: Described): Promise<void> {
       text.line(2, `\t${path} \t${await describeBackend(description, backend)}`);
   }
   if (rules.length === 0) text.line(1, `*\t*\t${otherwise}`);
-  annotationLines(text, metadata.annotations);
+  writeAnnotations(text, metadata.annotations);
 }
 
 /** Fetches an Ingress backend's endpoints, and returns a text such as `web:80 (10.244.0.5:80)`. */
 async function describeBackend(
-  description: Described,
+  description: ObjectDescription,
   { service, resource }: IngressBackend,
 ): Promise<string> {
   if (resource)
@@ -56,52 +56,52 @@ async function describeBackend(
   const { name, port } = service;
   const title = `${name}:${port?.number || port?.name || ''}`;
   try {
-    const slices = await slicesOf(description, name);
+    const slices = await listEndpointSlices(description, name);
     const { namespace } = description.object.metadata;
     const { spec } = await description.get<Service>(`/api/v1/namespaces/${namespace}/services/${name}`);
     const served = spec?.ports?.findLast((one) =>
       port?.number ? port.number === one.port : port?.name && port.name === one.name,
     );
-    return `${title} (${endpointText(slices, served?.name ?? '')})`;
+    return `${title} (${formatEndpoints(slices, served?.name ?? '')})`;
   } catch (error) {
     if (!(error instanceof Error) || error instanceof CommandError) throw error;
     return `${title} (<error: ${error.message}>)`;
   }
 }
 
-export function describeIngressClass(description: Described): void {
+export function describeIngressClass(description: ObjectDescription): void {
   const { spec } = description.object as IngressClass;
-  description.head();
+  description.writeHeader();
   description.line('Controller', spec?.controller ?? '');
   const { apiGroup, kind, name } = spec?.parameters ?? {};
   if (spec?.parameters)
     description.text.section(0, 'Parameters', { APIGroup: apiGroup, Kind: kind, Name: name });
 }
 
-export function describeServiceCidr(description: Described): void {
+export function describeServiceCidr(description: ObjectDescription): void {
   const { spec, status } = description.object as ServiceCIDR;
-  description.head();
+  description.writeHeader();
   description.line('CIDRs', spec?.cidrs?.join(', ') ?? '');
-  conditionTable(description.text, 'Status:\nConditions:', status?.conditions);
+  writeConditionTable(description.text, 'Status:\nConditions:', status?.conditions);
 }
 
-export function describeIpAddress(description: Described): void {
+export function describeIpAddress(description: ObjectDescription): void {
   const { spec } = description.object as { spec?: { parentRef?: Readonly<Record<string, string>> } };
-  description.head();
+  description.writeHeader();
   description.text.line(0, 'Parent Reference:');
   for (const title of ['Group', 'Resource', 'Namespace', 'Name'])
     description.text.line(1, `${title}:\t${spec?.parentRef?.[title.toLowerCase()] ?? ''}`);
 }
 
-export function describeNetworkPolicy(description: Described): void {
+export function describeNetworkPolicy(description: ObjectDescription): void {
   const { text } = description;
   const { metadata, spec } = description.object as NetworkPolicy;
-  description.name();
+  description.writeName();
   description.line(
     'Created on',
     (metadata.creationTimestamp ?? '').replace('T', ' ').replace('Z', ' +0000 UTC'),
   );
-  description.labels();
+  description.writeLabelsAndAnnotations();
   text.line(0, 'Spec:');
   const selected =
     selectorText(spec?.podSelector) || '<none> (Allowing the specific traffic to all pods in this namespace)';
@@ -117,7 +117,11 @@ export function describeNetworkPolicy(description: Described): void {
 
 type Rule = NetworkPolicyIngressRule & NetworkPolicyEgressRule;
 
-function writeRules({ text }: Described, direction: 'ingress' | 'egress', rules: readonly Rule[] = []): void {
+function writeRules(
+  { text }: ObjectDescription,
+  direction: 'ingress' | 'egress',
+  rules: readonly Rule[] = [],
+): void {
   const [title, end] = direction === 'ingress' ? ['From', 'source'] : ['To', 'destination'];
   text.line(1, `Allowing ${direction} traffic:`);
   if (rules.length === 0) text.line(2, `<none> (Selected pods are isolated for ${direction} connectivity)`);

@@ -7,9 +7,9 @@ import { StatusError } from '../../api/status.ts';
 import { age } from '../../api/tables.ts';
 import { type StringMap, sortByKey } from '../cmd/records.ts';
 import { unlessFailed } from '../errors/printed-error.ts';
-import { amountLines } from './describe-containers.ts';
-import { longTime } from './describe-object.ts';
-import type { Described } from './describer.ts';
+import { writeQuantities } from './describe-containers.ts';
+import { formatLongTime } from './describe-object.ts';
+import type { ObjectDescription } from './describer.ts';
 import { podResources, type ResourceList, sumOf } from './pod-resources.ts';
 
 interface Lease extends KubeObject {
@@ -24,7 +24,7 @@ interface ResourceSlice extends KubeObject {
   readonly spec: { driver: string; pool: { name: string }; devices?: unknown[] };
 }
 
-export async function describeNode(description: Described): Promise<void> {
+export async function describeNode(description: ObjectDescription): Promise<void> {
   const { text } = description;
   const { metadata, spec = {}, status = {} } = description.object as Node;
   const { name = '' } = metadata;
@@ -39,11 +39,11 @@ export async function describeNode(description: Described): Promise<void> {
   await description.readEvents(name);
   const slicesPath = '/apis/resource.k8s.io/v1/resourceslices';
   const onNode = { fieldSelector: `spec.nodeName=${name}` };
-  const slices = await unlessFailed(description.listWhole<ResourceSlice>(slicesPath, onNode));
+  const slices = await unlessFailed(description.listUnpaged<ResourceSlice>(slicesPath, onNode));
   description.line('Name', name);
   description.line('Roles', rolesOf(metadata.labels).join(',') || '<none>');
-  description.labels();
-  description.line('CreationTimestamp', longTime(metadata.creationTimestamp));
+  description.writeLabelsAndAnnotations();
+  description.line('CreationTimestamp', formatLongTime(metadata.creationTimestamp));
   const taints = sortByKey(spec.taints ?? [], ({ effect, key }) => `${effect},${key}`);
   text.list(0, 'Taints', taints.map(taintText));
   description.line('Unschedulable', spec.unschedulable ?? false);
@@ -54,13 +54,13 @@ export async function describeNode(description: Described): Promise<void> {
   }
   for (const condition of status.conditions ?? []) {
     const { type, lastHeartbeatTime, lastTransitionTime, reason = '', message = '' } = condition;
-    const times = `${longTime(lastHeartbeatTime)} \t${longTime(lastTransitionTime)}`;
+    const times = `${formatLongTime(lastHeartbeatTime)} \t${formatLongTime(lastTransitionTime)}`;
     text.line(1, `${type} \t${condition.status} \t${times} \t${reason} \t${message}`);
   }
   text.line(0, 'Addresses:');
   for (const { type, address } of status.addresses ?? []) text.line(1, `${type}:\t${address}`);
-  amountLines(text, 0, 'Capacity', status.capacity);
-  amountLines(text, 0, 'Allocatable', status.allocatable);
+  writeQuantities(text, 0, 'Capacity', status.capacity);
+  writeQuantities(text, 0, 'Allocatable', status.allocatable);
   writeResourceSlices(description, slices ?? []);
   text.line(0, 'System Info:');
   const info = status.nodeInfo;
@@ -94,12 +94,12 @@ function rolesOf(labels: StringMap = {}): string[] {
 
 const taintText = ({ key, value, effect }: Taint): string => `${key}${value ? `=${value}` : ''}:${effect}`;
 
-async function writeLease(description: Described, name: string): Promise<void> {
+async function writeLease(description: ObjectDescription, name: string): Promise<void> {
   const { text } = description;
   const path = `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`;
   try {
     const { spec } = await description.get<Lease>(path);
-    const time = (value: Time | undefined): string => (value ? longTime(value) : '<unset>');
+    const time = (value: Time | undefined): string => (value ? formatLongTime(value) : '<unset>');
     text.line(0, 'Lease:');
     text.line(1, `HolderIdentity:\t${spec?.holderIdentity ?? '<unset>'}`);
     text.line(1, `AcquireTime:\t${time(spec?.acquireTime)}`);
@@ -113,7 +113,7 @@ async function writeLease(description: Described, name: string): Promise<void> {
 /** How many pools of devices are shown. */
 const POOLS_MAX = 10;
 
-function writeResourceSlices({ text }: Described, slices: readonly ResourceSlice[]): void {
+function writeResourceSlices({ text }: ObjectDescription, slices: readonly ResourceSlice[]): void {
   if (slices.length === 0) return;
   const pools = new Map<string, { slices: number; devices: number }>();
   for (const { spec } of slices) {
@@ -127,7 +127,7 @@ function writeResourceSlices({ text }: Described, slices: readonly ResourceSlice
   if (rows.length > POOLS_MAX) text.line(1, `...and ${rows.length - POOLS_MAX} more pools`);
 }
 
-function writePods(description: Described, pods: readonly Pod[], allocatable: ResourceList): void {
+function writePods(description: ObjectDescription, pods: readonly Pod[], allocatable: ResourceList): void {
   const { text, now } = description;
   /** Formats an amount with its percentage of the node's allocatable amount, such as `100m (5%)`. */
   const withPercent = (amounts: ResourceList, resource: string): string => {

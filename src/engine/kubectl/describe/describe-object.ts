@@ -11,19 +11,19 @@ import { age } from '../../api/tables.ts';
 import { monthName } from '../../sim/months.ts';
 import { type Micros, parseRfc3339 } from '../../sim/time.ts';
 import { type Json, type StringMap, sortByKey, sortedEntries } from '../cmd/records.ts';
-import { textUpTo } from '../printers/cut-text.ts';
+import { truncateUtf8 } from '../printers/cut-text.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 const ANNOTATION_BYTES_MAX = 140;
 
 /** Writes one label per line, sorted by key. */
-export function labelLines(text: TabbedText, title: string, labels: StringMap | undefined): void {
+export function writeLabels(text: TabbedText, title: string, labels: StringMap | undefined): void {
   const lines = sortedEntries(labels).map(([key, value]) => `${key}=${value}`);
   text.list(0, title, lines);
 }
 
-export function annotationLines(text: TabbedText, annotations?: StringMap, title = 'Annotations'): void {
+export function writeAnnotations(text: TabbedText, annotations?: StringMap, title = 'Annotations'): void {
   const shown = sortedEntries(annotations).filter(([key]) => key !== LAST_APPLIED);
   const lines = shown.flatMap(([key, whole]) => {
     const value = (whole ?? '').replace(/\n$/, '');
@@ -35,13 +35,13 @@ export function annotationLines(text: TabbedText, annotations?: StringMap, title
 
 function truncate(line: string): string {
   const [bytes, max] = [utf8(line), ANNOTATION_BYTES_MAX - 2];
-  return bytes.length > max ? `${textUpTo(bytes, max)}...` : line;
+  return bytes.length > max ? `${truncateUtf8(bytes, max)}...` : line;
 }
 
 const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 
 /** Formats a timestamp like Go's RFC1123Z: `Mon, 23 Nov 2026 21:20:09 +0000`. */
-export function longTime(time: string | null | undefined): string {
+export function formatLongTime(time: string | null | undefined): string {
   const seconds = time ? parseRfc3339(time) : undefined;
   if (!time || seconds === undefined) return 'Mon, 01 Jan 0001 00:00:00 +0000';
   const [, year, month, day, clock] = /^(\d+)-(\d+)-(\d+)T([\d:]{8})/.exec(time) ?? [];
@@ -50,12 +50,16 @@ export function longTime(time: string | null | undefined): string {
   return `${weekday}, ${day} ${monthName(month)} ${year} ${clock} +0000`;
 }
 
-export function conditionTable(text: TabbedText, title: string, conditions?: Partial<Condition>[]): void {
+export function writeConditionTable(
+  text: TabbedText,
+  title: string,
+  conditions?: Partial<Condition>[],
+): void {
   if (!conditions?.length) return;
   const rows = conditions.map((one) => [
     one.type,
     one.status,
-    longTime(one.lastTransitionTime),
+    formatLongTime(one.lastTransitionTime),
     one.reason,
     one.message,
   ]);
@@ -63,7 +67,7 @@ export function conditionTable(text: TabbedText, title: string, conditions?: Par
   text.table(1, ['Type', 'Status', 'LastTransitionTime', 'Reason', 'Message'], rows);
 }
 
-export function eventLines(text: TabbedText, events: readonly Event[], now: Micros): void {
+export function writeEvents(text: TabbedText, events: readonly Event[], now: Micros): void {
   if (events.length === 0) return text.line(0, 'Events:\t<none>');
   text.flush();
   text.line(0, 'Events:\n  Type\tReason\tAge\tFrom\tMessage');
@@ -73,7 +77,7 @@ export function eventLines(text: TabbedText, events: readonly Event[], now: Micr
     const { type, reason, message = '', source, reportingComponent, involvedObject } = event;
     const from = source?.component || reportingComponent || '';
     const about = involvedObject.fieldPath ? `${involvedObject.fieldPath}: ` : '';
-    text.line(1, `${type}\t${reason}\t${agesOf(event, now)}\t${from}\t${about}${message.trim()}`);
+    text.line(1, `${type}\t${reason}\t${formatEventAge(event, now)}\t${from}\t${about}${message.trim()}`);
   }
 }
 
@@ -81,7 +85,7 @@ export function eventLines(text: TabbedText, events: readonly Event[], now: Micr
 export const sortableTime = (time: string): string => time.replace('Z', '');
 
 /** Formats an event's age: `5m`, or `10s (x3 over 5m)` for a repeated event. */
-export function agesOf(event: Event, now: Micros): string {
+export function formatEventAge(event: Event, now: Micros): string {
   const first = age(event.eventTime || event.firstTimestamp, now);
   if (event.series)
     return `${age(event.series.lastObservedTime, now)} (x${event.series.count} over ${first})`;
@@ -95,8 +99,8 @@ export function describeObject(text: TabbedText, object: KubeObject): void {
   const { name, namespace, labels, annotations, managedFields: _, ...other } = metadata;
   text.line(0, `Name:\t${name}`);
   text.line(0, `Namespace:\t${namespace ?? ''}`);
-  labelLines(text, 'Labels', labels);
-  annotationLines(text, annotations);
+  writeLabels(text, 'Labels', labels);
+  writeAnnotations(text, annotations);
   writeFields(text, 0, { apiVersion, kind, metadata: other, ...rest });
 }
 

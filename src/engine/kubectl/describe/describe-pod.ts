@@ -4,27 +4,32 @@ import type { Container, ContainerStatus, Pod } from '../../api/generated/core-v
 import { qosClass } from '../../api/qos-class.ts';
 import { age } from '../../api/tables.ts';
 import { hasEnded } from '../cmd/pods.ts';
-import { containerLines, resourceLines, spreadLines, tolerationLines } from './describe-containers.ts';
-import { labelLines, longTime } from './describe-object.ts';
-import { volumeLines } from './describe-volumes.ts';
-import type { Described } from './describer.ts';
+import {
+  writeContainers,
+  writeResources,
+  writeSpreadConstraints,
+  writeTolerations,
+} from './describe-containers.ts';
+import { formatLongTime, writeLabels } from './describe-object.ts';
+import { writeVolumes } from './describe-volumes.ts';
+import type { ObjectDescription } from './describer.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
-export async function describePod(description: Described): Promise<void> {
+export async function describePod(description: ObjectDescription): Promise<void> {
   const { text, now } = description;
   const pod = description.object as Pod;
   const { metadata, spec, status } = pod;
   const line = (title: string, value: unknown): void => description.line(title, value);
   // The events of a static Pod have the kubelet's own UID for the Pod, which is in this annotation.
   await description.readEvents(metadata.annotations?.['kubernetes.io/config.mirror']);
-  description.name();
+  description.writeName();
   if (spec.priority !== undefined) line('Priority', spec.priority);
   if (spec.priorityClassName) line('Priority Class Name', spec.priorityClassName);
   if (spec.runtimeClassName) line('Runtime Class Name', spec.runtimeClassName);
   if (spec.serviceAccountName) line('Service Account', spec.serviceAccountName);
   line('Node', spec.nodeName ? `${spec.nodeName}/${status.hostIP ?? ''}` : '<none>');
-  if (status.startTime) line('Start Time', longTime(status.startTime));
-  description.labels();
+  if (status.startTime) line('Start Time', formatLongTime(status.startTime));
+  description.writeLabelsAndAnnotations();
   if (metadata.deletionTimestamp && !hasEnded(pod)) {
     line('Status', `Terminating (lasts ${age(metadata.deletionTimestamp, now)})`);
     line('Termination Grace Period', `${metadata.deletionGracePeriodSeconds}s`);
@@ -40,23 +45,23 @@ export async function describePod(description: Described): Promise<void> {
   if (!status.podIPs?.length) line('IPs', '<none>');
   else text.line(0, 'IPs:');
   for (const { ip } of status.podIPs ?? []) text.line(1, `IP:\t${ip}`);
-  description.controller();
+  description.writeController();
   if (status.nominatedNodeName) line('NominatedNodeName', status.nominatedNodeName);
   if (spec.resources) text.line(0, 'Resources:');
-  resourceLines(text, spec.resources, 1);
+  writeResources(text, spec.resources, 1);
   const containers = (title: string, all?: readonly Container[], statuses?: readonly ContainerStatus[]) => {
-    if (all?.length) containerLines(text, title, all, { pod, statuses: statuses ?? [] });
+    if (all?.length) writeContainers(text, title, all, { pod, statuses: statuses ?? [] });
   };
   containers('Init Containers', spec.initContainers, status.initContainerStatuses);
   containers('Containers', spec.containers, status.containerStatuses);
   containers('Ephemeral Containers', spec.ephemeralContainers, status.ephemeralContainerStatuses);
   writeConditions(text, 'Readiness Gates', readinessGates(pod));
   writeConditions(text, 'Conditions', status.conditions);
-  volumeLines(text, spec.volumes);
+  writeVolumes(text, spec.volumes);
   line('QoS Class', status.qosClass || qosClass(pod));
-  labelLines(text, 'Node-Selectors', spec.nodeSelector);
-  tolerationLines(text, spec.tolerations);
-  spreadLines(text, spec.topologySpreadConstraints);
+  writeLabels(text, 'Node-Selectors', spec.nodeSelector);
+  writeTolerations(text, spec.tolerations);
+  writeSpreadConstraints(text, spec.topologySpreadConstraints);
   const group = spec.schedulingGroup;
   if (group) text.line(0, `SchedulingGroup:\n  PodGroupName:\t${group.podGroupName}`);
 }

@@ -2,7 +2,7 @@
 
 import type { PolicyRule, Role, RoleBinding } from '../../api/types/rbac-v1.ts';
 import { sortByKey } from '../cmd/records.ts';
-import type { Described } from './describer.ts';
+import type { ObjectDescription } from './describer.ts';
 
 interface Row {
   readonly group: string;
@@ -12,10 +12,10 @@ interface Row {
   readonly verbs: string[];
 }
 
-export function describeRole(description: Described): void {
+export function describeRole(description: ObjectDescription): void {
   const { rules } = description.object as Role;
   description.line('Name', description.object.metadata.name);
-  description.labels();
+  description.writeLabelsAndAnnotations();
   description.text.line(0, 'PolicyRule:');
   const rows = rowsOf(rules ?? []).map(({ group, resource, url, name, verbs }) => {
     return [withGroup(resource, group), `[${url}]`, `[${name}]`, `[${verbs.join(' ')}]`];
@@ -52,11 +52,11 @@ function withGroup(resource: string, group: string): string {
   return `${name}${group && `.${group}`}${subresource === undefined ? '' : `/${subresource}`}`;
 }
 
-export function describeRoleBinding(description: Described): void {
+export function describeRoleBinding(description: ObjectDescription): void {
   const { text } = description;
   const { metadata, roleRef, subjects = [] } = description.object as RoleBinding;
   description.line('Name', metadata.name);
-  description.labels();
+  description.writeLabelsAndAnnotations();
   text.section(0, 'Role', { Kind: roleRef.kind, Name: roleRef.name });
   text.line(0, 'Subjects:');
   const rows = subjects.map(({ kind, name, namespace = '' }) => [kind, name, namespace]);

@@ -5,15 +5,15 @@ import type { EndpointSlice } from '../../api/generated/discovery-v1.ts';
 import type { Endpoints } from '../../api/generated/endpoints-v1.ts';
 import { labelsText } from '../../api/selector-text.ts';
 import { unlessFailed } from '../errors/printed-error.ts';
-import type { Described } from './describer.ts';
+import type { ObjectDescription } from './describer.ts';
 
-export async function describeService(description: Described): Promise<void> {
+export async function describeService(description: ObjectDescription): Promise<void> {
   const { metadata, spec = {}, status = {} } = description.object as Service;
-  const slices = (await unlessFailed(slicesOf(description, metadata.name ?? ''))) ?? [];
+  const slices = (await unlessFailed(listEndpointSlices(description, metadata.name ?? ''))) ?? [];
   const lineIfSet = (title: string, value: unknown): void => {
     if (value) description.line(title, value);
   };
-  description.head();
+  description.writeHeader();
   description.line('Selector', labelsText(spec.selector));
   description.line('Type', spec.type ?? '');
   lineIfSet('IP Family Policy', spec.ipFamilyPolicy);
@@ -32,7 +32,7 @@ export async function describeService(description: Described): Promise<void> {
     description.line('TargetPort', `${targetPort ?? 0}/${protocol}`);
     lineIfSet('AppProtocol', appProtocol);
     if (nodePort) description.line('NodePort', `${name || '<unset>'}\t${nodePort}/${protocol}`);
-    description.line('Endpoints', endpointText(slices, name));
+    description.line('Endpoints', formatEndpoints(slices, name));
   }
   description.line('Session Affinity', spec.sessionAffinity ?? '');
   lineIfSet('External Traffic Policy', spec.externalTrafficPolicy);
@@ -42,8 +42,11 @@ export async function describeService(description: Described): Promise<void> {
   lineIfSet('Traffic Distribution', spec.trafficDistribution);
 }
 
-export const slicesOf = (description: Described, service: string): Promise<EndpointSlice[]> =>
-  description.listWhole<EndpointSlice>(
+export const listEndpointSlices = (
+  description: ObjectDescription,
+  service: string,
+): Promise<EndpointSlice[]> =>
+  description.listUnpaged<EndpointSlice>(
     `/apis/discovery.k8s.io/v1/namespaces/${description.object.metadata.namespace}/endpointslices`,
     { labelSelector: `kubernetes.io/service-name=${service}` },
   );
@@ -52,7 +55,7 @@ export const slicesOf = (description: Described, service: string): Promise<Endpo
 const ENDPOINTS_SHOWN_MAX = 3;
 
 /** Formats the ready endpoints of a Service's port: the first few addresses, and a count of the rest. */
-export function endpointText(slices: readonly EndpointSlice[], portName: string): string {
+export function formatEndpoints(slices: readonly EndpointSlice[], portName: string): string {
   if (slices.length === 0) return '<none>';
   const all = slices.flatMap((slice) => {
     const ports = slice.ports ?? [];
@@ -76,10 +79,10 @@ export function endpointText(slices: readonly EndpointSlice[], portName: string)
   return hasMore ? `${addresses} + ${ready.length - shown.length} more...` : addresses;
 }
 
-export function describeEndpoints(description: Described): void {
+export function describeEndpoints(description: ObjectDescription): void {
   const { text } = description;
   const { subsets = [] } = description.object as Endpoints;
-  description.head();
+  description.writeHeader();
   text.line(0, 'Subsets:');
   for (const { addresses = [], notReadyAddresses = [], ports = [] } of subsets) {
     text.line(1, `Addresses:\t${addresses.map(({ ip }) => ip).join(',') || '<none>'}`);
@@ -93,12 +96,12 @@ export function describeEndpoints(description: Described): void {
   }
 }
 
-export function describeEndpointSlice(description: Described): void {
+export function describeEndpointSlice(description: ObjectDescription): void {
   const { text } = description;
   const { addressType, ...slice } = description.object as EndpointSlice;
   // The API returns null for these lists when they're empty.
   const [ports, endpoints] = [slice.ports ?? [], slice.endpoints ?? []];
-  description.head();
+  description.writeHeader();
   description.line('AddressType', addressType);
   text.line(0, ports.length > 0 ? 'Ports:' : 'Ports: <unset>');
   if (ports.length > 0) {

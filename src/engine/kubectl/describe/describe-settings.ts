@@ -7,12 +7,12 @@ import type { ConfigMap, Secret, ServiceAccount } from '../../api/generated/core
 import { labelsText } from '../../api/selector-text.ts';
 import type { PriorityClass } from '../../api/types/scheduling-v1.ts';
 import { sortedEntries } from '../cmd/records.ts';
-import type { Described } from './describer.ts';
+import type { ObjectDescription } from './describer.ts';
 
-export function describeConfigMap(description: Described): void {
+export function describeConfigMap(description: ObjectDescription): void {
   const { text } = description;
   const { data, binaryData } = description.object as ConfigMap;
-  description.head();
+  description.writeHeader();
   text.line(0, '\nData\n====');
   for (const [key, value] of sortedEntries(data)) text.line(0, `${key}:\n----\n${value}\n`);
   text.line(0, '\nBinaryData\n====');
@@ -25,10 +25,10 @@ export function describeConfigMap(description: Described): void {
  * Describes a Secret. Shows only the size of each value, except that a service account's token is shown in
  * full.
  */
-export function describeSecret(description: Described): void {
+export function describeSecret(description: ObjectDescription): void {
   const { text } = description;
   const { data, type = '' } = description.object as Secret;
-  description.head();
+  description.writeHeader();
   text.line(0, `\nType:\t${type}`);
   text.line(0, '\nData\n====');
   for (const [key, value] of sortedEntries(data)) {
@@ -38,17 +38,17 @@ export function describeSecret(description: Described): void {
   }
 }
 
-export function describeServiceAccount(description: Described): void {
+export function describeServiceAccount(description: ObjectDescription): void {
   const { imagePullSecrets = [] } = description.object as ServiceAccount;
   const title = 'Image pull secrets:';
-  description.head();
+  description.writeHeader();
   if (imagePullSecrets.length === 0) description.text.line(0, `${title}\t<none>`);
   imagePullSecrets.forEach(({ name }, index) => {
     description.text.line(0, `${index === 0 ? title : ' '.repeat(title.length)}\t${name}`);
   });
 }
 
-export function describePriorityClass(description: Described): void {
+export function describePriorityClass(description: ObjectDescription): void {
   const {
     metadata,
     value,

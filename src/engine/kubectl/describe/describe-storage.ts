@@ -13,9 +13,9 @@ import { labelsText } from '../../api/selector-text.ts';
 import { age } from '../../api/tables.ts';
 import type { CSINode, StorageClass } from '../../api/types/storage-v1.ts';
 import type { VolumeAttributesClass } from '../../api/types/volume-attributes-class-v1.ts';
-import { longTime } from './describe-object.ts';
-import { attributesText, source, sourceLines, sourceOf } from './describe-volumes.ts';
-import { type Described, yesOrNo } from './describer.ts';
+import { formatLongTime } from './describe-object.ts';
+import { attributesText, sourceFields, volumeSourceOf, writeVolumeSource } from './describe-volumes.ts';
+import { formatOptionalBool, type ObjectDescription } from './describer.ts';
 
 const modes: Readonly<Record<string, string>> = {
   ReadWriteOnce: 'RWO',
@@ -34,18 +34,21 @@ const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
 
 type VolumeOrClaim = PersistentVolume | PersistentVolumeClaim;
 
-function writeClassAndStatus(description: Described, { metadata, spec, status }: VolumeOrClaim): void {
+function writeClassAndStatus(
+  description: ObjectDescription,
+  { metadata, spec, status }: VolumeOrClaim,
+): void {
   const { annotations, deletionTimestamp } = metadata;
   const terminating = deletionTimestamp && `Terminating (lasts ${age(deletionTimestamp, description.now)})`;
   description.line('StorageClass', annotations?.[CLASS_ANNOTATION] ?? spec?.storageClassName ?? '');
   description.line('Status', terminating || (status?.phase ?? ''));
 }
 
-export function describePersistentVolume(description: Described): void {
+export function describePersistentVolume(description: ObjectDescription): void {
   const { text } = description;
   const volume = description.object as PersistentVolume;
   const { metadata, spec = {}, status } = volume;
-  description.head();
+  description.writeHeader();
   description.line('Finalizers', `[${(metadata.finalizers ?? []).join(' ')}]`);
   writeClassAndStatus(description, volume);
   description.line('Claim', spec.claimRef ? `${spec.claimRef.namespace}/${spec.claimRef.name}` : '');
@@ -60,7 +63,7 @@ export function describePersistentVolume(description: Described): void {
     text.list(2, `Term ${index}`, matchExpressions.map(requirementText));
   description.line('Message', status?.message ?? '');
   text.line(0, 'Source:');
-  sourceLines(text, persistentSourceOf(spec));
+  writeVolumeSource(text, persistentSourceOf(spec));
 }
 
 const requirementText = ({ key, operator, values = [] }: NodeSelectorRequirement): string =>
@@ -68,9 +71,9 @@ const requirementText = ({ key, operator, values = [] }: NodeSelectorRequirement
 
 function persistentSourceOf(spec: PersistentVolumeSpec): object | undefined {
   const { local, csi } = spec;
-  if (local) return source('LocalVolume', { Path: local.path });
-  if (!csi) return sourceOf({ name: '', ...spec } as Volume);
-  return source('CSI', {
+  if (local) return sourceFields('LocalVolume', { Path: local.path });
+  if (!csi) return volumeSourceOf({ name: '', ...spec } as Volume);
+  return sourceFields('CSI', {
     Driver: csi.driver,
     FSType: csi.fsType ?? '',
     VolumeHandle: csi.volumeHandle,
@@ -79,15 +82,15 @@ function persistentSourceOf(spec: PersistentVolumeSpec): object | undefined {
   });
 }
 
-export async function describePersistentVolumeClaim(description: Described): Promise<void> {
+export async function describePersistentVolumeClaim(description: ObjectDescription): Promise<void> {
   const { text } = description;
   const claim = description.object as PersistentVolumeClaim;
   const { metadata, spec = {}, status = {} } = claim;
   const pods = await description.list<Pod>(`/api/v1/namespaces/${metadata.namespace}/pods`, {});
-  description.name();
+  description.writeName();
   writeClassAndStatus(description, claim);
   description.line('Volume', spec.volumeName ?? '');
-  description.labels();
+  description.writeLabelsAndAnnotations();
   description.line('Finalizers', `[${(metadata.finalizers ?? []).join(' ')}]`);
   description.line('Capacity', spec.volumeName ? (status.capacity?.['storage'] ?? '0') : '');
   description.line('Access Modes', spec.volumeName ? modesText(status.accessModes) : '');
@@ -108,12 +111,12 @@ export async function describePersistentVolumeClaim(description: Described): Pro
     text.line(1, '----\t------\t-----------------\t------------------\t------\t-------');
   }
   for (const one of status.conditions ?? []) {
-    const times = `${longTime(one.lastProbeTime)} \t${longTime(one.lastTransitionTime)}`;
+    const times = `${formatLongTime(one.lastProbeTime)} \t${formatLongTime(one.lastTransitionTime)}`;
     text.line(1, `${one.type} \t${one.status} \t${times} \t${one.reason ?? ''} \t${one.message ?? ''}`);
   }
 }
 
-export function describeStorageClass(description: Described): void {
+export function describeStorageClass(description: ObjectDescription): void {
   const { text } = description;
   const storageClass = description.object as StorageClass;
   const { metadata, mountOptions = [], allowedTopologies } = storageClass;
@@ -122,7 +125,7 @@ export function describeStorageClass(description: Described): void {
   description.line('Annotations', labelsText(metadata.annotations));
   description.line('Provisioner', storageClass.provisioner);
   description.line('Parameters', labelsText(storageClass.parameters));
-  description.line('AllowVolumeExpansion', yesOrNo(storageClass.allowVolumeExpansion));
+  description.line('AllowVolumeExpansion', formatOptionalBool(storageClass.allowVolumeExpansion));
   text.line(0, mountOptions.length > 0 ? 'MountOptions:' : 'MountOptions:\t<none>');
   for (const option of mountOptions) text.line(1, option);
   if (storageClass.reclaimPolicy) description.line('ReclaimPolicy', storageClass.reclaimPolicy);
@@ -134,11 +137,11 @@ export function describeStorageClass(description: Described): void {
   });
 }
 
-export function describeCsiNode(description: Described): void {
+export function describeCsiNode(description: ObjectDescription): void {
   const { text } = description;
   const { metadata, spec } = description.object as CSINode;
-  description.head();
-  description.line('CreationTimestamp', longTime(metadata.creationTimestamp));
+  description.writeHeader();
+  description.line('CreationTimestamp', formatLongTime(metadata.creationTimestamp));
   text.line(0, 'Spec:');
   if (spec.drivers.length > 0) text.line(1, 'Drivers:');
   for (const { name, nodeID, allocatable, topologyKeys } of spec.drivers) {
@@ -148,7 +151,7 @@ export function describeCsiNode(description: Described): void {
   }
 }
 
-export function describeVolumeAttributesClass(description: Described): void {
+export function describeVolumeAttributesClass(description: ObjectDescription): void {
   const { metadata, driverName, parameters } = description.object as VolumeAttributesClass;
   description.line('Name', metadata.name);
   description.line('Annotations', labelsText(metadata.annotations));

@@ -3,7 +3,7 @@
 import type { Volume } from '../../api/generated/core-v1.ts';
 import { type StringMap, sortedEntries } from '../cmd/records.ts';
 import { driverSourceOf } from './describe-drivers.ts';
-import { annotationLines, labelLines } from './describe-object.ts';
+import { writeAnnotations, writeLabels } from './describe-object.ts';
 import { TabbedText } from './tabbed-text.ts';
 
 /** The attributes of a CSI volume, one per line. */
@@ -12,12 +12,12 @@ export function attributesText(attributes?: StringMap): string {
   return lines.join('\n        \t') || '<none>';
 }
 
-export function volumeLines(text: TabbedText, volumes: readonly Volume[] | undefined, indent = ''): void {
+export function writeVolumes(text: TabbedText, volumes: readonly Volume[] | undefined, indent = ''): void {
   if (!volumes?.length) return text.line(0, `${indent}Volumes:\t<none>`);
   text.line(0, `${indent}Volumes:`);
   for (const volume of volumes) {
     text.line(1, `${indent && ' '}${volume.name}:`);
-    sourceLines(text, sourceOf(volume));
+    writeVolumeSource(text, volumeSourceOf(volume));
     if (volume.projected) writeProjections(text, volume.projected);
     if (volume.downwardAPI) text.line(2, 'Items:');
     for (const { fieldRef, resourceFieldRef, path } of volume.downwardAPI?.items ?? [])
@@ -27,7 +27,7 @@ export function volumeLines(text: TabbedText, volumes: readonly Volume[] | undef
   }
 }
 
-export function sourceLines(text: TabbedText, fields: object | undefined): void {
+export function writeVolumeSource(text: TabbedText, fields: object | undefined): void {
   if (!fields) return text.line(1, '<unknown>');
   // The real kubectl prints no colon after `ISCSIInterface`.
   for (const [title, value] of Object.entries(fields))
@@ -38,8 +38,8 @@ function writeClaimTemplate(text: TabbedText, ephemeral: NonNullable<Volume['eph
   const { metadata, spec } = ephemeral.volumeClaimTemplate ?? {};
   text.fields(2, { StorageClass: spec?.storageClassName ?? '', Volume: spec?.volumeName ?? '' });
   const pairs = new TabbedText({ aligned: false });
-  labelLines(pairs, 'Labels', metadata?.labels);
-  annotationLines(pairs, metadata?.annotations);
+  writeLabels(pairs, 'Labels', metadata?.labels);
+  writeAnnotations(pairs, metadata?.annotations);
   // kubectl indents each piece of these lines, so the values are indented, too.
   for (const line of pairs.toString().trimEnd().split('\n')) text.line(2, line.replace(/\t(?! )/, '\t    '));
   text.fields(2, { Capacity: '', 'Access Modes': '', VolumeMode: spec?.volumeMode ?? '' });
@@ -68,42 +68,43 @@ const explanations = {
   Secret: 'a volume populated by a Secret',
 };
 
-export const source = (type: keyof typeof explanations, fields = {}): object => ({
+export const sourceFields = (type: keyof typeof explanations, fields = {}): object => ({
   Type: `${type} (${explanations[type]})`,
   ...fields,
 });
 
 /** The type and the fields to show for a volume, or undefined if kubectl doesn't know the type. */
-export function sourceOf(volume: Volume): object | undefined {
+export function volumeSourceOf(volume: Volume): object | undefined {
   const { emptyDir, hostPath, secret, configMap, persistentVolumeClaim: claim, nfs, csi, image } = volume;
   const Optional = (secret ?? configMap)?.optional ?? false;
   const ReadOnly = (claim ?? nfs ?? csi)?.readOnly ?? false;
-  if (hostPath) return source('HostPath', { Path: hostPath.path, HostPathType: hostPath.type ?? '<none>' });
+  if (hostPath)
+    return sourceFields('HostPath', { Path: hostPath.path, HostPathType: hostPath.type ?? '<none>' });
   if (emptyDir) {
     const limit = emptyDir.sizeLimit ?? '0';
-    return source('EmptyDir', {
+    return sourceFields('EmptyDir', {
       Medium: emptyDir.medium ?? '',
       SizeLimit: limit === '0' ? '<unset>' : limit,
     });
   }
-  if (secret) return source('Secret', { SecretName: secret.secretName, Optional });
-  if (configMap) return source('ConfigMap', { Name: configMap.name, Optional });
-  if (claim) return source('PersistentVolumeClaim', { ClaimName: claim.claimName, ReadOnly });
-  if (nfs) return source('NFS', { Server: nfs.server, Path: nfs.path, ReadOnly });
-  if (csi) return source('CSI', { Driver: csi.driver, FSType: csi.fsType ?? '', ReadOnly });
-  if (volume.downwardAPI) return source('DownwardAPI');
-  if (volume.ephemeral) return source('EphemeralVolume');
-  if (image) return source('Image', { Reference: image.reference, PullPolicy: image.pullPolicy });
-  return volume.projected ? source('Projected') : externalSourceOf(volume);
+  if (secret) return sourceFields('Secret', { SecretName: secret.secretName, Optional });
+  if (configMap) return sourceFields('ConfigMap', { Name: configMap.name, Optional });
+  if (claim) return sourceFields('PersistentVolumeClaim', { ClaimName: claim.claimName, ReadOnly });
+  if (nfs) return sourceFields('NFS', { Server: nfs.server, Path: nfs.path, ReadOnly });
+  if (csi) return sourceFields('CSI', { Driver: csi.driver, FSType: csi.fsType ?? '', ReadOnly });
+  if (volume.downwardAPI) return sourceFields('DownwardAPI');
+  if (volume.ephemeral) return sourceFields('EphemeralVolume');
+  if (image) return sourceFields('Image', { Reference: image.reference, PullPolicy: image.pullPolicy });
+  return volume.projected ? sourceFields('Projected') : externalSourceOf(volume);
 }
 
 function writeProjections(text: TabbedText, { sources }: NonNullable<Volume['projected']>): void {
   for (const { secret, downwardAPI, configMap, serviceAccountToken: token } of sources ?? []) {
     const Optional = (secret ?? configMap)?.optional ?? false;
-    if (secret) sourceLines(text, { SecretName: secret.name, Optional });
-    else if (downwardAPI) sourceLines(text, { DownwardAPI: true });
-    else if (configMap) sourceLines(text, { ConfigMapName: configMap.name, Optional });
-    else if (token) sourceLines(text, { TokenExpirationSeconds: token.expirationSeconds });
+    if (secret) writeVolumeSource(text, { SecretName: secret.name, Optional });
+    else if (downwardAPI) writeVolumeSource(text, { DownwardAPI: true });
+    else if (configMap) writeVolumeSource(text, { ConfigMapName: configMap.name, Optional });
+    else if (token) writeVolumeSource(text, { TokenExpirationSeconds: token.expirationSeconds });
   }
 }
 
@@ -112,16 +113,21 @@ function externalSourceOf(volume: Volume): object | undefined {
   const { awsElasticBlockStore: aws, gcePersistentDisk: gce, gitRepo: git, iscsi, fc } = volume;
   const { fsType = '', readOnly = false } = aws ?? gce ?? iscsi ?? fc ?? {};
   const disk = { FSType: fsType, Partition: (aws ?? gce)?.partition ?? 0, ReadOnly: readOnly };
-  if (aws) return source('AWSElasticBlockStore', { VolumeID: aws.volumeID, ...disk });
-  if (gce) return source('GCEPersistentDisk', { PDName: gce.pdName, ...disk });
-  if (git) return source('GitRepo', { Repository: git.repository, Revision: git.revision ?? '' });
+  if (aws) return sourceFields('AWSElasticBlockStore', { VolumeID: aws.volumeID, ...disk });
+  if (gce) return sourceFields('GCEPersistentDisk', { PDName: gce.pdName, ...disk });
+  if (git) return sourceFields('GitRepo', { Repository: git.repository, Revision: git.revision ?? '' });
   if (fc) {
     const targets = fc.targetWWNs?.join(', ') ?? '';
-    return source('FC', { TargetWWNs: targets, LUN: fc.lun ?? '<none>', FSType: fsType, ReadOnly: readOnly });
+    return sourceFields('FC', {
+      TargetWWNs: targets,
+      LUN: fc.lun ?? '<none>',
+      FSType: fsType,
+      ReadOnly: readOnly,
+    });
   }
   // A PersistentVolume's source has no name.
   if (!iscsi) return driverSourceOf(volume, volume.name === '');
-  return source('ISCSI', {
+  return sourceFields('ISCSI', {
     TargetPortal: iscsi.targetPortal,
     IQN: iscsi.iqn,
     Lun: iscsi.lun ?? 0,

@@ -16,20 +16,20 @@ import type {
 import type { DaemonSet } from '../../api/types/daemonsets-v1.ts';
 import { controllerOf } from '../cmd/pods.ts';
 import { sortByKey } from '../cmd/records.ts';
-import { podTemplateLines } from './describe-containers.ts';
-import { labelLines, longTime } from './describe-object.ts';
-import type { Described } from './describer.ts';
+import { writePodTemplate } from './describe-containers.ts';
+import { formatLongTime, writeLabels } from './describe-object.ts';
+import type { ObjectDescription } from './describer.ts';
 
-export async function describeDeployment(description: Described): Promise<void> {
+export async function describeDeployment(description: ObjectDescription): Promise<void> {
   const { text } = description;
   const { metadata, spec = {}, status = {} } = description.object as Deployment;
   await description.readEvents();
   const path = `/apis/apps/v1/namespaces/${metadata.namespace}/replicasets`;
   const sets = await description.list<ReplicaSet>(path, { labelSelector: selectorText(spec.selector) });
   const owned = sets.filter((set) => controllerOf(set)?.uid === metadata.uid);
-  description.name();
-  description.line('CreationTimestamp', longTime(metadata.creationTimestamp));
-  description.labels();
+  description.writeName();
+  description.line('CreationTimestamp', formatLongTime(metadata.creationTimestamp));
+  description.writeLabelsAndAnnotations();
   description.line('Selector', selectorText(spec.selector));
   const { updatedReplicas = 0, replicas = 0, availableReplicas = 0, unavailableReplicas = 0 } = status;
   description.line(
@@ -41,7 +41,7 @@ export async function describeDeployment(description: Described): Promise<void> 
   const { maxUnavailable, maxSurge } = spec.strategy?.rollingUpdate ?? {};
   if (spec.strategy?.rollingUpdate)
     description.line('RollingUpdateStrategy', `${maxUnavailable} max unavailable, ${maxSurge} max surge`);
-  podTemplateLines(text, spec.template ?? {});
+  writePodTemplate(text, spec.template ?? {});
   writeConditions(description, status.conditions);
   if (owned.length > 0) {
     const current = findNewReplicaSet(owned, spec.template);
@@ -69,73 +69,76 @@ const setText = ({ metadata, spec, status }: ReplicaSet): string =>
 
 const formatReplicaSets = (sets: readonly ReplicaSet[]): string => sets.map(setText).join(', ') || '<none>';
 
-export async function describeReplicaSet(description: Described): Promise<void> {
+export async function describeReplicaSet(description: ObjectDescription): Promise<void> {
   const set = description.object as ReplicaSet;
   const selector = selectorText(set.spec?.selector);
-  description.name();
+  description.writeName();
   description.line('Selector', selector || '<none>');
-  description.labels();
-  description.controller();
+  description.writeLabelsAndAnnotations();
+  description.writeController();
   await writeReplicas(description, set, selector);
 }
 
-export async function describeReplicationController(description: Described): Promise<void> {
+export async function describeReplicationController(description: ObjectDescription): Promise<void> {
   const controller = description.object as ReplicationController;
   const matchLabels = controller.spec?.selector ?? {};
-  description.name();
+  description.writeName();
   description.line('Selector', labelsText(matchLabels));
-  description.labels();
+  description.writeLabelsAndAnnotations();
   await writeReplicas(description, controller, selectorText({ matchLabels }));
 }
 
 async function writeReplicas(
-  description: Described,
+  description: ObjectDescription,
   owner: ReplicaSet | ReplicationController,
   selector: string,
 ) {
   const { spec = {}, status = {} } = owner;
   description.line('Replicas', `${status.replicas ?? 0} current / ${spec.replicas} desired`);
   description.line('Pods Status', await countPodsByPhase(description, selector));
-  podTemplateLines(description.text, spec.template ?? {});
+  writePodTemplate(description.text, spec.template ?? {});
   writeConditions(description, status.conditions);
 }
 
-export async function describeStatefulSet(description: Described): Promise<void> {
+export async function describeStatefulSet(description: ObjectDescription): Promise<void> {
   const { metadata, spec = {}, status = {} } = description.object as StatefulSet;
   const selector = selectorText(spec.selector);
-  description.name();
-  description.line('CreationTimestamp', longTime(metadata.creationTimestamp));
+  description.writeName();
+  description.line('CreationTimestamp', formatLongTime(metadata.creationTimestamp));
   description.line('Selector', selector);
-  description.labels();
+  description.writeLabelsAndAnnotations();
   description.line('Replicas', `${spec.replicas} desired | ${status.replicas ?? 0} total`);
   description.line('Update Strategy', spec.updateStrategy?.type ?? '');
   const partition = spec.updateStrategy?.rollingUpdate?.partition;
   if (partition !== undefined) description.text.line(1, `Partition:\t${partition}`);
   description.line('Pods Status', await countPodsByPhase(description, selector));
-  podTemplateLines(description.text, spec.template ?? {});
+  writePodTemplate(description.text, spec.template ?? {});
   writeClaimTemplates(description, spec.volumeClaimTemplates);
 }
 
-function writeClaimTemplates({ text }: Described, templates?: readonly PersistentVolumeClaim[]): void {
+function writeClaimTemplates(
+  { text }: ObjectDescription,
+  templates?: readonly PersistentVolumeClaim[],
+): void {
   if (!templates?.length) return text.line(0, 'Volume Claims:\t<none>');
   text.line(0, 'Volume Claims:');
   for (const { metadata, spec } of templates) {
     text.line(1, `Name:\t${metadata.name}`);
     text.line(1, `StorageClass:\t${spec?.storageClassName ?? ''}`);
-    labelLines(text, '  Labels', metadata.labels);
-    labelLines(text, '  Annotations', metadata.annotations);
+    writeLabels(text, '  Labels', metadata.labels);
+    writeLabels(text, '  Annotations', metadata.annotations);
     text.line(1, `Capacity:\t${spec?.resources?.requests?.['storage'] ?? '<default>'}`);
     text.line(1, `Access Modes:\t[${(spec?.accessModes ?? []).join(' ')}]`);
   }
 }
 
-export async function describeDaemonSet(description: Described): Promise<void> {
+export async function describeDaemonSet(description: ObjectDescription): Promise<void> {
   const { spec, status } = description.object as DaemonSet;
   const selector = selectorText(spec?.selector);
-  description.name();
+  description.writeName();
   description.line('Selector', selector);
   description.line('Node-Selector', labelsText(spec?.template.spec?.nodeSelector));
-  description.labels();
+  description.writeLabelsAndAnnotations();
   const counts = {
     'Desired Number of Nodes Scheduled': status?.desiredNumberScheduled,
     'Current Number of Nodes Scheduled': status?.currentNumberScheduled,
@@ -145,13 +148,13 @@ export async function describeDaemonSet(description: Described): Promise<void> {
   };
   for (const [title, count = 0] of Object.entries(counts)) description.text.line(0, `${title}: ${count}`);
   description.line('Pods Status', await countPodsByPhase(description, selector));
-  podTemplateLines(description.text, spec?.template ?? {});
+  writePodTemplate(description.text, spec?.template ?? {});
 }
 
 /**
  * Counts the Pods that the object controls by phase, as in `2 Running / 0 Waiting / 0 Succeeded / 0 Failed`.
  */
-async function countPodsByPhase(description: Described, labelSelector: string): Promise<string> {
+async function countPodsByPhase(description: ObjectDescription, labelSelector: string): Promise<string> {
   const { namespace, uid } = description.object.metadata;
   const pods = await description.list<Pod>(`/api/v1/namespaces/${namespace}/pods`, { labelSelector });
   const ownedPods = pods.filter((pod) => controllerOf(pod)?.uid === uid);
@@ -159,7 +162,7 @@ async function countPodsByPhase(description: Described, labelSelector: string): 
   return `${count('Running')} Running / ${count('Pending')} Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`;
 }
 
-function writeConditions({ text }: Described, conditions: readonly Condition[] | undefined): void {
+function writeConditions({ text }: ObjectDescription, conditions: readonly Condition[] | undefined): void {
   if (!conditions?.length) return;
   text.line(0, 'Conditions:\n  Type\tStatus\tReason');
   text.line(1, '----\t------\t------');

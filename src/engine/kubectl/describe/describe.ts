@@ -5,16 +5,22 @@
 
 import { StatusError } from '../../api/status.ts';
 import { sendGet } from '../cmd/requests.ts';
-import { sayNothingFound } from '../cmd/result-lines.ts';
+import { printNoResourcesFound } from '../cmd/result-lines.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { aggregate, CommandError } from '../errors/errors.ts';
 import { isFailure } from '../errors/printed-error.ts';
-import { fileFlags, type Info, inFiles, infosOf, namesFiles } from '../resource/builder.ts';
+import {
+  fetchInfos,
+  fileFlags,
+  hasFileFlags,
+  type ResourceInfo,
+  readFileTargets,
+} from '../resource/builder.ts';
 import { resourcePath } from '../resource/resources.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 import { describeObject } from './describe-object.ts';
-import { Described } from './describer.ts';
+import { ObjectDescription } from './describer.ts';
 import { describerOf, endsWithEvents } from './describers.ts';
 
 export const describeFlags: FlagSpecs = {
@@ -28,13 +34,13 @@ export const describeFlags: FlagSpecs = {
 export async function describe(session: Session): Promise<void> {
   const { flags } = session;
   const words = flags.args;
-  if (words.length === 0 && !namesFiles(session))
+  if (words.length === 0 && !hasFileFlags(session))
     throw new CommandError(
       'You must specify the type of resource to describe. Use "kubectl api-resources" for a complete list of supported resources.\n',
     );
-  const { infos, errors } = namesFiles(session)
+  const { infos, errors } = hasFileFlags(session)
     ? await namedInFiles(session)
-    : await infosOf(session, words, true);
+    : await fetchInfos(session, words, true);
   const [notFound] = errors;
   // By default, events are only shown when there's exactly one object.
   const events = flags.changed('show-events')
@@ -54,12 +60,12 @@ export async function describe(session: Session): Promise<void> {
     }
   }
   if (failures.length > 0) throw aggregate(failures);
-  if (infos.length === 0) sayNothingFound(session);
+  if (infos.length === 0) printNoResourcesFound(session);
 }
 
 async function namedInFiles(session: Session) {
   const errors: Error[] = [];
-  return { infos: await inFiles(session, session.flags.args, errors), errors };
+  return { infos: await readFileTargets(session, session.flags.args, errors), errors };
 }
 
 /**
@@ -68,7 +74,7 @@ async function namedInFiles(session: Session) {
  */
 async function describeSimilar(session: Session, notFound: StatusError, events: boolean): Promise<void> {
   const [type = '', prefix = ''] = session.flags.args;
-  const { infos } = await infosOf(session, [type], true);
+  const { infos } = await fetchInfos(session, [type], true);
   const similar = infos.filter(({ name }) => name.startsWith(prefix));
   if (similar.length === 0) throw notFound;
   for (const info of similar) session.stdout += `${await fetchAndDescribe(session, info, events)}\n`;
@@ -76,16 +82,16 @@ async function describeSimilar(session: Session, notFound: StatusError, events: 
 
 async function fetchAndDescribe(
   session: Session,
-  info: Omit<Info, 'object'>,
+  info: Omit<ResourceInfo, 'object'>,
   showEvents: boolean,
 ): Promise<string> {
   const { type, namespace } = info;
   const describer = describerOf(type);
   const path = resourcePath(info, namespace);
   const object = await sendGet(session, path, { accept: describer ? accept.protobuf : accept.json });
-  const description = new Described(session, type.kind, object, showEvents);
+  const description = new ObjectDescription(session, type.kind, object, showEvents);
   if (describer) await describer(description);
   else describeObject(description.text, { ...object, kind: type.kind });
-  if (endsWithEvents(type)) await description.eventLines();
+  if (endsWithEvents(type)) await description.writeEvents();
   return description.text.toString();
 }

@@ -10,15 +10,15 @@ import { controllerOf } from '../cmd/pods.ts';
 import type { StringMap } from '../cmd/records.ts';
 import { sendGet } from '../cmd/requests.ts';
 import { unlessFailed } from '../errors/printed-error.ts';
-import { listed } from '../resource/lists.ts';
+import { listAllPages } from '../resource/lists.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
-import { annotationLines, eventLines, labelLines } from './describe-object.ts';
+import { writeAnnotations, writeEvents, writeLabels } from './describe-object.ts';
 import { TabbedText } from './tabbed-text.ts';
 
-export type Describer = (description: Described) => Promise<void> | void;
+export type Describer = (description: ObjectDescription) => Promise<void> | void;
 
-export class Described {
+export class ObjectDescription {
   readonly text = new TabbedText();
   readonly object: KubeObject;
   readonly now: Micros;
@@ -40,24 +40,24 @@ export class Described {
   }
 
   /** Writes the name, and the namespace if the object has one. */
-  name(): void {
+  writeName(): void {
     const { name, namespace } = this.object.metadata;
     this.text.fields(0, { Name: name, Namespace: namespace || undefined });
   }
 
   /** Writes the name, namespace, labels and annotations, which most descriptions begin with. */
-  head(): void {
-    this.name();
-    this.labels();
+  writeHeader(): void {
+    this.writeName();
+    this.writeLabelsAndAnnotations();
   }
 
-  labels(): void {
+  writeLabelsAndAnnotations(): void {
     const { labels, annotations } = this.object.metadata;
-    labelLines(this.text, 'Labels', labels);
-    annotationLines(this.text, annotations);
+    writeLabels(this.text, 'Labels', labels);
+    writeAnnotations(this.text, annotations);
   }
 
-  controller(): void {
+  writeController(): void {
     const owner = controllerOf(this.object);
     if (owner) this.line('Controlled By', `${owner.kind}/${owner.name}`);
   }
@@ -67,13 +67,13 @@ export class Described {
   }
 
   /** Reads a list with one request, however long the list is. */
-  async listWhole<T>(path: string, query: StringMap): Promise<T[]> {
+  async listUnpaged<T>(path: string, query: StringMap): Promise<T[]> {
     const { items } = await sendGet<KubeList<T>>(this.#session, path, { query, accept: accept.protobuf });
     return [...(items ?? [])];
   }
 
   async list<T>(path: string, query: StringMap): Promise<T[]> {
-    const { items } = await listed(this.#session, path, query, accept.protobuf);
+    const { items } = await listAllPages(this.#session, path, query, accept.protobuf);
     return items as unknown as T[];
   }
 
@@ -93,11 +93,11 @@ export class Described {
   }
 
   /** Writes the events, and reads them first if the describer hasn't. */
-  async eventLines(): Promise<void> {
+  async writeEvents(): Promise<void> {
     if (!this.#events) await this.readEvents();
-    if (this.#events) eventLines(this.text, this.#events, this.now);
+    if (this.#events) writeEvents(this.text, this.#events, this.now);
   }
 }
 
-export const yesOrNo = (value: boolean | undefined): string =>
+export const formatOptionalBool = (value: boolean | undefined): string =>
   value === undefined ? '<unset>' : value ? 'True' : 'False';

@@ -12,19 +12,19 @@ import { withLastApplied } from '../apply/last-applied.ts';
 import { printResult } from '../cmd/result-lines.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { aggregate, CommandError, ExitError } from '../errors/errors.ts';
-import { cacheOldOpenApi, cacheOpenApi } from '../explain/open-api-client.ts';
-import { outputFlags, printerFor } from '../printers/output.ts';
+import { cacheOpenApi, cacheOpenApiV2 } from '../explain/open-api-client.ts';
+import { loadPrinter, outputFlags } from '../printers/output.ts';
 import { type Printable, type Printer, printedName } from '../printers/printable.ts';
-import { sorted } from '../printers/sorted-entries.ts';
-import { type Info, infosOf } from '../resource/builder.ts';
-import { recorded } from '../resource/change-cause.ts';
-import { valuesOf } from '../resource/documents.ts';
+import { withSortedKeys } from '../printers/sorted-entries.ts';
+import { fetchInfos, type ResourceInfo } from '../resource/builder.ts';
+import { withChangeCause } from '../resource/change-cause.ts';
+import { parseDocuments } from '../resource/documents.ts';
 import { checkKind, checkMetadata } from '../resource/manifest-checks.ts';
 import { fieldValidation, manifestFlags } from '../resource/manifests.ts';
-import { differences, patchObject } from '../resource/patch-objects.ts';
+import { calculatePatch, patchObject } from '../resource/patch-objects.ts';
 import { apiVersionOf } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
-import { headerOf, meaningOf, type Reason, withoutComments } from './edited-text.ts';
+import { type EditReason, formatEditHeader, normalizeEditedText, withoutComments } from './edited-text.ts';
 import { type EditedFile, openInEditor } from './editor.ts';
 
 export const editFlags: FlagSpecs = {
@@ -40,7 +40,7 @@ export const editFlags: FlagSpecs = {
 /** The result of one attempt to save. */
 interface EditResults {
   /** The server's validation errors, which the user can fix in the editor. */
-  readonly reasons: Reason[];
+  readonly reasons: EditReason[];
   missing: boolean;
   refused: boolean;
 }
@@ -55,28 +55,28 @@ export async function edit(session: Session): Promise<void> {
     throw new CommandError(
       `unable to match a printer suitable for the output format ${quote(output)}, allowed formats are: json,kyaml,yaml`,
     );
-  const printer = await printerFor(session, { sorted: true });
-  const { infos: fetched, errors } = await infosOf(session, flags.args, true);
+  const printer = await loadPrinter(session, { sorted: true });
+  const { infos: fetched, errors } = await fetchInfos(session, flags.args, true);
   if (errors.length > 0) throw aggregate(errors);
   if (fetched.length === 0) throw new CommandError('edit cancelled, no objects found');
   const infos = fetched.map((info) => ({ ...info, object: withoutManagedFields(info.object) }));
 
-  const original = formatObjects(infos, (await printerFor(session, { sorted: true })) ?? toYaml);
+  const original = formatObjects(infos, (await loadPrinter(session, { sorted: true })) ?? toYaml);
   let text = original;
-  let reasons: readonly Reason[] = [];
+  let reasons: readonly EditReason[] = [];
   let last: EditedFile | undefined;
   for (;;) {
-    const whole = (output === 'json' ? '' : headerOf(reasons)) + text;
+    const whole = (output === 'json' ? '' : formatEditHeader(reasons)) + text;
     const edited = await runEditor(session, whole, last);
     // Several objects are edited as a List, which only the OpenAPI v2 document describes.
     const [only] = infos;
     if (fieldValidation(session) !== 'Ignore')
       await (only && infos.length === 1
         ? cacheOpenApi(session, apiVersionOf(only.type))
-        : cacheOldOpenApi(session));
-    if (last && meaningOf(edited.text) === meaningOf(last.text))
-      throw preserved(session, edited, new CommandError('Edit cancelled, no valid changes were saved.'));
-    if (meaningOf(edited.text) === meaningOf(original)) {
+        : cacheOpenApiV2(session));
+    if (last && normalizeEditedText(edited.text) === normalizeEditedText(last.text))
+      throw preserveEdits(session, edited, new CommandError('Edit cancelled, no valid changes were saved.'));
+    if (normalizeEditedText(edited.text) === normalizeEditedText(original)) {
       session.stderr += 'Edit cancelled, no changes made.\n';
       return;
     }
@@ -96,8 +96,8 @@ function withoutManagedFields(object: KubeObject): KubeObject {
   return { ...object, metadata };
 }
 
-function formatObjects(infos: readonly Info[], print: Printer): string {
-  const objects = infos.map(({ object }) => sorted(object) as Printable);
+function formatObjects(infos: readonly ResourceInfo[], print: Printer): string {
+  const objects = infos.map(({ object }) => withSortedKeys(object) as Printable);
   const [only] = objects;
   return print(
     only && objects.length === 1 ? only : { apiVersion: 'v1', items: objects, kind: 'List', metadata: {} },
@@ -110,12 +110,12 @@ async function runEditor(session: Session, text: string, last: EditedFile | unde
   try {
     return await openInEditor(session, lines, flags.get('output') === 'json' ? '.json' : '.yaml');
   } catch (error) {
-    throw last ? preserved(session, last, error) : error;
+    throw last ? preserveEdits(session, last, error) : error;
   }
 }
 
 /** Saves the edited text to a file, so that the work isn't lost. Returns `error` for the caller to throw. */
-export function preserved(session: Session, { name, text }: EditedFile, error: unknown): unknown {
+export function preserveEdits(session: Session, { name, text }: EditedFile, error: unknown): unknown {
   session.files = { ...session.files, [name]: text };
   session.stderr += `A copy of your changes has been stored to ${quote(name)}\n`;
   return error;
@@ -124,13 +124,13 @@ export function preserved(session: Session, { name, text }: EditedFile, error: u
 /** Sends the edits to the server. Returns the errors to fix in the editor, or an empty list on success. */
 async function save(
   session: Session,
-  infos: readonly Info[],
+  infos: readonly ResourceInfo[],
   edited: EditedFile,
   printer: Printer | undefined,
-): Promise<readonly Reason[]> {
+): Promise<readonly EditReason[]> {
   let objects: readonly KubeObject[];
   try {
-    objects = objectsIn(edited.text);
+    objects = parseEditedObjects(edited.text);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     return [{ head: `The edited file had a syntax error: ${error.message}` }];
@@ -140,7 +140,7 @@ async function save(
     for (const object of objects) checkNamespace(session, object);
     for (const object of objects) await saveObject(session, infos, object, { outcome, printer });
   } catch (error) {
-    throw error instanceof CommandError ? preserved(session, edited, error) : error;
+    throw error instanceof CommandError ? preserveEdits(session, edited, error) : error;
   }
   const { name, text } = edited;
   if (outcome.refused || outcome.missing) {
@@ -154,9 +154,9 @@ async function save(
 }
 
 /** Parses the edited text into objects, and expands a List into its items. */
-export function objectsIn(text: string): readonly KubeObject[] {
+export function parseEditedObjects(text: string): readonly KubeObject[] {
   const source = 'edited-file';
-  return [...valuesOf(source, text)].flatMap((value) => {
+  return [...parseDocuments(source, text)].flatMap((value) => {
     if (value === null) return [];
     checkKind(source, value, false);
     const { kind, items } = value as KubeObject & { readonly items?: unknown };
@@ -178,7 +178,7 @@ function checkNamespace({ namespace }: Session, { metadata }: KubeObject): void 
 
 async function saveObject(
   session: Session,
-  infos: readonly Info[],
+  infos: readonly ResourceInfo[],
   edited: KubeObject,
   { outcome, printer }: { readonly outcome: EditResults; readonly printer: Printer | undefined },
 ): Promise<void> {
@@ -191,7 +191,7 @@ async function saveObject(
   const { apiVersion, kind, metadata } = info.object;
   if (edited.apiVersion !== apiVersion || edited.kind !== kind || edited.metadata.name !== metadata.name)
     throw new CommandError('At least one of apiVersion, kind and name was changed');
-  const patch = await differences(session, info, recorded(session, wanted));
+  const patch = await calculatePatch(session, info, withChangeCause(session, wanted));
   if (flags.on('output-patch')) session.stdout += `Patch: ${goJson(patch, '', true)}\n`;
   const query = { fieldManager: flags.get('field-manager'), fieldValidation: fieldValidation(session) };
   try {
@@ -204,7 +204,11 @@ async function saveObject(
 }
 
 /** Records a failed patch in `outcome`, and returns the message to print. Source: `editResults.addError`. */
-function recordError({ type, name }: Info, { status, message }: StatusError, outcome: EditResults): string {
+function recordError(
+  { type, name }: ResourceInfo,
+  { status, message }: StatusError,
+  outcome: EditResults,
+): string {
   const what = `${type.plural}${type.group && `.${type.group}`} ${quote(name)}`;
   if (status.reason === 'Invalid') {
     const causes = (status.details?.causes ?? []).map((cause) => `${cause.field}: ${cause.message}`);

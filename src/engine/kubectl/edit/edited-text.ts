@@ -1,10 +1,10 @@
 /** The text that `kubectl edit` opens: kubectl's comment, and the objects. Source: k8s.io/kubectl/pkg/cmd/util/editor. */
 import { goJson } from '../../api/encoding/go-values.ts';
 import { CommandError } from '../errors/errors.ts';
-import { valuesOf } from '../resource/documents.ts';
+import { parseDocuments } from '../resource/documents.ts';
 
 /** An error from the last attempt to save, shown as a comment when the editor reopens. */
-export interface Reason {
+export interface EditReason {
   readonly head: string;
   readonly causes?: readonly string[];
 }
@@ -16,9 +16,10 @@ const HEADER = `# Please edit the object below. Lines beginning with a '#' will 
 `;
 
 /** The comment above the objects. */
-export const headerOf = (reasons: readonly Reason[]): string => HEADER + reasons.map(reasonText).join('');
+export const formatEditHeader = (reasons: readonly EditReason[]): string =>
+  HEADER + reasons.map(reasonText).join('');
 
-function reasonText({ head, causes = [] }: Reason): string {
+function reasonText({ head, causes = [] }: EditReason): string {
   const lines = causes.map((cause) => `# * ${commented(cause)}\n`);
   return `# ${commented(head)}${causes.length > 0 ? ':' : ''}\n${lines.join('')}#\n`;
 }
@@ -29,9 +30,9 @@ const commented = (text: string): string => text.trimEnd().replace(/\n(?!#)/g, '
 export const withoutComments = (text: string): string => text.replace(/^[^\S\n]*#.*(?:\n|$)/gm, '');
 
 /** Normalizes the text, so that a comparison ignores comments and whitespace. */
-export function meaningOf(text: string): string {
+export function normalizeEditedText(text: string): string {
   try {
-    return goJson([...valuesOf('', text)], '', true);
+    return goJson([...parseDocuments('', text)], '', true);
   } catch (error) {
     if (!(error instanceof CommandError)) throw error;
     return withoutComments(text);

@@ -20,7 +20,7 @@ export const isFailure = (error: unknown): error is StatusError | CommandError =
 /**
  * Returns the result of `work`. If `work` fails, throws a CommandError whose message starts with `prefix`.
  */
-export async function wrapped<T>(prefix: string, work: Promise<T>): Promise<T> {
+export async function withErrorPrefix<T>(prefix: string, work: Promise<T>): Promise<T> {
   try {
     return await work;
   } catch (error) {

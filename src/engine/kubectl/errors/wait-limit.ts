@@ -7,31 +7,31 @@ import type { Session } from '../session.ts';
 import { CommandError } from './errors.ts';
 
 const WAIT_LIMIT_MINUTES = 10;
-export const PATIENCE_MICROS = seconds(60 * WAIT_LIMIT_MINUTES);
+export const WAIT_LIMIT_MICROS = seconds(60 * WAIT_LIMIT_MINUTES);
 
-export interface Patience {
+export interface WaitDeadline {
   readonly until: Micros;
   /**
    * Builds the error to throw at the deadline. `timedOut` is the real kubectl's message for an expired
    * `--timeout`. If our own limit came first, the error reports `pending`, such as "pods/web is still there".
    */
-  isOver(pending: string, timedOut: string): CommandError;
+  timeoutError(pending: string, timedOut: string): CommandError;
 }
 
 /**
  * Returns the deadline for a wait that starts now: after `timeout` microseconds (`--timeout`) or `minutes`,
  * whichever comes first. A `timeout` of zero or less is ignored.
  */
-export function patienceUntil(
+export function createWaitDeadline(
   { environment: { sim } }: Session,
   timeout: number,
   minutes: number = WAIT_LIMIT_MINUTES,
-): Patience {
+): WaitDeadline {
   const longest = seconds(60 * minutes);
   const isShort = timeout > 0 && timeout <= longest;
   return {
     until: (sim.now + (isShort ? timeout : longest)) as Micros,
-    isOver: (pending, timedOut) =>
+    timeoutError: (pending, timedOut) =>
       new CommandError(
         isShort
           ? timedOut

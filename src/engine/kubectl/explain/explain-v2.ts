@@ -5,7 +5,7 @@
 import { utf8 } from '../../api/encoding/utf8.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { Definitions, type Schema } from './open-api-v2.ts';
+import { Definitions, type OpenApiV2Schema } from './open-api-v2.ts';
 
 interface Question {
   readonly apiVersion: string;
@@ -19,7 +19,7 @@ const FIELD_INDENT = 3;
 const TEXT_INDENT = 5;
 
 /** Returns the text that explains a kind or field. Throws a CommandError if the document doesn't have it. */
-export function explainedByVersion2(document: unknown, question: Question): string {
+export function explainWithOpenApiV2(document: unknown, question: Question): string {
   const { apiVersion, kind, fields, isRecursive } = question;
   const definitions = new Definitions(document);
   const root = definitions.schema(definitions.nameOf(apiVersion, kind) ?? '');
@@ -47,7 +47,7 @@ export function explainedByVersion2(document: unknown, question: Question): stri
  * Follows references, list items and map values down to an object or a scalar. Returns each schema on the
  * way.
  */
-function layersOf(definitions: Definitions, schema: Schema): Schema[] {
+function layersOf(definitions: Definitions, schema: OpenApiV2Schema): OpenApiV2Schema[] {
   const inner = schema.ref ? definitions.schema(schema.ref) : (schema.items ?? schema.values);
   if (inner) return [schema, ...layersOf(definitions, inner)];
   // The values of an object that allows any field have no type, and repeat the object's description.
@@ -55,7 +55,7 @@ function layersOf(definitions: Definitions, schema: Schema): Schema[] {
 }
 
 /** Returns a field's schema. Like kubectl, it ignores `name` if the parent is a scalar. */
-function fieldOf(definitions: Definitions, parent: Schema, name: string): Schema {
+function fieldOf(definitions: Definitions, parent: OpenApiV2Schema, name: string): OpenApiV2Schema {
   const inner = layersOf(definitions, parent).at(-1) ?? parent;
   const field = inner.properties ? inner.properties.get(name) : inner;
   if (!field) throw new CommandError(`field ${quote(name)} does not exist`);
@@ -66,20 +66,20 @@ function fieldOf(definitions: Definitions, parent: Schema, name: string): Schema
  * Formats a type, such as `[]Object` or `map[string]string`. An object that allows any field is
  * `map[string]`.
  */
-const typeName = (layers: readonly Schema[]): string =>
+const typeName = (layers: readonly OpenApiV2Schema[]): string =>
   layers
     .map(({ items, properties, type = '' }) =>
       items ? '[]' : properties ? 'Object' : type === 'object' ? 'map[string]' : type,
     )
     .join('');
 
-const fieldsOf = (schema: Schema | undefined): [string, Schema][] =>
+const fieldsOf = (schema: OpenApiV2Schema | undefined): [string, OpenApiV2Schema][] =>
   [...(schema?.properties ?? [])].sort(([a], [b]) => (a < b ? -1 : 1));
 
-const fieldLine = (name: string, layers: readonly Schema[]): string =>
+const fieldLine = (name: string, layers: readonly OpenApiV2Schema[]): string =>
   `${' '.repeat(FIELD_INDENT)}${name}\t<${typeName(layers)}>`;
 
-const fieldList = (definitions: Definitions, schema: Schema): string[] =>
+const fieldList = (definitions: Definitions, schema: OpenApiV2Schema): string[] =>
   fieldsOf(schema).flatMap(([name, field]) => [
     fieldLine(name, layersOf(definitions, field)) + (schema.required.includes(name) ? ' -required-' : ''),
     ...wrapText(field.description),
@@ -87,7 +87,11 @@ const fieldList = (definitions: Definitions, schema: Schema): string[] =>
   ]);
 
 /** Lists all nested fields, for `--recursive`. A type that contains itself is only expanded once. */
-function fieldTree(definitions: Definitions, schema: Schema, ancestors: readonly string[] = []): string[] {
+function fieldTree(
+  definitions: Definitions,
+  schema: OpenApiV2Schema,
+  ancestors: readonly string[] = [],
+): string[] {
   return fieldsOf(schema).flatMap(([name, field]) => {
     const layers = layersOf(definitions, field);
     const refs = layers.flatMap(({ ref }) => ref ?? []);

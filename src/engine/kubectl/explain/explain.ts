@@ -5,11 +5,11 @@
 
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { withoutPrefix, withTypes } from '../resource/discovery.ts';
+import { rethrowWithoutPrefix, withTypes } from '../resource/discovery.ts';
 import { apiVersionOf, findType, type ResourceType } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
-import { explained, type OpenApiDocument } from './open-api.ts';
-import { apiPathOf, oldOpenApi, openApiDocument, servesVersion3 } from './open-api-client.ts';
+import { explainResource, type OpenApiDocument } from './open-api.ts';
+import { apiPathOf, fetchOpenApiDocument, fetchOpenApiV2, servesOpenApiV3 } from './open-api-client.ts';
 
 export const explainFlags: FlagSpecs = {
   'api-version': { kind: 'string' },
@@ -26,24 +26,24 @@ export async function explain(session: Session): Promise<void> {
     );
   if (more.length > 0) throw new CommandError('We accept only this format: explain RESOURCE\n');
   const { type, fields } = await withTypes(session, (types) => parseTypeAndFields(argument, types), 2).catch(
-    withoutPrefix,
+    rethrowWithoutPrefix,
   );
   const { plural } = type;
   const apiVersion = flags.get('api-version') || apiVersionOf(type);
   const output = flags.get('output');
   const options = { fields, isRecursive: flags.on('recursive') };
-  if (output === 'plaintext-openapiv2' || (output === 'plaintext' && !(await servesVersion3(session)))) {
-    const { explainedByVersion2 } = await session.environment.sim.load(() => import('./explain-v2.ts'));
-    const document = await oldOpenApi(session);
-    session.stdout += explainedByVersion2(document, { apiVersion, kind: type.kind, ...options });
+  if (output === 'plaintext-openapiv2' || (output === 'plaintext' && !(await servesOpenApiV3(session)))) {
+    const { explainWithOpenApiV2 } = await session.environment.sim.load(() => import('./explain-v2.ts'));
+    const document = await fetchOpenApiV2(session);
+    session.stdout += explainWithOpenApiV2(document, { apiVersion, kind: type.kind, ...options });
     return;
   }
   const path = apiPathOf(apiVersion);
-  const document = await openApiDocument<OpenApiDocument>(session, apiVersion);
+  const document = await fetchOpenApiDocument<OpenApiDocument>(session, apiVersion);
   if (!document)
     throw new CommandError(`couldn't find resource for ${quote(`${apiVersion}, Resource=${plural}`)}`);
   if (output !== 'plaintext') throw new CommandError(`unrecognized format: ${output}`);
-  for (const text of explained(document, { path: `/${path}`, plural }, options)) session.stdout += text;
+  for (const text of explainResource(document, { path: `/${path}`, plural }, options)) session.stdout += text;
 }
 
 /**

@@ -37,7 +37,7 @@ async function urlOf(session: Session, apiVersion: string): Promise<string | und
   return index?.paths?.[apiPathOf(apiVersion)]?.serverRelativeURL;
 }
 
-export async function servesVersion3(session: Session): Promise<boolean> {
+export async function servesOpenApiV3(session: Session): Promise<boolean> {
   try {
     await urlOf(session, 'v1');
     return true;
@@ -51,7 +51,7 @@ export async function servesVersion3(session: Session): Promise<boolean> {
  * Fetches the OpenAPI v3 document for an API version. Returns undefined if the server doesn't have that
  * version.
  */
-export async function openApiDocument<T>(session: Session, apiVersion: string): Promise<T | undefined> {
+export async function fetchOpenApiDocument<T>(session: Session, apiVersion: string): Promise<T | undefined> {
   const url = await urlOf(session, apiVersion);
   return url === undefined ? undefined : fetchOnce<T>(session, url, accept.json);
 }
@@ -77,12 +77,12 @@ export async function cacheOpenApi(session: Session, apiVersion: string): Promis
 /**
  * Makes sure that the OpenAPI v2 document is cached. kubectl falls back on it if v3 doesn't describe a kind.
  */
-export async function cacheOldOpenApi(session: Session): Promise<void> {
+export async function cacheOpenApiV2(session: Session): Promise<void> {
   const { hasOpenApi, responses } = cacheOf(session);
   const isReachable = responseCache.get(session)?.has('/openapi/v3') ?? true;
-  if (!isReachable || (!hasOpenApi && !responses.has('/openapi/v2'))) await oldOpenApi(session);
+  if (!isReachable || (!hasOpenApi && !responses.has('/openapi/v2'))) await fetchOpenApiV2(session);
 }
 
 /** Fetches the OpenAPI v2 document, as protobuf bytes. */
-export const oldOpenApi = (session: Session): Promise<unknown> =>
+export const fetchOpenApiV2 = (session: Session): Promise<unknown> =>
   fetchOnce(session, '/openapi/v2', 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf');

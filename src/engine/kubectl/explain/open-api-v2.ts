@@ -6,17 +6,17 @@ import { textOf } from '../../api/protobuf/json-forms.ts';
 import { ProtobufError, readMessage } from '../../api/protobuf/read.ts';
 import { CommandError } from '../errors/errors.ts';
 
-export interface Schema {
+export interface OpenApiV2Schema {
   /** The name of the definition that this schema refers to with `$ref`. */
   readonly ref: string | undefined;
   readonly type: string | undefined;
   readonly description: string;
   readonly required: readonly string[];
-  readonly properties: ReadonlyMap<string, Schema> | undefined;
+  readonly properties: ReadonlyMap<string, OpenApiV2Schema> | undefined;
   /** The schema of a list's items. */
-  readonly items: Schema | undefined;
+  readonly items: OpenApiV2Schema | undefined;
   /** The schema of a map's values. */
-  readonly values: Schema | undefined;
+  readonly values: OpenApiV2Schema | undefined;
 }
 
 const KINDS = 'x-kubernetes-group-version-kind';
@@ -46,7 +46,7 @@ export class Definitions {
     }
   }
 
-  schema(name: string): Schema | undefined {
+  schema(name: string): OpenApiV2Schema | undefined {
     const message = this.#messages.get(name);
     return message && decodeSchema(message);
   }
@@ -66,7 +66,7 @@ export class Definitions {
   }
 }
 
-function decodeSchema(message: Uint8Array): Schema {
+function decodeSchema(message: Uint8Array): OpenApiV2Schema {
   const [[properties], [items], [values]] = [
     fieldsAt(message, PROPERTIES),
     fieldsAt(message, ITEMS, 1),

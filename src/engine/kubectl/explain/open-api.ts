@@ -45,7 +45,7 @@ const VALUES_MAX = 4;
  * Yields the KIND and VERSION header, and then the description of the type or field. An unknown field throws
  * a CommandError after the header.
  */
-export function* explained(
+export function* explainResource(
   document: OpenApiDocument,
   { path, plural }: { readonly path: string; readonly plural: string },
   { fields, isRecursive }: { readonly fields: readonly string[]; readonly isRecursive: boolean },

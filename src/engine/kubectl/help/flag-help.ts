@@ -15,7 +15,7 @@ export interface FlagHelp {
   readonly note: string;
 }
 
-export type Loading = Pick<Simulation, 'load'>;
+export type ModuleLoader = Pick<Simulation, 'load'>;
 
 /**
  * The flags of the commands that have help but no entry in verbs.ts. `kubectl options` lists the global
@@ -30,9 +30,9 @@ const withoutVerb: ReadonlyMap<string, FlagSpecs> = new Map([
  * Loads a command and describes its own flags, in alphabetical order. Pass `sim` to pause the simulation
  * while the code loads.
  */
-export async function flagsOf(
+export async function loadFlagHelp(
   command: string,
-  sim: Loading = { load: (load) => load() },
+  sim: ModuleLoader = { load: (load) => load() },
 ): Promise<FlagHelp[]> {
   const specs = hasVerb(command) ? (await loadVerb(command, sim)).flags : (withoutVerb.get(command) ?? {});
   return describeFlags(command, specs);

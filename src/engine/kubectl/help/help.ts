@@ -1,6 +1,6 @@
 /** Builds kubectl's help: one line for each command and flag, and a link to the official reference. */
 import { type CommandHelp, commandGroups } from './commands.ts';
-import { type FlagHelp, flagsOf, type Loading } from './flag-help.ts';
+import { type FlagHelp, loadFlagHelp, type ModuleLoader } from './flag-help.ts';
 
 const REFERENCE = 'https://kubernetes.io/docs/reference/kubectl/generated';
 /** The maximum width of the name column. A longer name overflows without widening the column. */
@@ -31,7 +31,7 @@ export function subcommands(command: string): { name: string; note: string }[] {
 }
 
 /** Returns the help for the longest command that `words` starts with, or kubectl's top-level help. */
-export async function helpOf(words: readonly string[], sim: Loading): Promise<string> {
+export async function buildHelp(words: readonly string[], sim: ModuleLoader): Promise<string> {
   const command = words.map((_, index) => words.slice(0, index + 1).join(' ')).findLast(isCommand) ?? '';
   const children = subcommands(command);
   const commandRows = children.map(({ name, note }): Row => [name, note]);
@@ -40,7 +40,7 @@ export async function helpOf(words: readonly string[], sim: Loading): Promise<st
     `${noteOf(command)}.`,
     `Usage:\n  ${['kubectl', command, usage].filter(Boolean).join(' ')}`,
     ...(command ? [section('Commands', commandRows)] : groupSections()),
-    section('Flags, with their defaults', (await flagsOf(command, sim)).map(flagRow)),
+    section('Flags, with their defaults', (await loadFlagHelp(command, sim)).map(flagRow)),
     children.length > 0 && `For a command's flags, run "${`kubectl ${command}`.trim()} COMMAND --help".`,
     command !== 'options' && 'For the flags that work with every command, run "kubectl options".',
     `Reference: ${referenceOf(command)}`,

@@ -4,7 +4,7 @@ import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { PrintedError } from '../errors/printed-error.ts';
 import { Files } from '../load-kubeconfig.ts';
-import { valuesOf } from '../resource/documents.ts';
+import { parseDocuments } from '../resource/documents.ts';
 import type { CommandOptions } from '../terminal/terminal.ts';
 
 export interface OptionDefault {
@@ -44,7 +44,7 @@ export function readPreference(files: Files, path: string): Preference | undefin
   const text = files.read(path);
   if (text.trim() === '') return undefined;
   try {
-    for (const value of valuesOf(path, text)) {
+    for (const value of parseDocuments(path, text)) {
       const preference = withOptions(value);
       if (isPreference(preference)) return preference;
     }

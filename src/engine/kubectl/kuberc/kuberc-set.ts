@@ -3,7 +3,7 @@
 import { toYaml } from '../../api/encoding/yaml.ts';
 import { type FlagSpecs, type Flags, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { Files, shownPath } from '../load-kubeconfig.ts';
+import { expandHome, Files } from '../load-kubeconfig.ts';
 import { outputFlags } from '../printers/output.ts';
 import { outputPrinter } from '../printers/printers.ts';
 import type { Session } from '../session.ts';
@@ -66,7 +66,7 @@ const recommended = [
 
 async function offerFile(session: Session, path: string): Promise<void> {
   const { flags, environment } = session;
-  const missing = `kuberc file not found at ${shownPath(path)}`;
+  const missing = `kuberc file not found at ${expandHome(path)}`;
   if (flags.get('kuberc') || environment.env?.KUBERC) throw new CommandError(missing);
   session.stdout += `${missing}\nWould you like to generate a default kuberc file with recommended options? (y/N): `;
   if (!(await answersYes(session))) return;
@@ -75,7 +75,7 @@ async function offerFile(session: Session, path: string): Promise<void> {
 
 function save(session: Session, path: string, preference: object): void {
   session.files = { [path]: toYaml(preference) };
-  session.stdout += `Updated ${shownPath(path)}\n`;
+  session.stdout += `Updated ${expandHome(path)}\n`;
 }
 
 export async function kubercSet(session: Session): Promise<void> {

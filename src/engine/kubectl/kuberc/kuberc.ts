@@ -2,7 +2,7 @@
 
 import { type CommandPath, findCommand } from '../command-line/command-path.ts';
 import { type FlagSpecs, type Flags, quote } from '../command-line/flags.ts';
-import { verbose } from '../errors/klog.ts';
+import { logVerbose } from '../errors/klog.ts';
 import type { Session } from '../session.ts';
 import type { CommandOptions } from '../terminal/terminal.ts';
 import {
@@ -14,7 +14,7 @@ import {
   preferenceError,
 } from './kuberc-file.ts';
 
-export interface Preferred {
+export interface AppliedPreferences {
   readonly path: CommandPath;
   readonly alias: string | undefined;
   /** Applies kuberc's defaults to the flags that the command line doesn't set. */
@@ -25,7 +25,10 @@ export interface Preferred {
   report(session: Session): void;
 }
 
-export function preferred(words: readonly string[], commandOptions: CommandOptions): Preferred {
+export function applyPreferences(
+  words: readonly string[],
+  commandOptions: CommandOptions,
+): AppliedPreferences {
   const { preference, warning = '' } = loadPreference(kubercFlag(words), commandOptions);
   const aliases = preference?.aliases ?? [];
   const defaults = preference?.defaults ?? preference?.overrides ?? [];
@@ -54,7 +57,7 @@ export function preferred(words: readonly string[], commandOptions: CommandOptio
         session.stderr += `Warning: command ${quote(command)} not found to set kuberc override\n`;
       const line = alias ? [path.name, ...added, '', ...path.rest] : [...words, ...added];
       if (entries.length > 0)
-        verbose(session, 1, 'cmd.go:371', `original command: ${quote(`kubectl ${line.join(' ')}`)}`);
+        logVerbose(session, 1, 'cmd.go:371', `original command: ${quote(`kubectl ${line.join(' ')}`)}`);
     },
   };
 }

@@ -6,19 +6,19 @@ import { isFolder } from '../clientcmd/missing-files.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import { contentHash } from '../create/content-hash.ts';
 import { CommandError } from '../errors/errors.ts';
-import { absolute, Files } from '../load-kubeconfig.ts';
-import { valuesOf } from '../resource/documents.ts';
+import { absolutePath, Files } from '../load-kubeconfig.ts';
+import { parseDocuments } from '../resource/documents.ts';
 import { checkKind, checkMetadata } from '../resource/manifest-checks.ts';
 import type { Session } from '../session.ts';
 import { generate, type ReadFile } from './generators.ts';
 import {
+  formatDeprecationWarnings,
   type Kustomization,
   type KustomizePatch,
   readKustomization,
-  warningsAbout,
 } from './kustomization.ts';
 import { patched } from './patches.ts';
-import { followRenames } from './references.ts';
+import { updateNameReferences } from './references.ts';
 import { Resource } from './resource.ts';
 import { addLabels, setImages, setNames, setReplicas } from './transformers.ts';
 
@@ -52,7 +52,7 @@ export async function kustomize(session: Session): Promise<void> {
   const [folder = '.', ...more] = session.flags.args;
   if (more.length > 0) throw new CommandError('specify one path to kustomization.yaml');
   const isRestricted = session.flags.get('load-restrictor') !== 'LoadRestrictionsNone';
-  const text = await kustomized(session, folder, isRestricted);
+  const text = await buildKustomization(session, folder, isRestricted);
   const file = session.flags.get('output');
   if (file) session.files = { [file]: text };
   else session.stdout += text;
@@ -62,20 +62,24 @@ export async function kustomize(session: Session): Promise<void> {
  * Builds a folder's kustomization, and returns the objects as YAML. With `isRestricted`, a kustomization may
  * only read files in or below its own folder.
  */
-export async function kustomized(session: Session, folder: string, isRestricted = true): Promise<string> {
+export async function buildKustomization(
+  session: Session,
+  folder: string,
+  isRestricted = true,
+): Promise<string> {
   const { environment } = session;
   refuseRemote(folder);
   if (!isFolder(session, folder) && !new Files(environment.files).has(folder))
     throw new CommandError(
-      `must build at directory: not a valid directory: evalsymlink failure on '${folder}' : lstat ${absolute(folder)}: no such file or directory`,
+      `must build at directory: not a valid directory: evalsymlink failure on '${folder}' : lstat ${absolutePath(folder)}: no such file or directory`,
     );
   const build = { session, files: new Files(environment.files), isRestricted };
-  const all = accumulate(build, absolute(folder), []);
+  const all = accumulate(build, absolutePath(folder), []);
   for (const resource of all.filter(({ needsHash }) => needsHash))
     resource.rename({
       name: `${resource.id.name}-${contentHash({ data: '', ...resource.object, name: '' })}`,
     });
-  followRenames(all);
+  updateNameReferences(all);
   return all
     .filter(
       ({ object }) =>
@@ -125,18 +129,18 @@ function accumulate(
   const { kind, resources = [], bases = [], components = [], generatorOptions = {} } = kustomization;
   if (ancestors.length > 0 && (kind === 'Component') !== (inherited !== undefined))
     throw new CommandError(`expected kind ${inherited ? '' : '!= '}'Component' for path '${folder}'`);
-  const warnings = warningsAbout(kustomization);
+  const warnings = formatDeprecationWarnings(kustomization);
   if (!session.stderr.includes(warnings)) session.stderr += warnings;
   const read = (name: string): string => {
     refuseRemote(name);
-    const path = absolute(name, folder);
+    const path = absolutePath(name, folder);
     if (isRestricted && !path.startsWith(`${folder}/`))
       throw new CommandError(`security; file '${path}' is not in or below '${folder}'`);
     return files.read(path);
   };
   let all = [...(inherited ?? [])];
   for (const name of [...resources, ...bases]) {
-    const path = absolute(name, folder);
+    const path = absolutePath(name, folder);
     if (isFolder(session, path)) all.push(...accumulate(build, path, [...ancestors, folder]));
     else all.push(...resourcesIn(name, read(name)));
     refuseDuplicates(all);
@@ -147,7 +151,7 @@ function accumulate(
     generate(all, 'Secret', each, generatorOptions, read);
   for (const name of components) {
     refuseRemote(name);
-    all = accumulate(build, absolute(name, folder), [...ancestors, folder], all);
+    all = accumulate(build, absolutePath(name, folder), [...ancestors, folder], all);
   }
   return runTransformers(all, kustomization, read);
 }
@@ -173,7 +177,7 @@ function runTransformers(resources: Resource[], kustomization: Kustomization, re
 }
 
 const documentsIn = (name: string, text: string): unknown[] =>
-  [...valuesOf(name, text)].filter((value) => value !== null);
+  [...parseDocuments(name, text)].filter((value) => value !== null);
 
 function resourcesIn(name: string, text: string): Resource[] {
   const itemsOf = (value: unknown): unknown[] => {

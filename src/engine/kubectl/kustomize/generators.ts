@@ -3,7 +3,7 @@
 import { base64 } from '../../api/encoding/base64.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { applyMergePatch } from '../../api/patch/json-patch.ts';
-import { inLiteral } from '../create/data-sources.ts';
+import { parseLiteralSource } from '../create/data-sources.ts';
 import { CommandError } from '../errors/errors.ts';
 import type { DataGenerator, GeneratorOptions } from './kustomization.ts';
 import { Resource } from './resource.ts';
@@ -67,8 +67,8 @@ function dataOf(generator: DataGenerator, read: ReadFile): [string, string][] {
       .flatMap((file) => read(file).split(/\r?\n/))
       .map((line) => line.trimStart())
       .filter((line) => /^[^#]/.test(line))
-      .map((line) => inLiteral(line.includes('=') ? line : `${line}=`)),
-    ...literals.map((literal) => inLiteral(literal.replace(/^([^=]*=)(["'])(.*)\2$/s, '$1$3'))),
+      .map((line) => parseLiteralSource(line.includes('=') ? line : `${line}=`)),
+    ...literals.map((literal) => parseLiteralSource(literal.replace(/^([^=]*=)(["'])(.*)\2$/s, '$1$3'))),
     ...files.map((source): [string, string] => [
       source.replace(/=.*/, '').replace(/.*\//, ''),
       read(source.replace(/.*=/, '')),

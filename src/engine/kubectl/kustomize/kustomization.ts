@@ -6,7 +6,7 @@
 import { jsonKind } from '../../api/go-json/go-decoder.ts';
 import { CommandError } from '../errors/errors.ts';
 import type { Files } from '../load-kubeconfig.ts';
-import { valuesOf } from '../resource/documents.ts';
+import { parseDocuments } from '../resource/documents.ts';
 
 type Pairs = Readonly<Record<string, string>>;
 
@@ -29,12 +29,12 @@ export interface DataGenerator {
   readonly options?: GeneratorOptions;
 }
 
-export type Target = { readonly [Field in keyof typeof target]?: string };
+export type PatchTarget = { readonly [Field in keyof typeof target]?: string };
 
 export interface KustomizePatch {
   readonly path?: string;
   readonly patch?: string;
-  readonly target?: Target;
+  readonly target?: PatchTarget;
   readonly options?: { readonly allowNameChange?: boolean };
 }
 
@@ -130,7 +130,7 @@ const deprecated = {
   patchesStrategicMerge: 'patches',
 };
 
-export const warningsAbout = (kustomization: Kustomization): string =>
+export const formatDeprecationWarnings = (kustomization: Kustomization): string =>
   Object.entries(deprecated)
     .filter(([field]) => field in kustomization)
     .map(
@@ -147,7 +147,7 @@ export function readKustomization(files: Files, folder: string): Kustomization {
     throw new CommandError(
       `unable to find one of 'kustomization.yaml', 'kustomization.yml' or 'Kustomization' in directory '${folder}'`,
     );
-  const [value] = valuesOf(path, files.read(path));
+  const [value] = parseDocuments(path, files.read(path));
   if (!value) throw new CommandError('kustomization.yaml is empty');
   check(value, shape, 'Kustomization');
   return value;

@@ -5,9 +5,9 @@ import { PatchError } from '../../api/patch/patch-error.ts';
 import { patchSchema } from '../../api/patch/patch-schema.ts';
 import { applyStrategicMergePatch } from '../../api/patch/strategic-merge.ts';
 import { CommandError } from '../errors/errors.ts';
-import { jsonPatched } from '../resource/json-patched.ts';
+import { applyClientJsonPatch } from '../resource/json-patched.ts';
 import type { KustomizePatch } from './kustomization.ts';
-import { describe, Resource } from './resource.ts';
+import { formatResourceId, Resource } from './resource.ts';
 
 /**
  * Applies one patch, and returns the resources that remain. An array is a JSON patch. Anything else is a
@@ -31,7 +31,7 @@ export function patched(
   const targets = all.filter((resource) => (target ? resource.matches(target) : resource.isNamedBy(object)));
   if (!target && targets.length !== 1)
     throw new CommandError(
-      `no resource matches strategic merge patch "${describe(object)}": ${targets.length > 0 ? 'multiple' : 'no'} matches for Id ${describe(object)}; failed to find unique target for patch ${describe(object)}`,
+      `no resource matches strategic merge patch "${formatResourceId(object)}": ${targets.length > 0 ? 'multiple' : 'no'} matches for Id ${formatResourceId(object)}; failed to find unique target for patch ${formatResourceId(object)}`,
     );
   if (patch.$patch === 'delete') return all.filter((resource) => !targets.includes(resource));
   for (const resource of targets) {
@@ -52,7 +52,7 @@ export function patched(
 
 function applyJson(resource: Resource, operations: readonly unknown[]): void {
   resource.earlierIds.push(resource.id);
-  change(resource, () => jsonPatched(resource.object, operations));
+  change(resource, () => applyClientJsonPatch(resource.object, operations));
 }
 
 function change(resource: Resource, apply: () => unknown): void {

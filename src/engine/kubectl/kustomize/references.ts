@@ -107,7 +107,7 @@ const references: Readonly<Record<string, References>> = {
 /** Matches the paths of references that have a `namespace` field next to the name. */
 const WITH_NAMESPACE = /^(subjects|webhooks)\//;
 
-export function followRenames(all: readonly Resource[]): void {
+export function updateNameReferences(all: readonly Resource[]): void {
   for (const referrer of all)
     for (const [kind, paths] of Object.entries(references[referrer.kind] ?? {})) {
       const ofKind = all.filter((each) => each.kind === kind);

@@ -7,9 +7,9 @@ import type { KubeObject } from '../../api/object.ts';
 import { parseLabelSelector } from '../../api/parse-label-selector.ts';
 import { CommandError } from '../errors/errors.ts';
 import { resourceTypes } from '../resource/resources.ts';
-import type { Target } from './kustomization.ts';
+import type { PatchTarget } from './kustomization.ts';
 
-export interface Id {
+export interface ResourceId {
   readonly name: string;
   /** The namespace, or `default` if the object has none. */
   readonly namespace: string;
@@ -18,7 +18,7 @@ export interface Id {
 export class Resource {
   object: KubeObject;
   /** The object's earlier names and namespaces, oldest first. Patches and references can still use them. */
-  readonly earlierIds: Id[] = [];
+  readonly earlierIds: ResourceId[] = [];
   readonly prefixes: string[] = [];
   readonly suffixes: string[] = [];
   needsHash = false;
@@ -44,21 +44,21 @@ export class Resource {
     return !resourceTypes.some(({ kind, namespaced }) => kind === this.kind && !namespaced);
   }
 
-  get id(): Id {
+  get id(): ResourceId {
     const { name = '', namespace } = this.object.metadata;
     return { name, namespace: (this.isNamespaced && namespace) || 'default' };
   }
 
-  get ids(): Id[] {
+  get ids(): ResourceId[] {
     return [...this.earlierIds, this.id];
   }
 
   /** Returns the ID that Kustomize prints in errors, such as `Deployment.v1.apps/web.[noNs]`. */
   toString(): string {
-    return describe(this.object);
+    return formatResourceId(this.object);
   }
 
-  rename(change: Partial<Id>): void {
+  rename(change: Partial<ResourceId>): void {
     this.earlierIds.push(this.id);
     Object.assign(this.object.metadata, change);
   }
@@ -77,7 +77,7 @@ export class Resource {
    * Whether a patch's `target` selects this resource. Its fields are regular expressions, except for the
    * selectors.
    */
-  matches(target: Target): boolean {
+  matches(target: PatchTarget): boolean {
     const fits = (pattern: string | undefined, ...texts: string[]): boolean =>
       !pattern || texts.some((text) => new RegExp(`^(?:${pattern})$`).test(text));
     const [original = this.id] = this.earlierIds;
@@ -101,5 +101,5 @@ const groupOf = ({ apiVersion = '' }: Partial<KubeObject>): string =>
 const versionOf = ({ apiVersion = '' }: Partial<KubeObject>): string =>
   String(apiVersion).replace(/.*\//, '');
 
-export const describe = (object: KubeObject): string =>
+export const formatResourceId = (object: KubeObject): string =>
   `${object.kind}.${versionOf(object) || '[noVer]'}.${groupOf(object) || '[noGrp]'}/${object.metadata.name}.${object.metadata.namespace || '[noNs]'}`;

@@ -1,5 +1,5 @@
 /** Parses a Go template into a syntax tree. Source: text/template/parse. */
-import { Words } from './go-template-words.ts';
+import { TemplateLexer } from './go-template-words.ts';
 
 /** A node of the syntax tree. `at` is its offset in the template's text. */
 export type Node = { readonly at: number } & (
@@ -19,7 +19,7 @@ export type Node = { readonly at: number } & (
 export type Templates = ReadonlyMap<string, readonly Node[]>;
 
 /** The name that kubectl gives the main template. It appears in error messages. */
-export const MAIN = 'output';
+export const MAIN_TEMPLATE = 'output';
 
 export interface Pipeline {
   /** The pipeline's source text, for error messages. A parenthesized pipeline has none. */
@@ -53,7 +53,7 @@ const unexpectedToken = (token: string, context: string): Error => {
 const isBlank = (nodes: readonly Node[]): boolean =>
   nodes.every((node) => node.kind === 'text' && !node.text.trim());
 
-export class Parser {
+export class TemplateParser {
   readonly #text: string;
   readonly #functions: readonly string[];
   /** The template split into plain text (at even indexes) and `{{…}}` actions (at odd indexes). */
@@ -62,7 +62,7 @@ export class Parser {
   #next = 0;
   /** The offset in the text up to which parts have been consumed. */
   #offset = 0;
-  #lexer = new Words('');
+  #lexer = new TemplateLexer('');
   /** The keywords of the actions that wait for their `{{end}}`. */
   readonly #open: string[] = [];
   #declared: readonly string[] = ['$'];
@@ -74,15 +74,15 @@ export class Parser {
   }
 
   /** Parses the whole text. For a syntax error, throws an Error with Go's message. */
-  templates(): Templates {
+  parse(): Templates {
     try {
       const { nodes, end } = this.#parseNodes();
       if (end) throw new Error(`unexpected {{${end}}}`);
-      this.#add(MAIN, nodes);
+      this.#add(MAIN_TEMPLATE, nodes);
       return this.#templates;
     } catch (error) {
       const line = this.#text.slice(0, this.#offset).split('\n').length;
-      throw new Error(`template: ${MAIN}:${line}: ${(error as Error).message}`);
+      throw new Error(`template: ${MAIN_TEMPLATE}:${line}: ${(error as Error).message}`);
     }
   }
 
@@ -193,14 +193,14 @@ export class Parser {
    */
   #throwUnclosed(action: string): never {
     const [start = ''] = keywords.exec(action) ?? [];
-    this.#lexer = new Words(action.slice(start.length), false);
+    this.#lexer = new TemplateLexer(action.slice(start.length), false);
     this.#parsePipeline(start.trim() || 'command');
     throw new Error('unclosed action');
   }
 
   /** Parses an action's text as a pipeline. `context` is the action's keyword, for error messages. */
   #parsePipelineText(text: string, context = 'command'): Pipeline {
-    this.#lexer = new Words(text);
+    this.#lexer = new TemplateLexer(text);
     return { ...this.#parsePipeline(context), text: text.trim() };
   }
 

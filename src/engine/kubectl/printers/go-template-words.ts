@@ -1,5 +1,5 @@
 /** Splits a Go template's `{{…}}` action into tokens. Source: text/template/parse/lex.go. */
-import { unicode } from './jsonpath.ts';
+import { formatCodePoint } from './jsonpath.ts';
 
 /** Matches one token: a quoted string, number, variable, field, identifier or punctuation. */
 const TOKEN = /(\s*)("(?:\\.|[^"\\\n])*"|'[^'\n]*'|`[^`]*`|-?\d+(?:\.\d+)?|\$\w*|\.\w*|\w+|:=|\S)/guy;
@@ -12,7 +12,7 @@ const unfinished: Readonly<Record<string, string>> = {
 };
 
 /** The tokens of one action. As in Go, an invalid token is only reported once the parser reaches it. */
-export class Words {
+export class TemplateLexer {
   readonly #tokens: { readonly text: string; readonly isJoined: boolean }[] = [];
   #error: string | undefined;
 
@@ -50,6 +50,6 @@ export class Words {
 }
 
 function errorOf(word: string, after: string): string | undefined {
-  if (/^[$.a-z_]/i.test(word) && !/[\s.,|:()]/.test(after)) return `bad character ${unicode(after)}`;
+  if (/^[$.a-z_]/i.test(word) && !/[\s.,|:()]/.test(after)) return `bad character ${formatCodePoint(after)}`;
   return word.length === 1 ? unfinished[word] : undefined;
 }

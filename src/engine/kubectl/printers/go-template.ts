@@ -10,11 +10,11 @@ import { goText, goType } from '../../api/encoding/go-values.ts';
 import { readBase64 } from '../../api/go-json/own-forms.ts';
 import { ownValue } from '../../api/own-value.ts';
 import {
-  MAIN,
+  MAIN_TEMPLATE,
   type Node,
   type Operand,
-  Parser,
   type Pipeline,
+  TemplateParser,
   type Templates,
 } from './go-template-parser.ts';
 
@@ -26,9 +26,9 @@ export function parseTemplate(
   text: string,
   allowMissingKeys = true,
 ): (data: unknown, write: (text: string) => void) => void {
-  const templates = new Parser(text, Object.keys(functions)).templates();
+  const templates = new TemplateParser(text, Object.keys(functions)).parse();
   return (data, write) =>
-    new TemplateCall({ text, templates, allowMissingKeys, write }, MAIN, data, 0).start();
+    new TemplateCall({ text, templates, allowMissingKeys, write }, MAIN_TEMPLATE, data, 0).start();
 }
 
 const isTrue = (value: unknown): boolean =>
@@ -173,7 +173,7 @@ class TemplateCall {
 
   #error(at: number, quoted: string, why: string): Error {
     const lines = this.#context.text.slice(0, at).split('\n');
-    const place = `${MAIN}:${lines.length}:${lines.at(-1)?.length}`;
+    const place = `${MAIN_TEMPLATE}:${lines.length}:${lines.at(-1)?.length}`;
     return new Error(`template: ${place}: executing ${JSON.stringify(this.#name)} at <${quoted}>: ${why}`);
   }
 

@@ -118,7 +118,7 @@ export class JsonPath {
 }
 
 /** Normalizes `name`, `.name` or `{name}` to `{.name}`. Source: kubectl `RelaxedJSONPathExpression`. */
-export function relaxed(expression: string): string {
+export function normalizeJsonPath(expression: string): string {
   if (expression === '') return '';
   const part = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/.exec(expression);
   if (!part) {
@@ -262,7 +262,7 @@ class ActionParser {
       return [{ kind: 'literal', value: Number(number) }];
     }
     const word = /^[\p{L}\p{N}_][^\s.,[\]$@{}]*/u.exec(text.slice(this.at))?.[0];
-    if (!word) throw new CommandError(`unrecognized character in action: ${unicode(char)}`);
+    if (!word) throw new CommandError(`unrecognized character in action: ${formatCodePoint(char)}`);
     this.at += word.length;
     if (word !== 'true' && word !== 'false') return [{ kind: 'identifier', name: word }];
     return [{ kind: 'literal', value: word === 'true' }];
@@ -349,5 +349,5 @@ const unquote = (text: string): string =>
   );
 
 /** A character as Go's `%#U` prints it. */
-export const unicode = (char: string): string =>
+export const formatCodePoint = (char: string): string =>
   `U+${(char.codePointAt(0) as number).toString(16).toUpperCase().padStart(4, '0')} '${char}'`;

@@ -3,7 +3,7 @@ import type { Session } from '../session.ts';
 import type { Printer, PrinterOptions } from './printable.ts';
 
 /** Loads the printer that `-o` selects. Returns undefined if the verb should use its default output. */
-export async function printerFor(session: Session, options: PrinterOptions): Promise<Printer | undefined> {
+export async function loadPrinter(session: Session, options: PrinterOptions): Promise<Printer | undefined> {
   const output = session.flags.get('output');
   if (output + session.flags.get('template') === '' || (options.forGet && output === 'wide'))
     return undefined;

@@ -5,13 +5,13 @@
 
 import { goJson, goSyntax, goText } from '../../api/encoding/go-values.ts';
 import { toYaml } from '../../api/encoding/yaml.ts';
-import { boolOf, quote } from '../command-line/flags.ts';
+import { parseGoBool, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { Files } from '../load-kubeconfig.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 import { parseTemplate } from './go-template.ts';
-import { JsonPath, relaxed } from './jsonpath.ts';
+import { JsonPath, normalizeJsonPath } from './jsonpath.ts';
 import { toKyaml } from './kyaml.ts';
 import { type Printable, type Printer, type PrinterOptions, printedName } from './printable.ts';
 import { alignColumns } from './table.ts';
@@ -25,7 +25,7 @@ export function outputPrinter(session: Session, options: PrinterOptions): Printe
   const [named = '', template = session.flags.get('template')] = output.split(/=(.*)/s);
   const isIncomplete = output.endsWith('=') && session.flags.get('template');
   const format = /jsonpath|template|custom/.test(named) && !isIncomplete ? named : output.toLowerCase();
-  const lenient = boolOf(session.flags.get('allow-missing-template-keys')) ?? true;
+  const lenient = parseGoBool(session.flags.get('allow-missing-template-keys')) ?? true;
   let printed = 0;
   const bare = session.flags.on('show-managed-fields') ? (object: Printable) => object : withoutManagedFields;
   if (format === 'json') return (object) => `${goJson(bare(object), '    ', options.sorted ?? false)}\n`;
@@ -130,7 +130,7 @@ function customColumnsPrinter(session: Session, argument: string, isFile: boolea
     const colon = part.indexOf(':');
     if (colon < 0)
       throw new CommandError(`unexpected custom-columns spec: ${part}, expected <header>:<json-path-expr>`);
-    return { header: part.slice(0, colon), path: relaxed(part.slice(colon + 1)) };
+    return { header: part.slice(0, colon), path: normalizeJsonPath(part.slice(colon + 1)) };
   });
   const headerRow = columns.map(({ header }) => header);
   return (object) => {

@@ -3,10 +3,10 @@
  * labeled`.
  */
 import type { KubeObject } from '../../api/object.ts';
-import { type DryRun, dryRunNote, dryRunOf } from '../command-line/dry-run.ts';
+import { type DryRun, dryRunNote, parseDryRun } from '../command-line/dry-run.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
 import type { Session } from '../session.ts';
-import { outputFlags, printerFor } from './output.ts';
+import { loadPrinter, outputFlags } from './output.ts';
 import { type Printable, printedName } from './printable.ts';
 
 /** The flags of every command that writes objects. `manager` is the default for `--field-manager`. */
@@ -16,7 +16,7 @@ export const writingFlags = (manager: string): FlagSpecs => ({
   'field-manager': { kind: 'string', initial: manager },
 });
 
-export interface Reporting {
+export interface ResultReporter {
   readonly dryRun: DryRun;
   /** Prints the result for one object. `operation` says what happened to it, such as `labeled`. */
   report(object: KubeObject, operation: string): void;
@@ -27,18 +27,22 @@ export interface Reporting {
  * @param typed whether `-o json` prints fields in the order of the Go struct, instead of alphabetically
  * @param notesDryRun false for the commands that leave out `(dry run)`
  */
-export async function reportingOf(session: Session, typed = false, notesDryRun = true): Promise<Reporting> {
-  return reportingFor(session, dryRunOf(session), typed, notesDryRun);
+export async function createReporter(
+  session: Session,
+  typed = false,
+  notesDryRun = true,
+): Promise<ResultReporter> {
+  return createReporterWithDryRun(session, parseDryRun(session), typed, notesDryRun);
 }
 
 /** Like `createReporter`, for a command that has already parsed `--dry-run`. */
-export async function reportingFor(
+export async function createReporterWithDryRun(
   session: Session,
   dryRun: DryRun,
   typed = false,
   notesDryRun = true,
-): Promise<Reporting> {
-  const printer = await printerFor(session, { sorted: !typed });
+): Promise<ResultReporter> {
+  const printer = await loadPrinter(session, { sorted: !typed });
   return {
     dryRun: session.flags.on('local') ? 'client' : dryRun,
     report(object, operation) {

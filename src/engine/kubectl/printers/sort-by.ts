@@ -6,7 +6,7 @@ import { compareQuantities, isQuantity } from '../../api/quantities.ts';
 import { CommandError, ExitError } from '../errors/errors.ts';
 import { klog } from '../errors/klog.ts';
 import type { Session } from '../session.ts';
-import { JsonPath, relaxed } from './jsonpath.ts';
+import { JsonPath, normalizeJsonPath } from './jsonpath.ts';
 
 /** The line in sorter.go and the Go type that the real kubectl logs when it can't compare two values. */
 const sorters = {
@@ -14,19 +14,19 @@ const sorters = {
   rows: { line: 375, goType: '[][][]reflect.Value' },
 };
 
-export type Sorted = keyof typeof sorters;
+export type SortTarget = keyof typeof sorters;
 
 /**
  * Sorts items by the `--sort-by` field. Throws a CommandError if no item has the field, and an ExitError if
  * its values can't be compared.
  */
-export function sortedBy<T>(
+export function sortByFlag<T>(
   session: Session,
-  what: Sorted,
+  what: SortTarget,
   items: readonly T[],
   object: (item: T) => unknown,
 ): T[] {
-  const template = relaxed(session.flags.get('sort-by'));
+  const template = normalizeJsonPath(session.flags.get('sort-by'));
   const path = new JsonPath(template, { allowMissingKeys: true });
   const keyed = items.map((item) => ({ item, value: path.find(object(item))[0]?.[0] }));
   if (keyed.length > 0 && keyed.every(({ value }) => value === undefined))

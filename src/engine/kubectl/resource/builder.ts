@@ -9,14 +9,14 @@ import type { FlagSpecs } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { PrintedError } from '../errors/printed-error.ts';
 import type { Session } from '../session.ts';
-import { listError, listed } from './lists.ts';
-import { manifestsOf, visitManifests } from './manifests.ts';
+import { listAllPages, listError } from './lists.ts';
+import { readManifests, visitManifests } from './manifests.ts';
 import { checkNamed, getNamed, labelSelectorOf } from './named-object.ts';
-import { type ResourceType, resourcePath, type Target } from './resources.ts';
-import { targetsOf } from './targets.ts';
+import { type ResourceTarget, type ResourceType, resourcePath } from './resources.ts';
+import { resolveTargets } from './targets.ts';
 
 /** An object with its type, name and namespace, like cli-runtime's `resource.Info`. */
-export interface Info {
+export interface ResourceInfo {
   readonly type: ResourceType;
   readonly name: string;
   /** '' for a cluster-scoped object. */
@@ -24,8 +24,8 @@ export interface Info {
   readonly object: KubeObject;
 }
 
-export interface Infos {
-  readonly infos: readonly Info[];
+export interface ResourceInfos {
+  readonly infos: readonly ResourceInfo[];
   /** The errors of the objects that couldn't be read. The verb still handles the other objects. */
   readonly errors: Error[];
   /** Whether the command names exactly one object, in which case the output can leave out its name. */
@@ -47,16 +47,20 @@ export const selectionFlags: FlagSpecs = {
   selector: { kind: 'string', short: 'l' },
 };
 
-export const namesFiles = ({ flags }: Session): boolean =>
+export const hasFileFlags = ({ flags }: Session): boolean =>
   flags.all('filename').length > 0 || flags.get('kustomize') !== '';
 
 /**
  * Fetches the objects that `words` (such as `pod nginx`) or `-f` name. A type without a name means all its
  * objects if `selectAll` is true. Otherwise, it needs a selector or `--all`.
  */
-export async function infosOf(session: Session, words: readonly string[], selectAll = false): Promise<Infos> {
+export async function fetchInfos(
+  session: Session,
+  words: readonly string[],
+  selectAll = false,
+): Promise<ResourceInfos> {
   const result = await visitInfos(session, words, selectAll);
-  const infos: Info[] = [];
+  const infos: ResourceInfo[] = [];
   for await (const info of result.infos) infos.push(info);
   return { ...result, infos };
 }
@@ -66,13 +70,15 @@ export async function visitInfos(
   session: Session,
   words: readonly string[],
   selectAll = false,
-): Promise<Omit<Infos, 'infos'> & { readonly infos: Iterable<Info> | AsyncIterable<Info> }> {
+): Promise<
+  Omit<ResourceInfos, 'infos'> & { readonly infos: Iterable<ResourceInfo> | AsyncIterable<ResourceInfo> }
+> {
   if (session.flags.on('local')) return localInfos(session, words);
   const errors: Error[] = [];
-  const targets = namesFiles(session)
-    ? await inFiles(session, words, errors)
-    : await targetsOf(session, words);
-  if (targets.length === 0 && !namesFiles(session)) throw nothingNamed(session);
+  const targets = hasFileFlags(session)
+    ? await readFileTargets(session, words, errors)
+    : await resolveTargets(session, words);
+  if (targets.length === 0 && !hasFileFlags(session)) throw missingResourceError(session);
   return {
     infos: visitTargets(session, targets, errors, selectAll),
     errors,
@@ -83,10 +89,10 @@ export async function visitInfos(
 /** Reads the targets from the server one at a time. The server's errors are added to `errors`. */
 export async function* visitTargets(
   session: Session,
-  targets: readonly Target[],
+  targets: readonly ResourceTarget[],
   errors: Error[],
   selectAll = false,
-): AsyncGenerator<Info> {
+): AsyncGenerator<ResourceInfo> {
   for (const target of targets) {
     try {
       for (const object of await readTarget(session, target, namespaceOf(target), selectAll))
@@ -99,10 +105,10 @@ export async function* visitTargets(
 }
 
 /** Implements `--local`: returns the objects in the files, without asking the server. */
-async function localInfos(session: Session, words: readonly string[]): Promise<Infos> {
+async function localInfos(session: Session, words: readonly string[]): Promise<ResourceInfos> {
   if (session.flags.get('dry-run') === 'server')
     throw new CommandError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?');
-  if (words.length > 0 || !namesFiles(session))
+  if (words.length > 0 || !hasFileFlags(session))
     throw new CommandError(
       "you must specify resources by --filename when --local is set.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'",
     );
@@ -110,25 +116,25 @@ async function localInfos(session: Session, words: readonly string[]): Promise<I
 }
 
 /** Like `fetchInfos`, but objects from `-f` are used as they're written instead of being fetched. */
-export async function writtenOrNamed(session: Session, words: readonly string[]): Promise<Infos> {
-  return namesFiles(session) && words.length === 0 && !session.flags.on('local')
+export async function readOrFetchInfos(session: Session, words: readonly string[]): Promise<ResourceInfos> {
+  return hasFileFlags(session) && words.length === 0 && !session.flags.on('local')
     ? readManifestInfos(session)
-    : infosOf(session, words);
+    : fetchInfos(session, words);
 }
 
-async function readManifestInfos(session: Session): Promise<Infos> {
-  const { manifests, errors } = await manifestsOf(session, session.command.replace('kubectl ', ''));
+async function readManifestInfos(session: Session): Promise<ResourceInfos> {
+  const { manifests, errors } = await readManifests(session, session.command.replace('kubectl ', ''));
   const infos = manifests.map(({ type, object }) => infoOf(type, object));
   return { infos, errors: [...errors], single: infos.length === 1 };
 }
 
-export const infoOf = (type: ResourceType, object: KubeObject): Info => {
+export const infoOf = (type: ResourceType, object: KubeObject): ResourceInfo => {
   const { name = '', namespace = '' } = object.metadata;
   return { type, name, namespace, object };
 };
 
 /** The error message for a command that names no resource. Source: `missingResourceError`. */
-export const MISSING = `You must provide one or more resources by argument or filename.
+export const MISSING_RESOURCE_MESSAGE = `You must provide one or more resources by argument or filename.
 Example resource specifications include:
    '-f rsrc.yaml'
    '--filename=rsrc.json'
@@ -136,28 +142,28 @@ Example resource specifications include:
    '<resource>'`;
 
 /** The error for a command line without a type or a file. */
-export const nothingNamed = ({ flags }: Session): CommandError =>
+export const missingResourceError = ({ flags }: Session): CommandError =>
   new CommandError(
     flags.on('all') || flags.get('selector') || flags.get('field-selector')
       ? 'at least one resource must be specified to use a selector'
-      : MISSING,
+      : MISSING_RESOURCE_MESSAGE,
   );
 
 /** A target that comes from a manifest, which also decides its namespace. `source` is the file's name. */
-export interface FileTarget extends Target {
+export interface FileTarget extends ResourceTarget {
   readonly name: string;
   readonly namespace: string;
   readonly source: string;
 }
 
-export const namespaceOf = (target: Target | FileTarget): string | undefined =>
+export const namespaceOf = (target: ResourceTarget | FileTarget): string | undefined =>
   'namespace' in target ? target.namespace : undefined;
 
 /**
  * Returns a target for each object in the `-f` or `-k` manifests. Errors in the manifests are added to
  * `errors`.
  */
-export async function inFiles(
+export async function readFileTargets(
   session: Session,
   words: readonly string[],
   errors: Error[],
@@ -186,7 +192,7 @@ export async function* visitFiles(
 /** Fetches the named object, or the objects that `-l`, `--field-selector` or `--all` select. */
 export async function readTarget(
   session: Session,
-  target: Target,
+  target: ResourceTarget,
   namespace = session.namespace,
   selectAll = false,
 ): Promise<KubeObject[]> {
@@ -196,7 +202,7 @@ export async function readTarget(
   const selects = selectAll || labelSelector || fieldSelector || flags.on('all');
   if (target.name === undefined && !selects)
     throw new CommandError('resource(s) were provided, but no name was specified');
-  if (target.name !== undefined && !namesFiles(session)) checkNamed(session, target);
+  if (target.name !== undefined && !hasFileFlags(session)) checkNamed(session, target);
   const subresource = flags.get('subresource');
   const everywhere = flags.on('all-namespaces') && target.name === undefined;
   const path = resourcePath(target, everywhere ? '' : namespace) + (subresource && `/${subresource}`);
@@ -204,7 +210,7 @@ export async function readTarget(
     return [
       await getNamed<KubeObject>(session, { method: 'GET', path }, target.type.namespaced ? namespace : ''),
     ];
-  const answer = await listed(session, path, {
+  const answer = await listAllPages(session, path, {
     ...(fieldSelector && { fieldSelector }),
     ...(labelSelector && { labelSelector }),
   }).catch((error: unknown) => {

@@ -10,7 +10,7 @@ import type { Session } from '../session.ts';
 export const CHANGE_CAUSE = 'kubernetes.io/change-cause';
 
 /** With `--record`, adds the change-cause annotation to an object or a merge patch. */
-export function recorded<T extends object>({ command, flags }: Session, object: T): T {
+export function withChangeCause<T extends object>({ command, flags }: Session, object: T): T {
   if (!flags.on('record')) return object;
   const flagArgs = flags.names.flatMap((name) => flags.all(name).map((value) => `--${name}=${value}`));
   const { metadata } = object as Partial<KubeObject>;

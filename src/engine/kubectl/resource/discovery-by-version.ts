@@ -2,7 +2,7 @@
  * Discovery for a server that only lists its groups, so each version takes another request.
  * Source: k8s.io/client-go/discovery/cached/memory/memcache.go, `refreshLocked`.
  */
-import { klog, logged } from '../errors/klog.ts';
+import { formatLogValue, klog } from '../errors/klog.ts';
 import { isFailure } from '../errors/printed-error.ts';
 import { apiPathOf } from '../explain/open-api-client.ts';
 import { accept } from '../rest/media-types.ts';
@@ -47,7 +47,7 @@ export const groupsIn = ({ items, versions, groups = [] }: GroupList): readonly 
     ? [{ versions: versions.map((version) => ({ version })) }]
     : groups.map(({ name, versions: listed = [] }) => ({ metadata: { name }, versions: listed })));
 
-export async function withResources(
+export async function fetchGroupResources(
   session: Session,
   groups: readonly GroupDiscovery[],
 ): Promise<GroupDiscovery[]> {
@@ -88,7 +88,7 @@ async function fetchResources(session: Session, apiVersion: string): Promise<rea
   } catch (error) {
     if (!isFailure(error)) throw error;
     const why = `couldn't get resource list for ${apiVersion}: ${error.message}`;
-    klog(session, 'E', 'memcache.go:287', `"Unhandled Error" err=${logged(why)}`);
+    klog(session, 'E', 'memcache.go:287', `"Unhandled Error" err=${formatLogValue(why)}`);
     return [];
   }
 }

@@ -7,7 +7,7 @@
 import { ifFound } from '../../api/status.ts';
 import { SERVICE_ACCOUNT } from '../clientcmd/kubeconfig.ts';
 import { quote } from '../command-line/flags.ts';
-import { klog, logged, logInCluster, verbose } from '../errors/klog.ts';
+import { formatLogValue, klog, logInCluster, logVerbose } from '../errors/klog.ts';
 import { isFailure, PrintedError } from '../errors/printed-error.ts';
 import { cacheKey, cacheOf } from '../rest/local-machine.ts';
 import type { Session } from '../session.ts';
@@ -40,15 +40,15 @@ export async function discoverGroups(
     // Some servers only serve `/apis`, so a 404 for `/api` isn't an error.
     const answer = await (path === '/api' ? ifFound(asked) : asked);
     if (typeof answer === 'string')
-      (await session.environment.sim.load(() => import('./json-input.ts'))).jsonOrError(answer);
+      (await session.environment.sim.load(() => import('./json-input.ts'))).parseJsonOrThrow(answer);
     if (answer) lists.push(answer);
   }
   if (lists.every(({ items }) => items)) return lists.flatMap(({ items = [] }) => items);
-  const { groupsIn, withResources } = await session.environment.sim.load(
+  const { groupsIn, fetchGroupResources } = await session.environment.sim.load(
     () => import('./discovery-by-version.ts'),
   );
   // `timeout` doubles as a flag: only callers that need each group's resources set it.
-  return query.timeout ? withResources(session, lists.flatMap(groupsIn)) : lists.flatMap(groupsIn);
+  return query.timeout ? fetchGroupResources(session, lists.flatMap(groupsIn)) : lists.flatMap(groupsIn);
 }
 
 export const servedTypes = (groups: readonly GroupDiscovery[]): ServedType[] =>
@@ -76,7 +76,7 @@ const groupsBySession = new WeakMap<Session, readonly GroupDiscovery[]>();
 /**
  * Asks the server for its API groups, and caches them. Tries up to `attempts` times, and logs each failure.
  */
-export async function refreshedGroups(session: Session, attempts = 1): Promise<readonly GroupDiscovery[]> {
+export async function refreshGroups(session: Session, attempts = 1): Promise<readonly GroupDiscovery[]> {
   const { server } = session.config;
   try {
     const groups = groupsBySession.get(session) ?? (await discoverGroups(session));
@@ -85,19 +85,24 @@ export async function refreshedGroups(session: Session, attempts = 1): Promise<r
     return groups;
   } catch (error) {
     if (!isFailure(error)) throw error;
-    const why = logged(`couldn't get current server API group list: ${error.message}`);
+    const why = formatLogValue(`couldn't get current server API group list: ${error.message}`);
     klog(session, 'E', 'memcache.go:265', `"Unhandled Error" err=${why}`);
-    verbose(session, 3, 'cached_discovery.go:120', `skipped caching discovery info due to ${error.message}`);
-    if (attempts === LOOKUPS)
-      verbose(session, 1, 'shortcut.go:103', `Error loading discovery information: ${error.message}`);
+    logVerbose(
+      session,
+      3,
+      'cached_discovery.go:120',
+      `skipped caching discovery info due to ${error.message}`,
+    );
+    if (attempts === DISCOVERY_ATTEMPTS)
+      logVerbose(session, 1, 'shortcut.go:103', `Error loading discovery information: ${error.message}`);
     if (attempts === 1) throw error;
-    return refreshedGroups(session, attempts - 1);
+    return refreshGroups(session, attempts - 1);
   }
 }
 
 /** Asks the server for its resource types. */
-export const typesNow = async (session: Session, attempts?: number): Promise<readonly ServedType[]> =>
-  servedTypes(await refreshedGroups(session, attempts));
+export const discoverTypes = async (session: Session, attempts?: number): Promise<readonly ServedType[]> =>
+  servedTypes(await refreshGroups(session, attempts));
 
 /** Returns the server's resource types, such as `pods`. Only asks the server if they aren't cached. */
 export async function knownTypes(session: Session, attempts?: number): Promise<readonly ResourceType[]> {
@@ -105,7 +110,7 @@ export async function knownTypes(session: Session, attempts?: number): Promise<r
   if (session.flags.on('match-server-version'))
     await (await session.environment.sim.load(() => import('../cmd/version.ts'))).matchVersion(session);
   const isCached = cacheOf(session).discovered.has(cacheKey(server)) && !groupsBySession.has(session);
-  const types = isCached ? resourceTypes : await typesNow(session, attempts);
+  const types = isCached ? resourceTypes : await discoverTypes(session, attempts);
   if (path === SERVICE_ACCOUNT) logInCluster(session);
   return types;
 }
@@ -122,13 +127,13 @@ export async function withTypes<T>(
   } catch (error) {
     if (!(error instanceof UnknownTypeError)) throw error;
     if (!groupsBySession.has(session))
-      verbose(session, 5, 'discovery.go:214', 'Invalidating discovery information');
-    return read(await typesNow(session));
+      logVerbose(session, 5, 'discovery.go:214', 'Invalidating discovery information');
+    return read(await discoverTypes(session));
   }
 }
 
 /** How many attempts kubectl makes to fetch the server's list of resource types. */
-export const LOOKUPS = 4;
+export const DISCOVERY_ATTEMPTS = 4;
 
 /** Finds the resource type of a kind in the core API group, such as `pods` for `Pod`. */
 export const typeOfKind = (session: Session, kind: string): Promise<ResourceType> =>
@@ -139,7 +144,7 @@ export const typeOfKind = (session: Session, kind: string): Promise<ResourceType
   });
 
 /** Rethrows an error. An UnknownTypeError is changed so that it's printed without the `error: ` prefix. */
-export function withoutPrefix(error: unknown): never {
+export function rethrowWithoutPrefix(error: unknown): never {
   throw error instanceof UnknownTypeError ? new PrintedError(error.message) : error;
 }
 

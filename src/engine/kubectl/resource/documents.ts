@@ -8,15 +8,15 @@ import { jsonValueEnd } from '../../api/go-json/json-text.ts';
 import { ParseError } from '../../api/go-json/json-values.ts';
 import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import { CommandError } from '../errors/errors.ts';
-import { decoded } from './file-text.ts';
+import { decodeFileText } from './file-text.ts';
 
 /**
  * Yields each document's value, and throws a CommandError at the first syntax error. `source` is the file's
  * name.
  */
-export function* valuesOf(source: string, text: string): Generator<unknown> {
+export function* parseDocuments(source: string, text: string): Generator<unknown> {
   try {
-    yield* parseJsonOrYaml(decoded(text).replaceAll('\r\n', '\n'));
+    yield* parseJsonOrYaml(decodeFileText(text).replaceAll('\r\n', '\n'));
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     throw new CommandError(`error parsing ${source}: ${error.message}`);

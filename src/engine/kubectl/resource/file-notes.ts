@@ -14,7 +14,7 @@ const causes: readonly (readonly [pattern: RegExp, advice: string])[] = [
 ];
 
 /** The error for a file that couldn't be parsed, with its likely cause on a second line. */
-export function withCause({ environment }: Session, error: unknown, text: string): unknown {
+export function withLikelyCause({ environment }: Session, error: unknown, text: string): unknown {
   if (!environment.notesHiddenErrors || !(error instanceof CommandError)) return error;
   if (!/^error (parsing|loading config file) .*: (yaml|json): /.test(error.message)) return error;
   for (const [index, line] of text.split('\n').entries()) {

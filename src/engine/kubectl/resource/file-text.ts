@@ -7,7 +7,7 @@ import { ParseError } from '../../api/go-json/json-values.ts';
  * Strips the byte order mark, and repairs UTF-16 that was read as UTF-8, whose mark shows up as two U+FFFD.
  * Throws a ParseError if other characters were lost too.
  */
-export function decoded(text: string): string {
+export function decodeFileText(text: string): string {
   if (!/^(?:\ufffd\ufffd|\xff\xfe|\xfe\xff)/.test(text) || (text.length > 2 && !text.includes('\0')))
     return text.replace(/^\ufeff/, '');
   const rest = text.slice(2);

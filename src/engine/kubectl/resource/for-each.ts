@@ -3,7 +3,7 @@
 import { aggregate } from '../errors/errors.ts';
 import { isFailure } from '../errors/printed-error.ts';
 
-export async function forEach<T>(
+export async function forEachCollectingErrors<T>(
   items: Iterable<T> | AsyncIterable<T>,
   errors: Error[],
   work: (item: T) => Promise<void>,

@@ -6,11 +6,11 @@ import { StatusError } from '../../api/status.ts';
 import { formatDuration, type Micros, millis, seconds } from '../../sim/time.ts';
 import { quote } from '../command-line/flags.ts';
 import { ExitError } from '../errors/errors.ts';
-import { klog, verbose } from '../errors/klog.ts';
+import { klog, logVerbose } from '../errors/klog.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 
-export interface Informed {
+export interface WatchTarget {
   /** The path of the collection. */
   readonly path: string;
   readonly name: string;
@@ -28,7 +28,7 @@ interface ResumePoint {
 }
 
 const REFLECTOR = 'k8s.io/client-go/tools/watch/informerwatcher.go:162';
-const logFields = ({ goType }: Informed): string => `reflector="${REFLECTOR}" type="${goType}"`;
+const logFields = ({ goType }: WatchTarget): string => `reflector="${REFLECTOR}" type="${goType}"`;
 
 const LIST_COMPLETE =
   '"Exiting watch because received the bookmark that marks the end of initial events stream"';
@@ -39,21 +39,25 @@ const BACKOFF_MICROS = { first: millis(1_200), longest: seconds(45) };
  * Yields the object's current state, a BOOKMARK, and then each change, up to the time `until`. Failed
  * requests are logged and retried. Ctrl-C exits with code 1 (source: k8s.io/kubectl/pkg/util/interrupt).
  */
-export async function* eventsOf(
+export async function* watchObject(
   session: Session,
-  target: Informed,
+  target: WatchTarget,
   until: Micros,
 ): AsyncGenerator<WatchEvent> {
   const reflector = `type="${target.goType}" resyncPeriod="0s" reflector="${REFLECTOR}"`;
-  verbose(session, 3, 'reflector.go:425', `"Starting reflector" ${reflector}`);
+  logVerbose(session, 3, 'reflector.go:425', `"Starting reflector" ${reflector}`);
   try {
     yield* listAndWatch(session, target, until);
   } finally {
-    verbose(session, 3, 'reflector.go:434', `"Stopping reflector" ${reflector}`);
+    logVerbose(session, 3, 'reflector.go:434', `"Stopping reflector" ${reflector}`);
   }
 }
 
-async function* listAndWatch(session: Session, target: Informed, until: Micros): AsyncGenerator<WatchEvent> {
+async function* listAndWatch(
+  session: Session,
+  target: WatchTarget,
+  until: Micros,
+): AsyncGenerator<WatchEvent> {
   const reflector = `type="${target.goType}" reflector="${REFLECTOR}"`;
   const { sim } = session.environment;
   let pause: number = BACKOFF_MICROS.first;
@@ -65,7 +69,7 @@ async function* listAndWatch(session: Session, target: Informed, until: Micros):
   const resumePoint: ResumePoint = { resourceVersion: '', hasListed: false };
   while (shouldContinue()) {
     if (!resumePoint.hasListed)
-      verbose(session, 3, 'reflector.go:472', `"Listing and watching" ${reflector}`);
+      logVerbose(session, 3, 'reflector.go:472', `"Listing and watching" ${reflector}`);
     const askedAt = sim.now;
     const watch = await tryWatch(session, target, resumePoint);
     if (!watch) {
@@ -93,8 +97,8 @@ async function* listAndWatch(session: Session, target: Informed, until: Micros):
         if (!resumePoint.hasListed && event.type === 'BOOKMARK') {
           resumePoint.hasListed = true;
           const figures = `totalItems=${held.length} duration="${formatDuration((sim.now - askedAt) as Micros)}"`;
-          verbose(session, 4, 'reflector.go:1080', `${LIST_COMPLETE} reflector="${REFLECTOR}" ${figures}`);
-          verbose(session, 2, 'reflector.go:507', `"Caches populated" ${reflector}`);
+          logVerbose(session, 4, 'reflector.go:1080', `${LIST_COMPLETE} reflector="${REFLECTOR}" ${figures}`);
+          logVerbose(session, 2, 'reflector.go:507', `"Caches populated" ${reflector}`);
         }
         if (resumePoint.hasListed) yield* held.splice(0);
       }
@@ -114,7 +118,7 @@ async function* listAndWatch(session: Session, target: Informed, until: Micros):
 
 async function tryWatch(
   session: Session,
-  { path, name, goType }: Informed,
+  { path, name, goType }: WatchTarget,
   { resourceVersion, hasListed }: ResumePoint,
 ): Promise<Watch | undefined> {
   const timeout = 300 + session.environment.sim.random('kubectl').below(300);
@@ -146,7 +150,7 @@ function initialEvents({ apiVersion, kind, metadata, items }: KubeList): WatchEv
   ];
 }
 
-async function tryList(session: Session, target: Informed): Promise<KubeList | undefined> {
+async function tryList(session: Session, target: WatchTarget): Promise<KubeList | undefined> {
   const { path, name, goType } = target;
   try {
     return await session.request({

@@ -5,7 +5,7 @@ import { ParseError } from '../../api/go-json/json-values.ts';
 import { CommandError } from '../errors/errors.ts';
 
 /** Parses JSON. If it's invalid, throws a CommandError with `prefix` followed by Go's error message. */
-export function jsonOrError(text: string, prefix = ''): unknown {
+export function parseJsonOrThrow(text: string, prefix = ''): unknown {
   try {
     parseJson(text);
     return JSON.parse(text);

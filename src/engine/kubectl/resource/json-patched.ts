@@ -9,7 +9,7 @@ import { patchError } from '../../api/patch/operation-error.ts';
 import { PatchError } from '../../api/patch/patch-error.ts';
 import { CommandError } from '../errors/errors.ts';
 
-export function jsonPatched(document: unknown, operations: unknown): unknown {
+export function applyClientJsonPatch(document: unknown, operations: unknown): unknown {
   if (operations === null) return document;
   if (!Array.isArray(operations))
     throw new CommandError(

@@ -11,7 +11,7 @@ import type { ResourceType } from './resources.ts';
 /** The page size for `cordon` and `uncordon`, which share `drain`'s code but have no `--chunk-size` flag. */
 const CHUNK_SIZE = 500;
 
-export async function listed(
+export async function listAllPages(
   session: Session,
   path: string,
   query: Readonly<Record<string, string>>,
@@ -43,14 +43,14 @@ export function listError(
   error: StatusError,
 ): StatusError {
   const selectors = { labelSelector: flags.get('selector'), fieldSelector: flags.get('field-selector') };
-  return withSelection(error, `${group}/${version}, Resource=${plural}`, selectors);
+  return withListContext(error, `${group}/${version}, Resource=${plural}`, selectors);
 }
 
 /**
  * Adds what was being listed, and the selectors, to a BadRequest or NotFound error. Returns other errors
  * unchanged.
  */
-export function withSelection<T>(
+export function withListContext<T>(
   error: T,
   what: string,
   { labelSelector = '', fieldSelector = '' }: Readonly<Record<string, string>>,

@@ -10,8 +10,8 @@ import type { KubeList, KubeObject } from '../../api/object.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { klog } from '../errors/klog.ts';
-import { isFailure, wrapped } from '../errors/printed-error.ts';
-import { cacheOldOpenApi, cacheOpenApi, oldOpenApi } from '../explain/open-api-client.ts';
+import { isFailure, withErrorPrefix } from '../errors/printed-error.ts';
+import { cacheOpenApi, cacheOpenApiV2, fetchOpenApiV2 } from '../explain/open-api-client.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 import { apiVersionOf, resourceTypes } from './resources.ts';
@@ -100,17 +100,17 @@ async function canServerValidate(session: Session, { apiVersion, kind }: KubeObj
   const isBuiltIn = builtIn.some((type) => type.kind === kind);
   const isServed = await cacheOpenApi(session, apiVersion);
   if (isServed && (builtIn.length === 0 || isBuiltIn)) return true;
-  const loadOpenApiV2 = () => wrapped(NO_DOCUMENT, cacheOldOpenApi(session));
+  const loadOpenApiV2 = () => withErrorPrefix(NO_DOCUMENT, cacheOpenApiV2(session));
   if (isServed !== false) await loadOpenApiV2();
   if (isServed === undefined && isBuiltIn) return true;
   const definitions = session.request({ method: 'GET', path: DEFINITIONS, accept: accept.json });
-  await wrapped('failed to check CRD: failed to list CRDs: ', definitions);
+  await withErrorPrefix('failed to check CRD: failed to list CRDs: ', definitions);
   await loadOpenApiV2();
   return false;
 }
 
 async function validateList(session: Session, list: KubeObject): Promise<readonly string[]> {
-  const document = await wrapped(NO_DOCUMENT, oldOpenApi(session));
+  const document = await withErrorPrefix(NO_DOCUMENT, fetchOpenApiV2(session));
   const { schemaErrors } = await session.environment.sim.load(() => import('./schema-validation.ts'));
   return schemaErrors(document, list.kind === 'List' ? (list as unknown as KubeList).items : [list]);
 }

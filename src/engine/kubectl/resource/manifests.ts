@@ -9,12 +9,12 @@ import { StatusError } from '../../api/status.ts';
 import { isFolder } from '../clientcmd/missing-files.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
-import { isFailure, PrintedError, wrapped } from '../errors/printed-error.ts';
-import { absolute, Files } from '../load-kubeconfig.ts';
-import { sorted } from '../printers/sorted-entries.ts';
+import { isFailure, PrintedError, withErrorPrefix } from '../errors/printed-error.ts';
+import { absolutePath, Files } from '../load-kubeconfig.ts';
+import { withSortedKeys } from '../printers/sorted-entries.ts';
 import type { Session } from '../session.ts';
 import { knownTypes, withTypes } from './discovery.ts';
-import { forEach } from './for-each.ts';
+import { forEachCollectingErrors } from './for-each.ts';
 import { labelSelectorOf } from './named-object.ts';
 import { type ResourceType, resourcePath, resourceTypes, UnknownTypeError } from './resources.ts';
 
@@ -46,7 +46,7 @@ interface Source {
 }
 
 /** Reads all of the command's manifests. Throws a CommandError if the files hold no objects. */
-export async function manifestsOf(session: Session, verb: string, validates?: boolean): Promise<Manifests> {
+export async function readManifests(session: Session, verb: string, validates?: boolean): Promise<Manifests> {
   const manifests: Manifest[] = [];
   const errors: Error[] = [];
   for await (const each of visitManifests(session, errors, validates)) manifests.push(each);
@@ -64,23 +64,23 @@ export async function* visitManifests(
   const sources = await readSources(session);
   const { namespace } = session;
   const selector = await selectorOf(session);
-  const { valuesOf } = await sim.load(() => import('./documents.ts'));
+  const { parseDocuments } = await sim.load(() => import('./documents.ts'));
   const { checkKind, checkMetadata, checkFields } = await sim.load(() => import('./manifest-checks.ts'));
-  const { noteSkippedDocuments, withCause } = await sim.load(() => import('./file-notes.ts'));
+  const { noteSkippedDocuments, withLikelyCause } = await sim.load(() => import('./file-notes.ts'));
   const collected: Error[] = [];
   const collectError = (error: unknown): undefined => {
     if (!(error instanceof CommandError)) throw error;
     collected.push(error);
   };
   const read = async (source: string, object: unknown): Promise<Manifest> => {
-    checkMetadata(source, sorted(object));
+    checkMetadata(source, withSortedKeys(object));
     checkKind(source, object, false);
     return resolveManifest(session, source, object as KubeObject, namespace);
   };
   for (const { source, text } of sources) {
     noteSkippedDocuments(session, source, text);
     try {
-      for (const value of valuesOf(source, text)) {
+      for (const value of parseDocuments(source, text)) {
         if (value === null) continue;
         checkKind(source, value, validates);
         if (validates && objectsOf(value as KubeObject).length > 0)
@@ -93,7 +93,7 @@ export async function* visitManifests(
         }
       }
     } catch (error) {
-      collectError(withCause(session, error, text));
+      collectError(withLikelyCause(session, error, text));
     }
   }
   errors.push(...collected);
@@ -106,18 +106,18 @@ async function readSources(session: Session): Promise<Source[]> {
   if (names.length > 0 && folder) throw new CommandError('only one of -f or -k can be specified');
   if (folder && flags.on('recursive')) throw new CommandError("the -k flag can't be used with -f or -R");
   if (folder) {
-    const { kustomized } = await environment.sim.load(() => import('../kustomize/build.ts'));
-    return [{ source: folder, text: await kustomized(session, folder) }];
+    const { buildKustomization } = await environment.sim.load(() => import('../kustomize/build.ts'));
+    return [{ source: folder, text: await buildKustomization(session, folder) }];
   }
   if (names.length === 0) throw new CommandError('must specify one of -f and -k');
   if (names.indexOf('-') !== names.lastIndexOf('-'))
     throw new CommandError('standard input cannot be used for multiple arguments');
   const sources: Source[] = [];
-  await forEach(
+  await forEachCollectingErrors(
     names.flatMap((name) => expandPath(session, name)),
     [],
     async (name) => {
-      sources.push({ source: name === '-' ? 'STDIN' : name, text: textOf(session, name) });
+      sources.push({ source: name === '-' ? 'STDIN' : name, text: readFileOrStdin(session, name) });
     },
   );
   if (sources.length === 0)
@@ -176,9 +176,9 @@ function expandPath(session: Session, name: string): readonly string[] {
     return matches.length > 0 ? matches.sort() : [name];
   }
   if (name === '-' || new Files(environment.files).has(name)) return [name];
-  const folder = `${absolute(name)}/`.replace('//', '/');
+  const folder = `${absolutePath(name)}/`.replace('//', '/');
   const paths = names
-    .map((each) => absolute(each))
+    .map((each) => absolutePath(each))
     .filter((path) => path.startsWith(folder) && /\.(json|yaml|yml)$/.test(path))
     .map((path) => path.slice(folder.length))
     .filter((rest) => flags.on('recursive') || !rest.includes('/'))
@@ -187,7 +187,7 @@ function expandPath(session: Session, name: string): readonly string[] {
 }
 
 /** The text of a file, or of stdin for `-`, without a byte order mark. */
-export function textOf({ environment }: Session, file: string): string {
+export function readFileOrStdin({ environment }: Session, file: string): string {
   if (file === '-' || file === '/dev/stdin') return (environment.stdin ?? '').replace(/^\ufeff/, '');
   const files = new Files(environment.files);
   if (/^https?:/.test(file))
@@ -211,11 +211,11 @@ async function resolveManifest(
   if (session.flags.on('local') || session.command === 'kubectl auth reconcile')
     return {
       source,
-      object: sorted({ ...value, metadata }) as KubeObject,
+      object: withSortedKeys({ ...value, metadata }) as KubeObject,
       type: find(resourceTypes),
       namespace: metadata.namespace ?? '',
     };
-  await wrapped(`unable to recognize ${quote(source)}: `, knownTypes(session));
+  await withErrorPrefix(`unable to recognize ${quote(source)}: `, knownTypes(session));
   const type = await withTypes(session, find);
   const namespace = type.namespaced ? metadata.namespace || fallback : '';
   if (type.namespaced && session.flags.get('namespace') && namespace !== fallback)
@@ -224,7 +224,7 @@ async function resolveManifest(
     );
   const { namespace: _, ...others } = metadata;
   const object = { ...value, metadata: { ...others, ...(namespace && { namespace }) } };
-  return { source, object: sorted(object) as KubeObject, type, namespace };
+  return { source, object: withSortedKeys(object) as KubeObject, type, namespace };
 }
 
 function typeOf(
@@ -275,7 +275,7 @@ export function withSource(error: unknown, verb: string, source: string): unknow
 }
 
 /** Removes `resourceVersion`, so that the output of `get -o yaml` can be created again. */
-export function withoutVersion(object: KubeObject): KubeObject {
+export function withoutResourceVersion(object: KubeObject): KubeObject {
   const { resourceVersion: _, ...metadata } = object.metadata;
   return { ...object, metadata };
 }

@@ -5,9 +5,9 @@
 
 import { isNotFound } from '../../api/status.ts';
 import { CommandError } from '../errors/errors.ts';
-import { escaped } from '../rest/path-segment.ts';
+import { escapePathSegment } from '../rest/path-segment.ts';
 import type { KubectlRequest, Session } from '../session.ts';
-import type { Target } from './resources.ts';
+import type { ResourceTarget } from './resources.ts';
 
 /**
  * Returns the `-l` selector. It's '' for `kubectl expose`, whose `--selector` configures the new Service
@@ -17,7 +17,7 @@ export const labelSelectorOf = ({ command, flags }: Session): string =>
   command === 'kubectl expose' ? '' : flags.get('selector');
 
 /** Throws a CommandError if an object's name is combined with a conflicting flag, such as `-l` or `-A`. */
-export function checkNamed(session: Session, { type }: Target): void {
+export function checkNamed(session: Session, { type }: ResourceTarget): void {
   const { command, flags } = session;
   const selectsAll = flags.on('all') && !/ (label|annotate|wait)$/.test(command);
   if (labelSelectorOf(session) || flags.get('field-selector') || selectsAll)
@@ -35,7 +35,7 @@ export async function getNamed<T>(session: Session, request: KubectlRequest, nam
     return await session.request<T>(request);
   } catch (error) {
     if (!isNotFound(error) || namespace === '' || namespace === 'default') throw error;
-    const path = `/api/v1/namespaces/${escaped(namespace)}`;
+    const path = `/api/v1/namespaces/${escapePathSegment(namespace)}`;
     const second = await session.request({ ...request, path }).catch((reason: unknown) => reason);
     throw isNotFound(second) ? second : error;
   }

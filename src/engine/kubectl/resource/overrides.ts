@@ -13,12 +13,12 @@ import { applyMergePatch } from '../../api/patch/json-patch.ts';
 import { PatchError } from '../../api/patch/patch-error.ts';
 import { patchSchema } from '../../api/patch/patch-schema.ts';
 import { applyStrategicMergePatch } from '../../api/patch/strategic-merge.ts';
-import { noKindIn, unregistered } from '../clientcmd/config-decoding.ts';
+import { describeNonObject, unregisteredKindError } from '../clientcmd/config-decoding.ts';
 import type { Flags } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { withFineQuantities } from './fine-quantities.ts';
-import { jsonOrError } from './json-input.ts';
-import { jsonPatched } from './json-patched.ts';
+import { parseJsonOrThrow } from './json-input.ts';
+import { applyClientJsonPatch } from './json-patched.ts';
 import { apiVersionOf, resourceTypes } from './resources.ts';
 
 type Json = Readonly<Record<string, unknown>>;
@@ -27,7 +27,7 @@ type Json = Readonly<Record<string, unknown>>;
  * Applies `--overrides` to an object. Throws a CommandError if the patch fails, or the result can't be
  * decoded as a built-in kind.
  */
-export function overridden(built: Json, flags: Flags): Json {
+export function applyOverrides(built: Json, flags: Flags): Json {
   const type = flags.get('override-type') || 'merge';
   if (!['json', 'merge', 'strategic'].includes(type))
     throw new CommandError(`invalid override type: ${type}`);
@@ -63,7 +63,7 @@ function withEmptyLists(printed: unknown, original: unknown): unknown {
 }
 
 function structOf(object: Partial<KubeObject>): GoType {
-  if (jsonKind(object) !== 'object') throw new CommandError(noKindIn(object));
+  if (jsonKind(object) !== 'object') throw new CommandError(describeNonObject(object));
   const { kind, apiVersion } = object;
   if (!kind || !apiVersion)
     throw new CommandError(
@@ -74,11 +74,11 @@ function structOf(object: Partial<KubeObject>): GoType {
   const type = resourceTypes.find((each) => each.kind === kind && apiVersionOf(each) === apiVersion);
   const struct = type && kindType(type.group, kind);
   if (struct) return struct;
-  throw unregistered(kind, apiVersion, 'pkg/scheme/scheme.go:28');
+  throw unregisteredKindError(kind, apiVersion, 'pkg/scheme/scheme.go:28');
 }
 
 function patch(object: unknown, type: string, text: string, kind: string): unknown {
-  if (type === 'json') return jsonPatched(object, jsonOrError(text));
+  if (type === 'json') return applyClientJsonPatch(object, parseJsonOrThrow(text));
   const value = jsonIfValid(text);
   if (type === 'merge') {
     if (typeof value !== 'object' || value === null) throw new CommandError('Invalid JSON Patch');

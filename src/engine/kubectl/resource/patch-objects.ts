@@ -7,36 +7,36 @@ import type { KubeObject } from '../../api/object.ts';
 import { StatusError } from '../../api/status.ts';
 import { threeWayPatch } from '../apply/three-way-patch.ts';
 import { CommandError } from '../errors/errors.ts';
-import { reportingOf, writeQuery } from '../printers/reporting.ts';
-import { sorted } from '../printers/sorted-entries.ts';
+import { createReporter, writeQuery } from '../printers/reporting.ts';
+import { withSortedKeys } from '../printers/sorted-entries.ts';
 import type { Session } from '../session.ts';
-import type { Info, Infos } from './builder.ts';
-import { recorded } from './change-cause.ts';
-import { forEach } from './for-each.ts';
+import type { ResourceInfo, ResourceInfos } from './builder.ts';
+import { withChangeCause } from './change-cause.ts';
+import { forEachCollectingErrors } from './for-each.ts';
 import { type ResourceType, resourcePath, resourceTypes } from './resources.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
-export interface Changing {
+export interface ObjectChange {
   /** The text to print after a changed object's name, such as `image updated`. */
   readonly operation: string;
   /** The prefix for the server's errors, such as `failed to patch image update to pod template: `. */
   readonly failure?: string;
   /** Returns the changed object. Throws a CommandError if the change doesn't apply to it. */
-  change(info: Info): KubeObject;
+  change(info: ResourceInfo): KubeObject;
 }
 
 /** Patches each object and reports it. Objects that need no change are skipped silently. */
 export async function changeEach(
   session: Session,
-  { infos, errors }: Infos,
-  { operation, failure, change }: Changing,
+  { infos, errors }: ResourceInfos,
+  { operation, failure, change }: ObjectChange,
 ): Promise<void> {
-  const { dryRun, report } = await reportingOf(session, true);
-  await forEach(infos, errors, async (original) => {
+  const { dryRun, report } = await createReporter(session, true);
+  await forEachCollectingErrors(infos, errors, async (original) => {
     const info = { ...original, object: await toTypedObject(session, original) };
-    const wanted = await toTypedObject(session, { ...info, object: recorded(session, change(info)) });
-    const patch = await differences(session, info, wanted);
+    const wanted = await toTypedObject(session, { ...info, object: withChangeCause(session, change(info)) });
+    const patch = await calculatePatch(session, info, wanted);
     if (Object.keys(patch).length === 0) return;
     if (dryRun === 'client') return report(wanted, operation);
     try {
@@ -49,20 +49,23 @@ export async function changeEach(
 }
 
 /** Round-trips an object through its Go type. Throws a CommandError for a field of the wrong type. */
-async function toTypedObject({ environment: { sim } }: Session, { type, object }: Info): Promise<KubeObject> {
+async function toTypedObject(
+  { environment: { sim } }: Session,
+  { type, object }: ResourceInfo,
+): Promise<KubeObject> {
   const { asGoPrints } = await sim.load(() => import('../create/generator.ts'));
   return asGoPrints(type.group, { ...object }) as unknown as KubeObject;
 }
 
 /** Computes the strategic merge patch that turns the object into `wanted`. */
-export async function differences(
+export async function calculatePatch(
   session: Session,
-  { type, object }: Info,
+  { type, object }: ResourceInfo,
   wanted: KubeObject,
 ): Promise<Json> {
   const { patchSchema } = await session.environment.sim.load(() => import('../../api/patch/patch-schema.ts'));
   const schema = patchSchema(type.group, type.kind);
-  return sorted(threeWayPatch(object, wanted, object, schema)) as Json;
+  return withSortedKeys(threeWayPatch(object, wanted, object, schema)) as Json;
 }
 
 /**
@@ -76,7 +79,7 @@ export const mergePatchType = ({ group }: ResourceType): string =>
 
 export const patchObject = (
   session: Session,
-  { type, name, namespace }: Pick<Info, 'type' | 'name' | 'namespace'>,
+  { type, name, namespace }: Pick<ResourceInfo, 'type' | 'name' | 'namespace'>,
   body: unknown,
   query: Readonly<Record<string, string>>,
   { contentType = mergePatchType(type), subresource = '', bodyText = '' } = {},
@@ -105,18 +108,18 @@ const podSpecPaths: Readonly<Record<string, readonly string[]>> = {
 /**
  * Returns a copy of the object with `change` applied to its Pod spec. Throws a CommandError if it has none.
  */
-export function withPodSpec({ type, name, object }: Info, change: (spec: Json) => Json): KubeObject {
+export function withPodSpec({ type, name, object }: ResourceInfo, change: (spec: Json) => Json): KubeObject {
   const path = podSpecPaths[type.kind];
   if (!path)
     throw new CommandError(
       `error: ${type.plural}/${name} the object is not a pod or does not have a pod template: *${type.version}.${type.kind}`,
     );
-  return changedAt(object as unknown as Json, path, change) as unknown as KubeObject;
+  return updateAtPath(object as unknown as Json, path, change) as unknown as KubeObject;
 }
 
 /** Returns a copy of `object` with `change` applied to the value at `path`. */
-export function changedAt(object: Json, path: readonly string[], change: (value: Json) => Json): Json {
+export function updateAtPath(object: Json, path: readonly string[], change: (value: Json) => Json): Json {
   const [key, ...rest] = path;
   if (key === undefined) return change(object);
-  return { ...object, [key]: changedAt((object[key] ?? {}) as Json, rest, change) };
+  return { ...object, [key]: updateAtPath((object[key] ?? {}) as Json, rest, change) };
 }

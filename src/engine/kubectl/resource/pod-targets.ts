@@ -10,24 +10,24 @@ import { selectorText } from '../../api/selector-text.ts';
 import type { Labels } from '../../api/selectors.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError, ExitError, INTERRUPTED, usageError } from '../errors/errors.ts';
-import { verbose } from '../errors/klog.ts';
+import { logVerbose } from '../errors/klog.ts';
 import { accept } from '../rest/media-types.ts';
 import type { Session } from '../session.ts';
 import { getNamed } from './named-object.ts';
 import { resourcePath } from './resources.ts';
-import { targetsOf } from './targets.ts';
+import { resolveTargets } from './targets.ts';
 
 /**
  * Fetches the object that `POD` or `TYPE/NAME` refers to. If `word` is undefined, reads the object from `-f`.
  */
-export async function objectNamed(session: Session, word: string | undefined): Promise<KubeObject> {
+export async function fetchTargetObject(session: Session, word: string | undefined): Promise<KubeObject> {
   const { flags, command } = session;
   if (flags.changed('pod-running-timeout') && flags.micros('pod-running-timeout') <= 0) {
     const why = '--pod-running-timeout must be higher than zero';
     throw command === 'kubectl logs' ? new CommandError(why) : usageError(command, why);
   }
   if (word === undefined) return objectInFile(session);
-  const [target] = await targetsOf(session, [word.includes('/') ? word : `pods/${word}`]);
+  const [target] = await resolveTargets(session, [word.includes('/') ? word : `pods/${word}`]);
   if (!target) throw new CommandError('expected a resource');
   const { namespace } = session;
   const path = resourcePath(target, namespace);
@@ -37,10 +37,10 @@ export async function objectNamed(session: Session, word: string | undefined): P
 /** The first object in the file that `-f` names. kubectl doesn't ask the server for the object. */
 async function objectInFile(session: Session): Promise<KubeObject> {
   const { sim } = session.environment;
-  const [{ writtenOrNamed }, { asGoPrints }] = await sim.load(() =>
+  const [{ readOrFetchInfos }, { asGoPrints }] = await sim.load(() =>
     Promise.all([import('./builder.ts'), import('../create/generator.ts')]),
   );
-  const { infos, errors } = await writtenOrNamed(session, []);
+  const { infos, errors } = await readOrFetchInfos(session, []);
   const [info] = infos;
   if (!info) throw errors[0] ?? new CommandError('expected a resource');
   return asGoPrints(info.type.group, { ...info.object }) as unknown as KubeObject;
@@ -50,7 +50,7 @@ async function objectInFile(session: Session): Promise<KubeObject> {
  * Returns the Pods that the object selects, ready ones first, or the object itself if it's a Pod. If there
  * are none, waits up to `--pod-running-timeout` for one.
  */
-export async function podsOf(
+export async function findPodsFor(
   session: Session,
   object: KubeObject,
   action = 'attach to',
@@ -112,7 +112,7 @@ const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
  * Picks a container: the requested one, the one in the default-container annotation, or else the first. In
  * the last case, prints a note if the Pod has others.
  */
-export function containerOf(
+export function pickContainer(
   session: Session,
   pod: Pod,
   requested: string,
@@ -128,7 +128,7 @@ export function containerOf(
   const isLogs = session.command === 'kubectl logs';
   let wanted = requested || preferred;
   if (!requested && preferred && !isLogs)
-    verbose(session, 4, 'podcmd.go:67', `Attempting default container name from annotation ${preferred}`);
+    logVerbose(session, 4, 'podcmd.go:67', `Attempting default container name from annotation ${preferred}`);
   if (!requested && preferred && isLogs && !has(preferred)) {
     notes.stderr += `Default container name ${quote(preferred)} not found in pod ${metadata.name}\n`;
     wanted = '';
@@ -141,6 +141,6 @@ export function containerOf(
   const name = spec.containers[0]?.name ?? '';
   if (all.length > 1 && !quiet)
     notes.stderr += `Defaulted container ${quote(name)} out of: ${containerNames(pod)}\n`;
-  if (!isLogs) verbose(session, 4, 'podcmd.go:84', `Using the first container in a pod: ${name}`);
+  if (!isLogs) logVerbose(session, 4, 'podcmd.go:84', `Using the first container in a pod: ${name}`);
   return name;
 }

@@ -6,7 +6,7 @@
  */
 
 import { CommandError } from '../errors/errors.ts';
-import { checkSegment, escaped } from '../rest/path-segment.ts';
+import { checkSegment, escapePathSegment } from '../rest/path-segment.ts';
 
 export interface ResourceType {
   readonly plural: string;
@@ -64,7 +64,7 @@ function pluralOf(singular: string): string {
 }
 
 /** An object that a command acts on. Without `name`, the target is all objects of the type. */
-export interface Target {
+export interface ResourceTarget {
   readonly type: ResourceType;
   readonly name?: string;
 }
@@ -72,13 +72,13 @@ export interface Target {
 /** The error for a resource type that kubectl doesn't know. */
 export class UnknownTypeError extends CommandError {}
 
-export type Types = readonly ResourceType[];
+export type ResourceTypes = readonly ResourceType[];
 
 /**
  * Finds a type by its plural, kind or short name, optionally followed by `.GROUP` or `.VERSION.GROUP`. Throws an
  * UnknownTypeError if there's no match.
  */
-export function findType(word: string, types: Types = resourceTypes): ResourceType {
+export function findType(word: string, types: ResourceTypes = resourceTypes): ResourceType {
   const text = word.toLowerCase();
   const match = types.find(({ plural, short, kind, group, version }) =>
     // Plurals and kinds are case-insensitive, but short names must be lowercase.
@@ -94,13 +94,13 @@ export function findType(word: string, types: Types = resourceTypes): ResourceTy
 }
 
 /** The URL path of a collection or an object. An empty `namespace` means all namespaces. */
-export function resourcePath({ type, name }: Target, namespace: string): string {
+export function resourcePath({ type, name }: ResourceTarget, namespace: string): string {
   if (name === '') throw new CommandError('resource name may not be empty');
   if (type.namespaced) checkSegment('namespace', namespace);
   checkSegment('resource name', name ?? '');
   const root = (type.group ? `/apis/${type.group}` : '/api') + (type.version && `/${type.version}`);
-  const within = type.namespaced && namespace ? `/namespaces/${escaped(namespace)}` : '';
-  return `${root}${within}/${type.plural}${name === undefined ? '' : `/${escaped(name)}`}`;
+  const within = type.namespaced && namespace ? `/namespaces/${escapePathSegment(namespace)}` : '';
+  return `${root}${within}/${type.plural}${name === undefined ? '' : `/${escapePathSegment(name)}`}`;
 }
 
 /** The TYPE in `TYPE/NAME`, such as `pod` or `lease.coordination.k8s.io`. */

@@ -4,7 +4,7 @@
  */
 import type { KubeObject } from '../../api/object.ts';
 import { quote } from '../command-line/flags.ts';
-import { Definitions, type Schema } from '../explain/open-api-v2.ts';
+import { Definitions, type OpenApiV2Schema } from '../explain/open-api-v2.ts';
 
 interface FieldLocation {
   /** The value's path in the object, such as `Pod.spec.containers[0]`. */
@@ -28,7 +28,7 @@ export function schemaErrors(document: unknown, objects: readonly KubeObject[]):
 function* validateValue(
   definitions: Definitions,
   value: unknown,
-  schema: Schema | undefined,
+  schema: OpenApiV2Schema | undefined,
   { path, name }: FieldLocation,
 ): Generator<string> {
   if (schema?.ref)

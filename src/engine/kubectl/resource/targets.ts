@@ -2,8 +2,14 @@
 
 import { CommandError } from '../errors/errors.ts';
 import type { Session } from '../session.ts';
-import { LOOKUPS, typesNow, withTypes } from './discovery.ts';
-import { findType, type ResourceType, resourceTypes, type Target, type Types } from './resources.ts';
+import { DISCOVERY_ATTEMPTS, discoverTypes, withTypes } from './discovery.ts';
+import {
+  findType,
+  type ResourceTarget,
+  type ResourceType,
+  type ResourceTypes,
+  resourceTypes,
+} from './resources.ts';
 
 /** Warns about the short name `ev`, which two built-in resource types share. */
 export function warnIfAmbiguous(session: Session, word: string): void {
@@ -13,20 +19,20 @@ export function warnIfAmbiguous(session: Session, word: string): void {
 }
 
 /** Turns arguments such as `pods nginx` into targets: the objects that the command should act on. */
-export async function targetsOf(
+export async function resolveTargets(
   session: Session,
   args: readonly string[],
   attempts?: number,
-): Promise<Target[]> {
+): Promise<ResourceTarget[]> {
   if (args.length === 0) return [];
   warnIfAmbiguous(session, args[0] ?? '');
   // In a name like `leases.coordination.k8s.io`, kubectl mistakes `coordination` for a version like `v1`.
   // kubectl knows no such version, so it fetches the server's resource types again.
-  if (/^[^./]+\.(?!v\d)[^./]+\.[^/]/.test(args[0] ?? '')) await typesNow(session, LOOKUPS);
+  if (/^[^./]+\.(?!v\d)[^./]+\.[^/]/.test(args[0] ?? '')) await discoverTypes(session, DISCOVERY_ATTEMPTS);
   return withTypes(
     session,
     (types) => parseTargets(args, types),
-    attempts ?? (args[0]?.includes('/') ? LOOKUPS : LOOKUPS + 1),
+    attempts ?? (args[0]?.includes('/') ? DISCOVERY_ATTEMPTS : DISCOVERY_ATTEMPTS + 1),
   );
 }
 
@@ -36,7 +42,7 @@ const typesInAllCategory =
     ' ',
   );
 
-function expandCategory(word: string, types: Types): readonly string[] {
+function expandCategory(word: string, types: ResourceTypes): readonly string[] {
   const members = types
     .filter(({ categories }) => categories?.includes(word))
     .map(({ plural, group }) => `${plural}.${group}`);
@@ -44,7 +50,7 @@ function expandCategory(word: string, types: Types): readonly string[] {
   return word === 'all' ? typesInAllCategory : [word];
 }
 
-const findTypes = (word: string, types: Types): ResourceType[] => [
+const findTypes = (word: string, types: ResourceTypes): ResourceType[] => [
   ...new Set(
     word
       .split(',')
@@ -53,7 +59,7 @@ const findTypes = (word: string, types: Types): ResourceType[] => [
   ),
 ];
 
-function parseTargets(args: readonly string[], types: Types = resourceTypes): Target[] {
+function parseTargets(args: readonly string[], types: ResourceTypes = resourceTypes): ResourceTarget[] {
   const [first = '', ...names] = args;
   // `pod,svc nginx` is short for `pod/nginx svc/nginx`.
   const words = [...new Set(first.split(','))];
@@ -72,7 +78,7 @@ function parseTargets(args: readonly string[], types: Types = resourceTypes): Ta
 }
 
 /** Adds the type to each name, for verbs that only handle one type: `node-1` becomes `nodes/node-1`. */
-export const ofType = (plural: string, words: readonly string[]): string[] =>
+export const withTypePrefix = (plural: string, words: readonly string[]): string[] =>
   words.map((word) => (word.includes('/') ? word : `${plural}/${word}`));
 
 /** Throws a CommandError if some arguments have the form `TYPE/NAME` and others don't. */

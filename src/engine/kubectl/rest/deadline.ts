@@ -7,7 +7,11 @@ import type { Micros } from '../../sim/time.ts';
 const TIMED_OUT = 'net/http: request canceled (Client.Timeout exceeded while awaiting headers)';
 
 /** Waits for `work`, but rejects with a TransportError after `timeout`. That doesn't cancel `work`. */
-export async function within<T>(sim: Simulation, timeout: Micros, work: () => Promise<T>): Promise<T> {
+export async function withRequestTimeout<T>(
+  sim: Simulation,
+  timeout: Micros,
+  work: () => Promise<T>,
+): Promise<T> {
   const outcome = await sim.block<{ value: T } | { error: unknown }>('a response', (wake) => {
     const cancel = sim.after(timeout, () => wake({ error: new TransportError(TIMED_OUT) }));
     sim.spawn('kubectl request', async () => {

@@ -8,7 +8,7 @@ import { TransportError } from '../../api/client/transport-error.ts';
 import { rfc3339 } from '../../sim/time.ts';
 import { isPem, subjectOf } from '../clientcmd/certificate-text.ts';
 import { quote } from '../command-line/flags.ts';
-import { verbose } from '../errors/klog.ts';
+import { logVerbose } from '../errors/klog.ts';
 import type { Session } from '../session.ts';
 import { PORT_MAX } from '../terminal/local-ports.ts';
 import type { ServerCertificate } from '../terminal/machine.ts';
@@ -60,7 +60,7 @@ async function dialTcp(session: Session, url: ServerUrl, prefix = ''): Promise<S
   const listener = servers[address];
   const place = `network="tcp" address="${address}"`;
   if (listener) {
-    verbose(session, 9, 'round_trippers.go:562', `"HTTP Trace: Dial succeed" ${place}`);
+    logVerbose(session, 9, 'round_trippers.go:562', `"HTTP Trace: Dial succeed" ${place}`);
     return listener;
   }
   if (url.host !== 'localhost' && !isIpAddress(url.host))
@@ -69,7 +69,7 @@ async function dialTcp(session: Session, url: ServerUrl, prefix = ''): Promise<S
     address.startsWith('127.') || Object.keys(servers).some((known) => known.startsWith(`${url.host}:`));
   if (!isUp) await session.environment.sim.sleep(DIAL_TIMEOUT);
   const why = `dial tcp ${address}: ${isUp ? 'connect: connection refused' : 'i/o timeout'}`;
-  verbose(session, 9, 'round_trippers.go:560', `"HTTP Trace: Dial failed" ${place} err="${why}"`);
+  logVerbose(session, 9, 'round_trippers.go:560', `"HTTP Trace: Dial failed" ${place} err="${why}"`);
   throw new TransportError(prefix + why);
 }
 

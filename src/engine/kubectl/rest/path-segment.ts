@@ -11,5 +11,5 @@ export function checkSegment(what: 'namespace' | 'resource name', name: string):
 }
 
 /** Escapes a path segment as Go does. */
-export const escaped = (segment: string): string =>
+export const escapePathSegment = (segment: string): string =>
   encodeURI(segment).replace(/[!'()*?#/]/g, (char) => `%${char.charCodeAt(0).toString(16).toUpperCase()}`);

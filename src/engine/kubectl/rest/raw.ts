@@ -1,12 +1,12 @@
 /** `--raw`: a request to a path, with the response printed as it is. Source: k8s.io/kubectl/pkg/rawhttp. */
 
 import type { ApiRequest } from '../../api/client/client.ts';
-import { bodyOfWatch, isWatch, piecesOf } from '../../api/client/open-body.ts';
+import { bodyOfWatch, isWatch, readChunks } from '../../api/client/open-body.ts';
 import type { OutputStream } from '../../api/client/pod-streams.ts';
 import { goJson } from '../../api/encoding/go-values.ts';
 import { quote } from '../command-line/flags.ts';
 import { CommandError, ExitError, INTERRUPTED, usageError } from '../errors/errors.ts';
-import { textOf } from '../resource/manifests.ts';
+import { readFileOrStdin } from '../resource/manifests.ts';
 import type { Session } from '../session.ts';
 import { showStream } from '../terminal/streaming.ts';
 import { accept } from './media-types.ts';
@@ -31,7 +31,7 @@ export async function sendRaw(session: Session, method: ApiRequest['method']): P
     query,
     accept: accept.any,
     client: 'stream',
-    ...(file !== undefined && { bodyText: textOf(session, file) }),
+    ...(file !== undefined && { bodyText: readFileOrStdin(session, file) }),
   });
   if (typeof body === 'string') session.stdout += body;
   else if ((body as OutputStream | undefined)?.output)
@@ -54,7 +54,7 @@ async function printWatch(session: Session, path: string, query: Record<string, 
     );
   }
   session.streams = true;
-  for await (const line of piecesOf(bodyOfWatch(watch))) session.stdout += line;
+  for await (const line of readChunks(bodyOfWatch(watch))) session.stdout += line;
   if (session.interrupted) throw new ExitError(INTERRUPTED);
 }
 

@@ -8,7 +8,7 @@ import { parseServer } from './server-url.ts';
 export const REDIRECTS_MAX = 10;
 
 /** Returns the next request if the response is a redirect. Only 307 and 308 keep the method and the body. */
-export function redirected(
+export function buildRedirectRequest(
   request: ApiRequest,
   { status, headers: { location = '' } }: ApiResponse,
   server: string,

@@ -11,8 +11,8 @@ import { goJson } from '../../api/encoding/go-values.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
 import { formatDuration, type Micros } from '../../sim/time.ts';
 import { quote } from '../command-line/flags.ts';
-import { logged, verbose } from '../errors/klog.ts';
-import { textUpTo } from '../printers/cut-text.ts';
+import { formatLogValue, logVerbose } from '../errors/klog.ts';
+import { truncateUtf8 } from '../printers/cut-text.ts';
 import type { KubectlRequest, Session } from '../session.ts';
 import { accept } from './media-types.ts';
 import { parseServer } from './server-url.ts';
@@ -33,8 +33,8 @@ export function logRequest(session: Session, request: ApiRequest): (response?: A
     (line) => !transportHeaders.test(line),
   );
   const curl = `curl -v -X${request.method} ${headers.map((line) => ` -H ${quote(line)}`).join('')} '${url}'\n`;
-  const details = level >= 9 ? `curlCommand=${logged(curl)}` : `${what} headers=${block(headers)}`;
-  verbose(session, 7, 'round_trippers.go:527', `"Request" ${details}`);
+  const details = level >= 9 ? `curlCommand=${formatLogValue(curl)}` : `${what} headers=${block(headers)}`;
+  logVerbose(session, 7, 'round_trippers.go:527', `"Request" ${details}`);
   const startedAt = environment.sim.now;
   const isNew = !session.transport;
   return (response) => {
@@ -51,14 +51,14 @@ export function logRequest(session: Session, request: ApiRequest): (response?: A
       level >= 9 && connection,
       level >= 9 && response && `serverProcessingMilliseconds=${spent(sentAt)}`,
     ];
-    verbose(session, 6, 'round_trippers.go:632', `"Response" ${parts.filter(Boolean).join(' ')}`);
+    logVerbose(session, 6, 'round_trippers.go:632', `"Response" ${parts.filter(Boolean).join(' ')}`);
   };
 }
 
 export function logRetry(session: Session, request: ApiRequest, delay: Micros, attempt: number): void {
   const url = quote(parseServer(session.config.server).origin + requestTarget(request));
   const what = `delay="${formatDuration(delay)}" attempt=${attempt} url=${url}`;
-  verbose(session, 4, 'with_retry.go:234', `"Got a Retry-After response" ${what}`);
+  logVerbose(session, 4, 'with_retry.go:234', `"Got a Retry-After response" ${what}`);
 }
 
 export function logRequestBody(session: Session, request: KubectlRequest, sent: ApiRequest): void {
@@ -81,8 +81,9 @@ function logBody(session: Session, request: KubectlRequest, title: string, body:
   if (level < 8) return;
   const text = typeof body === 'string' ? body : hexDump(body);
   const [bytes, max = Infinity] = [utf8(text), BODY_BYTES_MAX[level]];
-  const shown = bytes.length > max ? `${textUpTo(bytes, max)} [truncated ${bytes.length - max} chars]` : text;
-  verbose(session, 8, callerOf(session, request), `"${title}" body=${logged(shown)}`);
+  const shown =
+    bytes.length > max ? `${truncateUtf8(bytes, max)} [truncated ${bytes.length - max} chars]` : text;
+  logVerbose(session, 8, callerOf(session, request), `"${title}" body=${formatLogValue(shown)}`);
 }
 
 /**
@@ -133,7 +134,7 @@ function hexDump(bytes: Uint8Array): string {
   return text;
 }
 
-const block = (lines: readonly string[]): string => logged(lines.map((line) => `${line}\n`).join(''));
+const block = (lines: readonly string[]): string => formatLogValue(lines.map((line) => `${line}\n`).join(''));
 
 /** Formats headers for the log, with credentials masked. */
 function headerLines(headers: ApiResponse['headers']): string[] {

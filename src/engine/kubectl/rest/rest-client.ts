@@ -12,10 +12,10 @@ import { formatDuration, rfc3339 } from '../../sim/time.ts';
 import type { Credentials } from '../clientcmd/kubeconfig.ts';
 import { ExitError, INTERRUPTED } from '../errors/errors.ts';
 import type { Client, KubectlRequest, Session } from '../session.ts';
-import { within } from './deadline.ts';
+import { withRequestTimeout } from './deadline.ts';
 import { cacheKey, cacheOf } from './local-machine.ts';
 import { accept, PROTOBUF } from './media-types.ts';
-import { REDIRECTS_MAX, redirected } from './redirect.ts';
+import { buildRedirectRequest, REDIRECTS_MAX } from './redirect.ts';
 import { parseServer } from './server-url.ts';
 
 export class RestClient implements Client {
@@ -43,7 +43,7 @@ export class RestClient implements Client {
         await this.#sim.sleep(wait);
         continue;
       }
-      if (outcome instanceof Error) throw unexpected?.unanswered(session, sent, outcome);
+      if (outcome instanceof Error) throw unexpected?.toConnectionError(session, sent, outcome);
       log?.logResponseBody(session, request, outcome);
       unexpected?.printWarnings(session, outcome);
       const body = await this.#decodeBody(outcome.body);
@@ -53,7 +53,7 @@ export class RestClient implements Client {
       if (outcome.status === 401)
         this.#credentials = await session.config.credentials?.().catch(() => undefined);
       throw await this.#sim.load(async () =>
-        (await import('./unexpected-responses.ts')).errorOf(request, { ...outcome, body }),
+        (await import('./unexpected-responses.ts')).errorFromResponse(request, { ...outcome, body }),
       );
     }
   }
@@ -74,7 +74,7 @@ export class RestClient implements Client {
       if (timeout && timeout > 0) this.#sim.after(timeout, () => watch.stop());
       return watch;
     } catch (error) {
-      throw (await this.#loadUnexpectedResponses()).unanswered(session, sent, error as Error);
+      throw (await this.#loadUnexpectedResponses()).toConnectionError(session, sent, error as Error);
     }
   }
 
@@ -152,7 +152,7 @@ export class RestClient implements Client {
     const send = (): Promise<ApiResponse> =>
       client === 'discovery' && sent.query?.timeout ? this.#sendCached(sent) : this.#send(sent);
     try {
-      const response = await (timeout && timeout > 0 ? within(this.#sim, timeout, send) : send());
+      const response = await (timeout && timeout > 0 ? withRequestTimeout(this.#sim, timeout, send) : send());
       done?.(response);
       return response;
     } catch (error) {
@@ -187,7 +187,7 @@ export class RestClient implements Client {
     for (let sent = request, count = 1; ; count++) {
       const response = await transport.roundTrip(this.#withCredentials(sent));
       this.#dropIfClosed(sent, response);
-      const next = redirected(sent, response, this.#session.config.server);
+      const next = buildRedirectRequest(sent, response, this.#session.config.server);
       if (!next) return response;
       if (count === REDIRECTS_MAX) throw new TransportError(`stopped after ${REDIRECTS_MAX} redirects`);
       sent = next;

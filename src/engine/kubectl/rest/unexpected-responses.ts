@@ -62,7 +62,7 @@ export function retryAfter(
  * Converts a TransportError to the error that kubectl prints, like Go's `url.Error`. Returns other errors
  * unchanged.
  */
-export function unanswered({ config }: Session, request: ApiRequest, error: Error): Error {
+export function toConnectionError({ config }: Session, request: ApiRequest, error: Error): Error {
   if (!(error instanceof TransportError)) return error;
   const { origin } = parseServer(config.server);
   const method = request.method[0] + request.method.slice(1).toLowerCase();
@@ -72,7 +72,7 @@ export function unanswered({ config }: Session, request: ApiRequest, error: Erro
 }
 
 /** Builds the error for a response that failed, or that isn't a Kubernetes object. */
-export async function errorOf(request: KubectlRequest, response: ApiResponse): Promise<Error> {
+export async function errorFromResponse(request: KubectlRequest, response: ApiResponse): Promise<Error> {
   const { status, headers, body } = response;
   const { kind, code = status, reason = '', message = '', details } = (body ?? {}) as Partial<ApiStatus>;
   const [type = ''] = String(headers['content-type'] ?? '').split(';');
@@ -85,12 +85,12 @@ export async function errorOf(request: KubectlRequest, response: ApiResponse): P
   if (type && type !== 'application/json')
     return new CommandError(`serializer for ${headers['content-type']} doesn't exist`);
   const text = typeof body === 'string' ? body : (JSON.stringify(body) ?? '');
-  (await import('../resource/json-input.ts')).jsonOrError(
+  (await import('../resource/json-input.ts')).parseJsonOrThrow(
     text,
     "couldn't get version/kind; json parse error: ",
   );
   if (Array.isArray(body))
-    return new CommandError((await import('../clientcmd/config-decoding.ts')).noKindIn(body));
+    return new CommandError((await import('../clientcmd/config-decoding.ts')).describeNonObject(body));
   return new CommandError(`Object 'Kind' is missing in '${text}'`);
 }
 

@@ -7,8 +7,8 @@ import type { ApiRequest } from '../../api/client/client.ts';
 import { BASE64_DIGITS } from '../../api/encoding/base64.ts';
 import { StatusError } from '../../api/status.ts';
 import { CommandError } from '../errors/errors.ts';
-import { verbose } from '../errors/klog.ts';
-import { wrapped } from '../errors/printed-error.ts';
+import { logVerbose } from '../errors/klog.ts';
+import { withErrorPrefix } from '../errors/printed-error.ts';
 import type { Session } from '../session.ts';
 import { logStream } from './logged-streams.ts';
 
@@ -47,8 +47,8 @@ export async function upgrade<T>(
         'sec-websocket-version': '13',
       });
       if (isCommand) {
-        verbose(session, 4, 'websocket.go:134', `"Subprotocol negotiated" protocol="${webSocket}"`);
-        verbose(session, 5, 'websocket.go:269', '"Websocket read starts" deadline="1m1s"');
+        logVerbose(session, 4, 'websocket.go:134', `"Subprotocol negotiated" protocol="${webSocket}"`);
+        logVerbose(session, 5, 'websocket.go:269', '"Websocket read starts" deadline="1m1s"');
       }
       return stream;
     }
@@ -58,7 +58,7 @@ export async function upgrade<T>(
     // SPDY.
     if (error.status.reason === 'InternalError' && isCommand) throw new CommandError(error.message);
   }
-  return wrapped(
+  return withErrorPrefix(
     'unable to upgrade connection: ',
     send('POST', { upgrade: 'SPDY/3.1', 'x-stream-protocol-version': spdy }),
   );

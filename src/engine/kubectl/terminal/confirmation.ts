@@ -1,7 +1,7 @@
 /** Reads the answer to a question that ends in `(y/N)`. */
 
 import type { Session } from '../session.ts';
-import { ask } from './pacing.ts';
+import { pollTerminal } from './pacing.ts';
 
 export const answersYes = async (session: Session): Promise<boolean> =>
   /^ *y *(\r?\n|$)/i.test(await readLine(session));
@@ -11,7 +11,7 @@ async function readLine(session: Session): Promise<string> {
   const { stdin, terminal, echo } = session.environment;
   if (stdin !== undefined || !terminal?.types) return stdin ?? '';
   session.streams = true;
-  const answer = await ask(session, true);
+  const answer = await pollTerminal(session, true);
   const line = typeof answer === 'object' && 'typed' in answer ? answer.typed.replace('\x04', '\n') : '\n';
   if (echo) echo(line);
   else session.stdout += line;

@@ -9,7 +9,7 @@ import type { Terminal } from './terminal.ts';
 const PACE_MICROS = seconds(1);
 
 /** A running command: one kubectl, or a shell line that may run several. */
-export interface Paced {
+export interface PacedCommand {
   readonly environment: KubectlEnvironment;
   readonly stdout: string;
   readonly stderr: string;
@@ -18,13 +18,13 @@ export interface Paced {
 }
 
 /** How many characters of each command's output have been sent to its terminal. */
-const shown = new WeakMap<Paced, { readonly stdout: number; readonly stderr: number }>();
+const shown = new WeakMap<PacedCommand, { readonly stdout: number; readonly stderr: number }>();
 
 /**
  * Sends new output to the terminal, and returns its answer, such as `interrupt`. `reads` requests a line of
  * input.
  */
-export async function ask(session: Paced, reads = false): ReturnType<Terminal['pace']> {
+export async function pollTerminal(session: PacedCommand, reads = false): ReturnType<Terminal['pace']> {
   const { sim, terminal } = session.environment;
   if (!terminal) return 'go on';
   const { stdout, stderr, streams } = session;
@@ -44,7 +44,7 @@ export async function ask(session: Paced, reads = false): ReturnType<Terminal['p
  * Starts polling the terminal, and interrupts the command on Ctrl-C, or once `interruptAfter` has passed
  * since `startedAt`. Returns a function that stops the polling.
  */
-export function pace(session: Paced, startedAt: Micros): () => void {
+export function startPacing(session: PacedCommand, startedAt: Micros): () => void {
   const { sim, interruptAfter } = session.environment;
   const end = interruptAfter === undefined ? undefined : startedAt + parseDuration(interruptAfter);
   let over = false;
@@ -54,7 +54,7 @@ export function pace(session: Paced, startedAt: Micros): () => void {
       await sim.sleep(Math.min(PACE_MICROS, left) as Micros);
       await sim.settled();
       if (over) return;
-      if ((end !== undefined && sim.now >= end) || (await ask(session)) === 'interrupt')
+      if ((end !== undefined && sim.now >= end) || (await pollTerminal(session)) === 'interrupt')
         return session.interrupt();
     }
   });

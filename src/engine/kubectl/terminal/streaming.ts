@@ -2,9 +2,9 @@
 import type { OutputStream } from '../../api/client/pod-streams.ts';
 import { logStreamEvent } from '../../api/client/stream-log.ts';
 import { CommandError } from '../errors/errors.ts';
-import { PATIENCE_MICROS } from '../errors/wait-limit.ts';
+import { WAIT_LIMIT_MICROS } from '../errors/wait-limit.ts';
 import type { Session } from '../session.ts';
-import { ask } from './pacing.ts';
+import { pollTerminal } from './pacing.ts';
 
 /** Runs `action` when the user presses Ctrl-C, before the session is interrupted. */
 function onInterrupt(session: Session, action: () => void): void {
@@ -34,7 +34,7 @@ export async function showStream(
   const cancel =
     terminal || interruptAfter !== undefined
       ? undefined
-      : sim.after(PATIENCE_MICROS, () => {
+      : sim.after(WAIT_LIMIT_MICROS, () => {
           timedOut = true;
           hangUp();
         });
@@ -43,7 +43,7 @@ export async function showStream(
     while (true) {
       if (isProcess) {
         session.streams = true;
-        await ask(session);
+        await pollTerminal(session);
       }
       const piece = await stream.output.receive();
       if (!piece) break;

@@ -11,10 +11,10 @@ import { writePodFiles } from '../pods/pod-files.ts';
 import { podDirectory } from '../pods/pod-paths.ts';
 import { namespaceOptions } from '../pods/sandbox-config.ts';
 import { containersNamed, readySandbox } from '../status/status.ts';
-import { volumeDevicesOf, volumeMountsOf } from '../volumes/volume-mounts.ts';
+import { makeMounts, volumeDevicesOf } from '../volumes/volume-mounts.ts';
 import type { WorkerContext } from '../worker-context.ts';
-import { expanded } from './expansion.ts';
-import { resourcesOf } from './linux-resources.ts';
+import { expandVariables } from './expansion.ts';
+import { linuxResourcesOf } from './linux-resources.ts';
 import { securityContextOf } from './security-context.ts';
 import { apiEnvironment, serviceEnvironment } from './service-environment.ts';
 
@@ -22,7 +22,7 @@ import { apiEnvironment, serviceEnvironment } from './service-environment.ts';
  * Builds a container's config. `imageRef` is the image's id on the node. Rejects with a StartError if a variable or a
  * mount can't be resolved.
  */
-export async function containerConfig(
+export async function generateContainerConfig(
   context: WorkerContext,
   pod: ReadonlyPod,
   container: ReadonlyContainer,
@@ -41,7 +41,7 @@ export async function containerConfig(
     (container.env ?? container.envFrom) &&
     (await context.sim.load(() => import('./container-environment.ts')));
   const declared =
-    (await resolver?.ownEnvironment(context, pod, container, { podIP, hostIP }, serviceVariables)) ?? [];
+    (await resolver?.resolveEnvironment(context, pod, container, { podIP, hostIP }, serviceVariables)) ?? [];
   const envs = mergeEnvironment(declared, [...apiEnvironment, ...serviceVariables]);
   const variables = new Map(envs.map(({ key, value }) => [key, value]));
   const { targetContainerName } = container as DeepReadonly<EphemeralContainer>;
@@ -52,15 +52,15 @@ export async function containerConfig(
   return {
     metadata: { name: container.name, ...(restartCount > 0 && { attempt: restartCount }) },
     image: { image: imageRef, userSpecifiedImage: container.image ?? '' },
-    ...(container.command && { command: container.command.map((word) => expanded(word, variables)) }),
-    ...(container.args && { args: container.args.map((word) => expanded(word, variables)) }),
+    ...(container.command && { command: container.command.map((word) => expandVariables(word, variables)) }),
+    ...(container.args && { args: container.args.map((word) => expandVariables(word, variables)) }),
     ...(container.workingDir && { workingDir: container.workingDir }),
     ...(container.stdin && { stdin: true, stdinOnce: container.stdinOnce }),
     ...(container.tty && { tty: true }),
     ...(container.volumeDevices && { devices: volumeDevicesOf(pod, container) }),
     envs,
     mounts: [
-      ...(await volumeMountsOf(context, pod, container, variables)),
+      ...(await makeMounts(context, pod, container, variables)),
       ...(hasOwnHosts ? [] : [{ containerPath: '/etc/hosts', hostPath: `${podDirectory(pod)}/etc-hosts` }]),
       {
         containerPath: terminationMessagePath,
@@ -82,7 +82,7 @@ export async function containerConfig(
     },
     logPath: `${container.name}/${restartCount}.log`,
     linux: {
-      resources: resourcesOf(pod, container, context),
+      resources: linuxResourcesOf(pod, container, context),
       securityContext: {
         namespaceOptions: {
           ...namespaceOptions(context, pod),

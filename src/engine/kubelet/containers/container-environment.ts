@@ -12,11 +12,11 @@ import type { ContainerConfig } from '../../api/types/cri-v1.ts';
 import { nodeAt } from '../../linux/files.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { volumePath } from '../pods/pod-paths.ts';
-import { dataOf } from '../volumes/object-data.ts';
+import { fetchObjectData } from '../volumes/object-data.ts';
 import type { WorkerContext } from '../worker-context.ts';
-import { valueIn } from './environment-file.ts';
-import { expanded } from './expansion.ts';
-import { type Addresses, fieldValue } from './field-references.ts';
+import { readEnvFileValue } from './environment-file.ts';
+import { expandVariables } from './expansion.ts';
+import { fieldValue, type PodAddresses } from './field-references.ts';
 import { containerNotFound, resourceVariable } from './resource-references.ts';
 import { apiEnvironment } from './service-environment.ts';
 import { StartError } from './start-error.ts';
@@ -25,11 +25,11 @@ type Kind = 'ConfigMap' | 'Secret';
 type Source = DeepReadonly<{ name?: string; optional?: boolean }>;
 
 /** Resolves a container's `env` and `envFrom`. Rejects with a StartError whose reason is CreateContainerConfigError. */
-export async function ownEnvironment(
+export async function resolveEnvironment(
   context: WorkerContext,
   pod: ReadonlyPod,
   container: ReadonlyContainer,
-  addresses: Addresses,
+  addresses: PodAddresses,
   serviceVariables: ContainerConfig['envs'],
 ): Promise<ContainerConfig['envs']> {
   const { client, nodeName } = context;
@@ -44,7 +44,7 @@ export async function ownEnvironment(
     ]);
   async function read(kind: Kind, source: Source): Promise<Record<string, string>> {
     try {
-      return (await dataOf({ client }, kind, namespace, source)).data;
+      return (await fetchObjectData({ client }, kind, namespace, source)).data;
     } catch (error) {
       throw error instanceof StatusError ? configError(error.message) : error;
     }
@@ -70,7 +70,7 @@ export async function ownEnvironment(
     } else if (valueFrom?.fileKeyRef) {
       const inFile = fileValue(context, pod, valueFrom.fileKeyRef);
       if (inFile) values.set(name, inFile);
-    } else if (!source) values.set(name, expanded(value, known()));
+    } else if (!source) values.set(name, expandVariables(value, known()));
     if (!source) continue;
     const keyValue = ownValue(await read(kind, source), source.key);
     if (keyValue !== undefined) values.set(name, keyValue);
@@ -88,7 +88,7 @@ function fileValue(
 ): string {
   const hostPath = `${volumePath(pod, volumeName)}/${path}`;
   const file = nodeAt(disk, hostPath);
-  const value = file?.kind === 'file' ? valueIn(file.text, key) : undefined;
+  const value = file?.kind === 'file' ? readEnvFileValue(file.text, key) : undefined;
   if (value === undefined) throw configError("couldn't parse env file");
   if (!value && !optional)
     throw configError(`environment variable key "${key}" not found in file "${hostPath}"`);

@@ -20,7 +20,7 @@ export type CrashBackOff = Map<string, { readonly span: Micros; readonly restart
 
 // region: back-off
 /** Throws if it's too early to restart a container. The delays are 0, 10, 20, 40, … seconds, up to 300. */
-export function waitAfterCrash(
+export function checkCrashBackOff(
   { sim, events }: WorkerContext,
   pod: ReadonlyPod,
   { name, image, resources }: ReadonlyContainer,

@@ -10,7 +10,7 @@
 const entry = /[ \t]*(?:#.*|([^=\s](?:[^=\n]*[^=\s])?)=(?:'([^']*)'[ \t]*(?:#.*)?|[ \t].*))?(?:\n|$)/gy;
 
 /** The variable's first value, or '' if it has none. Undefined if a line before it is malformed. */
-export function valueIn(text: string, key: string): string | undefined {
+export function readEnvFileValue(text: string, key: string): string | undefined {
   let read = 0;
   for (const [whole, name, value = ''] of text.matchAll(entry)) {
     if (name === key) return value;

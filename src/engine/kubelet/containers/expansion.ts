@@ -1,9 +1,9 @@
 /** Expands `$(NAME)` in a container's command, arguments and variables. Source: third_party/forked/golang/expansion, 1.36.4. */
 
-export const REFERENCE: RegExp = /\$\$|\$\(([^)]*)\)/g;
+export const VARIABLE_REFERENCE: RegExp = /\$\$|\$\(([^)]*)\)/g;
 
 /** Replaces each `$(NAME)` with that variable's value, if there is one. `$$` becomes `$`. */
-export const expanded = (text: string, variables: ReadonlyMap<string, string>): string =>
-  text.replaceAll(REFERENCE, (whole, name: string | undefined) =>
+export const expandVariables = (text: string, variables: ReadonlyMap<string, string>): string =>
+  text.replaceAll(VARIABLE_REFERENCE, (whole, name: string | undefined) =>
     name === undefined ? '$' : (variables.get(name) ?? whole),
   );

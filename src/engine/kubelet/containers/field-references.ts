@@ -7,13 +7,13 @@ import { ownValue } from '../../api/own-value.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 
 /** The IP addresses of a Pod and its node, which may not be in the Pod's status yet. */
-export interface Addresses {
+export interface PodAddresses {
   readonly podIP: string;
   readonly hostIP: string;
 }
 
 /** Resolves a `fieldRef` path, such as `metadata.name`, `metadata.labels['app']` or `status.podIP`. */
-export function fieldValue(pod: ReadonlyPod, path: string, { podIP, hostIP }: Addresses): string {
+export function fieldValue(pod: ReadonlyPod, path: string, { podIP, hostIP }: PodAddresses): string {
   const { metadata, spec } = pod;
   const [, map = '', key = ''] = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(path) ?? [];
   if (map) return ownValue(metadata[map as 'labels' | 'annotations'], key) ?? '';

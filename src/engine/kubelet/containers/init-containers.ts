@@ -7,7 +7,7 @@
 
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import type { RuntimeStatus } from '../status/status.ts';
-import { isDue, newestOf } from './restart-rules.ts';
+import { latestStatusOf, needsStart } from './restart-rules.ts';
 import { isSidecar } from './sidecars.ts';
 
 export interface Initialization {
@@ -20,15 +20,15 @@ export interface Initialization {
  * Works out whether a Pod's init containers are done, and which of them to start now. `hasStarted` says
  * whether a container has passed its startup probe.
  */
-export function initialization(
+export function computeInitContainerActions(
   pod: ReadonlyPod,
   runtime: RuntimeStatus,
   hasStarted: (container: ReadonlyContainer) => boolean,
 ): Initialization {
   const { initContainers = [], containers } = pod.spec;
   const runs = (container: ReadonlyContainer): boolean =>
-    newestOf(runtime, container)?.state === 'CONTAINER_RUNNING';
-  const lastCreated = initContainers.findLastIndex((container) => newestOf(runtime, container));
+    latestStatusOf(runtime, container)?.state === 'CONTAINER_RUNNING';
+  const lastCreated = initContainers.findLastIndex((container) => latestStatusOf(runtime, container));
   const index = containers.some(runs) ? initContainers.length : Math.max(0, lastCreated);
   const start = initContainers
     .slice(0, index)
@@ -37,10 +37,10 @@ export function initialization(
   if (!current) return { state: 'done', start };
   const isCurrentDone = isSidecar(current)
     ? runs(current) && hasStarted(current)
-    : newestOf(runtime, current)?.exitCode === 0;
+    : latestStatusOf(runtime, current)?.exitCode === 0;
   if (isCurrentDone) return next ? { state: 'going', start: [...start, next] } : { state: 'done', start };
   if (runs(current)) return { state: 'going', start };
-  return isDue(pod, current, runtime)
+  return needsStart(pod, current, runtime)
     ? { state: 'going', start: [...start, current] }
     : { state: 'failed', start: [] };
 }

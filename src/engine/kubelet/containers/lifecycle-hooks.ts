@@ -11,14 +11,20 @@ import { CriError } from '../../api/types/cri-v1.ts';
 import { ConnectionError } from '../../linux/network.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { seconds } from '../../sim/time.ts';
-import { clientAddress, connectToPort, dialError, orConnectionError, portNumber } from '../prober/probe.ts';
+import {
+  clientAddress,
+  connectToPort,
+  describeDialError,
+  orConnectionError,
+  portNumber,
+} from '../prober/probe.ts';
 import { formatUrl, probeUrl, requestPath } from '../prober/probe-url.ts';
 import { readySandbox } from '../status/status.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
 type Handler = NonNullable<NonNullable<Container['lifecycle']>['preStop']>;
 
-export interface Hook {
+export interface LifecycleHook {
   readonly pod: ReadonlyPod;
   readonly container: ReadonlyContainer;
   readonly containerId: string;
@@ -26,7 +32,7 @@ export interface Hook {
 }
 
 /** Runs a hook to completion. Returns the kubelet's error message, or undefined on success. */
-export async function runHook(context: WorkerContext, hook: Hook): Promise<string | undefined> {
+export async function runHook(context: WorkerContext, hook: LifecycleHook): Promise<string | undefined> {
   const { pod, container, containerId, handler } = hook;
   if (handler.sleep) await context.sim.sleep(seconds(handler.sleep.seconds));
   const { name, namespace, uid } = pod.metadata;
@@ -57,7 +63,7 @@ export async function runHook(context: WorkerContext, hook: Hook): Promise<strin
  */
 async function runHttpHook(
   context: WorkerContext,
-  { pod, container }: Hook,
+  { pod, container }: LifecycleHook,
   { port, path = '/' }: DeepReadonly<HTTPGetAction>,
 ): Promise<string | undefined> {
   const sandbox = readySandbox(context.pleg.status(pod.metadata.uid ?? ''));
@@ -67,7 +73,7 @@ async function runHttpHook(
   const url = probeUrl('http', ip, number, path);
   const listener = await connectToPort(context, sandbox?.id ?? '', number);
   if (listener instanceof ConnectionError || !listener.http)
-    return `Get "${formatUrl(url)}": ${dialError(host, listener)}`;
+    return `Get "${formatUrl(url)}": ${describeDialError(host, listener)}`;
   const { http } = listener;
   const sent = {
     method: 'GET',

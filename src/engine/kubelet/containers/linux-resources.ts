@@ -39,7 +39,7 @@ export function memoryLimitOf({ spec }: ReadonlyPod): number | undefined {
  * The cgroup settings of a container, or of the Pod if no container is given. The CPU request sets
  * `cpuShares` (1024 per core, at least 2), and the CPU limit sets `cpuQuota`.
  */
-export function resourcesOf(
+export function linuxResourcesOf(
   pod: ReadonlyPod,
   container: ReadonlyContainer | undefined,
   kubelet?: WorkerContext,

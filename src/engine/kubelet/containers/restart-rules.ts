@@ -8,7 +8,7 @@ import type { ContainerStatus } from '../../api/types/cri-v1.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { containersNamed, type RuntimeStatus } from '../status/status.ts';
 
-export const newestOf = (
+export const latestStatusOf = (
   runtime: RuntimeStatus,
   { name }: Pick<ReadonlyContainer, 'name'>,
 ): DeepReadonly<ContainerStatus> | undefined => containersNamed(runtime, name).at(-1);
@@ -42,8 +42,8 @@ export function shouldRestart(pod: ReadonlyPod, container: ReadonlyContainer, ex
 }
 
 /** Whether the container has to be started or restarted. */
-export function isDue(pod: ReadonlyPod, container: ReadonlyContainer, runtime: RuntimeStatus): boolean {
-  const { state, exitCode = 0 } = newestOf(runtime, container) ?? {};
+export function needsStart(pod: ReadonlyPod, container: ReadonlyContainer, runtime: RuntimeStatus): boolean {
+  const { state, exitCode = 0 } = latestStatusOf(runtime, container) ?? {};
   return state === 'CONTAINER_EXITED'
     ? shouldRestart(pod, container, exitCode)
     : state !== 'CONTAINER_RUNNING';
@@ -57,6 +57,6 @@ export const mayRestartAll = (pod: ReadonlyPod): boolean =>
 /** Whether any container in the Pod has exited with a code that triggers a `RestartAllContainers` rule. */
 export const mustRestartAll = (pod: ReadonlyPod, runtime: RuntimeStatus): boolean =>
   containersOf(pod).some((container) => {
-    const { state, exitCode = 0 } = newestOf(runtime, container) ?? {};
+    const { state, exitCode = 0 } = latestStatusOf(runtime, container) ?? {};
     return state === 'CONTAINER_EXITED' && actionFor(container, exitCode) === 'RestartAllContainers';
   });

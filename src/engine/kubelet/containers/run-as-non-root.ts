@@ -10,13 +10,13 @@ import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling
 import { StartError } from './start-error.ts';
 
 /** Throws a StartError if the container violates `runAsNonRoot`. */
-export function refuseRoot(...container: Parameters<typeof rootObjection>): void {
-  const objection = rootObjection(...container);
+export function verifyRunAsNonRoot(...container: Parameters<typeof runAsNonRootError>): void {
+  const objection = runAsNonRootError(...container);
   if (objection) throw new StartError('CreateContainerConfigError', objection);
 }
 
 /** Returns the error message if the container violates `runAsNonRoot`, or else undefined. */
-export function rootObjection(
+export function runAsNonRootError(
   pod: ReadonlyPod,
   container: ReadonlyContainer,
   image: DeepReadonly<Image> | undefined,

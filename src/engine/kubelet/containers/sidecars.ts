@@ -6,7 +6,7 @@ import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling
 export const isSidecar = ({ restartPolicy }: ReadonlyContainer): boolean => restartPolicy === 'Always';
 
 /** The containers that keep running: first the sidecars, then the regular containers. */
-export const longRunning = ({ spec }: ReadonlyPod): ReadonlyContainer[] => [
+export const longRunningContainers = ({ spec }: ReadonlyPod): ReadonlyContainer[] => [
   ...(spec.initContainers ?? []).filter(isSidecar),
   ...spec.containers,
 ];
@@ -16,7 +16,7 @@ export const longRunning = ({ spec }: ReadonlyPod): ReadonlyContainer[] => [
  * Regular containers stop first. Then the sidecars stop, from the last in `initContainers` to the first.
  */
 export function stoppedBefore(pod: ReadonlyPod, name: string): string[] {
-  const names = longRunning(pod).map((container) => container.name);
+  const names = longRunningContainers(pod).map((container) => container.name);
   const index = names.indexOf(name);
   return index >= 0 && index < names.length - pod.spec.containers.length ? names.slice(index + 1) : [];
 }

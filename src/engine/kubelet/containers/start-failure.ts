@@ -11,7 +11,7 @@ import { STEP } from '../../sim/step.ts';
 import { type Micros, micros, seconds } from '../../sim/time.ts';
 import type { RuntimeStatus } from '../status/status.ts';
 import type { Worker, WorkerContext } from '../worker-context.ts';
-import { type CrashBackOff, waitAfterCrash } from './crash-back-off.ts';
+import { type CrashBackOff, checkCrashBackOff } from './crash-back-off.ts';
 import { StartError } from './start-error.ts';
 
 /**
@@ -62,7 +62,7 @@ export class StartFailures {
   /** Throws a StartError if the container is in CrashLoopBackOff and can't be restarted yet. */
   beforeStart(container: ReadonlyContainer, runtime: RuntimeStatus): void {
     this.reasons.delete(container.name);
-    waitAfterCrash(this.#context, this.#worker.pod, container, runtime, this.#backOff);
+    checkCrashBackOff(this.#context, this.#worker.pod, container, runtime, this.#backOff);
   }
 
   /** Records a StartError or CriError as the reason for a failed start, and posts an Event. Rethrows other errors. */

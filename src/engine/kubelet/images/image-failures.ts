@@ -15,7 +15,7 @@ export interface PullBackOff {
 
 type RecordEvent = (type: 'Normal' | 'Warning', reason: string, message: string) => void;
 
-export function invalidName(image: string, record: RecordEvent): StartError {
+export function reportInvalidName(image: string, record: RecordEvent): StartError {
   const message = `Failed to apply default image tag "${image}": couldn't parse image name "${image}": ${referenceError(image)}`;
   record('Warning', 'InspectFailed', message);
   return new StartError('InvalidImageName', message);
@@ -34,13 +34,13 @@ function referenceError(image: string): string {
   return `invalid reference format${why}`;
 }
 
-export function neverPulled(image: string, record: RecordEvent): StartError {
+export function reportNeverPull(image: string, record: RecordEvent): StartError {
   const message = `Container image "${image}" is not present with pull policy of Never`;
   record('Warning', 'ErrImageNeverPull', message);
   return new StartError('ErrImageNeverPull', message);
 }
 
-export function backingOff(image: string, { error }: PullBackOff, record: RecordEvent): StartError {
+export function reportPullBackOff(image: string, { error }: PullBackOff, record: RecordEvent): StartError {
   const message = `Back-off pulling image "${image}"`;
   record('Normal', 'BackOff', message);
   return new StartError('ImagePullBackOff', `${message}: ErrImagePull: ${error}`);
@@ -50,7 +50,7 @@ export function backingOff(image: string, { error }: PullBackOff, record: Record
  * Records a failed pull, and returns the error to throw. `updateBackOff` receives a function that calculates
  * the next back-off.
  */
-export function pullFailed(
+export function reportPullFailure(
   image: string,
   error: unknown,
   record: RecordEvent,

@@ -34,10 +34,10 @@ export class ImageManager {
     const event = (type: 'Normal' | 'Warning', reason: string, message: string): void =>
       events.record(pod, type, reason, message, container.name);
     const failures = () => sim.load(() => import('./image-failures.ts'));
-    if (!imageReference.test(name)) throw (await failures()).invalidName(name, event);
+    if (!imageReference.test(name)) throw (await failures()).reportInvalidName(name, event);
     const keyring =
       pod.spec.imagePullSecrets || this.pulledWith.size > 0
-        ? await (await sim.load(() => import('./pull-credentials.ts'))).keyringOf(this.#context, pod, name)
+        ? await (await sim.load(() => import('./pull-credentials.ts'))).buildKeyring(this.#context, pod, name)
         : undefined;
     if (container.imagePullPolicy !== 'Always') {
       const present = (await cri.call('ImageStatus', { image })).image;
@@ -46,10 +46,10 @@ export class ImageManager {
         event('Normal', 'Pulled', message);
         return present.id;
       }
-      if (container.imagePullPolicy === 'Never') throw (await failures()).neverPulled(name, event);
+      if (container.imagePullPolicy === 'Never') throw (await failures()).reportNeverPull(name, event);
     }
     const backoff = pullBackOffs.get(name);
-    if (backoff && sim.now < backoff.until) throw (await failures()).backingOff(name, backoff, event);
+    if (backoff && sim.now < backoff.until) throw (await failures()).reportPullBackOff(name, backoff, event);
     event('Normal', 'Pulling', `Pulling image "${name}"`);
     const asked = sim.now;
     return this.#pulling.run(async () => {
@@ -66,7 +66,7 @@ export class ImageManager {
         event('Normal', 'Pulled', message);
         return imageRef;
       } catch (error) {
-        throw (await failures()).pullFailed(name, error, event, (next) =>
+        throw (await failures()).reportPullFailure(name, error, event, (next) =>
           pullBackOffs.set(name, next(sim.now, backoff)),
         );
       }

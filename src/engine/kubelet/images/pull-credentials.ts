@@ -24,7 +24,11 @@ export interface Keyring {
   pull(request: CriRequest<'PullImage'>): Promise<CriResponse<'PullImage'>>;
 }
 
-export async function keyringOf(context: WorkerContext, pod: ReadonlyPod, image: string): Promise<Keyring> {
+export async function buildKeyring(
+  context: WorkerContext,
+  pod: ReadonlyPod,
+  image: string,
+): Promise<Keyring> {
   const { cri, images } = context;
   const credentials = (await fetchPullSecrets(context, pod)).secrets.flatMap((secret) =>
     credentialsIn(secret, image),

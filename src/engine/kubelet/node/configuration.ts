@@ -9,7 +9,7 @@ export function killsSingleProcess({ disk }: WorkerContext): boolean {
 }
 
 /** Whether the kubelet keeps only the latest exited run of each container. That's the default. */
-export function keepsOneEnded({ disk }: WorkerContext): boolean {
+export function keepsOneDeadContainer({ disk }: WorkerContext): boolean {
   const flags = nodeAt(disk, '/var/lib/kubelet/kubeadm-flags.env');
   return flags?.kind !== 'file' || !/--maximum-dead-containers-per-container=([2-9]|\d\d)/.test(flags.text);
 }

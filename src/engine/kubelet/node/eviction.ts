@@ -11,7 +11,7 @@ import { seconds } from '../../sim/time.ts';
 import { containersOf } from '../containers/restart-rules.ts';
 import { isCritical } from '../pods/admission.ts';
 import type { Worker, WorkerContext } from '../worker-context.ts';
-import { exceededStorage, hasTinyStorageLimit } from './storage-limits.ts';
+import { describeExceededStorage, hasTinyStorageLimit } from './storage-limits.ts';
 
 const THRESHOLD = '100Mi';
 /** How long the MemoryPressure condition stays after memory recovers (`evictionPressureTransitionPeriod`). */
@@ -20,7 +20,7 @@ const TRANSITION_MICROS = seconds(300);
 type Stats = readonly DeepReadonly<ContainerStats>[];
 
 /** Returns the periodic check. If memory is low, each check evicts one Pod. */
-export function evictionManager(context: WorkerContext): () => Promise<void> {
+export function createEvictionCheck(context: WorkerContext): () => Promise<void> {
   let pressureUntil = 0;
   return async () => {
     const { sim, cri, events, node, disk } = context;
@@ -35,7 +35,7 @@ export function evictionManager(context: WorkerContext): () => Promise<void> {
       if (hasTinyStorageLimit(worker.pod))
         for (const { attributes } of statsOf(worker, stats))
           if (!cri.refusal) await cri.poll('ReopenContainerLog', { containerId: attributes.id });
-      const excess = exceededStorage(disk, worker.pod, statsOf(worker, stats));
+      const excess = describeExceededStorage(disk, worker.pod, statsOf(worker, stats));
       if (excess) evict(context, worker, excess, false);
     }
     const available = Math.max(0, quantityValue(node.status.capacity?.memory ?? '1Ei') - usage(stats));

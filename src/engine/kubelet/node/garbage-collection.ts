@@ -22,7 +22,7 @@ const CONTAINERS_TO_KEEP = 2;
 const DESTROY_MICROS = millis(7);
 
 /** Runs `work`, and ignores errors from the container runtime. The next periodic run tries again. */
-export async function attempt(work: () => Promise<unknown>): Promise<void> {
+export async function ignoreCriError(work: () => Promise<unknown>): Promise<void> {
   try {
     await work();
   } catch (error) {
@@ -35,7 +35,7 @@ export async function removeContainers(
   containers: readonly DeepReadonly<ContainerStatus>[],
 ): Promise<void> {
   for (const { id, logPath } of containers)
-    await attempt(async () => {
+    await ignoreCriError(async () => {
       await context.sim.inStep(STEP.runc, () => context.cri.call('RemoveContainer', { containerId: id }));
       const { entries } = makeDirectories(context.disk, parentOf(logPath));
       // The names of rotated logs start with the log's name.
@@ -73,7 +73,7 @@ export async function stopOrphans(context: WorkerContext, destroyCgroup?: Destro
   const { sim, cri, pleg, events } = context;
   for (const [uid, { sandboxes, containers }] of [...pleg.cache])
     if (isGone(context, uid))
-      await attempt(async () => {
+      await ignoreCriError(async () => {
         sim.step = STEP.runc;
         if (destroyCgroup)
           sim.spawn(`${context.name} cgroup of ${uid}`, async () => {
@@ -106,7 +106,7 @@ export async function collectGarbage(context: WorkerContext): Promise<void> {
     await removeContainers(context, old);
     sim.step = STEP.runPodSandbox;
     for (const { id: podSandboxId } of isDeleted ? runtime.sandboxes : runtime.sandboxes.slice(0, -1))
-      await attempt(async () => {
+      await ignoreCriError(async () => {
         const filter = { labelSelector: { 'io.kubernetes.pod.uid': uid } };
         const { containers } = await cri.poll('ListContainers', { filter });
         if (containers.some((container) => container.podSandboxId === podSandboxId)) return;

@@ -4,17 +4,17 @@ import { createStatusPatch } from '../../api/patch/strategic-patch.ts';
 import { STEP } from '../../sim/step.ts';
 import { type Duration, millis } from '../../sim/time.ts';
 import { isTerminal } from '../status/pod-status.ts';
-import { merged } from '../status-manager.ts';
+import { mergePodStatus } from '../status-manager.ts';
 import { reportDisksInUse } from '../volumes/attached-disks.ts';
 import { rotateToken } from '../volumes/token-rotation.ts';
 import type { WorkerContext } from '../worker-context.ts';
-import { evictionManager } from './eviction.ts';
+import { createEvictionCheck } from './eviction.ts';
 import { collectGarbage } from './garbage-collection.ts';
 import { rotateLogs } from './log-manager.ts';
-import { heartbeat } from './node-lease.ts';
+import { createHeartbeat } from './node-lease.ts';
 import { checkNetwork } from './node-status.ts';
 
-export function keepHouse(context: WorkerContext): void {
+export function startHousekeeping(context: WorkerContext): void {
   const { sim, workers } = context;
   const every = (period: Duration, name: string, work: () => Promise<void>, first: Duration = '0s'): void => {
     sim.spawn(`${context.name} ${name}`, async () => {
@@ -26,17 +26,17 @@ export function keepHouse(context: WorkerContext): void {
     });
   };
   every('5s', 'runtime status', () => checkNetwork(context));
-  every('10s', 'heartbeat', heartbeat(context));
+  every('10s', 'heartbeat', createHeartbeat(context));
   // A random offset keeps the eviction checks from coinciding with PLEG's polls of the runtime.
   const offset = millis(sim.random(`${context.name} evictions`).below(1_000));
-  every('10s', 'eviction manager', evictionManager(context), offset);
+  every('10s', 'eviction manager', createEvictionCheck(context), offset);
   every('60s', 'garbage collector', () => collectGarbage(context), '50s');
   const agreed: AgreedStatuses = new WeakMap();
   every('10s', 'pods', async () => {
     correctStatuses(context, agreed);
     await reportDisksInUse(context);
     for (const worker of workers.values()) {
-      if (worker.allocation.canGoOn) worker.update('sync');
+      if (worker.allocation.canResumeResize) worker.update('sync');
       await rotateToken(context, worker.pod);
     }
     await rotateLogs(context);
@@ -52,7 +52,7 @@ function correctStatuses({ workers, statuses, podInformer }: WorkerContext, agre
     const stored = podInformer.store.get(objectKey(pod))?.status;
     const local = statuses.get(pod);
     if (!stored || isTerminal(stored.phase) || agreed.get(stored) === local) continue;
-    const patch = createStatusPatch(stored, merged(stored, local));
+    const patch = createStatusPatch(stored, mergePodStatus(stored, local));
     // The order of the conditions doesn't matter.
     if (Object.keys(patch).some((key) => !key.startsWith('$'))) statuses.retry(uid);
     else agreed.set(stored, local);

@@ -12,7 +12,7 @@ interface Lease extends KubeObject {
 }
 
 /** Returns a function that renews the Lease, or creates it if it's missing. That function returns whether it worked. */
-export function leaseRenewer({ sim, client, nodeName }: KubeletCore): () => Promise<boolean> {
+export function createLeaseRenewer({ sim, client, nodeName }: KubeletCore): () => Promise<boolean> {
   const path = `${LEASES}/${nodeName}`;
   let lease: Lease | undefined;
 

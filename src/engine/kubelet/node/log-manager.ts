@@ -17,7 +17,7 @@ import { logFileAt, loggedContainers } from '../../linux/log-files.ts';
 import { notesOf, notSimulated } from '../../sim/notes.ts';
 import { rfc3339 } from '../../sim/time.ts';
 import type { WorkerContext } from '../worker-context.ts';
-import { attempt } from './garbage-collection.ts';
+import { ignoreCriError } from './garbage-collection.ts';
 
 export async function rotateLogs(context: WorkerContext): Promise<void> {
   const { sim, cri, pleg, disk } = context;
@@ -28,7 +28,7 @@ export async function rotateLogs(context: WorkerContext): Promise<void> {
       if (state !== 'CONTAINER_RUNNING' || !logged.has(id) || cri.refusal) continue;
       const log = logFileAt(disk, logPath);
       if (log && !isLongerThan(log.text, maxSize - (log.zeros ?? 0) - 1)) continue;
-      const reopen = () => attempt(() => cri.call('ReopenContainerLog', { containerId: id }));
+      const reopen = () => ignoreCriError(() => cri.call('ReopenContainerLog', { containerId: id }));
       if (log) compressOldLogs(context, logPath, maxFiles);
       await (log ? replaceLog(context, logPath, log, reopen) : reopen());
     }

@@ -6,8 +6,8 @@ import type { Simulation } from '../../sim/simulation.ts';
 import { seconds } from '../../sim/time.ts';
 import type { Trace } from '../../trace/trace.ts';
 import type { WorkerContext } from '../worker-context.ts';
-import { leaseRenewer } from './lease-renewal.ts';
-import { conditionsOf, reportNode } from './node-status.ts';
+import { createLeaseRenewer } from './lease-renewal.ts';
+import { nodeConditionsOf, reportNode } from './node-status.ts';
 
 /** After this long without a renewal, the control plane may have marked the node's conditions as Unknown. */
 const CUT_OFF_MICROS = seconds(40);
@@ -15,19 +15,19 @@ const CUT_OFF_MICROS = seconds(40);
 const TRACED_IN_FULL_MICROS = seconds(60);
 
 /** Returns the function to call for each heartbeat. */
-export function heartbeat(context: WorkerContext): () => Promise<void> {
+export function createHeartbeat(context: WorkerContext): () => Promise<void> {
   const { sim } = context;
-  const renewLease = leaseRenewer(context);
+  const renewLease = createLeaseRenewer(context);
   context.options.trace.omits ??= createRenewalFilter(sim);
   let renewedAt = sim.now;
-  let reported = conditionsOf(context)
+  let reported = nodeConditionsOf(context)
     .map(({ type }) => context.node.status.conditions?.find((each) => each.type === type)?.message)
     .join();
   return async () => {
     if (!(await renewLease())) return;
     if (sim.now - renewedAt > CUT_OFF_MICROS) reported = '';
     renewedAt = sim.now;
-    const conditions = conditionsOf(context)
+    const conditions = nodeConditionsOf(context)
       .map(({ message }) => message)
       .join();
     sim.cause = undefined;

@@ -16,7 +16,7 @@ export interface Condition {
   readonly message: string;
 }
 
-export function conditionsOf({ sim, pleg, hasMemoryPressure, networkError }: WorkerContext): Condition[] {
+export function nodeConditionsOf({ sim, pleg, hasMemoryPressure, networkError }: WorkerContext): Condition[] {
   const silence = micros(sim.now - pleg.relistedAt);
   const problems = [
     silence > RUNTIME_MICROS_MAX && 'container runtime is down',
@@ -53,7 +53,7 @@ export async function checkNetwork(context: WorkerContext): Promise<void> {
     `container runtime network not ready: NetworkReady=false reason:${broken.reason} message:${broken.message}`;
 }
 
-export function announce({ events, node, nodeName }: WorkerContext, { reason }: Condition): void {
+export function recordConditionEvent({ events, node, nodeName }: WorkerContext, { reason }: Condition): void {
   const event = reason.replace('Kubelet', 'Node');
   events.record(node, 'Normal', event, `Node ${nodeName} status is now: ${event}`);
 }
@@ -67,7 +67,7 @@ export async function reportNode(context: WorkerContext): Promise<boolean> {
   try {
     const { conditions: stored = [] } = (await client.get<Node>(path)).status;
     const time = rfc3339(sim.now);
-    const current = conditionsOf(context);
+    const current = nodeConditionsOf(context);
     const changed = current.filter(
       ({ type, status }) => stored.find((old) => old.type === type)?.status !== status,
     );
@@ -81,7 +81,7 @@ export async function reportNode(context: WorkerContext): Promise<boolean> {
         })),
       },
     });
-    for (const condition of changed) announce(context, condition);
+    for (const condition of changed) recordConditionEvent(context, condition);
     return true;
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;

@@ -11,8 +11,8 @@ import { STEP } from '../../sim/step.ts';
 import { Kubelet } from '../kubelet.ts';
 import { restartTimes } from '../prober/restart-times.ts';
 import { stopOrphans } from './garbage-collection.ts';
-import { leaseRenewer } from './lease-renewal.ts';
-import { announce, checkNetwork, conditionsOf, reportNode } from './node-status.ts';
+import { createLeaseRenewer } from './lease-renewal.ts';
+import { checkNetwork, nodeConditionsOf, recordConditionEvent, reportNode } from './node-status.ts';
 
 /**
  * A startup hook that the cluster option `kubeSystem` installs. `read` waits until the kubelet's files allow
@@ -33,7 +33,11 @@ export function stopKubelet(kubelet: Kubelet): void {
 }
 
 /** Starts a new kubelet in a process of its own. It only inherits the state that a real kubelet keeps on disk. */
-export function successorOf(stopped: Kubelet, hasRebooted: boolean, destroyCgroup: DestroyCgroup): Kubelet {
+export function startReplacementKubelet(
+  stopped: Kubelet,
+  hasRebooted: boolean,
+  destroyCgroup: DestroyCgroup,
+): Kubelet {
   const kubelet = new Kubelet(stopped.options);
   kubelet.node = stopped.node;
   kubelet.images.pulledWith = stopped.images.pulledWith;
@@ -55,7 +59,7 @@ async function boot(kubelet: Kubelet, hasRebooted: boolean, destroyCgroup: Destr
   await startStaticPods?.();
   events.start();
   events.record(node, 'Normal', 'Starting', 'Starting kubelet.');
-  await leaseRenewer(kubelet)();
+  await createLeaseRenewer(kubelet)();
   await pause('200ms');
   events.record(node, 'Normal', 'NodeAllocatableEnforced', 'Updated Node Allocatable limit across pods');
   await checkNetwork(kubelet);
@@ -81,7 +85,8 @@ async function boot(kubelet: Kubelet, hasRebooted: boolean, destroyCgroup: Destr
 /** Creates the Node, in case it was deleted. Usually it exists, and the request fails. */
 async function register(kubelet: Kubelet): Promise<void> {
   const { metadata, spec, status } = kubelet.node;
-  for (const condition of conditionsOf(kubelet)) if (condition.type !== 'Ready') announce(kubelet, condition);
+  for (const condition of nodeConditionsOf(kubelet))
+    if (condition.type !== 'Ready') recordConditionEvent(kubelet, condition);
   const labels = Object.entries(metadata.labels ?? {}).filter(([key]) =>
     /^(beta\.)?kubernetes\.io\//.test(key),
   );

@@ -17,7 +17,7 @@ export const hasTinyStorageLimit = ({ spec }: ReadonlyPod): boolean =>
   spec.containers.some(({ resources }) => quantityValue(resources?.limits?.[STORAGE] ?? '1Mi') < 65_536);
 
 /** The message for the pod's eviction, or undefined if it's within its limits. */
-export function exceededStorage(
+export function describeExceededStorage(
   disk: Directory,
   pod: ReadonlyPod,
   stats: readonly DeepReadonly<ContainerStats>[],

@@ -2,7 +2,7 @@
 
 import type { RuntimeStatus } from '../status/status.ts';
 import type { WorkerContext } from '../worker-context.ts';
-import { keepsOneEnded } from './configuration.ts';
+import { keepsOneDeadContainer } from './configuration.ts';
 
 /**
  * Removes each container's exited runs, except the newest.
@@ -13,7 +13,7 @@ export function removeSuperseded(context: WorkerContext, runtime: RuntimeStatus)
   const old = ended.filter(({ metadata }, index) =>
     ended.slice(index + 1).some((newer) => newer.metadata.name === metadata.name),
   );
-  if (old.length > 0 && keepsOneEnded(context))
+  if (old.length > 0 && keepsOneDeadContainer(context))
     context.sim.spawn(`${context.name} container removal`, async () => {
       const { removeContainers } = await context.sim.load(() => import('./garbage-collection.ts'));
       await removeContainers(context, old);

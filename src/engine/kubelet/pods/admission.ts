@@ -15,7 +15,7 @@ import { tolerates } from '../../plugin-api/scheduling/taints.ts';
 import { rfc3339 } from '../../sim/time.ts';
 import { containersOf } from '../containers/restart-rules.ts';
 import { isTerminal } from '../status/pod-status.ts';
-import { observed } from '../status/status.ts';
+import { observedGenerationField } from '../status/status.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { unsafeSysctl } from './sysctls.ts';
 
@@ -35,7 +35,7 @@ export async function admitPod(context: WorkerContext, pod: ReadonlyPod): Promis
   if (!refusal) return;
   context.events.record(pod, 'Warning', refusal.reason, refusal.message);
   context.statuses.set(pod, {
-    ...observed(pod),
+    ...observedGenerationField(pod),
     phase: 'Failed',
     message: `Pod was rejected: ${refusal.message}`,
     reason: refusal.reason,
@@ -81,7 +81,7 @@ function check(context: WorkerContext, pod: ReadonlyPod): Rejection | undefined 
       reason: 'PodOSNotSupported',
       message: "Failed to admit pod as the OS field doesn't match node OS",
     };
-  const tooBig = shortage(context, pod);
+  const tooBig = findResourceShortage(context, pod);
   if (tooBig) return tooBig;
   const failed = (reason: string, why: string): Rejection => ({
     reason,
@@ -124,7 +124,7 @@ const otherActivePods = ({ workers, statuses }: WorkerContext, { metadata }: Rea
   });
 
 /** Reports the first resource that the node doesn't have enough of for the Pod. */
-export function shortage(context: WorkerContext, pod: ReadonlyPod): Rejection | undefined {
+export function findResourceShortage(context: WorkerContext, pod: ReadonlyPod): Rejection | undefined {
   const requestsOf = ({ spec }: ReadonlyPod): Record<string, string> => ({
     pods: '1',
     ...wholePodTotals(spec, 'requests'),

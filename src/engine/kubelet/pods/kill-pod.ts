@@ -9,7 +9,7 @@ import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import type { Process } from '../../sim/simulation.ts';
 import { STEP } from '../../sim/step.ts';
 import { seconds } from '../../sim/time.ts';
-import { within } from '../../sim/with-timeout.ts';
+import { withTimeout } from '../../sim/with-timeout.ts';
 import { runHook } from '../containers/lifecycle-hooks.ts';
 import { containersOf } from '../containers/restart-rules.ts';
 import { stoppedBefore } from '../containers/sidecars.ts';
@@ -91,7 +91,7 @@ export async function killContainer(
   let secondsLeft = graceSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30;
   const spendGracePeriod = async (work: () => Promise<void>): Promise<void> => {
     const began = sim.now;
-    if (secondsLeft > 0) await within(sim, seconds(secondsLeft), work);
+    if (secondsLeft > 0) await withTimeout(sim, seconds(secondsLeft), work);
     secondsLeft -= Math.floor((sim.now - began) / seconds(1));
   };
   const container = containersOf(pod).find((candidate) => candidate.name === name);

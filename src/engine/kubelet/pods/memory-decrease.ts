@@ -4,7 +4,7 @@
  */
 
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
-import { resourcesOf } from '../containers/linux-resources.ts';
+import { linuxResourcesOf } from '../containers/linux-resources.ts';
 import { containersOf } from '../containers/restart-rules.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
@@ -12,7 +12,7 @@ import type { WorkerContext } from '../worker-context.ts';
  * Returns an error message if a lowered limit is too small for the memory in use, or else undefined.
  * @param restarting the containers that restart to get their new limits, which aren't checked
  */
-export async function memoryInUse(
+export async function validateMemoryResize(
   { cri }: WorkerContext,
   before: ReadonlyPod,
   after: ReadonlyPod,
@@ -24,7 +24,7 @@ export async function memoryInUse(
   const lowered = (name?: string): number => {
     const [old = 0, wanted = 0] = [before, after].map((pod) => {
       const container = containersOf(pod).find((each) => each.name === name);
-      return Number(resourcesOf(pod, container).memoryLimitInBytes ?? 0) || Number.POSITIVE_INFINITY;
+      return Number(linuxResourcesOf(pod, container).memoryLimitInBytes ?? 0) || Number.POSITIVE_INFINITY;
     });
     return wanted < old ? wanted : Number.POSITIVE_INFINITY;
   };

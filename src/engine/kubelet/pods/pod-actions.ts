@@ -5,9 +5,9 @@
 
 import { fullImageName } from '../../api/image-reference.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
-import { initialization } from '../containers/init-containers.ts';
-import { isDue, newestOf, policyOf } from '../containers/restart-rules.ts';
-import { longRunning } from '../containers/sidecars.ts';
+import { computeInitContainerActions } from '../containers/init-containers.ts';
+import { latestStatusOf, needsStart, policyOf } from '../containers/restart-rules.ts';
+import { longRunningContainers } from '../containers/sidecars.ts';
 import type { Probes } from '../prober/probes.ts';
 import { type RuntimeStatus, readySandbox } from '../status/status.ts';
 
@@ -29,7 +29,7 @@ export interface PodActions {
 const STOP_POD: PodActions = { kill: 'pod', start: [] };
 
 /** Decides which containers to start and which to kill. Those in `resized` must restart to be resized. */
-export function podActions(
+export function computePodActions(
   pod: ReadonlyPod,
   runtime: RuntimeStatus,
   probes: Probes,
@@ -37,24 +37,26 @@ export function podActions(
 ): PodActions {
   if (!readySandbox(runtime)) return withNewSandbox(pod, runtime);
   const { containers, ephemeralContainers = [] } = pod.spec;
-  const init = initialization(pod, runtime, (container) =>
-    probes.passes(container, `containerd://${newestOf(runtime, container)?.id}`, 'startup'),
+  const init = computeInitContainerActions(pod, runtime, (container) =>
+    probes.passes(container, `containerd://${latestStatusOf(runtime, container)?.id}`, 'startup'),
   );
   if (init.state === 'failed') return STOP_POD;
-  const kill = longRunning(pod).flatMap(
+  const kill = longRunningContainers(pod).flatMap(
     (container) => reasonToKill(pod, container, runtime, probes, resized) ?? [],
   );
   const killOf = (container: ReadonlyContainer) => kill.find((each) => each.container === container);
-  const due = containers.filter((container) => killOf(container)?.restart ?? isDue(pod, container, runtime));
+  const due = containers.filter(
+    (container) => killOf(container)?.restart ?? needsStart(pod, container, runtime),
+  );
   const isKept = (container: ReadonlyContainer) =>
-    !killOf(container) && newestOf(runtime, container)?.state === 'CONTAINER_RUNNING';
+    !killOf(container) && latestStatusOf(runtime, container)?.state === 'CONTAINER_RUNNING';
   if (init.state === 'done' && due.length === 0 && !containers.some(isKept)) return STOP_POD;
   return {
     kill,
     start: [
       // Start an ephemeral container only if it has never run.
       ...(ephemeralContainers as readonly ReadonlyContainer[]).filter(
-        (container) => !newestOf(runtime, container),
+        (container) => !latestStatusOf(runtime, container),
       ),
       ...(pod.spec.initContainers ?? []).filter(
         (container) => killOf(container) || init.start.includes(container),
@@ -71,7 +73,8 @@ export function podActions(
 function withNewSandbox(pod: ReadonlyPod, runtime: RuntimeStatus): PodActions {
   const { restartPolicy, containers, initContainers: [first] = [] } = pod.spec;
   const left = containers.filter(
-    (container) => policyOf(pod, container) !== 'OnFailure' || newestOf(runtime, container)?.exitCode !== 0,
+    (container) =>
+      policyOf(pod, container) !== 'OnFailure' || latestStatusOf(runtime, container)?.exitCode !== 0,
   );
   if (left.length === 0 || (restartPolicy === 'Never' && runtime.containers.length > 0)) return STOP_POD;
   return { kill: runtime.sandboxes.length > 0 ? 'pod' : [], start: first ? [first] : left };
@@ -84,13 +87,13 @@ function reasonToKill(
   probes: Probes,
   resized: readonly string[],
 ): Kill | undefined {
-  const newest = newestOf(runtime, container);
+  const newest = latestStatusOf(runtime, container);
   if (newest?.state !== 'CONTAINER_RUNNING') return undefined;
   const { id } = newest;
   const { name, image = '' } = container;
   const [, digest] = image.split('@');
   const isChanged = digest ? !newest.imageRef.endsWith(digest) : fullImageName(image) !== newest.image.image;
-  const failed = isChanged ? undefined : probes.failed(`containerd://${id}`);
+  const failed = isChanged ? undefined : probes.failedProbe(`containerd://${id}`);
   if (!isChanged && !failed)
     return resized.includes(name)
       ? { container, id, message: `Container ${name} resize requires restart`, restart: true }

@@ -9,13 +9,13 @@ import { type DeepReadonly, deepCopy, deepEqual } from '../../api/object.ts';
 import { wholePodTotals } from '../../api/pod-totals.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { rfc3339 } from '../../sim/time.ts';
-import { resourcesOf } from '../containers/linux-resources.ts';
-import { containersOf, newestOf } from '../containers/restart-rules.ts';
+import { linuxResourcesOf } from '../containers/linux-resources.ts';
+import { containersOf, latestStatusOf } from '../containers/restart-rules.ts';
 import { StartError } from '../containers/start-error.ts';
 import { statusOf } from '../status/pod-status.ts';
-import { observed, type RuntimeStatus, readySandbox } from '../status/status.ts';
+import { observedGenerationField, type RuntimeStatus, readySandbox } from '../status/status.ts';
 import type { Worker, WorkerContext } from '../worker-context.ts';
-import { shortage } from './admission.ts';
+import { findResourceShortage } from './admission.ts';
 
 type Resources = NonNullable<Container['resources']>;
 /** Maps a container's name to its requests and limits. */
@@ -51,8 +51,8 @@ export class Allocation {
   }
 
   /** Whether the node now has room for the pending resize. */
-  get canGoOn(): boolean {
-    return this.#pending !== undefined && !shortage(this.#context, this.#worker.pod);
+  get canResumeResize(): boolean {
+    return this.#pending !== undefined && !findResourceShortage(this.#context, this.#worker.pod);
   }
 
   /** Starts any resize that the spec asks for. If the node has no room, marks the resize as pending. */
@@ -64,8 +64,13 @@ export class Allocation {
     this.#pending = undefined;
     if (deepEqual(asked, this.#granted)) return;
     const time = rfc3339(this.#context.sim.now);
-    const condition = { ...observed(pod), status: 'True', lastProbeTime: time, lastTransitionTime: time };
-    const { reason = '', message } = shortage(this.#context, pod) ?? {};
+    const condition = {
+      ...observedGenerationField(pod),
+      status: 'True',
+      lastProbeTime: time,
+      lastTransitionTime: time,
+    };
+    const { reason = '', message } = findResourceShortage(this.#context, pod) ?? {};
     if (!message) {
       this.#granted = asked;
       this.#inProgress = { type: 'PodResizeInProgress', ...condition };
@@ -83,7 +88,7 @@ export class Allocation {
    * The names of the containers that must restart to get their new resources, because of their
    * `resizePolicy`.
    */
-  needRestart(): string[] {
+  containersToRestart(): string[] {
     const needsRestart = ({ name, resizePolicy = [] }: ReadonlyContainer): boolean =>
       resizePolicy.some(
         (policy) => policy.restartPolicy === 'RestartContainer' && this.#differs(name, policy.resourceName),
@@ -101,8 +106,8 @@ export class Allocation {
     const { pod } = this;
     if (!(await this.#hasMemory(starting))) return false;
     const podSandboxId = readySandbox(runtime)?.id;
-    const wanted = resourcesOf(pod, undefined);
-    let resources = resourcesOf(withResources(pod, this.#applied), undefined);
+    const wanted = linuxResourcesOf(pod, undefined);
+    let resources = linuxResourcesOf(withResources(pod, this.#applied), undefined);
     for (const resource of ['memory', 'cpu'] as const) {
       const updateSandbox = async (direction: 1 | -1): Promise<void> => {
         for (const key of settings[resource]) {
@@ -114,12 +119,12 @@ export class Allocation {
       };
       await updateSandbox(1);
       for (const container of containersOf(pod)) {
-        const { id: containerId = '', state } = newestOf(runtime, container) ?? {};
+        const { id: containerId = '', state } = latestStatusOf(runtime, container) ?? {};
         const stays = state === 'CONTAINER_RUNNING' && !starting.some(({ name }) => name === container.name);
         if (stays && this.#differs(container.name, resource))
           await cri.call('UpdateContainerResources', {
             containerId,
-            linux: resourcesOf(pod, container, this.#context),
+            linux: linuxResourcesOf(pod, container, this.#context),
           });
       }
       await updateSandbox(-1);
@@ -133,7 +138,7 @@ export class Allocation {
    * Fills in the resource fields of a Pod's status. A running container reports the resources that the
    * runtime has applied, which can differ from the spec during a resize.
    */
-  amend(status: PodStatus, previous: DeepReadonly<PodStatus>): void {
+  amendStatus(status: PodStatus, previous: DeepReadonly<PodStatus>): void {
     const { pod } = this;
     for (const { name, resources = {} } of containersOf(pod)) {
       const container = statusOf(status, name);
@@ -156,7 +161,7 @@ export class Allocation {
     const { pod } = this;
     const runtime = this.#context.pleg.status(this.#worker.uid);
     const isBehind = (container: ReadonlyContainer): boolean =>
-      newestOf(runtime, container)?.state === 'CONTAINER_RUNNING' &&
+      latestStatusOf(runtime, container)?.state === 'CONTAINER_RUNNING' &&
       !deepEqual(this.#applied[container.name], this.#granted[container.name]);
     if (!this.#inProgress || containersOf(pod).some(isBehind)) return;
     this.#inProgress = undefined;
@@ -170,8 +175,13 @@ export class Allocation {
   async #hasMemory(starting: readonly ReadonlyContainer[]): Promise<boolean> {
     const { pod } = this;
     const restarting = starting.map(({ name }) => name);
-    const { memoryInUse } = await this.#context.sim.load(() => import('./memory-decrease.ts'));
-    const message = await memoryInUse(this.#context, withResources(pod, this.#applied), pod, restarting);
+    const { validateMemoryResize } = await this.#context.sim.load(() => import('./memory-decrease.ts'));
+    const message = await validateMemoryResize(
+      this.#context,
+      withResources(pod, this.#applied),
+      pod,
+      restarting,
+    );
     if (!message || !this.#inProgress) return true;
     if (this.#inProgress.message !== message) this.#record(pod, 'ResizeError', 'error', message);
     this.#inProgress = { ...this.#inProgress, reason: 'Error', message };

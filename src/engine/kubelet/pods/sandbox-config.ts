@@ -7,7 +7,7 @@ import type { NamespaceOptions, PodSandboxConfig } from '../../api/types/cri-v1.
 import { type FileNode, file, makeDirectories, parentOf } from '../../linux/files.ts';
 import { setPodMemoryLimits } from '../../linux/pod-cgroups.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
-import { cgroupOf, memoryLimitOf, resourcesOf } from '../containers/linux-resources.ts';
+import { cgroupOf, linuxResourcesOf, memoryLimitOf } from '../containers/linux-resources.ts';
 import { containersOf } from '../containers/restart-rules.ts';
 import { securityContextOf } from '../containers/security-context.ts';
 import type { WorkerContext } from '../worker-context.ts';
@@ -21,7 +21,7 @@ const NODE_DNS = '172.18.0.1';
 const IDS_PER_POD = 65_536;
 
 /** Builds the config of a Pod's sandbox. `seen` is when the kubelet first saw the Pod, in RFC 3339. */
-export function sandboxConfig(
+export function generateSandboxConfig(
   context: WorkerContext,
   pod: ReadonlyPod,
   seen: string,
@@ -64,7 +64,7 @@ export function sandboxConfig(
         ...user,
         ...(privileged && { privileged }),
       },
-      resources: resourcesOf(pod, undefined),
+      resources: linuxResourcesOf(pod, undefined),
       ...(spec.securityContext?.sysctls && { sysctls: sysctlsOf(pod) }),
     },
   };

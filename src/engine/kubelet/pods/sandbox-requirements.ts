@@ -17,7 +17,7 @@ const SEARCHES_MAX = 32;
 const SEARCH_LINE_MAX = 2_048;
 
 /** Builds the `RunPodSandbox` request. If a check fails, records an Event and throws a StartError. */
-export async function sandboxRequest(
+export async function buildSandboxRequest(
   { client, events }: WorkerContext,
   pod: ReadonlyPod,
   wanted: PodSandboxConfig,

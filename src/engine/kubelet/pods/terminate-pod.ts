@@ -13,10 +13,10 @@ import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { STEP } from '../../sim/step.ts';
 import { RETRY_MICROS, retryDelay } from '../containers/start-failure.ts';
 import { removeContainers, removeFromDisk } from '../node/garbage-collection.ts';
-import { isTerminal, isTrue, NO_TIMES } from '../status/pod-status.ts';
+import { isConditionTrue, isTerminal, NO_TIMES } from '../status/pod-status.ts';
 import { reportStatus } from '../status/report-status.ts';
-import { retry } from '../volumes/mount-retries.ts';
-import { tryUnwatched } from '../volumes/unwatched-volumes.ts';
+import { retryMount } from '../volumes/mount-retries.ts';
+import { checkObjectsWatched } from '../volumes/unwatched-volumes.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { killPod } from './kill-pod.ts';
 import type { ManagedPod } from './managed-pod.ts';
@@ -35,7 +35,7 @@ export async function terminatePod(context: WorkerContext, worker: ManagedPod): 
   const podSnapshot = worker.allocation.pod;
   reportStatus(context, worker, podSnapshot);
   // Read this before stopping, so that an init container that exits with 0 on its stop signal doesn't count.
-  const wasInitialized = isTrue(statuses.get(worker.pod), 'Initialized');
+  const wasInitialized = isConditionTrue(statuses.get(worker.pod), 'Initialized');
   const { metadata, spec } = worker.pod;
   const isEvicted = worker.ending?.reason === 'Evicted';
   const asked = metadata.deletionGracePeriodSeconds ?? spec.terminationGracePeriodSeconds ?? 30;
@@ -48,7 +48,7 @@ export async function terminatePod(context: WorkerContext, worker: ManagedPod): 
   sim.step = STEP.syncPod;
   emit('sync.finished', { pod });
 
-  await pleg.newerThan(sim.now);
+  await pleg.waitForNewerThan(sim.now);
   volumes.mounted.delete(uid);
   volumes.tokens.delete(uid);
   emit('volume.unmounted', { pod }, { aside: true });
@@ -81,8 +81,8 @@ function remount(context: WorkerContext, pod: ReadonlyPod): void {
     await succeeds(volumes.requestToken(pod, token));
     const isOver = (): boolean =>
       context.isStopped || isTerminal(context.statuses.get(pod).phase) || !volumes.mounted.has(uid);
-    const attempt = async (): Promise<boolean> => isOver() || tryUnwatched(context, pod, volume);
-    if (!(await attempt())) await retry(sim, attempt, isOver);
+    const attempt = async (): Promise<boolean> => isOver() || checkObjectsWatched(context, pod, volume);
+    if (!(await attempt())) await retryMount(sim, attempt, isOver);
   });
 }
 
@@ -107,7 +107,7 @@ async function stop(
       events.record(pod, 'Warning', 'FailedKillPod', `error killing pod: ${error.message}`);
       await sim.sleep(retryDelay(context, RETRY_MICROS));
     }
-    await pleg.newerThan(sim.now);
+    await pleg.waitForNewerThan(sim.now);
   }
 }
 

@@ -13,7 +13,7 @@ import { retryDelay } from '../containers/start-failure.ts';
 import { isTerminal, statusOf } from '../status/pod-status.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { type ProbeResult, type ProbeTarget, runProbe } from './probe.ts';
-import { isTrusted, restartOf, startOf } from './restart-times.ts';
+import { isTrusted, restartTimeOf, startTimeOf } from './restart-times.ts';
 
 export type ProbeKind = 'startup' | 'readiness' | 'liveness';
 
@@ -29,16 +29,16 @@ const CANCELED: ProbeResult = {
   output: 'rpc error: code = Canceled desc = context canceled',
 };
 
-export interface Probed {
+export interface ProbedPod {
   pod(): ReadonlyPod;
   /** Whether each probe passes, after applying its thresholds. The keys are `CONTAINER_ID KIND`. */
   readonly results: Map<string, boolean | undefined>;
   /** Whether a probe isn't needed anymore. */
-  over(container: ReadonlyContainer, kind: ProbeKind): boolean;
+  isProbeFinished(container: ReadonlyContainer, kind: ProbeKind): boolean;
   /** Whether the Pod has begun to terminate, which cancels its exec probes. */
   isCanceled(): boolean;
   /** Called when an entry in `results` changes. */
-  changed(container: string, kind: ProbeKind, passes: boolean): void;
+  onResultChanged(container: string, kind: ProbeKind, passes: boolean): void;
   /** Cancels the Pod's next regular sync. */
   cancelSync?: Cancel;
 }
@@ -47,7 +47,7 @@ export class ProbeWorker {
   readonly kind: ProbeKind;
   readonly container: ReadonlyContainer;
   readonly #context: WorkerContext;
-  readonly #probed: Probed;
+  readonly #probed: ProbedPod;
   readonly #probe: DeepReadonly<Probe>;
   #containerId = '';
   #last: string | undefined;
@@ -59,7 +59,7 @@ export class ProbeWorker {
 
   constructor(
     context: WorkerContext,
-    probed: Probed,
+    probed: ProbedPod,
     container: ReadonlyContainer,
     kind: ProbeKind,
     probe: DeepReadonly<Probe>,
@@ -77,7 +77,7 @@ export class ProbeWorker {
    * Called when a sync finds that the container isn't ready. Schedules another sync. Unless `skipsProbe` is
    * true, also probes right away, and restarts the period from there.
    */
-  notReady(skipsProbe: boolean): void {
+  handleNotReady(skipsProbe: boolean): void {
     this.#syncLater();
     if (skipsProbe) return;
     if (this.#wake) this.#wake();
@@ -96,7 +96,7 @@ export class ProbeWorker {
     const delay = retryDelay({ sim, random: sim.random(`${name} regular syncs`) }, SYNC_MICROS);
     this.#probed.cancelSync?.();
     this.#probed.cancelSync = sim.after(delay, () => {
-      if (this.#probed.over(this.container, this.kind)) return;
+      if (this.#probed.isProbeFinished(this.container, this.kind)) return;
       const status = statusOf(statuses.get(pod), this.container.name);
       if (!status?.started || status.ready) return;
       sim.spawn(`${name} regular sync`, async () => {
@@ -111,7 +111,7 @@ export class ProbeWorker {
     sim.step = STEP.statusPatch;
     const period = seconds(this.#probe.periodSeconds ?? 10);
     // This keeps a kubelet that has just started from running all probes at once.
-    if (sim.now - restartOf(this.#context) < period) await sim.sleep(micros(random.below(period)));
+    if (sim.now - restartTimeOf(this.#context) < period) await sim.sleep(micros(random.below(period)));
     for (let next = sim.now; await this.#check(); ) {
       next = Math.max(next + period, sim.now) as typeof next;
       if (!this.#triggered && next > sim.now)
@@ -133,7 +133,7 @@ export class ProbeWorker {
   async #check(): Promise<boolean> {
     const { statuses } = this.#context;
     const pod = this.#probed.pod();
-    if (this.#probed.over(this.container, this.kind)) return false;
+    if (this.#probed.isProbeFinished(this.container, this.kind)) return false;
     const status = statuses.get(pod);
     if (isTerminal(status.phase)) return false;
     const container = statusOf(status, this.container.name);
@@ -153,7 +153,7 @@ export class ProbeWorker {
   }
 
   #isDue(container: DeepReadonly<ContainerStatus>): boolean {
-    const age = Math.floor((this.#context.sim.now - startOf(container)) / 1_000_000);
+    const age = Math.floor((this.#context.sim.now - startTimeOf(container)) / 1_000_000);
     if (age < (this.#probe.initialDelaySeconds ?? 0)) return false;
     // A startup probe only runs until the container has started, and the other probes only run afterward.
     return (this.kind === 'startup') !== (container.started === true);
@@ -198,10 +198,10 @@ export class ProbeWorker {
   }
 
   #set(result: boolean | undefined): void {
-    const { results, changed } = this.#probed;
+    const { results, onResultChanged } = this.#probed;
     const key = `${this.#containerId} ${this.kind}`;
     if (results.has(key) && results.get(key) === result) return;
     results.set(key, result);
-    changed(this.container.name, this.kind, result === true);
+    onResultChanged(this.container.name, this.kind, result === true);
   }
 }

@@ -19,8 +19,8 @@ import {
 import { waitUntil } from '../../linux/open-requests.ts';
 import type { ReadonlyContainer } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { formatDuration, type Micros, seconds } from '../../sim/time.ts';
-import { within } from '../../sim/with-timeout.ts';
-import { expanded } from '../containers/expansion.ts';
+import { withTimeout } from '../../sim/with-timeout.ts';
+import { expandVariables } from '../containers/expansion.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { formatUrl, type ProbeUrl, probeUrl, redirectedUrl, requestPath } from './probe-url.ts';
 
@@ -64,7 +64,7 @@ async function execProbe(
 ): Promise<ProbeResult> {
   // The prober only reads the spec, so a variable with `valueFrom` is empty.
   const variables = new Map(container.env?.map(({ name, value = '' }) => [name, value]));
-  const command = specCommand.map((word) => expanded(word, variables));
+  const command = specCommand.map((word) => expandVariables(word, variables));
   const request = { containerId, cmd: command, timeout: String(limit / 1_000_000) };
   try {
     const { exitCode, stdout = '', stderr = '' } = await context.cri.call('ExecSync', request);
@@ -113,7 +113,7 @@ async function get(
   const timeoutMessage = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
   const listener = await dial(target, url.host, url.port);
   if (isTimeout(listener)) return timeoutMessage;
-  if (listener instanceof ConnectionError || !listener.http) return dialError(address, listener);
+  if (listener instanceof ConnectionError || !listener.http) return describeDialError(address, listener);
   if (url.scheme === 'https' && !listener.tls) return 'http: server gave HTTP response to HTTPS client';
   if (url.scheme === 'http' && listener.tls === true) return { status: 400, headers: {}, body: '' };
   const request = {
@@ -131,7 +131,7 @@ async function get(
   const { http } = listener;
   const { sim } = target.context;
   const wait = waitUntil({ sim }, target.limit / 1_000_000);
-  const response = await within(sim, target.limit, () => orConnectionError(() => http(request, wait)));
+  const response = await withTimeout(sim, target.limit, () => orConnectionError(() => http(request, wait)));
   if (!response || isTimeout(response)) return timeoutMessage;
   return response instanceof ConnectionError ? 'EOF' : response;
 }
@@ -140,7 +140,9 @@ async function tcpProbe(target: Attempt, port: number | string, host = target.po
   const number = portNumber(port, target.container);
   if (number === undefined) return invalidPortResult(port);
   const listener = await dial(target, host, number);
-  return listener instanceof ConnectionError ? failure(dialError(`${host}:${number}`, listener)) : success;
+  return listener instanceof ConnectionError
+    ? failure(describeDialError(`${host}:${number}`, listener))
+    : success;
 }
 
 async function grpcProbe(
@@ -216,7 +218,7 @@ export async function connectToPort(
   }
 }
 
-export function dialError(address: string, outcome: Listener | ConnectionError): string {
+export function describeDialError(address: string, outcome: Listener | ConnectionError): string {
   const reason = outcome instanceof ConnectionError ? outcome.reason : 'refused';
   if (reason === 'timeout') return `dial tcp ${address}: i/o timeout`;
   return `dial tcp ${address}: connect: ${reason === 'unreachable' ? 'no route to host' : 'connection refused'}`;

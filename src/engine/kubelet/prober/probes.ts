@@ -5,10 +5,10 @@
 import type { PodStatus } from '../../api/generated/core-v1.ts';
 import { deepCopy } from '../../api/object.ts';
 import type { ReadonlyContainer } from '../../plugin-api/scheduling/readonly-pod.ts';
-import { isSidecar, longRunning } from '../containers/sidecars.ts';
-import { isTrue, podConditions, statusOf } from '../status/pod-status.ts';
+import { isSidecar, longRunningContainers } from '../containers/sidecars.ts';
+import { isConditionTrue, podConditions, statusOf } from '../status/pod-status.ts';
 import type { Worker, WorkerContext } from '../worker-context.ts';
-import type { Probed, ProbeKind, ProbeWorker } from './probe-worker.ts';
+import type { ProbedPod, ProbeKind, ProbeWorker } from './probe-worker.ts';
 import { isTrusted } from './restart-times.ts';
 
 const kinds = ['startup', 'readiness', 'liveness'] as const;
@@ -16,7 +16,7 @@ const kinds = ['startup', 'readiness', 'liveness'] as const;
 export class Probes {
   readonly #context: WorkerContext;
   readonly #worker: Worker;
-  readonly #results: Probed['results'] = new Map();
+  readonly #results: ProbedPod['results'] = new Map();
   #probes: ProbeWorker[] | undefined;
   #isStopped = false;
 
@@ -25,10 +25,10 @@ export class Probes {
     this.#worker = worker;
     // A restarted kubelet starts with the results that are in the Pod's status.
     const { status } = worker.pod;
-    for (const { name } of longRunning(worker.pod)) {
+    for (const { name } of longRunningContainers(worker.pod)) {
       const { containerID, started } = statusOf(status, name) ?? {};
       if (started) this.#results.set(`${containerID} startup`, true);
-      if (isTrue(status, 'Ready')) this.#results.set(`${containerID} readiness`, true);
+      if (isConditionTrue(status, 'Ready')) this.#results.set(`${containerID} readiness`, true);
     }
   }
 
@@ -36,24 +36,24 @@ export class Probes {
   async start(): Promise<void> {
     if (this.#probes) return;
     const worker = this.#worker;
-    for (const { name } of longRunning(worker.pod)) {
+    for (const { name } of longRunningContainers(worker.pod)) {
       const status = statusOf(worker.pod.status, name);
       if (status && !isTrusted(this.#context, status))
         this.#results.delete(`${status.containerID} readiness`);
     }
-    const probed: Probed = {
+    const probed: ProbedPod = {
       pod: () => worker.pod,
       results: this.#results,
       // Startup and liveness probes end as soon as the Pod starts terminating. Sidecars keep theirs.
-      over: (container, kind) =>
+      isProbeFinished: (container, kind) =>
         this.#isStopped ||
         this.#context.isStopped ||
         (worker.terminating && kind !== 'readiness' && !isSidecar(container)),
       isCanceled: () => worker.terminating,
-      changed: (...change) => this.#onResultChanged(...change),
+      onResultChanged: (...change) => this.#onResultChanged(...change),
     };
     this.#probes = [];
-    for (const container of longRunning(worker.pod))
+    for (const container of longRunningContainers(worker.pod))
       for (const kind of kinds) {
         const probe = container[`${kind}Probe`];
         if (!probe) continue;
@@ -71,16 +71,16 @@ export class Probes {
   }
 
   /** The failed probe that requires the container to be stopped, if there is one. */
-  failed(containerID: string): 'liveness' | 'startup' | undefined {
+  failedProbe(containerID: string): 'liveness' | 'startup' | undefined {
     return (['liveness', 'startup'] as const).find(
       (kind) => this.#results.get(`${containerID} ${kind}`) === false,
     );
   }
 
   /** Fills in `started` and `ready`. A container that isn't ready is probed right away. */
-  amend(podStatus: PodStatus): void {
+  updatePodStatus(podStatus: PodStatus): void {
     const { statuses, random } = this.#context;
-    for (const container of longRunning(this.#worker.pod)) {
+    for (const container of longRunningContainers(this.#worker.pod)) {
       const status = statusOf(podStatus, container.name);
       if (!status?.state?.running) continue;
       status.started = this.passes(container, status.containerID, 'startup');
@@ -94,7 +94,8 @@ export class Probes {
       if (!status.started || status.ready) continue;
       const skipsProbe = isEarly();
       for (const probe of this.#probes ?? [])
-        if (probe.container.name === container.name && probe.kind === 'readiness') probe.notReady(skipsProbe);
+        if (probe.container.name === container.name && probe.kind === 'readiness')
+          probe.handleNotReady(skipsProbe);
     }
   }
 

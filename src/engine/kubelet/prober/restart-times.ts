@@ -10,11 +10,11 @@ const TRUSTED_MICROS = seconds(10);
 /** The time of each kubelet's latest restart, if it has had one. */
 export const restartTimes: WeakMap<WorkerContext, Micros> = new WeakMap();
 
-export const restartOf = (kubelet: WorkerContext): number =>
+export const restartTimeOf = (kubelet: WorkerContext): number =>
   restartTimes.get(kubelet) ?? Number.NEGATIVE_INFINITY;
 
 /** The container's start time on the cluster's clock, in microseconds, rounded down to a whole second. */
-export const startOf = ({ state }: DeepReadonly<ContainerStatus>): number =>
+export const startTimeOf = ({ state }: DeepReadonly<ContainerStatus>): number =>
   ((parseRfc3339(state?.running?.startedAt ?? '') ?? 0) - EPOCH_SECONDS) * 1_000_000;
 
 /**
@@ -22,4 +22,4 @@ export const startOf = ({ state }: DeepReadonly<ContainerStatus>): number =>
  * 10 seconds old when the kubelet restarted.
  */
 export const isTrusted = (kubelet: WorkerContext, container: DeepReadonly<ContainerStatus>): boolean =>
-  startOf(container) < restartOf(kubelet) - TRUSTED_MICROS;
+  startTimeOf(container) < restartTimeOf(kubelet) - TRUSTED_MICROS;

@@ -7,8 +7,8 @@ import {
   logFileAt,
   logFormatter,
   loggedContainers,
-  logLinesIn,
   missingLogError,
+  parseLogLines,
   summaryOf,
 } from '../../linux/log-files.ts';
 import { Channel } from '../../sim/channel.ts';
@@ -40,7 +40,7 @@ export function readLog(
     return missingLogError(disk, source.path);
   }
   const writer = new LogWriter(query, notesOf(sim));
-  const all = logLinesIn(file?.text ?? '');
+  const all = parseLogLines(file?.text ?? '');
   const pieces = selectLines(all, sim, query)
     .map((line) => writer.format(line))
     .filter(Boolean);
@@ -113,7 +113,7 @@ function follow(
     if (log.text.length < offset) offset = 0;
     const text = log.text.slice(offset);
     offset = log.text.length;
-    for (const line of logLinesIn(text)) {
+    for (const line of parseLogLines(text)) {
       send(writer.format(line));
       if (writer.isFull) close();
     }

@@ -9,7 +9,7 @@ import { connectToPort } from '../prober/probe.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
 /** Creates a port forwarder for the Pod's current sandbox. It doesn't switch to a newer sandbox later. */
-export async function portForwarder(
+export async function createPortForwarder(
   context: WorkerContext,
   pod: ReadonlyPod,
 ): Promise<PortForwarder<Listener>> {

@@ -19,7 +19,7 @@ import { STEP } from '../../sim/step.ts';
 import { statusOf } from '../status/pod-status.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { readLog } from './container-logs.ts';
-import { portForwarder } from './port-forward.ts';
+import { createPortForwarder } from './port-forward.ts';
 import { resourceMetrics } from './resource-metrics.ts';
 
 type ServerResponse = ReturnType<KubeletServer>;
@@ -36,7 +36,7 @@ async function handleRequest(context: WorkerContext, request: KubeletRequest): S
   const [, action = '', namespace = '', name = '', container = ''] = request.path.split('/');
   const worker = [...context.workers.values()].find(({ pod }) => objectKey(pod) === `${namespace}/${name}`);
   if (!worker) return { status: 404, body: `pod "${name}" not found` };
-  if (action === 'portForward') return { status: 200, body: await portForwarder(context, worker.pod) };
+  if (action === 'portForward') return { status: 200, body: await createPortForwarder(context, worker.pod) };
   if (action === 'containerLogs') return containerLogs(context, worker.pod, container, request);
   // The runtime knows of a container before the Pod's status does, for example while a postStart hook runs.
   const labelSelector = { 'io.kubernetes.pod.uid': worker.uid, 'io.kubernetes.container.name': container };

@@ -11,7 +11,7 @@ import { Channel } from '../../sim/channel.ts';
 import { STEP } from '../../sim/step.ts';
 import { seconds } from '../../sim/time.ts';
 import { removePod } from '../pods/remove-pod.ts';
-import { merged } from '../status-manager.ts';
+import { mergePodStatus } from '../status-manager.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
 /**
@@ -88,7 +88,7 @@ export class MirrorPods {
     }
     if (!pod) return;
     if (!mirror || annotations[MIRROR] === undefined) mirror = await this.#create(key, pod);
-    const status = createStatusPatch(mirror.status, merged(mirror.status, statuses.get(pod)));
+    const status = createStatusPatch(mirror.status, mergePodStatus(mirror.status, statuses.get(pod)));
     // Skip a patch that only reorders the conditions (`$setElementOrder`).
     if (Object.keys(status).every((field) => field.startsWith('$'))) return;
     await client.patch(`${path}/status`, 'application/strategic-merge-patch+json', {

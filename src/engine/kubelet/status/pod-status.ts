@@ -14,14 +14,14 @@ import { ownValue } from '../../api/own-value.ts';
 import type * as cri from '../../api/types/cri-v1.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { type Micros, rfc3339 } from '../../sim/time.ts';
-import { containersOf, isDue, mustRestartAll, shouldRestart } from '../containers/restart-rules.ts';
-import { isSidecar, longRunning } from '../containers/sidecars.ts';
+import { containersOf, mustRestartAll, needsStart, shouldRestart } from '../containers/restart-rules.ts';
+import { isSidecar, longRunningContainers } from '../containers/sidecars.ts';
 import type { StartError } from '../containers/start-error.ts';
-import { closedGates } from './readiness-gates.ts';
+import { describeUnmetGates } from './readiness-gates.ts';
 import {
   type ConditionState,
   containersNamed,
-  observed,
+  observedGenerationField,
   type RuntimeStatus,
   readiness,
   timeOf,
@@ -53,7 +53,7 @@ const VANISHED = {
 
 export const isTerminal = (phase: PodStatus['phase']): boolean => phase === 'Succeeded' || phase === 'Failed';
 
-export const isTrue = ({ conditions = [] }: DeepReadonly<PodStatus>, type: string): boolean =>
+export const isConditionTrue = ({ conditions = [] }: DeepReadonly<PodStatus>, type: string): boolean =>
   conditions.some((condition) => condition.type === type && condition.status === 'True');
 
 /** Finds the status of a regular, init or ephemeral container by its name. */
@@ -143,7 +143,7 @@ function withHistory(
     if (newest.state !== 'CONTAINER_RUNNING') status.state = stateOf(newest);
     if (older) status.lastState = stateOf(older);
     else if (old?.state?.terminated && old.containerID !== status.containerID) status.lastState = old.state;
-  } else if (old && !old.state?.waiting && isTrue(previous, 'AllContainersRestarting')) {
+  } else if (old && !old.state?.waiting && isConditionTrue(previous, 'AllContainersRestarting')) {
     if (old.state?.terminated) Object.assign(status, old);
     status.state = { waiting: RESTARTING_ALL };
     status.lastState = { terminated: { exitCode: 137, ...RESTARTING_ALL, ...NO_TIMES } };
@@ -159,7 +159,7 @@ function withHistory(
     }
   }
   const failure = reasons.get(container.name);
-  if (failure && !pod.metadata.deletionTimestamp && isDue(pod, container, runtime)) {
+  if (failure && !pod.metadata.deletionTimestamp && needsStart(pod, container, runtime)) {
     if (status.state?.terminated) status.lastState = status.state;
     status.state = { waiting: { reason: failure.reason, message: failure.message } };
   }
@@ -215,12 +215,12 @@ export function podPhase(
     runs(container) && !statusOf(previous, container.name)?.started;
   const noneCreated = containers.every(({ name }) => containersNamed(runtime, name).length === 0);
   if (initContainers.some(isStarting) && noneCreated) return 'Pending';
-  if (longRunning(pod).some(runs) || (!isStopped && containers.some(willRestart))) return 'Running';
+  if (longRunningContainers(pod).some(runs) || (!isStopped && containers.some(willRestart))) return 'Running';
   return containers.every((container) => terminationOf(container)?.exitCode === 0) ? 'Succeeded' : 'Failed';
 }
 
 /** The status and reason for the conditions of a Pod that has ended. Undefined for any other Pod. */
-export const endedVerdict = (phase: PodStatus['phase']): ConditionState | undefined =>
+export const terminalConditionState = (phase: PodStatus['phase']): ConditionState | undefined =>
   isTerminal(phase)
     ? { status: 'False', reason: phase === 'Succeeded' ? 'PodCompleted' : 'PodFailed' }
     : undefined;
@@ -231,9 +231,11 @@ export function containerConditions(
   status: PodStatus,
   previous: DeepReadonly<PodStatus>,
 ): Record<string, ConditionState> {
-  const unready = longRunning(pod).flatMap(({ name }) => (statusOf(status, name)?.ready ? [] : name));
-  const containersReady = endedVerdict(status.phase) ?? readiness(unready);
-  const message = containersReady.status === 'True' && closedGates(pod);
+  const unready = longRunningContainers(pod).flatMap(({ name }) =>
+    statusOf(status, name)?.ready ? [] : name,
+  );
+  const containersReady = terminalConditionState(status.phase) ?? readiness(unready);
+  const message = containersReady.status === 'True' && describeUnmetGates(pod);
   return {
     Initialized: initializedCondition(pod, status, previous),
     Ready: message ? { status: 'False', reason: 'ReadinessGatesNotReady', message } : containersReady,
@@ -252,7 +254,7 @@ export function podConditions(
   return (status.conditions ?? []).map((condition) => {
     const verdict = ownValue(verdicts, condition.type);
     return verdict
-      ? withTransition({ type: condition.type, ...observed(pod), ...verdict }, previous, now)
+      ? withTransition({ type: condition.type, ...observedGenerationField(pod), ...verdict }, previous, now)
       : condition;
   });
 }
@@ -266,7 +268,7 @@ function initializedCondition(
   const incomplete = (pod.spec.initContainers ?? []).flatMap((container) =>
     statusOf(status, container.name)?.[isSidecar(container) ? 'started' : 'ready'] ? [] : container.name,
   );
-  if (incomplete.length === 0 || isTrue(previous, 'Initialized')) return { status: 'True' };
+  if (incomplete.length === 0 || isConditionTrue(previous, 'Initialized')) return { status: 'True' };
   const message = `containers with incomplete status: [${incomplete.join(' ')}]`;
   return { status: 'False', reason: 'ContainersNotInitialized', message };
 }

@@ -8,7 +8,7 @@
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 
 /** A message that lists the Pod's unmet readiness gates, or '' if there are none. */
-export const closedGates = ({ spec, status }: ReadonlyPod): string =>
+export const describeUnmetGates = ({ spec, status }: ReadonlyPod): string =>
   (spec.readinessGates ?? [])
     .flatMap(({ conditionType }) => {
       const condition = status.conditions?.find(({ type }) => type === conditionType);
@@ -20,11 +20,11 @@ export const closedGates = ({ spec, status }: ReadonlyPod): string =>
     .join(', ');
 
 /** Whether the Pod's Ready condition needs an update because a condition in `spec.readinessGates` changed. */
-export function gatesHaveMoved(pod: ReadonlyPod): boolean {
+export function needsReadinessUpdate(pod: ReadonlyPod): boolean {
   if (!pod.spec.readinessGates?.length) return false;
   const find = (wanted: string) => pod.status.conditions?.find(({ type }) => type === wanted);
   const ready = find('Ready');
-  const unmet = closedGates(pod);
+  const unmet = describeUnmetGates(pod);
   if (!ready || find('ContainersReady')?.status !== 'True') return false;
   return ready.status !== (unmet ? 'False' : 'True') || (ready.message ?? '') !== unmet;
 }

@@ -8,19 +8,25 @@ import { deepCopy } from '../../api/object.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { rfc3339 } from '../../sim/time.ts';
 import { containersOf, mayRestartAll, mustRestartAll } from '../containers/restart-rules.ts';
-import { DEADLINE } from '../pods/active-deadline.ts';
+import { DEADLINE_EXCEEDED } from '../pods/active-deadline.ts';
 import type { ManagedPod } from '../pods/managed-pod.ts';
-import type { Ending, WorkerContext } from '../worker-context.ts';
+import type { PodFailure, WorkerContext } from '../worker-context.ts';
 import {
   containerConditions,
   containerStatuses,
-  endedVerdict,
+  isConditionTrue,
   isTerminal,
-  isTrue,
   podPhase,
   type StatusInput,
+  terminalConditionState,
 } from './pod-status.ts';
-import { type ConditionState, containersNamed, observed, readySandbox, withTransition } from './status.ts';
+import {
+  type ConditionState,
+  containersNamed,
+  observedGenerationField,
+  readySandbox,
+  withTransition,
+} from './status.ts';
 
 /**
  * Updates a Pod's status. Returns true if the phase is Succeeded or Failed, which never change again. Set
@@ -39,7 +45,7 @@ export function reportStatus(
   const sandbox = readySandbox(runtime);
   const ip = pod.spec.hostNetwork ? hostIP : (sandbox?.network.ip ?? previous.podIP);
   const status: PodStatus = {
-    ...observed(pod),
+    ...observedGenerationField(pod),
     phase: 'Pending',
     conditions: [],
     hostIP,
@@ -53,19 +59,22 @@ export function reportStatus(
   const phase = podPhase(input, status, isStopped);
   // A Pod past `activeDeadlineSeconds` fails at once. An evicted Pod fails once stopped, unless it succeeded.
   const ending =
-    worker.ending === DEADLINE || (isStopped && phase !== 'Succeeded') ? worker.ending : undefined;
+    worker.ending === DEADLINE_EXCEEDED || (isStopped && phase !== 'Succeeded') ? worker.ending : undefined;
   status.phase = ending ? 'Failed' : phase;
-  if (ending === DEADLINE) events.record(pod, 'Normal', ending.reason, ending.message);
-  worker.probes.amend(status);
-  worker.allocation.amend(status, previous);
+  if (ending === DEADLINE_EXCEEDED) events.record(pod, 'Normal', ending.reason, ending.message);
+  worker.probes.updatePodStatus(status);
+  worker.allocation.amendStatus(status, previous);
 
-  const conditions = (verdicts: Record<string, ConditionState>, generation = observed(pod)): PodCondition[] =>
+  const conditions = (
+    verdicts: Record<string, ConditionState>,
+    generation = observedGenerationField(pod),
+  ): PodCondition[] =>
     Object.entries(verdicts).map(([type, verdict]) =>
       withTransition({ type, ...generation, ...verdict }, previous, sim.now),
     );
   status.conditions = [
     ...(isStopped
-      ? conditions(disruptionCondition(worker.ending), observed(worker.pod))
+      ? conditions(disruptionCondition(worker.ending), observedGenerationField(worker.pod))
       : worker.allocation.conditions),
     ...conditions({
       PodReadyToStartContainers: { status: sandbox ? 'True' : 'False' },
@@ -107,7 +116,7 @@ export function dropStaleAddress({ pleg, statuses }: WorkerContext, pod: Readonl
   statuses.set(pod, status);
 }
 
-const disruptionCondition = (ending: Ending | undefined): Record<string, ConditionState> =>
+const disruptionCondition = (ending: PodFailure | undefined): Record<string, ConditionState> =>
   ending?.isDisruption
     ? { DisruptionTarget: { status: 'True', reason: 'TerminationByKubelet', message: ending.message } }
     : {};
@@ -122,7 +131,7 @@ function restartingAllCondition(
 ): Record<string, ConditionState> {
   if (!mayRestartAll(pod)) return {};
   const isUnderWay =
-    isTrue(previous, 'AllContainersRestarting') &&
+    isConditionTrue(previous, 'AllContainersRestarting') &&
     containersOf(pod).some(({ name }) => containersNamed(runtime, name).length > 0);
   const verdict =
     isUnderWay || mustRestartAll(pod, runtime)
@@ -132,5 +141,5 @@ function restartingAllCondition(
           message: 'container exited with restart policy rule',
         }
       : { status: 'False' };
-  return { AllContainersRestarting: endedVerdict(phase) ?? verdict };
+  return { AllContainersRestarting: terminalConditionState(phase) ?? verdict };
 }

@@ -27,8 +27,9 @@ export function readiness(unready: readonly string[]): ConditionState {
 }
 // endregion
 
-export const observed = ({ metadata: { generation } }: ReadonlyPod): { observedGeneration?: number } =>
-  generation ? { observedGeneration: generation } : {};
+export const observedGenerationField = ({
+  metadata: { generation },
+}: ReadonlyPod): { observedGeneration?: number } => (generation ? { observedGeneration: generation } : {});
 
 /** Converts a CRI time, in nanoseconds since 1970, to the cluster's clock. */
 export const timeOf = (nanos: string): Micros =>

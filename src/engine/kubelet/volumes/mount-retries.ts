@@ -8,7 +8,7 @@ const POLL_MICROS = millis(300);
 const FIRST_WAIT = millis(500);
 const LONGEST_WAIT = seconds(122);
 
-export async function retry(
+export async function retryMount(
   sim: Simulation,
   mount: () => Promise<boolean>,
   abandoned: () => boolean,

@@ -12,7 +12,7 @@ type Data = Record<string, string>;
  * Fetches and decodes the data of a ConfigMap or Secret. A missing optional object gives empty data. Other
  * failures reject with a StatusError.
  */
-export async function dataOf(
+export async function fetchObjectData(
   { client }: Pick<WorkerContext, 'client'>,
   kind: 'ConfigMap' | 'Secret',
   namespace: string | undefined,

@@ -4,7 +4,7 @@ import type { VolumeMount } from '../../api/generated/core-v1.ts';
 import { errnoOf } from '../../linux/errno.ts';
 import { find, makeDirectories, nodeAt, place } from '../../linux/files.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
-import { expanded, REFERENCE } from '../containers/expansion.ts';
+import { expandVariables, VARIABLE_REFERENCE } from '../containers/expansion.ts';
 import { StartError } from '../containers/start-error.ts';
 import { podDirectory, volumePath } from '../pods/pod-paths.ts';
 import type { WorkerContext } from '../worker-context.ts';
@@ -19,10 +19,10 @@ export function subPathOf(
   { subPath, subPathExpr = '' }: Pick<VolumeMount, 'subPath' | 'subPathExpr'>,
   variables: ReadonlyMap<string, string>,
 ): string {
-  const names = new Set([...subPathExpr.matchAll(REFERENCE)].flatMap(([, name]) => name ?? []));
+  const names = new Set([...subPathExpr.matchAll(VARIABLE_REFERENCE)].flatMap(([, name]) => name ?? []));
   const missing = [...names].filter((name) => !variables.get(name)).sort();
   if (missing.length > 0) throw configError(`missing value for ${missing.join(', ')}`);
-  const part = subPath || expanded(subPathExpr, variables);
+  const part = subPath || expandVariables(subPathExpr, variables);
   if (part.startsWith('/')) throw configError(`error SubPath \`${part}\` must not be an absolute path`);
   if (part.split('/').includes('..'))
     throw configError(`unable to provision SubPath \`${part}\`: must not contain '..'`);
@@ -33,7 +33,7 @@ export function subPathOf(
  * Mounts the one file or folder that a `subPath` names, and returns the mount's path on the node. If the
  * file is later replaced in the volume, as in a ConfigMap update, the container still sees the old file.
  */
-export function mountPart(
+export function mountSubPath(
   { disk }: WorkerContext,
   pod: ReadonlyPod,
   { volume, container, part, index }: { volume: string; container: string; part: string; index: number },

@@ -13,7 +13,7 @@ export async function rotateToken(context: WorkerContext, pod: ReadonlyPod): Pro
   const { uid = '' } = pod.metadata;
   const issued = volumes.tokens.get(uid);
   const projection = tokenIn(pod.spec.volumes);
-  if (!issued || !projection || !isOld(sim.now - issued.at, projection.expirationSeconds)) return;
+  if (!issued || !projection || !requiresRefresh(sim.now - issued.at, projection.expirationSeconds)) return;
   try {
     const status = await volumes.requestToken(pod, projection);
     if (volumes.tokens.has(uid)) volumes.tokens.set(uid, { status, at: sim.now });
@@ -25,5 +25,5 @@ export async function rotateToken(context: WorkerContext, pod: ReadonlyPod): Pro
 }
 
 /** Whether to replace a token: after 80 percent of its lifetime or a day, whichever comes first. */
-export const isOld = (age: number, expirationSeconds = 3_600): boolean =>
+export const requiresRefresh = (age: number, expirationSeconds = 3_600): boolean =>
   age > seconds(Math.min(expirationSeconds * 0.8, 86_400));

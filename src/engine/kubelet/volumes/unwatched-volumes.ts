@@ -13,7 +13,7 @@ import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { millis } from '../../sim/time.ts';
 import { containersOf } from '../containers/restart-rules.ts';
 import type { Worker, WorkerContext } from '../worker-context.ts';
-import { retry } from './mount-retries.ts';
+import { retryMount } from './mount-retries.ts';
 
 /** The approximate delay before the volume manager first tries to mount a new Pod's volumes. */
 const FIRST_TRY_MICROS = millis(300);
@@ -30,7 +30,7 @@ const objectsIn = ({ configMap, secret, projected }: DeepReadonly<Volume>): stri
  * Returns true if the kubelet already watches the volume's ConfigMaps and Secrets for other Pods. Otherwise
  * records a FailedMount Event and returns false.
  */
-export function tryUnwatched(
+export function checkObjectsWatched(
   { workers, volumes, events, networkError }: WorkerContext,
   pod: ReadonlyPod,
   volume: DeepReadonly<Volume>,
@@ -58,11 +58,11 @@ export function mountWithoutNetwork(context: WorkerContext, worker: Worker): voi
   const wanted = (pod.spec.volumes ?? []).filter((volume) => used.includes(volume.name));
   const isOver = (): boolean => context.isStopped || worker.terminating || volumes.mounted.has(uid);
   const tryAll = async (): Promise<boolean> =>
-    isOver() || wanted.map((volume) => tryUnwatched(context, pod, volume)).every(Boolean);
+    isOver() || wanted.map((volume) => checkObjectsWatched(context, pod, volume)).every(Boolean);
   sim.spawn(`${name} volumes of ${objectKey(pod)}`, async () => {
     await sim.sleep(FIRST_TRY_MICROS);
     const token = tokenIn(wanted);
     if (token && !isOver()) await succeeds(volumes.requestToken(pod, token));
-    if (!(await tryAll())) await retry(sim, tryAll, isOver);
+    if (!(await tryAll())) await retryMount(sim, tryAll, isOver);
   });
 }

@@ -11,7 +11,7 @@ import { tokenIn } from '../../api/token-volume.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { millis } from '../../sim/time.ts';
 import type { IssuedToken, WorkerContext } from '../worker-context.ts';
-import { retry } from './mount-retries.ts';
+import { retryMount } from './mount-retries.ts';
 
 /**
  * How long a new volume waits for the next pass of the kubelet's mount loop (the reconciler). Source:
@@ -55,7 +55,7 @@ export class VolumeManager {
       for (const volume of missing()) if (!abandoned()) await this.#mount(pod, volume, mounted);
       return abandoned() || missing().length === 0;
     };
-    if (!(await tryAll())) await retry(sim, tryAll, abandoned);
+    if (!(await tryAll())) await retryMount(sim, tryAll, abandoned);
     if (!abandoned()) await sim.sleep(NOTICE_MICROS);
   }
 
@@ -69,7 +69,7 @@ export class VolumeManager {
         this.tokens.set(pod.metadata.uid ?? '', { status: await this.requestToken(pod, token), at: sim.now });
       else await (await plugins()).setUpVolume(this.#context, pod, volume);
     } catch (error) {
-      return (await plugins()).mountFailed(this.#context, pod, volume, error);
+      return (await plugins()).handleMountError(this.#context, pod, volume, error);
     }
     await sim.sleep(MOUNT_MICROS);
     mounted.add(volume.name);

@@ -4,13 +4,13 @@ import type { ContainerConfig, Mount } from '../../api/types/cri-v1.ts';
 import { absolutePath } from '../../linux/files.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { volumePath } from '../pods/pod-paths.ts';
-import { sandboxConfig } from '../pods/sandbox-config.ts';
+import { generateSandboxConfig } from '../pods/sandbox-config.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
 /**
  * Lists a container's mounts. Rejects with a StartError if a `subPath` can't be created, or an image can't be pulled.
  */
-export async function volumeMountsOf(
+export async function makeMounts(
   context: WorkerContext,
   pod: ReadonlyPod,
   { name: container, volumeMounts = [] }: ReadonlyContainer,
@@ -30,7 +30,7 @@ export async function volumeMountsOf(
         : {
             hostPath:
               subPaths && part
-                ? subPaths.mountPart(context, pod, { volume: name, container, part, index })
+                ? subPaths.mountSubPath(context, pod, { volume: name, container, part, index })
                 : volumePath(pod, name),
           }),
       ...((readOnly || isAlwaysReadOnly(pod, name)) && { readonly: true }),
@@ -64,7 +64,7 @@ async function pullImageVolumes(context: WorkerContext, pod: ReadonlyPod): Promi
     if (!image || !worker) continue;
     const { reference = '', pullPolicy = 'IfNotPresent' } = image;
     const wanted = { name: '', image: reference, imagePullPolicy: pullPolicy };
-    ids.set(name, await images.ensure(worker, wanted, sandboxConfig(context, pod, '', 0)));
+    ids.set(name, await images.ensure(worker, wanted, generateSandboxConfig(context, pod, '', 0)));
   }
   return ids;
 }

@@ -29,10 +29,10 @@ import { setUpClaim } from './claimed-volumes.ts';
 import { setUpHostPath } from './host-path.ts';
 import { requireDriver } from './missing-drivers.ts';
 import { MountError } from './mount-error.ts';
-import { retry } from './mount-retries.ts';
+import { retryMount } from './mount-retries.ts';
 import { makeNestedMountPoints } from './nested-mount-points.ts';
-import { dataOf } from './object-data.ts';
-import { isOld } from './token-rotation.ts';
+import { fetchObjectData } from './object-data.ts';
+import { requiresRefresh } from './token-rotation.ts';
 import { setGroup, tokenFile } from './volume-ownership.ts';
 
 /** Sets up a volume, and keeps any files from before a restart of the kubelet. Pass its errors to `handleMountError`. */
@@ -78,7 +78,7 @@ function emptyDir(
 }
 
 /** Records a failed mount in an Event. Rethrows a StartError, which ends the sync, and any bug in the engine. */
-export function mountFailed(
+export function handleMountError(
   { events }: WorkerContext,
   pod: ReadonlyPod,
   { name }: DeepReadonly<Volume>,
@@ -128,16 +128,16 @@ async function fetchFiles(
     const add = (path: string, text: string, fileMode = mode): unknown =>
       files.set(path, file(text, fileMode));
     if (configMap) {
-      const { data, binaryData } = await dataOf(context, 'ConfigMap', namespace, configMap);
+      const { data, binaryData } = await fetchObjectData(context, 'ConfigMap', namespace, configMap);
       addKeys('configmap', { ...data, ...binaryData }, configMap.items, configMap.optional === true, add);
     }
     if (secret) {
-      const { data } = await dataOf(context, 'Secret', namespace, secret);
+      const { data } = await fetchObjectData(context, 'Secret', namespace, secret);
       addKeys('secret', data, secret.items, secret.optional === true, add);
     }
     if (serviceAccountToken) {
       const at = context.sim.now;
-      if (!source.issued || isOld(at - source.issued.at, serviceAccountToken.expirationSeconds))
+      if (!source.issued || requiresRefresh(at - source.issued.at, serviceAccountToken.expirationSeconds))
         source.issued = { token: (await context.volumes.requestToken(pod, serviceAccountToken)).token, at };
       files.set(serviceAccountToken.path, tokenFile(pod, source.issued.token, mode));
     }
@@ -201,7 +201,7 @@ async function setUpProjectedVolume(
       // A real kubelet reads from its cache, so an API server outage isn't a mount failure.
       if (error instanceof StatusError && error.status.code !== 404) return true;
       // Report the failure, and keep the old files.
-      mountFailed(context, current, volume, error);
+      handleMountError(context, current, volume, error);
       return false;
     }
   };
@@ -219,7 +219,7 @@ async function setUpProjectedVolume(
       if (isOver()) return;
       sim.cause = undefined;
       const attempt = async (): Promise<boolean> => isOver() || refresh(worker?.pod ?? pod);
-      if (!(await attempt())) await retry(sim, attempt, isOver);
+      if (!(await attempt())) await retryMount(sim, attempt, isOver);
     }
   });
 }

@@ -82,7 +82,7 @@ export const hasAccessModes = ({ spec: claim }: Claim, { spec: volume }: Volume)
   (claim?.accessModes ?? []).every((mode) => volume?.accessModes?.includes(mode));
 
 /** Returns the volume with its `claimRef` set to the claim. The original isn't changed. */
-export function reservedFor(volume: Volume, claim: Claim): Volume {
+export function withClaimRef(volume: Volume, claim: Claim): Volume {
   const { namespace = '', name = '', uid = '', resourceVersion = '' } = claim.metadata;
   const draft = deepCopy<PersistentVolume>(volume as PersistentVolume);
   const reference = volume.spec?.claimRef;

@@ -5,17 +5,17 @@
  */
 import type { Handle } from '../../plugin-api/scheduling/framework.ts';
 import type { Snapshot } from '../cache/snapshot.ts';
-import { type ProfilePlugin, points } from '../framework/extension-points.ts';
+import { extensionPoints, type ProfilePlugin } from '../framework/extension-points.ts';
 import {
   availablePlugins,
+  type CustomPlugin,
   checkOrder,
   checkWeights,
+  createProfilePlugin,
+  listCustomPlugins,
   type MakeProfiles,
-  type OwnPlugin,
-  ownPlugins,
   type Profile,
   profileError,
-  profilePlugin,
 } from '../framework/profile.ts';
 import { asConfigured } from './missing-state.ts';
 import { enabledNames } from './plugin-sets.ts';
@@ -25,7 +25,7 @@ export function makeProfiles(
   { profiles }: Pick<CompleteConfiguration, 'profiles'>,
   ...[customEntries, handleOf, snapshot]: Parameters<MakeProfiles>
 ): Profile[] {
-  const customPlugins = ownPlugins(customEntries);
+  const customPlugins = listCustomPlugins(customEntries);
   const created = profiles.map((profile) =>
     makeProfile(profile, customPlugins, handleOf(profile.schedulerName), snapshot),
   );
@@ -35,7 +35,7 @@ export function makeProfiles(
 
 function makeProfile(
   profile: CompleteProfile,
-  customPlugins: readonly OwnPlugin[],
+  customPlugins: readonly CustomPlugin[],
   handle: Handle,
   snapshot: Snapshot | undefined,
 ): Profile {
@@ -50,13 +50,13 @@ function makeProfile(
     if (!needed.has(plugin.name)) continue;
     const args = profile.pluginConfig.find(({ name }) => name === plugin.name)?.args;
     created.set(plugin.name, {
-      ...profilePlugin({ plugin, builtIn }, args, handle, snapshot),
+      ...createProfilePlugin({ plugin, builtIn }, args, handle, snapshot),
       weight: weightOf(plugin.name, sets),
     });
   }
   const draft = { sets, created, fail };
-  for (const point of points) checkSet(draft, point);
-  const order = new Map(points.map((point) => [point[0], orderAt(draft, point)]));
+  for (const point of extensionPoints) checkSet(draft, point);
+  const order = new Map(extensionPoints.map((point) => [point[0], orderAt(draft, point)]));
   checkOrder(schedulerName, order);
   const weighted = [...(sets.score.enabled ?? []), ...(sets.multiPoint.enabled ?? [])];
   checkWeights(schedulerName, new Set(weighted.flatMap(({ name }) => created.get(name) ?? [])));
@@ -73,7 +73,7 @@ function makeProfile(
 type Sets = CompleteProfile['plugins'];
 
 /** Adds the custom plugins. Any that the configuration doesn't mention are enabled at MultiPoint. */
-function withCustomPlugins(sets: Sets, customPlugins: readonly OwnPlugin[]): Sets {
+function withCustomPlugins(sets: Sets, customPlugins: readonly CustomPlugin[]): Sets {
   const weights = new Map(customPlugins.map(({ plugin, weight }) => [plugin.name, weight]));
   const mentioned = new Set(
     Object.values(sets).flatMap(({ enabled = [], disabled = [] }) =>
@@ -106,7 +106,7 @@ interface Draft {
   fail(why: string): never;
 }
 
-type Point = (typeof points)[number];
+type Point = (typeof extensionPoints)[number];
 
 function checkSet({ sets, created, fail }: Draft, [point, type, method]: Point): void {
   const seen = new Set<string>();

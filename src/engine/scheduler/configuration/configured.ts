@@ -4,12 +4,12 @@ import type { Extenders } from '../extenders/extenders.ts';
 import { loadConfiguration } from './configuration.ts';
 import { makeProfiles } from './configured-profiles.ts';
 import type { CompleteConfiguration, SchedulerConfiguration } from './scheduler-configuration.ts';
-import type { Setup } from './setup.ts';
+import type { SchedulerSetup } from './setup.ts';
 
-export async function configured(
+export async function loadSchedulerSetup(
   sim: Simulation,
   config: string | SchedulerConfiguration,
-): Promise<[Setup, Extenders?]> {
+): Promise<[SchedulerSetup, Extenders?]> {
   const configuration =
     typeof config === 'string'
       ? (await sim.load(() => import('./configuration-text.ts'))).loadConfigurationText(config)
@@ -20,7 +20,7 @@ export async function configured(
   return [setupOf(extenders.adapt(configuration)), extenders];
 }
 
-const setupOf = (configuration: CompleteConfiguration): Setup => ({
+const setupOf = (configuration: CompleteConfiguration): SchedulerSetup => ({
   ...configuration,
   makeProfiles: (...args) => makeProfiles(configuration, ...args),
 });

@@ -1,7 +1,7 @@
 /** The settings from the scheduler's configuration. Source: apis/config/v1/defaults.go, 1.36.4. */
 import { defaultProfiles, type MakeProfiles } from '../framework/profile.ts';
 
-export interface Setup {
+export interface SchedulerSetup {
   readonly percentageOfNodesToScore: number;
   readonly podInitialBackoffSeconds: number;
   readonly podMaxBackoffSeconds: number;
@@ -9,7 +9,7 @@ export interface Setup {
 }
 
 /** The settings for a scheduler that has no configuration. */
-export const defaultSetup: Setup = {
+export const defaultSetup: SchedulerSetup = {
   percentageOfNodesToScore: 0,
   podInitialBackoffSeconds: 1,
   podMaxBackoffSeconds: 10,

@@ -7,7 +7,13 @@ import type { PreemptionCandidate } from '../../plugin-api/scheduling/framework.
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { STEP } from '../../sim/step.ts';
 import type { Snapshot } from '../cache/snapshot.ts';
-import { type Caller, ExtenderError, type HttpExtender, named, untyped } from './http-extender.ts';
+import {
+  type ExtenderCaller,
+  ExtenderError,
+  type HttpExtender,
+  pickFieldsIgnoringCase,
+  withoutTypeMeta,
+} from './http-extender.ts';
 
 interface MetaVictims {
   readonly Pods?: unknown;
@@ -23,7 +29,7 @@ export async function processPreemption(
   pod: ReadonlyPod,
   candidates: readonly PreemptionCandidate[],
   snapshot: Snapshot,
-  caller: Caller,
+  caller: ExtenderCaller,
 ): Promise<PreemptionCandidate[]> {
   const { preemptVerb = '', nodeCacheCapable, ignorable, urlPrefix } = extender.config;
   const byNode = (show: (victim: ReadonlyPod) => object): object =>
@@ -34,20 +40,23 @@ export async function processPreemption(
       ]),
     );
   const args = {
-    Pod: untyped(pod),
-    NodeNameToVictims: nodeCacheCapable ? null : byNode(untyped),
+    Pod: withoutTypeMeta(pod),
+    NodeNameToVictims: nodeCacheCapable ? null : byNode(withoutTypeMeta),
     NodeNameToMetaVictims: nodeCacheCapable ? byNode(({ metadata }) => ({ UID: metadata.uid })) : null,
   };
   const answer = await extender.send(preemptVerb, STEP.filter, pod, args, caller);
-  const { NodeNameToMetaVictims } = named<{ NodeNameToMetaVictims?: object }>(answer, [
+  const { NodeNameToMetaVictims } = pickFieldsIgnoringCase<{ NodeNameToMetaVictims?: object }>(answer, [
     'NodeNameToMetaVictims',
   ]);
   return Object.entries(NodeNameToMetaVictims ?? {}).flatMap(([node, chosen]) => {
     const pods = snapshot.get(node)?.pods;
     if (!pods) throw new ExtenderError(`nodeinfo not found for node name ${goQuote(node)}`);
-    const { Pods, NumPDBViolations } = named<MetaVictims>(chosen ?? {}, ['Pods', 'NumPDBViolations']);
+    const { Pods, NumPDBViolations } = pickFieldsIgnoringCase<MetaVictims>(chosen ?? {}, [
+      'Pods',
+      'NumPDBViolations',
+    ]);
     const victims = (Array.isArray(Pods) ? Pods : []).map((each) => {
-      const { UID = '' } = named<{ UID?: string }>(each ?? {}, ['UID']);
+      const { UID = '' } = pickFieldsIgnoringCase<{ UID?: string }>(each ?? {}, ['UID']);
       const victim = pods.find(({ metadata }) => metadata.uid === UID);
       if (victim) return victim;
       throw new ExtenderError(

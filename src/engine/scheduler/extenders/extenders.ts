@@ -16,7 +16,7 @@ import type { CompleteConfiguration, Extender } from '../configuration/scheduler
 import type { ScoreTable } from '../framework/score-table.ts';
 import { processPreemption } from './extender-preemption.ts';
 import type { ExtenderFilterResult, HostPriorityList } from './extender-v1.ts';
-import { type Caller, ExtenderError, HttpExtender, named } from './http-extender.ts';
+import { type ExtenderCaller, ExtenderError, HttpExtender, pickFieldsIgnoringCase } from './http-extender.ts';
 
 /** The pseudo-plugin name that goes into `unschedulablePlugins` when any extender rejects a node. */
 const EXTENDERS = 'Extender';
@@ -70,7 +70,7 @@ export class Extenders {
     pod: ReadonlyPod,
     feasible: NodeInfo[],
     diagnosis: Diagnosis,
-    caller: Caller,
+    caller: ExtenderCaller,
   ): Promise<NodeInfo[] | Status> {
     let remaining = feasible;
     for (const extender of this.#all) {
@@ -79,7 +79,7 @@ export class Extenders {
       if (!filterVerb || !extender.isInterested(pod)) continue;
       try {
         const answer = await extender.ask(filterVerb, pod, remaining, caller);
-        const result = named<ExtenderFilterResult>(answer, filterFields);
+        const result = pickFieldsIgnoringCase<ExtenderFilterResult>(answer, filterFields);
         if (result.Error) throw new ExtenderError(result.Error);
         const next = acceptedNodes(result, remaining, extender.config);
         const { nodes } = diagnosis.nodeToStatus;
@@ -102,7 +102,7 @@ export class Extenders {
     pod: ReadonlyPod,
     nodes: readonly NodeInfo[],
     scores: ScoreTable,
-    caller: Caller,
+    caller: ExtenderCaller,
   ): Promise<ScoreTable> {
     const totals = Array.from(scores.totals);
     const plugins = [...scores.plugins];
@@ -129,7 +129,7 @@ export class Extenders {
   async preempt(
     pod: ReadonlyPod,
     candidates: readonly PreemptionCandidate[],
-    caller: Caller & { readonly cache: SchedulerCache },
+    caller: ExtenderCaller & { readonly cache: SchedulerCache },
   ): Promise<readonly PreemptionCandidate[] | Status> {
     let remaining = candidates;
     for (const extender of this.#all) {
@@ -150,7 +150,7 @@ export class Extenders {
   async bind(
     pod: ReadonlyPod,
     node: string,
-    caller: Caller,
+    caller: ExtenderCaller,
   ): Promise<{ plugin: string; status?: Status } | undefined> {
     const extender = this.#all.find((each) => each.config.bindVerb && each.isInterested(pod));
     if (!extender) return undefined;
@@ -159,7 +159,7 @@ export class Extenders {
     const args = { PodName: name, PodNamespace: namespace, PodUID: uid, Node: node };
     try {
       const answer = await extender.send(bindVerb, STEP.bind, pod, args, caller);
-      const result = named<{ Error?: string }>(answer, ['Error']);
+      const result = pickFieldsIgnoringCase<{ Error?: string }>(answer, ['Error']);
       if (result.Error) throw new ExtenderError(result.Error);
       return { plugin };
     } catch (error) {
@@ -193,14 +193,14 @@ async function fetchScores(
   verb: string,
   pod: ReadonlyPod,
   nodes: readonly NodeInfo[],
-  caller: Caller,
+  caller: ExtenderCaller,
 ): Promise<Map<string, number>> {
   const { urlPrefix } = extender.config;
   const points = new Map<string, number>();
   try {
     const answer = await extender.ask(verb, pod, nodes, caller);
     const list = (Array.isArray(answer) ? answer : [{}]).map((each) =>
-      named<HostPriorityList[number]>(each ?? {}, ['Host', 'Score']),
+      pickFieldsIgnoringCase<HostPriorityList[number]>(each ?? {}, ['Host', 'Score']),
     );
     if (!list.every(({ Host, Score = 0 }) => typeof Host === 'string' && Number.isInteger(Score)))
       throw new ExtenderError(

@@ -2,7 +2,7 @@
  * The HTTP client for one extender: a server that the scheduler consults after its own plugins.
  * Source: pkg/scheduler/extender.go, 1.36.4.
  */
-import { callLocalServer, failureWords, readBody } from '../../api/client/local-server.ts';
+import { callLocalServer, describeCallFailure, readBody } from '../../api/client/local-server.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../../api/object.ts';
 import type { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
@@ -17,7 +17,7 @@ const TIMEOUT_SECONDS_DEFAULT = 5;
 /** The assumed time for a request to a server on the same machine. */
 const ROUND_TRIP_MICROS = millis(1);
 
-export interface Caller {
+export interface ExtenderCaller {
   readonly sim: Simulation;
   readonly emit: Emit;
 }
@@ -28,10 +28,14 @@ export class ExtenderError extends Error {
 }
 
 /** Removes `kind` and `apiVersion`, which the real scheduler's copies of objects don't have. */
-export const untyped = ({ kind: _, apiVersion: __, ...others }: DeepReadonly<KubeObject>): object => others;
+export const withoutTypeMeta = ({ kind: _, apiVersion: __, ...others }: DeepReadonly<KubeObject>): object =>
+  others;
 
 /** Picks these fields from an object. As in Go's JSON decoder, upper and lower case don't matter. */
-export function named<T extends object>(object: object, names: readonly (keyof T & string)[]): T {
+export function pickFieldsIgnoringCase<T extends object>(
+  object: object,
+  names: readonly (keyof T & string)[],
+): T {
   const byName = new Map(Object.entries(object).map(([name, value]) => [name.toLowerCase(), value]));
   return Object.fromEntries(names.map((name) => [name, byName.get(name.toLowerCase())])) as T;
 }
@@ -58,18 +62,26 @@ export class HttpExtender {
   }
 
   /** Asks the extender to filter or score these nodes. */
-  ask(verb: string, pod: ReadonlyPod, nodes: readonly NodeInfo[], caller: Caller): Promise<object> {
+  ask(verb: string, pod: ReadonlyPod, nodes: readonly NodeInfo[], caller: ExtenderCaller): Promise<object> {
     const { nodeCacheCapable, filterVerb } = this.config;
     const args = {
-      Pod: untyped(pod),
-      Nodes: nodeCacheCapable ? null : { metadata: {}, items: nodes.map(({ node }) => untyped(node)) },
+      Pod: withoutTypeMeta(pod),
+      Nodes: nodeCacheCapable
+        ? null
+        : { metadata: {}, items: nodes.map(({ node }) => withoutTypeMeta(node)) },
       NodeNames: nodeCacheCapable ? nodes.map(({ name }) => name) : null,
     };
     return this.send(verb, verb === filterVerb ? STEP.filter : STEP.score, pod, args, caller);
   }
 
   /** Sends one request. Throws an ExtenderError with the real scheduler's message if it fails. */
-  async send(verb: string, step: Step, pod: ReadonlyPod, args: object, caller: Caller): Promise<object> {
+  async send(
+    verb: string,
+    step: Step,
+    pod: ReadonlyPod,
+    args: object,
+    caller: ExtenderCaller,
+  ): Promise<object> {
     const { sim, emit } = caller;
     const { urlPrefix, httpTimeout, enableHTTPS, tlsConfig = {} } = this.config;
     const url = `${urlPrefix.replace(/\/+$/, '')}/${verb}`;
@@ -89,7 +101,7 @@ export class HttpExtender {
     emit('extender.answered', step, { ...about, ...answer, ...(body !== undefined && { body }) });
     if ('failure' in answer) {
       const late = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
-      throw new ExtenderError(`Post "${url}": ${failureWords(url, answer) ?? late}`);
+      throw new ExtenderError(`Post "${url}": ${describeCallFailure(url, answer) ?? late}`);
     }
     const { status } = answer;
     if (status !== 200) throw new ExtenderError(`failed ${verb} with extender at URL ${url}, code ${status}`);

@@ -2,7 +2,7 @@
 
 import type { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
 import type { Status } from '../../plugin-api/scheduling/status.ts';
-import { KeptByNode } from './kept-by-node.ts';
+import { PerNodeCache } from './kept-by-node.ts';
 
 /** The codes for "not cached yet" and "the node passes". Higher codes stand for entries in `Refusals`. */
 export const UNKNOWN = 0;
@@ -29,7 +29,7 @@ export class Refusals {
 }
 
 /** A plugin's cached Filter results. */
-export class VerdictColumn extends KeptByNode {
+export class VerdictColumn extends PerNodeCache {
   readonly refusals: Refusals;
   codes = new Int32Array(0);
 
@@ -38,7 +38,7 @@ export class VerdictColumn extends KeptByNode {
     this.refusals = refusals;
   }
 
-  keep(position: number, refusal: Status | undefined): void {
+  store(position: number, refusal: Status | undefined): void {
     if (!refusal) this.codes[position] = PASSES;
     else if (refusal.rejected) this.codes[position] = this.refusals.codeOf(refusal);
   }
@@ -54,7 +54,7 @@ export class VerdictColumn extends KeptByNode {
 }
 
 /** A plugin's cached scores. NaN means that the score isn't known. */
-export class RawScoreColumn extends KeptByNode {
+export class RawScoreColumn extends PerNodeCache {
   scores = new Float64Array(0);
 
   protected nodesReplaced({ length }: readonly NodeInfo[]): void {

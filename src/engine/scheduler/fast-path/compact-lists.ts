@@ -13,12 +13,12 @@ export function lazy<T>(make: () => T): () => T {
 
 type NumberArray = Uint8Array | Uint16Array | Float64Array;
 
-export interface Range {
+export interface NumberRange {
   readonly least: number;
   readonly most: number;
 }
 
-export function rangeOf(numbers: Float64Array): Range {
+export function rangeOf(numbers: Float64Array): NumberRange {
   let least = numbers[0] ?? 0;
   let most = least;
   for (let index = 1; index < numbers.length; index++) {
@@ -30,13 +30,13 @@ export function rangeOf(numbers: Float64Array): Range {
 }
 
 /** Copies the numbers into the smallest typed array that can hold them. */
-export function compactNumbers(numbers: Float64Array, { least, most }: Range): NumberArray {
+export function compactNumbers(numbers: Float64Array, { least, most }: NumberRange): NumberArray {
   if (least < 0 || most > 0xffff) return numbers.slice();
   return most <= 0xff ? new Uint8Array(numbers) : new Uint16Array(numbers);
 }
 
 /** Stores `numbers` compactly. Returns a function that unpacks them into a plain array. */
-export function numberList(numbers: Float64Array, range: Range): () => readonly number[] {
+export function numberList(numbers: Float64Array, range: NumberRange): () => readonly number[] {
   const { length } = numbers;
   if (range.least === range.most) return lazy(() => new Array<number>(length).fill(range.least));
   const copy = compactNumbers(numbers, range);

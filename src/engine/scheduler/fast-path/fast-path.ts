@@ -9,7 +9,7 @@ import type { Snapshot } from '../cache/snapshot.ts';
 import type { ProfilePlugin } from '../framework/extension-points.ts';
 import { RawScoreColumn, Refusals, VerdictColumn } from './columns.ts';
 import { type Fragment, fragmentsOf } from './fragments.ts';
-import type { KeptByNode } from './kept-by-node.ts';
+import type { PerNodeCache } from './kept-by-node.ts';
 import { RecentlyUsed } from './recently-used.ts';
 
 /**
@@ -53,7 +53,7 @@ export class FastPath {
   }
 }
 
-function cached<T extends KeptByNode>(snapshot: Snapshot, fragmentOf: Fragment, make: () => T): Cached<T> {
+function cached<T extends PerNodeCache>(snapshot: Snapshot, fragmentOf: Fragment, make: () => T): Cached<T> {
   const columns = new RecentlyUsed<T>();
   return (pod) => {
     const column = columns.get(fragmentOf(pod, snapshot), make);

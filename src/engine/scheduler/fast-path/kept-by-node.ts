@@ -2,7 +2,7 @@ import type { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
 import type { Snapshot } from '../cache/snapshot.ts';
 
 /** A cache with one entry per node, in the same order as the scheduler's node list (`Snapshot.list`). */
-export abstract class KeptByNode {
+export abstract class PerNodeCache {
   #order = -1;
   #changesSeen = 0;
 

@@ -1,18 +1,18 @@
 import type { Tally } from '../../plugin-api/scheduling/framework.ts';
 import type { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
 import type { Snapshot } from '../cache/snapshot.ts';
-import { KeptByNode } from './kept-by-node.ts';
+import { PerNodeCache } from './kept-by-node.ts';
 import { RecentlyUsed } from './recently-used.ts';
 
 /** Implements `handle.tally` without a cache, by calling `count` on every node. */
-export function countAnew<T>({ start, count }: Omit<Tally<T>, 'key'>, nodes: readonly NodeInfo[]): T {
+export function countAllNodes<T>({ start, count }: Omit<Tally<T>, 'key'>, nodes: readonly NodeInfo[]): T {
   const counts = start();
   for (const node of nodes) count(counts, node, 1);
   return counts;
 }
 
 /** Implements `handle.tally` with a cache, so that only the nodes that have changed are counted again. */
-export function keptTallies(snapshot: Snapshot): <T>(tally: Tally<T>) => T {
+export function createTallyCache(snapshot: Snapshot): <T>(tally: Tally<T>) => T {
   const cache = new RecentlyUsed<CachedTally<unknown>>();
   return <T>(tally: Tally<T>): T => {
     const entry = cache.get(tally.key, () => new CachedTally<unknown>(tally as Tally<unknown>));
@@ -21,7 +21,7 @@ export function keptTallies(snapshot: Snapshot): <T>(tally: Tally<T>) => T {
   };
 }
 
-class CachedTally<T> extends KeptByNode {
+class CachedTally<T> extends PerNodeCache {
   readonly #tally: Tally<T>;
   /** Each node as it was last counted, so that its old share of the counts can be removed when it changes. */
   #counted: NodeInfo[] = [];
@@ -34,7 +34,7 @@ class CachedTally<T> extends KeptByNode {
 
   counts(nodes: readonly NodeInfo[]): T {
     if (this.#counts === undefined) {
-      this.#counts = countAnew(this.#tally, nodes);
+      this.#counts = countAllNodes(this.#tally, nodes);
       this.#counted = [...nodes];
     }
     return this.#counts;

@@ -11,7 +11,7 @@ export interface ProfilePlugin {
 }
 
 /** Each extension point, with the name of its Go interface and the plugin method that implements it. */
-export const points = [
+export const extensionPoints = [
   ['preFilter', 'PreFilterPlugin', 'preFilter'],
   ['filter', 'FilterPlugin', 'filter'],
   ['postFilter', 'PostFilterPlugin', 'postFilter'],
@@ -35,7 +35,7 @@ export const companions: Partial<Record<keyof AnyPlugin, keyof AnyPlugin>> = {
   preBindPreFlight: 'preBind',
 };
 
-export type ExtensionPoint = (typeof points)[number][0];
+export type ExtensionPoint = (typeof extensionPoints)[number][0];
 
 /** The names of the plugins at each extension point, in the order in which they run. */
 export type PluginOrder = ReadonlyMap<ExtensionPoint, readonly string[]>;

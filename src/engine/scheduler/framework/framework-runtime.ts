@@ -25,12 +25,12 @@ import { FastPath } from '../fast-path/fast-path.ts';
 import type { isolatedPlugin } from '../isolation/isolated-plugin.ts';
 import { defaultPlugins } from '../plugins/registry.ts';
 import type { PluginError } from '../trace-events.ts';
-import { companions, type PluginOrder, type ProfilePlugin, points } from './extension-points.ts';
+import { companions, extensionPoints, type PluginOrder, type ProfilePlugin } from './extension-points.ts';
 import type { PermitWait } from './permit-wait.ts';
 import {
   PluginFailure,
+  reportThrownError,
   scoreOutOfRange,
-  thrown,
   wrongAnswer,
   wrongScore,
   wrongStatus,
@@ -265,7 +265,7 @@ export class Framework {
   }
 
   /** Returns a function that checks whether `pod` fits a node, using cached Filter results if possible. */
-  filtering(pod: ReadonlyPod, state: CycleState): (node: NodeInfo) => Awaitable<PluginStatus> {
+  createFilter(pod: ReadonlyPod, state: CycleState): (node: NodeInfo) => Awaitable<PluginStatus> {
     const steps = this.#filters
       .filter(({ plugin }) => !state.skippedFilterPlugins.has(plugin.name))
       .map(({ plugin }) => ({ plugin, known: this.#fastPath?.verdicts(plugin, pod) }));
@@ -292,10 +292,10 @@ export class Framework {
       try {
         answer = plugin.filter(pod, node, state);
       } catch (error) {
-        answer = thrown(plugin.name, error);
+        answer = reportThrownError(plugin.name, error);
       }
       if (answer === undefined) {
-        known?.keep(node.position, undefined);
+        known?.store(node.position, undefined);
         continue;
       }
       if (isThenable(answer)) {
@@ -306,7 +306,7 @@ export class Framework {
         );
       }
       const refusal = this.#refusal(plugin.name, answer);
-      known?.keep(node.position, refusal);
+      known?.store(node.position, refusal);
       if (refusal) return refusal;
     }
     return undefined;
@@ -430,7 +430,7 @@ export class Framework {
       try {
         score = plugin.score(pod, node, state);
       } catch (error) {
-        return thrown(plugin.name, error);
+        return reportThrownError(plugin.name, error);
       }
       const cause =
         typeof score === 'number' && !Number.isFinite(score)
@@ -607,7 +607,8 @@ export class Framework {
   #at<K extends keyof AnyPlugin>(point: K): readonly Having<K>[] {
     let plugins = this.#byPoint.get(point);
     if (!plugins) {
-      const [extensionPoint] = points.find(([, , method]) => method === (companions[point] ?? point)) ?? [];
+      const [extensionPoint] =
+        extensionPoints.find(([, , method]) => method === (companions[point] ?? point)) ?? [];
       const ordered = extensionPoint && this.#order?.get(extensionPoint);
       const here = (ordered ?? [...this.#byName.keys()]).map((name) => this.#byName.get(name)?.plugin);
       plugins = here.filter((plugin): plugin is Having<K> => plugin?.[point] !== undefined);
@@ -633,10 +634,10 @@ export class Framework {
       return isThenable(answer) ? await answer : answer;
     }
     try {
-      const answer = this.#sim.readerCode(plugin, call);
+      const answer = this.#sim.runReaderCode(plugin, call);
       return isThenable(answer) ? await answer : answer;
     } catch (error) {
-      return thrown(plugin, error);
+      return reportThrownError(plugin, error);
     }
   }
 
@@ -645,7 +646,7 @@ export class Framework {
     try {
       return call();
     } catch (error) {
-      return thrown(plugin, error);
+      return reportThrownError(plugin, error);
     }
   }
 

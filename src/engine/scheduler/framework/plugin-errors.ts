@@ -20,7 +20,7 @@ export class PluginFailure extends Status {
   }
 }
 
-export function thrown(plugin: string, error: unknown): Status {
+export function reportThrownError(plugin: string, error: unknown): Status {
   host.readerError(plugin, error);
   return Status.error(normalizedText(error));
 }

@@ -14,9 +14,9 @@ import type {
   ScorePlugin,
 } from '../../plugin-api/scheduling/framework.ts';
 import type { Snapshot } from '../cache/snapshot.ts';
-import { keptTallies } from '../fast-path/tallies.ts';
+import { createTallyCache } from '../fast-path/tallies.ts';
 import { defaultPlugins } from '../plugins/registry.ts';
-import { type PluginOrder, type ProfilePlugin, points } from './extension-points.ts';
+import { extensionPoints, type PluginOrder, type ProfilePlugin } from './extension-points.ts';
 
 export interface ReaderPlugins {
   /**
@@ -48,16 +48,16 @@ export type MakeProfiles = (
 /** Creates one profile, `default-scheduler`, with the default plugins and any custom plugins. */
 export const defaultProfiles: MakeProfiles = (readers, handleOf, snapshot) => {
   const schedulerName = 'default-scheduler';
-  const customPlugins = ownPlugins(readers);
+  const customPlugins = listCustomPlugins(readers);
   const handle = handleOf(schedulerName);
   const available = availablePlugins(customPlugins);
   const plugins = available.map(({ plugin, weight, builtIn }) => ({
-    ...profilePlugin({ plugin, builtIn }, undefined, handle, snapshot),
+    ...createProfilePlugin({ plugin, builtIn }, undefined, handle, snapshot),
     weight: weight || 1,
   }));
   const namesWith = (method: keyof AnyPlugin): string[] =>
     plugins.filter(({ plugin }) => plugin[method]).map(({ plugin }) => plugin.name);
-  const order = new Map(points.map(([point, , method]) => [point, namesWith(method)]));
+  const order = new Map(extensionPoints.map(([point, , method]) => [point, namesWith(method)]));
   // Only one plugin can sort the queue, so a custom QueueSort plugin replaces the default one.
   const sorter = plugins.slice(defaultPlugins().length).find(({ plugin }) => 'less' in plugin);
   if (sorter) order.set('queueSort', [sorter.plugin.name]);
@@ -92,10 +92,10 @@ function withCopies({ hint, ...event }: ClusterEventWithHint): ClusterEventWithH
   return hint ? { ...event, hint: (...objects) => hint(...deepCopy(objects)) } : event;
 }
 
-export type OwnPlugin = NonNullable<ReaderPlugins['plugins']>[number];
+export type CustomPlugin = NonNullable<ReaderPlugins['plugins']>[number];
 
 /** Lists the custom plugins. Throws an Error unless each plugin has a unique name. */
-export function ownPlugins({ plugins = [], score = [] }: ReaderPlugins): OwnPlugin[] {
+export function listCustomPlugins({ plugins = [], score = [] }: ReaderPlugins): CustomPlugin[] {
   const customPlugins = [...plugins, ...score];
   const seen = new Set<string>();
   for (const { name } of customPlugins.map(({ plugin }) => plugin)) {
@@ -110,7 +110,7 @@ export function ownPlugins({ plugins = [], score = [] }: ReaderPlugins): OwnPlug
 
 /** Merges the default plugins with the custom plugins. If two share a name, the custom one wins. */
 export function availablePlugins(
-  customPlugins: readonly OwnPlugin[],
+  customPlugins: readonly CustomPlugin[],
 ): { plugin: PluginOrFactory; weight: number | undefined; builtIn: boolean }[] {
   const byName = new Map(
     defaultPlugins().map(({ plugin, weight }) => [plugin.name, { plugin, weight, builtIn: true }]),
@@ -152,7 +152,7 @@ type PluginArgs = Readonly<Record<string, unknown>> | undefined;
  * Creates one of a profile's plugins. Plugins count Pods with `handle.tally`. If you pass a `snapshot`, a built-in
  * plugin's `tally` only recounts the Pods on nodes that have changed.
  */
-export function profilePlugin(
+export function createProfilePlugin(
   { plugin, builtIn }: { readonly plugin: PluginOrFactory; readonly builtIn: boolean },
   args: PluginArgs,
   handle: Handle,
@@ -160,8 +160,8 @@ export function profilePlugin(
 ): Omit<ProfilePlugin, 'weight'> {
   if (!isFactory(plugin)) return { plugin, builtIn };
   if (builtIn) {
-    const pluginHandle = snapshot ? { ...handle, tally: keptTallies(snapshot) } : handle;
-    return { plugin: instance(plugin, args, pluginHandle), builtIn };
+    const pluginHandle = snapshot ? { ...handle, tally: createTallyCache(snapshot) } : handle;
+    return { plugin: instantiatePlugin(plugin, args, pluginHandle), builtIn };
   }
   // A factory may store the handle's methods. Give it forwarders to `target`, so that `Framework.isolate` can
   // still replace the methods later.
@@ -172,11 +172,11 @@ export function profilePlugin(
       ? (...values: unknown[]) => Reflect.get(target, name).apply(target, values)
       : member,
   ]);
-  return { plugin: instance(plugin, args, Object.fromEntries(forwarding)), builtIn, handle: target };
+  return { plugin: instantiatePlugin(plugin, args, Object.fromEntries(forwarding)), builtIn, handle: target };
 }
 
 /** Creates a plugin from its factory. */
-export function instance(plugin: PluginOrFactory, args: PluginArgs, handle: Handle): AnyPlugin {
+export function instantiatePlugin(plugin: PluginOrFactory, args: PluginArgs, handle: Handle): AnyPlugin {
   if (!isFactory(plugin)) return plugin;
   const created = plugin.create({ ...(plugin.defaultArgs as object), ...args }, handle);
   if (typeof created !== 'object' || created === null || 'then' in created)

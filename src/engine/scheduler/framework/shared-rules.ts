@@ -25,7 +25,7 @@ export const followsSharedRule = (plugin: string): boolean =>
   Object.values(sharedRules).some((plugins) => plugins.includes(plugin));
 
 /** Returns a warning for the user if replacing the `swapped` plugins leaves related plugins unchanged. */
-export function keptRules(swapped: readonly string[]): string[] {
+export function sharedRuleWarnings(swapped: readonly string[]): string[] {
   const isSwapped = (plugin: string): boolean => swapped.includes(plugin);
   const sharing = Object.values(sharedRules).filter((plugins) => plugins.some(isSwapped));
   const others = [...new Set(sharing.flat())].filter((plugin) => !isSwapped(plugin));

@@ -1,7 +1,7 @@
 /** Explains why custom code returned NaN or Infinity, by calling it again and recording the values that it reads. */
 import type { AnyPlugin, ScorePlugin } from '../../plugin-api/scheduling/framework.ts';
 import { isolatedPlugin } from './isolated-plugin.ts';
-import { misreadOf } from './misread-amounts.ts';
+import { detectMisread } from './misread-amounts.ts';
 
 /** Each value that the code read, by its expression, such as `node.labels['price']`. */
 type Reads = Map<string, unknown>;
@@ -42,7 +42,7 @@ function describeSuspects(reads: readonly (readonly [path: string, value: unknow
   const missing = reads.flatMap(([path, value]) => (value === undefined ? path : []));
   const [misread] = missing.flatMap((path) => {
     const [, amounts, within, property, key = property] = AMOUNT.exec(path) ?? [];
-    return (amounts && key && misreadOf(amounts, key, within)) || [];
+    return (amounts && key && detectMisread(amounts, key, within)) || [];
   });
   if (misread) return `\`${misread.read}\` is always undefined. Read \`(${misread.instead} ?? 0)\` instead.`;
   const zeros = reads.flatMap(([path, value]) =>

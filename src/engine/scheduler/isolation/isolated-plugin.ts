@@ -12,10 +12,10 @@ import {
 import type { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { isThenable } from '../../sim/simulation.ts';
-import { companions, points } from '../framework/extension-points.ts';
+import { companions, extensionPoints } from '../framework/extension-points.ts';
 import { Copies, INSPECT } from './copies.ts';
 
-const METHODS = [...points.map(([, , method]) => method), ...Object.keys(companions), 'signPod'];
+const METHODS = [...extensionPoints.map(([, , method]) => method), ...Object.keys(companions), 'signPod'];
 
 export interface IsolatedPlugin extends AnyPlugin {
   /** The plugin's copies of these arguments, or undefined if it hasn't changed any copy in this cycle. */

@@ -14,7 +14,7 @@ const RESOURCE = /cpu|gpu|mem|storage|^pods$|^scalar$/i;
  * @param amounts the object that the plugin read, such as `node.allocatable` or `state.podRequests`
  * @param within `.scalar` if the plugin read the key as a property of that Map
  */
-export function misreadOf(
+export function detectMisread(
   amounts: string,
   key: string,
   within = '',

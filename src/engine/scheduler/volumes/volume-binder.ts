@@ -16,8 +16,8 @@ import {
   findMatchingVolume,
   isFullyBound,
   isReachable,
-  reservedFor,
   selectedNode,
+  withClaimRef,
 } from '../../plugin-api/scheduling/persistent-volumes.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { Status } from '../../plugin-api/scheduling/status.ts';
@@ -98,7 +98,7 @@ export class ClaimBinder implements VolumeBinderInterface {
     };
     if (names.every(isBound)) return true;
     chosen.bindings = chosen.bindings.map(({ volume, claim }) => {
-      const reserved = reservedFor(volume, claim);
+      const reserved = withClaimRef(volume, claim);
       if (reserved !== volume) this.#volumes.assume(reserved);
       return { volume: reserved, claim };
     });

@@ -7,7 +7,7 @@ import { forEachOperand, isBusybox, type Program, tooMuchText } from '../program
 const units: Readonly<Record<string, number>> = { K: 1_024, M: 1_048_576, G: 1_073_741_824 };
 
 /** Parses a size such as `250M`, `1Gi` or `512` into bytes. All units are powers of 1024. */
-export function bytesOf(text: string): number {
+export function parseByteSize(text: string): number {
   const [, count, unit = ''] = /^(\d+)([KMG]?)I?B?$/.exec(text.toUpperCase()) ?? [];
   if (count === undefined) throw new UsageError(`invalid number '${text}'`);
   return Number(count) * (units[unit] ?? 1);
@@ -48,14 +48,14 @@ export const dd: Program = async (process, args) => {
       `${isBusybox(process) ? "can't" : 'failed to'} open '${operands.get(name)}': ${message}`,
   );
   if (status !== 0) return status;
-  const block = bytesOf(operands.get('bs') ?? '512') || 1;
+  const block = parseByteSize(operands.get('bs') ?? '512') || 1;
   const count = operands.get('count');
   await process.sleep(FILL_MICROS);
   process.allocate(block);
-  const limit = count ? block * bytesOf(count) : undefined;
+  const limit = count ? block * parseByteSize(count) : undefined;
   const copied = await copy(process, streams.input, streams.output, limit);
   const records = `${Math.floor(copied / block)}+${copied % block ? 1 : 0} records`;
-  await process.complain(`${records} in\n${records} out\n${copied} bytes copied`);
+  await process.printError(`${records} in\n${records} out\n${copied} bytes copied`);
   return 0;
 };
 

@@ -3,7 +3,7 @@ import { type DnsRecord, isIpv4, type RecordType, reverseName } from '../../api/
 import type { DnsResult } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { UsageError } from '../options.ts';
-import { isBusybox, joined, type Program } from '../program.ts';
+import { isBusybox, joinLines, type Program } from '../program.ts';
 
 /** For each type of record, what nslookup and host print between its name and its value. */
 const phrases: Readonly<Record<RecordType, readonly [nslookup: string, host: string]>> = {
@@ -58,7 +58,7 @@ export const nslookup: Program = async (process, args) => {
     type === 'A'
       ? `Name:\t${name}\nAddress: ${value}`
       : `${name}\t${phrases[type][0]} ${isBusybox(process) ? value.replace(/\.$/, '') : value}`;
-  return process.finish(`${joined(records.map(line)) || `*** Can't find ${name}: No answer\n`}\n`);
+  return process.finish(`${joinLines(records.map(line)) || `*** Can't find ${name}: No answer\n`}\n`);
 };
 
 const isNewBusybox = (process: LinuxProcess): boolean =>
@@ -84,8 +84,8 @@ export const dig: Program = async (process, args) => {
       `;; communications error to ${server}#53: timed out\n;; no servers could be reached\n`,
       9,
     );
-  if (args.includes('+short')) return process.finish(joined(records.map(({ value }) => value)));
-  const answers = joined(records.map(({ name, type, value }) => `${name}.\t30\tIN\t${type}\t${value}`));
+  if (args.includes('+short')) return process.finish(joinLines(records.map(({ value }) => value)));
+  const answers = joinLines(records.map(({ name, type, value }) => `${name}.\t30\tIN\t${type}\t${value}`));
   if (args.includes('+noall')) return process.finish(args.includes('+answer') ? answers : '');
   const question = `;${name}.\tIN\t${isReverse ? 'PTR' : (type?.toUpperCase() ?? 'A')}`;
   return process.finish(
@@ -106,7 +106,7 @@ export const host: Program = async (process, args) => {
   if (status === 'NXDOMAIN')
     return process.finish(`Host ${name}${isIpv4(asked) ? '.' : ''} not found: 3(NXDOMAIN)\n`, 1);
   const lines = records.map(({ name, type, value }) => `${name} ${phrases[type][1]} ${value}`);
-  return process.finish(joined(lines) || (type ? `${name} has no ${type.toUpperCase()} record\n` : ''));
+  return process.finish(joinLines(lines) || (type ? `${name} has no ${type.toUpperCase()} record\n` : ''));
 };
 
 export const getent: Program = async (process, [database, name = '']) => {
@@ -114,5 +114,5 @@ export const getent: Program = async (process, [database, name = '']) => {
     throw new UsageError('this cluster only simulates `getent hosts NAME`');
   const resolved = await process.network.resolve(name, process.wait);
   const lines = resolved?.addresses.map((address) => `${address.padEnd(15)} ${resolved.name}`) ?? [];
-  return process.finish(joined(lines), lines.length > 0 ? 0 : 2);
+  return process.finish(joinLines(lines), lines.length > 0 ? 0 : 2);
 };

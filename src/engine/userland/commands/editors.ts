@@ -1,9 +1,9 @@
 /** The parts of `sed` and `awk` that one-liners use. Source: POSIX.1-2024, XCU sed and awk. */
 import { readOptions } from '../options.ts';
-import { forEachOperand, joined, linesOf, type Program, readAll } from '../program.ts';
-import { evaluate } from '../shell/arithmetic.ts';
-import { expressionSource } from '../shell/patterns.ts';
-import { unsimulated } from '../unsimulated.ts';
+import { forEachOperand, joinLines, linesOf, type Program, readAll } from '../program.ts';
+import { evaluateArithmetic } from '../shell/arithmetic.ts';
+import { posixToRegexSource } from '../shell/patterns.ts';
+import { describeUnsimulated } from '../unsimulated.ts';
 
 interface Edit {
   /** Whether the edit applies to a line. Line numbers start at 1. */
@@ -32,7 +32,8 @@ export const sed: Program = async (process, typed) => {
       .filter((text) => text.trim())
       .map((text) => parseEdit(text.trim(), extended));
   const unknown = edits().find(({ command }) => !'spdq'.includes(command));
-  if (unknown) return process.fail(`sed: ${unsimulated(`The command ${unknown.command}`)} Use s, p, d or q.`);
+  if (unknown)
+    return process.fail(`sed: ${describeUnsimulated(`The command ${unknown.command}`)} Use s, p, d or q.`);
   if (!flags.has('i')) {
     const { text, status } = await readAll(process, files);
     return process.finish(applyEdits(text, edits(), flags.has('n')), status);
@@ -61,7 +62,7 @@ function applyEdits(text: string, edits: readonly Edit[], isQuiet: boolean): str
     if (current !== undefined && !isQuiet) output.push(current);
     if (quits) break;
   }
-  return joined(output);
+  return joinLines(output);
 }
 
 const ADDRESS = String.raw`\d+|\$|\/(?:\\.|[^/])*\/`;
@@ -72,7 +73,7 @@ function selectorOf(from: string, to: string | undefined, extended: boolean): Ed
   const matcherOf = (address: string): Edit['applies'] => {
     if (!address.startsWith('/'))
       return (_, number, last) => (address === '$' ? last : number === Number(address));
-    const pattern = new RegExp(expressionSource(address.slice(1, -1), extended));
+    const pattern = new RegExp(posixToRegexSource(address.slice(1, -1), extended));
     return (line) => pattern.test(line);
   };
   const starts = matcherOf(from);
@@ -100,7 +101,7 @@ function parseEdit(text: string, extended: boolean): Edit {
   const mark = rest[1] ?? '/';
   const [, search = '', replacement = '', options = ''] = rest.split(new RegExp(`(?<!\\\\)\\${mark}`));
   const expression = new RegExp(
-    expressionSource(search, extended),
+    posixToRegexSource(search, extended),
     `${options.includes('g') ? 'g' : ''}${/i/i.test(options) ? 'i' : ''}`,
   );
   const by = replacement
@@ -151,7 +152,10 @@ export const awk: Program = async (process, args) => {
     const known = when.replaceAll(/\$(\d+)/g, (_, field: string) =>
       String(Number(fields[Number(field) - 1]) || 0),
     );
-    return evaluate(known, { get: (name) => (name === 'NR' ? String(number) : '0'), set: () => {} }) !== 0;
+    return (
+      evaluateArithmetic(known, { get: (name) => (name === 'NR' ? String(number) : '0'), set: () => {} }) !==
+      0
+    );
   };
   for (const { when, action } of rules) if (when === 'BEGIN') run(action, '', 0);
   const lines = linesOf(text);

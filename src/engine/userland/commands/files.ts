@@ -1,5 +1,5 @@
 /** Programs that show and change files. Source: POSIX.1-2024, busybox 1.37. */
-import { permit } from '../../linux/credentials.ts';
+import { checkSystemCall } from '../../linux/credentials.ts';
 import { Errno, errnoOf } from '../../linux/errno.ts';
 import {
   baseName,
@@ -13,7 +13,7 @@ import {
 } from '../../linux/files.ts';
 import type { Micros } from '../../sim/time.ts';
 import { readOptions, UsageError } from '../options.ts';
-import { cannot, forEachOperand, isBusybox, joined, type Program, userName, users } from '../program.ts';
+import { cannot, forEachOperand, isBusybox, joinLines, type Program, userName, users } from '../program.ts';
 import { matchesPattern } from '../shell/patterns.ts';
 import { formatDate } from './dates.ts';
 
@@ -36,7 +36,7 @@ export const ls: Program = async (process, args) => {
     if (flags.has('l')) await process.print(`total ${entries.length * 4}\n`);
     if (flags.has('t')) entries.sort(([, a], [, b]) => b.modified - a.modified);
     if (flags.has('r')) entries.reverse();
-    await process.print(joined(entries.map(([name, node]) => line(name, node))));
+    await process.print(joinLines(entries.map(([name, node]) => line(name, node))));
     if (!flags.has('R')) return;
     for (const [name, node] of entries) {
       if (node.kind !== 'directory' || name === '.' || name === '..') continue;
@@ -101,7 +101,7 @@ export const touch: Program = async (process, args) => {
     process,
     readOptions(args, 'acmd:t:r:').operands,
     (_, path) => {
-      if (files.exists(path)) files.change(path, process.user).modified = process.sim.now;
+      if (files.exists(path)) files.findForUpdate(path, process.user).modified = process.sim.now;
       else files.add(path, process.user, file(''));
     },
     (operand, { message }) => `${isBusybox(process) ? operand : `cannot touch '${operand}'`}: ${message}`,
@@ -158,7 +158,7 @@ const transfer =
       async (operand, from) => {
         const { node } = files.find(from, { follow: !move });
         if (node.kind === 'directory' && !recursive)
-          return process.complain(`${process.name}: omitting directory '${operand}'`);
+          return process.printError(`${process.name}: omitting directory '${operand}'`);
         const to = into ? `${path === '/' ? '' : path}/${baseName(from)}` : path;
         if (node.kind === 'file' && files.exists(to)) files.write(to, process.user, node.text);
         else files.add(to, process.user, copyOf(node));
@@ -185,8 +185,8 @@ export const ln: Program = async (process, args) => {
 export const chmod: Program = async (process, args) => {
   const [mode = '', ...names] = args.filter((argument) => argument !== '-R');
   return forEachOperand(process, names, (_, path) => {
-    permit(process.user, isBusybox(process) ? 'chmod' : 'fchmodat');
-    const node = process.files.change(path, process.user);
+    checkSystemCall(process.user, isBusybox(process) ? 'chmod' : 'fchmodat');
+    const node = process.files.findForUpdate(path, process.user);
     node.mode = /^[0-7]+$/.test(mode) ? Number.parseInt(mode, 8) : applySymbolicMode(mode, node.mode);
   });
 };
@@ -283,7 +283,7 @@ export const find: Program = async (process, args) => {
   const status = await forEachOperand(process, places.length > 0 ? places : ['.'], (operand, path) =>
     visit(operand, process.files.find(path).node, 0),
   );
-  return process.finish(joined(matches), status);
+  return process.finish(joinLines(matches), status);
 };
 
 const DISK = { size: 101_430_960, used: 12_483_916 };
@@ -315,7 +315,7 @@ export const df: Program = async (process, args) => {
   };
   const header = `Filesystem           ${flags.has('h') ? '     Size' : '1K-blocks'}      Used Available Use% Mounted on`;
   const wanted = operands.length > 0 ? operands.map((operand) => mountOf(process.path(operand))) : paths;
-  return process.finish(joined([header, ...wanted.map(row)]));
+  return process.finish(joinLines([header, ...wanted.map(row)]));
 };
 
 export const du: Program = async (process, args) => {

@@ -1,13 +1,13 @@
 /** grep. Source: POSIX.1-2024, GNU grep 3.11. */
 import { errnoOf } from '../../linux/errno.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
-import { type Options, readOptions } from '../options.ts';
-import { joined, linesOf, type Program, readAll } from '../program.ts';
-import { expressionSource } from '../shell/patterns.ts';
+import { type ParsedOptions, readOptions } from '../options.ts';
+import { joinLines, linesOf, type Program, readAll } from '../program.ts';
+import { posixToRegexSource } from '../shell/patterns.ts';
 
 interface Search {
   readonly process: LinuxProcess;
-  readonly flags: Options['flags'];
+  readonly flags: ParsedOptions['flags'];
   readonly expression: RegExp;
 }
 
@@ -19,7 +19,7 @@ export const grep: Program = async (process, args) => {
   const named = patternFlag === undefined ? rest : operands;
   const source = flags.has('F')
     ? pattern.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-    : expressionSource(pattern, flags.has('E') || process.name === 'egrep');
+    : posixToRegexSource(pattern, flags.has('E') || process.name === 'egrep');
   const expression = new RegExp(flags.has('w') ? `\\b(?:${source})\\b` : source, flags.has('i') ? 'i' : '');
   const descends = flags.has('r') || flags.has('R');
   const files = descends
@@ -81,7 +81,7 @@ async function searchIn(
       if (!matches(line)) continue;
       count++;
       if (flags.has('q')) break;
-      if (!isSilent) await process.print(joined(formatLine(line, index)));
+      if (!isSilent) await process.print(joinLines(formatLine(line, index)));
     }
     return count;
   }
@@ -93,7 +93,7 @@ async function searchIn(
     (before + after > 0 && [...hits].some((hit) => index >= hit - before && index <= hit + after));
   if (!isSilent)
     await process.print(
-      joined(lines.flatMap((line, index) => (isNear(index) ? formatLine(line, index) : []))),
+      joinLines(lines.flatMap((line, index) => (isNear(index) ? formatLine(line, index) : []))),
     );
   return status ? undefined : hits.size;
 }

@@ -1,10 +1,10 @@
 /** Programs that show and change interfaces and routes. Source: iproute2 6.16, busybox 1.37. */
-import { permit } from '../../linux/credentials.ts';
+import { checkSystemCall } from '../../linux/credentials.ts';
 import { Errno } from '../../linux/errno.ts';
 import {
-  addressText,
   addressValue,
   DEFAULT_ROUTE,
+  formatIpv4,
   hasCarrier,
   type Link,
   NetworkStack,
@@ -14,7 +14,7 @@ import {
 } from '../../linux/network-stack.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { UsageError } from '../options.ts';
-import { isBusybox, joined, type Program } from '../program.ts';
+import { isBusybox, joinLines, type Program } from '../program.ts';
 
 /**
  * A parsed `ip` command. In `ip route add default via 10.244.1.1`, `verb` is `add`, and `words` is what
@@ -48,11 +48,11 @@ export const ip: Program = async (process, args) => {
     ),
     words,
     brief: args.some((word) => word.startsWith('-br')),
-    mayChange: () => permit(process.user, 'sendmsg', 'NET_ADMIN'),
+    mayChange: () => checkSystemCall(process.user, 'sendmsg', 'NET_ADMIN'),
   };
   try {
     if (!subcommand) throw unsupported();
-    return await process.finish(joined(subcommand(request)));
+    return await process.finish(joinLines(subcommand(request)));
   } catch (error) {
     if (!(error instanceof Errno)) throw error;
     return process.fail(`${isBusybox(process) ? 'ip: ' : ''}RTNETLINK answers: ${error.message}`, 2);
@@ -137,8 +137,7 @@ function formatLinks(request: Request, withAddresses: boolean): string[] {
   });
 }
 
-const broadcastOf = (address: string): string =>
-  addressText(addressValue(address) | (rangeSize(address) - 1));
+const broadcastOf = (address: string): string => formatIpv4(addressValue(address) | (rangeSize(address) - 1));
 
 function runIpRoute(request: Request): string[] {
   const { stack, verb, words } = request;
@@ -203,7 +202,7 @@ export const ifconfig: Program = async (process, [name, state]) => {
       `Link encap:${isLoopback ? 'Local Loopback' : `Ethernet  HWaddr ${link.mac.toUpperCase()}`}  `,
       ...link.addresses.map(
         (address) =>
-          `inet addr:${withoutPrefix(address)}${isLoopback ? '' : `  Bcast:${broadcastOf(address)}`}  Mask:${addressText(-rangeSize(address))}`,
+          `inet addr:${withoutPrefix(address)}${isLoopback ? '' : `  Bcast:${broadcastOf(address)}`}  Mask:${formatIpv4(-rangeSize(address))}`,
       ),
       `${flags.filter(Boolean).join(' ')}  MTU:${isLoopback ? 65_536 : 1_500}  Metric:1`,
     ];

@@ -1,17 +1,17 @@
 /** Programs that ask the kernel for something that takes privileges. Source: busybox 1.37, util-linux 2.41. */
-import { permit } from '../../linux/credentials.ts';
+import { checkSystemCall } from '../../linux/credentials.ts';
 import { deviceFor } from '../../linux/devices.ts';
 import { Errno } from '../../linux/errno.ts';
 import { type Directory, directory, nodeAt } from '../../linux/files.ts';
-import { type Mount, opened } from '../../linux/mounts.ts';
+import { checkDeviceAccess, type Mount } from '../../linux/mounts.ts';
 import { leavesOf } from '../../linux/overlay.ts';
 import { readOptions, UsageError } from '../options.ts';
 import {
   cannot,
-  columns,
   forEachOperand,
+  formatColumns,
   isBusybox,
-  joined,
+  joinLines,
   type Program,
   reportErrno,
   userName,
@@ -32,7 +32,7 @@ export const hostname: Program = async (process, args) => {
   return reportErrno(
     process,
     () => {
-      permit(user, 'sethostname', 'SYS_ADMIN');
+      checkSystemCall(user, 'sethostname', 'SYS_ADMIN');
       group.uts.hostname = name;
     },
     ({ message }) =>
@@ -48,19 +48,19 @@ export const mount: Program = async (process, args) => {
   const { files } = process;
   const [source, target = source] = operands;
   if (source === undefined || target === undefined)
-    return process.finish(joined(files.mounts.map(mountLine)));
+    return process.finish(joinLines(files.mounts.map(mountLine)));
   const options = [...(flags.get('o')?.split(',') ?? []), ...flags.keys()];
   const readOnly = options.includes('ro') || flags.has('r');
   return reportErrno(
     process,
     () => {
-      permit(process.user, 'mount', 'SYS_ADMIN');
+      checkSystemCall(process.user, 'mount', 'SYS_ADMIN');
       const { path } = files.find(process.path(target));
       const disk = nodeAt(files.root, process.path(source));
       if (options.includes('remount')) files.remount(path, readOnly);
       else if (flags.get('t') === 'tmpfs') files.mount(path, directory([], 0o1777), readOnly, 'tmpfs');
       else if (disk?.kind === 'device' && disk.content)
-        files.mount(path, opened(disk, process.user).content as Directory, readOnly);
+        files.mount(path, checkDeviceAccess(disk, process.user).content as Directory, readOnly);
       else if (!disk && source.startsWith('/dev/')) throw new Errno('ENOENT');
       else throw new UsageError('on this page, use a disk, -t tmpfs or -o remount');
     },
@@ -76,7 +76,7 @@ export const umount: Program = (process, args) =>
     process,
     readOptions(args, 'lf').operands,
     (_, path) => {
-      permit(process.user, 'umount2', 'SYS_ADMIN');
+      checkSystemCall(process.user, 'umount2', 'SYS_ADMIN');
       process.files.unmount(path);
     },
     (operand, { message }) => `can't unmount ${operand}: ${message}`,
@@ -90,7 +90,7 @@ export const mknod: Program = (process, args) => {
   if (type !== 'b' && type !== 'c') throw new UsageError('on this page, use NAME b|c MAJOR MINOR');
   const { sim, files, nodeName } = process.group;
   return forEachOperand(process, [name], (_, path) => {
-    permit(process.user, 'mknodat', 'MKNOD');
+    checkSystemCall(process.user, 'mknodat', 'MKNOD');
     if (files.exists(path)) throw new Errno('EEXIST');
     const numbers = { major: Number(major), minor: Number(minor) };
     const device = deviceFor(sim, nodeName, { type, ...numbers, fileMode: 0o644, uid: 0, gid: 0 });
@@ -103,8 +103,8 @@ export const chroot: Program = async (process, [root = '/', ...command]) => {
   const status = await reportErrno(
     process,
     () => {
-      permit(process.user, 'chroot', 'SYS_CHROOT');
-      files = files.below(process.path(root));
+      checkSystemCall(process.user, 'chroot', 'SYS_CHROOT');
+      files = files.chroot(process.path(root));
     },
     ({ message }) => `${cannot(process)} change root directory to '${root}': ${message}`,
   );
@@ -143,7 +143,9 @@ export const unshare: Program = async (process, args) => {
   const status = await reportErrno(
     process,
     () =>
-      permit(user, 'unshare', cloneMask & CLONE_NEWUSER || !cloneMask ? undefined : 'SYS_ADMIN', [cloneMask]),
+      checkSystemCall(user, 'unshare', cloneMask & CLONE_NEWUSER || !cloneMask ? undefined : 'SYS_ADMIN', [
+        cloneMask,
+      ]),
     ({ message }) =>
       `${isBusybox(process) ? `unshare(0x${cloneMask.toString(16)})` : 'unshare failed'}: ${message}`,
   );
@@ -184,10 +186,10 @@ export const sysctl: Program = (process, args) => {
 export const dmesg: Program = async (process) => {
   const status = await reportErrno(
     process,
-    () => permit(process.user, 'syslog', 'SYSLOG'),
+    () => checkSystemCall(process.user, 'syslog', 'SYSLOG'),
     ({ message }) => `${isBusybox(process) ? 'klogctl' : 'read kernel buffer failed'}: ${message}`,
   );
-  if (status === 0) await process.print(joined(process.group.kernelLog));
+  if (status === 0) await process.print(joinLines(process.group.kernelLog));
   return status;
 };
 
@@ -207,5 +209,5 @@ export const lsns: Program = async (process, args) => {
         : [];
     }),
   );
-  return process.finish(columns([['NS', 'TYPE', 'NPROCS', 'PID', 'USER', 'COMMAND'], ...rows.sort()]));
+  return process.finish(formatColumns([['NS', 'TYPE', 'NPROCS', 'PID', 'USER', 'COMMAND'], ...rows.sort()]));
 };

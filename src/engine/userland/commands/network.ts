@@ -1,16 +1,16 @@
 /** Network clients: wget, curl, nc and ping. Source: busybox 1.37, curl 8.14. */
 
-import { piecesOf } from '../../api/client/open-body.ts';
+import { readChunks } from '../../api/client/open-body.ts';
 import { errnoOf } from '../../linux/errno.ts';
 import { ConnectionError, type HttpResponse } from '../../linux/network.ts';
 import { waitUntil } from '../../linux/open-requests.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { bind, openClientSocket, openPingSocket, serve } from '../../linux/sockets.ts';
 import type { Output, Wait } from '../../linux/streams.ts';
-import { type Options, optionOf, readOptions } from '../options.ts';
+import { optionOf, type ParsedOptions, readOptions } from '../options.ts';
 import { printf } from '../printf.ts';
-import { addressOf, type Program } from '../program.ts';
-import { parseUrl, type Target } from '../url.ts';
+import { type Program, resolveHost } from '../program.ts';
+import { type ParsedUrl, parseUrl } from '../url.ts';
 import { parseSeconds } from './dates.ts';
 
 interface Fetched {
@@ -42,7 +42,7 @@ class AnswerTimeout extends ConnectionError {
 }
 
 /** Sends an HTTP request. Rejects with a ConnectionError. */
-async function fetchUrl(process: LinuxProcess, target: Target, options: RequestOptions): Promise<Fetched> {
+async function fetchUrl(process: LinuxProcess, target: ParsedUrl, options: RequestOptions): Promise<Fetched> {
   const { host, port, path, secure } = target;
   const { network } = process;
   openClientSocket(process);
@@ -86,7 +86,7 @@ async function writeRest(
   const read = (): Promise<string | undefined> =>
     wait('more of the answer', (wake) => process.sim.spawn('response', () => open.read().then(wake)));
   try {
-    for await (const text of piecesOf(open, read)) {
+    for await (const text of readChunks(open, read)) {
       timeout.bytesReceived += text.length;
       await to.write(text, process.wait);
     }
@@ -100,7 +100,7 @@ const REDIRECTS_MAX = 20;
 /** Like `fetchUrl`, but follows redirects. */
 async function fetchWithRedirects(
   process: LinuxProcess,
-  target: Target,
+  target: ParsedUrl,
   options: RequestOptions,
   hops = 0,
 ): Promise<Fetched> {
@@ -134,32 +134,34 @@ export const wget: Program = async (process, args) => {
     });
     const { address, response } = fetched;
     if (!quiet)
-      await process.complain(`Connecting to ${target.host}:${target.port} (${address}:${target.port})`);
+      await process.printError(`Connecting to ${target.host}:${target.port} (${address}:${target.port})`);
     if (response.status >= 400) return fail(`server returned error: ${statusLine(response)}`);
     if (response.headers['Location']) return fail('too many redirections');
     if (flags.has('spider')) return quiet ? 0 : process.fail('remote file exists', 0);
     if (output === '-') {
-      if (!quiet) await process.complain('writing to stdout');
+      if (!quiet) await process.printError('writing to stdout');
       await process.print(response.body);
       await writeRest(process, fetched, process.output);
     } else {
       process.files.write(process.path(output), process.user, response.body);
-      if (!quiet) await process.complain(`saving to '${output}'`);
+      if (!quiet) await process.printError(`saving to '${output}'`);
       await writeRest(process, fetched, process.files.create(process.path(output), process.user, true));
     }
     if (quiet) return 0;
     const bar = '*'.repeat(32);
-    await process.complain(
+    await process.printError(
       `${output.padEnd(20)} 100% |${bar}| ${String(response.body.length).padStart(5)}  0:00:00 ETA`,
     );
-    await process.complain(output === '-' ? 'written to stdout' : `'${output}' saved`);
+    await process.printError(output === '-' ? 'written to stdout' : `'${output}' saved`);
     return 0;
   } catch (error) {
     if (!(error instanceof ConnectionError)) throw error;
     if (error.reason === 'unknown host') return fail(`bad address '${target.host}'`);
     if (error.reason === 'timeout') return fail('download timed out');
     if (error.reason === 'reset') return fail('error getting response');
-    return fail(`can't connect to remote host (${await addressOf(process, target.host)}): ${error.message}`);
+    return fail(
+      `can't connect to remote host (${await resolveHost(process, target.host)}): ${error.message}`,
+    );
   }
 };
 
@@ -202,7 +204,7 @@ export const curl: Program = async (process, args) => {
       timeoutSeconds,
       connectSeconds: Number(flags.get('connect-timeout')) || 135,
     });
-    if (isVerbose) await process.complain(formatVerboseLog(target, method, headers, fetched));
+    if (isVerbose) await process.printError(formatVerboseLog(target, method, headers, fetched));
     const { status } = fetched.response;
     if (status >= 400 && (flags.has('f') || flags.has('fail')))
       failure = [22, `The requested URL returned error: ${status}`];
@@ -210,11 +212,11 @@ export const curl: Program = async (process, args) => {
   } catch (error) {
     if (!(error instanceof ConnectionError)) throw error;
     failure = curlFailure(error, target, Math.floor((process.sim.now - began) / 1_000));
-    if (isVerbose) await process.complain(`* ${failure[1]}`);
+    if (isVerbose) await process.printError(`* ${failure[1]}`);
   }
   const [exitCode = 0, errorMessage = ''] = failure ?? [];
   const silent = (flags.has('s') || flags.has('silent')) && !flags.has('S') && !flags.has('show-error');
-  if (failure && !silent) await process.complain(`curl: (${exitCode}) ${errorMessage}`);
+  if (failure && !silent) await process.printError(`curl: (${exitCode}) ${errorMessage}`);
   const code = String(fetched?.response.status ?? '000');
   await writeOut(process, flags.get('w') ?? flags.get('write-out') ?? '', {
     content_type: fetched?.response.headers['Content-Type'] ?? '',
@@ -247,7 +249,7 @@ function writeOut(
 
 /** Formats the request and response headers as `curl -v` prints them. */
 function formatVerboseLog(
-  { host, port, path }: Target,
+  { host, port, path }: ParsedUrl,
   method: string,
   headers: RequestOptions['headers'],
   { address, response }: Fetched,
@@ -269,7 +271,7 @@ async function showResponse(
   process: LinuxProcess,
   fetched: Fetched,
   method: string,
-  flags: Options['flags'],
+  flags: ParsedOptions['flags'],
 ): Promise<void> {
   const { response } = fetched;
   const fields = Object.entries(response.headers).map(([name, value]) => `${name}: ${value}\r\n`);
@@ -283,7 +285,7 @@ async function showResponse(
   await writeRest(process, fetched, file ?? process.output);
 }
 
-function curlFailure(error: ConnectionError, { host, port }: Target, millis: number): [number, string] {
+function curlFailure(error: ConnectionError, { host, port }: ParsedUrl, millis: number): [number, string] {
   const { reason } = error;
   if (error instanceof AnswerTimeout)
     return [
@@ -339,19 +341,19 @@ export const nc: Program = async (process, args) => {
   if (flags.has('l'))
     return listen(process, Number(flags.get('p') ?? operands.at(-1) ?? 0), flags.get('s') ?? operands.at(-2));
   const [host = '', port = ''] = operands;
-  const address = await addressOf(process, host);
+  const address = await resolveHost(process, host);
   if (address === undefined) return process.fail(`nc: bad address '${host}'`);
   try {
     const wait = flags.has('w') ? waitUntil(process, Number(flags.get('w'))) : process.wait;
     const listener = await process.network.connect(address, Number(port), wait);
-    if (flags.has('v')) await process.complain(`${host} (${address}:${port}) open`);
+    if (flags.has('v')) await process.printError(`${host} (${address}:${port}) open`);
     if (flags.has('z')) return 0;
     for await (const line of process.lines()) await process.print(listener.text?.(line) ?? '');
     return 0;
   } catch (error) {
     if (!(error instanceof ConnectionError)) throw error;
     if (flags.has('v') || !flags.has('z'))
-      await process.complain(`nc: ${host} (${address}:${port}): ${error.message}`);
+      await process.printError(`nc: ${host} (${address}:${port}): ${error.message}`);
     return 1;
   }
 };
@@ -384,7 +386,7 @@ function routersTo({ network }: LinuxProcess, address: string): number {
 export const ping: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'c:w:W:i:q46');
   const [host = ''] = operands;
-  const address = await addressOf(process, host);
+  const address = await resolveHost(process, host);
   if (address === undefined) return process.fail(`ping: bad address '${host}'`);
   await process.print(`PING ${host} (${address}): 56 data bytes\n`);
   // The ping in the busybox image only knows raw sockets.

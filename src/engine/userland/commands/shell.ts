@@ -5,7 +5,7 @@ import { errnoOf } from '../../linux/errno.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { isBusybox, type Program, userName } from '../program.ts';
 import { builtins } from '../shell/builtins.ts';
-import { cannotOpen, cannotRun, optionMistake } from '../shell/complaints.ts';
+import { createExecErrorFormatter, findOptionError, reportUnreadableScript } from '../shell/complaints.ts';
 import { readCommandLine } from '../shell/parser.ts';
 import { Shell } from '../shell/shell.ts';
 import { Leave } from '../shell/state.ts';
@@ -21,15 +21,15 @@ export const shell: Program = async (process, args) => {
   const name = process.name.split('/').pop() ?? 'sh';
   const isCommand = options.some((option) => /^-.*c/.test(option));
   const dialect = dialectOf(process, name);
-  const usageError = optionMistake(dialect, args[end], isCommand && first === undefined);
+  const usageError = findOptionError(dialect, args[end], isCommand && first === undefined);
   if (usageError) return process.fail(`${process.name}: ${usageError}`, 2);
   let script = first;
   if (!isCommand && first !== undefined) {
     const error = errnoOf(() => (script = process.files.read(process.path(first), process.user)));
-    if (error) return cannotOpen(process, dialect, first, error.message);
+    if (error) return reportUnreadableScript(process, dialect, first, error.message);
   }
   const scriptName = (isCommand ? rest[0] : first) ?? process.name;
-  const runner = new Shell(process, scriptName, dialect, cannotRun(dialect, script));
+  const runner = new Shell(process, scriptName, dialect, createExecErrorFormatter(dialect, script));
   await builtins.set?.(runner, [...options, '--', ...rest.slice(Number(isCommand))]);
   if (script === undefined) return interact(process, runner, name);
   return runner.runScript(script, isCommand);

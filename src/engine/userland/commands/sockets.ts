@@ -2,7 +2,7 @@
 import { ANY_PORT } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { readOptions } from '../options.ts';
-import { columns, joined, type Program } from '../program.ts';
+import { formatColumns, joinLines, type Program } from '../program.ts';
 
 interface Socket {
   /** The local address and port, such as `0.0.0.0:80`. */
@@ -28,7 +28,7 @@ export const netstat: Program = (process, args) => {
     return `tcp        0      0 ${local.padEnd(23)} 0.0.0.0:*               LISTEN${last}`;
   });
   const titles = `Proto Recv-Q Send-Q Local Address           Foreign Address         State${withOwners ? '       PID/Program name' : ''}`;
-  return process.finish(joined(['Active Internet connections (only servers)', titles, ...rows]));
+  return process.finish(joinLines(['Active Internet connections (only servers)', titles, ...rows]));
 };
 
 export const ss: Program = (process, args) => {
@@ -48,5 +48,5 @@ export const ss: Program = (process, args) => {
   const titles = ['Netid', 'State', 'Recv-Q', 'Send-Q', 'Local Address:Port', 'Peer Address:Port', 'Process'];
   const table = has('H') ? rows : [titles, ...rows];
   // ss omits the Netid column if only one protocol was requested.
-  return process.finish(columns(tcp === udp ? table : table.map((row) => row.slice(1))));
+  return process.finish(formatColumns(tcp === udp ? table : table.map((row) => row.slice(1))));
 };

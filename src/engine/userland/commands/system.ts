@@ -1,17 +1,17 @@
 /** Programs about processes, users, time and the machine. Source: POSIX.1-2024, busybox 1.37. */
 
-import { permit } from '../../linux/credentials.ts';
+import { checkSystemCall } from '../../linux/credentials.ts';
 import { Errno } from '../../linux/errno.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { SERVER_STOP_SIGNALS, signalNames, signalNumber } from '../../linux/signals.ts';
-import { Collected } from '../../linux/streams.ts';
+import { StringOutput } from '../../linux/streams.ts';
 import { type Micros, micros } from '../../sim/time.ts';
 import { readOptions, UsageError } from '../options.ts';
 import {
   cannot,
   forEachOperand,
   isBusybox,
-  joined,
+  joinLines,
   type Program,
   reportErrno,
   userName,
@@ -22,7 +22,13 @@ export const date: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'uRId:r:s:');
   if (flags.has('s')) {
     const describeError = ({ message }: Errno): string => `${cannot(process)} set date: ${message}`;
-    if (await reportErrno(process, () => permit(process.user, 'clock_settime', 'SYS_TIME'), describeError))
+    if (
+      await reportErrno(
+        process,
+        () => checkSystemCall(process.user, 'clock_settime', 'SYS_TIME'),
+        describeError,
+      )
+    )
       return 1;
     throw new UsageError("the kernel would allow this, but this page's clock can't be set");
   }
@@ -58,7 +64,7 @@ export const env: Program = async (process, args) => {
     const [name = '', value = ''] = (rest.shift() as string).split(/=(.*)/s);
     environment.set(name, value);
   }
-  if (rest.length === 0) return process.finish(joined([...environment].map((pair) => pair.join('='))));
+  if (rest.length === 0) return process.finish(joinLines([...environment].map((pair) => pair.join('='))));
   process.environment.clear();
   for (const [name, value] of environment) process.environment.set(name, value);
   return process.exec(rest);
@@ -117,7 +123,7 @@ export const ps: Program = (process, args) => {
   const { group } = process;
   const all = [...group.processes.values()].sort((a, b) => a.seenBy(group).pid - b.seenBy(group).pid);
   const table = (header: string, row: (each: LinuxProcess) => string): Promise<number> =>
-    process.finish(joined([header, ...all.map(row)]));
+    process.finish(joinLines([header, ...all.map(row)]));
   const pid = (each: LinuxProcess, width: number): string => String(each.seenBy(group).pid).padStart(width);
   const user = (each: LinuxProcess): string => userName(each.seenBy(group).uid).padEnd(8);
   const terminal = (each: LinuxProcess): string => (each.terminal?.name ?? '?').padEnd(8);
@@ -161,7 +167,7 @@ export const kill: Program = async (process, args) => {
 function sendSignal({ group, user }: LinuxProcess, pid: number, signal: number): void {
   const target = group.processes.get(pid);
   if (!target) throw new Errno('ESRCH');
-  permit(user, 'kill', target.seenBy(group).uid === user.uid ? undefined : 'KILL');
+  checkSystemCall(user, 'kill', target.seenBy(group).uid === user.uid ? undefined : 'KILL');
   if (signal > 0 && (pid !== 1 || signal !== 9)) target.signal(signal);
 }
 
@@ -237,7 +243,7 @@ export const time: Program = async (process, args) => {
   const began = process.sim.now;
   const status = await process.fork({ argv: args }).run();
   const span = ((process.sim.now - began) / 1_000_000).toFixed(2);
-  await process.complain(`real\t0m ${span}s\nuser\t0m 0.00s\nsys\t0m 0.00s`);
+  await process.printError(`real\t0m ${span}s\nuser\t0m 0.00s\nsys\t0m 0.00s`);
   return status;
 };
 
@@ -258,7 +264,7 @@ export const watch: Program = async (process, args) => {
   const command = words.join(' ');
   if (!command) return process.fail('Usage: watch [-n SECONDS] COMMAND');
   for (;;) {
-    const frame = new Collected();
+    const frame = new StringOutput();
     await process.fork({ argv: ['sh', '-c', command], output: frame, errors: frame }).run();
     await process.print(`Every ${every.toFixed(1)}s: ${command}\n\n${frame.text}`);
     await process.sleep(Math.round(every * 1_000_000) as Micros);

@@ -3,7 +3,7 @@ import { packTar, type TarEntry, unpackTar } from '../../api/encoding/tar.ts';
 import { absolutePath, file, link, parentOf } from '../../linux/files.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { readOptions, UsageError } from '../options.ts';
-import { forEachOperand, isBusybox, joined, type Program, readAll } from '../program.ts';
+import { forEachOperand, isBusybox, joinLines, type Program, readAll } from '../program.ts';
 
 export const tar: Program = async (process, [first = '', ...rest]) => {
   const args = [first.startsWith('-') ? first : `-${first}`, ...rest];
@@ -26,7 +26,9 @@ export const tar: Program = async (process, [first = '', ...rest]) => {
     ({ name }) => operands.length === 0 || operands.some((operand) => `${name}/`.startsWith(`${operand}/`)),
   );
   if (flags.has('t') || flags.has('v'))
-    await process.print(joined(wanted.map(({ name, kind }) => (kind === 'directory' ? `${name}/` : name))));
+    await process.print(
+      joinLines(wanted.map(({ name, kind }) => (kind === 'directory' ? `${name}/` : name))),
+    );
   if (status !== 0 || !flags.has('x')) return finish(process, status);
   return finish(process, await extract(process, process.path(folder), wanted));
 };
@@ -50,7 +52,7 @@ async function create(
   };
   const busybox = isBusybox(process);
   if (names.some((name) => name.startsWith('/') && (!busybox || files.exists(name))))
-    await process.complain(
+    await process.printError(
       `tar: ${busybox ? "removing leading '/'" : "Removing leading `/'"} from member names`,
     );
   const status = await forEachOperand(

@@ -7,9 +7,9 @@ import { ZEROS } from '../../linux/files.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { chunksOf } from '../../linux/streams.ts';
 import { readOptions } from '../options.ts';
-import { forEachOperand, isBusybox, joined, linesOf, type Program, readAll } from '../program.ts';
+import { forEachOperand, isBusybox, joinLines, linesOf, type Program, readAll } from '../program.ts';
 import { classSource } from '../shell/patterns.ts';
-import { bytesOf, copy } from './bytes.ts';
+import { copy, parseByteSize } from './bytes.ts';
 
 /**
  * Creates a program that reads all of its input, and then prints what `body` returns. `letters` lists its
@@ -24,7 +24,7 @@ const createFilter =
   };
 
 const numbered = (lines: readonly string[]): string =>
-  joined(lines.map((line, index) => `${String(index + 1).padStart(6)}\t${line}`));
+  joinLines(lines.map((line, index) => `${String(index + 1).padStart(6)}\t${line}`));
 
 export const cat: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'nbeAETtuv');
@@ -51,7 +51,7 @@ export const head: Program = async (process, args) => {
       operands.length > 0 ? operands : ['-'],
       async (operand, path) => {
         const input = operand === '-' ? process.input : process.files.open(path, process.user);
-        await copy(process, input, process.output, bytesOf(bytes));
+        await copy(process, input, process.output, parseByteSize(bytes));
       },
       (operand, { code, message }) => {
         if (code !== 'ENOSPC') return `${operand}: ${message}`;
@@ -62,7 +62,7 @@ export const head: Program = async (process, args) => {
     );
   if (operands.length > 0) {
     const { text, status } = await readAll(process, operands);
-    return process.finish(joined(linesOf(text).slice(0, count)), status);
+    return process.finish(joinLines(linesOf(text).slice(0, count)), status);
   }
   for (let at = 0; at < count; at++) {
     const line = await process.input.line(process.wait);
@@ -85,12 +85,12 @@ export const tail: Program = async (process, args) => {
   if (flags.has('F') && operand !== undefined) {
     const path = process.path(operand);
     if (!process.files.exists(path))
-      await process.complain(`tail: can't open '${operand}': No such file or directory`);
+      await process.printError(`tail: can't open '${operand}': No such file or directory`);
     while (!process.files.exists(path)) await process.sleep('1s');
   }
   const { text, status } = await readAll(process, operands, true);
   const lines = lastLines(linesOf(text), flags.get('n') ?? '10');
-  await process.print(flags.has('c') ? text.slice(-Number(flags.get('c'))) : joined(lines));
+  await process.print(flags.has('c') ? text.slice(-Number(flags.get('c'))) : joinLines(lines));
   if (status === 0 && (flags.has('f') || flags.has('F')) && operand !== undefined)
     return follow(process, operand, text.length);
   return status;
@@ -134,7 +134,7 @@ export const cut: Program = createFilter('d:f:c:sb:', (lines, flags) => {
   const chosen = (_: string, index: number): boolean =>
     ranges.some(({ from, to }) => index + 1 >= from && index + 1 <= to);
   const delimiter = flags.get('d') ?? '\t';
-  return joined(
+  return joinLines(
     lines.map((line) => {
       if (!flags.has('f')) return [...line].filter(chosen).join('');
       return line.includes(delimiter) ? line.split(delimiter).filter(chosen).join(delimiter) : line;
@@ -151,7 +151,7 @@ export const sort: Program = createFilter('nruk:t:hV', (lines, flags) => {
     numeric ? (Number.parseFloat(a) || 0) - (Number.parseFloat(b) || 0) : Number(a > b) - Number(a < b);
   const sorted = lines.toSorted((a, b) => order(key(a), key(b)));
   if (flags.has('r')) sorted.reverse();
-  return joined(flags.has('u') ? [...new Set(sorted)] : sorted);
+  return joinLines(flags.has('u') ? [...new Set(sorted)] : sorted);
 });
 
 export const uniq: Program = createFilter('cdu', (lines, flags) => {
@@ -164,7 +164,7 @@ export const uniq: Program = createFilter('cdu', (lines, flags) => {
   const selected = groups.filter(
     ({ count }) => (!flags.has('d') || count > 1) && (!flags.has('u') || count === 1),
   );
-  return joined(
+  return joinLines(
     selected.map(({ line, count }) => (flags.has('c') ? `${String(count).padStart(7)} ${line}` : line)),
   );
 });
@@ -301,9 +301,9 @@ function firstOperand(args: readonly string[]): number {
   return args.length;
 }
 
-export const tac: Program = createFilter('', (lines) => joined(lines.reverse()));
+export const tac: Program = createFilter('', (lines) => joinLines(lines.reverse()));
 export const rev: Program = createFilter('', (lines) =>
-  joined(lines.map((line) => [...line].reverse().join(''))),
+  joinLines(lines.map((line) => [...line].reverse().join(''))),
 );
 export const nl: Program = createFilter('b:', numbered);
 

@@ -3,7 +3,7 @@
 import type { LinuxProcess } from '../../linux/process.ts';
 import { readOptions } from '../options.ts';
 import type { Program } from '../program.ts';
-import { bytesOf } from './bytes.ts';
+import { parseByteSize } from './bytes.ts';
 
 /**
  * A minimal `perl`. It prints a string literal, or runs `print bpi(2000)` from the Job example in the
@@ -47,7 +47,7 @@ export const stress: Program = async (process, args) => {
   process.group.cgroup.keepBusy(cores);
   try {
     const seconds = Number.parseInt(flags.get('timeout') ?? flags.get('t') ?? '0', 10);
-    return await holdMemory(process, workers * bytesOf(flags.get('vm-bytes') ?? '256M'), seconds);
+    return await holdMemory(process, workers * parseByteSize(flags.get('vm-bytes') ?? '256M'), seconds);
   } finally {
     process.group.cgroup.keepBusy(-cores);
   }

@@ -5,10 +5,10 @@
 import { ConnectionError } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { optionOf } from '../options.ts';
-import { addressOf, type Program } from '../program.ts';
+import { type Program, resolveHost } from '../program.ts';
 
 async function canConnect(process: LinuxProcess, host: string, port: number): Promise<boolean> {
-  const address = host === 'localhost' ? '127.0.0.1' : await addressOf(process, host);
+  const address = host === 'localhost' ? '127.0.0.1' : await resolveHost(process, host);
   if (address === undefined) return false;
   try {
     await process.network.connect(address, port, process.wait);

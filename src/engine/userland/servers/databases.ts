@@ -9,7 +9,7 @@ import { ConnectionError, type Listener } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { bind, serve } from '../../linux/sockets.ts';
 import { optionOf, readOptions } from '../options.ts';
-import { addressOf, linesOf, type Program } from '../program.ts';
+import { linesOf, type Program, resolveHost } from '../program.ts';
 import { noteMemoryNeeds } from './memory-needs.ts';
 import { noteReadOnlyFolders } from './written-folders.ts';
 
@@ -165,7 +165,7 @@ function runRedisCommand(keys: Map<string, string>, words: readonly string[]): s
 export const redisCli: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'h:p:a:n:');
   const host = flags.get('h') ?? '127.0.0.1';
-  const address = (await addressOf(process, host)) ?? '';
+  const address = (await resolveHost(process, host)) ?? '';
   const port = Number(flags.get('p') ?? REDIS_PORT);
   let server: Listener;
   try {

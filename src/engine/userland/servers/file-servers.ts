@@ -33,7 +33,7 @@ export const python: Program = async (process, all) => {
     const folder = process.path(flags.get('d') ?? flags.get('directory') ?? '.');
     bind(process, port, host);
     await process.print(`Serving HTTP on ${host} port ${port} (http://${host}:${port}/) ...\n`);
-    return serveFolder(process, { folder, host, port }, (line) => process.complain(line));
+    return serveFolder(process, { folder, host, port }, (line) => process.printError(line));
   }
   if (args[0] === '-c') {
     const text = /^\s*print\((["'])(.*)\1\);?\s*$/.exec(args[1] ?? '')?.[2];

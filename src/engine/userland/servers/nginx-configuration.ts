@@ -9,7 +9,7 @@ import {
   ConfigurationError,
   checkDirectives,
   type Directive,
-  named,
+  directivesNamed,
   valuesOf,
 } from './nginx-directives.ts';
 import { findUpstreams, type Upstream } from './nginx-proxy.ts';
@@ -41,11 +41,11 @@ export async function readConfiguration(
     const main = [...readCommandLine(process), ...readFile(process, path)];
     checkDirectives(process, main);
     if (!valuesOf(main, 'events')) throw new ConfigurationError('no "events" section in configuration');
-    const http = named(main, 'http')[0]?.block ?? [];
+    const http = directivesNamed(main, 'http')[0]?.block ?? [];
     return {
       main,
       http,
-      servers: named(http, 'server').flatMap(serversOf),
+      servers: directivesNamed(http, 'server').flatMap(serversOf),
       upstreams: await findUpstreams(process, http),
     };
   } catch (error) {
@@ -55,7 +55,7 @@ export async function readConfiguration(
 }
 
 function serversOf({ block = [] }: Directive): NginxServer[] {
-  const listens = named(block, 'listen').map(({ values }) => values);
+  const listens = directivesNamed(block, 'listen').map(({ values }) => values);
   return (listens.length > 0 ? listens : [['80']]).map(([address = '', ...parameters]) => {
     const [host, port] = hostAndPort(/(^|:)\d+$/.test(address) ? address : `${address}:80`);
     // Treat an IPv6-only socket as `::1`, because only the Pod's own programs can reach it.

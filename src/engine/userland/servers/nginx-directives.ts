@@ -67,11 +67,11 @@ const VARIABLE = /\$\{?(\w+)\}?/g;
 const KNOWN_VARIABLE =
   /^(args|host|hostname|http_\w+|proxy_add_x_forwarded_for|proxy_host|remote_addr|request_method|request_uri|scheme|server_addr|server_port|uri)$/;
 
-export const named = (block: readonly Directive[], wanted: string): Directive[] =>
+export const directivesNamed = (block: readonly Directive[], wanted: string): Directive[] =>
   block.filter(({ name }) => name === wanted);
 
 export const valuesOf = (block: readonly Directive[], wanted: string): readonly string[] | undefined =>
-  named(block, wanted)[0]?.values;
+  directivesNamed(block, wanted)[0]?.values;
 
 /** The files that these directives come from. */
 export const filesOf = (block: readonly Directive[]): string[] =>
@@ -79,7 +79,7 @@ export const filesOf = (block: readonly Directive[]): string[] =>
     ...new Set(block.flatMap(({ place, block = [] }) => [place.replace(/:\d+$/, ''), ...filesOf(block)])),
   ].filter((file) => file !== COMMAND_LINE);
 
-export const withVariables = (text: string, variables: Readonly<Record<string, string>>): string =>
+export const expandVariables = (text: string, variables: Readonly<Record<string, string>>): string =>
   text.replace(VARIABLE, (whole, name: string) =>
     KNOWN_VARIABLE.test(name) ? (variables[name] ?? '') : whole,
   );
@@ -130,11 +130,11 @@ function findDirectiveError(
   const wrongValue = findValueError(directive);
   if (wrongValue) return wrongValue;
   const isSame = (other: Directive): boolean => `${other.values}` === `${values}`;
-  if (name === 'location' && !/^[~@]/.test(first) && named(block, name).find(isSame) !== directive)
+  if (name === 'location' && !/^[~@]/.test(first) && directivesNamed(block, name).find(isSame) !== directive)
     return `duplicate location "${values.at(-1)}"`;
   if (
     [...singleValueDirectives, 'events', 'http', 'user'].includes(name) &&
-    named(block, name)[0] !== directive
+    directivesNamed(block, name)[0] !== directive
   )
     return `"${name}" directive is duplicate`;
   if (/^(daemon|gzip|sendfile|tcp_no.*)$/.test(name) && !/^(on|off)$/i.test(first))

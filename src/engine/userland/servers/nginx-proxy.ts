@@ -4,7 +4,7 @@ import { waitUntil } from '../../linux/open-requests.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import type { Wait } from '../../linux/streams.ts';
 import { parseUrl } from '../url.ts';
-import { ConfigurationError, type Directive, named } from './nginx-directives.ts';
+import { ConfigurationError, type Directive, directivesNamed } from './nginx-directives.ts';
 
 /** The servers behind a `proxy_pass`. `turn` is the round-robin counter. */
 export interface Upstream {
@@ -26,9 +26,13 @@ export async function findUpstreams(
     if (url.includes('$')) continue;
     if (!/^https?:\/\//.test(url)) throw new ConfigurationError(`invalid URL prefix in ${place}`);
     const target = parseUrl(url);
-    const group = named(http, 'upstream').find(({ values }) => values[0] === target.host)?.block;
+    const group = directivesNamed(http, 'upstream').find(({ values }) => values[0] === target.host)?.block;
     const members = group
-      ? named(group, 'server').map(({ values: [name = ''], place }) => ({ ...parseUrl(name), name, place }))
+      ? directivesNamed(group, 'server').map(({ values: [name = ''], place }) => ({
+          ...parseUrl(name),
+          name,
+          place,
+        }))
       : [{ ...target, name: target.host, place }];
     const servers = [];
     for (const { host, port, name, place } of members) {
@@ -58,7 +62,7 @@ export interface ProxiedRequest extends HttpRequest {
  * Tries the upstream's servers in turn, and returns the first response. If all fail, returns 502 or 504 with
  * a line for the error log.
  */
-export async function forward(
+export async function forwardToUpstream(
   { network, sim }: LinuxProcess,
   upstream: Upstream,
   { wait, connectSeconds, readSeconds, ...request }: ProxiedRequest,

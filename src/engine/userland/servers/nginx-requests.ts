@@ -11,8 +11,8 @@ import type { LinuxProcess } from '../../linux/process.ts';
 import type { Wait } from '../../linux/streams.ts';
 import { formatDate, parseSeconds } from '../commands/dates.ts';
 import type { NginxConfiguration, NginxServer } from './nginx-configuration.ts';
-import { type Directive, named, valuesOf, withVariables } from './nginx-directives.ts';
-import { forward } from './nginx-proxy.ts';
+import { type Directive, directivesNamed, expandVariables, valuesOf } from './nginx-directives.ts';
+import { forwardToUpstream } from './nginx-proxy.ts';
 import { workerUser } from './nginx-startup.ts';
 import { nginxVersion } from './nginx-version.ts';
 
@@ -63,7 +63,7 @@ export async function respond(exchange: Exchange): Promise<ServedRequest> {
   const added = scope
     .inherited('add_header')
     .filter(([, , always]) => always || status < 400)
-    .map(([name, value = '']) => [name, withVariables(value, scope.variables)]);
+    .map(([name, value = '']) => [name, expandVariables(value, scope.variables)]);
   const headers = {
     Server: versionOf(process),
     Date: formatDate(process.group.now, '%a, %d %b %Y %T GMT'),
@@ -144,14 +144,16 @@ function scopeOf(exchange: Exchange, target: string, uri: string): Scope {
     uri,
   };
   const inherited = (name: string): (readonly string[])[] =>
-    named(blocks.find((block) => valuesOf(block, name)) ?? [], name).map(({ values }) => values);
+    directivesNamed(blocks.find((block) => valuesOf(block, name)) ?? [], name).map(({ values }) => values);
   return { ...exchange, uri, location: locations[0], variables, inherited };
 }
 
 function serverFor(servers: readonly NginxServer[], host: string): NginxServer | undefined {
   const withName = (test: (name: string) => boolean): NginxServer | undefined =>
     servers.find(({ block }) =>
-      named(block, 'server_name').some(({ values }) => values.some((name) => test(name.toLowerCase()))),
+      directivesNamed(block, 'server_name').some(({ values }) =>
+        values.some((name) => test(name.toLowerCase())),
+      ),
     );
   return (
     withName((name) => name === host) ??
@@ -170,7 +172,7 @@ const pathOf = ({ values }: Directive): string => values.at(-1) ?? '/';
  * expression, then the longest prefix. With `^~`, that prefix beats regular expressions.
  */
 function locationsFor(block: readonly Directive[], uri: string): Directive[] {
-  const all = named(block, 'location');
+  const all = directivesNamed(block, 'location');
   const exact = all.find((each) => each.values[0] === '=' && pathOf(each) === uri);
   const [prefix] = all
     .filter((each) => !/^[=~]/.test(each.values[0] ?? '') && uri.startsWith(pathOf(each)))
@@ -189,7 +191,7 @@ function handleReturn(scope: Scope): LocationResponse | undefined {
   const [values] = scope.inherited('return');
   if (!values) return undefined;
   const [code, template] = /^\d+$/.test(values[0] ?? '') ? values : ['302', ...values];
-  const [status, text] = [Number(code), template && withVariables(template, scope.variables)];
+  const [status, text] = [Number(code), template && expandVariables(template, scope.variables)];
   if (status >= 300 && status < 400) return redirect(scope, status, text ?? '');
   if (text === undefined && status >= 400) return { status };
   return { status, body: text ?? '', headers: { 'Content-Type': defaultType(scope) } };
@@ -219,11 +221,11 @@ async function handleProxyPass(scope: Scope): Promise<LocationResponse | undefin
   const path = base === undefined ? request.path : base + request.path.slice(pathOf(location).length);
   const headers: Record<string, string> = { ...request.headers, host };
   for (const [name = '', value = ''] of inherited('proxy_set_header'))
-    headers[name.toLowerCase()] = withVariables(value, { ...scope.variables, proxy_host: host });
+    headers[name.toLowerCase()] = expandVariables(value, { ...scope.variables, proxy_host: host });
   const limit = (name: string): number =>
     parseSeconds(inherited(`proxy_${name}_timeout`)[0]?.[0] ?? '') ?? 60;
   const limits = { connectSeconds: limit('connect'), readSeconds: limit('read') };
-  return forward(process, upstream, { ...request, path, headers, wait, ...limits });
+  return forwardToUpstream(process, upstream, { ...request, path, headers, wait, ...limits });
 }
 
 function fileOf({ location, inherited }: Scope, uri: string): string {
@@ -236,7 +238,7 @@ function tryFiles(scope: Scope): LocationResponse | string | undefined {
   const { files } = scope.process;
   const tries = (
     scope.location ? valuesOf(scope.location.block ?? [], 'try_files') : scope.inherited('try_files')[0]
-  )?.map((each) => withVariables(each, scope.variables));
+  )?.map((each) => expandVariables(each, scope.variables));
   const fallback = tries?.pop();
   if (fallback === undefined) return undefined;
   const match = tries?.find((uri) => {

@@ -2,7 +2,7 @@
  * The steps that nginx takes before it can serve, such as binding ports. A step that fails returns nginx's
  * error message.
  */
-import { permit, superuser, type User } from '../../linux/credentials.ts';
+import { checkSystemCall, superuser, type User } from '../../linux/credentials.ts';
 import { errnoOf } from '../../linux/errno.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { bind } from '../../linux/sockets.ts';
@@ -17,28 +17,29 @@ function trySystemCall(call: string, body: () => void): string | undefined {
 }
 
 /** Validates nginx's arguments, which must all be options. Source: src/core/nginx.c, `ngx_get_options`. */
-export function commandLineMistake([first, ...rest]: readonly string[]): string | undefined {
+export function findCommandLineError([first, ...rest]: readonly string[]): string | undefined {
   if (first === undefined) return undefined;
   if (!first.startsWith('-')) return `invalid option: "${first}"`;
   const [, other] = /^-[?hvVtTq]*([^?hvVtTqpecgs])/s.exec(first) ?? [];
   if (other) return `invalid option: "${other}"`;
   const [, option] = /^-[?hvVtTq]*([pecgs])$/.exec(first) ?? [];
-  if (!option || rest.shift() !== undefined) return commandLineMistake(rest);
+  if (!option || rest.shift() !== undefined) return findCommandLineError(rest);
   const value = { p: 'directory name', e: 'file name', c: 'file name' }[option] ?? 'parameter';
   return `option "-${option}" requires ${value}`;
 }
 
-export const mainFile = ({ argv }: LinuxProcess): string => optionOf(argv, '-c') ?? '/etc/nginx/nginx.conf';
+export const mainConfigPath = ({ argv }: LinuxProcess): string =>
+  optionOf(argv, '-c') ?? '/etc/nginx/nginx.conf';
 
 /** The value of a directive in the main configuration file. */
-export function setting(process: LinuxProcess, name: string): string | undefined {
+export function readMainSetting(process: LinuxProcess, name: string): string | undefined {
   const { files } = process;
-  const path = mainFile(process);
+  const path = mainConfigPath(process);
   const text = files.exists(path) ? files.read(path, superuser).replaceAll(/#.*/g, '') : '';
   return new RegExp(`(?:^|[;{}])\\s*${name}\\s+"?([^\\s;"]+)`).exec(text)?.[1];
 }
 
-export const pidFile = (process: LinuxProcess): string => setting(process, 'pid') ?? '/run/nginx.pid';
+export const pidFile = (process: LinuxProcess): string => readMainSetting(process, 'pid') ?? '/run/nginx.pid';
 
 /** The user that the workers run as: `nginx` if the master is root, and otherwise the master's user. */
 export const workerUser = ({ user }: LinuxProcess): User =>
@@ -46,8 +47,8 @@ export const workerUser = ({ user }: LinuxProcess): User =>
 
 export const switchUser = ({ user }: LinuxProcess): string | undefined =>
   user.uid === 0
-    ? (trySystemCall(`setgid(${NGINX_ID})`, () => permit(user, 'setgid', 'SETGID')) ??
-      trySystemCall(`setuid(${NGINX_ID})`, () => permit(user, 'setuid', 'SETUID')))
+    ? (trySystemCall(`setgid(${NGINX_ID})`, () => checkSystemCall(user, 'setgid', 'SETGID')) ??
+      trySystemCall(`setuid(${NGINX_ID})`, () => checkSystemCall(user, 'setuid', 'SETUID')))
     : undefined;
 
 /** Makes the folders for temporary files, and hands them to the workers' user. */
@@ -55,7 +56,7 @@ export function makeFolders(process: LinuxProcess): string | undefined {
   const { user, files } = process;
   for (const name of ['client_body', 'proxy', 'fastcgi', 'uwsgi', 'scgi']) {
     const path =
-      setting(process, `${name}_temp_path`) ?? `/var/cache/nginx/${name.replace('_body', '')}_temp`;
+      readMainSetting(process, `${name}_temp_path`) ?? `/var/cache/nginx/${name.replace('_body', '')}_temp`;
     const why =
       trySystemCall(`mkdir() "${path}"`, () => files.makeDirectory(path, user, files.exists(path))) ??
       trySystemCall(`chown("${path}", ${NGINX_ID})`, () => {

@@ -7,7 +7,7 @@ import type { HttpRequest, HttpResponse } from '../../linux/network.ts';
 import { OpenRequests } from '../../linux/open-requests.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { SIGINT, SIGTERM, signalNames, signalNumber } from '../../linux/signals.ts';
-import { addressesOf } from '../../linux/sockets.ts';
+import { parseListenAddresses } from '../../linux/sockets.ts';
 import { seconds } from '../../sim/time.ts';
 import { formatDate, noteTimeZone, parseSeconds } from '../commands/dates.ts';
 import { daemonize, type Program } from '../program.ts';
@@ -17,35 +17,35 @@ import { filesOf, valuesOf } from './nginx-directives.ts';
 import { type Exchange, respond, versionOf } from './nginx-requests.ts';
 import {
   bindPorts,
-  commandLineMistake,
-  mainFile,
+  findCommandLineError,
+  mainConfigPath,
   makeFolders,
   pidFile,
-  setting,
+  readMainSetting,
   switchUser,
   workerUser,
   writePidFile,
 } from './nginx-startup.ts';
 
 export const nginx: Program = async (process, args) => {
-  const usageError = commandLineMistake(args);
+  const usageError = findCommandLineError(args);
   if (usageError) return process.fail(`nginx: ${usageError}`);
   if (args.includes('-v') || args.includes('-V')) {
-    await process.complain(`nginx version: ${versionOf(process)}`);
+    await process.printError(`nginx version: ${versionOf(process)}`);
     return 0;
   }
   const log = logOf(process);
-  const file = mainFile(process);
+  const file = mainConfigPath(process);
   noteTimeZone(process);
   const isTest = args.includes('-t') || args.includes('-T');
   const fail = async (text: string): Promise<number> => {
     await log('emerg', text);
-    await process.complain(`nginx: [emerg] ${text}`);
-    if (isTest) await process.complain(`nginx: configuration file ${file} test failed`);
+    await process.printError(`nginx: [emerg] ${text}`);
+    if (isTest) await process.printError(`nginx: configuration file ${file} test failed`);
     return 1;
   };
   if (args[0] === '-s') return sendToMaster(process, args[1] ?? '');
-  if (process.user.uid !== 0 && setting(process, 'user'))
+  if (process.user.uid !== 0 && readMainSetting(process, 'user'))
     await log(
       'warn',
       'the "user" directive makes sense only if the master process runs with super-user privileges, ignored in /etc/nginx/nginx.conf:2',
@@ -55,8 +55,8 @@ export const nginx: Program = async (process, args) => {
   const setupError = makeFolders(process) ?? (isTest ? writePidFile(process, true) : undefined);
   if (setupError) return fail(setupError);
   if (isTest) {
-    await process.complain(`nginx: the configuration file ${file} syntax is ok`);
-    await process.complain(`nginx: configuration file ${file} test is successful`);
+    await process.printError(`nginx: the configuration file ${file} syntax is ok`);
+    await process.printError(`nginx: configuration file ${file} test is successful`);
     const dump = (path: string): string =>
       `# configuration file ${path}:\n${process.files.read(path, process.user)}\n`;
     return process.finish(args.includes('-T') ? filesOf(configuration.main).map(dump).join('') : '');
@@ -85,7 +85,7 @@ type Log = (level: string, text: string, pid?: number) => Promise<void>;
 const logOf =
   (process: LinuxProcess): Log =>
   (level, text, pid = process.pid) =>
-    process.complain(`${formatDate(process.group.now, '%Y/%m/%d %T')} [${level}] ${pid}#${pid}: ${text}`);
+    process.printError(`${formatDate(process.group.now, '%Y/%m/%d %T')} [${level}] ${pid}#${pid}: ${text}`);
 
 async function sendToMaster(process: LinuxProcess, order: string): Promise<number> {
   const signal = signalNumber({ stop: 'TERM', quit: 'QUIT', reload: 'HUP', reopen: 'USR1' }[order] ?? '');
@@ -123,9 +123,14 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
   const listen = (): void => {
     for (const port of new Set(configuration.servers.map((server) => server.port))) {
       const servers = configuration.servers.filter((server) => server.port === port);
-      const addresses = addressesOf(servers.map(({ host }) => host || '*').join(), group.network.address);
+      const addresses = parseListenAddresses(
+        servers.map(({ host }) => host || '*').join(),
+        group.network.address,
+      );
       const tls = servers.some(({ parameters }) => parameters.includes('ssl'));
-      const http = requests.tie((request, wait) => handle({ process, configuration, port, request, wait }));
+      const http = requests.wrapHandler((request, wait) =>
+        handle({ process, configuration, port, request, wait }),
+      );
       listening.add(port);
       group.network.ports.set(port, {
         hostPid: process.hostPid,
@@ -156,10 +161,10 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
         // A graceful shutdown: nginx accepts no new connections, and answers the requests that it has.
         close();
         const limit = parseSeconds(valuesOf(configuration.main, 'worker_shutdown_timeout')?.[0] ?? '');
-        await requests.finish([SIGINT, SIGTERM], seconds(limit ?? 0));
+        await requests.drain([SIGINT, SIGTERM], seconds(limit ?? 0));
       }
       if (signal !== SIGHUP) return 0;
-      const next = await readConfiguration(process, mainFile(process));
+      const next = await readConfiguration(process, mainConfigPath(process));
       if (typeof next === 'string') await log('emerg', next);
       else {
         close();

@@ -32,7 +32,7 @@ interface Variables {
 const syntaxError = (): ExpansionError => new ExpansionError('arithmetic syntax error');
 
 /** Returns the value of an expression. Throws an ExpansionError with the shell's message. */
-export function evaluate(expression: string, variables: Variables): number {
+export function evaluateArithmetic(expression: string, variables: Variables): number {
   const tokens: string[] = [];
   for (let at = 0; expression.slice(at).trim() !== ''; at = TOKEN.lastIndex) {
     TOKEN.lastIndex = at;
@@ -133,7 +133,7 @@ class Expression {
       },
       set: this.#variables.set,
     };
-    return evaluate(text, others);
+    return evaluateArithmetic(text, others);
   }
 
   #expect(token: string): void {

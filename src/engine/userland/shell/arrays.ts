@@ -2,9 +2,9 @@
  * bash's arrays, which are stored among the shell's other variables. `a[1]` is the variable of that name, and `a[0]` is
  * `a` itself. An associative array also has the variable `a[]`.
  */
-import { evaluate } from './arithmetic.ts';
+import { evaluateArithmetic } from './arithmetic.ts';
 
-export interface Variables {
+export interface ShellVariables {
   /** The value of a variable or a special parameter. */
   get(name: string): string | undefined;
   set(name: string, value: string): void;
@@ -17,9 +17,10 @@ export interface Variables {
 export const elementName = (name: string, key: string | number): string =>
   String(key) === '0' ? name : `${name}[${key}]`;
 
-export const isAssociative = (shell: Variables, name: string): boolean => shell.variables.has(`${name}[]`);
+export const isAssociative = (shell: ShellVariables, name: string): boolean =>
+  shell.variables.has(`${name}[]`);
 
-export function keysOf(shell: Variables, name: string): string[] {
+export function keysOf(shell: ShellVariables, name: string): string[] {
   const keys = [...shell.variables.keys()]
     .filter((each) => each.startsWith(`${name}[`) && each !== `${name}[]`)
     .map((each) => each.slice(name.length + 1, -1));
@@ -28,10 +29,11 @@ export function keysOf(shell: Variables, name: string): string[] {
 }
 
 /** The index after the last element. */
-export const endOf = (shell: Variables, name: string): number => Number(keysOf(shell, name).at(-1) ?? -1) + 1;
+export const endOf = (shell: ShellVariables, name: string): number =>
+  Number(keysOf(shell, name).at(-1) ?? -1) + 1;
 
 /** The variable that `a`, `a[i + 1]` or `a[-1]` stands for. */
-export function variableOf(shell: Variables, reference: string): string {
+export function variableOf(shell: ShellVariables, reference: string): string {
   const [, name, subscript = ''] = /^(\w+)\[(.+)\]$/s.exec(reference) ?? [];
   if (name === undefined) return reference;
   if (isAssociative(shell, name)) return elementName(name, subscript);
@@ -40,14 +42,14 @@ export function variableOf(shell: Variables, reference: string): string {
 }
 
 /** The value of an arithmetic expression, which can use and change variables and elements. */
-export const calculate = (shell: Variables, expression: string): number =>
-  evaluate(expression, {
+export const calculate = (shell: ShellVariables, expression: string): number =>
+  evaluateArithmetic(expression, {
     get: (name) => shell.get(variableOf(shell, name)) ?? '',
     set: (name, value) => shell.set(variableOf(shell, name), value),
   });
 
 /** Replaces all elements of an array. */
-export function setArray(shell: Variables, name: string, values: readonly string[]): void {
+export function setArray(shell: ShellVariables, name: string, values: readonly string[]): void {
   const hasKeys = isAssociative(shell, name);
   shell.unset(name);
   if (hasKeys) shell.set(`${name}[]`, 'A');

@@ -1,10 +1,10 @@
 /** Performs shell assignments: `a=1`, and bash's `a+=1`, `a[1]=x` and `a=(x y)`. */
 import { elementName, endOf, isAssociative, setArray, variableOf } from './arrays.ts';
-import { expandText, expandWords, type Surroundings } from './expansion.ts';
+import { type ExpansionContext, expandText, expandWords } from './expansion.ts';
 import type { Assignment } from './syntax.ts';
 
 /** Performs an assignment, and returns the assigned value as text. For an array, that looks like `(x y)`. */
-export async function assign(assignment: Assignment, shell: Surroundings): Promise<string> {
+export async function assign(assignment: Assignment, shell: ExpansionContext): Promise<string> {
   const { name, index, appends, value, items } = assignment;
   if (items) return assignArray(assignment, shell);
   const variable = index ? variableOf(shell, `${name}[${await expandText(index, shell)}]`) : name;
@@ -13,7 +13,10 @@ export async function assign(assignment: Assignment, shell: Surroundings): Promi
   return text;
 }
 
-async function assignArray({ name, items = [], appends }: Assignment, shell: Surroundings): Promise<string> {
+async function assignArray(
+  { name, items = [], appends }: Assignment,
+  shell: ExpansionContext,
+): Promise<string> {
   const elements: { readonly key?: string; readonly text: string }[] = [];
   for (const item of items) {
     const [first] = item;

@@ -1,5 +1,5 @@
 /** Expands bash's `{a,b}` and `{1..5}` into several words. Source: the manual of bash, "Brace Expansion". */
-import { ExpansionError, type Part, type Word } from './syntax.ts';
+import { ExpansionError, type Word, type WordPart } from './syntax.ts';
 
 const WORDS_MAX = 100_000;
 /** The first pair of braces with a list or a sequence, and no other pair inside. */
@@ -13,14 +13,19 @@ const NESTED = /\{((?:[^{}]|\{[^{}]*\})*)\}/g;
 const PLACEHOLDER = /\0(\d+)\0/;
 
 export function expandBraces(word: Word): Word[] {
-  const isBare = (part: Part): part is Part & { kind: 'text' } => part.kind === 'text' && !part.quoted;
+  const isBare = (part: WordPart): part is WordPart & { kind: 'text' } =>
+    part.kind === 'text' && !part.quoted;
   const text = word.map((part, index) => (isBare(part) ? part.text : `\0${index}\0`)).join('');
   if (!BRACES.test(text)) return [word];
   return expandBracesInText(text).map((each) =>
     each
       .split(PLACEHOLDER)
-      .flatMap((piece, at): Part[] =>
-        at % 2 ? [word[Number(piece)] as Part] : piece ? [{ kind: 'text', text: piece, quoted: false }] : [],
+      .flatMap((piece, at): WordPart[] =>
+        at % 2
+          ? [word[Number(piece)] as WordPart]
+          : piece
+            ? [{ kind: 'text', text: piece, quoted: false }]
+            : [],
       ),
   );
 }

@@ -5,10 +5,10 @@ import { Errno, nodeAt } from '../../linux/files.ts';
 import { Interrupted } from '../../linux/process.ts';
 import { SIG_IGN, SIGTERM, signalNames, signalNumber } from '../../linux/signals.ts';
 import { kill } from '../commands/system.ts';
-import { type Options, readOptions, UsageError } from '../options.ts';
+import { type ParsedOptions, readOptions, UsageError } from '../options.ts';
 import { printf } from '../printf.ts';
 import { test } from '../test-expression.ts';
-import { unsimulated } from '../unsimulated.ts';
+import { describeUnsimulated } from '../unsimulated.ts';
 import { calculate, setArray, variableOf } from './arrays.ts';
 import { splitLine } from './read-fields.ts';
 import { Leave, type ShellState } from './state.ts';
@@ -81,7 +81,7 @@ export const builtins: Readonly<Record<string, Builtin>> = {
   alias: ({ process }, args) =>
     args.every((each) => each === 'k=kubectl')
       ? 0
-      : process.fail(`${unsimulated('alias')} k already means kubectl.`),
+      : process.fail(`${describeUnsimulated('alias')} k already means kubectl.`),
   umask: () => 0,
   jobs: () => 0,
   ulimit: () => 0,
@@ -130,7 +130,7 @@ function declare(shell: ShellState, args: readonly string[]): number | Promise<n
 function withOptions(
   name: string,
   letters: string,
-  run: (shell: ShellState, options: Options) => Promise<number>,
+  run: (shell: ShellState, options: ParsedOptions) => Promise<number>,
 ): Builtin {
   return async (shell, args) => {
     try {
@@ -190,7 +190,7 @@ async function source(shell: ShellState, [path = '']: readonly string[]): Promis
   return shell.evaluate(script);
 }
 
-async function read(shell: ShellState, { flags, operands }: Options): Promise<number> {
+async function read(shell: ShellState, { flags, operands }: ParsedOptions): Promise<number> {
   const { process } = shell;
   if (process.isTerminal(0)) await process.print(flags.get('p') ?? '');
   const typed = await process.input.line(process.wait);
@@ -204,7 +204,7 @@ async function read(shell: ShellState, { flags, operands }: Options): Promise<nu
   return Number(typed === undefined);
 }
 
-async function mapfile(shell: ShellState, { flags, operands }: Options): Promise<number> {
+async function mapfile(shell: ShellState, { flags, operands }: ParsedOptions): Promise<number> {
   const lines: string[] = [];
   for await (const line of shell.process.lines()) lines.push(flags.has('t') ? line : `${line}\n`);
   setArray(shell, operands[0] ?? 'MAPFILE', lines);
@@ -227,7 +227,7 @@ async function trap(shell: ShellState, args: readonly string[]): Promise<number>
       handlers.delete(number);
     } else {
       shell.traps.set(number, script);
-      handlers.set(number, script ? () => shell.trapped(number) : SIG_IGN);
+      handlers.set(number, script ? () => shell.queueTrap(number) : SIG_IGN);
     }
   }
   // bash handles SIGTERM if it has an EXIT trap to run. So SIGTERM then stops it even as PID 1, unlike other

@@ -7,7 +7,7 @@ import type { Dialect } from './syntax.ts';
  * Returns the shell's error message if its options are invalid, or if `-c` has no command.
  * @param next the first argument after the valid options, such as `-c echo hi` passed as a single argument
  */
-export function optionMistake(dialect: Dialect, next = '', lacksCommand = false): string | undefined {
+export function findOptionError(dialect: Dialect, next = '', lacksCommand = false): string | undefined {
   if (lacksCommand)
     return `${{ ash: '-c', bash: '-c: option', dash: '0: -c' }[dialect]} requires an argument`;
   const [, other] = /^-[a-z]*([^a-z-])/i.exec(next) ?? [];
@@ -15,7 +15,12 @@ export function optionMistake(dialect: Dialect, next = '', lacksCommand = false)
   return other && `${dialect === 'dash' ? '0: Illegal' : 'illegal'} option -${other}`;
 }
 
-export function cannotOpen(sh: LinuxProcess, dialect: Dialect, file: string, why: string): Promise<number> {
+export function reportUnreadableScript(
+  sh: LinuxProcess,
+  dialect: Dialect,
+  file: string,
+  why: string,
+): Promise<number> {
   const [short, path] = [why.replace(' or directory', ''), `/usr/bin/${file}`];
   if (dialect === 'ash') return sh.fail(`${sh.name}: can't open '${file}': ${why}`, 2);
   if (dialect === 'dash') return sh.fail(`${sh.name}: 0: cannot open ${file}: ${short}`, 2);
@@ -25,13 +30,13 @@ export function cannotOpen(sh: LinuxProcess, dialect: Dialect, file: string, why
   return sh.fail(`${sh.name}: ${file}: ${why}`, why.startsWith('No such') ? 127 : 126);
 }
 
-export type CannotRun = (program: string, error: Errno, isExec: boolean) => string;
+export type ExecErrorFormatter = (program: string, error: Errno, isExec: boolean) => string;
 
 /**
  * Creates the formatter for errors such as "command not found". Only a one-line script gets a line number,
  * because the parser doesn't count lines.
  */
-export function cannotRun(dialect: Dialect, script?: string): CannotRun {
+export function createExecErrorFormatter(dialect: Dialect, script?: string): ExecErrorFormatter {
   const line = script && /^.*\n?$/.test(script) ? { ash: '', bash: 'line 1: ', dash: '1: ' }[dialect] : '';
   return (program, { code, message }, isExec) => {
     const inBash = program.includes('/') ? message : 'command not found';

@@ -1,39 +1,39 @@
 /** Turns a shell's words into text: parameters, substitutions, fields, file names. Source: POSIX.1-2024, XCU 2.6. */
 import { absolutePath, nodeAt } from '../../linux/files.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
-import { calculate, elementName, keysOf, type Variables, variableOf } from './arrays.ts';
+import { calculate, elementName, keysOf, type ShellVariables, variableOf } from './arrays.ts';
 import { expandBraces } from './braces.ts';
 import {
   escapePattern,
+  escapeRegexSource,
+  globToRegexSource,
   hasWildcard,
   matchesPattern,
   namedClasses,
-  patternSource,
-  quoteSource,
   unescapePattern,
 } from './patterns.ts';
-import { type Command, type Dialect, ExpansionError, type Part, type Word } from './syntax.ts';
+import { type Dialect, ExpansionError, type ShellCommand, type Word, type WordPart } from './syntax.ts';
 
-type Parameter = Part & { readonly kind: 'parameter' };
+type Parameter = WordPart & { readonly kind: 'parameter' };
 
 /** The parts of the shell that word expansion uses. */
-export interface Surroundings extends Variables {
+export interface ExpansionContext extends ShellVariables {
   readonly dialect: Dialect;
   readonly positional: readonly string[];
   /** Runs the command in a `$(…)`, and returns its output. */
-  substitute(body: Command): Promise<string>;
+  substitute(body: ShellCommand): Promise<string>;
   readonly process: LinuxProcess;
   /** The options that `set` has turned on, such as `u`, which makes an unset variable an error. */
   readonly options: Set<string>;
 }
 
 /** Expands a word without splitting it into fields, as in assignments and redirections. */
-export async function expandText(word: Word, shell: Surroundings): Promise<string> {
+export async function expandText(word: Word, shell: ExpansionContext): Promise<string> {
   return unescapePattern(await expandPattern(word, shell));
 }
 
 /** Expands a word into a glob pattern, in which quoted characters are escaped. */
-export async function expandPattern(word: Word, shell: Surroundings): Promise<string> {
+export async function expandPattern(word: Word, shell: ExpansionContext): Promise<string> {
   let pattern = '';
   for (const [index, part] of word.entries()) {
     const value = await valueOfPart(index === 0 ? expandTilde(part, shell) : part, shell);
@@ -45,17 +45,17 @@ export async function expandPattern(word: Word, shell: Surroundings): Promise<st
 }
 
 /** Expands a word into the source of a regular expression, in which quoted characters are escaped. */
-export async function expandRegex(word: Word, shell: Surroundings): Promise<string> {
+export async function expandRegex(word: Word, shell: ExpansionContext): Promise<string> {
   let source = '';
   for (const part of word) {
     const text = [await valueOfPart(part, shell)].flat().join(' ');
-    source += part.quoted ? quoteSource(text) : namedClasses(text);
+    source += part.quoted ? escapeRegexSource(text) : namedClasses(text);
   }
   return source;
 }
 
 /** Expands words into a command's arguments, including braces, field splitting and globs. */
-export async function expandWords(words: readonly Word[], shell: Surroundings): Promise<string[]> {
+export async function expandWords(words: readonly Word[], shell: ExpansionContext): Promise<string[]> {
   const fields: string[] = [];
   for (const word of shell.dialect === 'bash' ? words.flatMap(expandBraces) : words)
     for (const field of await expandFields(word, shell))
@@ -64,7 +64,7 @@ export async function expandWords(words: readonly Word[], shell: Surroundings): 
 }
 
 /** Expands a word into fields, each a glob pattern. Unquoted values are split at the characters in `$IFS`. */
-async function expandFields(word: Word, shell: Surroundings): Promise<string[]> {
+async function expandFields(word: Word, shell: ExpansionContext): Promise<string[]> {
   const fields: string[] = [];
   let current: string | undefined;
   let hasEmptyList = false;
@@ -105,13 +105,13 @@ function splitFields(text: string, separators: string): string[] {
   return /^\s+$/.test(separators) ? text.split(new RegExp(`[${set}]+`)) : text.split(new RegExp(`[${set}]`));
 }
 
-const expandTilde = (part: Part, shell: Surroundings): Part =>
+const expandTilde = (part: WordPart, shell: ExpansionContext): WordPart =>
   part.kind === 'text' && !part.quoted && /^~(?=\/|$)/.test(part.text)
     ? { ...part, text: (shell.get('HOME') ?? '/root') + part.text.slice(1) }
     : part;
 
 /** Expands one part of a word. Returns a list for `"$@"` and `"${name[@]}"`. */
-async function valueOfPart(part: Part, shell: Surroundings): Promise<string | readonly string[]> {
+async function valueOfPart(part: WordPart, shell: ExpansionContext): Promise<string | readonly string[]> {
   switch (part.kind) {
     case 'text':
       return part.text;
@@ -126,7 +126,7 @@ async function valueOfPart(part: Part, shell: Surroundings): Promise<string | re
   }
 }
 
-async function parameterValue(part: Parameter, shell: Surroundings): Promise<string | readonly string[]> {
+async function parameterValue(part: Parameter, shell: ExpansionContext): Promise<string | readonly string[]> {
   const index = part.index && (await expandText(part.index, shell));
   const all = index ?? part.name;
   if (all === '@' || all === '*') {
@@ -146,7 +146,7 @@ async function parameterValue(part: Parameter, shell: Surroundings): Promise<str
  * Expands `$@` or `${name[@]}` into the positional parameters or the array's elements, and applies any
  * operator.
  */
-async function listValues(part: Parameter, shell: Surroundings): Promise<readonly string[]> {
+async function listValues(part: Parameter, shell: ExpansionContext): Promise<readonly string[]> {
   const { name, index, prefix, operator } = part;
   const keys = keysOf(shell, name);
   if (prefix === '!') return keys;
@@ -164,7 +164,7 @@ async function listValues(part: Parameter, shell: Surroundings): Promise<readonl
 }
 
 /** The start and the end of `${name:offset:length}`. Negative numbers count from the end. */
-async function rangeOf(part: Parameter, size: number, shell: Surroundings): Promise<[number, number]> {
+async function rangeOf(part: Parameter, size: number, shell: ExpansionContext): Promise<[number, number]> {
   const { word = [], second } = part;
   const offset = calculate(shell, await expandText(word, shell));
   const length = second ? calculate(shell, await expandText(second, shell)) : size;
@@ -177,7 +177,7 @@ async function applyOperator(
   name: string,
   value: string | undefined,
   part: Parameter,
-  shell: Surroundings,
+  shell: ExpansionContext,
 ): Promise<string> {
   const { operator, word = [], second = [] } = part;
   const text = value ?? '';
@@ -215,7 +215,7 @@ async function applyOperator(
  * the end.
  */
 function replaceMatches(value: string, operator: string, pattern: string, replacement: string): string {
-  const source = `${operator === '/#' ? '^' : ''}${patternSource(pattern)}${operator === '/%' ? '$' : ''}`;
+  const source = `${operator === '/#' ? '^' : ''}${globToRegexSource(pattern)}${operator === '/%' ? '$' : ''}`;
   return source ? value.replace(new RegExp(source, operator === '//' ? 'g' : ''), () => replacement) : value;
 }
 
@@ -240,7 +240,7 @@ function expandGlob(pattern: string, { files, cwd, user }: LinuxProcess): string
   let paths = [parts[0] === '' ? '/' : ''];
   for (const [index, part] of parts.entries()) {
     if (part === '') continue;
-    const source = new RegExp(`^${patternSource(part)}$`);
+    const source = new RegExp(`^${globToRegexSource(part)}$`);
     paths = paths.flatMap((before) => {
       const prefix = before === '' || before.endsWith('/') ? before : `${before}/`;
       if (!hasWildcard(part)) {

@@ -3,10 +3,14 @@
  * gets the container's stop signal. Source: dash 0.5.12 in Debian, bash 5.2 and busybox 1.35, tested as PID
  * 1.
  */
-import type { Command, Dialect, ListItem } from './syntax.ts';
+import type { Dialect, ListItem, ShellCommand } from './syntax.ts';
 
 /** The commands that replace the shell if they're reached, and if no trap is set. */
-export function lastCommands(text: string, script: Command, dialect: Dialect): readonly Command[] {
+export function findImplicitExecs(
+  text: string,
+  script: ShellCommand,
+  dialect: Dialect,
+): readonly ShellCommand[] {
   // Debian's dash always waits for its child.
   if (dialect === 'dash') return [];
   // A shell reads one line at a time, so it only knows that a line is the last if nothing follows it.
@@ -16,7 +20,7 @@ export function lastCommands(text: string, script: Command, dialect: Dialect): r
   return /[;\s]\}[;\s]*$/.test(body) ? [] : lastInBash(script);
 }
 
-function lastInAsh(command: Command | undefined): Command[] {
+function lastInAsh(command: ShellCommand | undefined): ShellCommand[] {
   switch (command?.kind) {
     case 'simple':
       return [command];
@@ -40,7 +44,7 @@ function lastInAsh(command: Command | undefined): Command[] {
  * Finds the command that bash would exec: a simple command that ends the last line, alone or after `;`, `&&`
  * or `||`.
  */
-function lastInBash(script: Command): Command[] {
+function lastInBash(script: ShellCommand): ShellCommand[] {
   const items: readonly ListItem[] =
     script.kind === 'list' ? script.items : [{ command: script, background: false }];
   const [last, before] = [items.at(-1), items.at(-2)];

@@ -1,10 +1,10 @@
 /** Reads a shell script: lists, pipelines, loops and the rest. Source: POSIX.1-2024, XCU 2.10. */
 import {
   type Assignment,
-  type Command,
   type Dialect,
   type ListItem,
   type Redirect,
+  type ShellCommand,
   ShellSyntaxError,
   type Word,
 } from './syntax.ts';
@@ -37,7 +37,7 @@ interface HereDocument {
 }
 
 /** Parses a whole script. Throws a ShellSyntaxError if it's invalid. */
-export function parseScript(text: string, dialect: Dialect): Command {
+export function parseScript(text: string, dialect: Dialect): ShellCommand {
   const reader = new WordReader(text, dialect, substitution);
   const parser = new Parser(reader);
   const script = parser.list();
@@ -48,7 +48,7 @@ export function parseScript(text: string, dialect: Dialect): Command {
 /** What a shell reads after one prompt. It takes several lines if it has a loop or a here-document, for example. */
 export interface CommandLine {
   /** The parsed command, or undefined if the line has a syntax error. */
-  readonly command: Command | undefined;
+  readonly command: ShellCommand | undefined;
   /** The line without a comment at its end. */
   readonly text: string;
   /** The remaining input after this command line. */
@@ -69,7 +69,7 @@ export function readCommandLine(text: string, dialect: Dialect): CommandLine | u
   }
 }
 
-const substitution = (reader: WordReader): Command => new Parser(reader).list();
+const substitution = (reader: WordReader): ShellCommand => new Parser(reader).list();
 
 class Parser {
   readonly #reader: WordReader;
@@ -90,7 +90,7 @@ class Parser {
   }
 
   /** Reads the commands of one line, and their here-documents. `end` is where their text ends. */
-  line(): { command: Command; end: number } {
+  line(): { command: ShellCommand; end: number } {
     const reader = this.#reader;
     const command = this.list(true);
     if (reader.next !== '\n') this.unexpected();
@@ -102,7 +102,7 @@ class Parser {
   }
 
   /** Parses a list of commands, and stops before the token that ends it, such as `fi` or `)`. */
-  list(isOneLine = false): Command {
+  list(isOneLine = false): ShellCommand {
     const items: ListItem[] = [];
     for (;;) {
       if (isOneLine) this.#skipBlanks();
@@ -126,7 +126,7 @@ class Parser {
     return ['then', 'elif', 'else', 'fi', 'do', 'done', 'esac', '}'].includes(this.#peekReserved());
   }
 
-  #andOr(): Command {
+  #andOr(): ShellCommand {
     let left = this.#pipeline();
     for (;;) {
       this.#skipBlanks();
@@ -137,7 +137,7 @@ class Parser {
     }
   }
 
-  #pipeline(): Command {
+  #pipeline(): ShellCommand {
     const negated = this.#peekReserved() === '!';
     if (negated) this.#expect('!');
     const stages = [this.#command()];
@@ -146,7 +146,7 @@ class Parser {
       if (this.#reader.next !== '|' || this.#reader.startsWith('||')) break;
       this.#reader.at++;
       if (this.#reader.match(/&/y))
-        stages.push({ kind: 'redirected', body: stages.pop() as Command, redirects: [errorsToOutput] });
+        stages.push({ kind: 'redirected', body: stages.pop() as ShellCommand, redirects: [errorsToOutput] });
       this.#skipNewlines();
       stages.push(this.#command());
     }
@@ -154,7 +154,7 @@ class Parser {
     return stages.length === 1 && only && !negated ? only : { kind: 'pipeline', stages, negated };
   }
 
-  #command(): Command {
+  #command(): ShellCommand {
     this.#skipBlanks();
     const compound = this.#compound();
     if (!compound) return this.#simple();
@@ -163,7 +163,7 @@ class Parser {
     return redirects.length > 0 ? { kind: 'redirected', body: compound, redirects } : compound;
   }
 
-  #compound(): Command | undefined {
+  #compound(): ShellCommand | undefined {
     const reader = this.#reader;
     if (reader.dialect === 'bash' && reader.startsWith('(('))
       return { kind: 'arithmetic', expression: reader.document(reader.arithmetic()) };
@@ -203,15 +203,15 @@ class Parser {
   }
 
   /** Parses the tests inside `[[ … ]]`, where `&&` binds more tightly than `||`. */
-  #tests(kind: 'and' | 'or' = 'or'): Command {
-    const operand = (): Command => (kind === 'or' ? this.#tests('and') : this.#test());
+  #tests(kind: 'and' | 'or' = 'or'): ShellCommand {
+    const operand = (): ShellCommand => (kind === 'or' ? this.#tests('and') : this.#test());
     let left = operand();
     for (this.#skipNewlines(); this.#reader.match(kind === 'or' ? /\|\|/y : /&&/y); this.#skipNewlines())
       left = { kind, left, right: operand() };
     return left;
   }
 
-  #test(): Command {
+  #test(): ShellCommand {
     const reader = this.#reader;
     this.#skipNewlines();
     if (reader.match(/!(?=[\s(])/y)) return { kind: 'pipeline', stages: [this.#test()], negated: true };
@@ -243,14 +243,14 @@ class Parser {
     return parts;
   }
 
-  #function(name: string): Command {
+  #function(name: string): ShellCommand {
     this.#skipBlanks();
     this.#reader.match(/\([ \t]*\)/y);
     this.#skipNewlines();
     return { kind: 'function', name, body: this.#command() };
   }
 
-  #if(): Command {
+  #if(): ShellCommand {
     const branch = (word: string) => ({ condition: this.#between(word, 'then'), body: this.list() });
     const branches = [branch('if')];
     while (this.#peekReserved() === 'elif') branches.push(branch('elif'));
@@ -260,14 +260,14 @@ class Parser {
     return { kind: 'if', branches };
   }
 
-  #loop(): Command {
+  #loop(): ShellCommand {
     const until = this.#peekReserved() === 'until';
     this.#expect(until ? 'until' : 'while');
     const condition = this.list();
     return { kind: 'loop', until, condition, body: this.#between('do', 'done') };
   }
 
-  #for(): Command {
+  #for(): ShellCommand {
     this.#expect('for');
     this.#skipBlanks();
     if (this.#reader.dialect === 'bash' && this.#reader.startsWith('((')) return this.#countingFor();
@@ -286,27 +286,33 @@ class Parser {
   }
 
   /** Parses a C-style loop, such as `for ((i = 0; i < 3; i++))`. */
-  #countingFor(): Command {
+  #countingFor(): ShellCommand {
     const reader = this.#reader;
     const [start, condition, step] = reader
       .arithmetic()
       .split(';')
-      .map((text): Command => ({ kind: 'arithmetic', expression: reader.document(text.trim() || '1') }));
+      .map((text): ShellCommand => ({ kind: 'arithmetic', expression: reader.document(text.trim() || '1') }));
     if (!start || !condition || !step) this.unexpected();
     reader.match(/[ \t]*;/y);
-    const loop: Command = { kind: 'loop', until: false, condition, step, body: this.#between('do', 'done') };
+    const loop: ShellCommand = {
+      kind: 'loop',
+      until: false,
+      condition,
+      step,
+      body: this.#between('do', 'done'),
+    };
     // `((i = 0))` has exit status 1. Negating it with `!` exempts it from `set -e`.
-    const first: Command = { kind: 'pipeline', stages: [start], negated: true };
+    const first: ShellCommand = { kind: 'pipeline', stages: [start], negated: true };
     return { kind: 'list', items: [first, loop].map((command) => ({ command, background: false })) };
   }
 
-  #case(): Command {
+  #case(): ShellCommand {
     this.#expect('case');
     this.#skipBlanks();
     const word = this.#reader.word();
     this.#skipNewlines();
     this.#expect('in');
-    const clauses: { patterns: Word[]; body: Command }[] = [];
+    const clauses: { patterns: Word[]; body: ShellCommand }[] = [];
     for (this.#skipNewlines(); this.#peekReserved() !== 'esac'; this.#skipNewlines()) {
       if (this.#reader.next === '(') this.#reader.at++;
       const patterns: Word[] = [];
@@ -323,14 +329,14 @@ class Parser {
     return { kind: 'case', word, clauses };
   }
 
-  #between(begin: string, end: string): Command {
+  #between(begin: string, end: string): ShellCommand {
     this.#expect(begin);
     const body = this.list();
     this.#expect(end);
     return body;
   }
 
-  #simple(): Command {
+  #simple(): ShellCommand {
     const assignments: Assignment[] = [];
     const words: Word[] = [];
     const redirects: Redirect[] = [];

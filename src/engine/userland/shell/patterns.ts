@@ -11,22 +11,22 @@ export const unescapePattern = (pattern: string): string => pattern.replaceAll(/
  * Converts a glob pattern to the source of a regular expression. `any` is the character class that `*` and
  * `?` match.
  */
-export function patternSource(pattern: string, any = '[\\s\\S]'): string {
+export function globToRegexSource(pattern: string, any = '[\\s\\S]'): string {
   return pattern.replaceAll(
     /\\([\s\S])|\[([!^]?)(\]?(?:\[:\w+:\]|[^\]])*)\]|([\s\S])/g,
     (_, escaped, not, set, plain) => {
-      if (escaped !== undefined) return quoteSource(escaped);
+      if (escaped !== undefined) return escapeRegexSource(escaped);
       if (set !== undefined) return `[${not ? '^' : ''}${classSource(set)}]`;
       if (plain === '*') return `${any}*`;
-      return plain === '?' ? any : quoteSource(plain);
+      return plain === '?' ? any : escapeRegexSource(plain);
     },
   );
 }
 
 export const matchesPattern = (pattern: string, text: string): boolean =>
-  new RegExp(`^${patternSource(pattern)}$`).test(text);
+  new RegExp(`^${globToRegexSource(pattern)}$`).test(text);
 
-export const quoteSource = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
+export const escapeRegexSource = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 
 /** Converts the inside of a POSIX bracket expression, such as `[:digit:]_`, to JavaScript's syntax. */
 export const classSource = (set: string): string =>
@@ -45,7 +45,7 @@ export const namedClasses = (source: string): string =>
     .replaceAll('[:punct:]', '!-\\/:-@\\[-`{-~');
 
 /** Translates a POSIX regular expression. Unless it's `extended`, groups and repetitions need a backslash. */
-export function expressionSource(pattern: string, extended: boolean): string {
+export function posixToRegexSource(pattern: string, extended: boolean): string {
   const source = pattern.replaceAll(
     /\\[\s\S]|\[(\^?)(\]?(?:\[:\w+:\]|[^\]])*)\]/g,
     (escaped, not: string, set?: string) => (set === undefined ? escaped : `[${not}${classSource(set)}]`),

@@ -6,26 +6,32 @@
 import { Errno } from '../../linux/files.ts';
 import type { LinuxProcess, ProcessOptions } from '../../linux/process.ts';
 import { signalNames } from '../../linux/signals.ts';
-import { Collected, LineReader, Pipe, TextInput } from '../../linux/streams.ts';
+import { LineReader, Pipe, StringOutput, TextInput } from '../../linux/streams.ts';
 import { NotExecutable } from '../program.ts';
 import { calculate } from './arrays.ts';
 import { assign } from './assignments.ts';
 import { builtins } from './builtins.ts';
-import { type CannotRun, cannotRun } from './complaints.ts';
+import { createExecErrorFormatter, type ExecErrorFormatter } from './complaints.ts';
 import { runTest } from './conditions.ts';
 import { expandPattern, expandText, expandWords } from './expansion.ts';
-import { lastCommands } from './last-commands.ts';
+import { findImplicitExecs } from './last-commands.ts';
 import { parseScript } from './parser.ts';
 import { matchesPattern } from './patterns.ts';
 import { type Job, Leave, type ShellState } from './state.ts';
-import { type Command, type Dialect, ExpansionError, type Redirect, ShellSyntaxError } from './syntax.ts';
+import {
+  type Dialect,
+  ExpansionError,
+  type Redirect,
+  type ShellCommand,
+  ShellSyntaxError,
+} from './syntax.ts';
 
 type Descriptors = Pick<ProcessOptions, 'input' | 'output'>;
 
 export class Shell implements ShellState {
   readonly process: LinuxProcess;
   readonly dialect: Dialect;
-  readonly functions: Map<string, Command> = new Map();
+  readonly functions: Map<string, ShellCommand> = new Map();
   /** The scripts set with `trap`, keyed by signal number. 0 stands for EXIT. */
   readonly traps: Map<number, string> = new Map();
   readonly jobs: Job[] = [];
@@ -40,12 +46,12 @@ export class Shell implements ShellState {
    */
   #substitutionStatus = 0;
   readonly #name: string;
-  readonly #formatExecError: CannotRun;
+  readonly #formatExecError: ExecErrorFormatter;
   readonly #pendingTraps: string[] = [];
   /** Callbacks that restore the variables shadowed by the current function's locals. */
   #locals: (() => void)[] | undefined;
   /** The final commands of `sh -c`, which run with an implicit `exec`. */
-  #implicitExecs: readonly Command[] = [];
+  #implicitExecs: readonly ShellCommand[] = [];
   /** The nesting depth of conditions, such as the test of an `if`. Inside one, `set -e` doesn't apply. */
   #inCondition = 0;
   /** How many calls of functions are in progress. */
@@ -55,7 +61,7 @@ export class Shell implements ShellState {
     process: LinuxProcess,
     name: string,
     dialect: Dialect = 'bash',
-    formatExecError: CannotRun = cannotRun('ash'),
+    formatExecError: ExecErrorFormatter = createExecErrorFormatter('ash'),
   ) {
     this.process = process;
     this.dialect = dialect;
@@ -123,17 +129,17 @@ export class Shell implements ShellState {
   async evaluate(text: string, isCommandLine = false): Promise<number> {
     try {
       const script = parseScript(text, this.dialect);
-      if (isCommandLine) this.#implicitExecs = lastCommands(text, script, this.dialect);
+      if (isCommandLine) this.#implicitExecs = findImplicitExecs(text, script, this.dialect);
       return await this.run(script);
     } catch (error) {
       if (!(error instanceof ShellSyntaxError)) throw error;
-      await this.process.complain(`${this.#name}: ${error.message}`);
+      await this.process.printError(`${this.#name}: ${error.message}`);
       throw new Leave('mistake', 2);
     }
   }
 
-  async substitute(body: Command): Promise<string> {
-    const output = new Collected();
+  async substitute(body: ShellCommand): Promise<string> {
+    const output = new StringOutput();
     const write = (text: string): void => {
       // Count large output twice toward memory use, because a real shell holds two copies while reading it.
       if (text.length >= LARGE_TEXT_LENGTH) this.process.allocate(2 * text.length);
@@ -142,7 +148,7 @@ export class Shell implements ShellState {
     // `$(<file)` is short for `$(cat <file)`.
     const isFile =
       this.dialect === 'bash' && body.kind === 'simple' && body.words.length + body.assignments.length === 0;
-    const command: Command = isFile
+    const command: ShellCommand = isFile
       ? { ...body, words: [[{ kind: 'text', text: 'cat', quoted: false }]] }
       : body;
     const shell = this.#clone({ output: { write } });
@@ -152,12 +158,12 @@ export class Shell implements ShellState {
     return output.text;
   }
 
-  async run(command: Command): Promise<number> {
+  async run(command: ShellCommand): Promise<number> {
     try {
       this.status = await this.#run(command);
     } catch (error) {
       if (!(error instanceof ExpansionError)) throw error;
-      await this.process.complain(`${this.#name}: ${error.message}`);
+      await this.process.printError(`${this.#name}: ${error.message}`);
       throw new Leave('mistake', 2);
     }
     const canFail = command.kind === 'pipeline' ? !command.negated : CAN_FAIL.includes(command.kind);
@@ -166,7 +172,7 @@ export class Shell implements ShellState {
     return this.status;
   }
 
-  async #run(command: Command): Promise<number> {
+  async #run(command: ShellCommand): Promise<number> {
     await this.#runTraps();
     switch (command.kind) {
       case 'simple':
@@ -224,7 +230,7 @@ export class Shell implements ShellState {
   }
 
   /** Queues the trap for a signal. The trap runs when the current command has ended. */
-  trapped(signal: number): void {
+  queueTrap(signal: number): void {
     const script = this.traps.get(signal);
     if (script) this.#pendingTraps.push(script);
     if (this.process.trap !== 'running') this.process.trap = 'waiting';
@@ -238,7 +244,7 @@ export class Shell implements ShellState {
     this.traps.delete(0);
     const shell = this.#clone({});
     process.sim.spawn(`process ${shell.process.pid} of ${process.group.hostname}`, async () => {
-      await shell.process.runAlone(() => shell.runScript(script));
+      await shell.process.runDetached(() => shell.runScript(script));
       process.die(signal);
     });
   }
@@ -253,7 +259,7 @@ export class Shell implements ShellState {
     }
   }
 
-  async #condition(command: Command): Promise<number> {
+  async #condition(command: ShellCommand): Promise<number> {
     this.#inCondition++;
     try {
       return await this.run(command);
@@ -262,7 +268,7 @@ export class Shell implements ShellState {
     }
   }
 
-  async #case({ word, clauses }: Command & { readonly kind: 'case' }): Promise<number> {
+  async #case({ word, clauses }: ShellCommand & { readonly kind: 'case' }): Promise<number> {
     const text = await expandText(word, this);
     for (const { patterns, body } of clauses)
       for (const pattern of patterns)
@@ -271,7 +277,7 @@ export class Shell implements ShellState {
   }
 
   /** Runs `body` while `next` returns true, and handles `break` and `continue`. */
-  async #loop(body: Command, next: () => Promise<boolean>): Promise<number> {
+  async #loop(body: ShellCommand, next: () => Promise<boolean>): Promise<number> {
     const { sim } = this.process;
     let status = 0;
     for (let idleTurns = 0, began = sim.now; await next(); began = sim.now) {
@@ -290,7 +296,7 @@ export class Shell implements ShellState {
     return status;
   }
 
-  async #simple(command: Command & { readonly kind: 'simple' }): Promise<number> {
+  async #simple(command: ShellCommand & { readonly kind: 'simple' }): Promise<number> {
     const { assignments, words, redirects, arrays } = command;
     this.#substitutionStatus = 0;
     const argv = await expandWords(words, this);
@@ -301,7 +307,7 @@ export class Shell implements ShellState {
       values.push([each.name, value]);
     }
     if (this.options.has('x'))
-      await this.process.complain(`+ ${[...values.map((pair) => pair.join('=')), ...argv].join(' ')}`);
+      await this.process.printError(`+ ${[...values.map((pair) => pair.join('=')), ...argv].join(' ')}`);
     if (name === undefined) return this.#redirected(redirects, async () => this.#substitutionStatus);
     const isLast = this.#replacesShell(command);
     const status = await this.#redirected(redirects, () => this.#call(argv, values, isLast));
@@ -313,7 +319,7 @@ export class Shell implements ShellState {
    * Whether the command runs with an implicit `exec`. Any trap prevents that, unless it only ignores a
    * signal.
    */
-  #replacesShell(command: Command): boolean {
+  #replacesShell(command: ShellCommand): boolean {
     return this.#implicitExecs.includes(command) && [...this.traps.values()].every((script) => script === '');
   }
 
@@ -341,7 +347,7 @@ export class Shell implements ShellState {
     });
     const status = await this.runProgram(child);
     const signalMessage = signalMessages[signalNames[(child.killedBy ?? 0) - 1] ?? ''];
-    if (signalMessage) await this.process.complain(signalMessage);
+    if (signalMessage) await this.process.printError(signalMessage);
     return status;
   }
 
@@ -355,12 +361,12 @@ export class Shell implements ShellState {
       return await body();
     } catch (error) {
       if (!(error instanceof NotExecutable)) throw error;
-      await this.process.complain(`${this.#name}: ${this.#formatExecError(process.name, error, isExec)}`);
+      await this.process.printError(`${this.#name}: ${this.#formatExecError(process.name, error, isExec)}`);
       return error.code === 'ENOENT' ? 127 : 126;
     }
   }
 
-  async #function(body: Command, args: readonly string[]): Promise<number> {
+  async #function(body: ShellCommand, args: readonly string[]): Promise<number> {
     const [positional, locals] = [this.positional, this.#locals];
     this.#locals = [];
     this.positional = args;
@@ -381,8 +387,8 @@ export class Shell implements ShellState {
     }
   }
 
-  async #pipeline(stages: readonly Command[], negated: boolean): Promise<number> {
-    const last = stages.at(-1) as Command;
+  async #pipeline(stages: readonly ShellCommand[], negated: boolean): Promise<number> {
+    const last = stages.at(-1) as ShellCommand;
     if (stages.length === 1) return Number((await this.#condition(last)) === 0);
     let input: Pipe | undefined;
     const jobs: Job[] = [];
@@ -400,17 +406,21 @@ export class Shell implements ShellState {
     return negated ? Number(status === 0) : status;
   }
 
-  #background(command: Command): void {
+  #background(command: ShellCommand): void {
     this.jobs.push(this.#spawn(command, { input: new TextInput('') }, []));
     this.status = 0;
   }
 
   /** Runs a command concurrently in a subshell, and closes its pipes when it ends. */
-  #spawn(command: Command, descriptors: Descriptors, [input, output]: readonly (Pipe | undefined)[]): Job {
+  #spawn(
+    command: ShellCommand,
+    descriptors: Descriptors,
+    [input, output]: readonly (Pipe | undefined)[],
+  ): Job {
     const shell = this.#clone(descriptors);
     const job: Job = { process: shell.process, status: undefined, ended: [] };
     this.process.sim.spawn(`process ${shell.process.pid} of ${this.process.group.hostname}`, async () => {
-      job.status = await shell.process.runAlone(() => runUntilExit(() => shell.run(command)));
+      job.status = await shell.process.runDetached(() => runUntilExit(() => shell.run(command)));
       input?.endReading();
       output?.endWriting();
       for (const listener of job.ended.splice(0)) listener();
@@ -436,7 +446,7 @@ export class Shell implements ShellState {
     return shell;
   }
 
-  #runToEnd(command: Command): Promise<number> {
+  #runToEnd(command: ShellCommand): Promise<number> {
     return this.process.run(() => runUntilExit(() => this.run(command)));
   }
 
@@ -501,7 +511,7 @@ async function runUntilExit(body: () => Promise<number>): Promise<number> {
 }
 
 /** The kinds of command, besides pipelines, whose failure ends the shell under `set -e`. */
-const CAN_FAIL: readonly Command['kind'][] = ['simple', 'subshell', 'conditional', 'arithmetic'];
+const CAN_FAIL: readonly ShellCommand['kind'][] = ['simple', 'subshell', 'conditional', 'arithmetic'];
 
 const CALLS_MAX = 1_000;
 const SIGSEGV = 11;

@@ -1,7 +1,7 @@
 /** The shell's state and operations that built-in commands can use. */
 import type { LinuxProcess } from '../../linux/process.ts';
-import type { Surroundings } from './expansion.ts';
-import type { Command } from './syntax.ts';
+import type { ExpansionContext } from './expansion.ts';
+import type { ShellCommand } from './syntax.ts';
 
 /** Thrown to unwind the interpreter for `exit`, `return`, `break`, `continue` or a fatal error. */
 export class Leave extends Error {
@@ -31,8 +31,8 @@ export interface Job {
   readonly ended: (() => void)[];
 }
 
-export interface ShellState extends Surroundings {
-  readonly functions: Map<string, Command>;
+export interface ShellState extends ExpansionContext {
+  readonly functions: Map<string, ShellCommand>;
   /** The scripts set with `trap`, keyed by signal number. 0 stands for EXIT. */
   readonly traps: Map<number, string>;
   readonly jobs: Job[];
@@ -47,7 +47,7 @@ export interface ShellState extends Surroundings {
   runProgram(process: LinuxProcess): Promise<number>;
   waitFor(job: Job): Promise<number>;
   /** Queues the trap for a signal. The trap runs when the current command has ended. */
-  trapped(signal: number): void;
+  queueTrap(signal: number): void;
   /** Runs the trap for EXIT right away, and ends the shell as this signal would. */
   exitOn(signal: number): void;
 }

@@ -6,7 +6,7 @@
  */
 export type Dialect = 'bash' | 'ash' | 'dash';
 
-export type Part =
+export type WordPart =
   | { readonly kind: 'text'; readonly text: string; readonly quoted: boolean }
   /** `$name`, or `${name:-word}` with its operator and word. */
   | {
@@ -24,10 +24,10 @@ export type Part =
     }
   /** `name=value` after `export`. The value stays one word. */
   | { readonly kind: 'assignment'; readonly name: string; readonly value: Word; readonly quoted: true }
-  | { readonly kind: 'command'; readonly body: Command; readonly quoted: boolean }
+  | { readonly kind: 'command'; readonly body: ShellCommand; readonly quoted: boolean }
   | { readonly kind: 'arithmetic'; readonly expression: Word; readonly quoted: boolean };
 
-export type Word = readonly Part[];
+export type Word = readonly WordPart[];
 
 export interface Redirect {
   readonly descriptor: number;
@@ -56,12 +56,12 @@ export interface Test {
 }
 
 export interface ListItem {
-  readonly command: Command;
+  readonly command: ShellCommand;
   readonly background: boolean;
   readonly endsLine?: boolean;
 }
 
-export type Command =
+export type ShellCommand =
   | {
       readonly kind: 'simple';
       readonly assignments: readonly Assignment[];
@@ -71,39 +71,44 @@ export type Command =
       readonly arrays: readonly Assignment[];
     }
   /** `[[ … ]]`. Its body joins tests with `&&`, `||` and `!`. */
-  | { readonly kind: 'conditional'; readonly body: Command }
+  | { readonly kind: 'conditional'; readonly body: ShellCommand }
   | Test
   /** An arithmetic command: `(( … ))`. */
   | { readonly kind: 'arithmetic'; readonly expression: Word }
-  | { readonly kind: 'pipeline'; readonly stages: readonly Command[]; readonly negated: boolean }
-  | { readonly kind: 'and' | 'or'; readonly left: Command; readonly right: Command }
+  | { readonly kind: 'pipeline'; readonly stages: readonly ShellCommand[]; readonly negated: boolean }
+  | { readonly kind: 'and' | 'or'; readonly left: ShellCommand; readonly right: ShellCommand }
   | {
       readonly kind: 'list';
       readonly items: readonly ListItem[];
     }
-  | { readonly kind: 'subshell'; readonly body: Command }
-  | { readonly kind: 'redirected'; readonly body: Command; readonly redirects: readonly Redirect[] }
+  | { readonly kind: 'subshell'; readonly body: ShellCommand }
+  | { readonly kind: 'redirected'; readonly body: ShellCommand; readonly redirects: readonly Redirect[] }
   | {
       readonly kind: 'if';
-      readonly branches: readonly { readonly condition: Command; readonly body: Command }[];
-      readonly otherwise?: Command;
+      readonly branches: readonly { readonly condition: ShellCommand; readonly body: ShellCommand }[];
+      readonly otherwise?: ShellCommand;
     }
   /** A `while` or `until` loop, or a C-style `for ((…; …; step))`, which also has a `step`. */
   | {
       readonly kind: 'loop';
       readonly until: boolean;
-      readonly condition: Command;
-      readonly body: Command;
-      readonly step?: Command;
+      readonly condition: ShellCommand;
+      readonly body: ShellCommand;
+      readonly step?: ShellCommand;
     }
   /** A `for name in words` loop. Without `words`, it iterates over the positional parameters. */
-  | { readonly kind: 'for'; readonly name: string; readonly words?: readonly Word[]; readonly body: Command }
+  | {
+      readonly kind: 'for';
+      readonly name: string;
+      readonly words?: readonly Word[];
+      readonly body: ShellCommand;
+    }
   | {
       readonly kind: 'case';
       readonly word: Word;
-      readonly clauses: readonly { readonly patterns: readonly Word[]; readonly body: Command }[];
+      readonly clauses: readonly { readonly patterns: readonly Word[]; readonly body: ShellCommand }[];
     }
-  | { readonly kind: 'function'; readonly name: string; readonly body: Command };
+  | { readonly kind: 'function'; readonly name: string; readonly body: ShellCommand };
 
 /** Thrown when a script can't be parsed. `near` is the unexpected token. */
 export class ShellSyntaxError extends Error {

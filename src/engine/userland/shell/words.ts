@@ -1,5 +1,5 @@
 /** Reads a shell's words: quotes, parameters, substitutions. */
-import { type Command, type Dialect, type Part, ShellSyntaxError, type Word } from './syntax.ts';
+import { type Dialect, type ShellCommand, ShellSyntaxError, type Word, type WordPart } from './syntax.ts';
 
 const NAME = /[A-Za-z_]\w*/y;
 const SPECIAL = /[0-9@*#?$!-]/y;
@@ -14,10 +14,10 @@ export class WordReader {
   readonly text: string;
   readonly dialect: Dialect;
   at = 0;
-  readonly #script: (reader: WordReader) => Command;
+  readonly #script: (reader: WordReader) => ShellCommand;
 
   /** @param script reads the commands of a substitution, up to its closing parenthesis */
-  constructor(text: string, dialect: Dialect, script: (reader: WordReader) => Command) {
+  constructor(text: string, dialect: Dialect, script: (reader: WordReader) => ShellCommand) {
     this.text = text;
     this.dialect = dialect;
     this.#script = script;
@@ -49,7 +49,7 @@ export class WordReader {
 
   /** Reads a word. Empty if there's none here. */
   word(delimiters = DELIMITERS): Word {
-    const parts: Part[] = [];
+    const parts: WordPart[] = [];
     while (this.at < this.text.length && !delimiters.includes(this.next))
       parts.push(...this.#part(delimiters));
     return parts;
@@ -58,12 +58,12 @@ export class WordReader {
   /** Parses `text` as the body of a here-document, in which quotes are ordinary characters. */
   document(text: string): Word {
     const reader = new WordReader(text, this.dialect, this.#script);
-    const parts: Part[] = [];
+    const parts: WordPart[] = [];
     while (reader.at < text.length) parts.push(...reader.#quoted('', '$`\\'));
     return parts;
   }
 
-  #part(delimiters: string): Part[] {
+  #part(delimiters: string): WordPart[] {
     switch (this.next) {
       case "'":
         return [this.#single()];
@@ -91,7 +91,7 @@ export class WordReader {
     }
   }
 
-  #single(): Part & { readonly kind: 'text' } {
+  #single(): WordPart & { readonly kind: 'text' } {
     const end = this.text.indexOf("'", this.at + 1);
     if (end < 0) throw new ShellSyntaxError('end of file: unterminated quoted string');
     const text = this.text.slice(this.at + 1, end);
@@ -99,9 +99,9 @@ export class WordReader {
     return { kind: 'text', text, quoted: true };
   }
 
-  #double(): Part[] {
+  #double(): WordPart[] {
     this.at++;
-    const parts: Part[] = [{ kind: 'text', text: '', quoted: true }];
+    const parts: WordPart[] = [{ kind: 'text', text: '', quoted: true }];
     while (this.next !== '"') {
       if (this.at >= this.text.length) throw new ShellSyntaxError('end of file: unterminated quoted string');
       parts.push(...this.#quoted('"', '$`"\\'));
@@ -111,7 +111,7 @@ export class WordReader {
   }
 
   /** Reads one part of double-quoted text. A backslash only escapes the characters in `escaped`. */
-  #quoted(end: string, escaped: string): Part[] {
+  #quoted(end: string, escaped: string): WordPart[] {
     if (this.next === '$') return [this.#dollar(true)];
     if (this.next === '`') return [this.#backquoted(true)];
     if (this.next === '\\') {
@@ -125,7 +125,7 @@ export class WordReader {
     return [{ kind: 'text', text: this.text.slice(begin, this.at), quoted: true }];
   }
 
-  #dollar(quoted: boolean): Part {
+  #dollar(quoted: boolean): WordPart {
     this.at++;
     if (this.startsWith('(('))
       return { kind: 'arithmetic', expression: this.document(this.arithmetic()), quoted };
@@ -163,7 +163,7 @@ export class WordReader {
     return word;
   }
 
-  #braced(quoted: boolean): Part {
+  #braced(quoted: boolean): WordPart {
     this.at++;
     const prefix = this.match(this.dialect === 'bash' ? /[#!](?!\})/y : /#(?!\})/y);
     const name = this.match(NAME) || this.match(/\d+/y) || this.match(SPECIAL);
@@ -186,7 +186,7 @@ export class WordReader {
     };
   }
 
-  #backquoted(quoted: boolean): Part {
+  #backquoted(quoted: boolean): WordPart {
     let end = this.at + 1;
     while (end < this.text.length && this.text[end] !== '`') end += this.text[end] === '\\' ? 2 : 1;
     if (end >= this.text.length) throw new ShellSyntaxError('end of file in backquote substitution');

@@ -11,7 +11,7 @@ import type { Trace } from '../../trace/trace.ts';
 import { certificateFiles } from '../certificates/certificate-files.ts';
 import { authorityOf, hostOf } from '../certificates/server-name.ts';
 import { DIAL_MICROS, LOGS_KEPT, type Network, TLS_HANDSHAKE_MICROS } from '../dial-tcp-tls.ts';
-import type { Ending, HttpStep, Write } from '../http/http-steps.ts';
+import type { ConnectionEnd, HttpStep, Write } from '../http/http-steps.ts';
 import { http1Writes } from '../http/http1.ts';
 import { ResponseHeaders } from '../http/response-headers.ts';
 import { managedFieldsRestorer } from '../http/sent-objects.ts';
@@ -24,7 +24,7 @@ import type { TlsRecord } from '../tls/record.ts';
 import { RecordLayer } from '../tls/record-layer.ts';
 import { Wire } from '../wire.ts';
 import type { ConnectionLog, Exchange } from './connection-log.ts';
-import { conversation } from './conversation.ts';
+import { buildHttpSteps } from './conversation.ts';
 import { concat, peerOf, type Side } from './fields.ts';
 
 const CLIENT_ADDRESS = '172.18.0.1';
@@ -56,7 +56,7 @@ export async function capture(
 
   const isHttp2 = handshake.protocol === 'h2';
   const exit = endingOf(log, trace) ?? { at: sim.now };
-  const messages = await conversation(log, {
+  const messages = await buildHttpSteps(log, {
     isHttp2,
     headers: new ResponseHeaders(sim.seed, trace, log.id),
     restore: storage ? managedFieldsRestorer(trace, storage) : (body) => body,
@@ -65,12 +65,18 @@ export async function capture(
     .filter(({ at }) => at >= log.at && at <= exit.at)
     .sort((a, b) => a.at - b.at);
   const stream =
-    upgrade && (await import('../streams/upgraded.ts')).upgraded(upgrade, exit, sim.now, random('WebSocket'));
+    upgrade &&
+    (await import('../streams/upgraded.ts')).buildUpgradedTraffic(
+      upgrade,
+      exit,
+      sim.now,
+      random('WebSocket'),
+    );
   // Usually, kubectl just exits. It only closes the connection itself if it can't use it anymore.
   const givesUp =
     upgrade?.request.method === 'GET' || steps.some(({ kind }) => kind === (isHttp2 ? 'shutdown' : 'cancel'));
   const doneAt = log.exchanges.at(-1)?.replies.at(-1)?.[0] ?? exit.at;
-  const ending: Ending =
+  const ending: ConnectionEnd =
     stream?.ending ?? (exit.by === 'client' && givesUp ? { at: doneAt, by: 'client', notifies: true } : exit);
   if (!log.refusal) {
     const http1Steps = steps.filter(({ kind }) => !stream || kind === 'request');
@@ -123,7 +129,7 @@ function titleOf(log: ConnectionLog, trace: Trace): string {
   return `${request?.method === 'GET' ? 'WebSocket' : 'SPDY'}: ${title}`;
 }
 
-function endingOf(log: ConnectionLog, trace: Trace): Ending | undefined {
+function endingOf(log: ConnectionLog, trace: Trace): ConnectionEnd | undefined {
   if (log.refusal) return { at: log.at, by: 'client' };
   const replies = log.exchanges.flatMap((exchange) => exchange.replies);
   const lost = replies.find(([, reply]) => reply instanceof TransportError);
@@ -148,8 +154,8 @@ const shutdowns = (trace: Trace): HttpStep[] =>
     .filter(({ data }) => 'component' in data && data.component === 'kube-apiserver')
     .map(({ at }) => ({ kind: 'shutdown', at, exchange: 0 }));
 
-function http2Writes(session: Http2Session, steps: readonly HttpStep[], { at }: Ending): Write[] {
-  for (const step of steps) session.take(step);
+function http2Writes(session: Http2Session, steps: readonly HttpStep[], { at }: ConnectionEnd): Write[] {
+  for (const step of steps) session.writeStep(step);
   session.waitUntil(at);
   return session.writes;
 }

@@ -51,7 +51,11 @@ export interface ConnectionLog extends DialOptions {
 }
 
 /** Wraps a transport so that each request and reply is added to the connection's log. */
-export function logged(transport: Transport, { exchanges }: ConnectionLog, sim: Simulation): Transport {
+export function withConnectionLog(
+  transport: Transport,
+  { exchanges }: ConnectionLog,
+  sim: Simulation,
+): Transport {
   const begin = (request: ApiRequest) => {
     const replies: Exchange['replies'] = [];
     exchanges.push({ at: sim.now, request, replies });

@@ -8,7 +8,7 @@ import { StatusError } from '../../api/status.ts';
 import { Channel } from '../../sim/channel.ts';
 import type { Micros } from '../../sim/time.ts';
 import { authorityOf } from '../certificates/server-name.ts';
-import { compressed } from '../http/compression.ts';
+import { compressIfNeeded } from '../http/compression.ts';
 import type { HttpStep, RequestStep } from '../http/http-steps.ts';
 import { type ResponseEncoding, responseEncoding } from '../http/response-encoding.ts';
 import { httpDate, type ResponseHeaders } from '../http/response-headers.ts';
@@ -17,7 +17,7 @@ import type { Header } from '../http2/header-table.ts';
 import type { ConnectionLog, Exchange } from './connection-log.ts';
 import { bytesOf } from './fields.ts';
 
-export interface Additions {
+export interface HttpStepOptions {
   readonly isHttp2: boolean;
   readonly headers: ResponseHeaders;
   /** Restores the `managedFields` that the engine left out of a body's objects. */
@@ -27,7 +27,7 @@ export interface Additions {
 const JSON_TYPE = { 'content-type': 'application/json' };
 
 /** Builds the HTTP messages of a connection. Each request is followed by its replies. */
-export async function conversation(log: ConnectionLog, additions: Additions): Promise<HttpStep[]> {
+export async function buildHttpSteps(log: ConnectionLog, additions: HttpStepOptions): Promise<HttpStep[]> {
   const steps: HttpStep[] = [];
   for (const [index, exchange] of log.exchanges.entries()) {
     const request = requestStep(exchange.request, log);
@@ -37,7 +37,7 @@ export async function conversation(log: ConnectionLog, additions: Additions): Pr
       const isLast =
         step.kind === 'response' && isLastRequest(log.certificate, exchange.request, step.status);
       if (isLast && additions.isHttp2) replies.push({ kind: 'shutdown', at: step.at, exchange: index });
-      replies.push(step.kind === 'response' ? await compressed(request, step) : step);
+      replies.push(step.kind === 'response' ? await compressIfNeeded(request, step) : step);
     }
     const deadline = deadlineOf(exchange, log);
     steps.push({ at: exchange.at, exchange: index, ...request });

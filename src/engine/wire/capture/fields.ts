@@ -18,7 +18,7 @@ export interface Field {
   readonly value: string;
 }
 
-export interface Labeled {
+export interface LabeledBytes {
   readonly bytes: Uint8Array;
   readonly fields: readonly Field[];
 }
@@ -65,17 +65,25 @@ export const chunks = (bytes: Uint8Array, size: number): Uint8Array[] =>
     bytes.subarray(index * size, (index + 1) * size),
   );
 
-export const field = (name: string, bytes: Uint8Array, value: string = byteCount(bytes.length)): Labeled => ({
+export const field = (
+  name: string,
+  bytes: Uint8Array,
+  value: string = byteCount(bytes.length),
+): LabeledBytes => ({
   bytes,
   fields: bytes.length > 0 ? [{ start: 0, end: bytes.length, depth: 0, name, value }] : [],
 });
 
-export const uint = (name: string, size: number, number: number, value: string = String(number)): Labeled =>
-  field(name, bigEndian(size, number), value);
+export const uint = (
+  name: string,
+  size: number,
+  number: number,
+  value: string = String(number),
+): LabeledBytes => field(name, bigEndian(size, number), value);
 
-export const text = (name: string, value: string): Labeled => field(name, bytesOf(value), value.trim());
+export const text = (name: string, value: string): LabeledBytes => field(name, bytesOf(value), value.trim());
 
-export function join(parts: readonly Labeled[]): Labeled {
+export function join(parts: readonly LabeledBytes[]): LabeledBytes {
   const fields: Field[] = [];
   let offset = 0;
   for (const part of parts) {
@@ -87,20 +95,20 @@ export function join(parts: readonly Labeled[]): Labeled {
 }
 
 /** A field that consists of other fields. */
-export function group(name: string, parts: readonly Labeled[], value?: string): Labeled {
+export function group(name: string, parts: readonly LabeledBytes[], value?: string): LabeledBytes {
   const { bytes, fields } = join(parts);
   const inside = fields.map((each) => ({ ...each, depth: each.depth + 1 }));
   return { bytes, fields: [...field(name, bytes, value).fields, ...inside] };
 }
 
 /** Puts the length of the parts in front of them, as a number of `size` bytes. */
-export function sized(size: number, ...parts: readonly Labeled[]): Labeled {
+export function lengthPrefixed(size: number, ...parts: readonly LabeledBytes[]): LabeledBytes {
   const content = join(parts);
   return join([uint('length', size, content.bytes.length), content]);
 }
 
 /** Returns a range of the bytes, with the overlapping fields clipped to that range. */
-export function slice({ bytes, fields }: Labeled, from: number, to: number): Labeled {
+export function slice({ bytes, fields }: LabeledBytes, from: number, to: number): LabeledBytes {
   return {
     bytes: bytes.subarray(from, to),
     fields: fields
@@ -113,7 +121,7 @@ export function slice({ bytes, fields }: Labeled, from: number, to: number): Lab
   };
 }
 
-export const byteRows = ({ bytes, fields }: Labeled): ByteRow[] =>
+export const byteRows = ({ bytes, fields }: LabeledBytes): ByteRow[] =>
   fields.map(({ start, end, depth, name, value }) =>
     byteRow(bytes, start, end, depth, value ? `${name}: ${value}` : name),
   );

@@ -3,8 +3,8 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import type { Packet } from '../tcp.ts';
 import type { Handshake } from '../tls/handshake.ts';
 import type { TlsRecord } from '../tls/record.ts';
-import type { Field, Labeled, Side } from './fields.ts';
-import { pcapng } from './pcapng.ts';
+import type { Field, LabeledBytes, Side } from './fields.ts';
+import { encodePcapng } from './pcapng.ts';
 
 export interface Captured extends Handshake, Pick<Listing, 'connection' | 'connections'> {
   readonly packets: readonly Packet[];
@@ -52,7 +52,7 @@ const phases = {
   alert: 'closing',
 } as const;
 
-export function listingOf({ connection, connections, keyLog, packets, records }: Captured): Listing {
+export function buildListing({ connection, connections, keyLog, packets, records }: Captured): Listing {
   const listed = packets.slice(0, PACKETS_LISTED);
   const messages: ListedMessage[] = [];
   let next = 0;
@@ -84,10 +84,10 @@ export function listingOf({ connection, connections, keyLog, packets, records }:
   }
   const isCut = packets.length > listed.length;
   const note = isCut ? `These are the first ${listed.length} of ${packets.length} packets.` : '';
-  return { connection, connections, messages, note, pcapng: bytesToHex(pcapng(listed, keyLog)) };
+  return { connection, connections, messages, note, pcapng: bytesToHex(encodePcapng(listed, keyLog)) };
 }
 
-const layer = (kind: Layer['kind'], { bytes, fields }: Labeled): Layer => ({
+const layer = (kind: Layer['kind'], { bytes, fields }: LabeledBytes): Layer => ({
   kind,
   hex: bytesToHex(bytes),
   fields,

@@ -8,7 +8,7 @@ const BYTE_ORDER_MARK = 0x1a2b_3c4d;
 const VERSION_1_0 = 0x0001_0000;
 const LINK_TYPE_RAW_IP = 101;
 
-export function pcapng(packets: readonly Packet[], keyLog: string): Uint8Array {
+export function encodePcapng(packets: readonly Packet[], keyLog: string): Uint8Array {
   const unknownLength = new Uint8Array(8).fill(0xff);
   return concat([
     block(SECTION, word(BYTE_ORDER_MARK), word(VERSION_1_0), unknownLength),

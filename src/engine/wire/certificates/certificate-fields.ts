@@ -37,7 +37,7 @@ const DNS_NAME = 0x82;
 const IP_ADDRESS = 0x87;
 
 /** Parses a DER certificate into its fields. Throws an Error if the bytes aren't a certificate. */
-export function fieldsOf(bytes: Uint8Array): CertificateFields {
+export function parseCertificateFields(bytes: Uint8Array): CertificateFields {
   const whole = readDer(bytes);
   const [tbsCertificate, signatureAlgorithm, signatureValue] = whole.parts;
   const parts = tbsCertificate?.parts ?? [];

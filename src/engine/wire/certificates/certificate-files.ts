@@ -9,10 +9,10 @@ import {
   AUTHORITY_KEY_ID,
   type Bytes,
   der,
-  extension,
-  name,
+  encodeExtension,
+  encodeName,
+  encodeTime,
   objectIdentifier,
-  time,
 } from '../../api/encoding/der-writer.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
 import { type PerSimulation, perSimulation } from '../../sim/per-simulation.ts';
@@ -103,14 +103,14 @@ export class CertificateFiles {
     const random = new RandomStream(this.#seed, `serial number ${template.key} ${notAfter}`);
     const signerId = template.signer === 'ca' ? hexToBytes(AUTHORITY_KEY_ID) : signer.modulus.subarray(-20);
     const publicKey = sequence(der(tags.integer, [0, ...key.modulus]), der(tags.integer, [...key.exponent]));
-    const comment = extension(idOf('comment'), der(IA5_STRING, utf8(COMMENT)));
+    const comment = encodeExtension(idOf('comment'), der(IA5_STRING, utf8(COMMENT)));
     const toBeSigned = sequence(
       der(VERSION, der(tags.integer, [2])),
       der(tags.integer, [1 + random.below(127), ...randomBytes(random, 8)]),
       algorithm('sha256WithRSAEncryption'),
-      name([[idOf('CN'), [issuer]]]),
-      sequence(time(notBefore), time(notAfter)),
-      name([
+      encodeName([[idOf('CN'), [issuer]]]),
+      sequence(encodeTime(notBefore), encodeTime(notAfter)),
+      encodeName([
         ...template.organizations.map((each) => [idOf('O'), [each]] as const),
         [idOf('CN'), [template.commonName]],
       ]),
@@ -131,8 +131,8 @@ export const certificateFiles: PerSimulation<CertificateFiles> = perSimulation(
 function extensions({ purpose }: Template, signerId: Bytes): Bytes[] {
   if (purpose === 'authority')
     return [
-      extension(idOf('subjectKeyIdentifier'), der(tags.octetString, signerId)),
-      extension(idOf('basicConstraints'), sequence(der(tags.boolean, [0xff])), true),
+      encodeExtension(idOf('subjectKeyIdentifier'), der(tags.octetString, signerId)),
+      encodeExtension(idOf('basicConstraints'), sequence(der(tags.boolean, [0xff])), true),
     ];
   const names = sequence(
     ...serverNames.map((each) => der(DNS_NAME, utf8(each))),
@@ -140,10 +140,10 @@ function extensions({ purpose }: Template, signerId: Bytes): Bytes[] {
   );
   return [
     // These bits mean digitalSignature and keyEncipherment. The 5 counts the unused bits.
-    extension(idOf('keyUsage'), der(tags.bitString, [5, 0b1010_0000]), true),
-    extension(idOf('extKeyUsage'), sequence(objectIdentifier(idOf(purpose)))),
-    ...(purpose === 'serverAuth' ? [extension(idOf('subjectAltName'), names)] : []),
-    extension(idOf('authorityKeyIdentifier'), sequence(der(KEY_IDENTIFIER, signerId))),
+    encodeExtension(idOf('keyUsage'), der(tags.bitString, [5, 0b1010_0000]), true),
+    encodeExtension(idOf('extKeyUsage'), sequence(objectIdentifier(idOf(purpose)))),
+    ...(purpose === 'serverAuth' ? [encodeExtension(idOf('subjectAltName'), names)] : []),
+    encodeExtension(idOf('authorityKeyIdentifier'), sequence(der(KEY_IDENTIFIER, signerId))),
   ];
 }
 

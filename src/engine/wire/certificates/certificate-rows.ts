@@ -1,17 +1,17 @@
 /** A certificate's bytes, field by field. */
 import { contentOf, type DerValue } from '../../api/encoding/der.ts';
-import type { Field, Labeled } from '../capture/fields.ts';
+import type { Field, LabeledBytes } from '../capture/fields.ts';
 import {
   alternativeName,
   distinguishedName,
   extensionText,
-  fieldsOf,
   identifier,
+  parseCertificateFields,
   timeOf,
 } from './certificate-fields.ts';
 
-export function labeledCertificate(bytes: Uint8Array): Labeled {
-  const parts = fieldsOf(bytes);
+export function labeledCertificate(bytes: Uint8Array): LabeledBytes {
+  const parts = parseCertificateFields(bytes);
   const { tbsCertificate, version, serialNumber, subjectPublicKeyInfo, signatureValue } = parts;
   const label = (depth: number, part: DerValue, name: string, value = ''): Field => {
     return { start: part.offset, end: part.end, depth, name, value };

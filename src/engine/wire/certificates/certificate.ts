@@ -11,8 +11,8 @@ import {
   alternativeName,
   type CertificateFields,
   distinguishedName,
-  fieldsOf,
   identifier,
+  parseCertificateFields,
   timeOf,
 } from './certificate-fields.ts';
 import { labeledCertificate } from './certificate-rows.ts';
@@ -43,7 +43,7 @@ export class Certificate implements Displayable {
 
   /** Throws an Error if the bytes aren't a complete certificate. */
   constructor(bytes: Uint8Array) {
-    const fields = fieldsOf(bytes);
+    const fields = parseCertificateFields(bytes);
     this.#fields = fields;
     this.bytes = bytes;
     this.subject = distinguishedName(bytes, fields.subject);

@@ -14,7 +14,10 @@ function shouldCompress(path: string, { length }: Uint8Array): boolean {
   return /^\/apis?(\/|$)/.test(path) && length >= COMPRESSED_FROM_BYTES;
 }
 
-export async function compressed<T extends ResponseStep>(request: RequestStep, response: T): Promise<T> {
+export async function compressIfNeeded<T extends ResponseStep>(
+  request: RequestStep,
+  response: T,
+): Promise<T> {
   const { headers, body } = response;
   const [path = ''] = request.target.split('?');
   const isWanted = request.headers.some(

@@ -1,5 +1,5 @@
 /** The events on an HTTP connection, such as a request or a body chunk, independent of the HTTP version. */
-import type { Labeled, Side } from '../capture/fields.ts';
+import type { LabeledBytes, Side } from '../capture/fields.ts';
 import type { Header } from '../http2/header-table.ts';
 
 export interface RequestStep {
@@ -43,12 +43,12 @@ export type HttpStep = {
 export interface Write {
   readonly at: number;
   readonly from: Side;
-  readonly content: Labeled;
+  readonly content: LabeledBytes;
   /** `content` before a WebSocket client masked it. */
-  readonly unmasked?: Labeled;
+  readonly unmasked?: LabeledBytes;
 }
 
-export interface Ending {
+export interface ConnectionEnd {
   readonly at: number;
   /** The side that closed the connection, or undefined while it's open. */
   readonly by?: Side;
@@ -68,7 +68,7 @@ export const isFile = ({ headers }: ResponseStep): boolean =>
  * Returns a request's Content-Length header, if any. Go omits it for an empty body, except with POST, PUT and
  * PATCH.
  */
-export const requestLength = ({ method, body, isStreamed }: RequestStep): Header[] =>
+export const contentLengthHeader = ({ method, body, isStreamed }: RequestStep): Header[] =>
   !isStreamed && (body.length > 0 || ['POST', 'PUT', 'PATCH'].includes(method))
     ? [['content-length', String(body.length)]]
     : [];

@@ -3,14 +3,14 @@
  * Source: Go's net/http.
  */
 import { statusText } from '../../api/client/status-text.ts';
-import { bytesOf, field, group, join, type Labeled, text } from '../capture/fields.ts';
+import { bytesOf, field, group, join, type LabeledBytes, text } from '../capture/fields.ts';
 import type { Header } from '../http2/header-table.ts';
 import {
+  contentLengthHeader,
   type HttpStep,
   isFile,
   type RequestStep,
   type ResponseStep,
-  requestLength,
   type Write,
 } from './http-steps.ts';
 import { labeledBody } from './json-body.ts';
@@ -37,24 +37,24 @@ export function http1Writes(steps: readonly HttpStep[]): Write[] {
   });
 }
 
-function encodeRequest(step: RequestStep): Labeled {
+function encodeRequest(step: RequestStep): LabeledBytes {
   const named = (wanted: string) => step.headers.filter(([name]) => name === wanted);
   const others = step.headers.filter(([name]) => name !== 'user-agent' && name !== 'accept-encoding');
   const headers: Header[] = [
     ['host', step.authority],
     ...named('user-agent'),
-    ...(step.isStreamed ? [['transfer-encoding', 'chunked'] as Header] : requestLength(step)),
+    ...(step.isStreamed ? [['transfer-encoding', 'chunked'] as Header] : contentLengthHeader(step)),
     ...others,
     ...named('accept-encoding'),
   ];
   const body = step.isStreamed ? [encodeChunk(step.body), encodeChunk(EMPTY)] : [labeledBody(step.body)];
-  return group('request', [head(`${step.method} ${step.target} HTTP/1.1`, headers), ...body]);
+  return group('request', [encodeHead(`${step.method} ${step.target} HTTP/1.1`, headers), ...body]);
 }
 
-function encodeResponse(step: ResponseStep): Labeled {
+function encodeResponse(step: ResponseStep): LabeledBytes {
   const { status, headers, date, body } = step;
   const headWith = (...last: Header[]) =>
-    head(`HTTP/1.1 ${status} ${statusText(status)}`, [...headers, ['date', date], ...last]);
+    encodeHead(`HTTP/1.1 ${status} ${statusText(status)}`, [...headers, ['date', date], ...last]);
   if ([204, 304].includes(status)) return group('response', [headWith()]);
   if (body && (isFile(step) || body.length <= RESPONSE_BUFFER_BYTES))
     return group('response', [headWith(['content-length', String(body.length)]), labeledBody(body)]);
@@ -64,7 +64,7 @@ function encodeResponse(step: ResponseStep): Labeled {
   ]);
 }
 
-export const head = (firstLine: string, headers: readonly Header[]): Labeled =>
+export const encodeHead = (firstLine: string, headers: readonly Header[]): LabeledBytes =>
   join([
     text('first line', `${firstLine}\r\n`),
     ...headers.map(([name, value]) =>
@@ -73,7 +73,7 @@ export const head = (firstLine: string, headers: readonly Header[]): Labeled =>
     text('empty line', '\r\n'),
   ]);
 
-const encodeChunk = (body: Uint8Array): Labeled =>
+const encodeChunk = (body: Uint8Array): LabeledBytes =>
   group('chunk', [
     field('length', bytesOf(`${body.length.toString(16)}\r\n`), String(body.length)),
     labeledBody(body),

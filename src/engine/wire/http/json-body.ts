@@ -1,5 +1,5 @@
 /** Serializes JSON bodies as Go does, and labels their bytes for the byte viewer. */
-import { bytesOf, field, group, type Labeled, textOf } from '../capture/fields.ts';
+import { bytesOf, field, group, type LabeledBytes, textOf } from '../capture/fields.ts';
 
 /** The largest body whose JSON properties are labeled individually. */
 const LABELED_BYTES_MAX = 4096;
@@ -13,7 +13,7 @@ export const goJsonText = (value: unknown): string =>
   );
 
 /** Labels bytes as the field `body`. In a short JSON object, each property gets a label, too. */
-export function labeledBody(bytes: Uint8Array): Labeled {
+export function labeledBody(bytes: Uint8Array): LabeledBytes {
   const json = bytes.length <= LABELED_BYTES_MAX ? textOf(bytes) : '';
   const value = tryParseObject(json);
   if (!value || goJsonText(value) !== json.trimEnd()) return field('body', bytes);
@@ -29,7 +29,7 @@ function tryParseObject(json: string): object | undefined {
   }
 }
 
-function labelMembers(container: object, depth: number): Labeled[] {
+function labelMembers(container: object, depth: number): LabeledBytes[] {
   const isList = Array.isArray(container);
   const inside = Object.entries(container).flatMap(([key, value], index) => {
     const name = isList ? `[${key}]` : goJsonText(key);
@@ -45,4 +45,4 @@ function labelMembers(container: object, depth: number): Labeled[] {
   return [unlabeled(isList ? '[' : '{'), ...inside, unlabeled(isList ? ']' : '}')];
 }
 
-const unlabeled = (punctuation: string): Labeled => ({ bytes: bytesOf(punctuation), fields: [] });
+const unlabeled = (punctuation: string): LabeledBytes => ({ bytes: bytesOf(punctuation), fields: [] });

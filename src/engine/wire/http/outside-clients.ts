@@ -8,7 +8,7 @@ import { fromBase64 } from '../../api/encoding/base64-text.ts';
 import type { WatchEvent } from '../../api/object.ts';
 import { frameOf, watchesInProtobuf } from '../../apiserver/negotiation/protobuf-watch.ts';
 import { requestInfo } from '../../apiserver/request/request-info.ts';
-import { refusal } from '../../apiserver/responses.ts';
+import { buildErrorResponse } from '../../apiserver/responses.ts';
 import type { Injection, RealClock, Simulation } from '../../sim/simulation.ts';
 import type { Micros } from '../../sim/time.ts';
 import type { Network } from '../dial-tcp-tls.ts';
@@ -112,7 +112,7 @@ export class OutsideClients {
 
   async #handleMessage(message: Message): Promise<void> {
     if (message.type === 'request') return this.#serve(message);
-    if (message.type === 'input') return this.#open.get(message.id)?.take?.(message.input);
+    if (message.type === 'input') return this.#open.get(message.id)?.handleInput?.(message.input);
     if (message.type === 'end') {
       for (const watch of this.#open.values()) watch?.stop();
       await this.#sim.sleep('0s'); // Until each watch has said that it is closed.
@@ -127,14 +127,14 @@ export class OutsideClients {
     const { id, client, certificate, base64Body } = message;
     const request =
       base64Body === undefined ? message.request : { ...message.request, bodyBytes: bytesOf(base64Body) };
-    const transport = this.#network.opened(client, certificate);
+    const transport = this.#network.connectInstantly(client, certificate);
     this.#open.set(id, undefined);
     try {
       if (requestInfo(request).verb === 'watch')
         await this.#watch(id, request, await transport.watch(request));
       else await this.#respond(id, await transport.roundTrip(request));
     } catch (error) {
-      this.#answer(id, { type: 'response', response: refusal(error) });
+      this.#answer(id, { type: 'response', response: buildErrorResponse(error) });
     }
     this.#receivers.delete(id);
     this.#open.get(id)?.stop();

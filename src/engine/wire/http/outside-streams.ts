@@ -42,7 +42,7 @@ export type StreamOutput =
 export interface OpenStream {
   /** Forwards the stream's output to the client, and resolves when the stream ends. */
   run(): Promise<void>;
-  take?(input: StreamInput): void | Promise<void>;
+  handleInput?(input: StreamInput): void | Promise<void>;
   stop(): void;
 }
 
@@ -77,7 +77,7 @@ const processStream = (stream: ProcessStream, sim: Simulation, send: Send): Open
     await outputStream(stream, send).run();
     send({ type: 'exited', exitCode: stream.exitCode ?? 0, error: stream.error });
   },
-  take(input) {
+  handleInput(input) {
     if (input.type === 'stdin') stream.write(input.text);
     else if (input.type === 'stdin-closed') stream.endInput();
   },
@@ -89,7 +89,7 @@ function portStream(ports: PortForwarder<Listener>, sim: Simulation, send: Send)
   ports.onLost = () => open.close();
   return {
     run: () => open.receive(),
-    async take(input) {
+    async handleInput(input) {
       if (input.type === 'port-call')
         send({ type: 'port-reply', id: input.id, reply: await replyTo(input.call, ports) });
     },

@@ -71,7 +71,7 @@ function interceptTransport(upstream: Transport, options: ProxyOptions, sim: Sim
     call: () => Forwarded<T>,
   ): Promise<T> {
     try {
-      const verdict = ((await sim.readerCode(name, call)) ?? unchanged) as T | 'drop';
+      const verdict = ((await sim.runReaderCode(name, call)) ?? unchanged) as T | 'drop';
       if (verdict !== 'drop') {
         if (required.every((key) => verdict[key] && typeof verdict[key] === typeof unchanged[key]))
           return verdict;

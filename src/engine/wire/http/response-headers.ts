@@ -6,7 +6,7 @@
 import { sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { ApiResponse } from '../../api/client/client.ts';
-import { objectsFromTheStart } from '../../apiserver/resources/bootstrap-objects.ts';
+import { createBootstrapObjects } from '../../apiserver/resources/bootstrap-objects.ts';
 import { monthName } from '../../sim/months.ts';
 import { RandomStream } from '../../sim/random.ts';
 import { EPOCH_SECONDS, type Micros, rfc3339 } from '../../sim/time.ts';
@@ -65,7 +65,8 @@ export class ResponseHeaders {
 
   #uid(kind: string, name = 'exempt'): string {
     return (
-      objectsFromTheStart(kind, this.#seed).find(({ metadata }) => metadata.name === name)?.metadata.uid ?? ''
+      createBootstrapObjects(kind, this.#seed).find(({ metadata }) => metadata.name === name)?.metadata.uid ??
+      ''
     );
   }
 }

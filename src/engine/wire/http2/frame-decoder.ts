@@ -6,7 +6,7 @@ import {
   type Field,
   field,
   group,
-  type Labeled,
+  type LabeledBytes,
   numberOf,
   textOf,
 } from '../capture/fields.ts';
@@ -188,7 +188,7 @@ class FrameReader {
   readonly type: string;
   readonly flags: readonly Flag[];
   readonly stream: number;
-  readonly parts: Labeled[] = [];
+  readonly parts: LabeledBytes[] = [];
   offset: number;
   rest: Uint8Array;
   readonly #length: number;
@@ -235,7 +235,7 @@ class FrameReader {
   }
 
   /** Takes the padding off the end. */
-  takePadding(): Labeled {
+  takePadding(): LabeledBytes {
     const length = this.flags.includes('PADDED') ? this.number('padding length', 1) : 0;
     const end = this.rest.length - length;
     if (end < 0) throw protocolError(this.offset - 1, 'The padding is longer than the frame.');

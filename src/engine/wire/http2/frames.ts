@@ -55,7 +55,7 @@ export const errorCodes = [
   'HTTP_1_1_REQUIRED',
 ] as const;
 
-export function frame(
+export function encodeFrame(
   type: FrameType,
   stream: number,
   payload: Uint8Array,
@@ -75,7 +75,7 @@ export function settingsFrame(settings: Settings, ...flags: Flag[]): Uint8Array 
     bigEndian(2, settingIds[name as keyof Settings]),
     bigEndian(4, value),
   ]);
-  return frame('SETTINGS', 0, concat(pairs), ...flags);
+  return encodeFrame('SETTINGS', 0, concat(pairs), ...flags);
 }
 
 export const errorCode = (name: (typeof errorCodes)[number]): Uint8Array =>

@@ -1,5 +1,5 @@
 /** Reads compressed headers (RFC 7541), and notes which bytes each one took. */
-import { byteCount, field, group, join, type Labeled, textOf } from '../capture/fields.ts';
+import { byteCount, field, group, join, type LabeledBytes, textOf } from '../capture/fields.ts';
 import { DecodeError } from './decode-error.ts';
 import { DEFAULT_TABLE_SIZE, type Header, HeaderTable, staticTable } from './header-table.ts';
 import { huffmanDecode } from './huffman.ts';
@@ -21,10 +21,10 @@ export class HpackDecoder {
   }
 
   /** Decodes a header block. If it's invalid, throws a DecodeError whose offset is relative to the block. */
-  decode(block: Uint8Array): Labeled & { readonly headers: readonly Header[] } {
+  decode(block: Uint8Array): LabeledBytes & { readonly headers: readonly Header[] } {
     const reader = new BlockReader(block);
     const headers: Header[] = [];
-    const parts: Labeled[] = [];
+    const parts: LabeledBytes[] = [];
     for (let first = block[0]; first !== undefined; first = block[reader.offset]) {
       // The leading bits give the kind: 1 is an index, 01 a literal to add to the table, 001 a size update,
       // and 000 any other literal.
@@ -41,7 +41,7 @@ export class HpackDecoder {
     return { ...join(parts), headers };
   }
 
-  #sizeUpdate(reader: BlockReader): Labeled {
+  #sizeUpdate(reader: BlockReader): LabeledBytes {
     const start = reader.offset;
     const size = reader.integer(5);
     if (size > this.#sizeLimit)
@@ -50,14 +50,14 @@ export class HpackDecoder {
     return field('table size', reader.since(start), String(size));
   }
 
-  #indexed(reader: BlockReader): [Header, Labeled[]] {
+  #indexed(reader: BlockReader): [Header, LabeledBytes[]] {
     const start = reader.offset;
     const index = reader.integer(7);
     const label = field('header from the table', reader.since(start), entryText(index));
     return [this.#entry(index, start), [label]];
   }
 
-  #literal(reader: BlockReader, isAdded: boolean): [Header, Labeled[]] {
+  #literal(reader: BlockReader, isAdded: boolean): [Header, LabeledBytes[]] {
     const start = reader.offset;
     const index = reader.integer(isAdded ? 6 : 4);
     const [name, nameForm] = index > 0 ? [this.#entry(index, start)[0], entryText(index)] : reader.string();

@@ -26,7 +26,7 @@ export class HpackEncoder {
   /** Resizes the dynamic table. The next header block announces the new size. */
   resize(capacity: number): void {
     this.table.resize(capacity);
-    this.#sizeUpdates.push(integer(0x20, 5, capacity));
+    this.#sizeUpdates.push(encodeInteger(0x20, 5, capacity));
   }
 
   encode(headers: readonly Header[], indexing: Indexing = 'incremental'): Uint8Array {
@@ -39,13 +39,13 @@ export class HpackEncoder {
   #header(header: Header, indexing: Indexing): Uint8Array[] {
     const [name, value] = header;
     const index = this.table.find((entry) => entry[0] === name && entry[1] === value);
-    if (index > 0 && indexing !== 'never') return [integer(0x80, 7, index)];
+    if (index > 0 && indexing !== 'never') return [encodeInteger(0x80, 7, index)];
     const nameIndex = this.#indexOfName(name);
     const strings = (nameIndex > 0 ? [value] : [name, value]).flatMap((each) => this.#string(each));
     if (indexing !== 'incremental' || entrySize(header) > this.table.capacity)
-      return [integer(indexing === 'never' ? 0x10 : 0, 4, nameIndex), ...strings];
+      return [encodeInteger(indexing === 'never' ? 0x10 : 0, 4, nameIndex), ...strings];
     this.table.add(header);
-    return [integer(0x40, 6, nameIndex), ...strings];
+    return [encodeInteger(0x40, 6, nameIndex), ...strings];
   }
 
   #indexOfName(name: string): number {
@@ -59,8 +59,8 @@ export class HpackEncoder {
     const plain = bytesOf(value);
     const coded = huffmanEncode(plain);
     return huffman === 'always' || (huffman === 'if shorter' && coded.length < plain.length)
-      ? [integer(0x80, 7, coded.length), coded]
-      : [integer(0, 7, plain.length), plain];
+      ? [encodeInteger(0x80, 7, coded.length), coded]
+      : [encodeInteger(0, 7, plain.length), plain];
   }
 }
 
@@ -68,7 +68,7 @@ export class HpackEncoder {
  * Encodes an HPACK integer in the low `bits` of a byte that starts with `pattern`. Any overflow follows in
  * 7-bit groups.
  */
-export function integer(pattern: number, bits: number, number: number): Uint8Array {
+export function encodeInteger(pattern: number, bits: number, number: number): Uint8Array {
   const full = (1 << bits) - 1;
   if (number < full) return Uint8Array.of(pattern | number);
   const bytes = [pattern | full];

@@ -13,11 +13,11 @@ import {
   type Side,
 } from '../capture/fields.ts';
 import {
+  contentLengthHeader,
   type HttpStep,
   isFile,
   type RequestStep,
   type ResponseStep,
-  requestLength,
   type Write,
 } from '../http/http-steps.ts';
 import { ONE_WAY_MICROS } from '../http-round-trip.ts';
@@ -25,8 +25,8 @@ import { FrameDecoder } from './frame-decoder.ts';
 import {
   DEFAULT_FRAME_SIZE,
   DEFAULT_WINDOW,
+  encodeFrame,
   errorCode,
-  frame,
   PREFACE,
   type Settings,
   settingsFrame,
@@ -116,7 +116,7 @@ export class Http2Session {
     this.#write('client', bytesOf(PREFACE), settingsFrame(server.limits), update);
   }
 
-  take(step: HttpStep): void {
+  writeStep(step: HttpStep): void {
     // The first request doesn't wait for the server's settings.
     if (step.at > this.#now || step.kind !== 'request') this.waitUntil(step.at);
     const stream = 2 * step.exchange + 1;
@@ -130,7 +130,7 @@ export class Http2Session {
       case 'end':
         return this.#data('server', stream, EMPTY, true);
       case 'cancel':
-        return this.#write('client', frame('RST_STREAM', stream, errorCode('CANCEL')));
+        return this.#write('client', encodeFrame('RST_STREAM', stream, errorCode('CANCEL')));
       case 'shutdown':
         return this.#write('server', goAway(this.#lastStream));
     }
@@ -145,9 +145,9 @@ export class Http2Session {
     while (this.#lastServerFrameAt !== undefined && this.#lastServerFrameAt + this.#pingAfter <= at) {
       const payload = randomBytes(this.#random, 8);
       this.#now = this.#lastServerFrameAt + this.#pingAfter;
-      this.#write('client', frame('PING', CONNECTION, payload));
+      this.#write('client', encodeFrame('PING', CONNECTION, payload));
       this.#now += ONE_WAY_MICROS;
-      this.#write('server', frame('PING', CONNECTION, payload, 'ACK'));
+      this.#write('server', encodeFrame('PING', CONNECTION, payload, 'ACK'));
     }
     this.#now = Math.max(this.#now, at);
   }
@@ -173,7 +173,7 @@ export class Http2Session {
       [':path', target],
       [':scheme', 'https'],
       ...request.headers.filter(([name]) => name !== 'accept-encoding'),
-      ...requestLength(request),
+      ...contentLengthHeader(request),
       ...request.headers.filter(([name]) => name === 'accept-encoding'),
     ];
     this.#lastStream = stream;
@@ -199,8 +199,8 @@ export class Http2Session {
     const frames = chunks(encoder.encode(headers), frameSize).map((fragment, index, all) => {
       const last = index === all.length - 1 && 'END_HEADERS';
       return index === 0
-        ? frame('HEADERS', stream, fragment, last, endsStream && 'END_STREAM')
-        : frame('CONTINUATION', stream, fragment, last);
+        ? encodeFrame('HEADERS', stream, fragment, last, endsStream && 'END_STREAM')
+        : encodeFrame('CONTINUATION', stream, fragment, last);
     });
     this.#write(from, ...frames);
   }
@@ -213,7 +213,7 @@ export class Http2Session {
       const piece = rest.subarray(0, sender.room(stream));
       rest = rest.subarray(piece.length);
       for (const window of [CONNECTION, stream]) sender.count(window, piece.length);
-      this.#write(from, frame('DATA', stream, piece, endsStream && rest.length === 0 && 'END_STREAM'));
+      this.#write(from, encodeFrame('DATA', stream, piece, endsStream && rest.length === 0 && 'END_STREAM'));
     } while (rest.length > 0);
     this.#sendWindowUpdates(from, endsStream ? [CONNECTION] : [CONNECTION, stream]);
   }
@@ -236,7 +236,7 @@ export class Http2Session {
 }
 
 const goAway = (lastStream: number): Uint8Array =>
-  frame('GOAWAY', CONNECTION, concat([bigEndian(4, lastStream), errorCode('NO_ERROR')]));
+  encodeFrame('GOAWAY', CONNECTION, concat([bigEndian(4, lastStream), errorCode('NO_ERROR')]));
 
 const windowUpdate = (stream: number, increment: number): Uint8Array =>
-  frame('WINDOW_UPDATE', stream, bigEndian(4, increment));
+  encodeFrame('WINDOW_UPDATE', stream, bigEndian(4, increment));

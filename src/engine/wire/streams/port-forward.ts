@@ -2,7 +2,7 @@
 import type { TextRequest, TextResponse } from '../../api/client/http-text.ts';
 import { statusText } from '../../api/client/status-text.ts';
 import { bytesOf, textOf } from '../capture/fields.ts';
-import { head } from '../http/http1.ts';
+import { encodeHead } from '../http/http1.ts';
 import type { SpdySession } from './spdy.ts';
 import { type StreamStep, textPieces } from './stream-parts.ts';
 
@@ -41,5 +41,5 @@ function textOfMessage(message: string | TextRequest | TextResponse): string {
       : `${message.method} ${message.path} HTTP/1.1`;
   const lacksLength = body && !Object.keys(headers).some((name) => /^content-length$/i.test(name));
   const all = { ...headers, ...(lacksLength && { 'content-length': String(bytesOf(body).length) }) };
-  return textOf(head(firstLine, Object.entries(all)).bytes) + body;
+  return textOf(encodeHead(firstLine, Object.entries(all)).bytes) + body;
 }

@@ -1,13 +1,13 @@
 /** exec and attach, over a WebSocket or SPDY. Source: k8s.io/client-go/tools/remotecommand, k8s.io/apiserver/pkg/util/proxy. */
 import type { ProcessStream } from '../../api/client/pod-streams.ts';
-import { bytesOf, join, type Labeled, type Side, uint } from '../capture/fields.ts';
+import { bytesOf, join, type LabeledBytes, type Side, uint } from '../capture/fields.ts';
 import type { Write } from '../http/http-steps.ts';
 import { goJsonText, labeledBody } from '../http/json-body.ts';
 import type { SpdySession } from './spdy.ts';
 import { type StreamStep, textPieces } from './stream-parts.ts';
 import type { WebSocketFrames } from './websocket.ts';
 
-export interface Command extends Partial<Pick<ProcessStream, 'exitCode' | 'error'>> {
+export interface RemoteCommand extends Partial<Pick<ProcessStream, 'exitCode' | 'error'>> {
   /** When the connection switched protocols. */
   readonly at: number;
   readonly query: Readonly<Record<string, string>>;
@@ -21,7 +21,7 @@ const CLOSE_CHANNEL = 255;
 type Channel = (typeof channels)[number];
 
 interface Protocol {
-  send(at: number, channel: Channel, content: Labeled): void;
+  send(at: number, channel: Channel, content: LabeledBytes): void;
   closeInput(at: number): void;
   ping(at: number, count: number): void;
   close(at: number): void;
@@ -29,9 +29,9 @@ interface Protocol {
 
 const senderOn = (channel: Channel): Side =>
   channel === 'stdin' || channel === 'resize' ? 'client' : 'server';
-const json = (value: object, end = ''): Labeled => labeledBody(bytesOf(goJsonText(value) + end));
+const json = (value: object, end = ''): LabeledBytes => labeledBody(bytesOf(goJsonText(value) + end));
 
-export function commandOverWebSocket(command: Command, frames: WebSocketFrames): Write[] {
+export function commandOverWebSocket(command: RemoteCommand, frames: WebSocketFrames): Write[] {
   const number = (channel: Channel) => uint('channel', 1, channels.indexOf(channel), channel);
   const writes = [frames.message(command.at, 'server', 'ready', number('stdout'))];
   run(command, {
@@ -47,7 +47,7 @@ export function commandOverWebSocket(command: Command, frames: WebSocketFrames):
   return writes;
 }
 
-export function commandOverSpdy(command: Command, spdy: SpdySession): Write[] {
+export function commandOverSpdy(command: RemoteCommand, spdy: SpdySession): Write[] {
   const { stdin, tty } = command.query;
   const input: Channel[] = stdin ? ['stdin'] : [];
   const wanted: Channel[] = ['status', ...input, 'stdout', tty ? 'resize' : 'stderr'];
@@ -67,7 +67,7 @@ export function commandOverSpdy(command: Command, spdy: SpdySession): Write[] {
   return spdy.writes;
 }
 
-function run(command: Command, protocol: Protocol): void {
+function run(command: RemoteCommand, protocol: Protocol): void {
   const { tty } = command.query;
   const send = (at: number, channel: Channel, text: string) => {
     for (const piece of textPieces(text)) protocol.send(at, channel, piece);
@@ -89,7 +89,7 @@ function run(command: Command, protocol: Protocol): void {
   }
 }
 
-function statusOf({ exitCode, error }: Command): object {
+function statusOf({ exitCode, error }: RemoteCommand): object {
   const failure = (message: string, reason: string, cause: object) => ({
     ...{ metadata: {}, status: 'Failure', message, reason },
     details: { causes: [cause] },

@@ -1,6 +1,15 @@
 /** The frames of SPDY/3.1 that Kubernetes uses. Source: SPDY draft 3.1, section 2; github.com/moby/spdystream. */
 
-import { field, group, join, type Labeled, type Side, sized, text, uint } from '../capture/fields.ts';
+import {
+  field,
+  group,
+  join,
+  type LabeledBytes,
+  lengthPrefixed,
+  type Side,
+  text,
+  uint,
+} from '../capture/fields.ts';
 import type { Write } from '../http/http-steps.ts';
 import { ONE_WAY_MICROS } from '../http-round-trip.ts';
 
@@ -12,7 +21,7 @@ const CANCEL = 5;
 const ZLIB_HEADER = Uint8Array.of(0x78, 0xf9, 0xe3, 0xc6, 0xa7, 0xc2);
 
 /** Puts a frame on the connection, as it is or in a WebSocket message. */
-export type Carrier = (at: number, from: Side, name: string, frame: Labeled) => Write;
+export type Carrier = (at: number, from: Side, name: string, frame: LabeledBytes) => Write;
 
 export class SpdySession {
   readonly writes: Write[] = [];
@@ -33,12 +42,12 @@ export class SpdySession {
     return stream;
   }
 
-  data(at: number, from: Side, stream: number, name: string, content: Labeled): void {
-    this.#send(at, from, name, join([streamId(stream), flags(false), sized(3, content)]));
+  data(at: number, from: Side, stream: number, name: string, content: LabeledBytes): void {
+    this.#send(at, from, name, join([streamId(stream), flags(false), lengthPrefixed(3, content)]));
   }
 
   finish(at: number, from: Side, stream: number): void {
-    this.#send(at, from, 'end of stream', join([streamId(stream), flags(true), sized(3)]));
+    this.#send(at, from, 'end of stream', join([streamId(stream), flags(true), lengthPrefixed(3)]));
   }
 
   reset(at: number, from: Side, stream: number): void {
@@ -57,26 +66,27 @@ export class SpdySession {
     this.#control(at, from, 'GOAWAY', uint('last stream', 4, last), uint('reason', 4, 0, 'OK'));
   }
 
-  #control(at: number, from: Side, type: keyof typeof controlTypes, ...parts: Labeled[]): void {
+  #control(at: number, from: Side, type: keyof typeof controlTypes, ...parts: LabeledBytes[]): void {
     const start = [uint('SPDY version', 2, VERSION, '3'), uint('SPDY type', 2, controlTypes[type], type)];
-    this.#send(at, from, `SPDY ${type}`, join([...start, flags(false), sized(3, ...parts)]));
+    this.#send(at, from, `SPDY ${type}`, join([...start, flags(false), lengthPrefixed(3, ...parts)]));
   }
 
-  #send(at: number, from: Side, name: string, frame: Labeled): void {
+  #send(at: number, from: Side, name: string, frame: LabeledBytes): void {
     this.writes.push(this.#carrier(at, from, name, frame));
   }
 }
 
-const streamId = (stream: number): Labeled => uint('SPDY stream', 4, stream);
-const flags = (isLast: boolean): Labeled => uint('SPDY flags', 1, Number(isLast), isLast ? 'FIN' : 'none');
+const streamId = (stream: number): LabeledBytes => uint('SPDY stream', 4, stream);
+const flags = (isLast: boolean): LabeledBytes =>
+  uint('SPDY flags', 1, Number(isLast), isLast ? 'FIN' : 'none');
 
 /**
  * Encodes headers as an uncompressed zlib block (RFC 1951, section 3.2.4). Each direction has one zlib
  * stream, so only its first block has the zlib header.
  */
-function headerBlock(headers: Readonly<Record<string, string>>, isFirst: boolean): Labeled {
+function headerBlock(headers: Readonly<Record<string, string>>, isFirst: boolean): LabeledBytes {
   const pairs = Object.entries(headers).map(([name, value]) =>
-    group(name, [sized(4, text('name', name)), sized(4, text('value', value))], value),
+    group(name, [lengthPrefixed(4, text('name', name)), lengthPrefixed(4, text('value', value))], value),
   );
   const content = join([uint('number of headers', 4, pairs.length), ...pairs]);
   const stored = (length: number) => Uint8Array.of(0, length, length >> 8, ~length, ~length >> 8);

@@ -1,6 +1,6 @@
 /** What the protocols of exec, attach and port-forward have in common. */
 import type { LoggedStreamEvent } from '../../api/client/stream-log.ts';
-import { bytesOf, chunks, concat, field, type Labeled, textOf } from '../capture/fields.ts';
+import { bytesOf, chunks, concat, field, type LabeledBytes, textOf } from '../capture/fields.ts';
 
 /** Go copies from one stream to another in pieces of this size. */
 const PIECE_BYTES = 32 * 1024;
@@ -23,7 +23,7 @@ export function withPings(
   return [...events, ...pings].sort((a, b) => a.at - b.at);
 }
 
-export const textPieces = (text: string): Labeled[] =>
+export const textPieces = (text: string): LabeledBytes[] =>
   text ? chunks(streamBytes(text), PIECE_BYTES).map((bytes) => field('text', bytes, preview(bytes))) : [];
 
 /**

@@ -7,8 +7,8 @@ import type { RandomStream } from '../../sim/random.ts';
 import { type Micros, seconds } from '../../sim/time.ts';
 import type { Exchange } from '../capture/connection-log.ts';
 import { group } from '../capture/fields.ts';
-import type { Ending, Write } from '../http/http-steps.ts';
-import { head } from '../http/http1.ts';
+import type { ConnectionEnd, Write } from '../http/http-steps.ts';
+import { encodeHead } from '../http/http1.ts';
 import { httpDate } from '../http/response-headers.ts';
 import { forwardPorts } from './port-forward.ts';
 import { commandOverSpdy, commandOverWebSocket } from './remote-command.ts';
@@ -21,7 +21,7 @@ const TUNNEL_PING_PERIOD = seconds(10);
 
 export interface Upgraded {
   readonly writes: readonly Write[];
-  readonly ending: Ending;
+  readonly ending: ConnectionEnd;
 }
 
 /**
@@ -29,9 +29,9 @@ export interface Upgraded {
  * upgrade.
  * @param exit when kubectl exited, or the current time if it's still running
  */
-export function upgraded(
+export function buildUpgradedTraffic(
   { request, replies: [reply] }: Exchange,
-  exit: Ending,
+  exit: ConnectionEnd,
   now: Micros,
   random: RandomStream,
 ): Upgraded | undefined {
@@ -59,7 +59,7 @@ export function upgraded(
         'x-stream-protocol-version': forwards ? 'portforward.k8s.io' : 'v4.channel.k8s.io',
         date: httpDate(at),
       });
-  const content = group('Switching Protocols', [head('HTTP/1.1 101 Switching Protocols', accepted)]);
+  const content = group('Switching Protocols', [encodeHead('HTTP/1.1 101 Switching Protocols', accepted)]);
   const response: Write = { at, from: 'server', content };
   const frames = new WebSocketFrames(random);
   const spdy = new SpdySession((at, from, name, frame) =>
@@ -69,7 +69,7 @@ export function upgraded(
     forwardPorts(steps, spdy);
     const close = last && isWebSocket ? [frames.control(last.at, 'client', 'close')] : [];
     // The port stays open after the command has returned to the prompt.
-    const ending: Ending = last ? { at: last.at, by: 'client', notifies: true } : { at: now };
+    const ending: ConnectionEnd = last ? { at: last.at, by: 'client', notifies: true } : { at: now };
     return { writes: [response, ...spdy.writes, ...close], ending };
   }
   const stream = body as ProcessStream;

@@ -7,7 +7,7 @@ import {
   field,
   group,
   join,
-  type Labeled,
+  type LabeledBytes,
   randomBytes,
   type Side,
   uint,
@@ -37,7 +37,7 @@ export class WebSocketFrames {
   }
 
   /** Builds a binary frame. The payload must be smaller than 64 KiB. */
-  message(at: number, from: Side, name: string, payload: Labeled): Write {
+  message(at: number, from: Side, name: string, payload: LabeledBytes): Write {
     return this.#frame(at, from, name, 'binary', payload);
   }
 
@@ -46,7 +46,7 @@ export class WebSocketFrames {
     return this.#frame(at, from, opcode, opcode, join(payload));
   }
 
-  #frame(at: number, from: Side, name: string, opcode: keyof typeof opcodes, payload: Labeled): Write {
+  #frame(at: number, from: Side, name: string, opcode: keyof typeof opcodes, payload: LabeledBytes): Write {
     const { length } = payload.bytes;
     const key = randomBytes(this.#random, from === 'client' ? 4 : 0);
     const short = Math.min(length, LONG);

@@ -2,7 +2,7 @@
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import type { RandomStream } from '../../sim/random.ts';
-import { bytesOf, concat, type Labeled, randomBytes, type Side, uint } from '../capture/fields.ts';
+import { bytesOf, concat, type LabeledBytes, randomBytes, type Side, uint } from '../capture/fields.ts';
 import type { Certificate } from '../certificates/certificate.ts';
 import type { Identity } from '../certificates/certificate-files.ts';
 import { TLS_HANDSHAKE_MICROS } from '../dial-tcp-tls.ts';
@@ -17,12 +17,12 @@ import {
   finished,
   serverHello,
 } from './messages.ts';
-import { negotiate, type Offer } from './negotiation.ts';
+import { negotiate, type TlsOffer } from './negotiation.ts';
 import type { RecordLayer } from './record-layer.ts';
 
 export interface HandshakeOptions {
   readonly endsAt: number;
-  readonly offer: Offer;
+  readonly offer: TlsOffer;
   readonly server: Identity;
   readonly client: Identity | undefined;
   /** The authority whose certificates the server asks for. */
@@ -48,7 +48,7 @@ export async function shakeHands(layer: RecordLayer, options: HandshakeOptions):
   const transcript = () => messages.clone().digest();
   let at = endsAt - TLS_HANDSHAKE_MICROS;
 
-  const send = (from: Side, content: Labeled) => {
+  const send = (from: Side, content: LabeledBytes) => {
     messages.update(content.bytes);
     layer.write('handshake', { at, from, content });
   };

@@ -2,7 +2,7 @@
 import { allowsHttp2 } from '../../api/client/connection-reuse.ts';
 import { cipherSuites, groups, namesOf, signatureSchemes, type versions } from './parameters.ts';
 
-export interface Offer {
+export interface TlsOffer {
   readonly versions: readonly (keyof typeof versions)[];
   readonly cipherSuites: readonly (keyof typeof cipherSuites)[];
   readonly groups: readonly (keyof typeof groups)[];
@@ -13,7 +13,7 @@ export interface Offer {
   readonly serverName: string;
 }
 
-export interface Choice {
+export interface TlsChoice {
   readonly version: keyof typeof versions;
   readonly cipherSuite: keyof typeof cipherSuites;
   readonly group: keyof typeof groups;
@@ -39,7 +39,7 @@ export const clientGoBuild: ClientBuild = { godebug: '', knowsMlDsa: false, maxF
 const VERSIONS = ['TLS 1.3', 'TLS 1.2'] as const;
 const PROTOCOLS = ['h2', 'http/1.1'];
 
-export function offerOf(build: ClientBuild, env: Readonly<Record<string, string>>, host: string): Offer {
+export function offerOf(build: ClientBuild, env: Readonly<Record<string, string>>, host: string): TlsOffer {
   const godebug = Object.fromEntries(
     `${build.godebug},${env.GODEBUG ?? ''}`.split(',').map((setting) => setting.split('=')),
   );
@@ -64,7 +64,7 @@ export function offerOf(build: ClientBuild, env: Readonly<Record<string, string>
  */
 export function negotiate(
   offer: Readonly<Record<'versions' | 'cipherSuites' | 'groups' | 'protocols', readonly string[]>>,
-): Choice {
+): TlsChoice {
   const version = VERSIONS.find((name) => offer.versions.includes(name));
   if (!version) throw new Error('tls: protocol version not supported');
   const fits = (suite: string) =>

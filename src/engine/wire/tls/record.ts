@@ -11,7 +11,7 @@ import {
   field,
   group,
   join,
-  type Labeled,
+  type LabeledBytes,
   type Side,
   uint,
 } from '../capture/fields.ts';
@@ -92,7 +92,12 @@ function cipherFor({ key, iv }: Pick<TrafficKeys, 'key' | 'iv'>, sequence: numbe
 }
 // endregion
 
-function encryptRecord(type: ContentType, content: Uint8Array, keys: TrafficKeys, sequence: number): Labeled {
+function encryptRecord(
+  type: ContentType,
+  content: Uint8Array,
+  keys: TrafficKeys,
+  sequence: number,
+): LabeledBytes {
   const inner = concat([content, Uint8Array.of(contentTypes[type])]);
   const outer = header('application_data', inner.length + TAG_BYTES, 'TLS 1.2');
   const sealed = cipherFor(keys, sequence, outer.bytes).encrypt(inner);
@@ -103,7 +108,7 @@ function encryptRecord(type: ContentType, content: Uint8Array, keys: TrafficKeys
   ]);
 }
 
-const header = (type: ContentType, length: number, version: keyof typeof versions): Labeled =>
+const header = (type: ContentType, length: number, version: keyof typeof versions): LabeledBytes =>
   group('record header', [
     uint('record type', 1, contentTypes[type], type),
     uint('legacy version', 2, versions[version], version),

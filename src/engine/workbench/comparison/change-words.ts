@@ -1,23 +1,23 @@
 /** Phrases that say how much a metric changed, and for which apps. */
-import { listed } from '../../display/listed.ts';
+import { formatList } from '../../display/listed.ts';
 import type { Comparison } from './comparison.ts';
-import { meanOf, type Series, type Side, shortNumber, verdictOf } from './figures.ts';
-import type { Counter } from './members.ts';
-import { changeOf } from './shift.ts';
+import { formatShortNumber, meanOf, type Series, type Side, verdictOf } from './figures.ts';
+import type { MemberLister } from './members.ts';
+import { meanChangeOf } from './shift.ts';
 import { shortName } from './short-name.ts';
 
 /** A metric's value on each day, without the reader's scheduling rule and with it. */
-export type Sides = Pick<Series, Side>;
+export type DailyValues = Pick<Series, Side>;
 
 const NAMES_MAX = 2;
 
-export const inDays = (count: number): string => (count === 1 ? '1 day' : `${count} days`);
+export const formatDays = (count: number): string => (count === 1 ? '1 day' : `${count} days`);
 
 /** Capitalizes the first letter, unless the text starts with a name such as `nvidia.com/gpu`. */
 export const capitalized = (text: string): string =>
   text.replace(/^[a-z](?![^\s]*[/-])/, (first) => first.toUpperCase());
 
-export function fromTo(sides: Sides, format = shortNumber): string {
+export function describeMeanChange(sides: DailyValues, format = formatShortNumber): string {
   const varies = new Set(sides.without).size > 1 || new Set(sides.with).size > 1;
   return `from ${format(meanOf(sides.without))} to ${format(meanOf(sides.with))}${varies ? ' on average' : ''}`;
 }
@@ -30,15 +30,15 @@ function formatRange(values: readonly number[]): string {
 /** A phrase that describes a change. `when`, such as "on 3 of 30 days", is set if only some days have it. */
 export type Clause = readonly [text: string, when?: string];
 
-export function nodesInWords(sides: Sides, { nodes, days }: Comparison): Clause {
-  const sign = Math.sign(changeOf(sides));
+export function describeNodeChange(sides: DailyValues, { nodes, days }: Comparison): Clause {
+  const sign = Math.sign(meanChangeOf(sides));
   const changes = sides.with.map((each, day) => sign * (each - (sides.without[day] ?? 0)));
   const isMixed = changes.some((change) => change < 0);
-  const amount = isMixed ? shortNumber(meanOf(changes)) : formatRange(changes);
+  const amount = isMixed ? formatShortNumber(meanOf(changes)) : formatRange(changes);
   if (amount === 'up to 1')
     return [
       sign < 0 ? 'frees a node' : 'it takes one more node',
-      `on ${changes.filter(Boolean).length} of ${inDays(days.length)}`,
+      `on ${changes.filter(Boolean).length} of ${formatDays(days.length)}`,
     ];
   const more = amount === '1' ? 'one more node' : `${amount} more nodes`;
   const text = sign < 0 ? `frees ${amount} of ${nodes.length} nodes` : `it takes ${more}`;
@@ -46,8 +46,8 @@ export function nodesInWords(sides: Sides, { nodes, days }: Comparison): Clause 
 }
 
 /** A problem that apps can have, such as a Pod without a node, and the phrases that describe it. */
-export interface Trouble {
-  readonly counter: Counter;
+export interface AppProblem {
+  readonly counter: MemberLister;
   readonly thing: 'Pod' | 'app';
   /** The verb phrase in the singular, such as "lacks a node". `many` is the plural. */
   readonly one: string;
@@ -56,13 +56,13 @@ export interface Trouble {
   relief(apps: string): string;
 }
 
-export function reliefInWords(problem: Trouble, comparison: Comparison): string {
+export function describeImprovement(problem: AppProblem, comparison: Comparison): string {
   const { names, days } = findAffectedApps(problem, 'better', comparison);
-  const apps = listed(names, NAMES_MAX) || `more ${problem.thing}s`;
+  const apps = formatList(names, NAMES_MAX) || `more ${problem.thing}s`;
   return `${problem.relief(apps)}${days.some(Boolean) ? ' more often' : ''}`;
 }
 
-export function troubleInWords(problem: Trouble, sides: Sides, comparison: Comparison): string {
+export function describeWorsening(problem: AppProblem, sides: DailyValues, comparison: Comparison): string {
   const { thing, one, many } = problem;
   const { names, days, isNew } = findAffectedApps(problem, 'worse', comparison);
   // Give a count instead of a long list, which would read as if all its apps were affected on the same day.
@@ -75,9 +75,11 @@ export function troubleInWords(problem: Trouble, sides: Sides, comparison: Compa
   }
   const verb = names.length > 1 ? many : one;
   if (!isNew)
-    return thing === 'Pod' ? `more ${listed(names)} Pods ${many}` : `${listed(names)} ${verb} more often`;
+    return thing === 'Pod'
+      ? `more ${formatList(names)} Pods ${many}`
+      : `${formatList(names)} ${verb} more often`;
   const often = days.every((count) => count === comparison.days.length) ? '' : 'often ';
-  return `${listed(names)} ${often}${verb}`;
+  return `${formatList(names)} ${often}${verb}`;
 }
 
 interface AffectedApps {
@@ -90,7 +92,7 @@ interface AffectedApps {
 
 /** Finds the apps for which the problem gets better or worse (`verdict`), with the largest change first. */
 function findAffectedApps(
-  { counter }: Trouble,
+  { counter }: AppProblem,
   verdict: Series['verdict'],
   comparison: Comparison,
 ): AffectedApps {

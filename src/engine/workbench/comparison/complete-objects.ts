@@ -7,7 +7,7 @@ import { deepCopy, deepFreeze } from '../../api/object.ts';
 import { qosClass } from '../../api/qos-class.ts';
 import { defaultPodSpec } from '../../apiserver/defaults/pod.ts';
 import type { ClusterFile } from '../export/cluster-file.ts';
-import { checksum, inNamespace, type Owner, ownerOf } from '../export/owners.ts';
+import { checksum, type Owner, ownerOf, qualifiedName } from '../export/owners.ts';
 import type { Workload } from './workload.ts';
 
 /**
@@ -16,17 +16,17 @@ import type { Workload } from './workload.ts';
  * @param isTrimmed whether fields were stripped from a pasted export. Defaults mustn't replace those values.
  */
 export function withCompleteObjects(workload: Workload, file: ClusterFile, isTrimmed: boolean): Workload {
-  const podsInFile = new Set(file.ofKind<Pod>('Pod').map((pod) => inNamespace(pod, pod.metadata.name)));
+  const podsInFile = new Set(file.ofKind<Pod>('Pod').map((pod) => qualifiedName(pod, pod.metadata.name)));
   const owners = new Map(
     file
       .ofKind<Owner>('StatefulSet', 'DaemonSet', 'Job')
-      .map((owner) => [`${owner.kind} ${inNamespace(owner, owner.metadata.name)}`, { owner, count: 0 }]),
+      .map((owner) => [`${owner.kind} ${qualifiedName(owner, owner.metadata.name)}`, { owner, count: 0 }]),
   );
   const pods = workload.pods.map((original) => {
     const controller = owners.get(
-      `${ownerOf(original)?.kind} ${inNamespace(original, ownerOf(original)?.name)}`,
+      `${ownerOf(original)?.kind} ${qualifiedName(original, ownerOf(original)?.name)}`,
     );
-    const isFromTemplate = controller && !podsInFile.has(inNamespace(original, original.metadata.name));
+    const isFromTemplate = controller && !podsInFile.has(qualifiedName(original, original.metadata.name));
     const pod = isFromTemplate
       ? withControllerFields(original, controller.owner, controller.count++)
       : original;
@@ -51,7 +51,7 @@ function withControllerFields(
 ): Pod {
   const pod = deepCopy<Pod>(original);
   const { metadata, spec } = pod;
-  const hash = checksum(inNamespace(pod, name));
+  const hash = checksum(qualifiedName(pod, name));
   const labels: Record<string, string> = {};
   if (kind === 'DaemonSet') labels['controller-revision-hash'] = hash;
   if (kind === 'StatefulSet') {

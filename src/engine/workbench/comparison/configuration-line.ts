@@ -4,7 +4,7 @@
  */
 import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import { API_VERSION } from '../../scheduler/configuration/configuration.ts';
-import { configurationIn } from './configuration.ts';
+import { extractConfiguration } from './configuration.ts';
 
 /** Matches a YAML key, and captures the start of its value too. */
 const FIELD = /([\w./-]+)(?=["']? *:(?: *["']?([^\s,{}[\]"'#]*)))/g;
@@ -17,14 +17,14 @@ const REQUIRED_VALUES = [API_VERSION, 'KubeSchedulerConfiguration'];
  * Returns the line in `pasted` that causes the error `message`, counting from 1.
  * @param errorFor loads a configuration, and returns its error message, if any
  */
-export async function lineOfMistake(
+export async function findErrorLine(
   pasted: string,
   message: string,
   errorFor: (config: string) => Promise<string | undefined>,
 ): Promise<number> {
   const line = /\bline (\d+): /.exec(message)?.[1];
   if (line) return Number(line);
-  const text = configurationIn(pasted);
+  const text = extractConfiguration(pasted);
   const words = new Set(message.split(/\W+/));
   const isMentioned = (part: string): boolean =>
     part !== '' && (words.has(part) || message.includes(`"${part}"`));

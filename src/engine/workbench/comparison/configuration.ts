@@ -11,7 +11,7 @@ const OLD_VERSION = /^[^#\n]*(?:kubescheduler\.config\.k8s\.io|componentconfig)\
  * Returns the configuration's text, padded with empty lines to preserve the file's line numbers, or '' if the
  * file has only comments. Throws a PasteError for invalid YAML or an obsolete API version.
  */
-export function configurationIn(pasted: string): string {
+export function extractConfiguration(pasted: string): string {
   const documents = readPasted(pasted).filter(({ value }) => value !== null);
   const document = documents.find(({ value }) => KIND.test(JSON.stringify(value))) ?? documents[0];
   if (!document) return '';

@@ -10,7 +10,7 @@ import type {
   CompleteConfiguration,
   SchedulerConfiguration,
 } from '../../scheduler/configuration/scheduler-configuration.ts';
-import { configurationIn } from './configuration.ts';
+import { extractConfiguration } from './configuration.ts';
 
 /** The settings that don't affect where a Pod goes. The two addresses only exist in versions before v1. */
 const UNUSED = [
@@ -36,8 +36,8 @@ interface DayConfiguration {
 /**
  * Parses and validates a configuration. Throws kube-scheduler's error unless it's about an `UNUSED` setting.
  */
-export function loadForDay(pasted: string | SchedulerConfiguration | undefined): DayConfiguration {
-  const text = typeof pasted === 'string' ? configurationIn(pasted) : undefined;
+export function loadDayConfiguration(pasted: string | SchedulerConfiguration | undefined): DayConfiguration {
+  const text = typeof pasted === 'string' ? extractConfiguration(pasted) : undefined;
   const { value, duplicates } = text === undefined ? { value: pasted, duplicates: [] } : readYaml(text);
   const parsed = value as DayConfiguration['config'];
   try {

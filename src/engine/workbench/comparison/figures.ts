@@ -44,7 +44,7 @@ export const appsInOneZone = (cluster: Cluster, places: Places): string[] =>
     zones.length > 1 && new Set(zones).size === 1 ? app : [],
   );
 
-export function figuresOf(cluster: Cluster, places: Places): DayFigures {
+export function computeFigures(cluster: Cluster, places: Places): DayFigures {
   const { nodes } = cluster;
   const used = new Set(nodesInUse(cluster, places));
   const apps = [...spreadOf(cluster, places).values()];
@@ -70,14 +70,14 @@ export interface Series extends Readonly<Record<Side, readonly number[]>> {
 }
 
 /** Whether significantly more Pods lack a node with the rule than without it. */
-export function placesFewer(days: Comparison['days']): boolean {
+export function placesFewerPods(days: Comparison['days']): boolean {
   const on = (side: Side): number[] =>
     days.map((day) => day[side].figures.pending + day[side].figures.waiting);
   return verdictOf(on('without'), on('with')) === 'worse';
 }
 
 /** Builds a series for each metric that applies to this cluster. The reader's custom metrics come last. */
-export function seriesOf(
+export function buildSeries(
   { nodes, days }: Pick<Comparison, 'nodes' | 'days'>,
   zones: 'appsInOneZone' | 'appsAtRisk' = 'appsInOneZone',
 ): Series[] {
@@ -91,7 +91,7 @@ export function seriesOf(
     );
     return { figure, name, without: before, with: after, verdict: verdictOf(before, after) };
   };
-  const hasFewer = placesFewer(days);
+  const hasFewer = placesFewerPods(days);
   const { cost, own = {} } = days[0]?.with.figures ?? {};
   const waiting = series('waiting', 'Pods that wait', (figures) => figures.waiting);
   return [
@@ -110,7 +110,7 @@ export const meanOf = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / (values.length || 1);
 
 /** Formats a number briefly: 123.4 as "123", 12.34 as "12.3", and 0.0123 as "0.01". */
-export const shortNumber = (value: number): string =>
+export const formatShortNumber = (value: number): string =>
   `${Math.abs(value) >= 100 ? Math.round(value) : Number(Math.abs(value) < 0.1 ? value.toPrecision(1) : value.toFixed(1))}`;
 
 const SIGNIFICANCE_LEVEL = 0.01;

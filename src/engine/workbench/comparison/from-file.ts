@@ -9,7 +9,7 @@ import { micros } from '../../sim/time.ts';
 import { ClusterFileError } from '../export/cluster-file.ts';
 import { PasteError } from '../export/pasted-yaml.ts';
 import type { ComparisonOptions } from './comparison.ts';
-import { lineOfMistake } from './configuration-line.ts';
+import { findErrorLine } from './configuration-line.ts';
 import { scheduleDay } from './one-day.ts';
 import { Rule } from './rule.ts';
 
@@ -17,7 +17,7 @@ const fileOf = (text: unknown): string | undefined =>
   Object.entries(host.files ?? {}).find(([, each]) => each === text)?.[0];
 
 /** Calls `read`. If `text` is one of the program's files, rethrows an error as a FileError. */
-export function fromFile<T>(text: string, read: () => T): T {
+export function withFileErrors<T>(text: string, read: () => T): T {
   try {
     return read();
   } catch (error) {
@@ -59,7 +59,7 @@ export async function ruleFromFile(
     // report that error, with the plugin's line.
     if (!(error instanceof Error) || error.message === (await errorFor(ONE_PROFILE)))
       return new Rule(scheduler, profile);
-    const line = await lineOfMistake(`${scheduler.config}`, error.message, errorFor);
+    const line = await findErrorLine(`${scheduler.config}`, error.message, errorFor);
     throw new FileError(file, line, error.message);
   }
 }

@@ -23,7 +23,7 @@ const ONE_ZONE_DAYS_MIN = 2;
  * Returns the problems, most frequent first. Checks each app, because in a total one app's gain can hide
  * another's loss.
  */
-export function harmsOf(comparison: Comparison): Harm[] {
+export function findHarms(comparison: Comparison): Harm[] {
   const { nodes, pods, days } = comparison;
   const onlyWithRule = (kind: Harm['kind'], hitsOf: (outcome: DayOutcome) => Hit[]): Harm[] => {
     const affectedWithoutRule = new Set(days.flatMap((day) => hitsOf(day.without).map(([app]) => app)));

@@ -18,7 +18,7 @@ import type { Workload } from './workload.ts';
  */
 const PINNED_PRIORITY = 2_000_002_000;
 
-export async function withKeptPods(workload: Workload): Promise<Workload> {
+export async function pinRejectedPods(workload: Workload): Promise<Workload> {
   const kept = await findRejections(workload);
   const pods = workload.pods.map((pod, index) => {
     const nodeName = workload.runsOn[index];

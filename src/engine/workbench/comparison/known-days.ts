@@ -10,8 +10,8 @@ export const KNOWN_DAYS_FILE = 'known-days.yaml';
 
 type KnownDay = Omit<DayOutcome, 'figures'>;
 
-export const knownDaysText = ({ digest, days }: Comparison): string =>
+export const serializeKnownDays = ({ digest, days }: Comparison): string =>
   JSON.stringify({ [digest]: days.map(({ without: { figures: _, ...day } }) => day) });
 
-export const knownDays = (digest: string): readonly KnownDay[] =>
+export const loadKnownDays = (digest: string): readonly KnownDay[] =>
   Object(jsonIfValid(host.files?.[KNOWN_DAYS_FILE] ?? ''))[digest] ?? [];

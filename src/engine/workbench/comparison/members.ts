@@ -6,13 +6,13 @@ import { appsInOneZone, nodesInUse, priceOf, type Side, zoneOf } from './figures
  * Lists the apps or nodes that a metric counts on one day, each with a note (see `MetricMember`). A metric
  * that counts Pods lists the app once per Pod.
  */
-export type Counter = (
+export type MemberLister = (
   outcome: DayOutcome,
   comparison: Comparison,
 ) => (readonly [name: string, note: string])[];
 
 export const appsThatAre =
-  (place: 'pending' | 'waiting'): Counter =>
+  (place: 'pending' | 'waiting'): MemberLister =>
   ({ places, unplaced = [] }, { pods }) => {
     const reasons = new Map(unplaced.flatMap((each) => each.pods.map((index) => [index, each.reason])));
     return pods.flatMap(({ app }, index) =>
@@ -20,13 +20,13 @@ export const appsThatAre =
     );
   };
 
-export const preemptedApps: Counter = ({ preempted = [] }, { pods }) =>
+export const preemptedApps: MemberLister = ({ preempted = [] }, { pods }) =>
   preempted.map((index) => [pods[index]?.app ?? '', '']);
 
-export const confinedApps: Counter = ({ places }, comparison) =>
+export const confinedApps: MemberLister = ({ places }, comparison) =>
   appsInOneZone(comparison, places).map((app) => [app, '']);
 
-export const usedNodes: Counter = ({ places }, comparison) =>
+export const usedNodes: MemberLister = ({ places }, comparison) =>
   nodesInUse(comparison, places).flatMap((index) => {
     const node = comparison.nodes[index];
     if (!node) return [];
@@ -37,15 +37,15 @@ export const usedNodes: Counter = ({ places }, comparison) =>
   });
 
 /** An app or a node, and on how many days a metric counted it, without and with the reader's rule. */
-export interface Member extends Record<Side, number> {
+export interface MetricMember extends Record<Side, number> {
   readonly name: string;
   /** For an app, why the scheduler didn't place its Pods. For a node, its zone, type and price. */
   note: string;
 }
 
 /** Lists the apps or nodes behind a metric, with the largest difference between the schedulers first. */
-export function membersOf(comparison: Comparison, counter: Counter): Member[] {
-  const members = new Map<string, Member>();
+export function listMetricMembers(comparison: Comparison, counter: MemberLister): MetricMember[] {
+  const members = new Map<string, MetricMember>();
   for (const side of ['without', 'with'] as const)
     for (const day of comparison.days)
       for (const [name, note] of new Map(counter(day[side], comparison))) {
@@ -54,6 +54,6 @@ export function membersOf(comparison: Comparison, counter: Counter): Member[] {
         if (member[side]++ === 0) member.note = note;
         members.set(name, member);
       }
-  const difference = (member: Member): number => Math.abs(member.with - member.without);
+  const difference = (member: MetricMember): number => Math.abs(member.with - member.without);
   return [...members.values()].sort((a, b) => difference(b) - difference(a) || b.with - a.with);
 }

@@ -3,18 +3,18 @@
  * properties here, and never compare its key with a literal.
  */
 import {
+  type AppProblem,
   type Clause,
   capitalized,
-  fromTo,
-  nodesInWords,
-  reliefInWords,
-  type Sides,
-  type Trouble,
-  troubleInWords,
+  type DailyValues,
+  describeImprovement,
+  describeMeanChange,
+  describeNodeChange,
+  describeWorsening,
 } from './change-words.ts';
 import type { Comparison } from './comparison.ts';
-import { type Series, shortNumber } from './figures.ts';
-import { appsThatAre, type Counter, confinedApps, preemptedApps, usedNodes } from './members.ts';
+import { formatShortNumber, type Series } from './figures.ts';
+import { appsThatAre, confinedApps, type MemberLister, preemptedApps, usedNodes } from './members.ts';
 
 /** Identifies a metric. The public types call a metric a "figure". */
 export type MetricKey = Series['figure'] | 'preempted' | 'shift' | 'fullest' | 'spread' | 'stack';
@@ -30,7 +30,7 @@ export interface Metric {
    * What the metric's expanded row lists: the apps or nodes that it counts, its value on each day, or the
    * groups of nodes that gained or lost Pods.
    */
-  readonly members: Counter | 'days' | 'groups';
+  readonly members: MemberLister | 'days' | 'groups';
   /** The heading of the `members` list, and the text to show if the list is empty. */
   readonly listing: readonly [heading: string, none?: string];
   /**
@@ -54,16 +54,16 @@ export interface Metric {
    * Phrases for the workbench's headline. Undefined if the headline never mentions this metric, or only says
    * that it rises or falls.
    */
-  readonly lead: Lead | undefined;
+  readonly lead: HeadlinePhrases | undefined;
 }
 
 interface GainAndLossPhrases {
-  gain(sides: Sides, comparison: Comparison): Clause;
-  loss(sides: Sides, comparison: Comparison): string;
+  gain(sides: DailyValues, comparison: Comparison): Clause;
+  loss(sides: DailyValues, comparison: Comparison): string;
 }
 
 /** The phrases for a metric in the workbench's headline. The arguments are formatted numbers. */
-export interface Lead {
+export interface HeadlinePhrases {
   /** Of the metrics that changed, the lowest rank gets the headline. */
   readonly rank: number;
   /** Completes "An average day …" or "Your plugin …", such as ["uses", "5 nodes"]. */
@@ -81,9 +81,9 @@ const formatCount = (value: string, thing: string): string => `${value} ${thing}
 export const insteadOf = (after: string, before: string): string =>
   before === after ? 'either way' : `instead of ${before}`;
 
-const byApp = (problem: Trouble): GainAndLossPhrases => ({
-  gain: (_, comparison) => [reliefInWords(problem, comparison)],
-  loss: (sides, comparison) => troubleInWords(problem, sides, comparison),
+const byApp = (problem: AppProblem): GainAndLossPhrases => ({
+  gain: (_, comparison) => [describeImprovement(problem, comparison)],
+  loss: (sides, comparison) => describeWorsening(problem, sides, comparison),
 });
 
 const pendingApps = appsThatAre('pending');
@@ -130,8 +130,8 @@ export const metrics: Readonly<Record<MetricKey, Metric>> = {
     members: usedNodes,
     listing: ['Days on which each node was paid for', 'No node was in use.'],
     judged: {
-      gain: (sides) => [`lowers the cost ${fromTo(sides)}`],
-      loss: (sides) => `the cost rises ${fromTo(sides)}`,
+      gain: (sides) => [`lowers the cost ${describeMeanChange(sides)}`],
+      loss: (sides) => `the cost rises ${describeMeanChange(sides)}`,
     },
     lead: {
       rank: 1,
@@ -146,7 +146,10 @@ export const metrics: Readonly<Record<MetricKey, Metric>> = {
     unit: 'count',
     members: usedNodes,
     listing: ['Days on which each node was in use', 'No node was in use.'],
-    judged: { gain: nodesInWords, loss: (sides, comparison) => nodesInWords(sides, comparison).join(' ') },
+    judged: {
+      gain: describeNodeChange,
+      loss: (sides, comparison) => describeNodeChange(sides, comparison).join(' '),
+    },
     lead: {
       rank: 2,
       does: (value) => ['uses', formatCount(value, 'node')],
@@ -229,7 +232,7 @@ interface Keyed {
 
 export const metricOf = ({ figure }: Keyed): Metric => metrics[figure];
 
-export const isOwn = (row: Keyed): boolean => metricOf(row).source === 'own';
+export const isCustomMetric = (row: Keyed): boolean => metricOf(row).source === 'own';
 
 export const isSearched = (row: Keyed): boolean => metricOf(row).source === 'searched';
 
@@ -237,11 +240,11 @@ export const isSearched = (row: Keyed): boolean => metricOf(row).source === 'sea
 export const isShift = (row: Keyed): boolean => metricOf(row).members === 'groups';
 
 /** Formats a metric's value for the printed output, which has no currency sign. */
-export const shownNumber = (row: Keyed, value: number): string =>
-  metricOf(row).unit === 'percent' ? `${Math.round(value)}%` : shortNumber(value);
+export const formatMetricNumber = (row: Keyed, value: number): string =>
+  metricOf(row).unit === 'percent' ? `${Math.round(value)}%` : formatShortNumber(value);
 
 /** Formats a metric's value with its unit. A price shows cents unless it's whole, or at least $100. */
-export const valueInWords = (row: Keyed, value: number): string =>
+export const formatMetricValue = (row: Keyed, value: number): string =>
   metricOf(row).unit === 'dollars'
     ? `$${Number.isInteger(value) || value >= 100 ? Math.round(value) : value.toFixed(2)}`
-    : shownNumber(row, value);
+    : formatMetricNumber(row, value);

@@ -6,7 +6,7 @@ import { type GoType, kindType } from '../../api/go-types/go-types.ts';
 import { isJsonObject, type KubeObject } from '../../api/object.ts';
 import { CycleState } from '../../plugin-api/scheduling/framework.ts';
 import { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
-import { misreadOf, POD_REQUESTS } from '../../scheduler/isolation/misread-amounts.ts';
+import { detectMisread, POD_REQUESTS } from '../../scheduler/isolation/misread-amounts.ts';
 import { clusterKinds } from '../export/cluster-file.ts';
 import { isList, type Shape, shapeOfField } from '../export/shape.ts';
 import type { Misread } from './comparison.ts';
@@ -152,7 +152,7 @@ export class MissedReads {
     return new Proxy(amounts, {
       get: (_, key) => {
         const member: unknown = Reflect.get(amounts, key);
-        const wrong = member === undefined && typeof key === 'string' && misreadOf(name, key, within);
+        const wrong = member === undefined && typeof key === 'string' && detectMisread(name, key, within);
         if (wrong) this.misread.set(wrong.read, wrong);
         if (key === 'scalar' && member) return this.#detectMisreads(member, name, '.scalar');
         return typeof member === 'function' && key !== 'constructor' ? member.bind(amounts) : member;

@@ -9,7 +9,7 @@ import { appOf } from '../export/owners.ts';
 import type { AbsentRead, Comparison, UntestedField } from './comparison.ts';
 import { IMAGES, MissedReads, NODE_LABELS, REQUESTS } from './missed-reads.ts';
 import { type DayPlan, scheduleDay } from './one-day.ts';
-import { type Figures, measure } from './own-figures.ts';
+import { type CustomMetrics, measureCustomMetrics } from './own-figures.ts';
 import type { Rule } from './rule.ts';
 import type { Workload } from './workload.ts';
 
@@ -22,13 +22,17 @@ const unsimulatedNeeds: Readonly<Record<string, string>> = {
 };
 
 /** Returns what's missing to test the built-in plugins that the reader's configuration changes. */
-export function missingForConfiguration(rule: Rule, workload: Workload, isTrimmed: boolean): UntestedField[] {
-  const images = rule.changes('ImageLocality') ? [IMAGES, 'Pod spec containers image'] : [];
+export function findMissingForConfiguration(
+  rule: Rule,
+  workload: Workload,
+  isTrimmed: boolean,
+): UntestedField[] {
+  const images = rule.reconfigures('ImageLocality') ? [IMAGES, 'Pod spec containers image'] : [];
   const lacking = hasField(workload, IMAGES) ? [] : images.filter((path) => !hasField(workload, path));
   return [
     ...lacking.map((path) => fieldAt(path, isTrimmed ? 'removed' : 'absent')),
     ...Object.entries(unsimulatedNeeds).flatMap(([plugin, path]): UntestedField | [] =>
-      rule.changes(plugin) ? { path, cause: 'unsimulated' } : [],
+      rule.reconfigures(plugin) ? { path, cause: 'unsimulated' } : [],
     ),
   ];
 }
@@ -46,7 +50,7 @@ const SET_LATER = /^Pod (?:metadata (?:creationTimestamp|resourceVersion)|spec n
 const ABSENT_MAX = 50;
 
 /** The extra day schedules one Pod of each app, and then more Pods until it reaches this number. */
-export const PODS_ENOUGH = 200;
+export const SAMPLE_POD_COUNT = 200;
 
 type CodeReads = Required<Pick<Comparison, 'untested' | 'absent' | 'misread' | 'labelsRead'>> &
   Pick<Comparison, 'uniform' | 'hasUnitlessSleep'>;
@@ -56,9 +60,9 @@ type CodeReads = Required<Pick<Comparison, 'untested' | 'absent' | 'misread' | '
  * @param isTrimmed whether the cluster file is a stripped export. Any other file has all the fields that its
  * author wanted.
  */
-export async function missingForCode(
+export async function findMissingForCode(
   rule: Rule,
-  figures: Figures,
+  figures: CustomMetrics,
   workload: Workload,
   plan: DayPlan,
   isTrimmed: boolean,
@@ -71,14 +75,14 @@ export async function missingForCode(
   const arriving = new Set(plan.order);
   const order = [...new Set([...onePodPerApp.values(), ...plan.order])]
     .filter((index) => arriving.has(index))
-    .slice(0, Math.max(onePodPerApp.size, PODS_ENOUGH));
+    .slice(0, Math.max(onePodPerApp.size, SAMPLE_POD_COUNT));
   const { readerError } = host;
   // Suppress errors in the reader's code, because the regular days will report them.
   host.readerError = () => {};
   try {
     const day = await scheduleDay(workload, { ...plan, order }, rule.withPlugins(reads.watch), micros(0));
     for (const { figure, reads } of byFigure)
-      measure({ [figure]: reads.watch(figures)[figure] } as Figures, workload, day);
+      measureCustomMetrics({ [figure]: reads.watch(figures)[figure] } as CustomMetrics, workload, day);
   } catch {
     // The reads so far still count.
   } finally {

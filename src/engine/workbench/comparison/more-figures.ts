@@ -4,16 +4,16 @@
 import { allocatableOf } from '../../plugin-api/scheduling/pod-requests.ts';
 import type { Comparison, DayOutcome } from './comparison.ts';
 import { meanOf, type Series, type Side, verdictOf } from './figures.ts';
-import { type MetricKey, shownNumber } from './metrics.ts';
+import { formatMetricNumber, type MetricKey } from './metrics.ts';
 
 type Cluster = Pick<Comparison, 'nodes' | 'pods'>;
 type Places = DayOutcome['places'];
 
-export interface MoreFigure extends Pick<Series, 'name' | Side> {
+export interface ExtraMetric extends Pick<Series, 'name' | Side> {
   readonly figure: MetricKey;
 }
 
-interface Measure extends Pick<MoreFigure, 'figure' | 'name'> {
+interface Measure extends Pick<ExtraMetric, 'figure' | 'name'> {
   of(places: Places): number;
 }
 
@@ -26,11 +26,11 @@ export function relativeChangeOf(series: Pick<Series, Side>): number {
 }
 
 /** Returns the extra metrics with the largest significant changes, at most `SHOWN_MAX` of them. */
-export function moreFiguresOf(comparison: Cluster & Pick<Comparison, 'days'>): MoreFigure[] {
+export function findExtraMetrics(comparison: Cluster & Pick<Comparison, 'days'>): ExtraMetric[] {
   const measures = measuresOf(comparison);
-  const isSignificant = (each: MoreFigure): boolean =>
+  const isSignificant = (each: ExtraMetric): boolean =>
     ['better', 'worse'].includes(verdictOf(each.without, each.with, measures.length)) &&
-    shownNumber(each, meanOf(each.without)) !== shownNumber(each, meanOf(each.with));
+    formatMetricNumber(each, meanOf(each.without)) !== formatMetricNumber(each, meanOf(each.with));
   return measures
     .map(({ figure, name, of }) => {
       const on = (side: Side): number[] => comparison.days.map((day) => of(day[side].places));

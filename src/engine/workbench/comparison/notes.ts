@@ -2,7 +2,7 @@
  * Writes the notes that tell the reader what a scheduler comparison ignored or assumed about their cluster.
  */
 import type { Node } from '../../api/generated/core-v1.ts';
-import { listed } from '../../display/listed.ts';
+import { formatList } from '../../display/listed.ts';
 import type { ClusterFile } from '../export/cluster-file.ts';
 import type { Comparison } from './comparison.ts';
 import { priceOf } from './figures.ts';
@@ -13,12 +13,12 @@ const REASONS_MAX = 5;
 /**
  * Returns notes about what's ignored in the cluster file: unknown fields, unusable prices and other kinds.
  */
-export function notesOnFile(file: ClusterFile): string[] {
+export function describeIgnoredInput(file: ClusterFile): string[] {
   const unknown = [...file.unknownFields]
     .slice(0, REASONS_MAX)
     .map(
       ([path, objects]) =>
-        `\`${path}\` is an unknown field in ${listed(objects, NAMES_MAX)}, so the scheduler ignores it. Check its spelling and its indentation.`,
+        `\`${path}\` is an unknown field in ${formatList(objects, NAMES_MAX)}, so the scheduler ignores it. Check its spelling and its indentation.`,
     );
   const nodes = file.ofKind<Node>('Node');
   const unpriced = nodes.filter((node) => priceOf(node) === undefined).map(({ metadata }) => metadata);
@@ -30,16 +30,16 @@ export function notesOnFile(file: ClusterFile): string[] {
     ...unknown,
     file.unknownFields.size > REASONS_MAX && 'The file has more unknown fields.',
     wrong.length > 0 &&
-      `The price isn't a number on ${listed(wrong, NAMES_MAX)}, so the cost leaves it out. Write a price as "1.5".`,
+      `The price isn't a number on ${formatList(wrong, NAMES_MAX)}, so the cost leaves it out. Write a price as "1.5".`,
     without.length > 0 &&
       unpriced.length < nodes.length &&
-      `There's no label \`price\` on ${listed(without, NAMES_MAX)}, so the cost only counts the other nodes.`,
+      `There's no label \`price\` on ${formatList(without, NAMES_MAX)}, so the cost only counts the other nodes.`,
     file.skippedKinds.size > 0 &&
       `The comparison leaves out these kinds: ${[...file.skippedKinds].join(', ')}.`,
   ].filter((note) => note !== false);
 }
 
-export function notesOn({
+export function describeAssumptions({
   pods,
   unusedProfiles = [],
 }: Pick<Comparison, 'pods' | 'unusedProfiles'>): string[] {
@@ -47,14 +47,14 @@ export function notesOn({
   const pinnedNotes = reasons.slice(0, REASONS_MAX).map((reason) => {
     const keys = pods.filter(({ keptBecause }) => keptBecause === reason).map(({ key }) => key);
     const [stay, them] = keys.length > 1 ? ['stay where they run', 'them'] : ['stays where it runs', 'it'];
-    return `${listed(keys, NAMES_MAX)} ${stay}, on both sides, because the default filters would refuse ${them} there: ${reason}.`;
+    return `${formatList(keys, NAMES_MAX)} ${stay}, on both sides, because the default filters would refuse ${them} there: ${reason}.`;
   });
   const withDisks = [...new Set(pods.filter(({ diskZone }) => diskZone).map(({ app }) => app))];
   return [
     ...pinnedNotes,
     reasons.length > REASONS_MAX && 'More Pods stay for other reasons.',
     withDisks.length > 0 &&
-      `The Pods of ${listed(withDisks, NAMES_MAX)} have volume claims. We assumed that their disks can't move, so each Pod stays in its zone.`,
+      `The Pods of ${formatList(withDisks, NAMES_MAX)} have volume claims. We assumed that their disks can't move, so each Pod stays in its zone.`,
     unusedProfiles.length > 0 &&
       `No Pod's schedulerName is ${unusedProfiles.join(' or ')}, so ${unusedProfiles.length > 1 ? 'those profiles place' : 'that profile places'} nothing.`,
   ].filter((note) => note !== false);

@@ -125,7 +125,7 @@ export async function scheduleDay(
     events: trace.events,
     hasPluginActed: rule.hasActed(trace),
     ...(plugins?.some(({ points }) => points.includes('Filter')) && {
-      rejections: trace.ofKind('nodes.filtered').reduce((sum, event) => sum + rule.refusalsIn(event), 0),
+      rejections: trace.ofKind('nodes.filtered').reduce((sum, event) => sum + rule.countRejections(event), 0),
     }),
     ...(error && { error }),
   };
@@ -171,7 +171,7 @@ function readPlacements(
     } else if (event.kind === 'nodes.filtered') filtered = event;
     else if (event.kind === 'pod.assumed') for (const pods of [unfit, refusals]) pods.delete(pod);
     else {
-      const count = filtered?.data.pod === pod ? rule.refusalsIn(filtered) : 0;
+      const count = filtered?.data.pod === pod ? rule.countRejections(filtered) : 0;
       if (filtered && count < (refusals.get(pod) ?? 0)) continue;
       messages.set(pod, event.data.message);
       refusals.set(pod, count);

@@ -7,10 +7,10 @@ import { host } from '../../sim/host.ts';
 import type { ComparisonOptions, DayOutcome } from './comparison.ts';
 import type { Workload } from './workload.ts';
 
-export type Figures = NonNullable<ComparisonOptions['figures']>;
+export type CustomMetrics = NonNullable<ComparisonOptions['figures']>;
 
-export function measure(
-  figures: Figures,
+export function measureCustomMetrics(
+  figures: CustomMetrics,
   workload: Workload,
   { places }: Pick<DayOutcome, 'places'>,
 ): Record<string, number> {

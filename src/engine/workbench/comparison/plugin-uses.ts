@@ -1,7 +1,7 @@
 /**
  * Lists the extension points and weights of the reader's plugins, as a running scheduler has configured them.
  */
-import { points } from '../../scheduler/framework/extension-points.ts';
+import { extensionPoints } from '../../scheduler/framework/extension-points.ts';
 import type { Framework } from '../../scheduler/framework/framework-runtime.ts';
 import type { DayOutcome } from './comparison.ts';
 
@@ -12,7 +12,7 @@ export const pluginUsesIn = (framework: Framework): PluginUses =>
     .filter(({ builtIn }) => !builtIn)
     .map(({ plugin: { name }, weight }) => ({
       name,
-      points: points
+      points: extensionPoints
         .filter(([, , method]) => framework.pluginsAt(method).includes(name))
         .map(([, type]) => type.replace(/Plugin$/, '')),
       weight,

@@ -1,6 +1,6 @@
 /** Writes notes that the reader's code read the clock, or fields that no object has. Backticks mark code. */
-import { dateInWords } from '../../display/date-words.ts';
-import { listed } from '../../display/listed.ts';
+import { formatLongDate } from '../../display/date-words.ts';
+import { formatList } from '../../display/listed.ts';
 import { rfc3339 } from '../../sim/time.ts';
 import type { AbsentRead, Comparison } from './comparison.ts';
 import type { ComparisonResult } from './result.ts';
@@ -12,7 +12,7 @@ const NAMES_MAX = 3;
  */
 const ON_EVERY_NODE = /^(?:metadata\.(?:creationTimestamp|uid)|status\.(?:nodeInfo|addresses|images))/;
 
-export const readsInWords = (comparison: Comparison, result: ComparisonResult): string[] => [
+export const describeReads = (comparison: Comparison, result: ComparisonResult): string[] => [
   ...(needsExplaining(comparison, result) ? describeAbsentFields(comparison) : []),
   ...describeClockRead(comparison),
 ];
@@ -37,7 +37,7 @@ function describeAbsentFields({ absent = [] }: Comparison): string[] {
       .filter((read) => read.kind === kind)
       .map(describeField);
     if (names.length === 0) return [];
-    return `${listed([...new Set(names)], NAMES_MAX)}, which no ${kind === 'Node' ? 'node' : kind} has`;
+    return `${formatList([...new Set(names)], NAMES_MAX)}, which no ${kind === 'Node' ? 'node' : kind} has`;
   });
   return clauses.length > 0 ? [`Your plugin read ${clauses.join(', and ')}.`] : [];
 }
@@ -64,6 +64,6 @@ function describeClockRead({ dateReadAt, nodes }: Comparison): string[] {
   ).length;
   const future = ` So the creation time of ${later === 1 ? 'one node' : `${later} nodes`} is in the future.`;
   return [
-    `Your code read the clock, and got ${dateInWords(dateReadAt)}. Every simulation starts on that date.${later > 0 ? future : ''}`,
+    `Your code read the clock, and got ${formatLongDate(dateReadAt)}. Every simulation starts on that date.${later > 0 ? future : ''}`,
   ];
 }

@@ -2,14 +2,14 @@
  * Analyzes a scheduler comparison. The headline, the notes and the table all use this result, so they agree.
  */
 import type { Comparison, UntestedField } from './comparison.ts';
-import { placesFewer, type Series, type Side, seriesOf, verdictOf } from './figures.ts';
-import { type Harm, harmsOf } from './harms.ts';
-import { appsThatAre, type Member, membersOf } from './members.ts';
-import { isOwn, isSearched, isShift, type MetricKey, metricOf } from './metrics.ts';
-import { moreFiguresOf, relativeChangeOf } from './more-figures.ts';
-import { changeOf, type Shift, shiftOf } from './shift.ts';
+import { buildSeries, placesFewerPods, type Series, type Side, verdictOf } from './figures.ts';
+import { findHarms, type Harm } from './harms.ts';
+import { appsThatAre, listMetricMembers, type MetricMember } from './members.ts';
+import { isCustomMetric, isSearched, isShift, type MetricKey, metricOf } from './metrics.ts';
+import { findExtraMetrics, relativeChangeOf } from './more-figures.ts';
+import { findShift, meanChangeOf, type Shift } from './shift.ts';
 
-export interface Row extends Pick<Series, 'name' | Side> {
+export interface MetricRow extends Pick<Series, 'name' | Side> {
   readonly figure: MetricKey;
   /** The rule's effect on the metric. It's `rises` or `falls` if we can't tell which direction is better. */
   readonly verdict: Series['verdict'] | 'rises' | 'falls' | 'not tested';
@@ -24,37 +24,37 @@ export interface ComparisonResult {
    */
   readonly outcome: 'untested' | 'failed' | 'changed' | 'chance' | 'unmoved';
   readonly hasMovedPods: boolean;
-  readonly rows: readonly Row[];
+  readonly rows: readonly MetricRow[];
   /**
    * The most relevant row that rises or falls: a custom metric, preempted Pods, or else the largest change.
    */
-  readonly leading: Row | undefined;
+  readonly leading: MetricRow | undefined;
   readonly shift: Shift | undefined;
   readonly untested: readonly UntestedField[];
   /** Of the apps that lack a node with the rule, the one that the rule hurts most. */
-  readonly unfit: Member | undefined;
+  readonly unfit: MetricMember | undefined;
   readonly harms: readonly Harm[];
 }
 
-export const isChange = ({ verdict }: Row): boolean =>
+export const isChange = ({ verdict }: MetricRow): boolean =>
   ['better', 'worse', 'rises', 'falls'].includes(verdict);
 
-export function resultOf(comparison: Comparison): ComparisonResult {
+export function analyzeComparison(comparison: Comparison): ComparisonResult {
   const { days, untested = [] } = comparison;
   const hasFailed = days.at(-1)?.with.error !== undefined;
   const hasMovedPods = days.some((day) =>
     day.with.places.some((place, pod) => place !== day.without.places[pod]),
   );
-  const hasFewer = placesFewer(days);
+  const hasFewer = placesFewerPods(days);
   const gaps = untested.filter(({ figure }) => figure === undefined);
   // A rule that lacks a field tends to fail, reject every node or treat all alike, so those results mean
   // nothing. If it reads the status of Pods that never started, no result can be trusted.
   const isUntested =
     gaps.some(({ cause }) => cause === 'unstarted') ||
     (gaps.length > 0 && (hasFailed || !hasMovedPods || hasFewer));
-  const series = seriesOf(comparison);
+  const series = buildSeries(comparison);
   if (isUntested || hasFailed) {
-    const rows = series.map((row): Row => ({ ...row, verdict: 'not tested' }));
+    const rows = series.map((row): MetricRow => ({ ...row, verdict: 'not tested' }));
     const outcome = isUntested ? 'untested' : 'failed';
     return {
       outcome,
@@ -68,31 +68,31 @@ export function resultOf(comparison: Comparison): ComparisonResult {
     };
   }
   const lacksFields = (name: string): boolean => untested.some(({ figure }) => figure === name);
-  const harms = hasMovedPods ? harmsOf(comparison) : [];
-  const table = series.map((row): Row => {
+  const harms = hasMovedPods ? findHarms(comparison) : [];
+  const table = series.map((row): MetricRow => {
     if (harms.some(({ figures }) => figures.includes(row.figure))) return { ...row, hasHarm: true };
-    if (!isOwn(row)) return row;
+    if (!isCustomMetric(row)) return row;
     return withNeutralVerdict({
       ...row,
       verdict: lacksFields(row.name) ? 'not tested' : verdictOf(row.without, row.with),
     });
   });
-  const shift = hasMovedPods ? shiftOf(comparison) : undefined;
+  const shift = hasMovedPods ? findShift(comparison) : undefined;
   const searchedRows = [
     ...(shift ? [{ figure: 'shift' as const, name: `Pods on ${shift.name}`, ...sidesOf(shift) }] : []),
-    ...(hasMovedPods ? moreFiguresOf(comparison) : []),
+    ...(hasMovedPods ? findExtraMetrics(comparison) : []),
   ].map((row) =>
     withNeutralVerdict({
       ...row,
-      verdict: hasFewer && !isShift(row) && changeOf(row) < 0 ? 'fewer Pods' : 'better',
+      verdict: hasFewer && !isShift(row) && meanChangeOf(row) < 0 ? 'fewer Pods' : 'better',
     }),
   );
   const rows = [...table, ...preemptionRows(comparison), ...searchedRows];
   // For a shift between groups of nodes, use the group with the largest relative change.
-  const sizeOf = (row: Row): number =>
+  const sizeOf = (row: MetricRow): number =>
     Math.max(...(isShift(row) ? (shift?.groups ?? []) : [row]).map(relativeChangeOf));
   const moving = rows.filter(({ verdict }) => verdict === 'rises' || verdict === 'falls');
-  const [unfit] = membersOf(comparison, appsThatAre('pending'))
+  const [unfit] = listMetricMembers(comparison, appsThatAre('pending'))
     .filter((app) => app.with > 0)
     .sort((a, b) => b.with - b.without - (a.with - a.without));
   return {
@@ -117,12 +117,12 @@ const sidesOf = (series: Pick<Series, Side>): Pick<Series, Side> => ({
   with: series.with,
 });
 
-const withNeutralVerdict = (row: Row): Row =>
+const withNeutralVerdict = (row: MetricRow): MetricRow =>
   !metricOf(row).judged && (row.verdict === 'better' || row.verdict === 'worse')
-    ? { ...row, verdict: changeOf(row) > 0 ? 'rises' : 'falls' }
+    ? { ...row, verdict: meanChangeOf(row) > 0 ? 'rises' : 'falls' }
     : row;
 
-function preemptionRows({ days }: Comparison): Row[] {
+function preemptionRows({ days }: Comparison): MetricRow[] {
   const on = (side: Side): number[] => days.map((day) => day[side].preempted?.length ?? 0);
   const [before, after] = [on('without'), on('with')];
   if (![...before, ...after].some(Boolean)) return [];

@@ -8,13 +8,17 @@ import { deepEqual, isJsonObject } from '../../api/object.ts';
 import type { AnyPlugin, Handle } from '../../plugin-api/scheduling/framework.ts';
 import { loadConfiguration } from '../../scheduler/configuration/configuration.ts';
 import type { CompleteConfiguration } from '../../scheduler/configuration/scheduler-configuration.ts';
-import { instance, type OwnPlugin, ownPlugins } from '../../scheduler/framework/profile.ts';
+import {
+  type CustomPlugin,
+  instantiatePlugin,
+  listCustomPlugins,
+} from '../../scheduler/framework/profile.ts';
 import { defaultPlugins } from '../../scheduler/plugins/registry.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import type { Trace } from '../../trace/trace.ts';
 import type { ComparisonOptions } from './comparison.ts';
 import { withoutPlugins } from './configuration.ts';
-import { loadForDay } from './day-configuration.ts';
+import { loadDayConfiguration } from './day-configuration.ts';
 
 type SchedulerOptions = NonNullable<ComparisonOptions['scheduler']>;
 
@@ -26,7 +30,7 @@ export class Rule {
   readonly refusal: string | undefined;
   readonly #configurations: readonly CompleteConfiguration[];
   readonly #profile: string | undefined;
-  readonly #customPlugins: readonly OwnPlugin[];
+  readonly #customPlugins: readonly CustomPlugin[];
   readonly #names: readonly string[];
   /**
    * Whether a plugin replaces a built-in one, or has an extension point whose effect the trace doesn't show.
@@ -35,11 +39,11 @@ export class Rule {
 
   /** Throws an Error with kube-scheduler's message if the configuration is invalid. */
   constructor({ config: pasted, ...readers }: SchedulerOptions = {}, profile?: string) {
-    const { config, complete, refusal } = loadForDay(pasted);
+    const { config, complete, refusal } = loadDayConfiguration(pasted);
     const standard = loadConfiguration();
     this.refusal = refusal;
     this.#configurations = [complete, standard];
-    this.#customPlugins = ownPlugins(readers);
+    this.#customPlugins = listCustomPlugins(readers);
     const plugins = this.#customPlugins.map((custom) => this.#inspectOnCreate(custom));
     this.#names = plugins.map(({ plugin }) => plugin.name);
     this.#mayActUntraced = defaultPlugins().some(({ plugin }) => this.#names.includes(plugin.name));
@@ -60,13 +64,13 @@ export class Rule {
   }
 
   /** Returns a copy of this rule, with each custom plugin passed through `replace`. */
-  withPlugins(replace: (plugin: OwnPlugin['plugin']) => OwnPlugin['plugin']): Rule {
+  withPlugins(replace: (plugin: CustomPlugin['plugin']) => CustomPlugin['plugin']): Rule {
     const plugins = this.#customPlugins.map((custom) => ({ ...custom, plugin: replace(custom.plugin) }));
     return new Rule({ ...this.options, plugins }, this.#profile);
   }
 
   /** Whether the configuration has its own entry for this built-in plugin, or has removed the default one. */
-  changes(name: string): boolean {
+  reconfigures(name: string): boolean {
     const [custom, standard] = this.#configurations.map(({ profiles }) => entriesFor(profiles, name));
     return !deepEqual(custom, standard);
   }
@@ -75,7 +79,7 @@ export class Rule {
     const [custom = [], standard = []] = this.#configurations.map(({ profiles }) =>
       profiles.map(({ plugins }) => plugins.postFilter),
     );
-    return this.changes('DefaultPreemption') || custom.some((each) => !deepEqual(each, standard[0]));
+    return this.reconfigures('DefaultPreemption') || custom.some((each) => !deepEqual(each, standard[0]));
   }
 
   /**
@@ -94,16 +98,16 @@ export class Rule {
   }
 
   /** Counts the nodes that the custom filters rejected in one scheduling attempt. */
-  refusalsIn({ data }: TraceEvent<'nodes.filtered'>): number {
+  countRejections({ data }: TraceEvent<'nodes.filtered'>): number {
     if (!data.plugins.some((plugin) => this.#names.includes(plugin))) return 0;
     return data.refused.filter(({ plugin }) => this.#names.includes(plugin)).length;
   }
 
-  #inspectOnCreate(custom: OwnPlugin): OwnPlugin {
+  #inspectOnCreate(custom: CustomPlugin): CustomPlugin {
     const { plugin } = custom;
     if (!('create' in plugin)) return custom;
     const create = (args: Record<string, unknown>, handle: Handle): AnyPlugin =>
-      this.#inspect(instance(plugin, args, handle));
+      this.#inspect(instantiatePlugin(plugin, args, handle));
     return { ...custom, plugin: { name: plugin.name, defaultArgs: plugin.defaultArgs, create } };
   }
 

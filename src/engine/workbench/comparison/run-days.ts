@@ -26,18 +26,18 @@ import { isTrimmed } from '../export/cluster-yaml.ts';
 import { appOf, checksum, isFixed, ownerKindOf } from '../export/owners.ts';
 import type { ComparedDay, Comparison, ComparisonOptions, DayOutcome } from './comparison.ts';
 import { withCompleteObjects } from './complete-objects.ts';
-import { figuresOf } from './figures.ts';
-import { fromFile, ruleFromFile } from './from-file.ts';
-import { withKeptPods } from './kept-pods.ts';
-import { knownDays } from './known-days.ts';
-import { missingForCode, missingForConfiguration, PODS_ENOUGH } from './missing-fields.ts';
-import { notesOn, notesOnFile } from './notes.ts';
+import { computeFigures } from './figures.ts';
+import { ruleFromFile, withFileErrors } from './from-file.ts';
+import { pinRejectedPods } from './kept-pods.ts';
+import { loadKnownDays } from './known-days.ts';
+import { findMissingForCode, findMissingForConfiguration, SAMPLE_POD_COUNT } from './missing-fields.ts';
+import { describeAssumptions, describeIgnoredInput } from './notes.ts';
 import { planDay, type ScheduledDay, scheduleDay } from './one-day.ts';
-import { measure } from './own-figures.ts';
+import { measureCustomMetrics } from './own-figures.ts';
 import { Rule } from './rule.ts';
-import { countsOf, findingsOf } from './summary.ts';
+import { buildCountsView, buildFindingsView } from './summary.ts';
 import { shortFieldOf } from './untested-words.ts';
-import { type Workload, workloadOf } from './workload.ts';
+import { buildWorkload, type Workload } from './workload.ts';
 
 const checkComparison = options<ComparisonOptions>(
   {
@@ -67,10 +67,10 @@ export async function runDays(
   simulateRandom(host);
   const { scheduler = {}, figures = {}, days: plannedDays = 30, seed = host.seed } = settings;
   const interval = parseDuration(settings.interval ?? '10ms');
-  const file = fromFile(settings.cluster, () => readClusterFile(settings.cluster));
-  for (const note of notesOnFile(file)) host.note(note);
-  const original = fromFile(settings.cluster, () => workloadOf(file));
-  const pinned = await withKeptPods(original);
+  const file = withFileErrors(settings.cluster, () => readClusterFile(settings.cluster));
+  for (const note of describeIgnoredInput(file)) host.note(note);
+  const original = withFileErrors(settings.cluster, () => buildWorkload(file));
+  const pinned = await pinRejectedPods(original);
   const [standard, rule] = [new Rule(), await ruleFromFile(scheduler, settings.profile)];
   const digest = checksum(JSON.stringify([pinned, seed, interval]));
   const isPasted = isTrimmed(settings.cluster);
@@ -84,8 +84,8 @@ export async function runDays(
       'missing' | 'untested' | 'absent' | 'misread' | 'uniform' | 'hasUnitlessSleep' | 'labelsRead'
     >
   > => {
-    const code = await missingForCode(rule, figures, workload, planDay(workload, seed, 0), isPasted);
-    const untested = [...missingForConfiguration(rule, workload, isPasted), ...code.untested];
+    const code = await findMissingForCode(rule, figures, workload, planDay(workload, seed, 0), isPasted);
+    const untested = [...findMissingForConfiguration(rule, workload, isPasted), ...code.untested];
     return {
       ...(untested.length > 0 && { missing: [...new Set(untested.map(shortFieldOf))], untested }),
       ...(code.absent.length > 0 && { absent: code.absent }),
@@ -97,7 +97,7 @@ export async function runDays(
   };
   // For a real cluster, look for missing fields first, because the page shows results as the days finish. For
   // a small one, do it last, so that the first day isn't delayed.
-  const isReal = isPasted || workload.pods.length > PODS_ENOUGH;
+  const isReal = isPasted || workload.pods.length > SAMPLE_POD_COUNT;
   // Run day 1 before `findMissing` calls the plugin. Otherwise, repeating day 1 might not reveal that the
   // plugin keeps state.
   const first =
@@ -115,7 +115,7 @@ export async function runDays(
     ...missing,
     plannedDays,
   });
-  for (const note of notesOn(start)) host.note(note);
+  for (const note of describeAssumptions(start)) host.note(note);
   if (rule.refusal)
     host.note(
       `A real kube-scheduler wouldn't start, because of a setting that a day doesn't use: ${rule.refusal}`,
@@ -132,9 +132,9 @@ export async function runDays(
     ...day
   }: Omit<ScheduledDay, 'events'> & { events?: unknown }): DayOutcome => ({
     ...day,
-    figures: { ...figuresOf(start, day.places), own: measure(figures, workload, day) },
+    figures: { ...computeFigures(start, day.places), own: measureCustomMetrics(figures, workload, day) },
   });
-  const cachedDays = knownDays(digest);
+  const cachedDays = loadKnownDays(digest);
   const days: ComparedDay[] = [];
   while (days.length < plannedDays && !days.at(-1)?.with.error) {
     const plan = planDay(workload, seed, days.length);
@@ -167,8 +167,8 @@ export async function runDays(
   const comparison: Comparison = { ...start, days, ...end };
   return {
     ...comparison,
-    view: () => countsOf(comparison),
-    findings: { view: () => findingsOf(comparison) },
+    view: () => buildCountsView(comparison),
+    findings: { view: () => buildFindingsView(comparison) },
   };
 }
 

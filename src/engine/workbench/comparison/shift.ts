@@ -23,9 +23,10 @@ export interface Shift extends NodeGroup {
   readonly groups: readonly NodeGroup[];
 }
 
-export const changeOf = (series: Pick<Series, Side>): number => meanOf(series.with) - meanOf(series.without);
+export const meanChangeOf = (series: Pick<Series, Side>): number =>
+  meanOf(series.with) - meanOf(series.without);
 
-export function shiftOf(comparison: Pick<Comparison, 'nodes' | 'pods' | 'days'>): Shift | undefined {
+export function findShift(comparison: Pick<Comparison, 'nodes' | 'pods' | 'days'>): Shift | undefined {
   const all = groupNodes(comparison);
   // Several labels often select the same nodes. Keep only the first such group.
   const distinct = [...new Map(all.toReversed().map((group) => [`${group.nodes}`, group])).values()];

@@ -1,13 +1,13 @@
 /** Builds the tables and captions that `display` shows for a scheduler comparison. */
 import type { View } from '../../display/display.ts';
-import { inDays } from './change-words.ts';
+import { formatDays } from './change-words.ts';
 import type { Comparison } from './comparison.ts';
-import { meanOf, type Side, seriesOf, shortNumber } from './figures.ts';
-import { findingOf, type MetricWord, movementOf } from './finding.ts';
-import { readsInWords } from './read-words.ts';
-import { type ComparisonResult, type Row, resultOf } from './result.ts';
+import { buildSeries, formatShortNumber, meanOf, type Side } from './figures.ts';
+import { describeFinding, describeMetricChange, type MetricWord } from './finding.ts';
+import { describeReads } from './read-words.ts';
+import { analyzeComparison, type ComparisonResult, type MetricRow } from './result.ts';
 import { adviceFor } from './untested-words.ts';
-import { warningOf } from './warning.ts';
+import { describeHarms } from './warning.ts';
 
 /**
  * Names what differs from the default scheduler: "your plugin", "your configuration" or both. Next to a
@@ -20,9 +20,13 @@ export function ruleNameOf({ isConfigured, days }: Comparison, both = 'your chan
 }
 
 /** Returns sentences about the limits of a comparison's result. Backticks mark code. */
-export const caveatsOf = (comparison: Comparison, result: ComparisonResult, word: MetricWord): string[] => [
+export const describeCaveats = (
+  comparison: Comparison,
+  result: ComparisonResult,
+  word: MetricWord,
+): string[] => [
   ...adviceFor(result.untested),
-  ...readsInWords(comparison, result),
+  ...describeReads(comparison, result),
   ...(hasLoop(comparison) ? [LOOPING] : []),
   ...(comparison.repeats === false
     ? [`We ran day 1 twice, and its Pods went to different nodes, so these ${word}s may be skewed.`]
@@ -39,9 +43,9 @@ export const shortReason = (message: string): string =>
 /** Returns the caveats, and a sentence about the app that's worst affected by lacking a node. */
 export function remarksOf(comparison: Comparison, result: ComparisonResult): string[] {
   const { unfit, hasMovedPods } = result;
-  const caveats = caveatsOf(comparison, result, 'figure');
+  const caveats = describeCaveats(comparison, result, 'figure');
   if (!unfit || hasLoop(comparison)) return caveats;
-  const lack = `${unfit.name} lacks a node on ${unfit.with} of ${inDays(comparison.days.length)}`;
+  const lack = `${unfit.name} lacks a node on ${unfit.with} of ${formatDays(comparison.days.length)}`;
   const sides = hasMovedPods
     ? `with ${ruleNameOf(comparison)}, and ${unfit.with === unfit.without ? 'also ' : ''}on ${unfit.without || 'none'} without`
     : 'with the default scheduler';
@@ -55,14 +59,14 @@ const LOOPING =
  * Builds the view for `display(comparison.findings)`. The rows must stay the same for saved programs, so
  * additional metrics go in the caption.
  */
-export function findingsOf(comparison: Comparison): View {
-  const result = resultOf(comparison);
-  const title = findingOf(comparison, result);
-  const series = seriesOf(comparison);
+export function buildFindingsView(comparison: Comparison): View {
+  const result = analyzeComparison(comparison);
+  const title = describeFinding(comparison, result);
+  const series = buildSeries(comparison);
   const others = result.rows
     .slice(series.length)
     .filter(({ verdict }) => verdict === 'rises' || verdict === 'falls')
-    .map((row) => movementOf(row, result.shift))
+    .map((row) => describeMetricChange(row, result.shift))
     .flatMap((sentence) => (title.includes(sentence) ? [] : `${sentence}.`));
   const caveat = 'Each day places the Pods from scratch, but a real scheduler never moves a running Pod.';
   return {
@@ -72,31 +76,31 @@ export function findingsOf(comparison: Comparison): View {
       series.map((each, at) => (result.rows[at]?.verdict === 'not tested' ? result.rows[at] : each)),
     ),
     title,
-    caption: [warningOf(comparison, result.harms), caveat, ...others, ...remarksOf(comparison, result)]
+    caption: [describeHarms(comparison, result.harms), caveat, ...others, ...remarksOf(comparison, result)]
       .join(' ')
       .trim(),
   };
 }
 
 /** Builds the view for `display(comparison)`. Saved programs print this, so it mustn't change. */
-export function countsOf(comparison: Comparison): View {
+export function buildCountsView(comparison: Comparison): View {
   const { days } = comparison;
   const fits = (side: Side): number => days.filter((day) => day[side].figures.pending === 0).length;
   const waits = days.filter((day) => day.with.figures.waiting > 0).length;
-  const count = `Every Pod fits on ${fits('with')} of ${inDays(days.length)}, and on ${fits('without')} without ${ruleNameOf(comparison)}.`;
-  const caption = waits > 0 ? `${count} On ${inDays(waits)}, a Pod is still held back.` : count;
+  const count = `Every Pod fits on ${fits('with')} of ${formatDays(days.length)}, and on ${fits('without')} without ${ruleNameOf(comparison)}.`;
+  const caption = waits > 0 ? `${count} On ${formatDays(waits)}, a Pod is still held back.` : count;
   return {
-    ...tableOf(seriesOf(comparison, 'appsAtRisk')),
-    caption: days.at(-1)?.with.error ? findingOf(comparison) : caption,
+    ...tableOf(buildSeries(comparison, 'appsAtRisk')),
+    caption: days.at(-1)?.with.error ? describeFinding(comparison) : caption,
   };
 }
 
 function meanAndRange(values: readonly number[]): string {
-  const [least, most] = [Math.min(...values), Math.max(...values)].map(shortNumber);
-  return least === most ? `${least}` : `${shortNumber(meanOf(values))} (${least}–${most})`;
+  const [least, most] = [Math.min(...values), Math.max(...values)].map(formatShortNumber);
+  return least === most ? `${least}` : `${formatShortNumber(meanOf(values))} (${least}–${most})`;
 }
 
-const tableOf = (series: readonly Row[]): View & { kind: 'table' } => ({
+const tableOf = (series: readonly MetricRow[]): View & { kind: 'table' } => ({
   kind: 'table',
   isComparison: true,
   columns: ['mean (range)', 'without', 'with', 'verdict'].map((title) => ({ title })),

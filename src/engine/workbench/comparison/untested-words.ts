@@ -1,7 +1,7 @@
 /**
  * Explains why a scheduler comparison can't test a part of the reader's code, and what they can do about it.
  */
-import { listed } from '../../display/listed.ts';
+import { formatList } from '../../display/listed.ts';
 import type { UntestedField } from './comparison.ts';
 
 const NAMES_MAX = 2;
@@ -11,10 +11,10 @@ export const shortFieldOf = ({ path }: UntestedField): string =>
   path.replace(/.*\./, '').replace(/^image$/, 'images');
 
 const namesOf = (fields: readonly UntestedField[], nameOf: (field: UntestedField) => string): string =>
-  listed([...new Set(fields.map(nameOf))], NAMES_MAX);
+  formatList([...new Set(fields.map(nameOf))], NAMES_MAX);
 
 /** Completes "… couldn't be tested, because", such as "the paste removed annotations". */
-export function lackOf(fields: readonly UntestedField[]): string {
+export function describeMissingFields(fields: readonly UntestedField[]): string {
   const cause = fields.find((field) => field.cause === 'unstarted')?.cause ?? fields[0]?.cause;
   const names = namesOf(
     fields.filter((field) => field.cause === cause),

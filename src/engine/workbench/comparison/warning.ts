@@ -3,7 +3,7 @@
  * rarely.
  */
 
-import { inDays } from './change-words.ts';
+import { formatDays } from './change-words.ts';
 import type { Comparison } from './comparison.ts';
 import type { Side } from './figures.ts';
 import type { Harm } from './harms.ts';
@@ -14,9 +14,9 @@ const NAMES_MAX = 3;
 const verbs = { 'no node': 'lacks a node', 'one zone': 'ends up in one zone' } as const;
 
 /** Returns the warning, or '' if there's nothing to warn about. */
-export function warningOf({ pods, days }: Comparison, harms: readonly Harm[]): string {
+export function describeHarms({ pods, days }: Comparison, harms: readonly Harm[]): string {
   const all = [...new Set(pods.map(({ app }) => app))];
-  const ofAll = `of ${inDays(days.length)}`;
+  const ofAll = `of ${formatDays(days.length)}`;
   const sentences = Object.entries(verbs).flatMap(([kind, verb]) => {
     const hit = harms.filter((harm) => harm.kind === kind);
     const named = hit.length > NAMES_MAX + 1 ? hit.slice(0, NAMES_MAX) : hit;

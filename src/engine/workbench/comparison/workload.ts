@@ -11,13 +11,13 @@ import { setDefaults } from '../export/defaults.ts';
 import {
   appOf,
   coveredBy,
-  inNamespace,
+  createOwnedPods,
   isFixed,
   LISTED_PODS,
   OWNER_KINDS,
   type Owner,
   ownerOf,
-  podsOf,
+  qualifiedName,
 } from '../export/owners.ts';
 import { Disks } from './disks.ts';
 import { zoneOf } from './figures.ts';
@@ -39,7 +39,7 @@ export interface Workload {
 /**
  * Builds the workload. Throws a ClusterFileError if it has no nodes, no Pods to schedule, or too many Pods.
  */
-export function workloadOf(file: ClusterFile): Workload {
+export function buildWorkload(file: ClusterFile): Workload {
   const nodes = file.ofKind<Node>('Node').map((node) => completeNode(deepCopy(node), file.objects.get(node)));
   const byName = new Map(nodes.map((node) => [node.metadata.name, node]));
   const pods = allPods(file, nodes).filter((pod) => !isFixed(pod) || byName.has(pod.spec?.nodeName));
@@ -70,10 +70,10 @@ export function workloadOf(file: ClusterFile): Workload {
 function allPods(file: ClusterFile, nodes: readonly Node[]): Pod[] {
   const pods = deepCopy(file.ofKind<Pod>('Pod'));
   const isCovered = coveredBy(pods);
-  const keys = new Set(pods.map((pod) => inNamespace(pod, pod.metadata.name)));
+  const keys = new Set(pods.map((pod) => qualifiedName(pod, pod.metadata.name)));
   for (const owner of file.ofKind<Owner>(...OWNER_KINDS))
     if (owner.metadata.annotations?.[LISTED_PODS] || !isCovered(owner))
-      pods.push(...podsOf(owner, nodes, keys, file.objects.get(owner)));
+      pods.push(...createOwnedPods(owner, nodes, keys, file.objects.get(owner)));
   return pods;
 }
 

@@ -3,12 +3,12 @@
  */
 
 import { isJsonObject, type KubeObject, objectKey } from '../../api/object.ts';
-import { type Kinds, labelSelector, nodeAffinity, readKinds, texts } from './fields.ts';
+import { exportKinds, type Kinds, labelSelector, nodeAffinity, textFields } from './fields.ts';
 import { allFields } from './kubectl-yaml.ts';
 import { PasteError, parseYamlOrJson, readPasted } from './pasted-yaml.ts';
-import { FieldError, type Fields, InputError, pick, type Shape } from './shape.ts';
+import { FieldError, type Fields, InputError, pickFields, type Shape } from './shape.ts';
 import { unknownFieldsOf } from './unknown-fields.ts';
-import { type ObjectSink, YamlObjects } from './yaml-objects.ts';
+import { type ObjectSink, YamlObjectReader } from './yaml-objects.ts';
 
 export const NODES_MAX = 200;
 export const PODS_MAX = 5_000;
@@ -26,11 +26,11 @@ const podAffinity: Shape = {
   preferredDuringSchedulingIgnoredDuringExecution: [{ weight: 'number', podAffinityTerm: podTerm }],
 };
 const container: Shape = {
-  ...texts('name', 'restartPolicy'),
+  ...textFields('name', 'restartPolicy'),
   resources: { requests: quantities, limits: quantities },
-  ports: [{ ...texts('hostIP', 'protocol'), hostPort: 'number', containerPort: 'number' }],
+  ports: [{ ...textFields('hostIP', 'protocol'), hostPort: 'number', containerPort: 'number' }],
 };
-const exported = (kind: string): Fields => readKinds.get(kind)?.fields ?? {};
+const exported = (kind: string): Fields => exportKinds.get(kind)?.fields ?? {};
 const {
   resourceClaims: _claims,
   readinessGates: _gates,
@@ -48,9 +48,9 @@ const podSpec: Fields = {
   },
 };
 const metadata: Fields = {
-  ...texts('name', 'namespace', 'creationTimestamp', 'deletionTimestamp'),
+  ...textFields('name', 'namespace', 'creationTimestamp', 'deletionTimestamp'),
   labels,
-  ownerReferences: [{ ...texts('apiVersion', 'kind', 'name'), controller: 'boolean' }],
+  ownerReferences: [{ ...textFields('apiVersion', 'kind', 'name'), controller: 'boolean' }],
 };
 const template: Shape = { metadata: { labels }, spec: podSpec };
 const owner: Fields = { spec: { replicas: 'number', selector: labelSelector, template } };
@@ -62,26 +62,29 @@ export const clusterKinds: Kinds = new Map(
       ...exported('Node'),
       status: { allocatable: quantities, capacity: quantities, declaredFeatures: ['text'] },
     },
-    Pod: { spec: podSpec, status: texts('phase') },
+    Pod: { spec: podSpec, status: textFields('phase') },
     Deployment: owner,
     ReplicaSet: owner,
     StatefulSet: owner,
     DaemonSet: { spec: { selector: labelSelector, template } },
     Job: {
       spec: { parallelism: 'number', completions: 'number', suspend: 'boolean', template },
-      status: { completionTime: 'text', succeeded: 'number', conditions: [texts('type', 'status')] },
+      status: { completionTime: 'text', succeeded: 'number', conditions: [textFields('type', 'status')] },
     },
     Namespace: {},
     Service: exported('Service'),
     PriorityClass: exported('PriorityClass'),
     PodDisruptionBudget: exported('PodDisruptionBudget'),
-  }).map(([kind, fields]) => [kind, { fields: { ...texts('apiVersion', 'kind'), ...fields, metadata } }]),
+  }).map(([kind, fields]) => [
+    kind,
+    { fields: { ...textFields('apiVersion', 'kind'), ...fields, metadata } },
+  ]),
 );
 
 /** Fields that are stripped from an export, but are checked and used if the reader adds them by hand. */
 const handAddedFields: Fields = {
   metadata: { annotations: labels },
-  spec: { containers: [texts('image')], template: { spec: { containers: [texts('image')] } } },
+  spec: { containers: [textFields('image')], template: { spec: { containers: [textFields('image')] } } },
   status: { images: [{ names: ['text'], sizeBytes: 'number' }] },
 };
 
@@ -99,7 +102,7 @@ export class ClusterFileError extends InputError {
   }
 }
 
-export const tooLarge = (line: number): Error =>
+export const tooLargeError = (line: number): Error =>
   new ClusterFileError(
     line,
     'A comparison can have up to 200 nodes and 5,000 Pods, and this cluster has more. Try one node pool, or fewer namespaces.',
@@ -137,9 +140,9 @@ export class ClusterFile implements ObjectSink {
       if (!this.unknownFields.get(path)?.push(object)) this.unknownFields.set(path, [object]);
     }
     try {
-      const needed = pick(value, fields);
+      const needed = pickFields(value, fields);
       const object = this.#keepsAll
-        ? overlaid(overlaid(value, needed), pick(value, handAddedFields))
+        ? overlaid(overlaid(value, needed), pickFields(value, handAddedFields))
         : needed;
       this.#store({ ...(object as KubeObject), kind }, line);
     } catch (error) {
@@ -163,8 +166,8 @@ export class ClusterFile implements ObjectSink {
       throw new ClusterFileError(line, `There's already a ${kind} called ${metadata.name}. ${advice}`);
     }
     this.#names.add(name);
-    if (kind === 'Node' && ++this.#nodes > NODES_MAX) throw tooLarge(line);
-    if (kind === 'Pod' && ++this.#pods > PODS_MAX) throw tooLarge(line);
+    if (kind === 'Node' && ++this.#nodes > NODES_MAX) throw tooLargeError(line);
+    if (kind === 'Pod' && ++this.#pods > PODS_MAX) throw tooLargeError(line);
     this.objects.set(object, line);
   }
 
@@ -236,7 +239,7 @@ function createFastParser(): (text: string) => unknown {
       if ((object.kind === 'Node' || object.kind === 'Pod') && object.metadata && !hasEnded(object))
         seen[object.kind].add(objectKey(object));
     };
-    const objects = new YamlObjects({ kinds: wholeKinds, add }, true);
+    const objects = new YamlObjectReader({ kinds: wholeKinds, add }, true);
     if (/^\s*[{[]/.test(text)) add(parseYamlOrJson(text));
     else for (const line of text.split('\n')) if (!isFull()) objects.line(line);
     if (!isFull()) objects.end();

@@ -19,7 +19,7 @@ const HEADER = `${MARK}, with only what scheduling needs. It has no
 `;
 
 /** Returns the text of cluster.yaml. Awaits `pause` regularly, so that the caller can yield. */
-export async function shortYamlOf(
+export async function buildTrimmedYaml(
   file: ClusterFile,
   nodes: readonly Node[],
   pause: () => Promise<unknown>,

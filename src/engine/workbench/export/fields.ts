@@ -6,11 +6,12 @@ import { bindCompleted, selectedNode } from '../../plugin-api/scheduling/persist
 import { classAnnotation } from '../../plugin-api/scheduling/volume-claims.ts';
 import type { Fields, Shape } from './shape.ts';
 
-export const texts = (...names: string[]): Fields => Object.fromEntries(names.map((name) => [name, 'text']));
+export const textFields = (...names: string[]): Fields =>
+  Object.fromEntries(names.map((name) => [name, 'text']));
 
 const labels: Shape = { '*': 'text' };
 const quantities: Shape = { '*': 'quantity' };
-const requirements: Shape = [{ ...texts('key', 'operator'), values: ['text'] }];
+const requirements: Shape = [{ ...textFields('key', 'operator'), values: ['text'] }];
 export const labelSelector: Shape = { matchLabels: labels, matchExpressions: requirements };
 const nodeTerm: Shape = { matchExpressions: requirements, matchFields: requirements };
 const nodeSelector: Shape = { nodeSelectorTerms: [nodeTerm] };
@@ -21,36 +22,36 @@ export const nodeAffinity: Shape = {
 const resources: Shape = { requests: quantities, limits: quantities };
 
 const metadata: Fields = {
-  ...texts('name', 'namespace', 'uid', 'creationTimestamp', 'deletionTimestamp'),
+  ...textFields('name', 'namespace', 'uid', 'creationTimestamp', 'deletionTimestamp'),
   labels,
-  ownerReferences: [{ ...texts('apiVersion', 'kind', 'name', 'uid'), controller: 'boolean' }],
+  ownerReferences: [{ ...textFields('apiVersion', 'kind', 'name', 'uid'), controller: 'boolean' }],
 };
 const storageMetadata: Shape = {
   ...metadata,
-  annotations: texts(bindCompleted, selectedNode, classAnnotation),
+  annotations: textFields(bindCompleted, selectedNode, classAnnotation),
 };
 
 const disks: Fields = {
-  awsElasticBlockStore: texts('volumeID'),
-  azureDisk: texts('diskURI'),
-  cinder: texts('volumeID'),
+  awsElasticBlockStore: textFields('volumeID'),
+  azureDisk: textFields('diskURI'),
+  cinder: textFields('volumeID'),
   gcePersistentDisk: { pdName: 'text', readOnly: 'boolean' },
   iscsi: { iqn: 'text', readOnly: 'boolean' },
-  portworxVolume: texts('volumeID'),
-  rbd: { ...texts('pool', 'image'), monitors: ['text'], readOnly: 'boolean' },
+  portworxVolume: textFields('volumeID'),
+  rbd: { ...textFields('pool', 'image'), monitors: ['text'], readOnly: 'boolean' },
 };
 
 const container: Shape = {
-  ...texts('name', 'image', 'restartPolicy'),
+  ...textFields('name', 'image', 'restartPolicy'),
   resources,
-  ports: [{ ...texts('hostIP', 'protocol'), hostPort: 'number', containerPort: 'number' }],
-  restartPolicyRules: [texts('action')],
+  ports: [{ ...textFields('hostIP', 'protocol'), hostPort: 'number', containerPort: 'number' }],
+  restartPolicyRules: [textFields('action')],
 };
 
 const containerState: Shape = {
-  waiting: texts('reason', 'message'),
-  running: texts('startedAt'),
-  terminated: { ...texts('reason', 'startedAt'), exitCode: 'number' },
+  waiting: textFields('reason', 'message'),
+  running: textFields('startedAt'),
+  terminated: { ...textFields('reason', 'startedAt'), exitCode: 'number' },
 };
 
 const containerStatus: Shape = {
@@ -73,7 +74,7 @@ const podAffinity: Shape = {
 const pod: Fields = {
   metadata: { ...metadata, finalizers: ['text'], deletionGracePeriodSeconds: 'number' },
   spec: {
-    ...texts('nodeName', 'schedulerName', 'priorityClassName', 'preemptionPolicy'),
+    ...textFields('nodeName', 'schedulerName', 'priorityClassName', 'preemptionPolicy'),
     priority: 'number',
     hostNetwork: 'boolean',
     hostUsers: 'boolean',
@@ -87,32 +88,32 @@ const pod: Fields = {
       podAffinity,
       podAntiAffinity: podAffinity,
     },
-    tolerations: [texts('key', 'operator', 'value', 'effect')],
+    tolerations: [textFields('key', 'operator', 'value', 'effect')],
     topologySpreadConstraints: [
       {
-        ...texts('topologyKey', 'whenUnsatisfiable', 'nodeAffinityPolicy', 'nodeTaintsPolicy'),
+        ...textFields('topologyKey', 'whenUnsatisfiable', 'nodeAffinityPolicy', 'nodeTaintsPolicy'),
         maxSkew: 'number',
         minDomains: 'number',
         labelSelector,
         matchLabelKeys: ['text'],
       },
     ],
-    schedulingGates: [texts('name')],
-    readinessGates: [texts('conditionType')],
-    resourceClaims: [texts('name')],
-    volumes: [{ name: 'text', persistentVolumeClaim: texts('claimName'), ephemeral: {}, ...disks }],
+    schedulingGates: [textFields('name')],
+    readinessGates: [textFields('conditionType')],
+    resourceClaims: [textFields('name')],
+    volumes: [{ name: 'text', persistentVolumeClaim: textFields('claimName'), ephemeral: {}, ...disks }],
   },
   status: {
-    ...texts('phase', 'reason', 'message', 'nominatedNodeName', 'startTime'),
-    conditions: [texts('type', 'status', 'reason', 'message', 'lastTransitionTime')],
+    ...textFields('phase', 'reason', 'message', 'nominatedNodeName', 'startTime'),
+    conditions: [textFields('type', 'status', 'reason', 'message', 'lastTransitionTime')],
     containerStatuses: [containerStatus],
     initContainerStatuses: [containerStatus],
   },
 };
 
-const reference = texts('kind', 'namespace', 'name', 'uid', 'fieldPath');
+const reference = textFields('kind', 'namespace', 'name', 'uid', 'fieldPath');
 const storage: Fields = {
-  ...texts('storageClassName', 'volumeMode', 'volumeAttributesClassName'),
+  ...textFields('storageClassName', 'volumeMode', 'volumeAttributesClassName'),
   accessModes: ['text'],
 };
 
@@ -122,25 +123,25 @@ const kinds = {
   nodes: [
     'Node',
     {
-      spec: { unschedulable: 'boolean', taints: [texts('key', 'value', 'effect')] },
+      spec: { unschedulable: 'boolean', taints: [textFields('key', 'value', 'effect')] },
       status: {
         allocatable: quantities,
         capacity: quantities,
         declaredFeatures: ['text'],
-        conditions: [texts('type', 'status', 'lastHeartbeatTime')],
+        conditions: [textFields('type', 'status', 'lastHeartbeatTime')],
       },
     },
   ],
   events: [
     'Event',
     {
-      ...texts('type', 'reason', 'message', 'firstTimestamp', 'lastTimestamp', 'eventTime'),
+      ...textFields('type', 'reason', 'message', 'firstTimestamp', 'lastTimestamp', 'eventTime'),
       involvedObject: reference,
       reportingComponent: 'text',
-      source: texts('component'),
-      series: texts('lastObservedTime'),
+      source: textFields('component'),
+      series: textFields('lastObservedTime'),
       // The names that events.k8s.io uses for the fields above.
-      ...texts('note', 'deprecatedFirstTimestamp', 'deprecatedLastTimestamp'),
+      ...textFields('note', 'deprecatedFirstTimestamp', 'deprecatedLastTimestamp'),
       regarding: reference,
     },
   ],
@@ -150,7 +151,7 @@ const kinds = {
     {
       metadata: storageMetadata,
       spec: { ...storage, volumeName: 'text', resources, selector: labelSelector },
-      status: texts('phase'),
+      status: textFields('phase'),
     },
   ],
   persistentvolumes: [
@@ -163,15 +164,15 @@ const kinds = {
         capacity: quantities,
         claimRef: reference,
         nodeAffinity: { required: nodeSelector },
-        csi: texts('driver', 'volumeHandle'),
+        csi: textFields('driver', 'volumeHandle'),
       },
-      status: texts('phase'),
+      status: textFields('phase'),
     },
   ],
   storageclasses: [
     'StorageClass',
     {
-      ...texts('provisioner', 'volumeBindingMode'),
+      ...textFields('provisioner', 'volumeBindingMode'),
       allowedTopologies: [{ matchLabelExpressions: requirements }],
     },
   ],
@@ -188,7 +189,7 @@ const kinds = {
   ],
   volumeattachments: [
     'VolumeAttachment',
-    { spec: { ...texts('attacher', 'nodeName'), source: texts('persistentVolumeName') } },
+    { spec: { ...textFields('attacher', 'nodeName'), source: textFields('persistentVolumeName') } },
   ],
   priorityclasses: ['PriorityClass', { value: 'number', globalDefault: 'boolean', preemptionPolicy: 'text' }],
   poddisruptionbudgets: [
@@ -207,10 +208,13 @@ export type Resource = keyof typeof kinds;
 /** The fields to read, by kind. */
 export type Kinds = ReadonlyMap<string, { readonly fields: Fields }>;
 
-export const readKinds: ReadonlyMap<string, { readonly resource: Resource; readonly fields: Fields }> =
+export const exportKinds: ReadonlyMap<string, { readonly resource: Resource; readonly fields: Fields }> =
   new Map(
     Object.entries(kinds).map(([resource, [kind, fields]]) => [
       kind,
-      { resource: resource as Resource, fields: { ...texts('apiVersion', 'kind'), metadata, ...fields } },
+      {
+        resource: resource as Resource,
+        fields: { ...textFields('apiVersion', 'kind'), metadata, ...fields },
+      },
     ]),
   );

@@ -4,7 +4,7 @@
 
 import { parseJson } from '../../api/go-json/json-text.ts';
 import { ParseError } from '../../api/go-json/json-values.ts';
-import { commentInJson } from './paste-mistakes.ts';
+import { describeJsonComment } from './paste-mistakes.ts';
 import { InputError } from './shape.ts';
 import type { ObjectSink } from './yaml-objects.ts';
 
@@ -14,7 +14,7 @@ const ITEM_DEPTH = 2;
 /** The most whitespace that we expect between a top-level value's first bracket and its first key. */
 const GAP_MAX = 200;
 
-export class JsonObjects {
+export class JsonObjectReader {
   readonly #cluster: ObjectSink;
   #depth = 0;
   #inString = false;
@@ -111,7 +111,7 @@ export class JsonObjects {
     } catch (error) {
       if (!(error instanceof ParseError)) throw error;
       const line = this.#line + lineBreaksIn(before + text.slice(0, error.at));
-      if (/^(?:\/[/*]|#)/.test(text.slice(error.at))) return new InputError(commentInJson(line));
+      if (/^(?:\/[/*]|#)/.test(text.slice(error.at))) return new InputError(describeJsonComment(line));
       if (error.at < text.trimEnd().length)
         return new InputError(`The JSON isn't valid near line ${line}. Was the file edited?`);
     }

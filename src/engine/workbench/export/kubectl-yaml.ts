@@ -4,7 +4,7 @@
  */
 import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import { scalarValue } from '../../api/go-yaml/scalars.ts';
-import { type Kinds, readKinds } from './fields.ts';
+import { exportKinds, type Kinds } from './fields.ts';
 import { type Fields, isList, type Shape, shapeOfField } from './shape.ts';
 
 const SPACE = 32;
@@ -27,11 +27,11 @@ export const isDash = (line: string, at: number): boolean =>
   line[at] === '-' && (line.length === at + 1 || line[at + 1] === ' ');
 
 /** Whether a line is blank or a comment. */
-export const isEmpty = (line: string, indent: number): boolean =>
+export const isBlankOrComment = (line: string, indent: number): boolean =>
   indent === line.length || line[indent] === '#';
 
 /** Parses one object's fields that `kinds` lists. Returns undefined if the full parser is needed. */
-export function readKubectlYaml(lines: readonly string[], kinds: Kinds = readKinds): unknown {
+export function readKubectlYaml(lines: readonly string[], kinds: Kinds = exportKinds): unknown {
   const indent = indentOf(lines[0] ?? '');
   const start = `${' '.repeat(indent)}kind: `;
   const kind = kinds.get(lines.find((line) => line.startsWith(start))?.slice(start.length) ?? '');
@@ -59,7 +59,7 @@ class BlockParser {
     this.#lines = lines;
     this.#indents = lines.map((line) => {
       const indent = indentOf(line);
-      return isEmpty(line, indent) ? Infinity : indent;
+      return isBlankOrComment(line, indent) ? Infinity : indent;
     });
   }
 

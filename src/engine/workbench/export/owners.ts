@@ -4,7 +4,7 @@ import { deepCopy, type KubeObject } from '../../api/object.ts';
 import { matchesRequiredNodeAffinity } from '../../plugin-api/scheduling/node-affinity.ts';
 import { findUntoleratedTaint } from '../../plugin-api/scheduling/taints.ts';
 import { RandomStream } from '../../sim/random.ts';
-import { ClusterFileError, PODS_MAX, tooLarge } from './cluster-file.ts';
+import { ClusterFileError, PODS_MAX, tooLargeError } from './cluster-file.ts';
 
 export const OWNER_KINDS: readonly string[] = ['Deployment', 'ReplicaSet', 'StatefulSet', 'Job', 'DaemonSet'];
 
@@ -31,7 +31,7 @@ export const ownerOf = ({ metadata }: KubeObject): { kind: string; name: string 
 /** Whether a Pod is tied to its node, because it's a DaemonSet's Pod or a static Pod. */
 export const isFixed = (pod: Pod): boolean => ['DaemonSet', 'Node'].includes(ownerOf(pod)?.kind ?? '');
 
-export const inNamespace = ({ metadata: { namespace = 'default' } }: KubeObject, name = ''): string =>
+export const qualifiedName = ({ metadata: { namespace = 'default' } }: KubeObject, name = ''): string =>
   namespace === 'default' ? name : `${namespace}/${name}`;
 
 /**
@@ -41,7 +41,7 @@ export const inNamespace = ({ metadata: { namespace = 'default' } }: KubeObject,
 export function appOf(pod: Pod): string {
   const { name, labels = {} } = pod.metadata;
   const owner = ownerOf(pod)?.name.replace(`-${labels['pod-template-hash']}`, '');
-  return inNamespace(pod, owner ?? labels['app'] ?? labels['app.kubernetes.io/name'] ?? name);
+  return qualifiedName(pod, owner ?? labels['app'] ?? labels['app.kubernetes.io/name'] ?? name);
 }
 
 /**
@@ -63,7 +63,7 @@ export function coveredBy(pods: readonly Pod[]): (object: KubeObject) => boolean
       const { kind, name } = ownerOf(pod) ?? {};
       if (!kind) return [];
       return [
-        `${kind} ${inNamespace(pod, name)}`,
+        `${kind} ${qualifiedName(pod, name)}`,
         ...(kind === 'ReplicaSet' ? [`Deployment ${appOf(pod)}`] : []),
       ];
     }),
@@ -71,7 +71,7 @@ export function coveredBy(pods: readonly Pod[]): (object: KubeObject) => boolean
   return (object) =>
     OWNER_KINDS.includes(object.kind) &&
     (ownerOf(object)?.kind === 'Deployment' ||
-      owners.has(`${object.kind} ${inNamespace(object, object.metadata.name)}`));
+      owners.has(`${object.kind} ${qualifiedName(object, object.metadata.name)}`));
 }
 
 export const checksum = (text: string): string => new RandomStream(0, text).hex(8);
@@ -93,7 +93,7 @@ export const daemonNodes = (template: Pod, nodes: readonly Node[]): string[] =>
  * Creates an owner's Pods from its template.
  * @param keys the Pod names that are taken. The new names are added to it.
  */
-export function podsOf(owner: Owner, nodes: readonly Node[], keys: Set<string>, line = 1): Pod[] {
+export function createOwnedPods(owner: Owner, nodes: readonly Node[], keys: Set<string>, line = 1): Pod[] {
   const { name, namespace = 'default' } = owner.metadata;
   const { template } = owner.spec ?? {};
   if (!template?.spec?.containers?.length)
@@ -105,7 +105,7 @@ export function podsOf(owner: Owner, nodes: readonly Node[], keys: Set<string>, 
       line,
       `In the ${owner.kind} ${name}, \`replicas\` should be 0 or a larger whole number.`,
     );
-  if (keys.size + replicas > PODS_MAX) throw tooLarge(line);
+  if (keys.size + replicas > PODS_MAX) throw tooLargeError(line);
   const kind = owner.kind === 'Deployment' ? 'ReplicaSet' : owner.kind;
   const ownerReferences = [
     { apiVersion: kind === 'Job' ? 'batch/v1' : 'apps/v1', kind, name, controller: true },
@@ -118,8 +118,8 @@ export function podsOf(owner: Owner, nodes: readonly Node[], keys: Set<string>, 
   let number = kind === 'StatefulSet' ? 0 : 1;
   return Array.from({ length: replicas }, (_, index) => {
     let [podName = '', nodeName, creationTimestamp] = listed[index] ?? [];
-    while (!podName || keys.has(inNamespace(owner, podName))) podName = `${name}-${number++}`;
-    keys.add(inNamespace(owner, podName));
+    while (!podName || keys.has(qualifiedName(owner, podName))) podName = `${name}-${number++}`;
+    keys.add(qualifiedName(owner, podName));
     return deepCopy<Pod>({
       apiVersion: 'v1',
       kind: 'Pod',

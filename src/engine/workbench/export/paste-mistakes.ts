@@ -28,7 +28,7 @@ export function syntaxError({ text, firstLine }: Document, parserMessage: string
   const inner = Number(/line (\d+)/.exec(parserMessage)?.[1] ?? 1);
   const line = firstLine - 1 + inner;
   const quote = parserMessage.replace(/line \d+/, `line ${line}`);
-  const cause = wrongSpace(text, firstLine, inner) ?? findStrayLine(text, firstLine);
+  const cause = findInvalidSpace(text, firstLine, inner) ?? findStrayLine(text, firstLine);
   if (cause) return new PasteError(cause.message, cause.line, quote);
   const isTemplate = withoutBlockStrings(text).split('\n').some(isTemplateLine);
   return new PasteError(
@@ -44,7 +44,7 @@ export function checkValue({ text, firstLine }: Document, value: unknown, whole:
   if (/^#@ load\(/m.test(text)) throw new PasteError(templateAdvice(whole), firstLine);
   // YAML takes a no-break space for a letter, so it can end up in a key without an error.
   const isOdd = ODD_SPACE.test(text) && (typeof value === 'string' || hasOddKey(value));
-  const space = isOdd && wrongSpace(text, firstLine);
+  const space = isOdd && findInvalidSpace(text, firstLine);
   if (space) throw new PasteError(space.message, space.line);
 }
 
@@ -67,7 +67,7 @@ const withoutBlockStrings = (part: string): string =>
 const COMMAND = /^(?:(?:[^\s#]\S* ){0,3}\S*[$%>❯] ?)?(?:kubectl|k|oc|helm|kustomize|cat) [^:]/;
 const JSON_COMMENT = /^(?:[^"]|"(?:[^"\\]|\\.)*")*?(?<!:)\/[/*]/;
 
-export const commentInJson = (line: number): string =>
+export const describeJsonComment = (line: number): string =>
   `Line ${line} has a comment, which JSON doesn't allow. Remove it.`;
 
 /** Finds a shell command that was copied along with its output, or a comment in JSON. */
@@ -77,7 +77,7 @@ function findStrayLine(part: string, firstLine: number): { message: string; line
     const line = firstLine + index;
     if (COMMAND.test(text))
       return { message: `Line ${line} is a command. Remove it, and keep only what it printed.`, line };
-    if (isJson && JSON_COMMENT.test(text)) return { message: commentInJson(line), line };
+    if (isJson && JSON_COMMENT.test(text)) return { message: describeJsonComment(line), line };
   }
   return undefined;
 }
@@ -92,7 +92,7 @@ const hasOddKey = (value: unknown): boolean =>
  * Finds a tab or a Unicode space where YAML needs an ordinary space. Tabs are valid in an embedded script, so
  * they only count within a line of `errorLine`.
  */
-export function wrongSpace(
+export function findInvalidSpace(
   part: string,
   firstLine: number,
   errorLine = Number.NaN,

@@ -58,7 +58,7 @@ export function insideFences(lines: readonly string[]): readonly string[] {
 }
 
 /** The narrowest terminal that we expect. Shorter lines aren't treated as wrapped. */
-export const WIDTH_MIN = 40;
+export const TERMINAL_WIDTH_MIN = 40;
 export const widthOf = (lines: readonly string[]): number =>
   lines.reduce((most, { length }) => Math.max(most, length), 0);
 
@@ -72,7 +72,8 @@ export function unwrapYaml(lines: readonly string[]): string[] {
   for (const [index, line] of lines.entries()) {
     const isRest =
       /^ ?\S/.test(line) && !/^ ?(?:-(?: |--|$)|\.\.\.|[#\]}]|["']?[\w-]+["']? *:(?: |$))/.test(line);
-    if (isRest && width >= WIDTH_MIN && lines[index - 1]?.length === width) joined[joined.length - 1] += line;
+    if (isRest && width >= TERMINAL_WIDTH_MIN && lines[index - 1]?.length === width)
+      joined[joined.length - 1] += line;
     else joined.push(line);
   }
   return joined;

@@ -6,9 +6,9 @@ import { jsonIfValid } from '../../api/encoding/json-if-valid.ts';
 import { jsonValueEnd } from '../../api/go-json/json-text.ts';
 import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import { isJsonObject } from '../../api/object.ts';
-import { decoded } from '../../kubectl/resource/file-text.ts';
+import { decodeFileText } from '../../kubectl/resource/file-text.ts';
 import { checkValue, PasteError, syntaxError } from './paste-mistakes.ts';
-import { unwrapped } from './wrappers.ts';
+import { extractManifests } from './wrappers.ts';
 
 export { PasteError };
 
@@ -33,7 +33,7 @@ export function readPasted<T = unknown>(
 ): PastedDocument<T>[] {
   const text = normalizeText(pasted);
   const read = (yaml: string): PastedDocument<T>[] =>
-    documentsIn(yaml).map((document) => {
+    splitDocuments(yaml).map((document) => {
       let value: T;
       try {
         value = parse(document.text);
@@ -47,7 +47,7 @@ export function readPasted<T = unknown>(
     return read(text);
   } catch (error) {
     // A ConfigMap may have Markdown in it, so fences only count if the whole text isn't YAML.
-    const inner = unwrapped(text);
+    const inner = extractManifests(text);
     if (inner === undefined) throw error;
     return read(inner);
   }
@@ -67,7 +67,7 @@ export function itemsOf(
 function normalizeText(pasted: string): string {
   let text = '\0';
   try {
-    text = decoded(pasted);
+    text = decodeFileText(pasted);
   } catch {
     // The text is damaged UTF-16. It stays '\0', which triggers the error below.
   }
@@ -76,7 +76,7 @@ function normalizeText(pasted: string): string {
 }
 
 /** Splits text into documents at each `---`, and between objects that lack one. Doesn't validate them. */
-export function documentsIn(text: string): Omit<PastedDocument, 'value'>[] {
+export function splitDocuments(text: string): Omit<PastedDocument, 'value'>[] {
   let nextLine = 1;
   return text.split(/^---(?=\s|$)/m).flatMap((between, index) =>
     splitJsonObjects(between)

@@ -1,10 +1,10 @@
 /** Reads what kubectl printed, piece by piece, since a large cluster's export doesn't fit in one string. */
-import { JsonObjects } from './json-objects.ts';
+import { JsonObjectReader } from './json-objects.ts';
 import { cleanLine, insideFences, isNoise, unwrapYaml } from './pasted-text.ts';
 import { InputError } from './shape.ts';
-import { type ObjectSink, YamlObjects } from './yaml-objects.ts';
+import { type ObjectSink, YamlObjectReader } from './yaml-objects.ts';
 
-export type Pieces = AsyncIterable<string> | Iterable<string>;
+export type TextChunks = AsyncIterable<string> | Iterable<string>;
 
 interface LineReader {
   line(line: string): void;
@@ -25,7 +25,7 @@ const LINE_LENGTH_MAX = 4_000_000;
  * Detects an export's format, and adds its objects to `cluster`. Throws an InputError if it's invalid.
  * @param other receives text that's neither YAML nor JSON, such as the output of `kubectl describe`
  */
-export async function readExport(pieces: Pieces, cluster: ObjectSink, other?: LineReader): Promise<void> {
+export async function readExport(pieces: TextChunks, cluster: ObjectSink, other?: LineReader): Promise<void> {
   let head = '';
   let reader: Reader | undefined;
   for await (const text of pieces) {
@@ -50,7 +50,7 @@ function startReading(head: string, cluster: ObjectSink, other?: LineReader): Re
     reader.write(start);
     return reader;
   };
-  if (isJson(content)) return started(new JsonObjects(cluster, first + 1), content);
+  if (isJson(content)) return started(new JsonObjectReader(cluster, first + 1), content);
   const isDescription =
     /^\s*Name:\s|\nName:\s/.test(text) ||
     !/^[ -]*["']?(?:apiVersion|kind|items)["']? *:|[{,] *"?kind"?:/m.test(text);
@@ -58,7 +58,7 @@ function startReading(head: string, cluster: ObjectSink, other?: LineReader): Re
   if (isDescription)
     throw new InputError("It isn't the output of `kubectl get` with `-o yaml` or `-o json`.");
   const yaml = pasted ? unwrapYaml(code.map((line) => (isNoise(line) ? '' : line))).join('\n') : head;
-  return started(byLine(new YamlObjects(cluster, isLarge)), yaml);
+  return started(byLine(new YamlObjectReader(cluster, isLarge)), yaml);
 }
 
 /** Whether the text looks like JSON, even if it has a comment before its first key. */

@@ -24,11 +24,11 @@ export function shapeOfField(fields: Fields, key: string): Shape | undefined {
   return Object.hasOwn(fields, key) ? fields[key] : fields['*'];
 }
 
-export function pick(value: unknown, shape: Shape): unknown {
+export function pickFields(value: unknown, shape: Shape): unknown {
   if (typeof shape === 'string') return scalar(value, shape);
   if (isList(shape)) {
     if (!Array.isArray(value)) throw new FieldError('should be a list');
-    return value.map((item) => pick(item, shape[0]));
+    return value.map((item) => pickFields(item, shape[0]));
   }
   if (!isJsonObject(value)) throw new FieldError('should be an object');
   const picked: Record<string, unknown> = {};
@@ -38,7 +38,7 @@ export function pick(value: unknown, shape: Shape): unknown {
     const field = value[key] ?? (shape['*'] === 'text' ? '' : undefined);
     if (inner === undefined || field === undefined) continue;
     try {
-      picked[key] = pick(field, inner);
+      picked[key] = pickFields(field, inner);
     } catch (error) {
       if (error instanceof FieldError) error.path.unshift(key);
       throw error;

@@ -7,7 +7,7 @@ const HERE_DOCUMENT = /^(?=.*\b(?:kubectl|k|oc|cat)\b).*<<-?\s*['"]?(\w+)/;
  * Blanks every line outside the code fences and here-documents that contain a manifest. Returns undefined if
  * there's nothing to extract.
  */
-export function unwrapped(text: string): string | undefined {
+export function extractManifests(text: string): string | undefined {
   const lines = text.split('\n');
   const output = lines.map(() => '');
   for (let start = 0; start < lines.length; start++) {
@@ -20,7 +20,7 @@ export function unwrapped(text: string): string | undefined {
     while (end < lines.length && inside(lines[end]).trimEnd() !== mark) end++;
     const blockLines = lines.slice(start + 1, end).map(inside);
     const isScript = fence && blockLines.some((line) => /^\S/.test(line) && HERE_DOCUMENT.test(line));
-    const block = isScript ? (unwrapped(blockLines.join('\n'))?.split('\n') ?? []) : blockLines;
+    const block = isScript ? (extractManifests(blockLines.join('\n'))?.split('\n') ?? []) : blockLines;
     if (block.some((line) => /^\s*\{?\s*"?(?:kind|apiVersion)"?\s*:/.test(line)))
       for (const [index, line] of ['---', ...block].entries()) output[start + index] = line;
     start = end;

@@ -1,8 +1,8 @@
 /** Splits YAML into documents, and a large List into its items, so that only one object is parsed at a time. */
 import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import type { Kinds } from './fields.ts';
-import { indentOf, isDash, isEmpty, readKubectlYaml } from './kubectl-yaml.ts';
-import { wrongSpace } from './paste-mistakes.ts';
+import { indentOf, isBlankOrComment, isDash, readKubectlYaml } from './kubectl-yaml.ts';
+import { findInvalidSpace } from './paste-mistakes.ts';
 import { InputError } from './shape.ts';
 
 /** Receives the parsed objects of a file, each with the line that it starts on. */
@@ -16,7 +16,7 @@ interface Part {
   readonly lines: string[];
 }
 
-export class YamlObjects {
+export class YamlObjectReader {
   readonly #cluster: ObjectSink;
   readonly #isLarge: boolean;
   #lineNumber = 0;
@@ -38,7 +38,7 @@ export class YamlObjects {
     if (/^(?:---|\.\.\.)(?:\s|$)|^%YAML/.test(line)) {
       this.end();
       if (/^---\s+[{[]/.test(line)) this.#documentLine(line.slice(3));
-    } else if (this.#document || !isEmpty(line, indentOf(line))) this.#documentLine(line);
+    } else if (this.#document || !isBlankOrComment(line, indentOf(line))) this.#documentLine(line);
   }
 
   end(): void {
@@ -62,7 +62,7 @@ export class YamlObjects {
   /** Handles a line after `items:`. Returns false if the items have ended. */
   #itemLine(line: string): boolean {
     const indent = indentOf(line);
-    if (isEmpty(line, indent) || indent > (this.#itemIndent ??= indent)) {
+    if (isBlankOrComment(line, indent) || indent > (this.#itemIndent ??= indent)) {
       this.#item?.lines.push(line);
       return true;
     }
@@ -87,7 +87,7 @@ export class YamlObjects {
     } catch (error) {
       // Only use the line number, because the rest of the parser's message can quote the file.
       const inner = Number(/^yaml: line (\d+)/.exec((error as Error).message)?.[1] ?? 1);
-      const cause = wrongSpace(text, firstLine, inner)?.message ?? 'Was the file edited or cut off?';
+      const cause = findInvalidSpace(text, firstLine, inner)?.message ?? 'Was the file edited or cut off?';
       throw new InputError(`The YAML isn't valid near line ${firstLine - 1 + inner}. ${cause}`);
     }
   }

@@ -3,7 +3,7 @@
  * admission rules, and the trial's chosen user skips RBAC.
  */
 import { createAdmissionChain } from '../../apiserver/admission/chain.ts';
-import { isPlace } from '../../apiserver/admission/links.ts';
+import { isPolicyOrWebhookSlot } from '../../apiserver/admission/links.ts';
 import { pluginOrder } from '../../apiserver/admission/order.ts';
 import type { AdmissionAttributes, AdmissionChain } from '../../plugin-api/admission/admission.ts';
 import { type Authorizer, allow, noOpinion } from '../../plugin-api/authorization/authorizer.ts';
@@ -16,13 +16,13 @@ export const SETUP_USER = 'one-pod-setup';
  * Installs both bypasses, and returns a function that removes them.
  * @param instrument wraps the admission chain that has the reader's rules
  */
-export function openAccess(
+export function installBypasses(
   { server, options }: TrialParts,
   user: string | undefined,
   instrument: (chain: AdmissionChain) => AdmissionChain,
 ): () => void {
   const { admission, authorizers } = server;
-  const places = pluginOrder.map(({ name }) => name).filter(isPlace);
+  const places = pluginOrder.map(({ name }) => name).filter(isPolicyOrWebhookSlot);
   const withoutRules = createAdmissionChain({
     disabled: [...(options.admission?.disabled ?? []), ...places, 'PodSecurity', 'ResourceQuota'],
   });

@@ -33,11 +33,15 @@ export class Assumptions {
    * Creates an object's missing CRD, namespace, ServiceAccount and classes. Throws a FileError if it can't be
    * sent.
    */
-  async provideFor(manifest: Manifest): Promise<void> {
+  async createPrerequisites(manifest: Manifest): Promise<void> {
     const { object } = manifest;
     // By convention, a kind such as ClusterIssuer has no namespace.
-    await this.define(object, manifest, !!object.metadata.namespace || !/^Cluster[A-Z]/.test(object.kind));
-    const { namespace } = this.#sender.placeOf(manifest);
+    await this.ensureDefinition(
+      object,
+      manifest,
+      !!object.metadata.namespace || !/^Cluster[A-Z]/.test(object.kind),
+    );
+    const { namespace } = this.#sender.locate(manifest);
     if (!namespace) return;
     await this.#ensureExists(manifest, 'namespace', {
       apiVersion: 'v1',
@@ -87,7 +91,7 @@ export class Assumptions {
   async #ensureExists(manifest: Manifest, what: string | undefined, object: KubeObject): Promise<boolean> {
     const sender = this.#sender;
     const { name, namespace = 'default' } = object.metadata;
-    if (sender.stored({ ...manifest, object })) return false;
+    if (sender.findStored({ ...manifest, object })) return false;
     const isMatch = ({ kind, metadata }: KubeObject): boolean =>
       kind === object.kind &&
       metadata.name === name &&
@@ -108,7 +112,7 @@ export class Assumptions {
    * Makes sure that a custom kind has a CRD: the file's, or else one that accepts any fields.
    * @param isNamespaced the scope to use if no admission rule names one
    */
-  async define(wanted: Kind, manifest: Manifest<unknown>, isNamespaced: boolean): Promise<void> {
+  async ensureDefinition(wanted: Kind, manifest: Manifest<unknown>, isNamespaced: boolean): Promise<void> {
     const sender = this.#sender;
     const { kind } = wanted;
     const [version = '', group = ''] = wanted.apiVersion.split('/').reverse();

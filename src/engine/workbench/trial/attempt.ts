@@ -5,11 +5,11 @@ import type { Assumptions } from './assumptions.ts';
 import type { Guesses } from './guesses.ts';
 import type { Manifest } from './manifest-file.ts';
 import type { SendOptions } from './send-options.ts';
-import { manifestName, type Sender, unsent } from './sender.ts';
+import { manifestName, type Sender, unsentReply } from './sender.ts';
 import { webhookAdvice } from './webhook-advice.ts';
-import { dependentsOf } from './workloads.ts';
+import { buildDependents } from './workloads.ts';
 
-export interface Trial {
+export interface TrialContext {
   readonly sender: Sender;
   readonly assumptions: Assumptions;
   readonly guesses: Guesses;
@@ -20,15 +20,18 @@ export interface Trial {
  * Creates an object's prerequisites, and deletes an existing Pod with its name. If the object can't be sent,
  * reports why and returns false.
  */
-export async function prepare({ sender, assumptions, options }: Trial, manifest: Manifest): Promise<boolean> {
+export async function prepareToSend(
+  { sender, assumptions, options }: TrialContext,
+  manifest: Manifest,
+): Promise<boolean> {
   try {
-    await assumptions.provideFor(manifest);
+    await assumptions.createPrerequisites(manifest);
   } catch (error) {
     if (!(error instanceof FileError)) throw error;
-    sender.report(manifest, unsent(options.request ?? 'create', error.message));
+    sender.report(manifest, unsentReply(options.request ?? 'create', error.message));
     return false;
   }
-  if (manifest.object.kind === 'Pod' && sender.stored(manifest) && !sender.isOwn(manifest)) {
+  if (manifest.object.kind === 'Pod' && sender.findStored(manifest) && !sender.wasCreatedByReader(manifest)) {
     await sender.remove(manifest);
     const message = `There already was a Pod ${manifestName(manifest.object)}. We deleted it to make room for yours.`;
     sender.note(manifest, manifest.lineOf(), message, 'aside');
@@ -37,7 +40,7 @@ export async function prepare({ sender, assumptions, options }: Trial, manifest:
 }
 
 /** Copies the stored object's name into the manifest, because the API server may have generated it. */
-export const named = (manifest: Manifest, { metadata: { name = '' } }: KubeObject): Manifest => ({
+export const withStoredName = (manifest: Manifest, { metadata: { name = '' } }: KubeObject): Manifest => ({
   ...manifest,
   object: { ...manifest.object, metadata: { ...manifest.object.metadata, name } },
 });
@@ -49,7 +52,7 @@ export const isWebhookConfiguration = ({ kind }: KubeObject): boolean =>
  * Whether the object configures a webhook that has no server here, such as a Helm chart's. It would fail
  * every request that it matches. If so, also adds a note for the reader.
  */
-export function isUnservedWebhook({ sender }: Trial, manifest: Manifest): boolean {
+export function isUnservedWebhook({ sender }: TrialContext, manifest: Manifest): boolean {
   const { object } = manifest;
   if (!isWebhookConfiguration(object) || sender.parts.options.admission?.servers?.length) return false;
   sender.note(manifest, manifest.lineOf(), webhookAdvice(object.kind));
@@ -63,13 +66,13 @@ export function isUnservedWebhook({ sender }: Trial, manifest: Manifest): boolea
  * @param podOnly only sends the Pod and its claims, because the ReplicaSet or revision already exists
  */
 export async function tryTemplate(
-  { sender }: Trial,
+  { sender }: TrialContext,
   manifest: Manifest,
   workload: number,
   stored: KubeObject,
   podOnly = false,
 ): Promise<void> {
-  for (const { object, creator } of dependentsOf(stored)) {
+  for (const { object, creator } of buildDependents(stored)) {
     if (podOnly && !['Pod', 'PersistentVolumeClaim'].includes(object.kind)) continue;
     const dependent = { ...manifest, object };
     const answer = await sender.write(dependent, 'create', creator, true);

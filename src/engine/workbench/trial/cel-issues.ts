@@ -1,7 +1,7 @@
 /** Maps the errors and warnings of CEL's type check to lines in a policy's file. */
 import { ApiClient } from '../../api/client/client.ts';
 import type { ValidatingAdmissionPolicy } from '../../apiserver/admission/policies/policy.ts';
-import { typeWarnings } from '../../controllers/policy/policy-type-checker.ts';
+import { findTypeWarnings } from '../../controllers/policy/policy-type-checker.ts';
 import type { Manifest } from './manifest-file.ts';
 import type { Sender } from './sender.ts';
 
@@ -23,7 +23,7 @@ const expressionAt = ({ object }: Manifest, field: string): string =>
 /**
  * Parses CEL's messages about the expression in `field`, such as `ERROR: <input>:2:9: undefined field 'x'`.
  */
-export function celIssuesIn(text: string, manifest: Manifest, field: string): Issue[] {
+export function parseCelIssues(text: string, manifest: Manifest, field: string): Issue[] {
   const lines = expressionAt(manifest, field).split('\n');
   return [...text.matchAll(/<input>:(\d+):(\d+): (.*)/g)].map(([, row, column, message = '']) => {
     const before = [...lines.slice(0, Number(row) - 1), lines[Number(row) - 1]?.slice(0, Number(column) - 1)];
@@ -45,7 +45,7 @@ export async function noteTypeWarnings(
     .flatMap((item) => [`${item}.expression`, `${item}.messageExpression`]);
   const validations = fields.map((field) => ({ expression: expressionAt(policy, field) }));
   const client = new ApiClient(sender.transport, 'one-pod');
-  const warnings = await typeWarnings(
+  const warnings = await findTypeWarnings(
     client,
     { ...policy.object, spec: { ...spec, validations } },
     isUntyped,
@@ -91,7 +91,7 @@ function issuesWithKinds(
 ): (Issue & { kinds: Set<string> })[] {
   const issues = new Map<string, Issue & { kinds: Set<string> }>();
   for (const part of warning.split(/^\S+, Kind=/m))
-    for (const issue of celIssuesIn(part, policy, field)) {
+    for (const issue of parseCelIssues(part, policy, field)) {
       const key = `${issue.line} ${issue.message}`;
       const kinds = issues.get(key)?.kinds ?? new Set();
       issues.set(key, { ...issue, kinds: kinds.add(part.slice(0, part.indexOf(':'))) });

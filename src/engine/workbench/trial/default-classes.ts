@@ -39,13 +39,13 @@ export class DefaultClasses {
   }
 
   /** Records one of the reader's objects, which may be a default class or need one. */
-  settleWith(object: Subject): void {
+  recordSupplied(object: Subject): void {
     if (isDefault(object)) pastedKinds(this.#parts.sim).add(object.kind);
-    this.see(object);
+    this.recordObject(object);
   }
 
   /** Records whether an object lacks a class. Call this before admission changes the object. */
-  see(object: Subject): void {
+  recordObject(object: Subject): void {
     const { field } = CLASSES.find(({ of }) => of === object.kind) ?? {};
     if (field && Object(object).spec?.[field] === undefined) this.#classless.add(keyOf(object));
   }
@@ -53,7 +53,7 @@ export class DefaultClasses {
   /**
    * Returns a guess if the object's `spec[field]` depends on a default class that the reader hasn't supplied.
    */
-  guessIn(object: Subject, field: string | undefined): Guess | undefined {
+  findGuess(object: Subject, field: string | undefined): Guess | undefined {
     const wanted = CLASSES.find((each) => each.of === object.kind && each.field === field);
     if (!wanted) return undefined;
     const hasClass = Object(object).spec?.[wanted.field] !== undefined;

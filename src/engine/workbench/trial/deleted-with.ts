@@ -2,9 +2,9 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { ApiStatus } from '../../api/status.ts';
 import { FileError } from '../../workstation/program-files.ts';
-import { isWebhookConfiguration, named, type Trial } from './attempt.ts';
+import { isWebhookConfiguration, type TrialContext, withStoredName } from './attempt.ts';
 import type { Manifest } from './manifest-file.ts';
-import { dependentsOf } from './workloads.ts';
+import { buildDependents } from './workloads.ts';
 
 interface StoredDependent {
   readonly dependent: Manifest;
@@ -17,7 +17,7 @@ interface StoredDependent {
  * file's objects, plus placeholders for what controllers would create.
  */
 export async function storeDependents(
-  trial: Trial,
+  trial: TrialContext,
   manifest: Manifest,
   stored: KubeObject,
   manifests: readonly Manifest[],
@@ -38,16 +38,16 @@ export async function storeDependents(
   for (const each of pasted) {
     // Skip an object that can't be stored. Its own row in the results reports the error.
     const object = await storePasted(trial, each);
-    if (object) dependents.push({ dependent: named(each, object) });
-    if (object && isNamespace) standIns.push(...dependentsOf(object).map(({ object }) => object));
+    if (object) dependents.push({ dependent: withStoredName(each, object) });
+    if (object && isNamespace) standIns.push(...buildDependents(object).map(({ object }) => object));
   }
   for (const object of standIns) {
     const dependent = { ...manifest, object };
-    if (dependents.some((each) => sender.placeOf(each.dependent).path === sender.placeOf(dependent).path))
+    if (dependents.some((each) => sender.locate(each.dependent).path === sender.locate(dependent).path))
       continue;
     dependents.push({
       dependent,
-      refusal: sender.stored(dependent) ? undefined : (await sender.store(dependent, 'assumed')).refusal,
+      refusal: sender.findStored(dependent) ? undefined : (await sender.store(dependent, 'assumed')).refusal,
     });
   }
   return dependents;
@@ -59,7 +59,7 @@ export async function storeDependents(
  */
 function standInsFor(stored: KubeObject): KubeObject[] {
   const deletesClaims = Object(stored).spec?.persistentVolumeClaimRetentionPolicy?.whenDeleted === 'Delete';
-  return dependentsOf(stored).flatMap(({ object }) =>
+  return buildDependents(stored).flatMap(({ object }) =>
     object.metadata.ownerReferences || deletesClaims ? object : [],
   );
 }
@@ -88,20 +88,20 @@ function ownedIn(manifests: readonly Manifest[], root: KubeObject): Manifest[] {
 }
 
 async function storePasted(
-  { sender, assumptions, guesses }: Trial,
+  { sender, assumptions, guesses }: TrialContext,
   manifest: Manifest,
 ): Promise<KubeObject | undefined> {
   try {
-    await assumptions.provideFor(manifest);
+    await assumptions.createPrerequisites(manifest);
   } catch (error) {
     if (error instanceof FileError) return undefined;
     throw error;
   }
-  if (sender.isOwn(manifest)) return sender.stored(manifest);
-  const { body } = await sender.store(sender.applied(manifest), 'assumed');
+  if (sender.wasCreatedByReader(manifest)) return sender.findStored(manifest);
+  const { body } = await sender.store(sender.asApplied(manifest), 'assumed');
   if (!body) return undefined;
-  const stored = named(manifest, body);
-  sender.adopt(sender.applied(stored));
-  if (await sender.storeStatus(stored)) guesses.settleStatus(body);
+  const stored = withStoredName(manifest, body);
+  sender.recordApplied(sender.asApplied(stored));
+  if (await sender.storeStatus(stored)) guesses.recordSuppliedStatus(body);
   return body;
 }

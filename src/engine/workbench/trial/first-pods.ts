@@ -38,7 +38,7 @@ export class FirstPods {
     this.#lastProgress = this.#sim.now;
   }
 
-  see({ kind, data }: TraceEvent): void {
+  handleEvent({ kind, data }: TraceEvent): void {
     if (kind !== 'object.defaulted' && kind !== 'etcd.put') return;
     const object = (kind === 'etcd.put' ? data.value : data.object) as Partial<KubeObject> | undefined;
     const { uid = '', namespace, name, generateName, ownerReferences } = object?.metadata ?? {};

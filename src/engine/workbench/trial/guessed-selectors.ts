@@ -9,7 +9,7 @@ import type { MatchResources } from '../../apiserver/admission/policies/policy.t
 import type { AdmissionAttributes, AdmissionContext } from '../../plugin-api/admission/admission.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import { type Guesses, labelsGuess, NAMESPACE_GUESS } from './guesses.ts';
-import type { Rule } from './rules.ts';
+import type { AdmissionRule } from './rules.ts';
 import type { Guess } from './trace-events.ts';
 
 type Requirement = NonNullable<NonNullable<MatchResources['namespaceSelector']>['matchExpressions']>[number];
@@ -25,8 +25,8 @@ interface SelectorGuesses {
  * Finds the guesses that affected the rule's selectors for one request. `events` are that request's trace
  * events.
  */
-export function selectorGuesses(
-  rule: Rule,
+export function findSelectorGuesses(
+  rule: AdmissionRule,
   attributes: AdmissionAttributes,
   context: AdmissionContext,
   guesses: Guesses,
@@ -34,10 +34,12 @@ export function selectorGuesses(
 ): SelectorGuesses {
   const { namespace, resource } = attributes;
   // A webhook has no bindings, so treat it as having one that matches everything.
-  const all = (rule.bindings.length > 0 ? rule.bindings : [{}]).map((binding: Rule['bindings'][number]) => ({
-    binding,
-    requirements: [rule.match, binding].flatMap(requirementsOf),
-  }));
+  const all = (rule.bindings.length > 0 ? rule.bindings : [{}]).map(
+    (binding: AdmissionRule['bindings'][number]) => ({
+      binding,
+      requirements: [rule.match, binding].flatMap(requirementsOf),
+    }),
+  );
   if (namespace === '' || resource.resource === 'namespaces') return {};
   if (all.every(({ requirements }) => requirements.length === 0)) return {};
   const labels = context.server.lookup<Namespace>('', 'namespaces', '', namespace)?.metadata.labels ?? {};
@@ -72,7 +74,7 @@ export function selectorGuesses(
 }
 
 /** The names of the policy's bindings that denied the request, or else of those that warned. */
-function objectingBindings({ name }: Rule, events: readonly TraceEvent[]): string[] {
+function objectingBindings({ name }: AdmissionRule, events: readonly TraceEvent[]): string[] {
   const answers = events.flatMap(({ kind, data }) =>
     kind === 'admission.validated' && data.message && data.hook === name ? data : [],
   );

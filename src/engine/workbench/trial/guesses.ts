@@ -8,12 +8,12 @@ import type { FieldRead } from '../../apiserver/trace-events.ts';
 import type { AdmissionAttributes } from '../../plugin-api/admission/admission.ts';
 import { perSimulation } from '../../sim/per-simulation.ts';
 import { DefaultClasses } from './default-classes.ts';
-import { NAME_LABEL, onlyLeavesOut } from './left-out-namespaces.ts';
+import { NAME_LABEL, onlyExemptsNamespaces } from './left-out-namespaces.ts';
 import type { Manifest } from './manifest-file.ts';
 import type { TrialParts } from './parts.ts';
-import type { Rule } from './rules.ts';
+import type { AdmissionRule } from './rules.ts';
 import type { SendOptions } from './send-options.ts';
-import { createdIn } from './sender.ts';
+import { readCreatedPaths } from './sender.ts';
 import type { FilledIn, Guess } from './trace-events.ts';
 import { podSpecOf } from './workloads.ts';
 
@@ -59,21 +59,21 @@ export class Guesses {
   /** Whether each object in `default` names that namespace explicitly. The keys look like `Pod web`. */
   readonly #hasExplicitNamespace = new Map<string, boolean>();
   #workloadLacksNamespace = false;
-  readonly #onlyExemptsCache = new Map<Rule, boolean>();
+  readonly #onlyExemptsCache = new Map<AdmissionRule, boolean>();
 
   constructor(parts: TrialParts, options: SendOptions) {
     this.#parts = parts;
     this.#options = options;
     this.#defaults = new DefaultClasses(parts);
     this.#facts = factsOf(parts.sim);
-    for (const path of createdIn(parts.trace).keys()) {
+    for (const path of readCreatedPaths(parts.trace).keys()) {
       const name = /^\/api\/v1\/namespaces\/([^/]+)$/.exec(path)?.[1];
       if (name) this.#facts.suppliedNamespaces.add(name);
     }
   }
 
   /** Records the objects in the reader's file, so that their values no longer count as guesses. */
-  settleWith(manifests: readonly Manifest[]): void {
+  recordSupplied(manifests: readonly Manifest[]): void {
     const { suppliedNamespaces, assumedDefinitions, assumedClasses } = this.#facts;
     for (const { object } of manifests) {
       const { spec } = Object(object);
@@ -81,7 +81,7 @@ export class Guesses {
       if ((namespace || 'default') === 'default')
         this.#hasExplicitNamespace.set(`${object.kind} ${name}`, !!namespace);
       this.#workloadLacksNamespace ||= !namespace && podSpecOf(object) !== undefined;
-      this.#defaults.settleWith(object);
+      this.#defaults.recordSupplied(object);
       assumedClasses.delete(`${object.kind} ${name}`);
       if (object.kind === 'Namespace') suppliedNamespaces.add(name);
       if (object.kind === 'CustomResourceDefinition')
@@ -89,7 +89,7 @@ export class Guesses {
     }
   }
 
-  settleStatus({ metadata }: KubeObject): void {
+  recordSuppliedStatus({ metadata }: KubeObject): void {
     this.#withStatus.add(metadata.uid);
   }
 
@@ -113,9 +113,9 @@ export class Guesses {
    * Records a request, before admission changes it. An object inherits from its owner whether its namespace
    * is explicit.
    */
-  see({ namespace, object }: AdmissionAttributes): void {
+  recordRequest({ namespace, object }: AdmissionAttributes): void {
     if (!object?.metadata) return;
-    this.#defaults.see(object);
+    this.#defaults.recordObject(object);
     if (namespace !== 'default') return;
     const [owner] = object.metadata.ownerReferences ?? [];
     const key = `${object.kind} ${object.metadata.name}`;
@@ -153,7 +153,7 @@ export class Guesses {
   }
 
   /** Lists all guessed values in a request that a hook receives. */
-  filledIn(attributes: AdmissionAttributes): FilledIn {
+  listGuessedValues(attributes: AdmissionAttributes): FilledIn {
     const { object, oldObject, user, namespace } = attributes;
     const subject = object?.metadata ? object : oldObject;
     const lacksNamespace = this.lacksNamespace(attributes);
@@ -174,9 +174,9 @@ export class Guesses {
    * Returns the guess behind a field that a rule read, if any. `reads` has all of the rule's reads for this
    * request.
    */
-  guessIn(
+  findGuess(
     read: FieldRead,
-    rule: Rule,
+    rule: AdmissionRule,
     attributes: AdmissionAttributes,
     reads: readonly FieldRead[],
   ): Guess | undefined {
@@ -210,12 +210,12 @@ export class Guesses {
   }
 
   #namespaceGuess(
-    rule: Rule,
+    rule: AdmissionRule,
     attributes: AdmissionAttributes,
     reads: readonly FieldRead[],
   ): Guess | undefined {
     if (!this.lacksNamespace(attributes)) return undefined;
-    const onlyExempts = this.#onlyExemptsCache.get(rule) ?? onlyLeavesOut(rule);
+    const onlyExempts = this.#onlyExemptsCache.get(rule) ?? onlyExemptsNamespaces(rule);
     this.#onlyExemptsCache.set(rule, onlyExempts);
     const isDefaultInParams = reads.some(
       ({ path, value }) => path[0] === 'params' && value && /\bdefault\b/.test(`${path.at(-1)} ${value}`),
@@ -250,7 +250,7 @@ export class Guesses {
       const advice = `Paste that ${ofPod.kind} into objects.yaml.`;
       return { about: `the values of the ${name}`, advice, unless: `the ${name} has other values` };
     }
-    return this.#defaults.guessIn(object, field);
+    return this.#defaults.findGuess(object, field);
   }
 
   /**

@@ -5,7 +5,7 @@ import { POLICY_GROUP } from '../../apiserver/admission/links.ts';
 import type { PolicyBinding, ValidatingAdmissionPolicy } from '../../apiserver/admission/policies/policy.ts';
 import { FileError } from '../../workstation/program-files.ts';
 import type { Assumptions } from './assumptions.ts';
-import { celIssuesIn, noteTypeWarnings } from './cel-issues.ts';
+import { noteTypeWarnings, parseCelIssues } from './cel-issues.ts';
 import type { Manifest } from './manifest-file.ts';
 import { manifestName, type Sender } from './sender.ts';
 
@@ -20,7 +20,7 @@ const isBinding = (manifest: Manifest): manifest is Binding =>
   /^(?:Validating|Mutating)AdmissionPolicyBinding$/.test(manifest.object.kind);
 
 /** Whether the object is a Namespace or a CRD, which must exist before the objects that use it. */
-export const isFoundation = ({ object }: Manifest): boolean =>
+export const isNamespaceOrCrd = ({ object }: Manifest): boolean =>
   object.kind === 'Namespace' || object.kind === 'CustomResourceDefinition';
 
 const hasParamKind = ({ object: policy }: Policy, { object }: Manifest): boolean =>
@@ -54,15 +54,15 @@ export async function installPolicies(
       : ofKind.slice(0, 1);
   };
   const store = async (manifest: Manifest): Promise<void> => {
-    await assumptions.provideFor(manifest);
+    await assumptions.createPrerequisites(manifest);
     const answer = await sender.store(manifest, 'policy');
     if (answer.refusal) throw toFileError(manifest, answer.refusal.message ?? '');
-    if (!isFoundation(manifest)) sender.print(manifest, answer);
+    if (!isNamespaceOrCrd(manifest)) sender.print(manifest, answer);
   };
 
   // This throws for a binding with a misspelled kind, which would otherwise be treated as an object to test.
-  for (const manifest of manifests) if (manifest.object.apiVersion === API_VERSION) sender.placeOf(manifest);
-  for (const manifest of manifests.filter(isFoundation)) await store(manifest);
+  for (const manifest of manifests) if (manifest.object.apiVersion === API_VERSION) sender.locate(manifest);
+  for (const manifest of manifests.filter(isNamespaceOrCrd)) await store(manifest);
   for (const policy of policies) {
     await store(upgradeToV1(sender, policy));
     const { apiVersion, kind } = policy.object.spec.paramKind ?? {};
@@ -71,7 +71,7 @@ export async function installPolicies(
     const isNamespaced =
       paramObjects.some(({ object }) => object.metadata.namespace) ||
       bindingsOf(policy).some(({ object }) => object.spec.paramRef?.namespace);
-    await assumptions.define({ apiVersion, kind }, policy, isNamespaced);
+    await assumptions.ensureDefinition({ apiVersion, kind }, policy, isNamespaced);
     if (paramObjects.length > 0) continue;
     const message = `This policy takes its params from a ${kind}, but ${policy.file} has none. Add one below a line with ---.`;
     sender.note(policy, policy.lineOf('spec.paramKind'), message, 'warning');
@@ -97,7 +97,7 @@ export async function installPolicies(
 
 function toFileError(manifest: Manifest, refusal: string): FileError {
   const field = /(?:is invalid: \[?|unknown field "|struct field \w*\.)([\w.[\]]+)/.exec(refusal)?.[1] ?? '';
-  const [issue] = celIssuesIn(refusal, manifest, field);
+  const [issue] = parseCelIssues(refusal, manifest, field);
   const message = issue ? `The API server can't compile this expression: ${issue.message}` : refusal;
   return new FileError(manifest.file, issue?.line ?? manifest.lineOf(field), message);
 }
@@ -139,7 +139,7 @@ async function assumeBinding(sender: Sender, policy: Policy, params: Manifest | 
   const policyName = metadata.name ?? '';
   const denies = kind.startsWith('Validating');
   const { name = '', namespace = 'default' } = params?.object.metadata ?? {};
-  const isNamespaced = params && sender.placeOf(params).type.namespaced;
+  const isNamespaced = params && sender.locate(params).type.namespaced;
   const binding: PolicyBinding = {
     apiVersion: API_VERSION,
     kind: `${kind}Binding`,

@@ -8,7 +8,7 @@ import type {
 } from '../../apiserver/admission/policies/policy.ts';
 import { type Call, children, type Expression, qualifiedName } from '../../cel/ast.ts';
 import { parse } from '../../cel/parse.ts';
-import type { Rule } from './rules.ts';
+import type { AdmissionRule } from './rules.ts';
 
 type Spec = ValidatingAdmissionPolicy['spec'] & MutatingAdmissionPolicy['spec'];
 
@@ -18,7 +18,7 @@ export const NAME_LABEL = 'kubernetes.io/metadata.name';
  */
 const SYSTEM_PATTERN = /kube-|system/;
 
-export const onlyLeavesOut = ({ source }: Rule): boolean =>
+export const onlyExemptsNamespaces = ({ source }: AdmissionRule): boolean =>
   new PolicyAnalysis(JSON.parse(source)).onlyExemptsNamespaces();
 
 /** The context of a subexpression within a policy. */

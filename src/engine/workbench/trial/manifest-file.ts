@@ -32,7 +32,7 @@ export const errorIn = (manifest: Manifest<unknown>, field: string, message: str
  * Parses a file's objects. Throws a FileError if it's too large, or has anything other than Kubernetes
  * objects.
  */
-export function manifestsIn(file: string, text: string): Manifest[] {
+export function parseManifests(file: string, text: string): Manifest[] {
   const refuse = (what: string): never => {
     throw new FileError(file, 1, `${file} has more than ${what}, which is the limit. Try a part of it.`);
   };

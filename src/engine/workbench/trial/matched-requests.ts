@@ -47,7 +47,7 @@ export function matchedRequests(
   };
 }
 
-export const namesPodUpdates = (rule: NamedRule): boolean =>
+export const coversPodUpdates = (rule: NamedRule): boolean =>
   coversRequest(rule, 'update') &&
   (rule.apiGroups ?? ['']).some((group) => group === '' || group === '*') &&
   rule.resources.some((resource) => /^(?:pods|\*)(?:\/\*)?$/.test(resource));

@@ -4,15 +4,21 @@
  */
 import type { ApiRequest } from '../../api/client/client.ts';
 import { deepEqual, type KubeObject } from '../../api/object.ts';
-import { isUnservedWebhook, named, prepare, type Trial, tryTemplate } from './attempt.ts';
+import {
+  isUnservedWebhook,
+  prepareToSend,
+  type TrialContext,
+  tryTemplate,
+  withStoredName,
+} from './attempt.ts';
 import { storeDependents } from './deleted-with.ts';
-import { isFoundation } from './install-policies.ts';
+import { isNamespaceOrCrd } from './install-policies.ts';
 import type { Manifest } from './manifest-file.ts';
-import { namesPodUpdates } from './matched-requests.ts';
+import { coversPodUpdates } from './matched-requests.ts';
 import { resourceRulesOf, rulesOf } from './rules.ts';
 import type { TrialRequest } from './send-options.ts';
-import { type Reply, type Sender, unsent, type Who } from './sender.ts';
-import { asController, podOf, podSpecOf, templateOf } from './workloads.ts';
+import { type Reply, type Requester, type Sender, unsentReply } from './sender.ts';
+import { asController, buildPod, podSpecOf, templateOf } from './workloads.ts';
 
 type Operation = Exclude<TrialRequest, 'create'>;
 type Copies = [Manifest, ...Manifest[]];
@@ -25,7 +31,7 @@ const notes: Partial<Record<Operation, string>> = {
 };
 
 export async function requestEach(
-  trial: Trial,
+  trial: TrialContext,
   manifests: readonly Manifest[],
   operation: Operation,
 ): Promise<void> {
@@ -41,23 +47,23 @@ export async function requestEach(
     notes[operation] && !fileHasUpdate ? 'note' : 'aside',
   );
   // Deleting a namespace or a CRD deletes other objects too, so those come last.
-  const rank = (manifest: Manifest): number => Number(operation === 'delete' && isFoundation(manifest));
+  const rank = (manifest: Manifest): number => Number(operation === 'delete' && isNamespaceOrCrd(manifest));
   for (const copies of groupCopies(manifests.toSorted((a, b) => rank(a) - rank(b)))) {
-    if (!(await prepare(trial, copies[0]))) continue;
-    for (const copy of copies.slice(1)) await trial.assumptions.provideFor(copy);
+    if (!(await prepareToSend(trial, copies[0]))) continue;
+    for (const copy of copies.slice(1)) await trial.assumptions.createPrerequisites(copy);
     const original = operation === 'update' ? copies[0] : (copies.at(-1) ?? copies[0]);
-    const isThere = sender.isOwn(original);
-    const { refusal, body = sender.stored(original) } = isThere
+    const isThere = sender.wasCreatedByReader(original);
+    const { refusal, body = sender.findStored(original) } = isThere
       ? {}
-      : await sender.store(sender.applied(original), 'assumed');
+      : await sender.store(sender.asApplied(original), 'assumed');
     if (refusal || !body) {
-      sender.report(original, unsent(operation, `We couldn't store it first: ${refusal?.message}`));
+      sender.report(original, unsentReply(operation, `We couldn't store it first: ${refusal?.message}`));
       continue;
     }
-    const manifest = named(original, body);
-    sender.adopt(sender.applied(manifest));
+    const manifest = withStoredName(original, body);
+    sender.recordApplied(sender.asApplied(manifest));
     const status = manifest.status ?? copies.find((copy) => copy.status)?.status;
-    if (await sender.storeStatus({ ...manifest, status })) trial.guesses.settleStatus(body);
+    if (await sender.storeStatus({ ...manifest, status })) trial.guesses.recordSuppliedStatus(body);
     if (operation === 'delete') await remove(trial, manifest, body, manifests);
     else if (operation !== 'update') await requestSubresource(trial, manifest, body, operation);
     else await updateWith(trial, copies.length === 1 ? [manifest] : copies.slice(isThere ? 0 : 1), body);
@@ -77,16 +83,20 @@ function groupCopies(manifests: readonly Manifest[]): Copies[] {
   return [...copies.values()];
 }
 
-async function updateWith(trial: Trial, copies: readonly Manifest[], stored: KubeObject): Promise<void> {
+async function updateWith(
+  trial: TrialContext,
+  copies: readonly Manifest[],
+  stored: KubeObject,
+): Promise<void> {
   const { sender, options } = trial;
   let before = stored;
   for (const manifest of copies) {
-    const applied = sender.applied(manifest);
+    const applied = sender.asApplied(manifest);
     const answer = await sender.write(applied, 'update', options);
     const id = sender.report(manifest, answer);
     if (manifest === copies[0]) await updatePod(trial, manifest, id, stored);
     if (!answer.body) continue;
-    sender.adopt(applied);
+    sender.recordApplied(applied);
     const hasNewTemplate = !deepEqual(templateOf(before), templateOf(answer.body));
     if (hasNewTemplate || (templateOf(before) && replicasOf(answer.body) > replicasOf(before)))
       await tryTemplate(trial, manifest, id, answer.body, !hasNewTemplate);
@@ -99,16 +109,16 @@ async function updateWith(trial: Trial, copies: readonly Manifest[], stored: Kub
  * @param workload the ID of the workload's `manifest.tried` event
  */
 async function updatePod(
-  { sender, options }: Trial,
+  { sender, options }: TrialContext,
   manifest: Manifest,
   workload: number,
   stored: KubeObject,
 ): Promise<void> {
-  if (!templateOf(stored) || !resourceRulesOf(rulesOf(sender.parts)).some(namesPodUpdates)) return;
-  const pod = { ...manifest, object: podOf(stored) };
-  const { refusal } = sender.stored(pod) ? {} : await sender.store(pod, 'assumed');
+  if (!templateOf(stored) || !resourceRulesOf(rulesOf(sender.parts)).some(coversPodUpdates)) return;
+  const pod = { ...manifest, object: buildPod(stored) };
+  const { refusal } = sender.findStored(pod) ? {} : await sender.store(pod, 'assumed');
   const answer = refusal
-    ? unsent('update', `We couldn't store its Pod first: ${refusal.message}`)
+    ? unsentReply('update', `We couldn't store its Pod first: ${refusal.message}`)
     : await send(sender, pod, 'update', options);
   sender.report(pod, answer, workload);
 }
@@ -116,17 +126,17 @@ async function updatePod(
 const replicasOf = (object: KubeObject): number => Number(Object(object).spec?.replicas ?? 1);
 
 async function requestSubresource(
-  trial: Trial,
+  trial: TrialContext,
   manifest: Manifest,
   stored: KubeObject,
   operation: Exclude<Operation, 'update' | 'delete'>,
 ): Promise<void> {
   const { sender, options } = trial;
   const isWorkload = templateOf(stored) !== undefined;
-  const target = isWorkload && operation !== 'scale' ? { ...manifest, object: podOf(stored) } : manifest;
+  const target = isWorkload && operation !== 'scale' ? { ...manifest, object: buildPod(stored) } : manifest;
   const { refusal } = target === manifest ? {} : await sender.store(target, 'assumed');
   const answer = refusal
-    ? unsent(operation, `We couldn't store its Pod first: ${refusal.message}`)
+    ? unsentReply(operation, `We couldn't store its Pod first: ${refusal.message}`)
     : await send(sender, target, operation, options);
   const id = sender.report(manifest, answer);
   if (isWorkload && operation === 'scale' && !answer.refusal)
@@ -135,7 +145,7 @@ async function requestSubresource(
 
 /** Deletes the object, and then what the garbage collector or the namespace controller would delete with it. */
 async function remove(
-  trial: Trial,
+  trial: TrialContext,
   manifest: Manifest,
   stored: KubeObject,
   manifests: readonly Manifest[],
@@ -151,7 +161,7 @@ async function remove(
   );
   for (const { dependent, refusal } of dependents) {
     const reply = refusal
-      ? unsent('delete', `We couldn't store its ${dependent.object.kind} first: ${refusal.message}`)
+      ? unsentReply('delete', `We couldn't store its ${dependent.object.kind} first: ${refusal.message}`)
       : await send(sender, dependent, 'delete', who);
     sender.report(dependent, reply, id);
   }
@@ -160,9 +170,14 @@ async function remove(
 /** Matches the errors that exec, attach and portforward get after admission has allowed them. */
 const NOT_CONNECTED = /^(?:pod \S+ does not have a host assigned|Upgrade request required)$/;
 
-async function send(sender: Sender, manifest: Manifest, operation: Operation, who: Who): Promise<Reply> {
+async function send(
+  sender: Sender,
+  manifest: Manifest,
+  operation: Operation,
+  who: Requester,
+): Promise<Reply> {
   const { object } = manifest;
-  const { path, namespace } = sender.placeOf(manifest);
+  const { path, namespace } = sender.locate(manifest);
   const container = podSpecOf(object)?.containers?.[0]?.name ?? '';
   const terminal = { container, stdin: 'true', stdout: 'true', tty: 'true' };
   const connect = (query: Record<string, string>) =>
@@ -195,6 +210,6 @@ async function send(sender: Sender, manifest: Manifest, operation: Operation, wh
   const target = operation === 'delete' || operation === 'update' ? path : `${path}/${operation}`;
   const answer = await sender.send(object, { ...requests[operation], path: target }, who, operation);
   if (answer.refusal?.reason === 'NotFound' && target !== path)
-    return unsent(operation, `The kind ${object.kind} has no ${operation}.`);
+    return unsentReply(operation, `The kind ${object.kind} has no ${operation}.`);
   return NOT_CONNECTED.test(answer.refusal?.message ?? '') ? { ...answer, refusal: undefined } : answer;
 }

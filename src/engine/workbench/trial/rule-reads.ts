@@ -10,7 +10,7 @@ import { simulateDate } from '../../sim/simulated-date.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { type Micros, micros } from '../../sim/time.ts';
 import type { EventData } from '../../trace/events.ts';
-import type { Rule } from './rules.ts';
+import type { AdmissionRule } from './rules.ts';
 import { WatchedField } from './watched-copy.ts';
 
 type Keys = readonly string[];
@@ -28,7 +28,7 @@ export interface RuleAnswer {
 const ABSENT_MAX = 10;
 
 export class RuleReads {
-  readonly rule: Rule;
+  readonly rule: AdmissionRule;
   /** The time at which the hook first read the clock. */
   dateReadAt: Micros | undefined;
   readonly #objects: DeepReadonly<KubeObject>[] = [];
@@ -42,12 +42,12 @@ export class RuleReads {
   #last: Keys | undefined;
   #hasActed = false;
 
-  constructor(rule: Rule) {
+  constructor(rule: AdmissionRule) {
     this.rule = rule;
   }
 
   /** Returns a copy of the review whose objects record reads of missing fields. */
-  watched(review: AdmissionRequest<KubeObject>): AdmissionRequest<KubeObject> {
+  instrument(review: AdmissionRequest<KubeObject>): AdmissionRequest<KubeObject> {
     const { object, oldObject } = review;
     return { ...review, object: this.#root.copy(object), oldObject: this.#root.copy(oldObject) };
   }

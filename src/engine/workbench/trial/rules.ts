@@ -15,7 +15,7 @@ import { matchedRequests } from './matched-requests.ts';
 import type { TrialParts } from './parts.ts';
 import type { TrialRule } from './trace-events.ts';
 
-export interface Rule {
+export interface AdmissionRule {
   readonly name: string;
   readonly isValidating: boolean;
   readonly isHook?: boolean;
@@ -30,7 +30,7 @@ export interface Rule {
   readonly source: string;
 }
 
-export const rulesOf = ({ server, options }: TrialParts): Rule[] =>
+export const rulesOf = ({ server, options }: TrialParts): AdmissionRule[] =>
   (['mutating', 'validating'] as const).flatMap((phase) => {
     const isValidating = phase === 'validating';
     const bindings = server.list<PolicyBinding>(POLICY_GROUP, `${phase}admissionpolicybindings`);
@@ -64,10 +64,10 @@ export const rulesOf = ({ server, options }: TrialParts): Rule[] =>
     return [...policies, ...hooks];
   });
 
-export const resourceRulesOf = (rules: readonly Rule[]): NamedRule[] =>
+export const resourceRulesOf = (rules: readonly AdmissionRule[]): NamedRule[] =>
   rules.flatMap(({ match }) => match.resourceRules ?? []);
 
-export function summaryOf(rule: Rule): TrialRule {
+export function summarizeRule(rule: AdmissionRule): TrialRule {
   const { name, isValidating, isHook = false, match, bindings, conditions, needsParams, source } = rule;
   const ofBindings = bindings.map((each) => describeMatch(each, 'only ').join(', '));
   const limits = [

@@ -6,7 +6,7 @@ import { patchSchema } from '../../api/patch/patch-schema.ts';
 import type { ApiStatus } from '../../api/status.ts';
 import { LAST_APPLIED, withLastApplied } from '../../kubectl/apply/last-applied.ts';
 import { threeWayPatch } from '../../kubectl/apply/three-way-patch.ts';
-import { impersonation } from '../../kubectl/clientcmd/identity.ts';
+import { impersonationHeaders } from '../../kubectl/clientcmd/identity.ts';
 import { CommandError } from '../../kubectl/errors/errors.ts';
 import {
   apiVersionOf,
@@ -28,9 +28,9 @@ import type { SendOptions, TrialRequest } from './send-options.ts';
  * Who sends a request: a user to impersonate, or the administrator if `user` is unset. `assumed` and `policy`
  * mark setup requests, which bypass the reader's admission rules.
  */
-export type Who = 'assumed' | 'policy' | Pick<SendOptions, 'user' | 'groups' | 'extra'>;
+export type Requester = 'assumed' | 'policy' | Pick<SendOptions, 'user' | 'groups' | 'extra'>;
 
-export interface Place {
+export interface ObjectLocation {
   readonly type: ResourceType;
   readonly namespace: string;
   readonly collection: string;
@@ -74,7 +74,7 @@ export class Sender {
     this.parts = parts;
     this.transport = transport;
     this.emit = parts.trace.emitter('program');
-    this.#lastApplied = createdIn(parts.trace);
+    this.#lastApplied = readCreatedPaths(parts.trace);
   }
 
   /**
@@ -107,7 +107,7 @@ export class Sender {
    * Returns an object's resource type and URL paths. Throws a FileError if its kind is unknown, or its name
    * isn't valid in a URL.
    */
-  placeOf(manifest: Manifest): Place {
+  locate(manifest: Manifest): ObjectLocation {
     const { apiVersion, kind, metadata } = manifest.object;
     const type = this.typeOf(manifest.object);
     if (!type) {
@@ -132,20 +132,20 @@ export class Sender {
     return { group, version, kind, plural, namespaced, short: [] };
   }
 
-  stored(manifest: Manifest): KubeObject | undefined {
-    const { type, namespace } = this.placeOf(manifest);
+  findStored(manifest: Manifest): KubeObject | undefined {
+    const { type, namespace } = this.locate(manifest);
     return this.parts.server.lookup(type.group, type.plural, namespace, manifest.object.metadata.name ?? '');
   }
 
   /** Whether the reader has created this object, so that sending it again is an update. */
-  isOwn(manifest: Manifest): boolean {
-    return this.#lastApplied.has(this.placeOf(manifest).path) && this.stored(manifest) !== undefined;
+  wasCreatedByReader(manifest: Manifest): boolean {
+    return this.#lastApplied.has(this.locate(manifest).path) && this.findStored(manifest) !== undefined;
   }
 
   /** What `kubectl apply` would change in the stored object. */
   patchFor(manifest: Manifest): object {
-    const { type, path } = this.placeOf(manifest);
-    const stored = this.stored(manifest) ?? manifest.object;
+    const { type, path } = this.locate(manifest);
+    const stored = this.findStored(manifest) ?? manifest.object;
     return threeWayPatch(
       this.#lastApplied.get(path),
       manifest.object,
@@ -155,8 +155,8 @@ export class Sender {
   }
 
   /** The manifest as `kubectl apply` sends it: with its namespace, and with a copy of itself in an annotation. */
-  applied(manifest: Manifest): Manifest {
-    const { type, namespace } = this.placeOf(manifest);
+  asApplied(manifest: Manifest): Manifest {
+    const { type, namespace } = this.locate(manifest);
     const { namespace: _, ...metadata } = manifest.object.metadata;
     // On creation, the API server drops the status of every built-in kind but Node.
     const status = type.kind === 'Node' || !resourceTypes.includes(type) ? manifest.status : undefined;
@@ -179,7 +179,12 @@ export class Sender {
     return { ...manifest, object: unannotated };
   }
 
-  async send(object: KubeObject, request: ApiRequest, who: Who, operation: TrialRequest): Promise<Reply> {
+  async send(
+    object: KubeObject,
+    request: ApiRequest,
+    who: Requester,
+    operation: TrialRequest,
+  ): Promise<Reply> {
     const isSetup = typeof who === 'string';
     // Policies and bindings are exempt from policies, so they don't need the setup user's connection.
     const transport =
@@ -197,11 +202,11 @@ export class Sender {
   async write(
     manifest: Manifest,
     operation: 'create' | 'update',
-    who: Who,
+    who: Requester,
     isDryRun = false,
   ): Promise<Reply> {
     const { object } = manifest;
-    const { type, collection, path } = this.placeOf(manifest);
+    const { type, collection, path } = this.locate(manifest);
     const query = {
       ...(object.metadata.annotations?.[LAST_APPLIED] && { fieldManager: 'kubectl-client-side-apply' }),
       ...STRICT,
@@ -219,7 +224,7 @@ export class Sender {
       const message = `The ${object.kind} ${manifestName(object)} would be refused here because of its ${without.field}, so we left that out.`;
       this.note(manifest, manifest.lineOf(), message);
       // Drop the field from the last applied manifest too, or the patch would delete this cluster's value.
-      if (operation === 'update') this.adopt({ ...manifest, object: without.object });
+      if (operation === 'update') this.recordApplied({ ...manifest, object: without.object });
       return this.write({ ...manifest, object: without.object }, operation, who, isDryRun);
     }
     if (!answer.refusal && NEEDS_CONTROLLER.includes(object.kind)) {
@@ -239,7 +244,7 @@ export class Sender {
       return;
     const request: ApiRequest = {
       method: 'PATCH',
-      path: this.placeOf(manifest).path,
+      path: this.locate(manifest).path,
       headers: { 'content-type': 'application/merge-patch+json' },
       body: { spec: { conversion: { strategy: 'None', webhook: null } } },
     };
@@ -250,7 +255,7 @@ export class Sender {
 
   /** Creates or updates an object, bypassing the reader's rules. */
   store(manifest: Manifest, purpose: 'assumed' | 'policy'): Promise<Reply> {
-    return this.write(manifest, this.stored(manifest) ? 'update' : 'create', purpose);
+    return this.write(manifest, this.findStored(manifest) ? 'update' : 'create', purpose);
   }
 
   /**
@@ -262,7 +267,7 @@ export class Sender {
     if (!isJsonObject(status) || Object.keys(status).length === 0) return false;
     const request: ApiRequest = {
       method: 'PATCH',
-      path: `${this.placeOf(manifest).path}/status`,
+      path: `${this.locate(manifest).path}/status`,
       headers: { 'content-type': 'application/merge-patch+json' },
       body: { status },
     };
@@ -294,7 +299,7 @@ export class Sender {
   async remove(manifest: Manifest): Promise<void> {
     const request = {
       method: 'DELETE',
-      path: this.placeOf(manifest).path,
+      path: this.locate(manifest).path,
       query: { gracePeriodSeconds: '0' },
     } as const;
     await this.send(manifest.object, request, 'assumed', 'delete');
@@ -303,8 +308,8 @@ export class Sender {
   /**
    * Records the manifest as the reader's last applied version, so that sending the object again is an update.
    */
-  adopt(manifest: Manifest): void {
-    this.#lastApplied.set(this.placeOf(manifest).path, manifest.object);
+  recordApplied(manifest: Manifest): void {
+    this.#lastApplied.set(this.locate(manifest).path, manifest.object);
   }
 
   print({ object }: Manifest, { operation, sent, refusal }: Reply): void {
@@ -352,14 +357,14 @@ export const manifestName = ({ metadata }: KubeObject): string =>
   metadata.name ?? metadata.generateName ?? '';
 
 /** Creates the reply for an object that couldn't be sent to the API server. */
-export const unsent = (operation: TrialRequest, message = ''): Reply => ({
+export const unsentReply = (operation: TrialRequest, message = ''): Reply => ({
   operation,
   refusal: { code: 400, message } as ApiStatus,
 });
 
 const impersonating = (request: ApiRequest, { user, groups = [], extra = {} }: SendOptions): ApiRequest => {
   if (!user) return request;
-  const { headers, repeatedHeaders = {} } = impersonation({
+  const { headers, repeatedHeaders = {} } = impersonationHeaders({
     as: user,
     'as-groups': groups,
     'as-user-extra': extra,
@@ -371,7 +376,7 @@ const impersonating = (request: ApiRequest, { user, groups = [], extra = {} }: S
  * Returns the paths of the objects that the reader has created so far. Leaves out Pods from outside a trial,
  * such as the book's nginx, because most of a Pod can't be updated.
  */
-export function createdIn(trace: Trace): Map<string, undefined> {
+export function readCreatedPaths(trace: Trace): Map<string, undefined> {
   const paths = new Map<string, undefined>();
   for (const { actor, cause = 0, data } of trace.ofKind('request.sent')) {
     if (data.method !== 'POST' || (actor !== 'program' && actor !== 'kubectl')) continue;

@@ -2,17 +2,17 @@
 import type { Transport } from '../../api/client/client.ts';
 import { STEP } from '../../sim/step.ts';
 import { FileError, readFile } from '../../workstation/program-files.ts';
-import { openAccess } from './access.ts';
+import { installBypasses } from './access.ts';
 import { Assumptions } from './assumptions.ts';
-import { isWebhookConfiguration, type Trial } from './attempt.ts';
+import { isWebhookConfiguration, type TrialContext } from './attempt.ts';
 import { createEach } from './create-each.ts';
 import { Guesses } from './guesses.ts';
 import { installPolicies, isPolicy } from './install-policies.ts';
-import { errorIn, type Manifest, manifestsIn, refuseForeignPolicy } from './manifest-file.ts';
+import { errorIn, type Manifest, parseManifests, refuseForeignPolicy } from './manifest-file.ts';
 import type { TrialParts } from './parts.ts';
 import { requestEach } from './request-each.ts';
 import { RuleReads, watchClock } from './rule-reads.ts';
-import { rulesOf, summaryOf } from './rules.ts';
+import { rulesOf, summarizeRule } from './rules.ts';
 import { type SendOptions, TRIAL_REQUESTS } from './send-options.ts';
 import { manifestName, Sender } from './sender.ts';
 import { RuleWatch } from './watch-rules.ts';
@@ -40,7 +40,7 @@ export async function tryFile(
   const sender = new Sender(parts, transport);
   const guesses = new Guesses(parts, sendOptions);
   const watch = new RuleWatch(parts.trace, guesses);
-  const removeBypasses = openAccess(parts, user, (chain) => watch.watched(chain));
+  const removeBypasses = installBypasses(parts, user, (chain) => watch.instrument(chain));
   const { outages } = parts.sim;
   const before = outages.names;
   // Pause the scheduler, because starting Pods takes several times as long as admitting them. For requests
@@ -48,13 +48,13 @@ export async function tryFile(
   outages.set([...before, 'kube-scheduler', ...(request === 'create' ? [] : ['kube-controller-manager'])]);
   let wasRead = false;
   try {
-    const manifests = manifestsIn(file, readFile(file));
+    const manifests = parseManifests(file, readFile(file));
     // A program with a hook may have an empty policy file.
     if (wanted === 'policies' && manifests.length === 0 && rulesOf(parts).some(({ isHook }) => isHook))
       return '';
     check(file, wanted, manifests);
     wasRead = true;
-    guesses.settleWith(manifests);
+    guesses.recordSupplied(manifests);
     const assumptions = new Assumptions(sender, manifests, guesses);
     const options = { request, user, groups, extra };
     await run({ sender, assumptions, guesses, options }, watch, file, wanted, manifests);
@@ -86,7 +86,7 @@ function check(file: string, wanted: Wanted, manifests: readonly Manifest[]): vo
 }
 
 async function run(
-  trial: Trial,
+  trial: TrialContext,
   watch: RuleWatch,
   file: string,
   wanted: Wanted,
@@ -110,7 +110,7 @@ async function run(
     file,
     wanted,
     request,
-    rules: rules.map(summaryOf),
+    rules: rules.map(summarizeRule),
   });
   await assumptions.labelNamespace(objects);
   const stopWatching = watchClock(sender.parts.sim, watch.reads);

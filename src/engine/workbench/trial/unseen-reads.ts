@@ -5,7 +5,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { AdmissionRequest } from '../../apiserver/admission/hooks.ts';
 import type { FieldRead } from '../../apiserver/trace-events.ts';
-import type { Rule } from './rules.ts';
+import type { AdmissionRule } from './rules.ts';
 
 type Review = AdmissionRequest<KubeObject>;
 
@@ -25,7 +25,7 @@ const PATHS_BY_WORD: readonly (readonly [word: RegExp, path: string])[] = [
 ];
 
 /** Estimates which assumed fields a policy reads, from keywords in its expressions. */
-export const likelyReads = ({ source }: Rule): FieldRead[] =>
+export const likelyReads = ({ source }: AdmissionRule): FieldRead[] =>
   PATHS_BY_WORD.flatMap(([word, path]) => (word.test(source) ? { path: path.split('.') } : []));
 
 /** Records which fields of `userInfo` each hook reads during one request. */
@@ -36,7 +36,7 @@ export class HookReads {
    * Returns a copy of the review that records reads of `userInfo`. Uses getters, because `structuredClone`
    * rejects a Proxy.
    */
-  watched(hook: string, review: Review): Review {
+  instrument(hook: string, review: Review): Review {
     const reads = this.#reads.get(hook) ?? new Set();
     this.#reads.set(hook, reads);
     const userInfo = { ...review.userInfo };
@@ -56,7 +56,7 @@ export class HookReads {
     return Object.freeze(Object.defineProperty(watched, 'toJSON', { value: () => review }));
   }
 
-  of({ name }: Rule): FieldRead[] {
+  of({ name }: AdmissionRule): FieldRead[] {
     return [...(this.#reads.get(name) ?? [])].map((field) => ({ path: ['request', 'userInfo', field] }));
   }
 }

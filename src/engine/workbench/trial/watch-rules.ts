@@ -13,10 +13,10 @@ import type {
 } from '../../plugin-api/admission/admission.ts';
 import type { EventData, TraceEvent } from '../../trace/events.ts';
 import type { Trace } from '../../trace/trace.ts';
-import { selectorGuesses } from './guessed-selectors.ts';
+import { findSelectorGuesses } from './guessed-selectors.ts';
 import type { Guesses } from './guesses.ts';
 import type { RuleAnswer, RuleReads } from './rule-reads.ts';
-import type { Rule } from './rules.ts';
+import type { AdmissionRule } from './rules.ts';
 import type { Guess } from './trace-events.ts';
 import { HookReads, likelyReads } from './unseen-reads.ts';
 
@@ -47,7 +47,7 @@ export class RuleWatch {
   }
 
   /** Wraps an admission chain, so that it also emits `admission.guessed` and `admission.filled`. */
-  watched(chain: AdmissionChain): AdmissionChain {
+  instrument(chain: AdmissionChain): AdmissionChain {
     const watch =
       <T>(
         isValidating: boolean,
@@ -59,11 +59,11 @@ export class RuleWatch {
         const hookReads = new HookReads();
         context.watchReview = (hook, review) => {
           const reads = phaseReads.find(({ rule }) => rule.name === hook);
-          return hookReads.watched(hook, reads?.watched(review) ?? review);
+          return hookReads.instrument(hook, reads?.instrument(review) ?? review);
         };
         const reevaluations = new Map<readonly FieldRead[], HoldsWithout>();
         context.watchReads = (reads, holdsWithout) => reevaluations.set(reads, holdsWithout);
-        if (!isValidating) this.#guesses.see(attributes);
+        if (!isValidating) this.#guesses.recordRequest(attributes);
         let isRefused = true;
         try {
           const result = await run(attributes, context);
@@ -81,7 +81,7 @@ export class RuleWatch {
             this.#check(rule, answers, phase);
           }
           const filled =
-            events.some(({ kind }) => kind === 'hook.called') && this.#guesses.filledIn(attributes);
+            events.some(({ kind }) => kind === 'hook.called') && this.#guesses.listGuessedValues(attributes);
           if (filled && filled.values.length > 0) context.emit('admission.filled', filled);
           if (isRefused) this.#checkPodSecurity(phase);
         }
@@ -93,16 +93,16 @@ export class RuleWatch {
     };
   }
 
-  #check(rule: Rule, answers: readonly RuleAnswer[], phase: Phase): void {
+  #check(rule: AdmissionRule, answers: readonly RuleAnswer[], phase: Phase): void {
     const { attributes, context, events, isRefused } = phase;
-    const { skipped, matched } = selectorGuesses(rule, attributes, context, this.#guesses, events);
+    const { skipped, matched } = findSelectorGuesses(rule, attributes, context, this.#guesses, events);
     // Ignore a skipped mutating rule if this phase rejected the request, which a later mutation couldn't
     // prevent.
     if (skipped && (rule.isValidating || !isRefused)) this.#record(rule, skipped, 'passed', phase);
     if (matched && answers.some(({ hasActed }) => hasActed)) this.#record(rule, matched, 'objected', phase);
     for (const { reads, hasActed, missingKey } of answers)
       for (const read of this.#withoutNeedlessReads(reads, rule, phase)) {
-        const guess = this.#guesses.guessIn(read, rule, attributes, reads);
+        const guess = this.#guesses.findGuess(read, rule, attributes, reads);
         if (!guess) continue;
         const isMissing = read.value === undefined && read.path.at(-1) === missingKey;
         this.#record(rule, guess, isMissing ? 'missing' : hasActed ? 'objected' : 'passed', phase);
@@ -112,11 +112,11 @@ export class RuleWatch {
   /** Leaves out an evaluation's reads if no guess can change its result, as in `isAdmin || true`. */
   #withoutNeedlessReads(
     reads: readonly FieldRead[],
-    rule: Rule,
+    rule: AdmissionRule,
     { attributes, reevaluations }: Phase,
   ): readonly FieldRead[] {
     const isGuess = (read: FieldRead): boolean =>
-      this.#guesses.guessIn(read, rule, attributes, reads) !== undefined;
+      this.#guesses.findGuess(read, rule, attributes, reads) !== undefined;
     const [evaluated = [], holdsWithout] = [...reevaluations].find(([[first]]) => first === reads[0]) ?? [];
     return evaluated.some(isGuess) && holdsWithout?.(isGuess) ? reads.slice(evaluated.length) : reads;
   }
@@ -131,7 +131,7 @@ export class RuleWatch {
   }
 
   #record(
-    { name, isValidating }: Pick<Rule, 'name' | 'isValidating'>,
+    { name, isValidating }: Pick<AdmissionRule, 'name' | 'isValidating'>,
     guess: Guess,
     outcome: GuessOutcome,
     { attributes, context }: Phase,
@@ -142,10 +142,10 @@ export class RuleWatch {
   }
 }
 
-const hasMutated = ({ name }: Rule, events: readonly TraceEvent[]): boolean =>
+const hasMutated = ({ name }: AdmissionRule, events: readonly TraceEvent[]): boolean =>
   events.some(({ kind, data }) => kind === 'admission.mutated' && data.hook === name);
 
-const policyAnswers = (rule: Rule, events: readonly TraceEvent[]): RuleAnswer[] =>
+const policyAnswers = (rule: AdmissionRule, events: readonly TraceEvent[]): RuleAnswer[] =>
   events.flatMap(({ kind, data }) => {
     if (kind !== 'policy.evaluated' || data.policy !== rule.name) return [];
     const { result, expression, reads = [], conditionReads = [], hasMoreReads, missingKey } = data;
@@ -158,7 +158,7 @@ const policyAnswers = (rule: Rule, events: readonly TraceEvent[]): RuleAnswer[] 
     };
   });
 
-function hookAnswers(rule: Rule, { events, hookReads }: Phase): RuleAnswer[] {
+function hookAnswers(rule: AdmissionRule, { events, hookReads }: Phase): RuleAnswer[] {
   const hookEvents = events.filter(({ data }) => Object(data).hook === rule.name);
   if (hookEvents.length === 0) return [];
   const hasActed = hookEvents.some(({ kind, data }) =>

@@ -4,10 +4,10 @@ import type { Pod, PodSpec } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { DaemonSet } from '../../api/types/daemonsets-v1.ts';
 import { controllerRef } from '../../controllers/controller-ref.ts';
-import { podOf as controlledPod } from '../../controllers/pod-control.ts';
-import { daemonPod } from '../../controllers/workloads/daemon-pods.ts';
-import { claimsOf, statefulPod } from '../../controllers/workloads/stateful-pods.ts';
-import type { Who } from './sender.ts';
+import { buildPodFromTemplate as controlledPod } from '../../controllers/pod-control.ts';
+import { buildDaemonPod } from '../../controllers/workloads/daemon-pods.ts';
+import { buildStatefulPod, claimsOf } from '../../controllers/workloads/stateful-pods.ts';
+import type { Requester } from './sender.ts';
 
 type Template = { readonly metadata?: KubeObject['metadata']; readonly spec?: PodSpec };
 
@@ -25,7 +25,9 @@ const controllers: Readonly<Record<string, string>> = {
 const controllerOf = ({ apiVersion, kind }: KubeObject): string | undefined =>
   controllers[`${apiVersion} ${kind}`];
 
-export const asController = (name: string): Who => ({ user: `system:serviceaccount:kube-system:${name}` });
+export const asController = (name: string): Requester => ({
+  user: `system:serviceaccount:kube-system:${name}`,
+});
 
 /** Returns a workload's Pod template, or undefined if the object isn't a workload. */
 export function templateOf(object: KubeObject): Template | undefined {
@@ -38,7 +40,7 @@ export const podSpecOf = (object: KubeObject): Partial<PodSpec> | undefined =>
 
 export interface Dependent {
   readonly object: KubeObject;
-  readonly creator: Who;
+  readonly creator: Requester;
 }
 
 /** Stands in for a template's hash, and for the random part of a name. */
@@ -63,7 +65,7 @@ function buildOwnedObject(
 }
 
 /** Builds a Job from a CronJob, like `kubectl create job --from`. */
-export const jobOf = (cronJob: KubeObject, suffix = `${cronJob.metadata.generation}`): KubeObject =>
+export const buildJob = (cronJob: KubeObject, suffix = `${cronJob.metadata.generation}`): KubeObject =>
   buildOwnedObject(cronJob, 'batch/v1 Job', suffix, (cronJob as CronJob).spec?.jobTemplate ?? {});
 
 function replicaSetOf(deployment: KubeObject): KubeObject {
@@ -85,20 +87,20 @@ function intermediateOf(workload: KubeObject): Dependent | undefined {
   if (workload.kind === 'Deployment')
     return { object: replicaSetOf(workload), creator: asController('deployment-controller') };
   if (workload.kind === 'CronJob')
-    return { object: jobOf(workload, suffixOf(workload)), creator: asController('cronjob-controller') };
+    return { object: buildJob(workload, suffixOf(workload)), creator: asController('cronjob-controller') };
   return undefined;
 }
 
 /** A Pod from a workload's template. Pass the workload as the API server has stored it. */
-export function podOf(workload: KubeObject): KubeObject {
+export function buildPod(workload: KubeObject): KubeObject {
   const suffix = suffixOf(workload);
   const { name, namespace = '', uid = '' } = workload.metadata;
   const between = intermediateOf(workload)?.object;
   // An owner reference needs a UID. The ReplicaSet or Job isn't stored, so it borrows the workload's.
   const owner = between ? { ...between, metadata: { ...between.metadata, uid } } : workload;
   let pod = controlledPod(Object(templateOf(owner)), owner);
-  if (workload.kind === 'DaemonSet') pod = daemonPod(workload as DaemonSet, 'node-1', suffix);
-  if (workload.kind === 'StatefulSet') pod = statefulPod(Object(workload), 0, suffix);
+  if (workload.kind === 'DaemonSet') pod = buildDaemonPod(workload as DaemonSet, 'node-1', suffix);
+  if (workload.kind === 'StatefulSet') pod = buildStatefulPod(Object(workload), 0, suffix);
   return { ...pod, metadata: { ...pod.metadata, name: `${name}-${suffix}`, namespace } };
 }
 
@@ -136,13 +138,13 @@ function endpointSliceOf(service: KubeObject): KubeObject {
  * Builds the objects that controllers would create for a stored object, in order. A workload gets just one
  * Pod.
  */
-export function dependentsOf(stored: KubeObject): Dependent[] {
+export function buildDependents(stored: KubeObject): Dependent[] {
   const { apiVersion, kind, metadata } = stored;
   if (apiVersion === 'v1' && kind === 'Pod') return ephemeralClaimsOf(stored, metadata.uid);
   if (apiVersion === 'v1' && kind === 'Service' && Object(stored).spec.selector)
     return [{ object: endpointSliceOf(stored), creator: asController('endpointslice-controller') }];
   if (!templateOf(stored)) return [];
-  const pod = podOf(stored);
+  const pod = buildPod(stored);
   const objects = [
     ...(kind === 'StatefulSet' || kind === 'DaemonSet' ? [revisionOf(stored)] : []),
     ...(kind === 'StatefulSet' ? claimsOf(Object(stored), 0) : []),

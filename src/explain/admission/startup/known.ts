@@ -2,7 +2,7 @@
 import type { Container, Pod } from '#engine';
 import type { Probe } from '../../../engine/api/generated/core-v1.ts';
 import { imageReference, parseReference } from '../../../engine/api/image-reference.ts';
-import { exists } from '../../../engine/containerd/images/image-names.ts';
+import { imageExists } from '../../../engine/containerd/images/image-names.ts';
 import { hasStandInProgram } from '../../../engine/containerd/images/image-programs.ts';
 import { isInCatalog } from '../../../engine/containerd/images/registry.ts';
 import { normalizeCommand, sleepSecondsOf } from '../../manifest/commands.ts';
@@ -21,7 +21,7 @@ export type UnknownPart = 'image' | 'command' | 'data';
 export function hasKnownImage({ image = '' }: Container): boolean {
   if (!imageReference.test(image) || image.includes('@')) return false;
   const reference = parseReference(image);
-  return reference.registry === 'docker.io' && isInCatalog(reference) && exists(reference);
+  return reference.registry === 'docker.io' && isInCatalog(reference) && imageExists(reference);
 }
 
 const isIdle = (command: readonly string[]): boolean =>

@@ -1,7 +1,7 @@
 /** Joins lines that were wrapped. A terminal breaks them at a fixed column, and an editor breaks them between words. */
 
 import { indentOf } from '../../../engine/workbench/export/kubectl-yaml.ts';
-import { WIDTH_MIN, widthOf } from '../../../engine/workbench/export/pasted-text.ts';
+import { TERMINAL_WIDTH_MIN, widthOf } from '../../../engine/workbench/export/pasted-text.ts';
 import { isEventRow } from './event-rows.ts';
 
 /** The length at which joining stops. Longer text isn't a wrapped line, but something else, such as a log. */
@@ -30,7 +30,7 @@ export function unwrap(lines: readonly string[]): string[] {
   const hasIndents = lines.some((line) => line.startsWith('  '));
   const isFragment = (line: string): boolean => hasIndents && /^ ?\S/.test(line) && !isField(line);
   const fullLines = lines.filter((line, index) => line.length === width && lines[index + 1]?.trim());
-  const isFromTerminal = width >= WIDTH_MIN && fullLines.length > 1;
+  const isFromTerminal = width >= TERMINAL_WIDTH_MIN && fullLines.length > 1;
   const joined: string[] = [];
   for (const [index, line] of lines.entries()) {
     const [previous = '', start = ''] = [lines[index - 1], joined.at(-1)];
@@ -39,7 +39,7 @@ export function unwrap(lines: readonly string[]): string[] {
       if (start.length > LENGTH_MAX) return false;
       if (!line.trim() || !previous.trim() || isEventRow(line) || isHeading(line)) return false;
       if (isEventRow(start)) return !/^(?:Events|Name):/.test(line);
-      if (previous.length >= WIDTH_MIN && isFragment(line)) return true;
+      if (previous.length >= TERMINAL_WIDTH_MIN && isFragment(line)) return true;
       return isFromTerminal && isFull && !isField(line) && indentOf(line) !== indentOf(start);
     };
     if (continues()) joined[joined.length - 1] += gapBetween(previous, line, isFull) + line;

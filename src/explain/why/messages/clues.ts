@@ -2,7 +2,7 @@
  * Extracts clues from Kubernetes' messages, and guesses them from a container's log. A pattern's named groups
  * become the clue's fields.
  */
-import { unsimulated } from '../../../engine/userland/unsimulated.ts';
+import { describeUnsimulated } from '../../../engine/userland/unsimulated.ts';
 import { type Clue, type ClueKind, clue } from '../causes/clue.ts';
 import { FULL_QUOTA } from './refusals.ts';
 
@@ -81,7 +81,7 @@ const rejections: Patterns = {
 const logLines: Patterns = {
   'needs a server':
     /bad address '|: NXDOMAIN|resolve host|host not found in|or service not known|no such host|connect to remote host|Failed to connect to \S+ port|dial tcp \S+: /,
-  'needs Linux': new RegExp(`^sysctl: |${unsimulated('')}`),
+  'needs Linux': new RegExp(`^sysctl: |${describeUnsimulated('')}`),
 };
 
 const spellings: Readonly<Record<string, string>> = {

@@ -2,7 +2,7 @@
  * Builds the sandbox programs that set up and check a mystery. The mystery is embedded as JSON, so its text
  * can't run as code.
  */
-import { shellWords } from '../../../engine/kubectl/command-line/shell-words.ts';
+import { splitShellWords } from '../../../engine/kubectl/command-line/shell-words.ts';
 import type { Output, Program } from '../../../runtime/protocol.ts';
 import rewind from '../../../runtime/replay/rewind.ts?raw';
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
@@ -47,7 +47,7 @@ await showMystery(${asCode(variant)}, ${asCode(typed.map(withShownLine))});
  */
 const withShownLine = (command: TypedCommand): ReplayedCommand => ({
   ...command,
-  shown: shellWords(command.line) ? `kubectl ${command.line}` : command.line.replace(/(?<![\\;]);$/, ''),
+  shown: splitShellWords(command.line) ? `kubectl ${command.line}` : command.line.replace(/(?<![\\;]);$/, ''),
 });
 
 /** Extracts the symptom's commands and the replayed ones, with their output, from the program's log. */

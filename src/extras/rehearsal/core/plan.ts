@@ -1,7 +1,7 @@
 /** Reads a manifest for a rehearsal: its workloads, and a cluster that fits them. */
 import type { Service } from '../../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../engine/api/object.ts';
-import { nodeOptions } from '../../../engine/cluster/initial-objects.ts';
+import { resolveNodeOptions } from '../../../engine/cluster/initial-objects.ts';
 import { resourceTypes } from '../../../engine/kubectl/resource/resources.ts';
 import { type AdaptedManifest, adaptManifest } from '../../../explain/manifest/adapt.ts';
 import { BadInput, REPLICAS_MAX } from '../../../explain/manifest/bad-input.ts';
@@ -180,7 +180,7 @@ function fitFor(objects: readonly KubeObject[], setup: RehearsalSetup, zones = 3
   // Keep only the workers, as on a managed cluster, unless a Pod needs the control plane. That node would
   // count as a domain for topology spreading.
   const keepsAll = needsControlPlane(templatesOf(objects));
-  const nodes = nodeOptions(fit.options.nodes).filter((node) => keepsAll || isWorker(node));
+  const nodes = resolveNodeOptions(fit.options.nodes).filter((node) => keepsAll || isWorker(node));
   return { ...fit, options: { ...fit.options, nodes } };
 }
 

@@ -4,7 +4,7 @@
  */
 import { Cluster, type Pod } from '#engine';
 import type { Event } from '../../../engine/api/generated/core-v1.ts';
-import { readKinds } from '../../../engine/workbench/export/fields.ts';
+import { exportKinds } from '../../../engine/workbench/export/fields.ts';
 import { type ApplyResult, applyOrThrow } from '../../../explain/manifest/apply.ts';
 import {
   buildClusterExport,
@@ -131,7 +131,7 @@ export class RehearsalStage {
     const { rejection } = this.fleetOf(subject);
     const orphan = this.#orphans.get(subject);
     const pod = orphan ?? this.podsOf(subject).find((each) => !['ready', 'stopping'].includes(stateOf(each)));
-    const stored = [...readKinds.keys()].flatMap((kind) => this.watch.list(kind));
+    const stored = [...exportKinds.keys()].flatMap((kind) => this.watch.list(kind));
     const cause = pod
       ? await diagnosePod(buildClusterExport(orphan ? [...stored, orphan] : stored), pod)
       : rejection && causeOfRejection(rejection);

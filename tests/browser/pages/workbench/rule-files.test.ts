@@ -3,7 +3,7 @@ import { collectRuleFiles } from '../../../../src/browser/pages/workbench/files/
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { parseCard } from '../../../../src/runtime/parse-card.ts';
-import { listedCluster, podOn } from '../../../cli/listed-cluster.ts';
+import { podOn, startListWatchServer } from '../../../cli/list-watch-server.ts';
 import { startService } from '../../../cli/running-service.ts';
 
 const book = readCardText('workbench/score.ts');
@@ -29,7 +29,7 @@ test.each([
 });
 
 test('the extender runs a download of several files', { tags: ['slow'] }, async () => {
-  const { kubeconfig, close } = await listedCluster({ nodes: [{ metadata: { name: 'a' } }] });
+  const { kubeconfig, close } = await startListWatchServer({ nodes: [{ metadata: { name: 'a' } }] });
   const extender = await startService('extender plugin.ts', { ...filesOf(inProgram), kubeconfig });
   const scores = await extender
     .post('/prioritize', { Pod: podOn(undefined, 'web'), NodeNames: ['a'] })

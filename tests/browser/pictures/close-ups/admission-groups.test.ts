@@ -12,12 +12,12 @@ import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/wo
 import { closeUp as validate } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
 import { workbenchSolutions } from '../../../../src/build/book/goal-solutions.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
-import { fileOf, pod, policy, rule, trial } from '../../../engine/workbench/trial/trial.ts';
+import { fileOf, pod, policy, rule, runTrial } from '../../../engine/workbench/trial/trial.ts';
 import { recordedProgram, releases } from '../../../released/recordings.ts';
 import { play } from './play.ts';
 
-async function table(...args: Parameters<typeof trial>): Promise<TrialTable> {
-  const { cluster, admissions } = await trial(...args);
+async function table(...args: Parameters<typeof runTrial>): Promise<TrialTable> {
+  const { cluster, admissions } = await runTrial(...args);
   return buildTrialTable(cluster.trace, indexByTitle(admissions), '');
 }
 

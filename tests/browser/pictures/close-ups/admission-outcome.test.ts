@@ -24,13 +24,13 @@ import {
   pod,
   policy,
   rule,
+  runTrial,
   service,
-  trial,
   workload,
 } from '../../../engine/workbench/trial/trial.ts';
 
-async function table(...args: Parameters<typeof trial>): Promise<TrialTable> {
-  const { cluster, admissions } = await trial(...args);
+async function table(...args: Parameters<typeof runTrial>): Promise<TrialTable> {
+  const { cluster, admissions } = await runTrial(...args);
   return buildTrialTable(cluster.trace, indexByTitle(admissions), '');
 }
 
@@ -93,9 +93,13 @@ test('the details tell what a hook added from what it changed', async () => {
     review: () => ({ allowed: true, patch }),
   };
   const hostAliases = [{ ip: '192.0.2.1', hostnames: ['a'] }];
-  const { admissions } = await trial([], [pod('a', { hostAliases }, { labels: { app: 'old', gone: 'x' } })], {
-    cluster: { admission: { mutating: [hook] } },
-  });
+  const { admissions } = await runTrial(
+    [],
+    [pod('a', { hostAliases }, { labels: { app: 'old', gone: 'x' } })],
+    {
+      cluster: { admission: { mutating: [hook] } },
+    },
+  );
   const own = admissions.flatMap(({ events }) => events).filter(({ data }) => Object(data).hook);
   expect(changesIn(own).map(describeChange).sort()).toEqual([
     'added dnsConfig',

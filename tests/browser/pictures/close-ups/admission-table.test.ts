@@ -13,7 +13,7 @@ import { closeUp as step7 } from '../../../../src/browser/pictures/close-ups/ste
 import { closeUp as step9 } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
 import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as validating } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
-import { manifestsIn } from '../../../../src/engine/workbench/trial/manifest-file.ts';
+import { parseManifests } from '../../../../src/engine/workbench/trial/manifest-file.ts';
 import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
 import {
   binding,
@@ -185,7 +185,7 @@ test('the book’s objects never depend on a guess', async () => {
   const books = [validating, step9, mutating].flatMap((each) =>
     ['objects.yaml', 'risky.yaml'].flatMap((file) => fileIn(programOf(each), file) ?? []),
   );
-  const digests = books.flatMap((text) => manifestsIn('', text).map(({ object }) => digest(object)));
+  const digests = books.flatMap((text) => parseManifests('', text).map(({ object }) => digest(object)));
   expect(OBJECT_DIGESTS).toEqual([...new Set(digests)]);
   const guessing = policy("request.userInfo.username != 'a' && !has(namespaceObject.metadata.labels.a)");
   const { text } = await tableFor({

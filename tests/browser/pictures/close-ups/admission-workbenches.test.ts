@@ -5,7 +5,7 @@ import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/wo
 import { closeUp as validate } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
 import { readDownloadableRules } from '../../../../src/explain/admission/policy-file.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
-import { fileOf, labeling, pod } from '../../../engine/workbench/trial/trial.ts';
+import { fileOf, labelingPolicy, pod } from '../../../engine/workbench/trial/trial.ts';
 import { draw, programOf, runText } from './play.ts';
 
 const objects = fileOf(pod('root', {}, { namespace: 'team-a' }));
@@ -25,9 +25,9 @@ test.each([
 
 test.for<[string, boolean, string[]]>([
   ['# Nothing yet.', true, ['webhook']],
-  [fileOf(labeling()), true, ['policy', 'webhook']],
-  [fileOf(labeling()), false, ['policy']],
-  [fileOf(labeling('1 +')), true, []],
+  [fileOf(labelingPolicy()), true, ['policy', 'webhook']],
+  [fileOf(labelingPolicy()), false, ['policy']],
+  [fileOf(labelingPolicy('1 +')), true, []],
 ])('a download has only what ran (%#)', async ([yaml, hasWebhook, wanted]) => {
   const text = withFile(withFile(programOf(mutate), 'objects.yaml', objects), 'policy.yaml', yaml);
   const ran = readDownloadableRules(await runText(withSettings(text, { hasWebhook }, mutate.settings)));

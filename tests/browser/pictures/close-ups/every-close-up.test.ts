@@ -13,7 +13,7 @@ import { partOneSteps } from '../../../../src/build/book/steps.ts';
 import { whatIfsIn } from '../../../../src/build/book/what-ifs.ts';
 import type { Run } from '../../../../src/explain/questions/run.ts';
 import { fileIn } from '../../../../src/runtime/card-text.ts';
-import { cells, runCell } from '../../../content/run-cell.ts';
+import { CELLS_FOLDER, runCell } from '../../../content/run-cell.ts';
 import { isQuickStep, slowUnless } from '../../../soak.ts';
 import { controlValues } from './control-values.ts';
 import { type Drawn, draw, play, programOf, runText, runWith } from './play.ts';
@@ -22,7 +22,7 @@ import { version1Solutions } from './version-1-solutions.ts';
 
 const start = "import { Cluster } from '#engine';\n";
 const otherRuns: Readonly<Record<string, () => Promise<Run>>> = {
-  'the headline run': () => runCell(`${cells}/prologue/headline.ts`),
+  'the headline run': () => runCell(`${CELLS_FOLDER}/prologue/headline.ts`),
   'nothing happens': () => runText(`${start}new Cluster();`),
   'kubectl fails': () => runText(`${start}await new Cluster().kubectl('run');`),
   'the Pod is rejected': () => runText(`${start}await new Cluster().kubectl('run NGINX --image nginx');`),

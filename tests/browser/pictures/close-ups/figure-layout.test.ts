@@ -5,9 +5,13 @@ import {
   layOutFigures,
   PADDING,
 } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/figure-layout.ts';
-import type { Row } from '../../../../src/engine/workbench/comparison/result.ts';
+import type { MetricRow } from '../../../../src/engine/workbench/comparison/result.ts';
 
-const row = (name: string, verdict: Row['verdict'] = 'same', figure: Row['figure'] = 'nodes'): Row => ({
+const row = (
+  name: string,
+  verdict: MetricRow['verdict'] = 'same',
+  figure: MetricRow['figure'] = 'nodes',
+): MetricRow => ({
   figure,
   name,
   verdict,

@@ -1,16 +1,16 @@
 /** What becomes of a WebContainer that Automatic gives up. */
 import { afterEach, expect, test, vi } from 'vitest';
-import { FakeClient, leavePage, pageWith } from '../../../runtime/webcontainer/fake-client.ts';
+import { FakeClient, setUpFakePage, tearDownFakePage } from '../../../runtime/webcontainer/fake-client.ts';
 
 const PROOF = '../../../../src/runtime/webcontainer/proof.ts';
 afterEach(() => {
   vi.doUnmock(PROOF);
-  leavePage();
+  tearDownFakePage();
 });
 
 async function tryingPage() {
   const [client, setItem] = [new FakeClient(), vi.fn()];
-  await pageWith(client);
+  await setUpFakePage(client);
   vi.doMock(PROOF, () => ({ verifyContainer: async () => {} }));
   vi.stubGlobal('localStorage', { setItem });
   vi.stubGlobal('console', { ...console, info() {} });
@@ -34,17 +34,17 @@ test.each([false, true])(
     const { client, runtimes, outcome, claimContainer } = await tryingPage();
     await vi.advanceTimersByTimeAsync(61_000);
     if (isClaimed) claimContainer(runtimes);
-    await client.answer();
+    await client.finishBoot();
     expect(await outcome()).toEqual({ state: 'failed', isTornDown: !isClaimed, isBlamed: true });
   },
 );
 
 test('after the reader’s endless loop, the container is replaced, and isn’t blamed', async () => {
   const { client, runtimes, outcome, tryContainer } = await tryingPage();
-  await client.answer();
+  await client.finishBoot();
   runtimes.node?.onStuck?.();
   expect(await outcome()).toEqual({ state: 'untried', isTornDown: true, isBlamed: false });
   void tryContainer(runtimes);
-  await client.answer();
+  await client.finishBoot();
   expect(runtimes.automatic.value).toMatchObject({ kind: 'webcontainer' });
 });

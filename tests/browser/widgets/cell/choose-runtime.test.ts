@@ -1,14 +1,14 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { FakeClient, leavePage, pageWith } from '../../../runtime/webcontainer/fake-client.ts';
+import { FakeClient, setUpFakePage, tearDownFakePage } from '../../../runtime/webcontainer/fake-client.ts';
 
 let client: FakeClient;
 beforeEach(async () => {
   client = new FakeClient();
-  await pageWith(client);
+  await setUpFakePage(client);
   vi.stubGlobal('HTMLElement', class {});
   vi.stubGlobal('fetch', async () => new Response('{ "engine": [] }'));
 });
-afterEach(leavePage);
+afterEach(tearDownFakePage);
 
 /** A card whose reader has chosen a WebContainer, and whose program waits for it. */
 async function waitingCard() {
@@ -38,7 +38,7 @@ test('while a container boots, the card says so and offers the sandbox; the same
   notice()?.actions?.[0]?.press();
   expect(await place).toBe('sandbox');
   const again = start();
-  await client.answer();
+  await client.finishBoot();
   expect(await again).toBe('webcontainer');
   expect(notice()).toBeUndefined();
   expect(client.booted).toHaveLength(1);
@@ -46,7 +46,7 @@ test('while a container boots, the card says so and offers the sandbox; the same
 
 test('if the container doesn’t run programs, the card says so and goes back to the sandbox', async () => {
   const { place, kind, notice } = await waitingCard();
-  await client.answer((container) => {
+  await client.finishBoot((container) => {
     container.answers = 'none';
   });
   await vi.advanceTimersByTimeAsync(40_000);

@@ -1,7 +1,7 @@
 /** What the card of a program that needs Node.js says while it waits, and how each wait ends. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
-import { FakeClient, leavePage, pageWith } from '../../../runtime/webcontainer/fake-client.ts';
+import { FakeClient, setUpFakePage, tearDownFakePage } from '../../../runtime/webcontainer/fake-client.ts';
 
 let client: FakeClient;
 let cell: Cell;
@@ -14,7 +14,7 @@ const wordsOf = (): string | undefined => notice()?.message;
 
 beforeEach(async () => {
   client = new FakeClient();
-  await pageWith(client);
+  await setUpFakePage(client);
   vi.stubGlobal('HTMLElement', class {});
   const { prepareNode } = await import('../../../../src/browser/widgets/cell/node/node-runtime.tsx');
   const { Cell } = await import('../../../../src/browser/widgets/cell/cell.ts');
@@ -28,14 +28,14 @@ beforeEach(async () => {
     return (await prepareNode(cell, wanted.signal, () => runs++))?.runtime !== undefined;
   };
 });
-afterEach(leavePage);
+afterEach(tearDownFakePage);
 
 test('a container that starts too late is offered for another run', async () => {
   const started = start('node:http');
   await vi.advanceTimersByTimeAsync(60_000);
   expect(await started).toBe(false);
   expect(wordsOf()).toMatch(/server is simulated.* The WebContainer didn’t start within 60 s\./);
-  await client.answer();
+  await client.finishBoot();
   expect(wordsOf()).toBe('The WebContainer has started after all.');
   notice()?.actions?.[0]?.press();
   expect(runs).toBe(1);
@@ -44,7 +44,7 @@ test('a container that starts too late is offered for another run', async () => 
 test('code from a link only gets Node.js after the reader has agreed', async () => {
   const { prepareNode } = await import('../../../../src/browser/widgets/cell/node/node-runtime.tsx');
   const own = start('node:os');
-  await client.answer();
+  await client.finishBoot();
   expect(await own).toBe(true);
   const runLink = (text: string) => {
     cell.draft.show(text, { kind: 'link', waitsForRun: true });
@@ -61,7 +61,7 @@ test('code from a link only gets Node.js after the reader has agreed', async () 
 
 test('an installation ends when npm exits, although its output stays open', async () => {
   const started = start('yaml');
-  await client.answer();
+  await client.finishBoot();
   client.booted[0]?.spawned.find(({ command }) => command.startsWith('npm'))?.exit(0);
   await vi.advanceTimersByTimeAsync(1_000);
   expect(await started).toBe(true);
@@ -69,7 +69,7 @@ test('an installation ends when npm exits, although its output stays open', asyn
 
 test('Stop ends the installation of packages', async () => {
   const started = start('yaml');
-  await client.answer();
+  await client.finishBoot();
   await vi.advanceTimersByTimeAsync(1_000);
   expect(wordsOf()).toContain('Installing yaml from npm.');
   wanted.abort();
@@ -80,7 +80,7 @@ test('Stop ends the installation of packages', async () => {
 
 test('an internal error ends the installation of packages, and is named', async () => {
   const started = start('yaml');
-  await client.answer();
+  await client.finishBoot();
   await vi.advanceTimersByTimeAsync(1_000);
   client.booted[0]?.fail({ message: 'The kernel is gone' });
   expect(await started).toBe(false);
@@ -103,7 +103,7 @@ test('typing follows Run into the container, but installs nothing', async () => 
   };
   const started = start('node:crypto');
   expect(await type("import 'node:crypto';")).toBe('sandbox');
-  await client.answer();
+  await client.finishBoot();
   await started;
   expect([await type("import 'node:os';"), await type("import 'yam';")]).toEqual(['webcontainer', 'sandbox']);
   expect(wordsOf()).toContain('Press Run');
@@ -120,7 +120,7 @@ test('while a shell is open, typing runs in the sandbox, and Run closes the shel
   const runtimeOf = async (isPressed: boolean): Promise<string> =>
     (await prepareNode(cell, wanted.signal, () => {}, isPressed))?.runtime?.kind ?? 'sandbox';
   const started = start('node:os');
-  await client.answer();
+  await client.finishBoot();
   await started;
   const shell = new AbortController();
   cell.store.runtimes.shell = shell;

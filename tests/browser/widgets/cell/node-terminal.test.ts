@@ -1,13 +1,13 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { FakeClient, leavePage, pageWith } from '../../../runtime/webcontainer/fake-client.ts';
+import { FakeClient, setUpFakePage, tearDownFakePage } from '../../../runtime/webcontainer/fake-client.ts';
 
 let client: FakeClient;
 beforeEach(async () => {
   client = new FakeClient();
-  await pageWith(client);
+  await setUpFakePage(client);
   vi.stubGlobal('HTMLElement', class {});
 });
-afterEach(leavePage);
+afterEach(tearDownFakePage);
 
 /** Starts a program that never creates a cluster. `failure` is what the terminal says in the end. */
 async function serve(): Promise<{ failure?: string }> {
@@ -19,7 +19,7 @@ async function serve(): Promise<{ failure?: string }> {
       outcome.failure = error.message;
     },
   );
-  await client.answer();
+  await client.finishBoot();
   await vi.advanceTimersByTimeAsync(1_000);
   return outcome;
 }

@@ -8,7 +8,7 @@ import {
 } from '../../../../src/engine/api/protobuf/messages.ts';
 
 /** The generators for leaf values, so that a test can choose strings and quantities that matter to it. */
-export interface Leaves {
+export interface LeafGenerators {
   readonly string: fc.Arbitrary<unknown>;
   readonly quantity: fc.Arbitrary<unknown>;
   /** A generator of arbitrary values, which occasionally replaces any field's value. */
@@ -20,7 +20,7 @@ const WILD_WEIGHT = 1;
 const WELL_TYPED_WEIGHT = 40;
 
 /** Generates the JSON form of a message such as `core.Pod`, with messages nested up to `depth` levels. */
-export function anyMessage(name: string, depth: number, leaves: Leaves): fc.Arbitrary<unknown> {
+export function anyMessage(name: string, depth: number, leaves: LeafGenerators): fc.Arbitrary<unknown> {
   const known = specialGenerators(leaves)[name];
   if (known) return known;
   const message = messageOf(name) ?? [];
@@ -34,7 +34,7 @@ export function anyMessage(name: string, depth: number, leaves: Leaves): fc.Arbi
 function fieldGenerators(
   field: MessageField,
   depth: number,
-  leaves: Leaves,
+  leaves: LeafGenerators,
 ): [string, fc.Arbitrary<unknown>][] {
   const { name, type, embedded, repeated } = field;
   if (typeof type !== 'string' && embedded)
@@ -57,7 +57,7 @@ function fieldGenerators(
   ];
 }
 
-function scalar(type: Scalar, leaves: Leaves): fc.Arbitrary<unknown> {
+function scalar(type: Scalar, leaves: LeafGenerators): fc.Arbitrary<unknown> {
   switch (type) {
     case 'string':
       return leaves.string;
@@ -84,7 +84,7 @@ const time = fc
 const specialGenerators = ({
   string,
   quantity,
-}: Leaves): Readonly<Record<string, fc.Arbitrary<unknown>>> => ({
+}: LeafGenerators): Readonly<Record<string, fc.Arbitrary<unknown>>> => ({
   'meta.Time': fc.oneof(
     fc.constant(null),
     time.map((text) => `${text}Z`),

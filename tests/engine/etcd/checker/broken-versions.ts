@@ -126,7 +126,10 @@ export const brokenVersions: readonly BrokenVersion[] = [
 ];
 
 /** Bundles the implementation with the mistake in it, in memory. */
-export async function build({ file, edit: [right, wrong] }: BrokenVersion): Promise<Implementation> {
+export async function buildBrokenVersion({
+  file,
+  edit: [right, wrong],
+}: BrokenVersion): Promise<Implementation> {
   let matchCount = 0;
   const transform = (code: string, id: string): string | undefined => {
     if (!id.replaceAll('\\', '/').endsWith(`src/engine/${file}`)) return undefined;

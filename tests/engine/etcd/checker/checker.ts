@@ -5,8 +5,8 @@
 import { encodeLink } from '../../../../src/browser/widgets/permalink/link.ts';
 import type { Violation } from './invariants.ts';
 import { Nemesis } from './nemesis.ts';
-import { programOf, type Schedule, shrink } from './schedule.ts';
-import { type Implementation, replay, violationIn } from './trial.ts';
+import { generateProgram, type Schedule, shrink } from './schedule.ts';
+import { catchViolation, type Implementation, replay } from './trial.ts';
 
 export interface Failure {
   readonly violation: Violation;
@@ -16,33 +16,33 @@ export interface Failure {
 export const seeds = (first: number, count: number): number[] =>
   Array.from({ length: count }, (_, index) => first + index);
 
-export function* failures(
+export function* findFailures(
   implementation: Implementation,
   seeds: readonly number[],
 ): Generator<Failure, undefined> {
   for (const seed of seeds) {
     const nemesis = new Nemesis(implementation, seed);
-    const violation = violationIn(() => nemesis.run());
+    const violation = catchViolation(() => nemesis.run());
     if (violation) yield { violation, schedule: nemesis.schedule };
   }
 }
 
 /** Minimizes a failure's schedule, by removing steps for as long as it violates the same property. */
-export async function shrunk(implementation: Implementation, failure: Failure): Promise<Failure> {
+export async function shrinkFailure(implementation: Implementation, failure: Failure): Promise<Failure> {
   const { property } = failure.violation;
   const violationOf = (schedule: Schedule): Violation | undefined =>
-    violationIn(() => {
+    catchViolation(() => {
       const trial = replay(implementation, schedule);
       if (property !== 'recovery') return;
-      for (const call of trial.repairs()) trial.make(call);
+      for (const call of trial.repairs()) trial.perform(call);
       trial.awaitRecovery();
     });
   const schedule = await shrink(failure.schedule, (fewer) => violationOf(fewer)?.property === property);
   return { schedule, violation: violationOf(schedule) ?? failure.violation };
 }
 
-export async function report({ violation, schedule }: Failure): Promise<string> {
-  const code = programOf(schedule);
+export async function describeFailure({ violation, schedule }: Failure): Promise<string> {
+  const code = generateProgram(schedule);
   const link = `2-gate/etcd-and-raft/${await encodeLink({ cell: 'gate/three-members.ts', code })}`;
   return `Seed ${schedule.seed} violates ${violation.message}\n\n${code}\nTo open it, add this to the book's address:\n${link}`;
 }

@@ -12,7 +12,7 @@ export interface Operation {
  * Returns a key whose history isn't linearizable, if any. Each operation must seem to happen at one instant
  * between its start and its end. Uses Wing and Gong's search, with Lowe's cache.
  */
-export function nonLinearizableKey(history: readonly Operation[]): string | undefined {
+export function findNonLinearizableKey(history: readonly Operation[]): string | undefined {
   const answered = ({ end }: Operation): boolean => end < Infinity;
   const read = new Set(
     history.filter((each) => each.type === 'get' && answered(each)).map(({ value }) => value),

@@ -136,7 +136,7 @@ export class Nemesis {
     const { clock } = this.trial;
     clock.runUntil(clock.now + 1);
     this.#steps.push({ at: clock.now, call });
-    this.trial.make(call);
+    this.trial.perform(call);
   }
 
   #names(): string[] {

@@ -19,7 +19,7 @@ export interface Schedule {
 }
 
 /** How long to keep running after the last step, in microseconds, so that every request completes. */
-export const AFTERMATH = 6_000_000;
+export const SETTLE_MICROS = 6_000_000;
 
 const formatValue = (value: unknown): string => inspect(value, { breakLength: Infinity });
 
@@ -27,7 +27,7 @@ const formatValue = (value: unknown): string => inspect(value, { breakLength: In
  * Returns a program that replays the schedule in the book. Its cluster has no nodes, so etcd gets no other
  * requests, and behaves exactly as in the original run.
  */
-export function programOf({ seed, etcd, steps }: Schedule): string {
+export function generateProgram({ seed, etcd, steps }: Schedule): string {
   const lines = steps.map(
     ({ at, call: [method, ...args] }) =>
       `await at('${at / 1_000}ms', '${method}', () => etcd.${method}(${args.map(formatValue).join(', ')}));`,
@@ -45,7 +45,7 @@ async function at(time: string, name: string, call: () => Promise<unknown>) {
 }
 
 ${lines.join('\n')}
-await cluster.sleep('${AFTERMATH / 1e6}s');
+await cluster.sleep('${SETTLE_MICROS / 1e6}s');
 display(await etcd.status());
 `;
 }

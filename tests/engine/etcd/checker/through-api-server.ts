@@ -4,13 +4,13 @@
  */
 import { Cluster, type ConfigMap } from '#engine';
 import { Violation } from './invariants.ts';
-import { nonLinearizableKey, type Operation } from './linearizability.ts';
+import { findNonLinearizableKey, type Operation } from './linearizability.ts';
 import type { Call, Schedule } from './schedule.ts';
 import { KEYS } from './trial.ts';
 
 const CONFIG_MAPS = '/api/v1/namespaces/default/configmaps';
 
-export async function throughApiServer({
+export async function replayThroughApiServer({
   seed,
   etcd,
   steps,
@@ -44,7 +44,7 @@ export async function throughApiServer({
     violation: new Violation(...violation),
   });
   if (history.at(-1)?.end === Infinity) return failed('recovery', "the API server doesn't answer");
-  const key = nonLinearizableKey(history);
+  const key = findNonLinearizableKey(history);
   if (key) return failed('linearizability', `no order explains the API requests for ${key}`);
   const stored = cluster.trace
     .ofKind('etcd.put')

@@ -3,13 +3,13 @@
 import type { RangeResponse } from '../../../../src/engine/etcd/key-value-store.ts';
 import type { ApplyResult } from '../../../../src/engine/etcd/members/errors.ts';
 import { COMMAND_TIMEOUT } from '../../../../src/engine/etcd/members/operator.ts';
-import { settingsOf } from '../../../../src/engine/etcd/members/settings.ts';
+import { resolveEtcdSettings } from '../../../../src/engine/etcd/members/settings.ts';
 import type { Request } from '../../../../src/engine/etcd/requests.ts';
 import { ManualClock } from '../manual-clock.ts';
 import type * as implementation from './implementation.ts';
 import { Invariants, Violation } from './invariants.ts';
-import { nonLinearizableKey, type Operation } from './linearizability.ts';
-import { AFTERMATH, type Call, type Schedule } from './schedule.ts';
+import { findNonLinearizableKey, type Operation } from './linearizability.ts';
+import { type Call, type Schedule, SETTLE_MICROS } from './schedule.ts';
 
 export type Implementation = typeof implementation;
 
@@ -28,21 +28,21 @@ export class Trial {
   readonly history: Operation[] = [];
   readonly cluster: implementation.EtcdCluster;
   readonly #client: implementation.EtcdClient;
-  readonly #faults: ReturnType<Implementation['faultsOf']>;
+  readonly #faults: ReturnType<Implementation['createEtcdFaults']>;
   #watchedRevision = 1;
 
   constructor(
-    { EtcdCluster, EtcdClient, faultsOf }: Implementation,
+    { EtcdCluster, EtcdClient, createEtcdFaults }: Implementation,
     { seed, etcd }: Omit<Schedule, 'steps'>,
   ) {
     this.cluster = new EtcdCluster({
       clock: this.clock,
       seed,
-      settings: settingsOf(etcd),
+      settings: resolveEtcdSettings(etcd),
     });
     this.cluster.observer = this.invariants;
     for (const member of this.cluster.members.values()) this.invariants.changed(member);
-    this.#faults = faultsOf(this.cluster);
+    this.#faults = createEtcdFaults(this.cluster);
     this.#client = new EtcdClient(this.cluster);
     const expectNext = (revision: number): void => {
       if (revision !== ++this.#watchedRevision)
@@ -53,11 +53,11 @@ export class Trial {
       receive(events) {
         for (const { kv } of events) expectNext(kv.modRevision);
       },
-      compacted: (revision) => expectNext(revision + 1),
+      onCompacted: (revision) => expectNext(revision + 1),
     });
   }
 
-  make(call: Call): void {
+  perform(call: Call): void {
     // Skip calls that name a missing member. Shrinking the schedule may have removed its `addMember` step.
     const names = JSON.stringify(call).match(/etcd-\d+/g) ?? [];
     if (call[0] !== 'addMember' && names.some((name) => this.cluster.members.get(name)?.removed !== false))
@@ -91,8 +91,8 @@ export class Trial {
 
   /** Waits for the outstanding responses, and checks that the history is linearizable. */
   finish(): void {
-    this.clock.runUntil(this.clock.now + AFTERMATH);
-    const key = nonLinearizableKey(this.history);
+    this.clock.runUntil(this.clock.now + SETTLE_MICROS);
+    const key = findNonLinearizableKey(this.history);
     if (key) throw new Violation('linearizability', `no order explains the reads and writes of ${key}`);
   }
 
@@ -132,7 +132,7 @@ export class Trial {
   }
 }
 
-export function violationIn(work: () => void): Violation | undefined {
+export function catchViolation(work: () => void): Violation | undefined {
   try {
     work();
     return undefined;
@@ -145,7 +145,7 @@ export function replay(implementation: Implementation, schedule: Schedule): Tria
   const trial = new Trial(implementation, schedule);
   for (const { at, call } of schedule.steps) {
     trial.clock.runUntil(at);
-    trial.make(call);
+    trial.perform(call);
   }
   trial.finish();
   return trial;

@@ -9,11 +9,11 @@ import {
   host,
   Status,
 } from '#engine';
-import { seriesOf, verdictOf } from '../../../../src/engine/workbench/comparison/figures.ts';
-import { clusterYamlOf } from '../../../../src/engine/workbench/comparison/from-export.ts';
+import { buildSeries, verdictOf } from '../../../../src/engine/workbench/comparison/figures.ts';
+import { buildClusterYaml } from '../../../../src/engine/workbench/comparison/from-export.ts';
 import { planDay } from '../../../../src/engine/workbench/comparison/one-day.ts';
 import { ruleNameOf } from '../../../../src/engine/workbench/comparison/summary.ts';
-import { workloadOf } from '../../../../src/engine/workbench/comparison/workload.ts';
+import { buildWorkload } from '../../../../src/engine/workbench/comparison/workload.ts';
 import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
 import { decodeChunks } from '../../../../src/runtime/bridge/decoded-text.ts';
 import { fewUnlessSoak } from '../../../soak.ts';
@@ -116,7 +116,7 @@ test('a lower cost doesn’t count as better if the plugin schedules fewer Pods'
     days: 8,
     scheduler: withPlugin(() => ({ filter: () => Status.unresolvable('no') })),
   });
-  expect(seriesOf(comparison).find(({ name }) => name === 'cost')?.verdict).toBe('fewer Pods');
+  expect(buildSeries(comparison).find(({ name }) => name === 'cost')?.verdict).toBe('fewer Pods');
 });
 
 test('exported Pods are grouped into apps by owner, and DaemonSet Pods stay on their nodes', async () => {
@@ -129,7 +129,7 @@ test('exported Pods are grouped into apps by owner, and DaemonSet Pods stay on t
 
 test.each([30, 90])('a pasted export of %i Pods keeps only what scheduling needs', async (count) => {
   const cluster = cloudExport(6, count);
-  const { yaml } = await clusterYamlOf(decodeChunks([Buffer.from(`\ufeff${cluster}`, 'utf16le')]));
+  const { yaml } = await buildClusterYaml(decodeChunks([Buffer.from(`\ufeff${cluster}`, 'utf16le')]));
   expect(yaml).not.toContain('private');
   const podsIn = async (text: string): Promise<string[]> =>
     (await compare({ cluster: text, days: 1 })).pods.map(({ key: _, ...pod }) => JSON.stringify(pod)).sort();
@@ -166,7 +166,7 @@ test.for(fewUnlessSoak([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12], 4))(
   { tags: ['slow'] },
   async (seed) => {
     const scheduler = [{}, packing, { config: mostAllocated }, bothOrNone][seed % 4] ?? {};
-    const workload = workloadOf(readClusterFile(bookCluster));
+    const workload = buildWorkload(readClusterFile(bookCluster));
     const plan = planDay(workload, seed, 0);
     // A cluster lists its nodes by name, so prefix the names to get the same order as in `plan`.
     const nodes = plan.nodes.map(({ metadata, status }, at) => ({

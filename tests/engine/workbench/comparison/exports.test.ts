@@ -13,9 +13,9 @@ import {
   type ReadonlyPod,
 } from '#engine';
 import { toYaml } from '../../../../src/engine/api/encoding/yaml.ts';
-import { clusterYamlOf } from '../../../../src/engine/workbench/comparison/from-export.ts';
+import { buildClusterYaml } from '../../../../src/engine/workbench/comparison/from-export.ts';
 import { planDay } from '../../../../src/engine/workbench/comparison/one-day.ts';
-import { workloadOf } from '../../../../src/engine/workbench/comparison/workload.ts';
+import { buildWorkload } from '../../../../src/engine/workbench/comparison/workload.ts';
 import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
 import { containers, fileOf, node, ownedBy, pod } from './objects.ts';
 
@@ -25,7 +25,7 @@ const replicas = (spec: object): object[] =>
     pod(name, { containers: containers(0.1), ...spec }, ownedBy('ReplicaSet', name.slice(0, -2))),
   );
 const exportAsYaml = async (items: readonly object[]): Promise<string> =>
-  (await clusterYamlOf([toYaml({ apiVersion: 'v1', items, kind: 'List' })])).yaml;
+  (await buildClusterYaml([toYaml({ apiVersion: 'v1', items, kind: 'List' })])).yaml;
 const cluster = await exportAsYaml([node('a1'), node('b1'), ...replicas({ nodeName: 'a1' })]);
 
 let notes: string[] = [];
@@ -52,7 +52,7 @@ const scoring = (read: Score): Pick<ComparisonOptions, 'scheduler'> => {
 
 test('Pods arrive app by app if the file says where they run, and otherwise one by one', () => {
   const ordersOf = (spec: object): string[] => {
-    const workload = workloadOf(readClusterFile(fileOf([node('a1'), ...replicas(spec)])));
+    const workload = buildWorkload(readClusterFile(fileOf([node('a1'), ...replicas(spec)])));
     const letterOf = (index: number) => workload.pods[index]?.metadata.name?.[0];
     return [
       ...new Set(
@@ -79,7 +79,7 @@ test('Pods with one owner get the same owner UID, even if their specs differ', a
       { ...ownedBy('ReplicaSet', `web-${hash}`), labels: { 'pod-template-hash': hash } },
     );
   const objects = [owned('a', 'new', 1), owned('b', 'new', 1), owned('c', 'new', 2), owned('d', 'old', 1)];
-  const { pods } = workloadOf(
+  const { pods } = buildWorkload(
     readClusterFile(await exportAsYaml([node('a1'), ...objects, ...replicas({}).slice(1, 2)])),
   );
   const uids = new Map(pods.map(({ metadata }) => [metadata.name, metadata.ownerReferences?.[0]?.uid]));

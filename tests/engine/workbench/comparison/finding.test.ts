@@ -1,10 +1,10 @@
 /** Tests the sentences that summarize a scheduler comparison, using fake results. */
 import { expect, test } from 'vitest';
 import type { Comparison, DayOutcome } from '#engine';
-import { figuresOf } from '../../../../src/engine/workbench/comparison/figures.ts';
-import { findingOf } from '../../../../src/engine/workbench/comparison/finding.ts';
-import { resultOf } from '../../../../src/engine/workbench/comparison/result.ts';
-import { warningOf } from '../../../../src/engine/workbench/comparison/warning.ts';
+import { computeFigures } from '../../../../src/engine/workbench/comparison/figures.ts';
+import { describeFinding } from '../../../../src/engine/workbench/comparison/finding.ts';
+import { analyzeComparison } from '../../../../src/engine/workbench/comparison/result.ts';
+import { describeHarms } from '../../../../src/engine/workbench/comparison/warning.ts';
 
 /**
  * Builds a 30-day comparison from the placements without (`before`) and with (`after`) the reader's rule.
@@ -26,7 +26,7 @@ function comparisonFor(
     const places = letters.map((letter) =>
       letter === 'p' ? 'pending' : letter === 'w' ? 'waiting' : Number(letter),
     );
-    return { places, figures: figuresOf(cluster, places), hasPluginActed: true };
+    return { places, figures: computeFigures(cluster, places), hasPluginActed: true };
   };
   const days = Array.from({ length: 30 }, (_, day) => ({
     order: [],
@@ -36,7 +36,8 @@ function comparisonFor(
   return { ...cluster, days };
 }
 
-const findingFor = (...args: Parameters<typeof comparisonFor>): string => findingOf(comparisonFor(...args));
+const findingFor = (...args: Parameters<typeof comparisonFor>): string =>
+  describeFinding(comparisonFor(...args));
 
 test.for([
   ['0213', '0213', 'After 30 days, every figure is the same on both sides.'],
@@ -84,15 +85,15 @@ test.for<[string, string, string, string[]]>([
   'the warning lists harm that only happens with the reader’s rule, however rare (%#)',
   ([before, after, warning, figures]) => {
     const comparison = comparisonFor(before, after);
-    const { harms, rows } = resultOf(comparison);
-    expect(warningOf(comparison, harms)).toBe(warning);
+    const { harms, rows } = analyzeComparison(comparison);
+    expect(describeHarms(comparison, harms)).toBe(warning);
     expect(rows.filter(({ hasHarm }) => hasHarm).map(({ figure }) => figure)).toEqual(figures);
   },
 );
 
 test('the warning names three apps, and counts the rest', () => {
   const comparison = comparisonFor('00000', 'ppppp ppp00 p0000', 'a b c d e');
-  expect(warningOf(comparison, resultOf(comparison).harms)).toBe(
+  expect(describeHarms(comparison, analyzeComparison(comparison).harms)).toBe(
     `a lacks a node on 30 of 30 days, b on 20, c on 20, and 2 more apps on up to 10. ${NEVER}`,
   );
 });

@@ -6,18 +6,25 @@ import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { type ComparisonOptions, compareSchedulers, host, type NodeInfo, type ReadonlyPod } from '#engine';
 import { toYaml } from '../../../../src/engine/api/encoding/yaml.ts';
-import { clusterYamlOf } from '../../../../src/engine/workbench/comparison/from-export.ts';
-import { KNOWN_DAYS_FILE, knownDaysText } from '../../../../src/engine/workbench/comparison/known-days.ts';
-import { appsThatAre, membersOf, usedNodes } from '../../../../src/engine/workbench/comparison/members.ts';
+import { buildClusterYaml } from '../../../../src/engine/workbench/comparison/from-export.ts';
+import {
+  KNOWN_DAYS_FILE,
+  serializeKnownDays,
+} from '../../../../src/engine/workbench/comparison/known-days.ts';
+import {
+  appsThatAre,
+  listMetricMembers,
+  usedNodes,
+} from '../../../../src/engine/workbench/comparison/members.ts';
 import { planDay } from '../../../../src/engine/workbench/comparison/one-day.ts';
-import { workloadOf } from '../../../../src/engine/workbench/comparison/workload.ts';
+import { buildWorkload } from '../../../../src/engine/workbench/comparison/workload.ts';
 import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
 import { runText } from '../../../content/run-cell.ts';
 import { preferring } from '../../scheduler/preferring.ts';
 import { containers, fileOf, node, ownedBy, pod, ZONE } from './objects.ts';
 
 const exportAsYaml = async (items: readonly object[]): Promise<string> =>
-  (await clusterYamlOf([toYaml({ apiVersion: 'v1', items, kind: 'List' })])).yaml;
+  (await buildClusterYaml([toYaml({ apiVersion: 'v1', items, kind: 'List' })])).yaml;
 
 async function compare(cluster: string | readonly object[], options: Partial<ComparisonOptions> = {}) {
   const text = typeof cluster === 'string' ? cluster : fileOf(cluster);
@@ -46,7 +53,7 @@ afterEach(() => {
 
 test('each day shuffles the nodes, so that ties are broken differently', async () => {
   const objects = [node('a1'), node('a2'), node('a3'), pod('web')];
-  const workload = workloadOf(readClusterFile(fileOf(objects)));
+  const workload = buildWorkload(readClusterFile(fileOf(objects)));
   const orders = [0, 1, 2, 3].map((day) =>
     planDay(workload, 1, day).nodes.map(({ metadata }) => metadata.name),
   );
@@ -192,7 +199,7 @@ test('an export keeps each Pod’s name, node and age, and writes its owner once
   ]);
   expect(yaml.match(/(?<=^kind: )(?!Node)\w+/gm)).toEqual(['DaemonSet', 'DaemonSet', 'Deployment', 'Pod']);
   expect(yaml.match(/one-pod\/pods/g)).toHaveLength(2);
-  const { nodes, pods, runsOn } = workloadOf(readClusterFile(yaml));
+  const { nodes, pods, runsOn } = buildWorkload(readClusterFile(yaml));
   expect(nodes[0]?.metadata).toMatchObject(at(1));
   expect(
     pods.map(({ metadata }, index) => [metadata.name, runsOn[index], metadata.creationTimestamp?.[9]]),
@@ -217,11 +224,13 @@ test('an unscheduled Pod has a reason, and its app doesn’t count as confined t
     appsAtRisk: 1,
   });
   const note = expect.stringContaining('0/2 nodes are available: 1 Insufficient cpu');
-  expect(membersOf(comparison, appsThatAre('pending'))).toEqual([{ name: 'ml', note, without: 4, with: 4 }]);
-  expect(membersOf(comparison, appsThatAre('waiting'))).toMatchObject([
+  expect(listMetricMembers(comparison, appsThatAre('pending'))).toEqual([
+    { name: 'ml', note, without: 4, with: 4 },
+  ]);
+  expect(listMetricMembers(comparison, appsThatAre('waiting'))).toMatchObject([
     { name: 'gated', note: expect.stringContaining('gate') },
   ]);
-  expect(membersOf(comparison, usedNodes)).toEqual([{ name: 'a1', note: 'a', without: 4, with: 4 }]);
+  expect(listMetricMembers(comparison, usedNodes)).toEqual([{ name: 'a1', note: 'a', without: 4, with: 4 }]);
   expect(comparison.findings.view()).toMatchObject({
     caption: expect.stringMatching(
       /ml lacks a node on 4 of 4 days with the default scheduler\. 0\/2 nodes .* affinity\/selector\.$/,
@@ -236,7 +245,7 @@ test('cached results of the default scheduler are reused for the same seed', asy
     ...day,
     without: { ...day.without, places: ['waiting' as const] },
   }));
-  host.files = { [KNOWN_DAYS_FILE]: knownDaysText({ ...first, days: marked }) };
+  host.files = { [KNOWN_DAYS_FILE]: serializeKnownDays({ ...first, days: marked }) };
   const waiting = async (seed: number) =>
     (await compare(objects, { seed })).days.map((day) => day.without.figures.waiting);
   expect(await waiting(1)).toEqual([1, 1, 0, 0]);
@@ -336,7 +345,7 @@ test.for([
     .replace('"kind": "Node"', `${' '.repeat(100_000)}$&`);
   const cut = large.indexOf('"kind": "Node"');
   for (const pieces of [[text], [large.slice(0, cut), ...large.slice(cut)]])
-    expect(await clusterYamlOf(pieces)).toMatchObject({ nodes: 1, pods: 1 });
+    expect(await buildClusterYaml(pieces)).toMatchObject({ nodes: 1, pods: 1 });
 });
 
 test('a shell prompt after the JSON in a cluster file is ignored', async () => {
@@ -375,7 +384,7 @@ test('on 20 nodes, the results include those measured with kube-scheduler 1.34.3
     ['with', 'appsInOneZone', [3, 4, 5]],
   ] as const)
     expect(seen(side, figure)).toEqual(expect.arrayContaining([...real]));
-  expect(membersOf(comparison, appsThatAre('pending')).map(({ name }) => name)).toEqual(['ml/train']);
+  expect(listMetricMembers(comparison, appsThatAre('pending')).map(({ name }) => name)).toEqual(['ml/train']);
 });
 
 test('the example in docs/scheduling.md prints its documented output', { tags: ['slow'] }, async () => {

@@ -16,10 +16,10 @@ import {
   Status,
 } from '#engine';
 import { toYaml } from '../../../../src/engine/api/encoding/yaml.ts';
-import { findingOf } from '../../../../src/engine/workbench/comparison/finding.ts';
-import { clusterYamlOf } from '../../../../src/engine/workbench/comparison/from-export.ts';
-import { moreFiguresOf } from '../../../../src/engine/workbench/comparison/more-figures.ts';
-import { isChange, resultOf } from '../../../../src/engine/workbench/comparison/result.ts';
+import { describeFinding } from '../../../../src/engine/workbench/comparison/finding.ts';
+import { buildClusterYaml } from '../../../../src/engine/workbench/comparison/from-export.ts';
+import { findExtraMetrics } from '../../../../src/engine/workbench/comparison/more-figures.ts';
+import { analyzeComparison, isChange } from '../../../../src/engine/workbench/comparison/result.ts';
 import { remarksOf } from '../../../../src/engine/workbench/comparison/summary.ts';
 import { fewUnlessSoak } from '../../../soak.ts';
 import { containers, fileOf, node, ownedBy, pod } from './objects.ts';
@@ -35,7 +35,7 @@ const objects = [
   ...replicas('web', 8, 'ReplicaSet'),
   ...replicas('pay', 4, 'ReplicaSet', { priorityClassName: 'gold' }),
 ];
-const pasted = (await clusterYamlOf([toYaml({ apiVersion: 'v1', items: objects, kind: 'List' })])).yaml;
+const pasted = (await buildClusterYaml([toYaml({ apiVersion: 'v1', items: objects, kind: 'List' })])).yaml;
 
 beforeEach(() => {
   vi.spyOn(host, 'note').mockImplementation(() => {});
@@ -45,9 +45,14 @@ afterEach(() => void vi.restoreAllMocks());
 
 async function compareAndSummarize(options: Partial<ComparisonOptions>) {
   const comparison = await compareSchedulers({ cluster: fileOf(objects), days: 14, ...options });
-  const result = resultOf(comparison);
+  const result = analyzeComparison(comparison);
   const changes = result.rows.filter(isChange).map(({ name, verdict }) => `${name} ${verdict}`);
-  return { ...result, changes, headline: findingOf(comparison), remarks: remarksOf(comparison, result) };
+  return {
+    ...result,
+    changes,
+    headline: describeFinding(comparison),
+    remarks: remarksOf(comparison, result),
+  };
 }
 
 const withPlugin = (plugin: Omit<AnyPlugin, 'name'>, weight = 9): Partial<ComparisonOptions> => ({
@@ -67,14 +72,14 @@ test.for<[string, (pod: ReadonlyPod) => boolean]>([
   expect(headline).toMatch(RegExp(`^Nodes with ${group} fall from 3(\\.\\d)? to 1 on average\\.$`));
 });
 
-test('moreFiguresOf finds the fullest node by percentage, and returns the two largest changes', () => {
+test('findExtraMetrics finds the fullest node by percentage, and returns the two largest changes', () => {
   const nodes = [10, 100].map((size) => ({
     status: { allocatable: { 'x.io/gpu': size, memory: 100, cpu: 1 } },
   }));
   const pods = [0, 1].map(() => ({ requests: { 'x.io/gpu': 4, memory: 30, cpu: 100 } }));
   const figuresAfter = (days: number) => {
     const day = { without: { places: [0, 1] }, with: { places: [1, 1] } };
-    return moreFiguresOf({ nodes, pods, days: Array(days).fill(day) } as unknown as Comparison);
+    return findExtraMetrics({ nodes, pods, days: Array(days).fill(day) } as unknown as Comparison);
   };
   expect(figuresAfter(30).map((each) => [each.name, each.without[0], each.with[0]])).toEqual([
     ['x.io/gpu on the fullest node', 40, 8],
@@ -282,7 +287,7 @@ test('a field isn’t reported as absent if any object has it', async () => {
 test('the metric “most Pods on one node” includes DaemonSet Pods', () => {
   const pods = [false, false, true].map((isFixed) => ({ isFixed, priorityClass: '0' }));
   const days = Array(30).fill({ without: { places: [0, 1, 1] }, with: { places: [1, 1, 1] } });
-  const figures = moreFiguresOf({ nodes: [{}, {}], pods, days } as unknown as Comparison);
+  const figures = findExtraMetrics({ nodes: [{}, {}], pods, days } as unknown as Comparison);
   expect(figures.map((each) => [each.name, each.without[0], each.with[0]])).toEqual([
     ['most Pods on one node', 2, 3],
   ]);

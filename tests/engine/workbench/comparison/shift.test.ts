@@ -1,10 +1,10 @@
 /**
- * Tests `shiftOf`, which finds the node label that best describes where a scheduler change moved the Pods.
+ * Tests `findShift`, which finds the node label that best describes where a scheduler change moved the Pods.
  */
 import { expect, test } from 'vitest';
 import type { Comparison } from '#engine';
-import { movementOf } from '../../../../src/engine/workbench/comparison/finding.ts';
-import { shiftOf } from '../../../../src/engine/workbench/comparison/shift.ts';
+import { describeMetricChange } from '../../../../src/engine/workbench/comparison/finding.ts';
+import { findShift } from '../../../../src/engine/workbench/comparison/shift.ts';
 
 /**
  * Describes how Pods moved in a fake comparison. Each string in `labels` has a character per node: the
@@ -25,8 +25,8 @@ function describeShift(
     places: [...text].map((node) => (node === 'p' ? 'pending' : Number(node))),
   });
   const day = { without: side(before), with: side(after) };
-  const shift = shiftOf({ nodes, pods: [], days: Array(days).fill(day) } as unknown as Comparison);
-  return shift && movementOf({ ...shift, figure: 'shift' }, shift);
+  const shift = findShift({ nodes, pods: [], days: Array(days).fill(day) } as unknown as Comparison);
+  return shift && describeMetricChange({ ...shift, figure: 'shift' }, shift);
 }
 
 test.for<[Record<string, string>, string, string, string | undefined]>([
@@ -45,7 +45,7 @@ test.for<[Record<string, string>, string, string, string | undefined]>([
   expect(describeShift(labels, before, after)).toBe(sentence);
 });
 
-test('shiftOf needs more days when there are more node groups, and counts identical groups once', () => {
+test('findShift needs more days when there are more node groups, and counts identical groups once', () => {
   const isNamed = (labels: Record<string, string>, days: number) =>
     describeShift(labels, '01', '00', days) !== undefined;
   expect([8, 9].map((days) => isNamed({ a: 'xyyyyy', b: 'vwwwww' }, days))).toEqual([false, true]);

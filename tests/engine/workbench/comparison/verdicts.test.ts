@@ -5,20 +5,24 @@
 import { expect, test } from 'vitest';
 import type { Comparison, DayOutcome } from '#engine';
 import {
-  figuresOf,
-  seriesOf,
-  shortNumber,
+  buildSeries,
+  computeFigures,
+  formatShortNumber,
   verdictOf,
 } from '../../../../src/engine/workbench/comparison/figures.ts';
-import { findingOf } from '../../../../src/engine/workbench/comparison/finding.ts';
+import { describeFinding } from '../../../../src/engine/workbench/comparison/finding.ts';
 import {
   appsThatAre,
   confinedApps,
-  membersOf,
+  listMetricMembers,
   usedNodes,
 } from '../../../../src/engine/workbench/comparison/members.ts';
-import { notesOn } from '../../../../src/engine/workbench/comparison/notes.ts';
-import { countsOf, findingsOf, ruleNameOf } from '../../../../src/engine/workbench/comparison/summary.ts';
+import { describeAssumptions } from '../../../../src/engine/workbench/comparison/notes.ts';
+import {
+  buildCountsView,
+  buildFindingsView,
+  ruleNameOf,
+} from '../../../../src/engine/workbench/comparison/summary.ts';
 import { ZONE } from './objects.ts';
 
 interface Options {
@@ -49,7 +53,7 @@ function buildComparison(before: string, after: string, options: Options = {}): 
     const places = [...(all[day % all.length] ?? '')].map((letter) =>
       letter === 'p' ? 'pending' : letter === 'w' ? 'waiting' : Number(letter),
     );
-    const figures = { ...figuresOf(cluster, places), ...(own && { own: { waste: own[side] } }) };
+    const figures = { ...computeFigures(cluster, places), ...(own && { own: { waste: own[side] } }) };
     const unplaced = [{ reason: `Full on side ${side}. preemption: no.`, pods: [...places.keys()] }];
     return { places, figures, unplaced, hasPluginActed: day === 1 };
   };
@@ -76,7 +80,7 @@ test.for<[string, string, Options, string]>([
   ['0213 021w', '0213', { prices: ['1'], own: [1, 1] }, 'pending waiting nodes zones cost own'],
   ['0213', '0213', { days: 0 }, 'pending nodes zones'],
 ])('from %s to %s with %j, the table has: %s', ([before, after, options, figures]) => {
-  expect(seriesOf(buildComparison(before, after, options)).map(({ figure }) => figure)).toEqual(
+  expect(buildSeries(buildComparison(before, after, options)).map(({ figure }) => figure)).toEqual(
     figures.split(' '),
   );
 });
@@ -88,7 +92,7 @@ test('verdictOf doesn’t say “better” if a few large losses cancel out many
 });
 
 test('shortNumber shows fewer decimals for larger numbers', () => {
-  const shown = [0.044, 0.16, 99.94, 100.4, 1234.5, -0.044, -250.2].map(shortNumber);
+  const shown = [0.044, 0.16, 99.94, 100.4, 1234.5, -0.044, -250.2].map(formatShortNumber);
   expect(shown).toEqual(['0.04', '0.2', '99.9', '100', '1235', '-0.04', '-250']);
 });
 
@@ -104,16 +108,20 @@ test('the table has each side’s mean and range, and the verdict', () => {
     { title: 'with' },
     { title: 'verdict' },
   ];
-  expect(findingsOf(comparison)).toMatchObject({ kind: 'table', columns, title: findingOf(comparison) });
-  expect(rowsOf(findingsOf(comparison))).toEqual([
+  expect(buildFindingsView(comparison)).toMatchObject({
+    kind: 'table',
+    columns,
+    title: describeFinding(comparison),
+  });
+  expect(rowsOf(buildFindingsView(comparison))).toEqual([
     ['Pods that don’t fit', '0', '0', 'same', 'muted'],
     ['nodes in use', '3.5 (3–4)', '1.7 (1–2)', 'better', 'good'],
     ['apps in one zone', '0', '1.3 (1–2)', 'worse', 'bad'],
   ]);
-  // Unlike `findingsOf`, the table that saved programs print (`countsOf`) also counts an app whose second Pod
+  // Unlike `buildFindingsView`, the table that saved programs print (`countsOf`) also counts an app whose second Pod
   // has no node.
   const unfit = buildComparison('0202', '020p');
-  expect([findingsOf, countsOf].map((view) => rowsOf(view(unfit))[2]?.[2])).toEqual(['0', '1']);
+  expect([buildFindingsView, buildCountsView].map((view) => rowsOf(view(unfit))[2]?.[2])).toEqual(['0', '1']);
 });
 
 test.for([
@@ -124,7 +132,7 @@ test.for([
     'Every Pod fits on 30 of 30 days, and on 0 without your plugin. On 10 days, a Pod is still held back.',
   ],
 ])('for placements from %s to %s, the caption is: %s', ([before = '', after = '', caption]) => {
-  expect(countsOf(buildComparison(before, after))).toMatchObject({ caption });
+  expect(buildCountsView(buildComparison(before, after))).toMatchObject({ caption });
 });
 
 test('a plugin’s failure on the last day replaces every verdict', () => {
@@ -134,7 +142,10 @@ test('a plugin’s failure on the last day replaces every verdict', () => {
     days: days.map((day, at) => (at < 2 ? day : { ...day, with: { ...day.with, error: 'Oops' } })),
   };
   const message = expect.stringContaining('failed on day 3');
-  expect([findingsOf(failed), countsOf(failed)]).toMatchObject([{ title: message }, { caption: message }]);
+  expect([buildFindingsView(failed), buildCountsView(failed)]).toMatchObject([
+    { title: message },
+    { caption: message },
+  ]);
 });
 
 test('ruleNameOf includes the plugin if it had an effect on any day', () => {
@@ -143,7 +154,10 @@ test('ruleNameOf includes the plugin if it had an effect on any day', () => {
 
 test('the caption names the app that lacks a node, with its days on both sides', () => {
   const captionOf = (before: string, after: string) =>
-    (findingsOf(buildComparison(before, after)) as { caption: string }).caption.replace(/^.*?\. ?/, '');
+    (buildFindingsView(buildComparison(before, after)) as { caption: string }).caption.replace(
+      /^.*?\. ?/,
+      '',
+    );
   expect(captionOf('p21p', '0213 021p 021p')).toBe(
     'cart lacks a node on 20 of 30 days with your plugin, and on 30 without. Full on side 1.',
   );
@@ -191,31 +205,31 @@ test.for<[string, string, Options, string]>([
   ['0202', '0002', { apps: 'shop/db shop/db web web' }, 'With your rule, db ends up in one zone.'],
   ['0202', '0002', { apps: 'shop/db shop/db db db' }, 'With your rule, shop/db ends up in one zone.'],
 ])('for placements from %s to %s with %j, the summary is: %s', ([before, after, options, sentence]) => {
-  expect(findingOf(buildComparison(before, after, options))).toBe(sentence);
+  expect(describeFinding(buildComparison(before, after, options))).toBe(sentence);
 });
 
-test('membersOf sorts nodes and apps by how much they changed', () => {
+test('listMetricMembers sorts nodes and apps by how much they changed', () => {
   const comparison = buildComparison('0213 0212', '0101 0101 2101', { prices: ['0', '2'] });
-  expect(membersOf(comparison, usedNodes)).toEqual([
+  expect(listMetricMembers(comparison, usedNodes)).toEqual([
     { name: 'n2', note: 'b', without: 30, with: 10 },
     { name: 'n3', note: 'b', without: 15, with: 0 },
     { name: 'n0', note: 'a, $0 a day', without: 30, with: 30 },
     { name: 'n1', note: 'a, $2 a day', without: 30, with: 30 },
   ]);
-  expect(membersOf(comparison, confinedApps)).toEqual([
+  expect(listMetricMembers(comparison, confinedApps)).toEqual([
     { name: 'cart', note: '', without: 0, with: 30 },
     { name: 'auth', note: '', without: 0, with: 20 },
   ]);
-  const tied = membersOf(buildComparison('p213', '02pp'), appsThatAre('pending'));
+  const tied = listMetricMembers(buildComparison('p213', '02pp'), appsThatAre('pending'));
   expect(tied.map(({ name, note }) => `${name}: ${note.slice(0, 14)}`)).toEqual([
     'cart: Full on side 1',
     'auth: Full on side 0',
   ]);
 });
 
-test('notesOn groups unmovable Pods by reason, and lists at most five reasons', () => {
+test('describeAssumptions groups unmovable Pods by reason, and lists at most five reasons', () => {
   const notesFor = (reasons: string, unusedProfiles?: string[]): string[] =>
-    notesOn({
+    describeAssumptions({
       pods: [...reasons].map(
         (keptBecause, at) => ({ key: `p${at}`, keptBecause }) as Comparison['pods'][number],
       ),

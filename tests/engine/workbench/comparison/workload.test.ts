@@ -1,12 +1,12 @@
-/** Tests `workloadOf`, which turns a cluster file into the Pods and nodes for a scheduler comparison. */
+/** Tests `buildWorkload`, which turns a cluster file into the Pods and nodes for a scheduler comparison. */
 import { expect, test } from 'vitest';
-import { withKeptPods } from '../../../../src/engine/workbench/comparison/kept-pods.ts';
-import { type Workload, workloadOf } from '../../../../src/engine/workbench/comparison/workload.ts';
+import { pinRejectedPods } from '../../../../src/engine/workbench/comparison/kept-pods.ts';
+import { buildWorkload, type Workload } from '../../../../src/engine/workbench/comparison/workload.ts';
 import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
 import { appOf } from '../../../../src/engine/workbench/export/owners.ts';
 import { containers, fileOf, node, ownedBy, pod, ZONE } from './objects.ts';
 
-const read = (...objects: object[]): Workload => workloadOf(readClusterFile(fileOf(objects)));
+const read = (...objects: object[]): Workload => buildWorkload(readClusterFile(fileOf(objects)));
 const namesIn = ({ pods }: Workload): string[] =>
   pods.map(({ metadata }) => `${metadata.namespace}/${metadata.name}`);
 const ofKind = ({ others }: Workload, wanted: string) => others.filter(({ kind }) => kind === wanted);
@@ -202,12 +202,12 @@ test('Pods in one zone share a PersistentVolumeClaim, and each other zone gets i
   );
 });
 
-test('withKeptPods pins the Pods that fail the filters, given all other Pods and their namespaces', async () => {
+test('pinRejectedPods pins the Pods that fail the filters, given all other Pods and their namespaces', async () => {
   const labelSelector = { matchLabels: { app: 'web' } };
   const terms = [{ labelSelector, namespaceSelector: { matchLabels: { team: 'red' } }, topologyKey: ZONE }];
   const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: terms } };
   const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
-  const { kept, pods } = await withKeptPods(
+  const { kept, pods } = await pinRejectedPods(
     read(
       ...['a1', 'b1', 'c1'].map((name) => node(name)),
       { kind: 'Namespace', metadata: { name: 'shop', labels: { team: 'red' } } },
@@ -246,7 +246,7 @@ test.for<[string, string, number]>([
   ['whole number', deployment(`{replicas: 1.5, ${TEMPLATE}}`), 6],
   ['5,000 Pods', `${deployment(`{replicas: 5000, ${TEMPLATE}}`)}\n---\n${fileOf([pod('a')])}`, 6],
 ])('a file is refused with “%s”', ([message, text, line]) => {
-  expect(() => workloadOf(readClusterFile(text))).toThrow(
+  expect(() => buildWorkload(readClusterFile(text))).toThrow(
     expect.objectContaining({ line, message: expect.stringContaining(message) }),
   );
 });

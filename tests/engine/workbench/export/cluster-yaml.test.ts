@@ -2,8 +2,13 @@
 import { expect, test } from 'vitest';
 import type { Node, Pod } from '../../../../src/engine/api/generated/core-v1.ts';
 import { ClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
-import { isTrimmed, shortYamlOf } from '../../../../src/engine/workbench/export/cluster-yaml.ts';
-import { appOf, isFixed, type Owner, podsOf } from '../../../../src/engine/workbench/export/owners.ts';
+import { buildTrimmedYaml, isTrimmed } from '../../../../src/engine/workbench/export/cluster-yaml.ts';
+import {
+  appOf,
+  createOwnedPods,
+  isFixed,
+  type Owner,
+} from '../../../../src/engine/workbench/export/owners.ts';
 import { readPasted } from '../../../../src/engine/workbench/export/pasted-yaml.ts';
 
 const containers = [{ name: 'app' }];
@@ -32,7 +37,7 @@ const agent = (nodeName: string, spec: object = {}) =>
 async function shorten(objects: object[], all = nodes): Promise<Owner[]> {
   const file = new ClusterFile('needed');
   file.add(objects);
-  const yaml = await shortYamlOf(file, all, async () => {});
+  const yaml = await buildTrimmedYaml(file, all, async () => {});
   expect([isTrimmed(yaml), isTrimmed(yaml.replace(/^#.*/, ''))]).toEqual([true, false]);
   return readPasted<Owner>(yaml).map(({ value }) => value);
 }
@@ -63,7 +68,7 @@ test('a generated Deployment keeps the affinity, volume claims, and each Pod’s
       },
     },
   ]);
-  expect(podsOf(objects[0] as Owner, nodes, new Set())).toMatchObject([
+  expect(createOwnedPods(objects[0] as Owner, nodes, new Set())).toMatchObject([
     {
       metadata: { name: 'one', namespace: 'shop', labels, creationTimestamp },
       spec: { nodeName: 'a', affinity },
@@ -128,11 +133,11 @@ test.for<[string, Pod[], string]>([
   expect((await shorten(pods))[0]?.metadata.annotations).toEqual({ 'one-pod/pods': list });
 });
 
-test('shortYamlOf yields periodically while it processes many apps', async () => {
+test('buildTrimmedYaml yields periodically while it processes many apps', async () => {
   const file = new ClusterFile('needed');
   file.add(Array.from({ length: 100 }, (_, at) => pod(`app-${at}`)));
   let pauses = 0;
-  await shortYamlOf(file, nodes, async () => pauses++);
+  await buildTrimmedYaml(file, nodes, async () => pauses++);
   expect(pauses).toBe(5);
 });
 
@@ -154,9 +159,9 @@ test.for<[Owner, string[], string, string]>([
     'apps/v1',
     'ReplicaSet',
   ],
-])('podsOf creates an owner’s Pods with unused names (%#)', ([object, names, apiVersion, kind]) => {
+])('createOwnedPods creates an owner’s Pods with unused names (%#)', ([object, names, apiVersion, kind]) => {
   const keys = new Set(['app-2']);
-  const pods = podsOf(object, nodes, keys);
+  const pods = createOwnedPods(object, nodes, keys);
   expect(pods.map(({ metadata }) => metadata.name)).toEqual(names);
   expect([...keys]).toEqual(['app-2', ...names]);
   for (const { metadata, spec } of pods) {
@@ -181,7 +186,11 @@ test('a DaemonSet runs on the nodes that it selects and tolerates, even if they�
     {},
     { nodeSelector: ssd, tolerations: [{ key: 'own', operator: 'Exists' }] },
   );
-  expect(podsOf(daemons, all, new Set()).map(({ spec }) => spec.nodeName)).toEqual(['ssd', 'own', 'off']);
+  expect(createOwnedPods(daemons, all, new Set()).map(({ spec }) => spec.nodeName)).toEqual([
+    'ssd',
+    'own',
+    'off',
+  ]);
 });
 
 test.for<[Owner, string]>([
@@ -191,8 +200,8 @@ test.for<[Owner, string]>([
   [owner('Deployment', { template: undefined }), 'needs `spec.template.spec.containers`'],
   [owner('Deployment', { template: {} }), 'needs `spec.template.spec.containers`'],
   [owner('Deployment', { template: { spec: {} } }), 'needs `spec.template.spec.containers`'],
-])('podsOf rejects an invalid owner (%#)', ([object, message]) => {
-  expect(() => podsOf(object, nodes, new Set(['a']))).toThrow(message);
+])('createOwnedPods rejects an invalid owner (%#)', ([object, message]) => {
+  expect(() => createOwnedPods(object, nodes, new Set(['a']))).toThrow(message);
 });
 
 test.for<[object, string, boolean]>([

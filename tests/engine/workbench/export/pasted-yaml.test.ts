@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
 import { itemsOf, readPasted } from '../../../../src/engine/workbench/export/pasted-yaml.ts';
-import { manifestsIn } from '../../../../src/engine/workbench/trial/manifest-file.ts';
+import { parseManifests } from '../../../../src/engine/workbench/trial/manifest-file.ts';
 import { adaptManifest } from '../../../../src/explain/manifest/adapt.ts';
 import { lineOf } from '../../../../src/explain/manifest/lines.ts';
 import { readManifest } from '../../../../src/explain/manifest/read.ts';
@@ -33,7 +33,7 @@ const readers: Record<string, (text: string) => [unknown, number | undefined][]>
     ]);
   },
   'objects.yaml': (text) =>
-    manifestsIn('objects.yaml', text).map((each) => [each.object.metadata.name, each.lineOf()]),
+    parseManifests('objects.yaml', text).map((each) => [each.object.metadata.name, each.lineOf()]),
   'cluster.yaml': inClusterFile,
   'a large cluster.yaml': (text) =>
     inClusterFile(text + (text.startsWith('\ufffd') ? '\n\0' : '\n').repeat(30_000)),

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { Cluster, host } from '#engine';
-import { binding, fileOf, object, pod, policy, rule, service, trial, workload } from './trial.ts';
+import { binding, fileOf, object, pod, policy, rule, runTrial, service, workload } from './trial.ts';
 
 const denyPods = policy('false', rule('pods', 'CREATE'));
 const core = { apiGroups: [''], apiVersions: ['v1'] };
@@ -32,13 +32,13 @@ test.for<[string, object[], object[], string[]]>([
   ['no other name', [labels({ 'kubernetes.io/metadata.name': 'prod', a: 'b' })], [pod('a')], []],
   ['one value for each label', [labels({ a: 'b' }), labels({ a: 'c' }, 'c')], [pod('a')], ['a=b, so']],
 ])('a trial assumes namespace labels to match a binding: %s', async ([, bindings, objects, notes]) => {
-  expect((await trial([denyPods, ...bindings], objects)).notes).toEqual(
+  expect((await runTrial([denyPods, ...bindings], objects)).notes).toEqual(
     notes.map((each) => expect.stringContaining(each)),
   );
 });
 
 test('a ServiceAccount in the file is only used if it’s in the Pod’s namespace', async () => {
-  const { notes } = await trial(denyPods, [
+  const { notes } = await runTrial(denyPods, [
     pod('a', { serviceAccount: 'app' }, { namespace: 'kube-public' }),
     pod('b', { serviceAccountName: 'app' }),
     object('ConfigMap', 'app', {}, { namespace: 'kube-public' }),
@@ -50,7 +50,7 @@ test('a ServiceAccount in the file is only used if it’s in the Pod’s namespa
 
 test('an assumed PriorityClass or RuntimeClass takes its values from the Pods that use it', async () => {
   const classes = (name: string) => ({ priorityClassName: name, runtimeClassName: name });
-  const { rows, notes } = await trial(policy('object.spec.priority == 7', rule('pods', 'CREATE')), [
+  const { rows, notes } = await runTrial(policy('object.spec.priority == 7', rule('pods', 'CREATE')), [
     pod('a', { ...classes('a'), priority: 5, overhead: { cpu: '1' } }),
     pod('b', { ...classes('b'), priority: 7, overhead: { cpu: '2' } }),
   ]);
@@ -71,7 +71,7 @@ const definition = (group: string, kind: string, plural: string): object =>
   });
 
 test('a CRD later in the file is used, but only for its own kind and group', async () => {
-  const { rows, notes } = await trial(policy('false', rule('mice')), [
+  const { rows, notes } = await runTrial(policy('false', rule('mice')), [
     ...['Mouse a.com/v1', 'Cat a.com/v1', 'Cat b.com/v1'].map((type) => object(type, 'a')),
     definition('b.com', 'Mouse', 'mouses'),
     definition('a.com', 'Dog', 'dogs'),
@@ -91,13 +91,13 @@ test.for<[string, object, string]>([
   ['Widget', rule('*', '*', { scope: 'Cluster', apiGroups: ['example.com'] }), 'widgets Cluster'],
   ['Widget', rule('widget', '*', { scope: 'Cluster', apiGroups: ['other.com'] }), 'widgets Namespaced'],
 ])('for the kind %s and the rule %j, the assumed CRD is: %s', async ([kind, resourceRule, expected]) => {
-  const { cluster } = await trial(policy('true', resourceRule), [object(`${kind} example.com/v1`, 'a')]);
+  const { cluster } = await runTrial(policy('true', resourceRule), [object(`${kind} example.com/v1`, 'a')]);
   const { stdout } = await cluster.kubectl("get crd -o jsonpath='{..spec.names.plural} {..spec.scope}'");
   expect(stdout).toBe(expected);
 });
 
 test('an assumed CRD also serves the version that the policy names', async () => {
-  const { rows, notes } = await trial(policy('false', rule('routes', '*', { apiVersions: ['v1'] })), [
+  const { rows, notes } = await runTrial(policy('false', rule('routes', '*', { apiVersions: ['v1'] })), [
     object('Route a.com/v1beta1', 'a'),
   ]);
   expect(rows).toEqual(['Route a: denied']);
@@ -109,7 +109,7 @@ test.for(['create', 'delete'] as const)('a CRD’s conversion webhook isn’t ca
   const clientConfig = { service: { name: 'hook', namespace: 'default' } };
   const conversion = { strategy: 'Webhook', webhook: { conversionReviewVersions: ['v1'], clientConfig } };
   const versions = [...spec.versions, { ...spec.versions[0], name: 'v2', storage: false }];
-  const { admissions, notes } = await trial(
+  const { admissions, notes } = await runTrial(
     policy('true', rule('cats', '*', { apiVersions: ['v1'] })),
     [{ ...rest, spec: { ...spec, conversion, versions } }, object('Cat a.com/v2', 'a')],
     { request },
@@ -134,14 +134,14 @@ test.for<[string, object[], string]>([
   ['namespaced', [limit(), binding({ paramRef })], 'denied'],
   ['namespaced', [limit(), binding({ paramRef: { ...paramRef, name: 'other' } })], 'not matched'],
 ])('params of a custom kind are %s (%#)', async ([scope, others, result]) => {
-  const { rows, notes, cluster } = await trial([withParams, ...others], [pod('a')]);
+  const { rows, notes, cluster } = await runTrial([withParams, ...others], [pod('a')]);
   expect(rows.at(-1)).toBe(`Pod a: ${result}`);
   expect(notes[0]).toContain(`a ${scope} one`);
   expect(cluster.trace.ofKind('manifest.noted').filter(({ data }) => data.isWarning)).toEqual([]);
 });
 
 const typeWarningsFor = async (testedPolicy: object): Promise<string[]> =>
-  (await trial(testedPolicy, [service('a')])).notes.filter((note) => note.startsWith('Type check'));
+  (await runTrial(testedPolicy, [service('a')])).notes.filter((note) => note.startsWith('Type check'));
 const condition = (text: string) => ({ matchConditions: [{ name: 'c', expression: text }] });
 const both = rule('pods services pods/status', '*', core);
 
@@ -192,7 +192,7 @@ test.for<[string, number, boolean]>([
 );
 
 test('with groups but no user, requests are sent as kubernetes-admin', async () => {
-  const { admissions } = await trial(
+  const { admissions } = await runTrial(
     policy(
       "request.userInfo.username == 'kubernetes-admin' && 'dev' in request.userInfo.groups",
       rule('pods'),
@@ -207,16 +207,16 @@ test('with groups but no user, requests are sent as kubernetes-admin', async () 
 });
 
 test('Pods aren’t scheduled during a trial, and a Deployment stored as setup gets no ReplicaSet', async () => {
-  const created = await trial(policy('true'), [pod('a'), workload('Deployment', 'b')]);
+  const created = await runTrial(policy('true'), [pod('a'), workload('Deployment', 'b')]);
   expect(created.cluster.pod('a')?.spec.nodeName).toBeUndefined();
-  const scaled = await trial(policy('true'), [workload('Deployment', 'b')], { request: 'scale' });
+  const scaled = await runTrial(policy('true'), [workload('Deployment', 'b')], { request: 'scale' });
   expect(
     scaled.cluster.trace.ofKind('etcd.put').filter(({ data }) => data.key.includes('replicasets')),
   ).toEqual([]);
 });
 
 test('objects stored as setup skip disabled admission plugins and PodSecurity', async () => {
-  const { rows } = await trial(
+  const { rows } = await runTrial(
     policy('!has(oldObject.spec.volumes)', rule('pods', 'DELETE')),
     [pod('a', { hostPID: true })],
     {
@@ -230,7 +230,7 @@ test('objects stored as setup skip disabled admission plugins and PodSecurity', 
 
 test('updates build on each other, and a denied one changes nothing', async () => {
   const copy = (size: string) => object('ConfigMap', 'a', { data: { size } });
-  const { rows } = await trial(
+  const { rows } = await runTrial(
     policy('int(object.data.size) == int(oldObject.data.size) + 1'),
     ['1', '2', '9', '3'].map(copy),
     { request: 'update' },
@@ -246,7 +246,7 @@ test('a deletion uses the last copy of an object, and objects with generateName 
     data: { size: '2' },
   };
   const copy = (size: string, metadata = {}) => object('ConfigMap', 'a', { data: { size } }, metadata);
-  const { rows } = await trial(
+  const { rows } = await runTrial(
     policy("oldObject.data.size == '2'"),
     [
       copy('1'),
@@ -263,7 +263,7 @@ test('a deletion uses the last copy of an object, and objects with generateName 
 
 test('if an object already exists, its first copy in the file is also sent as an update', async () => {
   const copy = (size: string) => object('ConfigMap', 'a', { data: { size } });
-  const { rows } = await trial(
+  const { rows } = await runTrial(
     policy('int(object.data.size) == int(oldObject.data.size) + 1'),
     [copy('2'), copy('3')],
     {
@@ -275,7 +275,7 @@ test('if an object already exists, its first copy in the file is also sent as an
 });
 
 test('the second copy of an object removes the fields that it omits', async () => {
-  const { rows } = await trial(policy("request.operation == 'CREATE' || !('old' in object.data)"), [
+  const { rows } = await runTrial(policy("request.operation == 'CREATE' || !('old' in object.data)"), [
     object('ConfigMap', 'a', { data: { old: '1' } }),
     object('ConfigMap', 'a', { data: { new: '1' } }),
   ]);

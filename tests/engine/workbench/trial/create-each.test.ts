@@ -3,7 +3,18 @@
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { binding, cronJob, object, pod, policy, rule, service, template, trial, workload } from './trial.ts';
+import {
+  binding,
+  cronJob,
+  object,
+  pod,
+  policy,
+  rule,
+  runTrial,
+  service,
+  template,
+  workload,
+} from './trial.ts';
 
 const denyAll = policy('false');
 const denyPods = policy('false', rule('pods', 'CREATE'));
@@ -29,7 +40,7 @@ const webhook = (name: string): object =>
 describe('an object’s dependency', () => {
   test('is created with a note if it’s missing, bypassing the policy', async () => {
     const spec = { serviceAccountName: 'backup', priorityClassName: 'business', runtimeClassName: 'gvisor' };
-    const { rows, notes } = await trial(denyAll, [
+    const { rows, notes } = await runTrial(denyAll, [
       pod('a', spec, { namespace: 'shop' }),
       pod('b', {}, { namespace: 'shop' }),
     ]);
@@ -44,7 +55,7 @@ describe('an object’s dependency', () => {
   test('takes its values from an exported Pod, even one later in the file', async () => {
     const classes = { priorityClassName: 'business', runtimeClassName: 'gvisor' };
     const values = { priority: 900, preemptionPolicy: 'Never', overhead: { cpu: '250m' } };
-    const { rows, notes } = await trial(
+    const { rows, notes } = await runTrial(
       policy(
         "object.spec.priority == 900 && object.spec.preemptionPolicy == 'Never' && has(object.spec.overhead)",
         rule('pods', 'CREATE'),
@@ -56,7 +67,7 @@ describe('an object’s dependency', () => {
   });
 
   test('comes from the file if it’s there, and still gets its own verdict as a creation', async () => {
-    const { rows, notes, admissions } = await trial(
+    const { rows, notes, admissions } = await runTrial(
       policy(
         "request.operation == 'CREATE' && (object.kind != 'Pod' || (object.spec.priority == 7 && namespaceObject.metadata.labels.a == 'b'))",
       ),
@@ -81,7 +92,7 @@ describe('an object’s dependency', () => {
       matchLabels: { a: 'b' },
       matchExpressions: [{ key: 'c', operator: 'Exists' }],
     };
-    const { rows, notes } = await trial(
+    const { rows, notes } = await runTrial(
       [denyPods, binding({ matchResources: { namespaceSelector } })],
       [pod('a'), pod('b', {}, { namespace: 'other' })],
     );
@@ -114,13 +125,13 @@ describe('a field that another cluster assigned', () => {
       }),
     ],
   ])('is removed if the API server rejects it: %s', async (field, exported) => {
-    const { rows, notes } = await trial(denyAll, [exported]);
+    const { rows, notes } = await runTrial(denyAll, [exported]);
     expect(rows).toEqual([expect.stringMatching(/ a: denied$/)]);
     expect(notes).toEqual([expect.stringContaining(`because of its ${field}, so we left that out.`)]);
   });
 
   test('is kept if it’s valid in this cluster', async () => {
-    const { rows, notes } = await trial(
+    const { rows, notes } = await runTrial(
       policy(
         "object.spec.clusterIP != '10.96.0.77' || object.spec.ports[0].nodePort != 30080",
         rule('services'),
@@ -133,7 +144,7 @@ describe('a field that another cluster assigned', () => {
 
 describe('an object that exists already', () => {
   test('is replaced if it’s a Pod from kubectl', async () => {
-    const { rows, notes, cluster } = await trial(
+    const { rows, notes, cluster } = await runTrial(
       policy("request.operation == 'CREATE'", rule('pods')),
       [pod('nginx')],
       {
@@ -146,7 +157,7 @@ describe('an object that exists already', () => {
   });
 
   test('is sent as a creation if it’s built in, and as an update if the reader created it', async () => {
-    const { rows, output } = await trial(
+    const { rows, output } = await runTrial(
       allowAll,
       [object('Namespace', 'default'), object('ConfigMap', 'mine', { data: { a: 'c' } }), pod('a'), pod('a')],
       { before: ['create configmap mine --from-literal a=b'] },
@@ -168,7 +179,7 @@ describe('an object that exists already', () => {
 });
 
 test('a webhook configuration among the objects gets a verdict, but its webhook is never called', async () => {
-  const { rows, notes, cluster } = await trial(allowAll, [webhook('chart'), pod('a')]);
+  const { rows, notes, cluster } = await runTrial(allowAll, [webhook('chart'), pod('a')]);
   expect(rows).toEqual(['MutatingWebhookConfiguration chart: allowed', 'Pod a: allowed']);
   expect(notes).toEqual([expect.stringMatching(/doesn't run here.*copy its `rules`/)]);
   expect(cluster.trace.ofKind('hook.called')).toEqual([]);
@@ -186,7 +197,7 @@ test.each([
 ])(
   'an object that never gets to the rule is not tested, and the next one is (%#)',
   async (refused, by, reason) => {
-    const { admissions } = await trial(denyAll, [refused, pod('b')]);
+    const { admissions } = await runTrial(denyAll, [refused, pod('b')]);
     expect(admissions).toMatchObject([
       {
         result: 'not tested',
@@ -221,7 +232,7 @@ describe('a workload’s result includes its Pods', () => {
     [job('a', { suspend: true }), fromTemplate],
   ])('which are sent as their controller’s user (%#)', async (each, note) => {
     const byController = policy("!request.userInfo.username.endsWith('-controller')", rule('pods', 'CREATE'));
-    const { admissions, notes } = await trial(byController, [each]);
+    const { admissions, notes } = await runTrial(byController, [each]);
     expect(admissions).toMatchObject([
       { result: 'not matched', dependent: { kind: 'Pod', result: 'denied' } },
     ]);
@@ -229,7 +240,7 @@ describe('a workload’s result includes its Pods', () => {
   });
 
   test('even if they only get a warning', async () => {
-    const { rows } = await trial(
+    const { rows } = await runTrial(
       [denyPods, binding({ validationActions: ['Warn', 'Audit'] })],
       [workload('Deployment', 'a')],
     );
@@ -239,7 +250,7 @@ describe('a workload’s result includes its Pods', () => {
   test('for each version of its template', async () => {
     const next = { containers: [{ name: 'app', image: 'redis' }] };
     const noRedis = policy("object.spec.containers[0].image != 'redis'", rule('pods', 'CREATE'));
-    const { rows } = await trial(
+    const { rows } = await runTrial(
       noRedis,
       ['Deployment', 'StatefulSet'].flatMap((kind) => [
         workload(kind, kind.toLowerCase()),
@@ -250,7 +261,7 @@ describe('a workload’s result includes its Pods', () => {
   });
 
   test('but not exported Pods that name it as their owner', async () => {
-    const { rows } = await trial(policy("object.metadata.name == 'a-0'", rule('pods', 'CREATE')), [
+    const { rows } = await runTrial(policy("object.metadata.name == 'a-0'", rule('pods', 'CREATE')), [
       pod('a-0', {}, foreignOwner('DaemonSet', 'a')),
       workload('DaemonSet', 'a'),
     ]);
@@ -259,9 +270,13 @@ describe('a workload’s result includes its Pods', () => {
 });
 
 test('after a trial, scheduling resumes, and policies and RBAC apply to everyone again', async () => {
-  const { cluster } = await trial(policy("object.metadata.name == 'a'", rule('pods', 'CREATE')), [pod('a')], {
-    user: 'jane',
-  });
+  const { cluster } = await runTrial(
+    policy("object.metadata.name == 'a'", rule('pods', 'CREATE')),
+    [pod('a')],
+    {
+      user: 'jane',
+    },
+  );
   await cluster.until({ pod: 'a', condition: 'PodScheduled' });
   expect(
     (await cluster.kubectl('run b --image nginx --as one-pod-setup --as-group system:masters')).stderr,
@@ -302,7 +317,7 @@ test('a policy that denies everything denies each object that gets to it', async
     maxLength: 10,
   });
   const property = fc.asyncProperty(files, async (picks) => {
-    const { admissions } = await trial(
+    const { admissions } = await runTrial(
       denyAll,
       picks.map(([[make], name]) => make(name)),
       { before: ['run nginx --image nginx'] },
@@ -313,7 +328,7 @@ test('a policy that denies everything denies each object that gets to it', async
 });
 
 test('a workload has its Pods’ result if an exported Pod has their name, or if its own name is generated', async () => {
-  const { rows } = await trial(
+  const { rows } = await runTrial(
     [denyPods, binding({ validationActions: ['Warn', 'Audit'] })],
     [
       pod('db-0', {}, foreignOwner('StatefulSet', 'db')),
@@ -332,12 +347,12 @@ test.for([
   ['jobs', 'Job'],
   ['jobs pods', 'Pod'],
 ])('a rule that allows %s gives a CronJob the result of its %s', async ([resources = '', kind]) => {
-  const { rows, admissions } = await trial(policy('true', rule(resources)), [cronJob('a')]);
+  const { rows, admissions } = await runTrial(policy('true', rule(resources)), [cronJob('a')]);
   expect([rows, admissions[0]?.dependent?.kind]).toEqual([['CronJob a: allowed'], kind]);
 });
 
 test('a policy in objects.yaml is applied, and gets a note instead of a result', async () => {
-  const { rows, notes } = await trial([], [denyAll, binding(), service('a')]);
+  const { rows, notes } = await runTrial([], [denyAll, binding(), service('a')]);
   expect(rows).toEqual(['Service a: denied']);
   expect(notes).toEqual([expect.stringMatching(/^p in objects.yaml is a policy/)]);
 });

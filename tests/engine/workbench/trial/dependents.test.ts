@@ -4,11 +4,11 @@
  */
 import { describe, expect, test } from 'vitest';
 import { Cluster, type MutatingHook } from '#engine';
-import { binding, cronJob, object, pod, policy, rule, service, trial, workload } from './trial.ts';
+import { binding, cronJob, object, pod, policy, rule, runTrial, service, workload } from './trial.ts';
 
 /** Runs a trial, and returns the results of each object's dependents, such as 'Pod denied'. */
-const dependentResults = async (...args: Parameters<typeof trial>): Promise<string[]> =>
-  (await trial(...args)).admissions.map((each) =>
+const dependentResults = async (...args: Parameters<typeof runTrial>): Promise<string[]> =>
+  (await runTrial(...args)).admissions.map((each) =>
     each.dependents.map(({ kind, result }) => `${kind} ${result}`).join(', '),
   );
 
@@ -26,7 +26,7 @@ describe('a request', () => {
   const ANNOTATION = "'kubectl.kubernetes.io/last-applied-configuration'";
 
   test('has the annotation of kubectl apply, unless a controller sends it', async () => {
-    const { rows } = await trial(
+    const { rows } = await runTrial(
       policy(`!object.metadata.?annotations[${ANNOTATION}].hasValue()`, rule('pods')),
       [pod('a'), workload('Deployment', 'b')],
     );
@@ -39,19 +39,19 @@ describe('a request', () => {
       rule('services', 'UPDATE'),
     );
     const objects = [service('a'), service('b'), service('b', { ports: [{ port: 81 }] })];
-    const { rows } = await trial(same, objects, { request: 'update' });
+    const { rows } = await runTrial(same, objects, { request: 'update' });
     expect(rows).toEqual(['Service a (update): allowed', 'Service b (update): denied']);
   });
 
   test('omits the last-applied annotation if the object is too large', async () => {
     const large = object('ConfigMap', 'a', { data: { text: 'x'.repeat(270_000) } });
-    const { rows, notes } = await trial(policy('true'), [large]);
+    const { rows, notes } = await runTrial(policy('true'), [large]);
     expect([rows, notes]).toEqual([['ConfigMap a: allowed'], [expect.stringContaining('--server-side')]]);
   });
 
   test('for a Namespace has request.namespace set to its name', async () => {
     const reserved = policy("!has(request.namespace) || request.namespace != 'a'", rule('namespaces'));
-    const { rows } = await trial(reserved, [object('Namespace', 'a'), object('Namespace', 'b')]);
+    const { rows } = await runTrial(reserved, [object('Namespace', 'a'), object('Namespace', 'b')]);
     expect(rows).toEqual(['Namespace a: denied', 'Namespace b: allowed']);
   });
 });
@@ -82,7 +82,7 @@ describe('a creation', () => {
       (name: string) => service(name, { selector: { app: name } }),
       (name: string) => object('Namespace', name),
     ].flatMap((make) => ['a', 'b', 'c'].map((name) => make(name)));
-    const { rows } = await trial(notB, objects);
+    const { rows } = await runTrial(notB, objects);
     expect(rows.filter((row) => row.endsWith('denied'))).toEqual([
       'StatefulSet b: denied',
       'Service b: denied',
@@ -105,7 +105,7 @@ describe('a creation', () => {
 
   test('includes the updates that a controller sends', async () => {
     const objects = [workload('Deployment', 'a'), workload('Deployment', 'a', { replicas: 2 })];
-    expect((await trial(denying('replicasets', 'UPDATE'), objects)).rows).toEqual([
+    expect((await runTrial(denying('replicasets', 'UPDATE'), objects)).rows).toEqual([
       'Deployment a: not matched',
       'Deployment a (update): denied',
     ]);
@@ -147,13 +147,13 @@ describe('a deletion', () => {
       "!request.userInfo.username.endsWith('collector')",
       rule(resource, 'DELETE'),
     );
-    const { rows } = await trial(notByCollector, objects, { request: 'delete', user: 'jane' });
+    const { rows } = await runTrial(notByCollector, objects, { request: 'delete', user: 'jane' });
     expect(rows[0]).toContain(`(delete): ${result}`);
   });
 
   test('of a Namespace includes deleting its contents', async () => {
     const objects = [object('Namespace', 'shop'), workload('Deployment', 'a', {}, {}, { namespace: 'shop' })];
-    const { rows } = await trial(denying('pods', 'DELETE'), objects, { request: 'delete' });
+    const { rows } = await runTrial(denying('pods', 'DELETE'), objects, { request: 'delete' });
     expect(rows).toEqual(['Deployment a (delete): denied', 'Namespace shop (delete): denied']);
   });
 });
@@ -163,7 +163,7 @@ describe('a built-in admission check', () => {
 
   test('decides the result if it denies the request', async () => {
     const quota = object('ResourceQuota', 'q', { spec: { hard: { 'limits.memory': '1Gi' } } });
-    const { rows, admissions } = await trial(allowPods, [quota, pod('a'), workload('Deployment', 'b')]);
+    const { rows, admissions } = await runTrial(allowPods, [quota, pod('a'), workload('Deployment', 'b')]);
     expect(rows).toEqual(['ResourceQuota q: not matched', 'Pod a: denied', 'Deployment b: denied']);
     expect(admissions[1]?.verdicts.map(({ by }) => by)).toEqual(['ResourceQuota', 'p']);
   });
@@ -173,19 +173,19 @@ describe('a built-in admission check', () => {
     ['enforce', 'denied'],
   ])('decides the result in PodSecurity’s %s mode', async (mode, result) => {
     const before = [`label namespace default pod-security.kubernetes.io/${mode}=baseline`];
-    const { rows } = await trial(allowPods, [pod('a', { hostPID: true })], { before });
+    const { rows } = await runTrial(allowPods, [pod('a', { hostPID: true })], { before });
     expect(rows).toEqual([`Pod a: ${result}`]);
   });
 
   test('doesn’t change the result with a deprecation warning', async () => {
-    const { admissions } = await trial(allowPods, [object('Endpoints', 'a')]);
+    const { admissions } = await runTrial(allowPods, [object('Endpoints', 'a')]);
     expect(admissions).toMatchObject([{ result: 'not matched', verdicts: [{}, { result: 'warned' }] }]);
   });
 });
 
 test('a webhook configuration in policy.yaml is rejected with advice', async () => {
   const configuration = object('MutatingWebhookConfiguration admissionregistration.k8s.io/v1', 'a');
-  await expect(trial([configuration], [pod('a')])).rejects.toThrow('copy its `rules` and selectors');
+  await expect(runTrial([configuration], [pod('a')])).rejects.toThrow('copy its `rules` and selectors');
 });
 
 test('the kubectl prompt explains why a program’s webhook has no configuration object', async () => {

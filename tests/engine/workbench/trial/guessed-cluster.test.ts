@@ -5,7 +5,7 @@
 import { describe, expect, test } from 'vitest';
 import type { SendOptions, ValidatingHook } from '#engine';
 import { formatValue } from '../../../../src/runtime/host/format-value.ts';
-import { answers, binding, cronJob, object, pod, policy, rule, workload } from './trial.ts';
+import { binding, cronJob, object, pod, policy, rule, trialResults, workload } from './trial.ts';
 
 const pods = rule('pods', 'CREATE');
 
@@ -19,7 +19,7 @@ const resultsWithHook = (
     rules: [{ operations: ['CREATE'], resources: ['pods'] }],
     review,
   };
-  return answers([], objects, { ...options, cluster: { admission: { validating: [hook] } } });
+  return trialResults([], objects, { ...options, cluster: { admission: { validating: [hook] } } });
 };
 
 describe('an unknown default StorageClass or IngressClass', () => {
@@ -36,7 +36,7 @@ describe('an unknown default StorageClass or IngressClass', () => {
   const GUESS = "depends: your cluster's default StorageClass";
 
   test('is flagged for a PersistentVolumeClaim that names no class', async () => {
-    expect(await answers(notFast, objects)).toEqual([GUESS, 'allowed', GUESS]);
+    expect(await trialResults(notFast, objects)).toEqual([GUESS, 'allowed', GUESS]);
   });
 
   test('isn’t flagged once it’s pasted, even at the end of the file', async () => {
@@ -47,7 +47,7 @@ describe('an unknown default StorageClass or IngressClass', () => {
       { provisioner: 'a.test/b' },
       { annotations },
     );
-    expect(await answers(notFast, [...objects, fast])).toEqual([
+    expect(await trialResults(notFast, [...objects, fast])).toEqual([
       'denied',
       'allowed',
       'denied',
@@ -58,9 +58,9 @@ describe('an unknown default StorageClass or IngressClass', () => {
   test('is flagged for an Ingress', async () => {
     const defaultBackend = { service: { name: 'a', port: { number: 80 } } };
     const ingress = object('Ingress networking.k8s.io/v1', 'a', { spec: { defaultBackend } });
-    expect(await answers(policy('has(object.spec.ingressClassName)', rule('ingresses')), [ingress])).toEqual([
-      'denied, unless your cluster has a default IngressClass',
-    ]);
+    expect(
+      await trialResults(policy('has(object.spec.ingressClassName)', rule('ingresses')), [ingress]),
+    ).toEqual(['denied, unless your cluster has a default IngressClass']);
   });
 });
 
@@ -76,15 +76,21 @@ describe('an assumed PriorityClass or RuntimeClass', () => {
       pod('d'),
       object('PriorityClass scheduling.k8s.io/v1', 'pasted', { value: 5 }),
     ];
-    expect(await answers(modest, objects)).toEqual([GUESS, 'allowed', 'allowed', 'allowed', 'not matched']);
+    expect(await trialResults(modest, objects)).toEqual([
+      GUESS,
+      'allowed',
+      'allowed',
+      'allowed',
+      'not matched',
+    ]);
   });
 
   test('is only flagged if the policy reads a field that it fills in', async () => {
     const objects = [pod('a', { runtimeClassName: 'kata', priorityClassName: 'high' })];
-    expect(await answers(policy("object.spec.priorityClassName == 'high'", pods), objects)).toEqual([
+    expect(await trialResults(policy("object.spec.priorityClassName == 'high'", pods), objects)).toEqual([
       'allowed',
     ]);
-    expect(await answers(policy('!has(object.spec.overhead)', pods), objects)).toEqual([
+    expect(await trialResults(policy('!has(object.spec.overhead)', pods), objects)).toEqual([
       'depends: the values of the RuntimeClass kata',
     ]);
   });
@@ -92,7 +98,7 @@ describe('an assumed PriorityClass or RuntimeClass', () => {
   test('is no longer flagged once a later file defines it', async () => {
     const high = object('PriorityClass scheduling.k8s.io/v1', 'high', { value: 0 });
     const [early, late] = [pod('a', { priorityClassName: 'high' }), pod('b', { priorityClassName: 'high' })];
-    expect(await answers([modest, binding(), early], [high, late])).toEqual([
+    expect(await trialResults([modest, binding(), early], [high, late])).toEqual([
       GUESS,
       'not matched',
       'allowed',
@@ -124,7 +130,7 @@ describe('the guessed namespace of an object that has none', () => {
     ["request.namespace in ['ops', 'ci']", 'denied, unless it goes to another namespace'],
     ["request.namespace != 'default'", 'denied, unless it goes to another namespace'],
   ])('%s', async (expression, answer) => {
-    expect(await answers(policy(expression, pods, { variables }), [pod('a')])).toEqual([answer]);
+    expect(await trialResults(policy(expression, pods, { variables }), [pod('a')])).toEqual([answer]);
   });
 
   test.each([
@@ -132,7 +138,7 @@ describe('the guessed namespace of an object that has none', () => {
     ["request.namespace == 'prod'", GUESS],
   ])('is only flagged if the match condition skips the object: %s', async (expression, answer) => {
     const matchConditions = [{ name: 'c', expression }];
-    expect(await answers(policy('false', pods, { matchConditions }), [pod('a')])).toEqual([answer]);
+    expect(await trialResults(policy('false', pods, { matchConditions }), [pod('a')])).toEqual([answer]);
   });
 
   test.each([
@@ -141,13 +147,13 @@ describe('the guessed namespace of an object that has none', () => {
   ])('is only flagged if a selector with %s skips the object', async (operator, answer) => {
     const matchExpressions = [{ key: 'kubernetes.io/metadata.name', operator, values: ['prod'] }];
     const bound = binding({ matchResources: { namespaceSelector: { matchExpressions } } });
-    expect(await answers([policy('false', pods), bound], [pod('a')])).toEqual([answer]);
+    expect(await trialResults([policy('false', pods), bound], [pod('a')])).toEqual([answer]);
   });
 
   test('is flagged for a workload’s Pods, unless the object sets its namespace explicitly', async () => {
     const placed = { namespace: 'default' };
     const objects = [pod('a', {}, placed), cronJob('b'), workload('Deployment', 'c', {}, {}, placed)];
-    expect(await answers(policy("request.namespace != 'prod'", pods), objects)).toEqual([
+    expect(await trialResults(policy("request.namespace != 'prod'", pods), objects)).toEqual([
       'allowed',
       GUESS,
       'allowed',

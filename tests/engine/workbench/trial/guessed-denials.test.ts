@@ -1,6 +1,6 @@
 /** Tests that an admission denial that depends on a guess says so: "denied, unless another user sends it". */
 import { expect, test } from 'vitest';
-import { answers, binding, labeling, object, pod, policy, rule, workload } from './trial.ts';
+import { binding, labelingPolicy, object, pod, policy, rule, trialResults, workload } from './trial.ts';
 
 const pods = rule('pods', 'CREATE');
 const inShop = [pod('a', {}, { namespace: 'shop' })];
@@ -54,21 +54,21 @@ test.for<[string, object[], string]>([
     'a mutation that a selector skipped',
     [
       needsTeam,
-      labeling(undefined, {}, selector('In', 'inject', 'yes')),
+      labelingPolicy(undefined, {}, selector('In', 'inject', 'yes')),
       object('Namespace', 'x', {}, { labels: { inject: 'yes' } }),
     ],
     'denied, unless the namespace has `inject=yes`, and m changes it',
   ],
   [
     'a mutation that a condition skipped',
-    [needsTeam, labeling(undefined, when("request.userInfo.username == 'robot'"))],
+    [needsTeam, labelingPolicy(undefined, when("request.userInfo.username == 'robot'"))],
     'denied, unless another user sends it, and m changes it',
   ],
   [
     'what a mutation read',
     [
       policy("object.metadata.labels.team != 'none'", pods),
-      labeling("namespaceObject.metadata.labels[?'team'].orValue('none')"),
+      labelingPolicy("namespaceObject.metadata.labels[?'team'].orValue('none')"),
     ],
     'denied, unless the namespace has `team`',
   ],
@@ -79,11 +79,11 @@ test.for<[string, object[], string]>([
   ],
   [
     'it for a change, too',
-    [labeling(undefined, {}, selector('DoesNotExist', 'trusted'))],
+    [labelingPolicy(undefined, {}, selector('DoesNotExist', 'trusted'))],
     'changed, unless the namespace has `trusted`',
   ],
 ])('a result’s “unless” clause names %s', async ([, policies, answer]) => {
-  expect((await answers(policies, inShop)).at(-1)).toBe(answer);
+  expect((await trialResults(policies, inShop)).at(-1)).toBe(answer);
 });
 
 test('PodSecurity’s level covers every namespace that doesn’t set its own', async () => {
@@ -95,7 +95,7 @@ test('PodSecurity’s level covers every namespace that doesn’t set its own', 
     workload('Deployment', 'd', {}, {}, { namespace: 'plain' }),
   ];
   const cluster = { admission: { podSecurity: 'restricted' } } as const;
-  expect((await answers(policy('true', pods), objects, { cluster })).slice(2)).toEqual([
+  expect((await trialResults(policy('true', pods), objects, { cluster })).slice(2)).toEqual([
     'denied',
     'allowed',
     'denied, unless the namespace sets its own level',
@@ -114,5 +114,5 @@ test.for<[string, string, object?]>([
   [`${IS_ROBOT} || object.metadata.name == 'b'`, 'denied, unless another user sends it'],
   [`!(${IS_ROBOT}) && object.metadata.name == 'a'`, 'depends: the user'],
 ])('a guess is only mentioned if it can change the result: %s is %s', async ([expression, answer, spec]) => {
-  expect(await answers([policy(expression, pods, spec)], inShop)).toEqual([answer]);
+  expect(await trialResults([policy(expression, pods, spec)], inShop)).toEqual([answer]);
 });

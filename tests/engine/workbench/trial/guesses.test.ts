@@ -4,7 +4,7 @@
  */
 import { describe, expect, test } from 'vitest';
 import type { MutatingHook, SendOptions } from '#engine';
-import { answers, binding, cronJob, object, pod, policy, rule, trial, workload } from './trial.ts';
+import { binding, cronJob, object, pod, policy, rule, runTrial, trialResults, workload } from './trial.ts';
 
 const pods = rule('pods', 'CREATE');
 const inShop = { namespace: 'shop' };
@@ -18,7 +18,7 @@ describe('a namespace’s guessed labels', () => {
 
   test('are flagged if a selector skipped the object or its Pods', async () => {
     const objects = [pod('a'), workload('Deployment', 'b', {}, {}, inShop), cronJob('c', inShop)];
-    expect(await answers(inProd, [...objects, object('Secret', 'd', {}, inShop)])).toEqual([
+    expect(await trialResults(inProd, [...objects, object('Secret', 'd', {}, inShop)])).toEqual([
       'denied, unless the namespace lacks `env=prod`',
       SHOPS_LABELS,
       SHOPS_LABELS,
@@ -30,20 +30,22 @@ describe('a namespace’s guessed labels', () => {
     [{ env: 'prod' }, 'denied'],
     [{}, 'not matched'],
   ])('aren’t flagged if either file has the Namespace: %j', async (labels, result) => {
-    expect((await answers(inProd, [pod('a', {}, inShop), shop(labels)]))[0]).toBe(result);
-    expect((await answers([...inProd, shop(labels)], [pod('a', {}, inShop)])).at(-1)).toBe(result);
+    expect((await trialResults(inProd, [pod('a', {}, inShop), shop(labels)]))[0]).toBe(result);
+    expect((await trialResults([...inProd, shop(labels)], [pod('a', {}, inShop)])).at(-1)).toBe(result);
   });
 
   test('aren’t flagged if the namespace’s name or the object’s labels already exclude the object', async () => {
     const byName = { key: 'kubernetes.io/metadata.name', operator: 'NotIn', values: ['shop'] };
     const selector = { matchLabels: { env: 'prod' }, matchExpressions: [byName] };
     const objects = [pod('a'), pod('b', {}, inShop)];
-    expect((await answers([policy('false', pods), selecting(selector)], objects))[1]).toBe('not matched');
+    expect((await trialResults([policy('false', pods), selecting(selector)], objects))[1]).toBe(
+      'not matched',
+    );
     const matchResources = {
       namespaceSelector: { matchLabels: { a: 'b' } },
       objectSelector: { matchLabels: { c: 'd' } },
     };
-    expect((await answers([policy('false', pods), binding({ matchResources })], objects))[1]).toBe(
+    expect((await trialResults([policy('false', pods), binding({ matchResources })], objects))[1]).toBe(
       'not matched',
     );
   });
@@ -58,7 +60,7 @@ describe('a namespace’s guessed labels', () => {
     ["namespaceObject.metadata.labels['kubernetes.io/metadata.name'] == 'shop'", 'allowed'],
     ["object.metadata.name == 'a' || has(namespaceObject.metadata.labels.env)", 'allowed'],
   ])('are flagged only if a validation read them: %s', async (expression, answer) => {
-    expect(await answers(policy(expression, pods), [pod('a', {}, inShop)])).toEqual([answer]);
+    expect(await trialResults(policy(expression, pods), [pod('a', {}, inShop)])).toEqual([answer]);
   });
 
   test('are flagged for a webhook’s selector', async () => {
@@ -69,7 +71,7 @@ describe('a namespace’s guessed labels', () => {
       review: () => ({ allowed: true }),
     };
     const cluster = { admission: { mutating: [hook] } };
-    expect(await answers([], [pod('a'), pod('b', {}, inShop)], { cluster })).toEqual([
+    expect(await trialResults([], [pod('a'), pod('b', {}, inShop)], { cluster })).toEqual([
       'allowed in default',
       SHOPS_LABELS,
     ]);
@@ -77,7 +79,10 @@ describe('a namespace’s guessed labels', () => {
 
   test('aren’t flagged if another policy denies the object regardless', async () => {
     const other = { ...policy('false', pods), metadata: { name: 'other' } };
-    expect(await answers([...inProd, other], [pod('a'), pod('b', {}, inShop)])).toEqual(['denied', 'denied']);
+    expect(await trialResults([...inProd, other], [pod('a'), pod('b', {}, inShop)])).toEqual([
+      'denied',
+      'denied',
+    ]);
   });
 });
 
@@ -103,7 +108,7 @@ describe('the user', () => {
     ],
     ["authorizer.path('/version').check('get').allowed()", { user: 'jane' }, 'allowed'],
   ])('%s with %j', async (expression, options, answer) => {
-    expect(await answers(policy(expression, pods), [pod('a')], options)).toEqual([answer]);
+    expect(await trialResults(policy(expression, pods), [pod('a')], options)).toEqual([answer]);
   });
 
   test.each([
@@ -115,12 +120,14 @@ describe('the user', () => {
       roleRef: { apiGroup, kind: 'ClusterRole', name },
       subjects: [{ kind: 'User', name: 'jane' }],
     });
-    expect((await answers([policy(mayNot, pods), bound], [pod('a')], { user: 'jane' })).at(-1)).toBe(answer);
+    expect((await trialResults([policy(mayNot, pods), bound], [pod('a')], { user: 'jane' })).at(-1)).toBe(
+      answer,
+    );
   });
 
   test('isn’t flagged as a guess for a controller’s Pods', async () => {
     const notBob = policy("request.userInfo.username != 'bob'", pods);
-    expect(await answers(notBob, [workload('Deployment', 'a'), cronJob('b')])).toEqual([
+    expect(await trialResults(notBob, [workload('Deployment', 'a'), cronJob('b')])).toEqual([
       'allowed',
       'allowed',
     ]);
@@ -134,11 +141,11 @@ describe('the user', () => {
   ])('is flagged if a match condition that reads it isn’t true: %s', async (expression, answer) => {
     const { matchConditions } = Object(withCondition("request.userInfo.username != 'eve'"));
     const conditions = { matchConditions: [...matchConditions, { name: 'd', expression }] };
-    expect(await answers(policy('true', pods, conditions), [pod('a')])).toEqual([answer]);
+    expect(await trialResults(policy('true', pods, conditions), [pod('a')])).toEqual([answer]);
   });
 
   test('gets a note in sendEach’s output if it was guessed', async () => {
-    const { output } = await trial(policy("request.userInfo.username != 'bob'", pods), [pod('a')]);
+    const { output } = await runTrial(policy("request.userInfo.username != 'bob'", pods), [pod('a')]);
     expect(output).toBe('pod/a created\nNote: For p, we had to guess the user. Type a name into User.');
   });
 });
@@ -153,7 +160,7 @@ describe('a status', () => {
     async (request) => {
       const objects = [claim('a', { phase: 'Bound' }), claim('b', { phase: 'Lost' }), claim('c')];
       const keepsBound = policy("oldObject.status.phase != 'Bound'", rule('persistentvolumeclaims'));
-      expect(await answers(keepsBound, objects, { request })).toEqual([
+      expect(await trialResults(keepsBound, objects, { request })).toEqual([
         'denied',
         'allowed',
         "depends: the PersistentVolumeClaim's status",
@@ -165,13 +172,15 @@ describe('a status', () => {
     const widget = object('Widget example.com/v1', 'a', { status: { inUse: true } });
     for (const resources of ['widgets', 'widgets widgets/status'])
       expect(
-        await answers(policy('!oldObject.status.inUse', rule(resources)), [widget], { request: 'delete' }),
+        await trialResults(policy('!oldObject.status.inUse', rule(resources)), [widget], {
+          request: 'delete',
+        }),
       ).toEqual(['denied']);
   });
 
   test('isn’t flagged for a creation, where the API server drops it', async () => {
     const isNew = policy('!has(object.status.phase)', rule('persistentvolumeclaims', 'CREATE'));
-    expect(await answers(isNew, [claim('a', { phase: 'Bound' })])).toEqual(['allowed']);
+    expect(await trialResults(isNew, [claim('a', { phase: 'Bound' })])).toEqual(['allowed']);
   });
 });
 
@@ -180,7 +189,7 @@ describe('an assumed CustomResourceDefinition', () => {
   const widgets = [{ size: 1 }, {}].map((spec, at) => object('Widget example.com/v1', `w${at}`, { spec }));
 
   test('is flagged if the policy reads a missing field, which may have a default', async () => {
-    expect(await answers(small, widgets)).toEqual(['allowed', 'depends: the definition of Widget']);
+    expect(await trialResults(small, widgets)).toEqual(['allowed', 'depends: the definition of Widget']);
   });
 
   test('isn’t flagged if the real one is pasted', async () => {
@@ -194,7 +203,7 @@ describe('an assumed CustomResourceDefinition', () => {
         versions: [{ name: 'v1', served: true, storage: true, schema }],
       },
     });
-    expect((await answers([small, definition], widgets)).slice(-2)).toEqual(['allowed', 'denied']);
+    expect((await trialResults([small, definition], widgets)).slice(-2)).toEqual(['allowed', 'denied']);
   });
 
   test.each([
@@ -203,7 +212,7 @@ describe('an assumed CustomResourceDefinition', () => {
   ])('is flagged only if a field of the params is missing: %j', async (spec, answer) => {
     const paramKind = { apiVersion: 'example.com/v1', kind: 'Limit' };
     const lenient = policy('!params.spec.?strict.orValue(false)', pods, { paramKind });
-    expect(await answers([lenient, object('Limit example.com/v1', 'l', { spec })], [pod('a')])).toEqual([
+    expect(await trialResults([lenient, object('Limit example.com/v1', 'l', { spec })], [pod('a')])).toEqual([
       answer,
     ]);
   });
@@ -219,6 +228,6 @@ test.each([
     const env = Array.from({ length: 250 }, (_, index) => ({ name: `V${index}` }));
     const large = pod('a', { containers: [{ name: 'a', image: 'nginx', env }] }, inShop);
     const readsAll = policy(`object.spec.containers[0].env.all(each, each.name != '') && ${rest}`, pods);
-    expect(await answers(readsAll, [large])).toEqual([answer]);
+    expect(await trialResults(readsAll, [large])).toEqual([answer]);
   },
 );

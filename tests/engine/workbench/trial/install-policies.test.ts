@@ -1,6 +1,6 @@
 /** Tests how policy.yaml is applied, including its non-policy objects and custom kinds that have no CRD. */
 import { describe, expect, test } from 'vitest';
-import { binding, object, pod, policy, rule, trial } from './trial.ts';
+import { binding, object, pod, policy, rule, runTrial } from './trial.ts';
 
 const configMap = (name: string, labels = {}): object =>
   object('ConfigMap', name, { data: { name } }, { labels });
@@ -16,7 +16,7 @@ test.each([
 ])(
   'each object in policy.yaml gets a result, or a note that it’s the params, with %s',
   async (_, bindings) => {
-    const { rows, notes } = await trial(
+    const { rows, notes } = await runTrial(
       [withParams, ...bindings, configMap('one', { a: 'b' }), configMap('two'), object('Namespace', 'shop')],
       [pod('a')],
     );
@@ -28,7 +28,7 @@ test.each([
 test('a v1beta1 policy is read as v1, and a binding’s missing required fields are filled in', async () => {
   const old = { ...withParams, apiVersion: 'admissionregistration.k8s.io/v1beta1' };
   const bare = binding({ validationActions: undefined, paramRef: { name: 'one', namespace: 'default' } });
-  const { rows, notes } = await trial([old, bare, configMap('one')], [pod('a')]);
+  const { rows, notes } = await runTrial([old, bare, configMap('one')], [pod('a')]);
   expect(rows).toEqual(['Pod a: denied']);
   expect(notes.slice(0, 3)).toEqual([
     "This cluster doesn't serve policies in v1beta1, so we read that as v1.",
@@ -51,7 +51,7 @@ test.each([
     "Type check: undefined field 'hostPid' in Pod.",
   ],
 ])('a likely mistake gets a warning (%#)', async (policies, message) => {
-  const { cluster } = await trial(policies, [pod('a')]);
+  const { cluster } = await runTrial(policies, [pod('a')]);
   expect(
     cluster.trace.ofKind('manifest.noted').flatMap(({ data }) => (data.isWarning ? data.message : [])),
   ).toEqual([message]);
@@ -65,15 +65,15 @@ test.each([
   [[], [{ kind: 'Pod' }], 'objects.yaml', /needs an `apiVersion` and a `kind`/],
   [[], [{ apiVersion: 'v1', kind: 'Pod' }], 'objects.yaml', /needs a `metadata.name`/],
 ])('a file that can’t be used is an error (%#)', async (policies, objects, file, message) => {
-  await expect(trial(policies, objects)).rejects.toMatchObject({
+  await expect(runTrial(policies, objects)).rejects.toMatchObject({
     file,
     message: expect.stringMatching(message),
   });
 });
 
 test('a policy in objects.yaml applies to the other objects, or gets a note if there are none', async () => {
-  expect((await trial([], [pod('a'), policy('false')])).rows).toEqual(['Pod a: denied']);
-  expect((await trial([], [policy('false')])).notes.at(-1)).toContain(
+  expect((await runTrial([], [pod('a'), policy('false')])).rows).toEqual(['Pod a: denied']);
+  expect((await runTrial([], [policy('false')])).notes.at(-1)).toContain(
     "paste the policy into step 9's policy.yaml",
   );
 });
@@ -89,7 +89,7 @@ describe('an assumed custom resource', () => {
   ])(
     '%s has the scope and the subresources that the rule names (%#)',
     async (kind, resourceRule, scope, description) => {
-      const { admissions, notes } = await trial(policy('false', resourceRule), [
+      const { admissions, notes } = await runTrial(policy('false', resourceRule), [
         object(`${kind} example.com/v1`, 'a'),
         object(`${kind} example.com/v2`, 'b'),
       ]);
@@ -114,7 +114,7 @@ test('the verdict names a mutating policy whose patch has the wrong type', async
     matchConstraints: { resourceRules: [rule('pods', 'CREATE')] },
     mutations,
   };
-  const { admissions } = await trial(
+  const { admissions } = await runTrial(
     [object('MutatingAdmissionPolicy admissionregistration.k8s.io/v1', 'm', { spec })],
     [pod('a')],
   );

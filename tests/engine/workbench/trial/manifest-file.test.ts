@@ -1,9 +1,9 @@
 /** Tests parsing a file into objects, and finding the line number of a field or a CEL error. */
 import { expect, test } from 'vitest';
-import { celIssuesIn } from '../../../../src/engine/workbench/trial/cel-issues.ts';
+import { parseCelIssues } from '../../../../src/engine/workbench/trial/cel-issues.ts';
 import {
   type Manifest,
-  manifestsIn,
+  parseManifests,
   refuseForeignPolicy,
 } from '../../../../src/engine/workbench/trial/manifest-file.ts';
 
@@ -12,15 +12,15 @@ const POD = `${HEAD}metadata: {name: a}\n`;
 const listOf = (count: number): string =>
   `apiVersion: v1\nkind: List\nitems:\n${'- apiVersion: v1\n  kind: Pod\n  metadata: {name: a}\n'.repeat(count)}`;
 
-test('manifestsIn strips the status and server-assigned metadata', () => {
+test('parseManifests strips the status and server-assigned metadata', () => {
   const text = `${HEAD}metadata: {generateName: a-, uid: x, resourceVersion: "7", labels: {a: b}}\nstatus: {phase: Running}`;
-  expect(manifestsIn('a.yaml', text).map(({ object }) => object)).toEqual([
+  expect(parseManifests('a.yaml', text).map(({ object }) => object)).toEqual([
     { apiVersion: 'v1', kind: 'Pod', metadata: { generateName: 'a-', labels: { a: 'b' } } },
   ]);
 });
 
 test('a file can have exactly 500 objects', () => {
-  expect(manifestsIn('a.yaml', listOf(500))).toHaveLength(500);
+  expect(parseManifests('a.yaml', listOf(500))).toHaveLength(500);
 });
 
 test.for<[string, string, number]>([
@@ -32,7 +32,7 @@ test.for<[string, string, number]>([
   ['needs a `metadata.name`', `${HEAD}metadata: {name: 7}`, 3],
   ['must be strings', `${HEAD}metadata: {name: a, namespace: 7}`, 3],
 ])('a file is refused with “%s” (%#)', ([message, text, line]) => {
-  expect(() => manifestsIn('a.yaml', text)).toThrow(
+  expect(() => parseManifests('a.yaml', text)).toThrow(
     expect.objectContaining({ file: 'a.yaml', line, message: expect.stringContaining(message) }),
   );
 });
@@ -41,13 +41,13 @@ test.for([
   ['Kyverno', 'kind: ClusterPolicy\napiVersion: kyverno.io/v1'],
   ['Gatekeeper', 'kind: ConstraintTemplate\napiVersion: templates.gatekeeper.sh/v1'],
 ])('%s’s policy can be read as an object, and is refused as a policy', ([tool, text]) => {
-  const manifests = manifestsIn('a.yaml', `${text}\nmetadata: {name: a}`);
+  const manifests = parseManifests('a.yaml', `${text}\nmetadata: {name: a}`);
   expect(() => manifests.map(refuseForeignPolicy)).toThrow(
     expect.objectContaining({ line: 2, message: expect.stringContaining(`is for ${tool}`) }),
   );
 });
 
-const [, policy, item] = manifestsIn(
+const [, policy, item] = parseManifests(
   'a.yaml',
   `${POD}---
 ${POD}spec:
@@ -84,7 +84,7 @@ test.for([
   [2, '1:15', 18],
 ])('in expression %i, the position %s is on line %i', ([index, position, line]) => {
   const text = `ERROR: <input>:${position}: Oh no\n | more`;
-  expect(celIssuesIn(text, policy, `spec.validations[${index}].expression`)).toEqual([
+  expect(parseCelIssues(text, policy, `spec.validations[${index}].expression`)).toEqual([
     { line, message: 'Oh no' },
   ]);
 });

@@ -1,12 +1,12 @@
 /** Tests that `sendEach` can send any kind of request (update, delete, exec and so on), as any user. */
 import { describe, expect, test } from 'vitest';
 import type { ValidatingHook } from '#engine';
-import { binding, object, pod, policy, rule, service, template, trial, workload } from './trial.ts';
+import { binding, object, pod, policy, rule, runTrial, service, template, workload } from './trial.ts';
 
 const shop = { labels: { team: 'shop' } };
 
 test('a deletion can be tested even if the policy would deny creating the object', async () => {
-  const { rows, cluster, output } = await trial(
+  const { rows, cluster, output } = await runTrial(
     policy("request.operation == 'DELETE' && oldObject.metadata.?labels.team.orValue('') != 'shop'"),
     [
       object('Namespace', 'a'),
@@ -28,7 +28,7 @@ test('a deletion can be tested even if the policy would deny creating the object
 });
 
 test('the garbage collector deletes a workload’s Pods', async () => {
-  const { admissions } = await trial(
+  const { admissions } = await runTrial(
     policy("!request.userInfo.username.endsWith(':generic-garbage-collector')", rule('pods', 'DELETE')),
     [workload('Deployment', 'a')],
     { request: 'delete' },
@@ -39,7 +39,7 @@ test('the garbage collector deletes a workload’s Pods', async () => {
 });
 
 test('an update sends the object’s second copy, or an unchanged object if there’s only one', async () => {
-  const { rows } = await trial(
+  const { rows } = await runTrial(
     policy(
       "request.operation == 'UPDATE' && object.spec.ports[0].port == oldObject.spec.ports[0].port",
       rule('services'),
@@ -51,7 +51,7 @@ test('an update sends the object’s second copy, or an unchanged object if ther
 });
 
 test('the result of updating a Pod template includes the new Pods', async () => {
-  const { rows } = await trial(
+  const { rows } = await runTrial(
     policy('false', rule('pods', 'CREATE')),
     [
       workload('Deployment', 'a'),
@@ -64,7 +64,7 @@ test('the result of updating a Pod template includes the new Pods', async () => 
 });
 
 test('scaling asks for one more replica', async () => {
-  const { rows, admissions } = await trial(
+  const { rows, admissions } = await runTrial(
     policy('object.spec.replicas <= 3', rule('*/scale', 'UPDATE')),
     [
       workload('Deployment', 'a', { replicas: 2 }),
@@ -90,7 +90,7 @@ test.each([
   ['ephemeralcontainers', "object.spec.ephemeralContainers[0].image == 'busybox'"],
   ['eviction', "object.kind == 'Eviction'"],
 ] as const)('%s goes to each Pod, and to a Pod of each workload', async (request, expression) => {
-  const { admissions } = await trial(
+  const { admissions } = await runTrial(
     policy(`${expression} && request.name != 'b'`, rule(`pods/${request}`)),
     [pod('a', { nodeName: 'node-1' }), pod('b'), workload('Deployment', 'c'), service('d')],
     { request },
@@ -105,7 +105,7 @@ test.each([
 
 describe('a custom user', () => {
   test('needs no permissions, even to create a role, but a policy’s authorizer check uses RBAC', async () => {
-    const { admissions } = await trial(
+    const { admissions } = await runTrial(
       policy(
         "request.userInfo.username == 'jane' && request.userInfo.groups == ['dev', 'ops', 'system:authenticated'] && !authorizer.group('').resource('secrets').check('get').allowed()",
       ),
@@ -122,7 +122,7 @@ describe('a custom user', () => {
   });
 
   test('can be a service account, and a “not matched” verdict has its reason', async () => {
-    const { admissions } = await trial(
+    const { admissions } = await runTrial(
       policy("'system:serviceaccounts:ci' in request.userInfo.groups", rule('pods')),
       [pod('a'), service('b')],
       {
@@ -137,8 +137,8 @@ describe('a custom user', () => {
 });
 
 describe('the trace describes which requests a policy or webhook matches', () => {
-  const ruleOf = async (...args: Parameters<typeof trial>) =>
-    (await trial(...args)).cluster.trace.ofKind('trial.started').at(-1)?.data.rules[0];
+  const ruleOf = async (...args: Parameters<typeof runTrial>) =>
+    (await runTrial(...args)).cluster.trace.ofKind('trial.started').at(-1)?.data.rules[0];
 
   test.each([
     ['pods', 'CREATE', ['create']],
@@ -189,7 +189,7 @@ describe('the trace describes which requests a policy or webhook matches', () =>
 });
 
 test('sendEach rejects an unknown request type, and lists the valid ones', async () => {
-  await expect(trial([], [pod('a')], { request: 'DELETE' as 'delete' })).rejects.toThrow(
+  await expect(runTrial([], [pod('a')], { request: 'DELETE' as 'delete' })).rejects.toThrow(
     "can't send 'DELETE'. Use one of these: create, update, delete,",
   );
 });
@@ -200,14 +200,14 @@ test('an exported Job can be updated, although this cluster generates a differen
     selector: { matchLabels: labels },
     template: { ...template('a', { restartPolicy: 'Never' }), metadata: { labels } },
   };
-  const { rows } = await trial(policy('false'), [object('Job batch/v1', 'a', { spec })], {
+  const { rows } = await runTrial(policy('false'), [object('Job batch/v1', 'a', { spec })], {
     request: 'update',
   });
   expect(rows).toEqual(['Job a (update): denied']);
 });
 
 test('an exported Pod can be updated if it was being deleted or debugged', async () => {
-  const { rows } = await trial(
+  const { rows } = await runTrial(
     policy('false'),
     [
       pod('a', {}, { deletionTimestamp: '2026-01-01T00:00:00Z', deletionGracePeriodSeconds: 30 }),

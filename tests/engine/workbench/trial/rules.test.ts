@@ -6,12 +6,12 @@ import { expect, test } from 'vitest';
 import type { KubeObject } from '../../../../src/engine/api/object.ts';
 import type { ApiStatus } from '../../../../src/engine/api/status.ts';
 import { withoutAssignedField } from '../../../../src/engine/workbench/trial/assigned-fields.ts';
-import { type Rule, summaryOf } from '../../../../src/engine/workbench/trial/rules.ts';
-import { jobOf, podOf, templateOf } from '../../../../src/engine/workbench/trial/workloads.ts';
+import { type AdmissionRule, summarizeRule } from '../../../../src/engine/workbench/trial/rules.ts';
+import { buildJob, buildPod, templateOf } from '../../../../src/engine/workbench/trial/workloads.ts';
 import { object, rule, service, workload } from './trial.ts';
 
 const summaryWith = (match: object, more: object = {}) =>
-  summaryOf({
+  summarizeRule({
     name: 'p',
     isValidating: true,
     match,
@@ -19,7 +19,7 @@ const summaryWith = (match: object, more: object = {}) =>
     conditions: [],
     source: '',
     ...more,
-  } as Rule);
+  } as AdmissionRule);
 const pods = { resourceRules: [rule('pods', 'CREATE')] };
 const labeled = (a: string) => ({ objectSelector: { matchLabels: { a } } });
 
@@ -64,7 +64,7 @@ test.for<[object, object, string]>([
     'CREATE of `*` in version `v1beta1` with the scope `Cluster`',
   ],
   [pods, { conditions: [' a\n'] }, 'CREATE of `pods`, if `a`'],
-])('summaryOf describes the requests that a policy matches (%#)', ([match, more, description]) => {
+])('summarizeRule describes the requests that a policy matches (%#)', ([match, more, description]) => {
   expect(summaryWith(match, more).waitsFor).toBe(description);
 });
 
@@ -88,10 +88,10 @@ const ownedBy = (apiVersion: string, kind: string) => ({
   ],
 });
 
-test('podOf gives a StatefulSet’s Pod its owner, labels and PVCs, which replace same-named volumes', () => {
+test('buildPod gives a StatefulSet’s Pod its owner, labels and PVCs, which replace same-named volumes', () => {
   const volumes = ['data', 'scratch'].map((name) => ({ name, emptyDir: {} }));
   const volumeClaimTemplates = ['data', 'logs'].map((name) => ({ metadata: { name } }));
-  const pod = podOf(
+  const pod = buildPod(
     workload('StatefulSet', 'a', { volumeClaimTemplates }, { volumes }, stored) as KubeObject,
   );
   expect(pod.metadata).toEqual({
@@ -109,12 +109,12 @@ test('podOf gives a StatefulSet’s Pod its owner, labels and PVCs, which replac
     ...['data', 'logs'].map((name) => ({ name, persistentVolumeClaim: { claimName: `${name}-a-0` } })),
     volumes[1],
   ]);
-  expect(podOf(workload('Deployment', 'a') as KubeObject)).not.toHaveProperty('spec.volumes');
+  expect(buildPod(workload('Deployment', 'a') as KubeObject)).not.toHaveProperty('spec.volumes');
 });
 
-test('jobOf builds a Job from a CronJob’s template, and templateOf ignores custom kinds', () => {
+test('buildJob builds a Job from a CronJob’s template, and templateOf ignores custom kinds', () => {
   const jobTemplate = { metadata: { labels: { a: 'b' } }, spec: { parallelism: 2 } };
-  expect(jobOf(object('CronJob batch/v1', 'a', { spec: { jobTemplate } }, stored) as KubeObject)).toEqual(
+  expect(buildJob(object('CronJob batch/v1', 'a', { spec: { jobTemplate } }, stored) as KubeObject)).toEqual(
     object(
       'Job batch/v1',
       'a-2',

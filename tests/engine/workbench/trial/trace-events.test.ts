@@ -1,9 +1,9 @@
 /** Tests the trace events of a trial, which sends each object in a file through the admission policies. */
 import { expect, test } from 'vitest';
-import { binding, object, pod, policy, rule, trial, workload } from './trial.ts';
+import { binding, object, pod, policy, rule, runTrial, workload } from './trial.ts';
 
 test('each result has its namespace and its request, and a Pod from a template is only a dry run', async () => {
-  const { cluster } = await trial(policy('true'), [
+  const { cluster } = await runTrial(policy('true'), [
     pod('a', {}, { namespace: 'shop' }),
     object('ClusterRole rbac.authorization.k8s.io/v1', 'b'),
     workload('Deployment', 'c', { replicas: 0 }),
@@ -26,7 +26,7 @@ test('trial.started says whether each policy is validating, and only uses that p
   });
   const bound = binding({ matchResources: { objectSelector: { matchLabels: { a: 'b' } } } });
   const other = { ...binding({ policyName: 'other' }), metadata: { name: 'other' } };
-  const { cluster } = await trial([mutating, policy('true', rule('pods')), bound, other], [pod('a')]);
+  const { cluster } = await runTrial([mutating, policy('true', rule('pods')), bound, other], [pod('a')]);
   expect(cluster.trace.ofKind('trial.started').at(-1)?.data.rules).toMatchObject([
     { name: 'm', isValidating: false },
     { name: 'p', isValidating: true, waitsFor: expect.stringContaining('a=b') },
@@ -35,7 +35,7 @@ test('trial.started says whether each policy is validating, and only uses that p
 
 test('no namespace labels are assumed if some namespace already matches the selector', async () => {
   const namespaceSelector = { matchLabels: { a: 'b' } };
-  const { rows, notes } = await trial(
+  const { rows, notes } = await runTrial(
     [policy('false', rule('pods')), binding({ matchResources: { namespaceSelector } })],
     [pod('a')],
     { before: ['label namespace kube-public a=b'] },
@@ -44,7 +44,7 @@ test('no namespace labels are assumed if some namespace already matches the sele
 });
 
 test('an object that can’t be sent still shows the request type, which a note explains', async () => {
-  const { rows, notes } = await trial(policy('true'), [object('Ingress extensions/v1beta1', 'a')], {
+  const { rows, notes } = await runTrial(policy('true'), [object('Ingress extensions/v1beta1', 'a')], {
     request: 'scale',
   });
   expect(rows).toEqual(['Ingress a (scale): not tested']);
@@ -52,7 +52,7 @@ test('an object that can’t be sent still shows the request type, which a note 
 });
 
 test('an object from an earlier file is sent as an update, but an assumed one as a creation', async () => {
-  const { cluster } = await trial(
+  const { cluster } = await runTrial(
     [policy('true'), binding(), pod('a', {}, { namespace: 'shop' })],
     [pod('a', {}, { namespace: 'shop' }), object('Namespace', 'shop')],
   );

@@ -74,7 +74,7 @@ export const binding = (spec: object = {}): object =>
     spec: { policyName: 'p', validationActions: ['Deny'], ...spec },
   });
 
-export interface Outcome {
+export interface TrialOutcome {
   readonly cluster: Cluster;
   readonly admissions: readonly Admission[];
   /** One line per object, such as `Deployment shop: denied` for a creation, or `Pod a (delete): allowed`. */
@@ -93,11 +93,11 @@ interface Setup extends SendOptions {
  * Applies the policies to a new cluster, and sends a request for each object. A single policy (not in an
  * array) gets a binding, which avoids the note about a missing one.
  */
-export async function trial(
+export async function runTrial(
   policies: object | readonly object[],
   objects: readonly object[],
   { cluster: clusterOptions, before = [], ...options }: Setup = {},
-): Promise<Outcome> {
+): Promise<TrialOutcome> {
   const { files } = host;
   const policyObjects: readonly object[] = Array.isArray(policies) ? policies : [policies, binding()];
   host.files = { 'policy.yaml': fileOf(...policyObjects), 'objects.yaml': fileOf(...objects) };
@@ -119,8 +119,8 @@ export async function trial(
 }
 
 /** Runs a trial, and returns each object's result with any guess behind it, such as `depends: the user`. */
-export const answers = async (...args: Parameters<typeof trial>): Promise<string[]> =>
-  (await trial(...args)).admissions.map((admission) => {
+export const trialResults = async (...args: Parameters<typeof runTrial>): Promise<string[]> =>
+  (await runTrial(...args)).admissions.map((admission) => {
     const { result, verdicts, filled } = decidingAdmission(admission);
     const [unless = []] = tallyResults(new Map([['', admission]]), []).groups[0]?.cases ?? [];
     const about = verdicts.find((each) => each.about)?.about;
@@ -129,7 +129,7 @@ export const answers = async (...args: Parameters<typeof trial>): Promise<string
   });
 
 /** A mutating policy `m` that sets the label `team` of new Pods to this expression. */
-export const labeling = (value = "'web'", spec: object = {}, constraints: object = {}): object => {
+export const labelingPolicy = (value = "'web'", spec: object = {}, constraints: object = {}): object => {
   const expression = `Object{metadata: Object.metadata{labels: {'team': string(${value})}}}`;
   return object('MutatingAdmissionPolicy admissionregistration.k8s.io/v1', 'm', {
     spec: {

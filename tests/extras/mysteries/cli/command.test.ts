@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { playInThread, startThread } from '../../../../src/extras/mysteries/cli/play.ts';
 import { buildVariant } from '../../../../src/extras/mysteries/core/variant.ts';
-import { example, parsed } from '../core/book-mysteries.ts';
+import { example, parseOrThrow } from '../core/book-mysteries.ts';
 
 const main = join(import.meta.dirname, '../../../../src/cli/main.ts');
 const cwd = mkdtempSync(join(tmpdir(), 'one-pod-mystery-'));
@@ -39,7 +39,7 @@ test('the mystery command reports an error’s line, and strips escape sequences
 
 test('playInThread times out on a slow setup, and names the stage', async () => {
   const variant = buildVariant(
-    parsed(example.replace('--image=nginx', '--image=nginx --replicas=100000')),
+    parseOrThrow(example.replace('--image=nginx', '--image=nginx --replicas=100000')),
     1,
   );
   const thread = startThread();

@@ -5,16 +5,16 @@ import { parseMystery } from '../../../../src/extras/mysteries/core/parse.ts';
 
 const folder = new URL('../../../../content/mysteries/', import.meta.url);
 
-export function parsed(input: Uint8Array | string): Mystery {
+export function parseOrThrow(input: Uint8Array | string): Mystery {
   const result = parseMystery(input);
   if ('problems' in result) throw new Error(JSON.stringify(result.problems));
   if (result.warnings.length > 0) throw new Error(JSON.stringify(result.warnings));
   return result.mystery;
 }
 
-export const ids = readdirSync(folder).map((name) => name.replace(/\.yaml$/, ''));
+export const mysteryIds = readdirSync(folder).map((name) => name.replace(/\.yaml$/, ''));
 
-export const bookMystery = (id: string): Mystery => parsed(readFileSync(new URL(`${id}.yaml`, folder)));
+export const bookMystery = (id: string): Mystery => parseOrThrow(readFileSync(new URL(`${id}.yaml`, folder)));
 
 /** The first example in the instructor's guide. */
 export const example =

@@ -7,7 +7,7 @@ import { runLine, startMystery } from '../../../../src/extras/mysteries/core/run
 import { buildVariant } from '../../../../src/extras/mysteries/core/variant.ts';
 import { link } from '../../../../src/runtime/link/link.ts';
 import type { TypedCommand } from '../../../../src/runtime/replay/typed-commands.ts';
-import { bookMystery, example, parsed } from './book-mysteries.ts';
+import { bookMystery, example, parseOrThrow } from './book-mysteries.ts';
 
 test('checkMystery replays the typed commands, and gets the same Pod names', async () => {
   const variant = buildVariant(bookMystery('not-ready'), 1);
@@ -44,19 +44,19 @@ test('checkMystery accepts a fix made in the prompt’s file editor', async () =
 });
 
 test('startMystery names the setup command that failed', async () => {
-  const variant = buildVariant(parsed(example.replace('run client', 'rum client')), 1);
+  const variant = buildVariant(parseOrThrow(example.replace('run client', 'rum client')), 1);
   await expect(startMystery(variant)).rejects.toThrow(/setup failed:\n\$ kubectl rum client/);
 });
 
 test('editing a static Pod’s manifest without kubeSystem fails with a hint about that option', async () => {
   const setup = ['ssh control-plane sudo sed -i s/a/b/ /etc/kubernetes/manifests/kube-scheduler.yaml'];
-  await expect(startMystery({ ...buildVariant(parsed(example), 1), setup })).rejects.toThrow(
+  await expect(startMystery({ ...buildVariant(parseOrThrow(example), 1), setup })).rejects.toThrow(
     /No such file or directory\nThese files only exist if the mystery has `kubeSystem: true`/,
   );
 });
 
 test('a mystery’s text can’t inject imports into the generated programs', () => {
-  const variant = { ...buildVariant(parsed(example), 1), story: '"\'`); import "node:fs"; //\u2028' };
+  const variant = { ...buildVariant(parseOrThrow(example), 1), story: '"\'`); import "node:fs"; //\u2028' };
   const names = { engine: { values: Object.keys(engine), types: [] } };
   expect(link(buildMysteryProgram(variant), names)).toHaveLength(4);
   expect(link(buildCheckProgram(variant, []), names)).toHaveLength(6);

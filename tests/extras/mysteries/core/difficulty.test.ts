@@ -1,9 +1,9 @@
 /** Checks each mystery's number of commands against the difficulty ratings in docs/mysteries.md. */
 import { expect, test } from 'vitest';
 import { buildVariant, seedsToCover } from '../../../../src/extras/mysteries/core/variant.ts';
-import { bookMystery, ids } from './book-mysteries.ts';
+import { bookMystery, mysteryIds } from './book-mysteries.ts';
 
-test.each(ids)('the number of commands that solve %s fits its difficulty', (id) => {
+test.each(mysteryIds)('the number of commands that solve %s fits its difficulty', (id) => {
   const mystery = bookMystery(id);
   const counts = Array.from({ length: seedsToCover(mystery) }, (_, index) => {
     const { causes } = buildVariant(mystery, index + 1);

@@ -4,7 +4,7 @@ import { evaluateGoals } from '../../../../src/extras/mysteries/core/check.ts';
 import { playtestMystery } from '../../../../src/extras/mysteries/core/playtest.ts';
 import { runLine, startMystery } from '../../../../src/extras/mysteries/core/run.ts';
 import { buildVariant, type MysteryVariant } from '../../../../src/extras/mysteries/core/variant.ts';
-import { bookMystery, parsed } from './book-mysteries.ts';
+import { bookMystery, parseOrThrow } from './book-mysteries.ts';
 
 const FIX = 'kubectl create configmap wanted';
 const exists = { says: 'It exists.', object: 'configmap/wanted' };
@@ -14,7 +14,7 @@ function mystery(fields: object = {}, cause: object = {}): MysteryVariant {
   const causes = [{ explanation: 'It was missing.', fix: [FIX], ...cause }];
   const small = { cluster: { nodes: 1 }, wait: '1s', patience: '1s' };
   return buildVariant(
-    parsed(
+    parseOrThrow(
       JSON.stringify({ format: 1, title: 'a', story: 'a', ...small, goal: [exists], causes, ...fields }),
     ),
     1,

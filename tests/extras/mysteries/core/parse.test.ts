@@ -3,7 +3,7 @@ import { stepTitles } from '../../../../src/explain/step-titles.ts';
 import { mysteryJsonSchema } from '../../../../src/extras/mysteries/core/format.ts';
 import { parseMystery } from '../../../../src/extras/mysteries/core/parse.ts';
 import { buildVariant } from '../../../../src/extras/mysteries/core/variant.ts';
-import { example, parsed } from './book-mysteries.ts';
+import { example, parseOrThrow } from './book-mysteries.ts';
 
 function problemsOf(input: Uint8Array | string): string[] {
   const result = parseMystery(input);
@@ -18,7 +18,7 @@ describe('a mystery file', () => {
     ['UTF-16', utf16],
     ['big-endian UTF-16', Buffer.from(utf16).swap16()],
     ['empty documents', `---\n# Nothing.\n---\n${example}---\n`],
-  ])('parses the same with %s', (_name, input) => expect(parsed(input)).toEqual(parsed(example)));
+  ])('parses the same with %s', (_name, input) => expect(parseOrThrow(input)).toEqual(parseOrThrow(example)));
 
   test.each([
     ['nothing', '# Later.\n', '1: This file is empty.'],
@@ -81,7 +81,7 @@ test.each([
   ['story', 600],
 ])('a %s can have %i characters', (field, maxLength) => {
   const problemsWith = (length: number): string[] =>
-    problemsOf(JSON.stringify({ ...parsed(example), [field]: 'a'.repeat(length) }));
+    problemsOf(JSON.stringify({ ...parseOrThrow(example), [field]: 'a'.repeat(length) }));
   expect(problemsWith(maxLength)).toEqual([]);
   expect(problemsWith(maxLength + 1)).toEqual([expect.stringContaining(`at most ${maxLength} characters`)]);
 });
@@ -89,7 +89,7 @@ test.each([
 test.each(['1.30', '0644', '1e3', '0x1F', 'True', '12345678901234567890'])(
   'the name %s keeps its spelling',
   (value) => {
-    const storyOf = (text: string): string => buildVariant(parsed(text), 1).story;
+    const storyOf = (text: string): string => buildVariant(parseOrThrow(text), 1).story;
     expect(storyOf(example.replace('shop, blog, wiki', value))).toContain(`\`${value}\``);
     expect(storyOf(example.replace('step: 24', `names: { app: ${value} }`))).toContain(`\`${value}\``);
   },
@@ -118,7 +118,7 @@ test('consecutive seeds cover every name and every combination of causes', () =>
   const causes = ['a', 'b', 'c'].flatMap((group) =>
     [1, 2, 3].map((n) => ({ group, explanation: group + n })),
   );
-  const mystery = parsed(JSON.stringify({ ...parsed(example), causes }));
+  const mystery = parseOrThrow(JSON.stringify({ ...parseOrThrow(example), causes }));
   const variants = Array.from({ length: 27 }, (_, index) => buildVariant(mystery, index + 1));
   const picked = variants.map((variant) => variant.causes.map(({ explanation }) => explanation));
   expect(new Set(picked.slice(0, 3).flat()).size).toBe(9);

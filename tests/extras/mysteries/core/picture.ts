@@ -12,7 +12,7 @@ import { type Drawn, draw } from '../../../browser/pictures/close-ups/play.ts';
  * Draws the cause at `index`, or returns undefined if it has no picture. Pass `existingRun` to avoid running
  * the mystery again.
  */
-export async function pictureOf(
+export async function drawCause(
   variant: MysteryVariant,
   index: number,
   existingRun?: Run,

@@ -4,8 +4,8 @@ import { playtestMystery } from '../../../../src/extras/mysteries/core/playtest.
 import { difficulties, topics } from '../../../../src/extras/mysteries/core/topics.ts';
 import { buildVariant, seedsToCover } from '../../../../src/extras/mysteries/core/variant.ts';
 import { fewUnlessSoak, slowUnless } from '../../../soak.ts';
-import { bookMystery, ids } from './book-mysteries.ts';
-import { pictureOf } from './picture.ts';
+import { bookMystery, mysteryIds } from './book-mysteries.ts';
+import { drawCause } from './picture.ts';
 
 const seeds = [1, 2, 3];
 const quickMysteries = ['forbidden', 'no-image', 'stuck-pending'];
@@ -42,7 +42,7 @@ const expectedFaultText: Readonly<Record<string, RegExp>> = {
   'timed-out': /the connection is dropped/,
 };
 
-describe.each(ids)('%s', (id) => {
+describe.each(mysteryIds)('%s', (id) => {
   const mystery = bookMystery(id);
 
   test('has two or three causes, each with hints, a step, a way to find it and a wrong fix, and a cheat', () => {
@@ -68,7 +68,7 @@ describe.each(ids)('%s', (id) => {
 
         const hasPicture = !withoutPicture[id]?.includes(((seed - 1) % seedsToCover(mystery)) + 1);
         for (const index of variant.causes.keys()) {
-          const picture = await pictureOf(variant, index, index === 0 ? untilSymptom : undefined);
+          const picture = await drawCause(variant, index, index === 0 ? untilSymptom : undefined);
           expect(picture !== undefined, `fault ${index + 1} has a picture`).toBe(hasPicture);
           if (!picture) continue;
           expect(picture.html).not.toContain('close-up-empty');
@@ -79,7 +79,7 @@ describe.each(ids)('%s', (id) => {
 });
 
 test('the mysteries cover every topic, every difficulty, and steps 24 to 29', () => {
-  const all = ids.map(bookMystery);
+  const all = mysteryIds.map(bookMystery);
   expect(new Set(all.map(({ title }) => title)).size).toBe(36);
   expect(new Set(all.map(({ topic }) => topic))).toEqual(new Set(topics));
   expect(new Set(all.map(({ difficulty }) => difficulty))).toEqual(new Set(difficulties));

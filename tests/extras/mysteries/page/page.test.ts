@@ -15,7 +15,7 @@ import {
   parseMysteryHash,
   unpackFile,
 } from '../../../../src/extras/mysteries/page/address.ts';
-import { pictureOf } from '../core/picture.ts';
+import { drawCause } from '../core/picture.ts';
 
 describe('a mystery’s URL hash', () => {
   test.each([
@@ -62,7 +62,7 @@ test('kubectl knows every command in the symptom picture', async () => {
 
 async function sceneIn(id: string, seed: number, index = 0) {
   const variant = buildVariant(bookMystery(id), seed);
-  return { app: variant.story.split('`')[1], ...(await pictureOf(variant, index))?.scene };
+  return { app: variant.story.split('`')[1], ...(await drawCause(variant, index))?.scene };
 }
 
 describe('the close-up of the failed step', () => {

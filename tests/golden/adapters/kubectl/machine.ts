@@ -1,7 +1,7 @@
 /** The machine that the recordings were made on: its servers, certificates and caches. */
 import type { ApiResponse } from '../../../../src/engine/api/client/client.ts';
 import type { Machine } from '../../../../src/engine/kubectl/terminal/machine.ts';
-import { referenced } from './recorded-server.ts';
+import { loadSharedResponse } from './recorded-server.ts';
 import type { KubectlCase } from './recording.ts';
 
 const certificate = { issuer: 'ca', names: ['127.0.0.1'] };
@@ -17,7 +17,7 @@ export async function machineOf(recorded: KubectlCase, folder: string): Promise<
     // A cached response's ETag and date are only recorded in the request that revalidates it.
     const revalidation = requests.find((request) => request.path.startsWith(`${path}?`));
     const { 'If-None-Match': etag, 'If-Modified-Since': modified } = revalidation?.headers ?? {};
-    const body = await referenced(folder, `discovery/${path.slice(1).replaceAll('/', '-')}.json`);
+    const body = await loadSharedResponse(folder, `discovery/${path.slice(1).replaceAll('/', '-')}.json`);
     responses.set(path, {
       status: 200,
       headers: { ...(etag && { etag }), ...(modified && { 'last-modified': modified }) },

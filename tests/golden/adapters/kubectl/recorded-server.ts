@@ -11,30 +11,36 @@ import {
 import { requestBody, requestTarget } from '../../../../src/engine/api/client/request-text.ts';
 import { TransportError } from '../../../../src/engine/api/client/transport-error.ts';
 import type { KubeObject, WatchEvent } from '../../../../src/engine/api/object.ts';
-import { builtIn } from '../../../../src/engine/apiserver/discovery/discovery.ts';
-import { Documents } from '../../../../src/engine/apiserver/open-api/documents.ts';
+import { builtInResources } from '../../../../src/engine/apiserver/discovery/discovery.ts';
+import { OpenApiDocuments } from '../../../../src/engine/apiserver/open-api/documents.ts';
 import { toProtobuf } from '../../../../src/engine/apiserver/open-api/version-2-messages.ts';
 import { Channel } from '../../../../src/engine/sim/channel.ts';
 import type { Simulation } from '../../../../src/engine/sim/simulation.ts';
 import { endedStream } from '../ended-stream.ts';
+import { normalizeHeaders, normalizeUrl } from './normalize.ts';
 import type { Chunk, KubectlCase, RecordedRequest } from './recording.ts';
-import { steadyHeaders, steadyTarget } from './steady.ts';
 
 /** A request in the form that gets compared. A protobuf body is encoded as base64. */
-export interface Seen {
+export interface NormalizedRequest {
   readonly line: string;
   readonly headers: readonly string[];
   readonly body: string;
 }
 
-export const seen = ({ method, path, headers, body, bodyBase64 }: RecordedRequest): Seen => ({
-  line: `${method} ${steadyTarget(path)}`,
-  headers: steadyHeaders(headers),
+export const normalizeRequest = ({
+  method,
+  path,
+  headers,
+  body,
+  bodyBase64,
+}: RecordedRequest): NormalizedRequest => ({
+  line: `${method} ${normalizeUrl(path)}`,
+  headers: normalizeHeaders(headers),
   body: body ?? bodyBase64 ?? '',
 });
 
 export class RecordedServer implements Transport {
-  readonly requests: Seen[] = [];
+  readonly requests: NormalizedRequest[] = [];
   readonly #sim: Simulation;
   readonly #folder: string;
   readonly #unusedRequests: RecordedRequest[];
@@ -76,7 +82,7 @@ export class RecordedServer implements Transport {
     responseContentType,
   }: RecordedRequest): Promise<unknown> {
     if (responseBodyBase64) return new Uint8Array(Buffer.from(responseBodyBase64, 'base64'));
-    if (typeof responseBody !== 'string') return referenced(this.#folder, responseBody.ref);
+    if (typeof responseBody !== 'string') return loadSharedResponse(this.#folder, responseBody.ref);
     return responseContentType?.startsWith('text/') ? responseBody : parseIfJson(responseBody);
   }
 
@@ -125,17 +131,17 @@ export class RecordedServer implements Transport {
    */
   #consumeRecorded(request: ApiRequest): RecordedRequest {
     const { method, path, headers, repeatedHeaders, bodyBytes } = request;
-    const line = `${method} ${steadyTarget(requestTarget(request))}`;
+    const line = `${method} ${normalizeUrl(requestTarget(request))}`;
     this.requests.push({
       line,
-      headers: steadyHeaders({ ...headers, ...repeatedHeaders }),
+      headers: normalizeHeaders({ ...headers, ...repeatedHeaders }),
       body: bodyBytes ? Buffer.from(bodyBytes).toString('base64') : (requestBody(request) ?? ''),
     });
     this.#sendDueEvents();
     const alike = this.#unusedRequests.filter(
       (each) => each.method === method && each.path.split('?')[0] === path,
     );
-    const match = alike.find((each) => seen(each).line === line) ?? alike[0];
+    const match = alike.find((each) => normalizeRequest(each).line === line) ?? alike[0];
     if (match) this.#unusedRequests.splice(this.#unusedRequests.indexOf(match), 1);
     return match ?? { n: 0, method, path, headers: {}, status: 599 };
   }
@@ -147,7 +153,7 @@ const documentCache = new Map<string, unknown>();
  * Loads a response body that several recordings share, from `folder` or else from this repository. The real
  * OpenAPI documents are too large to commit, so the engine's are the fallback.
  */
-export async function referenced(folder: string, ref: string): Promise<unknown> {
+export async function loadSharedResponse(folder: string, ref: string): Promise<unknown> {
   const path = [folder, join(import.meta.dirname, '../../recordings/kubectl')]
     .map((root) => join(root, ref))
     .find(existsSync);
@@ -161,7 +167,7 @@ const contentOf = (path: string): unknown =>
   path.endsWith('.pb') ? new Uint8Array(readFileSync(path)) : parseIfJson(readFileSync(path, 'utf8'));
 
 async function buildOpenApiDocument(ref: string): Promise<unknown> {
-  const openApi = new Documents(builtIn());
+  const openApi = new OpenApiDocuments(builtInResources());
   const name = /openapi-v3-(.*)\.json/.exec(ref)?.[1]?.replaceAll('-', '/');
   if (name) return openApi.version3(name);
   return ref.endsWith('.pb') ? toProtobuf(await openApi.version2()) : undefined;

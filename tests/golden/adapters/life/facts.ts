@@ -1,5 +1,5 @@
 /** Turns a timeline into facts that have the same names in every run, such as `pod-1 ready: true`. */
-import type { Entry, RecordedRun, State } from './recording.ts';
+import type { ObjectState, RecordedRun, TimelineEntry } from './recording.ts';
 
 export interface Fact {
   /** What changed, such as `pod-1 ready`. */
@@ -7,7 +7,7 @@ export interface Fact {
   readonly value: string;
   /** The Pod that it's about. */
   readonly pod: string | undefined;
-  readonly entry: Entry;
+  readonly entry: TimelineEntry;
 }
 
 /** Fields whose values are names or addresses. Only whether they're set is compared. */
@@ -17,7 +17,7 @@ const masked = new Set(['owner', 'node', 'ip', 'clusterIP']);
 export function factsOf({ timeline }: RecordedRun): Fact[] {
   const names = assignStableNames(timeline);
   const values = new Map<string, string>();
-  const states = new Map<string, State>();
+  const states = new Map<string, ObjectState>();
   const facts: Fact[] = [];
   for (const entry of timeline) {
     const recordChange = (about: string, field: string, value: unknown): void => {
@@ -29,7 +29,7 @@ export function factsOf({ timeline }: RecordedRun): Fact[] {
       if (entry.at >= 0)
         facts.push({ subject, value: text, pod: about.startsWith('Pod/') ? name : undefined, entry });
     };
-    const visitFields = (key: string, state: State, each: (field: string) => void): void => {
+    const visitFields = (key: string, state: ObjectState, each: (field: string) => void): void => {
       for (const field of Object.keys({ ...states.get(key), ...state })) each(field);
       states.set(key, state);
     };
@@ -58,7 +58,7 @@ export function factsOf({ timeline }: RecordedRun): Fact[] {
  * Gives Pods and ReplicaSets stable names, such as `pod-1`, in order of creation. Pods that existed before
  * the first action are numbered in order of deletion.
  */
-function assignStableNames(timeline: readonly Entry[]): Map<string, string> {
+function assignStableNames(timeline: readonly TimelineEntry[]): Map<string, string> {
   const changes = timeline.filter((entry) => entry.kind === 'object');
   const old = changes.filter(({ at }) => at < 0).map(({ object }) => object);
   const deleted = changes

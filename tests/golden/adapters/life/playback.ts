@@ -3,7 +3,6 @@ import { Cluster } from '#engine';
 import type { KubeObject } from '../../../../src/engine/api/object.ts';
 import { type Operator, perform } from './perform.ts';
 import {
-  type Entry,
   type Observation,
   outcomeOf,
   REQUESTS_PER_SECOND,
@@ -11,6 +10,7 @@ import {
   type Recording,
   SERVICE,
   TIMEOUT_SECONDS,
+  type TimelineEntry,
 } from './recording.ts';
 import { slowTeardown } from './slow-teardown.ts';
 import { stateOf } from './state.ts';
@@ -32,7 +32,7 @@ export async function play({ given, actions, runs }: Recording, seed: number): P
   });
   const recorded = runs[seed % runs.length];
   if (recorded) slowTeardown(cluster, recorded);
-  const noted: Entry[] = [];
+  const noted: TimelineEntry[] = [];
   const requests = { sent: 0, lost: 0 };
   const request = async (address: string, isSingle: boolean): Promise<void> => {
     const at = cluster.now / 1_000;
@@ -85,8 +85,8 @@ export async function play({ given, actions, runs }: Recording, seed: number): P
   return { requests, timeline };
 }
 
-function readObservations({ trace }: Cluster): Entry[] {
-  const entries: Entry[] = [];
+function readObservations({ trace }: Cluster): TimelineEntry[] {
+  const entries: TimelineEntry[] = [];
   const objects = new Map<string, string>();
   const containers = new Map<string, string>();
   const nameOf = (key = ''): string => key.replace(`${NAMESPACE}/`, '');

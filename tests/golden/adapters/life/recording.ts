@@ -29,13 +29,13 @@ export interface Recording extends Scenario {
 
 export interface RecordedRun {
   readonly requests: { readonly sent: number; readonly lost: number };
-  readonly timeline: readonly Entry[];
+  readonly timeline: readonly TimelineEntry[];
 }
 
 /** An observation with its time, in milliseconds since the first of the scenario's `actions`. */
-export type Entry = { readonly id?: string; readonly at: number } & Observation;
+export type TimelineEntry = { readonly id?: string; readonly at: number } & Observation;
 
-export type Outcome = 'answered' | 'refused' | 'timed out' | 'reset';
+export type RequestOutcome = 'answered' | 'refused' | 'timed out' | 'reset';
 
 export type Observation =
   | ObjectChange
@@ -50,7 +50,12 @@ export type Observation =
       readonly pods: readonly string[];
       readonly lines?: string[];
     }
-  | { readonly kind: 'request'; readonly outcome: Outcome; readonly pod?: string; readonly error?: string };
+  | {
+      readonly kind: 'request';
+      readonly outcome: RequestOutcome;
+      readonly pod?: string;
+      readonly error?: string;
+    };
 
 export interface ObjectChange {
   readonly kind: 'object';
@@ -58,15 +63,15 @@ export interface ObjectChange {
   readonly object: string;
   readonly revision: number;
   /** The object's recorded fields, or null if it was deleted. */
-  readonly state: State | null;
+  readonly state: ObjectState | null;
 }
 
-export type State = Readonly<Record<string, string | number | boolean | undefined>>;
+export type ObjectState = Readonly<Record<string, string | number | boolean | undefined>>;
 
 export const isRecording = (content: unknown): content is Recording =>
   (content as Partial<Recording> | null)?.format === 'life';
 
-const outcomes: Readonly<Record<number, Outcome>> = { 0: 'answered', 7: 'refused', 28: 'timed out' };
+const outcomes: Readonly<Record<number, RequestOutcome>> = { 0: 'answered', 7: 'refused', 28: 'timed out' };
 
 /** How a request ended, by curl's exit code. */
-export const outcomeOf = (exitCode: number): Outcome => outcomes[exitCode] ?? 'reset';
+export const outcomeOf = (exitCode: number): RequestOutcome => outcomes[exitCode] ?? 'reset';

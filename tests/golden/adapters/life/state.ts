@@ -4,10 +4,10 @@ import type { Node, Pod, Service } from '../../../../src/engine/api/generated/co
 import type { EndpointSlice } from '../../../../src/engine/api/generated/discovery-v1.ts';
 import type { KubeObject } from '../../../../src/engine/api/object.ts';
 import type { Deployment, ReplicaSet } from '../../../../src/engine/api/types/apps-v1.ts';
-import type { State } from './recording.ts';
+import type { ObjectState } from './recording.ts';
 
 /** Returns the object's tracked fields, or undefined for a kind that isn't recorded. */
-export function stateOf(object: KubeObject): State | undefined {
+export function stateOf(object: KubeObject): ObjectState | undefined {
   switch (object.kind) {
     case 'Pod':
       return podState(object as Pod);
@@ -26,7 +26,7 @@ export function stateOf(object: KubeObject): State | undefined {
   }
 }
 
-function podState({ metadata, spec, status }: Pod): State {
+function podState({ metadata, spec, status }: Pod): ObjectState {
   const condition = (type: string) => status?.conditions?.find((each) => each.type === type);
   const scheduled = condition('PodScheduled');
   return {
@@ -44,7 +44,7 @@ function podState({ metadata, spec, status }: Pod): State {
 }
 
 /** Maps each Pod's name to its endpoint conditions that are true, such as 'ready serving'. */
-function sliceState({ endpoints }: EndpointSlice): State {
+function sliceState({ endpoints }: EndpointSlice): ObjectState {
   const entries = (endpoints ?? []).map(({ targetRef, conditions }): [string, string] => [
     targetRef?.name ?? '',
     (['ready', 'serving', 'terminating'] as const).filter((name) => conditions?.[name]).join(' '),
@@ -52,7 +52,7 @@ function sliceState({ endpoints }: EndpointSlice): State {
   return Object.fromEntries(entries.sort());
 }
 
-function nodeState({ spec, status }: Node): State {
+function nodeState({ spec, status }: Node): ObjectState {
   const taints = (spec?.taints ?? []).map(({ key, effect }) => [`${key}:${effect}`, true]);
   return {
     ready: status?.conditions?.find(({ type }) => type === 'Ready')?.status,

@@ -19,7 +19,7 @@ const components: readonly (readonly [RegExp, string])[] = [
 const processes = /\b(pause|sandbox|container|(containerd[- ])?shim|nginx)\b(?! runtime)/;
 
 /** Performs the action on the cluster. Rejects if the sentence isn't understood, or the action fails. */
-export async function act(cluster: Cluster, action: string, recording: Recording): Promise<void> {
+export async function performAction(cluster: Cluster, action: string, recording: Recording): Promise<void> {
   const sentence = action.toLowerCase();
   // Ignore any explanation in parentheses, or after a colon or semicolon.
   const [clause = ''] = sentence.split(/[(;:]/);

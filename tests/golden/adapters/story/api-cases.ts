@@ -4,7 +4,8 @@
  */
 import type { Comparison } from '../../adapter.ts';
 import { compareLanes } from './lanes.ts';
-import type { Played } from './playback.ts';
+import { normalizeMessage, normalizeObject, normalizePatch, normalizeWaiting } from './normalize.ts';
+import type { Playback } from './playback.ts';
 import {
   type Entry,
   entriesOf,
@@ -15,7 +16,6 @@ import {
   requestsOf,
   writeVerbs,
 } from './recording.ts';
-import { steadyMessage, steadyObject, steadyPatch, steadyWaiting } from './steady.ts';
 
 interface Write {
   readonly at: number;
@@ -59,7 +59,7 @@ const recordedWrites = (recording: Recording): Write[] =>
     }))
     .filter(isCompared);
 
-function engineWrites({ cluster: { trace } }: Played): Write[] {
+function engineWrites({ cluster: { trace } }: Playback): Write[] {
   const audited = trace.ofKind('request.audited');
   const classified = new Map(trace.ofKind('request.classified').map(({ data }) => [data.request, data]));
   const statuses = new Map(
@@ -80,7 +80,7 @@ function engineWrites({ cluster: { trace } }: Played): Write[] {
 }
 
 /** Compares each write's user, verb, resource, status and FlowSchema, with one lane per writing goroutine. */
-export function apiWrites(played: Played): Comparison {
+export function compareApiWrites(played: Playback): Comparison {
   // Separate goroutines write Events, write Nodes, and request tokens (while mounting a volume).
   const inLane = ({ at, ...write }: Write) => ({
     at,
@@ -101,7 +101,7 @@ export function apiWrites(played: Played): Comparison {
  * Compares the overall order of all writes. For a single `kubectl run`, the real order was the same in 58 of
  * 60 runs (`writeOrder` in timings.json).
  */
-export function apiWriteOrder(played: Played): Comparison {
+export function compareApiWriteOrder(played: Playback): Comparison {
   const formatWrite = ({ user, verb, resource }: Write): string => `${user} ${verb} ${resource}`;
   return {
     expected: recordedWrites(played.recording).map(formatWrite),
@@ -118,7 +118,7 @@ interface PodState {
 }
 
 /** Compares every stored version of each Pod, in order. */
-export function podStates({ recording, cluster }: Played): Comparison {
+export function comparePodStates({ recording, cluster }: Playback): Comparison {
   const engineStates: PodState[] = [];
   for (const { at, kind, data } of cluster.trace.ofKind('etcd.put', 'etcd.deleted')) {
     const name = /^\/registry\/pods\/[^/]+\/(.*)$/.exec(data.key)?.[1];
@@ -136,7 +136,7 @@ export function podStates({ recording, cluster }: Played): Comparison {
 }
 
 /** Compares the Pod events on the kubelet's watch, which only sees a Pod once it's bound. */
-export function watchEvents({ recording, cluster }: Played): Comparison {
+export function compareWatchEvents({ recording, cluster }: Playback): Comparison {
   const bound = new Set<string>();
   const expected = recordedStates(recording)
     .filter(({ object }) => (object['spec'] as Json | undefined)?.['nodeName'] !== undefined)
@@ -161,7 +161,11 @@ export function watchEvents({ recording, cluster }: Played): Comparison {
 const podLane = ({ at, name, type, object }: PodState) => {
   // etcd does not store the resourceVersion.
   const metadata = { ...(object['metadata'] as Json), resourceVersion: '' };
-  return { at, lane: name, what: { type, object: steadyObject(steadyWaiting({ ...object, metadata })) } };
+  return {
+    at,
+    lane: name,
+    what: { type, object: normalizeObject(normalizeWaiting({ ...object, metadata })) },
+  };
 };
 
 /**
@@ -185,7 +189,7 @@ export const statusPatchesOf = (recording: Recording): RecordedRequest[] =>
   );
 
 /** Compares the bodies of Pod status patches, with one lane per Pod. */
-export function statusPatches({ recording, cluster }: Played): Comparison {
+export function compareStatusPatches({ recording, cluster }: Playback): Comparison {
   const gone = new Set(
     cluster.trace
       .ofKind('response.received')
@@ -194,7 +198,7 @@ export function statusPatches({ recording, cluster }: Played): Comparison {
   const expected = statusPatchesOf(recording).map(({ at, uri, request }) => ({
     at,
     lane: uri.split('?')[0] ?? '',
-    what: steadyPatch(request),
+    what: normalizePatch(request),
   }));
   const actual = cluster.trace
     .ofKind('request.sent')
@@ -202,7 +206,7 @@ export function statusPatches({ recording, cluster }: Played): Comparison {
       ({ data: { method, path, request } }) =>
         method === 'PATCH' && /\/pods\/[^/]+\/status$/.test(path) && !gone.has(request),
     )
-    .map(({ at, data: { path, body } }) => ({ at: at / 1_000, lane: path, what: steadyPatch(body) }));
+    .map(({ at, data: { path, body } }) => ({ at: at / 1_000, lane: path, what: normalizePatch(body) }));
   return compareLanes(recording, expected, actual, ['request.sent', 'status.generated']);
 }
 
@@ -214,13 +218,13 @@ interface ReportedEvent {
 }
 
 /** Compares the creations and updates of Events, with one lane per reporting component and object. */
-export function events({ recording, cluster }: Played): Comparison {
+export function compareEvents({ recording, cluster }: Playback): Comparison {
   const expected = entriesOf(recording, 'event').map(
     ({ at, source, about, fieldPath, type, reason, message, watch }): ReportedEvent => ({
       at,
       by: String(source),
       about: String(about),
-      what: { fieldPath, type, reason, message: steadyMessage(String(message)), watch },
+      what: { fieldPath, type, reason, message: normalizeMessage(String(message)), watch },
     }),
   );
   const actual = cluster.trace
@@ -237,7 +241,7 @@ export function events({ recording, cluster }: Played): Comparison {
           fieldPath: about['fieldPath'],
           type: event['type'],
           reason: event['reason'],
-          message: steadyMessage(String(event['message'])),
+          message: normalizeMessage(String(event['message'])),
           watch: version === 1 ? 'ADDED' : 'MODIFIED',
         },
       };
@@ -282,7 +286,7 @@ function selectComparedEvents(reported: readonly ReportedEvent[]): ReportedEvent
 }
 
 /** Compares the etcd versions written for Pods and Events, with one lane per key. */
-export function etcdWrites({ recording, cluster }: Played): Comparison {
+export function compareEtcdWrites({ recording, cluster }: Playback): Comparison {
   const write = (at: number, key: string, version: unknown) => ({
     at,
     lane: key.replace(/\.[0-9a-f]{16}$/, ''),

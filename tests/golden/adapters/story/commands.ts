@@ -11,7 +11,7 @@ export const wasInterrupted = ({ exit, argv }: RecordedCommand): boolean =>
  * Runs the command: kubectl on the workstation, and other programs on the node, because the recording machine
  * was both. A program that uses a forwarded port also runs on the workstation.
  */
-export function run(
+export function runRecordedCommand(
   cluster: Cluster,
   command: RecordedCommand,
   recording: Recording,

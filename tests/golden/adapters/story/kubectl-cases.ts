@@ -1,15 +1,15 @@
 /** Compares kubectl's output in a replay with the recording. */
 import type { Comparison } from '../../adapter.ts';
 import { wasInterrupted } from './commands.ts';
-import { compareLanes, type Happened } from './lanes.ts';
-import type { Played } from './playback.ts';
-import { steadyOutput } from './steady-output.ts';
+import { compareLanes, type LaneItem } from './lanes.ts';
+import { normalizeOutput } from './normalize-output.ts';
+import type { Playback } from './playback.ts';
 
 /** Compares each command's stdout, stderr and exit code, ignoring kubectl's log lines. */
-export function commands({ results }: Played): Comparison {
+export function compareCommands({ results }: Playback): Comparison {
   const normalizeResult = (stdout: string, stderr: string, exitCode: number | null) => ({
-    stdout: steadyOutput(stdout),
-    stderr: steadyOutput(stderr.replace(/^[IWE]\d{4} .*\n(?:(?![a-z]|Error|The ).*\n)*/gm, '')),
+    stdout: normalizeOutput(stdout),
+    stderr: normalizeOutput(stderr.replace(/^[IWE]\d{4} .*\n(?:(?![a-z]|Error|The ).*\n)*/gm, '')),
     exitCode,
   });
   return {
@@ -25,11 +25,11 @@ export function commands({ results }: Played): Comparison {
  * Compares the lines of `kubectl get -w`, in order for each object. Skips a line that repeats the previous
  * one, because `comparePodStates` covers changes that no column shows.
  */
-export function watchLines({ recording, watched }: Played): Comparison {
-  const inLanes = (lines: readonly { readonly command: string; readonly line: string }[]): Happened[] => {
+export function compareWatchLines({ recording, watched }: Playback): Comparison {
+  const inLanes = (lines: readonly { readonly command: string; readonly line: string }[]): LaneItem[] => {
     const last = new Map<string, string>();
     return lines.flatMap(({ command, line }) => {
-      const [what = ''] = steadyOutput(line);
+      const [what = ''] = normalizeOutput(line);
       const lane = `${command}: ${line.split(' ')[0]}`;
       if (!what || last.get(lane) === what) return [];
       last.set(lane, what);

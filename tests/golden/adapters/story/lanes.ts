@@ -6,7 +6,7 @@ import type { EventKind } from '../../../../src/engine/trace/events.ts';
 import type { Comparison } from '../../adapter.ts';
 import { endOf, hasRetries, type Recording } from './recording.ts';
 
-export interface Happened {
+export interface LaneItem {
   /** Milliseconds since the first command. */
   readonly at: number;
   readonly lane: string;
@@ -20,8 +20,8 @@ const CUT_OFF_MS = 1_000;
 
 export function compareLanes(
   recording: Recording,
-  expected: readonly Happened[],
-  actual: readonly Happened[],
+  expected: readonly LaneItem[],
+  actual: readonly LaneItem[],
   confirms: readonly EventKind[] = [],
 ): Comparison {
   const deduplicate = hasRetries(recording);
@@ -41,8 +41,8 @@ export function compareLanes(
 }
 
 /** Groups items by lane. `deduplicate` drops repeated items, because the number of retries is random. */
-function groupByLane(items: readonly Happened[], deduplicate: boolean): Record<string, Happened[]> {
-  const lanes: Record<string, Happened[]> = {};
+function groupByLane(items: readonly LaneItem[], deduplicate: boolean): Record<string, LaneItem[]> {
+  const lanes: Record<string, LaneItem[]> = {};
   const seen = new Set<string>();
   for (const item of items) {
     const text = `${item.lane} ${JSON.stringify(sortedKeys(item.what))}`;
@@ -53,7 +53,7 @@ function groupByLane(items: readonly Happened[], deduplicate: boolean): Record<s
   return lanes;
 }
 
-const withoutTimes = (lanes: Readonly<Record<string, readonly Happened[]>>): unknown =>
+const withoutTimes = (lanes: Readonly<Record<string, readonly LaneItem[]>>): unknown =>
   Object.fromEntries(Object.entries(lanes).map(([lane, items]) => [lane, items.map(({ what }) => what)]));
 
 function sortedKeys(value: unknown): unknown {

@@ -3,10 +3,10 @@
  * Items are grouped into lanes (see lanes.ts), and their order is only compared within a lane.
  */
 import type { Comparison } from '../../adapter.ts';
-import { compareLanes, type Happened } from './lanes.ts';
-import type { Played } from './playback.ts';
+import { compareLanes, type LaneItem } from './lanes.ts';
+import { normalizeNetwork } from './normalize.ts';
+import type { Playback } from './playback.ts';
 import { entriesOf, type Json, type Recording } from './recording.ts';
-import { steadyNetwork } from './steady.ts';
 
 /** The CRI methods to ignore, because polling and garbage collection call them at varying times. */
 const ignoredMethods =
@@ -20,7 +20,7 @@ interface CriCall {
 }
 
 /** Returns the CRI calls as `[recorded, actual]`. */
-function callsOf({ recording, cluster: { trace } }: Played): [CriCall[], CriCall[]] {
+function callsOf({ recording, cluster: { trace } }: Playback): [CriCall[], CriCall[]] {
   const answers = new Map(trace.ofKind('cri.answered').map(({ cause, data }) => [cause, data.response]));
   // Skip calls to a stopped containerd. It has no socket, so the recorder never saw them.
   const refused = new Set(
@@ -44,7 +44,7 @@ function callsOf({ recording, cluster: { trace } }: Played): [CriCall[], CriCall
  * Maps container IDs to stable names, as `[recorded, actual]`. For example, `web 0` is a Pod's first sandbox,
  * and `web 0 nginx 1` is a restarted container in it.
  */
-function containerNames(played: Played): [Map<unknown, string>, Map<unknown, string>] {
+function containerNames(played: Playback): [Map<unknown, string>, Map<unknown, string>] {
   const namesIn = (calls: readonly CriCall[]): Map<unknown, string> => {
     const names = new Map<unknown, string>();
     for (const { request, response } of calls) {
@@ -60,12 +60,12 @@ function containerNames(played: Played): [Map<unknown, string>, Map<unknown, str
 }
 
 /** Compares CRI calls, with one lane per Pod. Containers stop in parallel, so each stop has its own lane. */
-export function criCalls(played: Played): Comparison {
+export function compareCriCalls(played: Playback): Comparison {
   const [expected, actual] = callsOf(played);
   return compareLanes(played.recording, criLanes(expected), criLanes(actual), ['cri.called', 'cri.answered']);
 }
 
-function criLanes(calls: readonly CriCall[]): Happened[] {
+function criLanes(calls: readonly CriCall[]): LaneItem[] {
   const owners = new Map<string, { pod: string; container: string }>();
   // Only keep each sandbox's first stop, because garbage collection stops it again before removing it.
   const stopped = new Set<unknown>();
@@ -104,7 +104,7 @@ interface CniCall {
 }
 
 /** Compares the calls to CNI plugins, with their input and output. Each sandbox interface has a lane. */
-export function cniCalls({ recording, cluster }: Played): Comparison {
+export function compareCniCalls({ recording, cluster }: Playback): Comparison {
   const answers = cluster.trace.ofKind('cni.answered');
   const actual = cluster.trace.ofKind('cni.called').map(({ id, at, data }) => ({
     ...data,
@@ -119,7 +119,7 @@ export function cniCalls({ recording, cluster }: Played): Comparison {
   );
 }
 
-function cniLanes(calls: readonly CniCall[]): Happened[] {
+function cniLanes(calls: readonly CniCall[]): LaneItem[] {
   const sandboxes = numbered(calls.map(({ env }) => env['CNI_CONTAINERID'] ?? ''));
   const gone = new Set<string>();
   // Only keep the first DEL, because garbage collection tears a sandbox's network down again.
@@ -133,8 +133,8 @@ function cniLanes(calls: readonly CniCall[]): Happened[] {
     what: {
       plugin,
       command,
-      stdin: steadyNetwork(stdin),
-      ...(command === 'ADD' && { stdout: steadyNetwork(stdout) }),
+      stdin: normalizeNetwork(stdin),
+      ...(command === 'ADD' && { stdout: normalizeNetwork(stdout) }),
     },
   }));
 }
@@ -146,10 +146,10 @@ interface RuncCall {
 }
 
 /** Compares the operation, flags and signal of each call to runc, with one lane per container. */
-export function runcCalls(played: Played): Comparison {
+export function compareRuncCalls(played: Playback): Comparison {
   const { recording, cluster } = played;
   const [recordedNames, names] = containerNames(played);
-  const inLanes = (calls: readonly RuncCall[], containers: ReadonlyMap<unknown, string>): Happened[] => {
+  const inLanes = (calls: readonly RuncCall[], containers: ReadonlyMap<unknown, string>): LaneItem[] => {
     return calls.map(({ at, operation, argv }) => ({
       at,
       lane: `container ${containers.get(containerOf({ argv }))}`,
@@ -174,7 +174,7 @@ const containerOf = ({ argv }: Pick<RuncCall, 'argv'>): string =>
   argv.find((word) => /^[0-9a-f]{64}$/.test(word)) ?? '';
 
 /** Compares the container starts and exits that the kubelet's PLEG (Pod Lifecycle Event Generator) saw. */
-export function plegEvents(played: Played): Comparison {
+export function comparePlegEvents(played: Playback): Comparison {
   const { recording, cluster } = played;
   const [recordedNames, names] = containerNames(played);
   const expected = entriesOf(recording, 'kubelet-log').flatMap(({ at, message, fields }) => {
@@ -199,7 +199,7 @@ const numbered = (ids: readonly string[]): Map<string, number> =>
   new Map([...new Set(ids)].map((id, index) => [id, index + 1]));
 
 /** Compares the Pod updates that the kubelet's sync loop gets from the API server, with one lane per Pod. */
-export function kubeletUpdates({ recording, cluster }: Played): Comparison {
+export function compareKubeletUpdates({ recording, cluster }: Playback): Comparison {
   const recordedPods = new Set(recording.pods.map(({ namespace, name }) => `${namespace}/${name}`));
   const expected = entriesOf(recording, 'kubelet-log').flatMap(({ at, message, fields }) => {
     const operation = /^SyncLoop (ADD|UPDATE|RECONCILE|DELETE|REMOVE)$/.exec(String(message))?.[1];
@@ -216,8 +216,8 @@ export function kubeletUpdates({ recording, cluster }: Played): Comparison {
 }
 
 /** Compares containerd's requests to the registry. Digests are masked, because the engine's differ. */
-export function registryRequests({ recording, cluster }: Played): Comparison {
-  const request = (at: number, method: unknown, uri: string): Happened => ({
+export function compareRegistryRequests({ recording, cluster }: Playback): Comparison {
+  const request = (at: number, method: unknown, uri: string): LaneItem => ({
     at,
     lane: 'registry',
     what: `${method} ${uri.replace(/sha256:[0-9a-f]{64}/, '(digest)')}`,

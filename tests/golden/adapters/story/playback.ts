@@ -4,8 +4,8 @@ import type { NodeOptions } from '../../../../src/engine/cluster/node-options.ts
 import { PAUSE_IMAGE } from '../../../../src/engine/containerd/containerd.ts';
 import type { CommandResult } from '../../../../src/engine/kubectl/terminal/terminal.ts';
 import { RandomStream } from '../../../../src/engine/sim/random.ts';
-import { act } from './actions.ts';
-import { run } from './commands.ts';
+import { performAction } from './actions.ts';
+import { runRecordedCommand } from './commands.ts';
 import { withEngineNames, withEngineValues } from './engine-names.ts';
 import { delayAuthorizer, slowDown } from './machine.ts';
 import {
@@ -18,7 +18,7 @@ import {
   requestsOf,
 } from './recording.ts';
 
-export interface Played {
+export interface Playback {
   /** The recording, with its times and generated Pod names adjusted to match `cluster`. */
   readonly recording: Recording;
   readonly cluster: Cluster;
@@ -47,7 +47,7 @@ const OVERLAP_MS_MIN = 5;
 export type Speed = 'usual' | 'slow kubectl' | 'recorded';
 
 /** Replays the recording on a new cluster. Rejects if it has an action that the engine can't perform. */
-export async function play(original: Recording, seed = 1, speed: Speed = 'usual'): Promise<Played> {
+export async function play(original: Recording, seed = 1, speed: Speed = 'usual'): Promise<Playback> {
   const recording = shiftTimes(
     original,
     LEAD_MS +
@@ -90,17 +90,17 @@ export async function play(original: Recording, seed = 1, speed: Speed = 'usual'
     return [command, printed] as const;
   });
   const ended = Promise.allSettled(watches);
-  const results: Promise<Played['results'][number]>[] = [];
+  const results: Promise<Playback['results'][number]>[] = [];
   const steps = recording.timeline.filter(({ kind }) => kind === 'command' || kind === 'action');
   try {
     for (const [index, entry] of steps.entries()) {
       await sleepUntil(cluster, entry.at + latenessMs(entry, recording, speed, slowness));
       if (entry.kind === 'action') {
-        await act(cluster, String(entry['action']), withEngineNames(recording, recording, cluster));
+        await performAction(cluster, String(entry['action']), withEngineNames(recording, recording, cluster));
         continue;
       }
       const command = withEngineValues(entry as RecordedCommand, recording, cluster);
-      results.push(run(cluster, command, recording).then((result) => ({ command, result })));
+      results.push(runRecordedCommand(cluster, command, recording).then((result) => ({ command, result })));
       // A command such as `logs -f` ran in another terminal if the next one began before its end.
       const overlap = command.at + (command.ms ?? 0) - (steps[index + 1]?.at ?? Number.POSITIVE_INFINITY);
       if (overlap < OVERLAP_MS_MIN) await results.at(-1);

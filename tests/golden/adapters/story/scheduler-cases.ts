@@ -1,18 +1,18 @@
 /** Compares the scheduler's decisions in a replay with the recorded scheduler's log. */
 import type { Comparison } from '../../adapter.ts';
-import type { Played } from './playback.ts';
+import type { Playback } from './playback.ts';
 import { entriesOf, type Json, type Recording } from './recording.ts';
 
-export function logged(recording: Recording, message: string): { fields: Json }[] {
+export function findSchedulerLogs(recording: Recording, message: string): { fields: Json }[] {
   return entriesOf(recording, 'scheduler-log')
     .filter((entry) => entry['message'] === message)
     .map((entry) => ({ fields: entry['fields'] as Json }));
 }
 
 /** Compares each Pod's node, and the numbers of evaluated and feasible nodes. */
-export function bindings({ recording, cluster }: Played): Comparison {
+export function compareBindings({ recording, cluster }: Playback): Comparison {
   return {
-    expected: logged(recording, 'Successfully bound pod to node').map(({ fields }) => ({
+    expected: findSchedulerLogs(recording, 'Successfully bound pod to node').map(({ fields }) => ({
       node: fields['node'],
       evaluated: Number(fields['evaluatedNodes']),
       feasible: Number(fields['feasibleNodes']),
@@ -25,11 +25,11 @@ export function bindings({ recording, cluster }: Played): Comparison {
 }
 
 /** Compares each node's weighted and total scores, which the real scheduler logs at -v=10. */
-export function scores({ recording, cluster }: Played): Comparison {
+export function compareScores({ recording, cluster }: Playback): Comparison {
   const expected: Record<string, number> = {};
-  for (const { fields } of logged(recording, 'Plugin scored node for pod'))
+  for (const { fields } of findSchedulerLogs(recording, 'Plugin scored node for pod'))
     expected[`${fields['node']} ${fields['plugin']}`] = Number(fields['score']);
-  for (const { fields } of logged(recording, "Calculated node's final score for pod"))
+  for (const { fields } of findSchedulerLogs(recording, "Calculated node's final score for pod"))
     expected[`${fields['node']} total`] = Number(fields['score']);
   const actual: Record<string, number> = {};
   for (const { node, scores: columns, total } of cluster.scores(recording.pods[0]?.name ?? '').nodes) {

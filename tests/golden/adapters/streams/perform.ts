@@ -1,6 +1,6 @@
 /** Defines the format of recordings/streams, and performs its actions on a real cluster or the engine. */
 
-export type Part = 'kubelet' | 'containerd' | 'network' | 'kube-apiserver';
+export type StoppableComponent = 'kubelet' | 'containerd' | 'network' | 'kube-apiserver';
 
 export interface Action {
   /** The name of the action's result. Without it, the result isn't recorded. */
@@ -14,8 +14,8 @@ export interface Action {
   /** A command line for the node. */
   readonly node?: string;
   readonly sleep?: number;
-  readonly stop?: Part;
-  readonly start?: Part;
+  readonly stop?: StoppableComponent;
+  readonly start?: StoppableComponent;
   /** A pattern for the part of the output that's compared. With `false`, the engine skips the action. */
   readonly compare?: string | false;
 }
@@ -26,7 +26,7 @@ export interface Output {
   readonly exitCode: number;
 }
 
-export interface Result extends Output {
+export interface ActionResult extends Output {
   readonly id: string;
   readonly line: string;
   readonly seconds: number;
@@ -37,7 +37,7 @@ export interface Recording {
   readonly versions: Readonly<Record<string, string>>;
   readonly name: string;
   readonly actions: readonly Action[];
-  readonly timeline: readonly Result[];
+  readonly timeline: readonly ActionResult[];
 }
 
 export interface Operator {
@@ -45,12 +45,12 @@ export interface Operator {
   sleep(seconds: number): Promise<unknown>;
   kubectl(line: string, action: Action): Promise<Output>;
   onNode(line: string): Promise<Output>;
-  set(part: Part, isUp: boolean): Promise<unknown>;
+  set(part: StoppableComponent, isUp: boolean): Promise<unknown>;
 }
 
-export async function perform(actions: readonly Action[], operator: Operator): Promise<Result[]> {
-  const results: Promise<Result>[] = [];
-  const run = async (line: string, action: Action): Promise<Result> => {
+export async function perform(actions: readonly Action[], operator: Operator): Promise<ActionResult[]> {
+  const results: Promise<ActionResult>[] = [];
+  const run = async (line: string, action: Action): Promise<ActionResult> => {
     const began = operator.seconds();
     const { stdout, stderr, exitCode } = await (action.node
       ? operator.onNode(line)

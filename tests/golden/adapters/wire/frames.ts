@@ -5,7 +5,7 @@ import type { Header } from '../../../../src/engine/wire/http2/header-table.ts';
 import type { RecordedConnection, RecordedFrame } from './recording.ts';
 
 /** Reads, in order, the bytes that the client or the server sent on an HTTP/1.1 connection. */
-export class Sent {
+export class SentBytes {
   readonly dir: Side;
   /** Whether the recording has lost the bytes that weren't UTF-8. Each of them is 0xff here. */
   readonly isLossy: boolean;
@@ -55,12 +55,12 @@ export function framesOf(connection: RecordedConnection): readonly RecordedFrame
     body === undefined || (body.includes('\ufffd') && !frame.hex) ? frame : { ...frame, body };
   return (
     connection.http2?.map(readable) ??
-    (['client', 'server'] as const).flatMap((dir) => [...http1Frames(new Sent(connection, dir))])
+    (['client', 'server'] as const).flatMap((dir) => [...http1Frames(new SentBytes(connection, dir))])
   );
 }
 
 /** Converts HTTP/1.1 messages to frames, until the connection upgrades to another protocol. */
-export function* http1Frames(sent: Sent): Generator<RecordedFrame> {
+export function* http1Frames(sent: SentBytes): Generator<RecordedFrame> {
   const { dir } = sent;
   for (let stream = 1; sent.rest.length > 0; stream += 2) {
     const { us } = sent;
@@ -89,7 +89,7 @@ export function* http1Frames(sent: Sent): Generator<RecordedFrame> {
   }
 }
 
-function readHead(sent: Sent): Header[] {
+function readHead(sent: SentBytes): Header[] {
   const [firstLine = '', ...lines] = sent.takeUntil('\r\n\r\n').split('\r\n');
   const [first = '', second = '', ...reason] = firstLine.split(' ');
   const pseudo =

@@ -14,7 +14,7 @@ type Files = Readonly<Record<string, string>>;
 const OBJECT_PATH = /^\/(api|apis\/[^/]+)\/[^/]+(\/namespaces\/[^/]+\/|\/(?!namespaces\/))[^/]+\/[^/]+$/;
 
 /** The values of each `--name=value` or `--name value`. */
-export function valuesOf(argv: readonly string[], ...names: readonly string[]): string[] {
+export function flagValuesOf(argv: readonly string[], ...names: readonly string[]): string[] {
   const words = argv.slice(0, argv.includes('--') ? argv.indexOf('--') : undefined);
   return words.flatMap((word, index) => {
     const [name = '', value = words[index + 1] ?? ''] = word.split(/=(.*)/s);
@@ -23,14 +23,14 @@ export function valuesOf(argv: readonly string[], ...names: readonly string[]): 
 }
 
 /** Returns each input file's text by name. Standard input has the name `-`. */
-export async function inputFiles(
+export async function reconstructInputFiles(
   argv: readonly string[],
   exchanges: readonly RecordedExchange[],
   standIns: StandIns,
 ): Promise<Files> {
   const sent = exchanges.find(({ method }) => method !== 'GET')?.request.body ?? '';
-  const names = argv.includes('logs') ? [] : valuesOf(argv, '-f', '--filename');
-  const [verbatim] = valuesOf(argv, '--raw').length > 0 ? names : valuesOf(argv, '--patch-file');
+  const names = argv.includes('logs') ? [] : flagValuesOf(argv, '-f', '--filename');
+  const [verbatim] = flagValuesOf(argv, '--raw').length > 0 ? names : flagValuesOf(argv, '--patch-file');
   if (verbatim) return { [verbatim]: sent };
   if (names.length === 0) return dataFiles(argv, sent);
   const objects = (await reconstructObjects(exchanges, standIns)).map((object) => JSON.stringify(object));
@@ -47,7 +47,7 @@ export async function inputFiles(
  * Reconstructs the files for `--from-file` and `--from-env-file` from the ConfigMap or Secret that was sent.
  */
 function dataFiles(argv: readonly string[], sent: string): Files {
-  const [sources, variables] = [valuesOf(argv, '--from-file'), valuesOf(argv, '--from-env-file')];
+  const [sources, variables] = [flagValuesOf(argv, '--from-file'), flagValuesOf(argv, '--from-env-file')];
   if (sources.length + variables.length === 0 || !sent.startsWith('k8s\0')) return {};
   const { kind, data = {} } = readObject(Buffer.from(sent)).object as KubeObject & { data?: Files };
   const textOf = (key: string): string =>
@@ -55,7 +55,7 @@ function dataFiles(argv: readonly string[], sent: string): Files {
   const lines = Object.keys(data).map((key) => `${key}=${textOf(key)}\n`);
   const files = sources.map((source) => /^(?:(.*)=)?((?:.*\/)?(.*))$/.exec(source) ?? []);
   const keys = files.map(([, key, , name]) => key ?? name);
-  const literals = valuesOf(argv, '--from-literal').map((literal) => literal.split('=')[0]);
+  const literals = flagValuesOf(argv, '--from-literal').map((literal) => literal.split('=')[0]);
   const inFolder = Object.keys(data).filter((key) => ![...keys, ...literals].includes(key));
   return Object.fromEntries([
     ...variables.map((name, index) => [name, index === 0 ? lines.join('') : '']),

@@ -13,9 +13,9 @@ import { capture } from '../../../../src/engine/wire/capture/capture.ts';
 import { Network } from '../../../../src/engine/wire/dial-tcp-tls.ts';
 import { exchangesOf, type RecordedExchange } from './exchanges.ts';
 import { framesOf } from './frames.ts';
+import { certificateOf, reconstructKubectlInputs, serverNameOf } from './kubectl-inputs.ts';
 import { RecordedServer } from './recorded-server.ts';
 import type { WireRecording } from './recording.ts';
-import { certificateOf, serverNameOf, surroundingsOf } from './surroundings.ts';
 
 /** Extra time before kubectl is interrupted. It covers startup, plus a margin so that kubectl can finish. */
 const START_MICROS = millis(300);
@@ -28,7 +28,7 @@ export async function play(recording: WireRecording): Promise<Wire[]> {
   const apiServer = new RecordedServer(sim, exchanges, recording.argv);
   const network = new Network(sim, trace, apiServer);
   const env = Object.fromEntries((recording.env ?? []).map((pair) => pair.split(/=(.*)/s)));
-  const environment = await surroundingsOf(recording, env, exchanges, apiServer.standIns);
+  const environment = await reconstructKubectlInputs(recording, env, exchanges, apiServer.standIns);
 
   const { host } = new URL(server);
   const machine: Machine = {
@@ -54,7 +54,7 @@ export async function play(recording: WireRecording): Promise<Wire[]> {
         interruptAfter: micros(Math.max(0, closedAt - (exchanges[0]?.request.us ?? 0)) + START_MICROS),
       }),
     });
-    await apiServer.ports?.use(sim);
+    await apiServer.ports?.replayClient(sim);
   };
   // We only simulate kubectl, so for any other client, resend its recorded requests unchanged.
   const runProgram = async () => {

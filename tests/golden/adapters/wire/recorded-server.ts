@@ -44,7 +44,7 @@ export class RecordedServer implements RequestHandler {
     const sim = this.#sim;
     const exchange = this.#consumeRecorded(request);
     if (!exchange || exchange.response.headers['content-type']?.includes('APIGroupDiscoveryList'))
-      return sim.load(() => this.standIns.own(request));
+      return sim.load(() => this.standIns.sendToNewCluster(request));
     const { headers, allHeaders, body, data } = exchange.response;
     const status = Number(headers[':status']);
     if (status === 101 && !request.path.endsWith('/portforward')) return recordedProcess(sim, exchange);
@@ -95,7 +95,7 @@ export class RecordedServer implements RequestHandler {
     for (const { path, request } of this.#unusedExchanges) {
       const { accept = '', 'if-none-match': etag, 'if-modified-since': modified } = request.headers;
       if (!etag && !modified) continue;
-      const { body } = await this.standIns.own({ method: 'GET', path, headers: { accept } });
+      const { body } = await this.standIns.sendToNewCluster({ method: 'GET', path, headers: { accept } });
       const headers = { ...(etag && { etag }), ...(modified && { 'last-modified': modified }) };
       responses.set(path, { status: 200, headers, body });
     }

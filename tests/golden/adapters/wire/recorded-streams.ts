@@ -66,7 +66,7 @@ export class RecordedPorts implements PortForwarder<Listener> {
   }
 
   /** Replays the user's side: connects to the local port at the recorded times, and finally sends Ctrl-C. */
-  async use(sim: Simulation): Promise<void> {
+  async replayClient(sim: Simulation): Promise<void> {
     const { connection, response } = this.#exchange;
     const startedAt = sim.now;
     const until = (us: number) => sim.sleep(micros(Math.max(0, us - response.us - (sim.now - startedAt))));

@@ -25,7 +25,7 @@ export class StandIns {
   }
 
   /** Sends the request to a new simulated cluster, and returns its response. */
-  own(request: ApiRequest): Promise<ApiResponse> {
+  sendToNewCluster(request: ApiRequest): Promise<ApiResponse> {
     return this.#cluster.request({ ...request, managedFields: true });
   }
 
@@ -34,7 +34,10 @@ export class StandIns {
     if (request.path.endsWith('/log')) return '';
     if (name && request.method === 'GET') return this.object(request.path, exchange);
     const accept = request.headers?.accept?.replace(/^[^,]*protobuf,/, '') ?? '';
-    const { status, body } = await this.own({ ...request, headers: { ...request.headers, accept } });
+    const { status, body } = await this.sendToNewCluster({
+      ...request,
+      headers: { ...request.headers, accept },
+    });
     if (name && status >= 400) return this.object(request.path, exchange);
     if (!collection || request.method !== 'GET') return body;
 
@@ -69,7 +72,7 @@ export class StandIns {
       .map((selector) => /involvedObject\.uid=([\da-f-]{36})/.exec(selector)?.[1])
       .find(Boolean);
     const metadata = { name, ...(namespace && { namespace }), uid: uid ?? 'stand-in', resourceVersion: '1' };
-    const simulated = await this.own({ method: 'GET', path: whole });
+    const simulated = await this.sendToNewCluster({ method: 'GET', path: whole });
     if (simulated.status === 200) return { ...(simulated.body as KubeObject), metadata };
     const type = { apiVersion, kind: kind.replace(/List$/, '') };
     const containers = later.flatMap(
@@ -107,7 +110,7 @@ export class StandIns {
   }
 
   async #list(path: string): Promise<KubeList> {
-    return (await this.own({ method: 'GET', path })).body as KubeList;
+    return (await this.sendToNewCluster({ method: 'GET', path })).body as KubeList;
   }
 }
 

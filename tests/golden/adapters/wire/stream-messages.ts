@@ -2,7 +2,7 @@
 import { constants, inflateSync } from 'node:zlib';
 import type { Side } from '../../../../src/engine/wire/capture/fields.ts';
 import { dictionary } from '../../../../src/runtime/bridge/streams/spdy-headers.ts';
-import { http1Frames, Sent } from './frames.ts';
+import { http1Frames, SentBytes } from './frames.ts';
 import type { RecordedConnection } from './recording.ts';
 
 export interface StreamMessage {
@@ -28,17 +28,17 @@ const controls: Record<number, string> = { 8: 'close', 9: 'ping', 10: 'pong' };
 
 /** Whether the recording has lost bytes that are needed to read the frames. */
 export const isLossy = (connection: RecordedConnection): boolean =>
-  (['client', 'server'] as const).some((dir) => new Sent(connection, dir).isLossy);
+  (['client', 'server'] as const).some((dir) => new SentBytes(connection, dir).isLossy);
 
 /**
  * Decodes the messages that were sent after a connection switched protocols, or none if it never did. If the
  * recording has lost bytes, returns only the server's final Status.
  */
 export function streamMessages(connection: RecordedConnection): StreamMessage[] {
-  const sides = (['client', 'server'] as const).map((dir) => new Sent(connection, dir));
+  const sides = (['client', 'server'] as const).map((dir) => new SentBytes(connection, dir));
   const heads = sides.map((sent) => Object.fromEntries([...http1Frames(sent)][0]?.headers ?? []));
   if (heads[1]?.[':status'] !== '101') return [];
-  if (isLossy(connection)) return statusIn(sides[1] as Sent);
+  if (isLossy(connection)) return statusIn(sides[1] as SentBytes);
   const { upgrade, 'sec-websocket-protocol': protocol = '' } = heads[1];
   const lanes = new Map<number, string>();
   return sides.flatMap((sent) => {
@@ -56,17 +56,17 @@ export function streamMessages(connection: RecordedConnection): StreamMessage[] 
   });
 }
 
-function statusIn(sent: Sent): StreamMessage[] {
+function statusIn(sent: SentBytes): StreamMessage[] {
   const status = /{("metadata":{},)?"status":"(Success"|Failure".*[\d}])}/.exec(sent.rest.toString('latin1'));
   sent.take(status?.index ?? 0);
   return status ? [{ dir: sent.dir, us: sent.us, lane: 'error', text: status[0], isData: true }] : [];
 }
 
-function* rawPieces(sent: Sent): Generator<Piece> {
+function* rawPieces(sent: SentBytes): Generator<Piece> {
   while (sent.rest.length > 0) yield { us: sent.us, bytes: sent.take(256) };
 }
 
-function* webSocketFrames(sent: Sent): Generator<Piece & { readonly opcode: number }> {
+function* webSocketFrames(sent: SentBytes): Generator<Piece & { readonly opcode: number }> {
   while (sent.rest.length >= 2) {
     const { us } = sent;
     const [first = 0, second = 0] = sent.take(2);

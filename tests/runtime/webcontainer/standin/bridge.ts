@@ -18,7 +18,13 @@ import { createTerminal, type Terminal } from './terminal.ts';
  * A feature that a test can break in the stand-in (see known-faults.ts and odd-event-loop.ts). With `raw
  * mode`, requests for raw mode are silently ignored.
  */
-export type Lack = 'threads' | 'raw mode' | 'npm' | 'the same trace' | 'the order of tasks' | 'a quick then';
+export type BrokenFeature =
+  | 'threads'
+  | 'raw mode'
+  | 'npm'
+  | 'the same trace'
+  | 'the order of tasks'
+  | 'a quick then';
 
 /** A directory, or a file with its contents, as the client sends them. `b` marks a binary file. */
 type Tree = { d: Record<string, Tree> } | { f: { c?: string; b?: boolean } };
@@ -31,7 +37,7 @@ interface Session {
   nodeOptions: string;
   /** The API server's port. A real WebContainer has private ports, but here all tests share the machine's. */
   port: number;
-  lacks: Lack | undefined;
+  lacks: BrokenFeature | undefined;
   processes: Map<number, RunningProcess>;
 }
 
@@ -50,7 +56,7 @@ export interface Bridge {
   close(): Promise<void>;
 }
 
-export function createBridge(token: string, lacks?: Lack): Bridge {
+export function createBridge(token: string, lacks?: BrokenFeature): Bridge {
   const sessions = new Map<string, Session>();
   /** The open responses that stream internal errors to the containers. */
   const errors = new Set<ServerResponse>();

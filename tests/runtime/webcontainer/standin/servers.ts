@@ -6,7 +6,7 @@ import { createServer, type IncomingMessage, type ServerResponse } from 'node:ht
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
 import { bundleScript } from '../../../../src/build/bundles/build-engine.ts';
-import { type Bridge, createBridge, type Lack } from './bridge.ts';
+import { type Bridge, type BrokenFeature, createBridge } from './bridge.ts';
 
 export interface TestServer {
   origin: string;
@@ -51,7 +51,7 @@ export interface StandInOptions {
   /** The API key that clients must send. By default, no key is needed. */
   readonly key?: string;
   /** The feature to break in the containers. */
-  readonly lacks?: Lack | undefined;
+  readonly lacks?: BrokenFeature | undefined;
 }
 
 export interface StandIn extends TestServer {

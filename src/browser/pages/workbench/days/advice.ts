@@ -5,8 +5,8 @@
 import type { Comparison } from '#engine';
 import { formatDuration, millis } from '../../../../engine/sim/time.ts';
 import type { ComparisonResult } from '../../../../engine/workbench/comparison/result.ts';
-import { caveatsOf } from '../../../../engine/workbench/comparison/summary.ts';
-import { lackOf } from '../../../../engine/workbench/comparison/untested-words.ts';
+import { describeCaveats } from '../../../../engine/workbench/comparison/summary.ts';
+import { describeMissingFields } from '../../../../engine/workbench/comparison/untested-words.ts';
 
 const MISREADS_MAX = 2;
 const UNIFORM_READS_MAX = 2;
@@ -42,12 +42,12 @@ export function buildAdvice(comparison: Comparison, result: ComparisonResult): s
   const mistakes = misread
     .slice(0, MISREADS_MAX)
     .map(({ read, instead }) => `\`${read}\` is always undefined. Read \`${instead}\` instead.`);
-  const advice = [...mistakes, ...caveatsOf(comparison, result, 'metric')];
+  const advice = [...mistakes, ...describeCaveats(comparison, result, 'metric')];
   if (outcome !== 'untested' && untested.length > 0)
     advice.unshift(
       gaps.length > 0
-        ? `Part of your rule couldn’t be tested, because ${lackOf(gaps)}.`
-        : `Your metric couldn’t be counted, because ${lackOf(untested)}.`,
+        ? `Part of your rule couldn’t be tested, because ${describeMissingFields(gaps)}.`
+        : `Your metric couldn’t be counted, because ${describeMissingFields(untested)}.`,
     );
   const timing = outcome === 'failed' ? [] : describeTiming(comparison);
   advice.unshift(...timing);

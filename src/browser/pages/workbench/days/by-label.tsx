@@ -3,7 +3,7 @@
  * reads. Long lists are cut short, and the "All metrics" panel has the rest.
  */
 import type { VNode } from 'preact';
-import { listed } from '../../../../engine/display/listed.ts';
+import { formatList } from '../../../../engine/display/listed.ts';
 import type { Side } from '../../../../engine/workbench/comparison/figures.ts';
 import type { DayFacts } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import type { LabelValue } from '../../../pictures/close-ups/steps/scheduling/day/labels.ts';
@@ -43,5 +43,5 @@ function formatPodCounts({ apps }: LabelValue, side: Side): string {
   const others = present.splice(present.length > APPS_MAX ? APPS_MAX - 1 : APPS_MAX);
   const counts = present.map((each) => `${each[side]}\u00a0${each.app}`);
   if (others.length > 0) counts.push(`${others.reduce((sum, app) => sum + app[side], 0)} of other apps`);
-  return listed(counts) || 'no Pods';
+  return formatList(counts) || 'no Pods';
 }

@@ -4,7 +4,7 @@
  */
 import type { Comparison } from '#engine';
 import { appsInOneZone, type Side } from '../../../../engine/workbench/comparison/figures.ts';
-import { insteadOf, metricOf, valueInWords } from '../../../../engine/workbench/comparison/metrics.ts';
+import { formatMetricValue, insteadOf, metricOf } from '../../../../engine/workbench/comparison/metrics.ts';
 import { type ComparisonResult, isChange } from '../../../../engine/workbench/comparison/result.ts';
 import { shortReason } from '../../../../engine/workbench/comparison/summary.ts';
 import { nameOf } from '../../../../explain/questions/run.ts';
@@ -36,8 +36,8 @@ export function describeDay(
 }
 
 function describeValues(measure: Measure, number: number): string {
-  const before = valueInWords(measure, measure.without[number - 1] ?? 0);
-  const after = valueInWords(measure, measure.with[number - 1] ?? 0);
+  const before = formatMetricValue(measure, measure.without[number - 1] ?? 0);
+  const after = formatMetricValue(measure, measure.with[number - 1] ?? 0);
   return (
     metricOf(measure).lead?.onDay(after, before) ??
     `“${measure.name}” is ${after} ${insteadOf(after, before)}`

@@ -3,7 +3,7 @@
  * default scheduler does.
  */
 import type { ComponentChildren, VNode } from 'preact';
-import { inDays } from '../../../../engine/workbench/comparison/change-words.ts';
+import { formatDays } from '../../../../engine/workbench/comparison/change-words.ts';
 import { formatCount, spellCount } from '../../../base/words/format-count.ts';
 import { BUSY_DAY, VIEW_SEPARATOR } from '../../../pictures/close-ups/close-up.ts';
 import { type DayFacts, encodeDayView } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
@@ -27,7 +27,7 @@ interface Props extends DaysProps {
 export function DaysFinding(props: Props): VNode {
   const { day, report, pick, paste } = props;
   const { headline, lines, caveats, unplaced } = report;
-  const usual = `The default scheduler fits all Pods on ${countDaysAllPodsFit(unplaced.without)} of ${inDays(unplaced.without.length)}.`;
+  const usual = `The default scheduler fits all Pods on ${countDaysAllPodsFit(unplaced.without)} of ${formatDays(unplaced.without.length)}.`;
   if (!report.isEdited && !day.isConfigured && day.outcome === 'unmoved')
     return (
       <Finding headline={usual}>

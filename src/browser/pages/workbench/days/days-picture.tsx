@@ -5,7 +5,7 @@
 
 import type { ComponentChildren, VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import { listed } from '../../../../engine/display/listed.ts';
+import { formatList } from '../../../../engine/display/listed.ts';
 import type { Side } from '../../../../engine/workbench/comparison/figures.ts';
 import { shortName } from '../../../../engine/workbench/comparison/short-name.ts';
 import { unbroken } from '../../../base/dom/unbroken.tsx';
@@ -113,7 +113,7 @@ function Chart({ day, side, clock }: { day: DayFacts; side: Side; clock: Clock }
 
 function Legend({ day }: Pick<Props, 'day'>): VNode {
   const { apps, columns, resource, blocks, outcome, chartLabels } = day;
-  const labels = listed([
+  const labels = formatList([
     ...(columns.some(({ price }) => price) ? ['price per day'] : []),
     ...chartLabels.map((label) => shortName(label, chartLabels)),
   ]);

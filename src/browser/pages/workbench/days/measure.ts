@@ -4,11 +4,19 @@
  */
 import type { Comparison } from '#engine';
 import { type Side, verdictOf } from '../../../../engine/workbench/comparison/figures.ts';
-import { isOwn, type Lead, metricOf } from '../../../../engine/workbench/comparison/metrics.ts';
-import { type ComparisonResult, isChange, type Row } from '../../../../engine/workbench/comparison/result.ts';
-import { changeOf } from '../../../../engine/workbench/comparison/shift.ts';
+import {
+  type HeadlinePhrases,
+  isCustomMetric,
+  metricOf,
+} from '../../../../engine/workbench/comparison/metrics.ts';
+import {
+  type ComparisonResult,
+  isChange,
+  type MetricRow,
+} from '../../../../engine/workbench/comparison/result.ts';
+import { meanChangeOf } from '../../../../engine/workbench/comparison/shift.ts';
 
-export interface Measure extends Row {
+export interface Measure extends MetricRow {
   /**
    * Whether the headline counts the days on which all Pods fit. If so, the strip shows marks instead of bars.
    */
@@ -24,18 +32,19 @@ export function buildUnplacedMetric({ days }: Comparison): Measure {
     days.map(({ [side]: { figures } }) => figures.pending + figures.waiting);
   const sides = { without: on('without'), with: on('with') };
   const verdict = verdictOf(sides.without, sides.with);
-  const row: Row = { figure: 'pending', name: 'Pods without a node', verdict, ...sides };
+  const row: MetricRow = { figure: 'pending', name: 'Pods without a node', verdict, ...sides };
   // Only count days if that shows the change. If one Pod never fits, both sides have 0 days on which all fit.
-  const daysAgree = (countDaysAllPodsFit(row.with) - countDaysAllPodsFit(row.without)) * changeOf(row) < 0;
+  const daysAgree =
+    (countDaysAllPodsFit(row.with) - countDaysAllPodsFit(row.without)) * meanChangeOf(row) < 0;
   return { ...row, countsDays: daysAgree || !isChange(row) };
 }
 
-export const customMetricRows = ({ rows }: ComparisonResult): Row[] =>
-  rows.filter((row) => isOwn(row) && row.verdict !== 'not tested');
+export const customMetricRows = ({ rows }: ComparisonResult): MetricRow[] =>
+  rows.filter((row) => isCustomMetric(row) && row.verdict !== 'not tested');
 
 /** A main metric that changed by more than chance. `lead` has its rank and the phrases that describe it. */
 export interface ChangedMetric extends Measure {
-  readonly lead: Lead;
+  readonly lead: HeadlinePhrases;
 }
 
 /** Returns the main metrics that changed by more than chance, with the most important first. */
@@ -63,7 +72,7 @@ export const missesTheProblem = (unplaced: Measure): boolean =>
   !isChange(unplaced) &&
   unplaced.without.some(Boolean) &&
   countDaysAllPodsFit(unplaced.with) <= countDaysAllPodsFit(unplaced.without) &&
-  Math.round(changeOf(unplaced)) >= 0;
+  Math.round(meanChangeOf(unplaced)) >= 0;
 
 /** Whether all Pods fit on more days, but not on enough of them to rule out chance. */
 export const mayGain = (unplaced: Measure): boolean =>
@@ -74,7 +83,7 @@ export const mayGain = (unplaced: Measure): boolean =>
  * change overall, returns a day on which they're closest.
  */
 export function findBestExampleDay(comparison: Comparison, measure: Measure): number {
-  const direction = Math.sign(changeOf(measure));
+  const direction = Math.sign(meanChangeOf(measure));
   const ranks = measure.with.map((after, day) => {
     const before = measure.without[day] ?? 0;
     if (!isChange(measure)) return after === before ? Number(after > 0) : -Math.abs(after - before);

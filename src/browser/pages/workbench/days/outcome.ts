@@ -3,12 +3,24 @@
  * better and worse.
  */
 import type { Comparison, DayOutcome } from '#engine';
-import { capitalized, inDays } from '../../../../engine/workbench/comparison/change-words.ts';
+import { capitalized, formatDays } from '../../../../engine/workbench/comparison/change-words.ts';
 import { appsInOneZone, meanOf, verdictOf } from '../../../../engine/workbench/comparison/figures.ts';
-import { findingOf, movementOf, preemptionsOf } from '../../../../engine/workbench/comparison/finding.ts';
-import { isOwn, metricOf, valueInWords } from '../../../../engine/workbench/comparison/metrics.ts';
-import { type ComparisonResult, isChange, type Row } from '../../../../engine/workbench/comparison/result.ts';
-import { changeOf } from '../../../../engine/workbench/comparison/shift.ts';
+import {
+  describeFinding,
+  describeMetricChange,
+  describePreemptions,
+} from '../../../../engine/workbench/comparison/finding.ts';
+import {
+  formatMetricValue,
+  isCustomMetric,
+  metricOf,
+} from '../../../../engine/workbench/comparison/metrics.ts';
+import {
+  type ComparisonResult,
+  isChange,
+  type MetricRow,
+} from '../../../../engine/workbench/comparison/result.ts';
+import { meanChangeOf } from '../../../../engine/workbench/comparison/shift.ts';
 import { shortName } from '../../../../engine/workbench/comparison/short-name.ts';
 import { spellCount } from '../../../base/words/format-count.ts';
 import { ruleOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
@@ -45,23 +57,24 @@ export function describeComparison(
 ): DaysOutcome {
   const rule = ruleOf(comparison);
   const headlineOnly = (headline: string): DaysOutcome => ({ headline, lines: [] });
-  if (result.outcome === 'untested') return headlineOnly(findingOf(comparison, result, 'metric'));
+  if (result.outcome === 'untested') return headlineOnly(describeFinding(comparison, result, 'metric'));
   if (result.outcome === 'failed')
     return headlineOnly(`Your plugin failed on day ${comparison.days.length}.`);
   if (result.outcome === 'unmoved')
     return headlineOnly(
-      isOwn(measure) ? describeCustomMetric(measure) : `${capitalized(rule)} didn’t move any Pod.`,
+      isCustomMetric(measure) ? describeCustomMetric(measure) : `${capitalized(rule)} didn’t move any Pod.`,
     );
 
   const changed = changedRows(comparison, result);
   const fit = changed.find(({ figure, countsDays }) => countsDays && figure !== measure.figure);
   const others = changed.filter((row) => row.figure !== measure.figure && row !== fit);
-  const gains = others.filter((row) => changeOf(row) < 0);
-  const isToldByApp = (row: Row) => metricOf(row).isToldByApp && row.hasHarm && !row.without.some(Boolean);
+  const gains = others.filter((row) => meanChangeOf(row) < 0);
+  const isToldByApp = (row: MetricRow) =>
+    metricOf(row).isToldByApp && row.hasHarm && !row.without.some(Boolean);
   const allHarms = describeAppHarms(comparison, result);
   const headlineHarm = isToldByApp(measure) ? allHarms.find(({ kind }) => kind === 'one zone') : undefined;
   const harms = allHarms.filter((harm) => harm !== headlineHarm);
-  const costs = others.filter((row) => changeOf(row) > 0 && !isToldByApp(row));
+  const costs = others.filter((row) => meanChangeOf(row) > 0 && !isToldByApp(row));
   const isGoodSoFar = gains.length > 0 || (fit ?? measure).verdict !== 'worse';
   const remarks = [
     ...customMetricRows(result).flatMap((row) => (row === measure ? [] : describeCustomMetric(row))),
@@ -75,9 +88,9 @@ export function describeComparison(
     const opening = isGoodSoFar && costs.length + index === 0 ? 'But ' : 'Also, ';
     lines.push({ phrases: [opening, { words, isGain: false }, rest], day });
   }
-  const isMentioned = (row: Row): boolean =>
+  const isMentioned = (row: MetricRow): boolean =>
     row === measure ||
-    isOwn(row) ||
+    isCustomMetric(row) ||
     changed.some(
       (each) => each.figure === row.figure || (metricOf(each).isUnplaced && metricOf(row).isUnplaced),
     );
@@ -93,13 +106,13 @@ export function describeComparison(
 /** Adds the table's remaining changes to a summary. A summary that's already long only gets their number. */
 function withOtherChanges(
   lines: readonly OutcomeLine[],
-  rows: readonly Row[],
+  rows: readonly MetricRow[],
   { shift }: ComparisonResult,
 ): readonly OutcomeLine[] {
   const [first, ...rest] = lines;
   if (rows.length === 0) return first ? lines : [{ phrases: ['We found no other clear gain or loss.'] }];
   if (!first || rest.length === 0)
-    return [...lines, { phrases: [rows.map((row) => `${movementOf(row, shift)}.`).join(' ')] }];
+    return [...lines, { phrases: [rows.map((row) => `${describeMetricChange(row, shift)}.`).join(' ')] }];
   // The button for the whole table follows the first line.
   const remark = ` ${capitalized(spellCount(rows.length, 'more metric'))} changed.`;
   return [{ ...first, phrases: [...first.phrases, remark] }, ...rest];
@@ -112,11 +125,11 @@ function buildHeadline(
   { hasMovedPods, shift }: ComparisonResult,
 ): string {
   const subject = capitalized(rule);
-  if (isOwn(measure)) return describeCustomMetric(measure);
+  if (isCustomMetric(measure)) return describeCustomMetric(measure);
   if (missesTheProblem(measure))
     return `${subject} ${hasMovedPods ? 'moves Pods, but doesn’t help more of them' : 'doesn’t help more Pods'} fit.`;
   if (mayGain(measure)) return `${subject} may help, but the gain could be chance.`;
-  if (!change && isChange(measure)) return `${movementOf(measure, shift)}.`;
+  if (!change && isChange(measure)) return `${describeMetricChange(measure, shift)}.`;
   if (!change)
     return hasMovedPods
       ? `${subject} moves Pods, but no metric clearly changed.`
@@ -125,7 +138,7 @@ function buildHeadline(
   const occurrence = describeOccurrence(change);
   if (occurrence) return `With ${rule}, ${occurrence.words}${occurrence.rest}`;
   const { before, after } = meansOf(change);
-  const falls = changeOf(change) < 0;
+  const falls = meanChangeOf(change) < 0;
   const predicate =
     change.lead.changes?.(before, after, falls) ??
     `${change.lead.does(after).join(' ')} on average, ${falls ? 'down' : 'up'} from ${before}`;
@@ -138,7 +151,7 @@ function describeFit(unplaced: Measure): [days: string, rest: string] {
   const rest = after === before ? ' either way' : `, ${after > before ? 'up' : 'down'} from ${before}`;
   // Only say that a loss could be chance. For a gain, the headline already says so.
   const doubt = after >= before || isChange(unplaced) ? '' : ', which could be chance';
-  return [`${after} of ${inDays(unplaced.with.length)}`, `${rest}${doubt}.`];
+  return [`${after} of ${formatDays(unplaced.with.length)}`, `${rest}${doubt}.`];
 }
 
 function buildFitLine(unplaced: Measure): OutcomeLine {
@@ -147,20 +160,20 @@ function buildFitLine(unplaced: Measure): OutcomeLine {
   return { phrases: [isGain ? 'All Pods fit on ' : 'But all Pods fit on ', { words, isGain }, rest] };
 }
 
-function describeCustomMetric(row: Row): string {
-  if (isChange(row)) return `${movementOf(row)}.`;
+function describeCustomMetric(row: MetricRow): string {
+  if (isChange(row)) return `${describeMetricChange(row)}.`;
   return `“${row.name}” didn’t change${row.verdict === 'same' ? '' : ' by more than chance'}.`;
 }
 
 /** Says how many Pods fit and are preempted, for a rule that changes none of the main metrics. */
 const describeUnchanged = (comparison: Comparison): string[] => [
   `All Pods fit on ${describeFit(buildUnplacedMetric(comparison)).join('')}`,
-  ...(comparison.changesPreemption ? [preemptionsOf(comparison.days)] : []),
+  ...(comparison.changesPreemption ? [describePreemptions(comparison.days)] : []),
 ];
 
-const meansOf = (row: Row): { before: string; after: string } => ({
-  before: valueInWords(row, meanOf(row.without)),
-  after: valueInWords(row, meanOf(row.with)),
+const meansOf = (row: MetricRow): { before: string; after: string } => ({
+  before: formatMetricValue(row, meanOf(row.without)),
+  after: formatMetricValue(row, meanOf(row.with)),
 });
 
 /** A sentence split into the part to highlight (`words`) and the rest. */
@@ -175,8 +188,8 @@ interface Statement {
  */
 function describeOccurrence(row: ChangedMetric): Statement | undefined {
   const [before, after] = [row.without.filter(Boolean).length, row.with.filter(Boolean).length];
-  if (!row.lead.occurs || (after - before) * changeOf(row) <= 0) return undefined;
-  const rest = ` on ${after} of ${inDays(row.with.length)}, ${after > before ? 'up' : 'down'} from ${before}.`;
+  if (!row.lead.occurs || (after - before) * meanChangeOf(row) <= 0) return undefined;
+  const rest = ` on ${after} of ${formatDays(row.with.length)}, ${after > before ? 'up' : 'down'} from ${before}.`;
   return { words: row.lead.occurs, rest };
 }
 
@@ -195,7 +208,7 @@ function buildChangeLines(rows: readonly ChangedMetric[], contrasts: boolean): O
   return lines;
 }
 
-const highlight = (row: Row, words: string): Phrase =>
+const highlight = (row: MetricRow, words: string): Phrase =>
   metricOf(row).judged ? { words, isGain: row.verdict === 'better' } : words;
 
 function buildAverageLine(article: string, rows: readonly ChangedMetric[]): OutcomeLine {
@@ -234,7 +247,7 @@ function describeAppHarms(
     return {
       kind,
       words,
-      rest: ` on ${inDays(hits.filter(Boolean).length)}, up from 0.${doubt}`,
+      rest: ` on ${formatDays(hits.filter(Boolean).length)}, up from 0.${doubt}`,
       day: hits.indexOf(1) + 1,
     };
   });

@@ -3,7 +3,10 @@
 import { toYaml } from '../../../../engine/api/encoding/yaml.ts';
 import { readYaml } from '../../../../engine/api/go-yaml/read-yaml.ts';
 import type { SchedulerConfiguration } from '../../../../engine/scheduler/configuration/scheduler-configuration.ts';
-import { configurationIn, withoutPlugins } from '../../../../engine/workbench/comparison/configuration.ts';
+import {
+  extractConfiguration,
+  withoutPlugins,
+} from '../../../../engine/workbench/comparison/configuration.ts';
 import { fileIn } from '../../../../runtime/card-text.ts';
 
 export const CONFIGURATION_FILE = 'scheduler-config.yaml';
@@ -16,7 +19,8 @@ export const CONFIGURATION_FILE = 'scheduler-config.yaml';
 export function configurationOf(text: string, original: string, hasPlugin: boolean): string | undefined {
   const [edited, bookConfiguration] = [text, original].map(
     (each) =>
-      readYaml(configurationIn(fileIn(each, 'scheduler.yaml') ?? '')).value as SchedulerConfiguration | null,
+      readYaml(extractConfiguration(fileIn(each, 'scheduler.yaml') ?? ''))
+        .value as SchedulerConfiguration | null,
   );
   if (!edited || toYaml(edited) === toYaml(bookConfiguration)) return undefined;
   const name = /^\s*profile: ['"](.+)['"],$/m.exec(fileIn(text) ?? '')?.[1];

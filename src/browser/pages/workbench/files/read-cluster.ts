@@ -3,7 +3,7 @@
  * needs.
  */
 
-import { clusterYamlOf } from '../../../../engine/workbench/comparison/from-export.ts';
+import { buildClusterYaml } from '../../../../engine/workbench/comparison/from-export.ts';
 import { REMOVED_FIELDS } from '../../../../engine/workbench/export/cluster-yaml.ts';
 import { InputError } from '../../../../engine/workbench/export/shape.ts';
 import { MANIFEST_CHARS_MAX } from '../../../../explain/manifest/bad-input.ts';
@@ -55,7 +55,7 @@ export async function importClusterExport(cell: Cell, file: Blob): Promise<void>
   }
   try {
     if (file.size > MEGABYTES_MAX * 1e6) throw new InputError(`It’s larger than ${MEGABYTES_MAX} MB.`);
-    const { yaml, nodes, pods } = await clusterYamlOf(decodeChunks(chunks()), pause);
+    const { yaml, nodes, pods } = await buildClusterYaml(decodeChunks(chunks()), pause);
     await pause();
     await cell.loadSavedDraft();
     const text = withFile(cell.text.peek(), CLUSTER_FILE, yaml);

@@ -4,7 +4,7 @@
  */
 import type { AdmissionPlugin } from '../../../plugin-api/admission/admission.ts';
 
-export const whereThereAre = (
+export const loadIfConfigured = (
   plural: string,
   name: string,
   load: () => Promise<AdmissionPlugin>,

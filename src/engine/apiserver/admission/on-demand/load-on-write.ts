@@ -1,7 +1,7 @@
 /** Wraps an admission plugin so that its code isn't loaded until a request needs the plugin. */
 import { type AdmissionPlugin, concerns } from '../../../plugin-api/admission/admission.ts';
 
-export const whenWritten = (
+export const loadOnWrite = (
   name: keyof typeof import('./loaded-on-write.ts'),
   phase: 'admit' | 'validate',
   operation: 'CREATE' | 'UPDATE',

@@ -10,11 +10,11 @@ import {
   type StorageClass,
 } from '#engine';
 import { compareQuantities } from '../../../api/quantities.ts';
-import { classOf } from '../../resources/storage/volume-claims.ts';
+import { storageClassNameOf } from '../../resources/storage/volume-claims.ts';
 
 const sizeOf = ({ spec }: PersistentVolumeClaim): string => spec?.resources?.requests?.storage ?? '0';
 const className = ({ metadata, spec }: PersistentVolumeClaim): string =>
-  classOf(metadata.annotations, spec?.storageClassName);
+  storageClassNameOf(metadata.annotations, spec?.storageClassName);
 
 export const PersistentVolumeClaimResize: AdmissionPlugin = {
   name: 'PersistentVolumeClaimResize',

@@ -4,12 +4,16 @@
  */
 import { type AdmissionAttributes, type AdmissionContext, refused } from '#engine';
 import type { CertificateSigningRequest } from '../../../api/generated/certificates-v1.ts';
-import { checkFor } from '../../authorization.ts';
+import { buildPermissionCheck } from '../../authorization.ts';
 
 /** Rejects the request unless a rule allows the verb for its signer, or for all signers of the domain: `example.com/*`. */
 export function checkSigner(verb: string, attributes: AdmissionAttributes, context: AdmissionContext): void {
   const signer = (attributes.oldObject as CertificateSigningRequest).spec?.signerName ?? '';
-  const check = checkFor(attributes.user, { verb, group: 'certificates.k8s.io', resource: 'signers' });
+  const check = buildPermissionCheck(attributes.user, {
+    verb,
+    group: 'certificates.k8s.io',
+    resource: 'signers',
+  });
   const allows = (name: string): boolean => context.server.authorize({ ...check, name }).decision === 'Allow';
   if (!allows(signer) && !allows(`${signer.split('/')[0]}/*`))
     throw refused(attributes, `user not permitted to ${verb} requests with signerName "${signer}"`);

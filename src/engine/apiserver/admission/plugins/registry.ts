@@ -2,8 +2,8 @@
 import type { AdmissionPlugin } from '../../../plugin-api/admission/admission.ts';
 import { withLiveList } from '../limit-range-list.ts';
 import { WholeNodeRestriction } from '../node-restriction.ts';
-import { whereThereAre } from '../on-demand/load-if-configured.ts';
-import { whenWritten } from '../on-demand/load-on-write.ts';
+import { loadIfConfigured } from '../on-demand/load-if-configured.ts';
+import { loadOnWrite } from '../on-demand/load-on-write.ts';
 import { DefaultTolerationSeconds } from './default-toleration-seconds.ts';
 import { NamespaceLifecycle } from './namespace-lifecycle.ts';
 import { PodSecurity } from './pod-security.ts';
@@ -23,15 +23,15 @@ const loadResourceQuota = async () => (await import('../on-demand/resource-quota
 
 export const plugins: readonly AdmissionPlugin[] = [
   NamespaceLifecycle,
-  withLiveList(whereThereAre('limitranges', 'LimitRanger', loadLimitRanger)),
+  withLiveList(loadIfConfigured('limitranges', 'LimitRanger', loadLimitRanger)),
   ServiceAccount,
   WholeNodeRestriction,
   TaintNodesByCondition,
   PodSecurity,
   Priority,
   DefaultTolerationSeconds,
-  whenWritten('DefaultStorageClass', 'admit', 'CREATE', CLAIMS),
-  whenWritten(
+  loadOnWrite('DefaultStorageClass', 'admit', 'CREATE', CLAIMS),
+  loadOnWrite(
     'StorageObjectInUseProtection',
     'admit',
     'CREATE',
@@ -39,12 +39,12 @@ export const plugins: readonly AdmissionPlugin[] = [
     'persistentvolumes',
     'volumeattributesclasses.storage.k8s.io',
   ),
-  whenWritten('PersistentVolumeClaimResize', 'validate', 'UPDATE', CLAIMS),
-  whenWritten('CertificateApproval', 'validate', 'UPDATE', signingRequests('/approval')),
-  whenWritten('CertificateSigning', 'validate', 'UPDATE', signingRequests('/status')),
-  whenWritten('CertificateSubjectRestriction', 'validate', 'CREATE', signingRequests()),
-  whenWritten('DefaultIngressClass', 'admit', 'CREATE', 'ingresses.networking.k8s.io'),
+  loadOnWrite('PersistentVolumeClaimResize', 'validate', 'UPDATE', CLAIMS),
+  loadOnWrite('CertificateApproval', 'validate', 'UPDATE', signingRequests('/approval')),
+  loadOnWrite('CertificateSigning', 'validate', 'UPDATE', signingRequests('/status')),
+  loadOnWrite('CertificateSubjectRestriction', 'validate', 'CREATE', signingRequests()),
+  loadOnWrite('DefaultIngressClass', 'admit', 'CREATE', 'ingresses.networking.k8s.io'),
   RuntimeClass,
   PodTopologyLabels,
-  whereThereAre('resourcequotas', 'ResourceQuota', loadResourceQuota),
+  loadIfConfigured('resourcequotas', 'ResourceQuota', loadResourceQuota),
 ];

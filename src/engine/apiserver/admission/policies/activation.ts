@@ -16,7 +16,7 @@ import type { AdmissionAttributes, AdmissionContext } from '../../../plugin-api/
 import type { AuthorizerAttributes } from '../../../plugin-api/authorization/authorizer.ts';
 import type { UserInfo } from '../../../plugin-api/authorization/user-info.ts';
 import { groupsOfServiceAccounts } from '../../authenticators/authenticator.ts';
-import { checkFor, fieldRequirements } from '../../authorization.ts';
+import { buildPermissionCheck, fieldRequirements } from '../../authorization.ts';
 import { goCodec } from '../../decoding/go-codec.ts';
 import { optionsOf, targetOf, userInfoOf } from '../request-parts.ts';
 import type { Params } from './policy.ts';
@@ -53,7 +53,7 @@ function toCelObject(
 ): CelValue {
   if (!object) return null;
   const { group, version } = resource;
-  return fromJson(goCodec.finished(object as KubeObject, { group, version, kind: object.kind }));
+  return fromJson(goCodec.finalize(object as KubeObject, { group, version, kind: object.kind }));
 }
 
 function request(attributes: AdmissionAttributes): unknown {
@@ -87,7 +87,7 @@ function namespaceObject(
 function authorizeFor({ user }: AdmissionAttributes, { server }: AdmissionContext): Authorize {
   return (check) => {
     const subject = check.serviceAccount ? userOf(check.serviceAccount) : user;
-    const verdict = server.authorize(checkFor(subject, attributesOf(check)));
+    const verdict = server.authorize(buildPermissionCheck(subject, attributesOf(check)));
     return { allowed: verdict.decision === 'Allow', reason: verdict.reason };
   };
 }

@@ -2,7 +2,7 @@
  * Compiles the CEL expressions of policies, and evaluates them within a cost budget.
  * Source: k8s.io/apiserver/pkg/admission/plugin/cel/{compile,activation,composition,condition}.go, 1.36.4.
  */
-import { BOOL, type CelType, DYN, isSameType, printType } from '../../../cel/cel-type.ts';
+import { BOOL, type CelType, DYN, formatFullTypeName, isSameType } from '../../../cel/cel-type.ts';
 import { compile } from '../../../cel/compile.ts';
 import type { Environment } from '../../../cel/environment.ts';
 import type { Activation, Program } from '../../../cel/evaluate.ts';
@@ -12,7 +12,7 @@ import {
   variableType,
 } from '../../../cel/kubernetes/admission-environment.ts';
 import { noteNotSimulated } from '../../../cel/note.ts';
-import { CelError, CelMap, type CelValue, shown } from '../../../cel/values.ts';
+import { CelError, CelMap, type CelValue, formatForError } from '../../../cel/values.ts';
 import type { Variable } from './policy.ts';
 
 export interface CompiledExpression {
@@ -51,9 +51,9 @@ function compileExpression(
     const [wanted] = returnTypes as readonly [CelType];
     const what =
       returnTypes.length === 1
-        ? `must evaluate to ${printType(wanted)}`
-        : `must evaluate to one of [${returnTypes.map(printType).join(' ')}]`;
-    return failed(`${what} but got ${printType(type)}`);
+        ? `must evaluate to ${formatFullTypeName(wanted)}`
+        : `must evaluate to one of [${returnTypes.map(formatFullTypeName).join(' ')}]`;
+    return failed(`${what} but got ${formatFullTypeName(type)}`);
   }
   try {
     return { expression, type, program: compiled.program() };
@@ -74,14 +74,14 @@ export class PolicyCompiler {
     this.#options = { params: hasParams, ...(this.#types && { variables: this.#types }) };
   }
 
-  variable({ name, expression }: Variable): CompiledExpression {
-    const compiled = this.expression(expression, undefined);
+  compileVariable({ name, expression }: Variable): CompiledExpression {
+    const compiled = this.compileExpression(expression, undefined);
     this.#types?.set(name, compiled.type ? variableType(compiled.type) : DYN);
     this.variables.set(name, compiled);
     return compiled;
   }
 
-  expression(
+  compileExpression(
     expression: string,
     returnTypes: ReturnTypes,
     options: AdmissionEnvironmentOptions = {},
@@ -135,7 +135,7 @@ export class Evaluator {
       size: variables.size,
       keys: () => variables.keys(),
       get: (key) => {
-        const name = shown(key);
+        const name = formatForError(key);
         const variable = variables.get(name);
         if (!variable) return undefined;
         const value = cache.get(name) ?? this.#evaluateVariable(name, variable);

@@ -4,7 +4,7 @@ import { CelMap, type CelValue, Opaque } from '../../../cel/values.ts';
 import type { EventData } from '../../../trace/events.ts';
 import type { FieldRead } from '../../trace-events.ts';
 
-export type Reads = Pick<EventData['policy.evaluated'], 'reads' | 'hasMoreReads'>;
+export type RecordedReads = Pick<EventData['policy.evaluated'], 'reads' | 'hasMoreReads'>;
 
 type Values = ReadonlyMap<string, CelValue>;
 
@@ -23,7 +23,7 @@ export class FieldReads {
   }
 
   /** The innermost fields that were read, in order. */
-  get all(): Reads {
+  get all(): RecordedReads {
     const reads = [...this.#reads].flatMap(([key, read]) => (this.#parents.has(key) ? [] : read));
     return { reads, ...(this.#hasMoreReads && { hasMoreReads: true }) };
   }

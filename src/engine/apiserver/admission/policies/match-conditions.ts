@@ -16,7 +16,7 @@ import {
   PolicyCompiler,
   type Variables,
 } from './expression.ts';
-import { FieldReads, type Reads } from './field-reads.ts';
+import { FieldReads, type RecordedReads } from './field-reads.ts';
 import type { Params, PolicySpec } from './policy.ts';
 import { offerReevaluation } from './unknown-fields.ts';
 
@@ -25,7 +25,7 @@ export interface MatchResult {
   /** Set if a condition couldn't be evaluated. */
   readonly error?: string;
   /** The condition that was false or had the error, and the fields that it read. */
-  readonly unmet?: Reads & { readonly expression: string };
+  readonly unmet?: RecordedReads & { readonly expression: string };
 }
 
 export interface CompiledConditions {
@@ -36,13 +36,13 @@ export interface CompiledConditions {
 /** Compiles a policy's variables and matchConditions. Use the returned compiler for its other expressions. */
 export function compileConditions({ paramKind, variables, matchConditions = [] }: PolicySpec) {
   const compiler = new PolicyCompiler(paramKind !== undefined);
-  for (const variable of variables ?? []) compiler.variable(variable);
-  const conditions = matchConditions.map(({ expression }) => compiler.expression(expression, BOOLEAN));
+  for (const variable of variables ?? []) compiler.compileVariable(variable);
+  const conditions = matchConditions.map(({ expression }) => compiler.compileExpression(expression, BOOLEAN));
   return { compiler, variables: compiler.variables, conditions };
 }
 
 /** Whether all conditions are true. If one is false, errors in the other conditions are ignored. */
-export function conditionsHold(
+export function evaluateConditions(
   { conditions, variables }: CompiledConditions,
   attributes: AdmissionAttributes,
   context: AdmissionContext,
@@ -76,7 +76,7 @@ export function conditionsHold(
 }
 
 /** Re-evaluates matchConditions that have passed, to find the fields that they read. */
-export function readsOfConditions(
+export function findConditionReads(
   { conditions, variables }: CompiledConditions,
   attributes: AdmissionAttributes,
   context: AdmissionContext,
@@ -92,7 +92,7 @@ export function readsOfConditions(
 export const compiledWebhookConditions = perObject(
   (declared: readonly MatchCondition[]): CompiledConditions => {
     const compiler = new PolicyCompiler(false, false);
-    const conditions = declared.map(({ expression }) => compiler.expression(expression, BOOLEAN));
+    const conditions = declared.map(({ expression }) => compiler.compileExpression(expression, BOOLEAN));
     return { variables: new Map(), conditions };
   },
 );

@@ -20,9 +20,9 @@ import type { Reinvocation } from '../reinvocation.ts';
 import { activation } from './activation.ts';
 import { type Invocation, invocationNames, invocationsOf, traceEvaluation } from './bound-policies.ts';
 import { Evaluator, OutOfBudget } from './expression.ts';
-import { FieldReads, type Reads } from './field-reads.ts';
-import { compileConditions, conditionsHold, readsOfConditions } from './match-conditions.ts';
-import { type CompiledMutation, compileMutation, MutationFailed, mutated } from './mutation.ts';
+import { FieldReads, type RecordedReads } from './field-reads.ts';
+import { compileConditions, evaluateConditions, findConditionReads } from './match-conditions.ts';
+import { applyMutation, type CompiledMutation, compileMutation, MutationFailed } from './mutation.ts';
 import type { MutatingAdmissionPolicy, Params } from './policy.ts';
 
 interface PolicyError {
@@ -31,7 +31,7 @@ interface PolicyError {
   /** The reason for the Status response. Absent if the policy or its binding is misconfigured. */
   readonly reason?: 'Invalid';
   readonly unapplied?: PatchOperation | undefined;
-  readonly reads?: Reads | undefined;
+  readonly reads?: RecordedReads | undefined;
 }
 
 /** Runs the mutating policies for one request, and tracks which of them must run again. */
@@ -88,16 +88,16 @@ export class MutatingPolicyRound {
   ): AdmissionAttributes {
     const { policy } = invocation;
     const compiled = compiledPolicy(policy);
-    const fail = (message: string, reads?: Reads, unapplied?: PatchOperation): void =>
+    const fail = (message: string, reads?: RecordedReads, unapplied?: PatchOperation): void =>
       void errors.push({ invocation, message, reason: 'Invalid', unapplied, reads });
-    const { matches, error, unmet } = conditionsHold(compiled, attributes, context, params);
+    const { matches, error, unmet } = evaluateConditions(compiled, attributes, context, params);
     if (error !== undefined) fail(error, unmet);
     else if (unmet) traceEvaluation(policy, { result: 'not matched', ...unmet }, attributes, context);
     if (!matches) return attributes;
     const key = keyOf(invocation, params);
     if (this.#reinvocation.second && !this.#toReinvoke.has(key)) return attributes;
     let current = attributes;
-    let read: Reads = {};
+    let read: RecordedReads = {};
     for (const mutation of compiled.mutations) {
       if (!current.object) continue;
       const reads = new FieldReads(activation(current, context, params));
@@ -122,7 +122,7 @@ export class MutatingPolicyRound {
     }
     const hasChanged = !deepEqual(current.object, attributes.object);
     if (errors.at(-1)?.invocation !== invocation) {
-      const conditionReads = hasChanged && readsOfConditions(compiled, attributes, context, params);
+      const conditionReads = hasChanged && findConditionReads(compiled, attributes, context, params);
       traceEvaluation(policy, { result: 'allowed', ...read, ...conditionReads }, attributes, context);
     }
     if (hasChanged) {
@@ -163,7 +163,7 @@ function mutateAndDefault(
   const before = attributes.object as KubeObject;
   const { group, version } = attributes.resource;
   const kind = { group, version, kind: before.kind };
-  const changed = mutated(mutation, goCodec.finished(before, kind), kind, evaluator);
+  const changed = applyMutation(mutation, goCodec.finalize(before, kind), kind, evaluator);
   const draft = goCodec.draft(changed, kind);
   attributes.resource.defaults?.(draft);
   return deepFreeze(deepCopy<KubeObject>(draft));

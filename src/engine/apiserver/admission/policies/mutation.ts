@@ -11,12 +11,12 @@ import { patchError } from '../../../api/patch/operation-error.ts';
 import { PatchError } from '../../../api/patch/patch-error.ts';
 import { internalError } from '../../../api/status.ts';
 import { type CelType, listType, structType } from '../../../cel/cel-type.ts';
-import { misnamedTypes, toJson } from '../../../cel/kubernetes/patch-types.ts';
+import { toJson, typeNameErrors } from '../../../cel/kubernetes/patch-types.ts';
 import { CelMap, type CelValue } from '../../../cel/values.ts';
 import type { ExpectedKind } from '../../decoding/codec.ts';
 import { decodeOrFail } from '../../decoding/decode.ts';
 import { errorsOfConfiguration } from '../../managed-fields/check-configuration.ts';
-import { merged } from '../../managed-fields/merge.ts';
+import { mergeValues } from '../../managed-fields/merge.ts';
 import {
   entriesOf,
   fieldSchema,
@@ -53,12 +53,12 @@ export function compileMutation(compiler: PolicyCompiler, mutation: Mutation): C
   const isPatch = mutation.patchType === 'JSONPatch';
   const text = (isPatch ? mutation.jsonPatch : mutation.applyConfiguration)?.expression ?? '';
   const type = isPatch ? JSON_PATCH_TYPE : APPLY_CONFIGURATION_TYPE;
-  const expression = compiler.expression(text, [type], { patchTypes: true });
+  const expression = compiler.compileExpression(text, [type], { patchTypes: true });
   return { patchType: isPatch ? 'JSONPatch' : 'ApplyConfiguration', expression };
 }
 
 /** Returns the mutated object. Throws a MutationFailed, or a StatusError if the result can't be decoded. */
-export function mutated(
+export function applyMutation(
   { patchType, expression }: CompiledMutation,
   object: KubeObject,
   kind: ObjectKind,
@@ -106,7 +106,7 @@ function mergeConfiguration(schema: Schema, object: KubeObject, configuration: o
     throw new Error(
       `invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: ${atomics.join(', ')}`,
     );
-  return merged(schema, object, configuration);
+  return mergeValues(schema, object, configuration);
 }
 
 /** The paths of the atomic lists, maps and structs that the configuration sets. */
@@ -130,7 +130,7 @@ function findAtomicPaths(schema: Schema, value: unknown, path: string): readonly
  * is the type name of the outermost object.
  */
 function checkNames(value: CelValue, root: string): void {
-  const errors = misnamedTypes(value, root);
+  const errors = typeNameErrors(value, root);
   if (errors.length > 0) throw new MutationFailed(`type mismatch: ${errors.join('\n')}`);
 }
 

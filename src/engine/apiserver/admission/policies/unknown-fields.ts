@@ -6,7 +6,7 @@ import { CelError, CelMap, type CelValue, Opaque } from '../../../cel/values.ts'
 import type { FieldRead } from '../../trace-events.ts';
 import type { WatchedContext } from '../hook-call.ts';
 import { type CompiledExpression, Evaluator, OutOfBudget, type Variables } from './expression.ts';
-import { formatValue, type Reads } from './field-reads.ts';
+import { formatValue, type RecordedReads } from './field-reads.ts';
 
 interface Decision {
   readonly expressions: readonly CompiledExpression[];
@@ -21,7 +21,7 @@ const UNKNOWN = new CelError('unknown value');
 /** Lets a trial repeat the decision behind `reads` with some fields unknown. Does nothing outside a trial. */
 export function offerReevaluation(
   { watchReads }: WatchedContext,
-  { reads = [] }: Reads,
+  { reads = [] }: RecordedReads,
   { expressions, result, values, variables }: Decision,
 ): void {
   watchReads?.(reads, (isUnknown) => {

@@ -31,9 +31,9 @@ import {
 import { FieldReads } from './field-reads.ts';
 import {
   compileConditions,
-  conditionsHold,
+  evaluateConditions,
+  findConditionReads,
   type MatchResult,
-  readsOfConditions,
 } from './match-conditions.ts';
 import type { Params, ValidatingAdmissionPolicy, Validation } from './policy.ts';
 import { offerReevaluation } from './unknown-fields.ts';
@@ -173,11 +173,15 @@ const compiledPolicy = perObject(({ spec }: ValidatingAdmissionPolicy) => {
   const { validations = [], auditAnnotations = [] } = spec;
   return {
     ...common,
-    validations: validations.map(({ expression }) => compiler.expression(expression, BOOLEAN)),
+    validations: validations.map(({ expression }) => compiler.compileExpression(expression, BOOLEAN)),
     messages: validations.map(({ messageExpression }) =>
-      messageExpression ? compiler.expression(messageExpression, [STRING], { authorizer: false }) : undefined,
+      messageExpression
+        ? compiler.compileExpression(messageExpression, [STRING], { authorizer: false })
+        : undefined,
     ),
-    annotations: auditAnnotations.map((each) => compiler.expression(each.valueExpression, [STRING, NULL])),
+    annotations: auditAnnotations.map((each) =>
+      compiler.compileExpression(each.valueExpression, [STRING, NULL]),
+    ),
   };
 });
 
@@ -198,7 +202,7 @@ function evaluate(
     denials: [errorDenial(message)],
     evaluation: { result: 'failed', message, ...why },
   });
-  const { matches, error, unmet } = conditionsHold(compiled, attributes, context, params);
+  const { matches, error, unmet } = evaluateConditions(compiled, attributes, context, params);
   if (error !== undefined) return failed(error, unmet);
   if (!matches) return { ...emptyResult, evaluation: { result: 'not matched', ...unmet } };
   const values = activation(attributes, context, params);
@@ -215,7 +219,7 @@ function evaluate(
     });
     const failure = findFirstFailure(policy, results, denials, values);
     const evaluation = failure
-      ? { ...failure, ...readsOfConditions(compiled, attributes, context, params) }
+      ? { ...failure, ...findConditionReads(compiled, attributes, context, params) }
       : passed;
     if (evaluation.result !== 'failed') {
       const expressions = compiled.validations.filter(

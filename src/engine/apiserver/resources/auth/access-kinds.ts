@@ -4,12 +4,12 @@ import type { DeepReadonly } from '../../../api/object.ts';
 import type { Role, RoleBinding } from '../../../api/types/rbac-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table, wideColumn } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 
 const RBAC_GROUP = 'rbac.authorization.k8s.io';
 
 const role = (plural: string): Resource<Role> => ({
-  ...served(`${RBAC_GROUP}/v1`, plural),
+  ...resourceNames(`${RBAC_GROUP}/v1`, plural),
   confirm: async (context, object, old) => {
     const { confirmRole } = await context.server.sim.load(() => import('../../auth/escalation.ts'));
     confirmRole(context, object, old);
@@ -22,7 +22,7 @@ const role = (plural: string): Resource<Role> => ({
 });
 
 const binding = (plural: string): Resource<RoleBinding> => ({
-  ...served(`${RBAC_GROUP}/v1`, plural),
+  ...resourceNames(`${RBAC_GROUP}/v1`, plural),
   defaults: (draft) => {
     if (!draft.roleRef?.apiGroup) draft.roleRef = { ...draft.roleRef, apiGroup: RBAC_GROUP };
     for (const subject of draft.subjects ?? [])

@@ -4,7 +4,7 @@ import { humanDuration } from '../../../api/tables.ts';
 import { rfc3339 } from '../../../sim/time.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 import { clearStatus, keepStatus } from '../spec-and-status.ts';
 
 type Request = CertificateSigningRequest;
@@ -13,7 +13,7 @@ const validation = () => import('../../validation/certificate-signing-request.ts
 
 /** The CertificateSigningRequest resource. Source: pkg/registry/certificates/certificates. */
 export const certificateSigningRequests: Resource<Request> = {
-  ...served('certificates.k8s.io/v1', 'certificatesigningrequests'),
+  ...resourceNames('certificates.k8s.io/v1', 'certificatesigningrequests'),
   /**
    * On create, overwrites the requester with the authenticated user. On update, timestamps the conditions.
    */
@@ -35,7 +35,7 @@ export const certificateSigningRequests: Resource<Request> = {
     keepSpec(draft, old);
     keepStatus(draft, old);
   },
-  loadValidation: async () => (await validation()).ofObject,
+  loadValidation: async () => (await validation()).csrValidation,
   fieldNames: ['spec.signerName'],
   fields: ({ spec }) => ({ 'spec.signerName': spec?.signerName ?? '' }),
   ...table<Request>(
@@ -56,11 +56,14 @@ export const certificateSigningRequests: Resource<Request> = {
           const { conditions = [] } = draft.status ?? {};
           draft.status = { ...deepCopy<Request['status'] & {}>(old.status ?? {}), conditions };
         },
-        loadValidation: async () => (await validation()).ofApproval,
+        loadValidation: async () => (await validation()).csrApprovalValidation,
       },
     },
     status: {
-      update: { prepareForUpdate: keepSpec, loadValidation: async () => (await validation()).ofStatus },
+      update: {
+        prepareForUpdate: keepSpec,
+        loadValidation: async () => (await validation()).csrStatusValidation,
+      },
     },
   },
 };

@@ -5,10 +5,10 @@ import type { AccessReview, AccessReviewKind } from '../../auth/access-review.ts
 import type { SelfSubjectRulesReview, TokenReview } from '../../auth/identity-reviews.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, nameColumn } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 
 const reviewKind = (group: string, plural: string) => ({
-  ...served(`${group}/v1`, plural),
+  ...resourceNames(`${group}/v1`, plural),
   verbs: ['create'],
   columns: [nameColumn, ageColumn],
   cells: () => [],
@@ -34,8 +34,10 @@ export const localSubjectAccessReviews = accessReview('LocalSubjectAccessReview'
 export const selfSubjectRulesReviews: Resource<SelfSubjectRulesReview> = {
   ...reviewKind('authorization.k8s.io', 'selfsubjectrulesreviews'),
   async answer(context, review) {
-    const { rulesOfUser } = await context.server.sim.load(() => import('../../auth/identity-reviews.ts'));
-    return rulesOfUser(context, review);
+    const { answerRulesReview } = await context.server.sim.load(
+      () => import('../../auth/identity-reviews.ts'),
+    );
+    return answerRulesReview(context, review);
   },
 };
 
@@ -43,8 +45,10 @@ export const selfSubjectRulesReviews: Resource<SelfSubjectRulesReview> = {
 export const tokenReviews: Resource<TokenReview> = {
   ...reviewKind('authentication.k8s.io', 'tokenreviews'),
   async answer(context, review) {
-    const { whose } = await context.server.sim.load(() => import('../../auth/identity-reviews.ts'));
-    return whose(context, review);
+    const { answerTokenReview } = await context.server.sim.load(
+      () => import('../../auth/identity-reviews.ts'),
+    );
+    return answerTokenReview(context, review);
   },
 };
 

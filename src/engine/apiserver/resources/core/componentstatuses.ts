@@ -1,11 +1,11 @@
 import type { DeepReadonly, KubeObject } from '../../../api/object.ts';
 import { notFound } from '../../../api/status.ts';
-import { selection } from '../../endpoints/handlers-read.ts';
+import { buildSelectorFilter } from '../../endpoints/handlers-read.ts';
 import type { RequestContext } from '../../request/request-context.ts';
 import type { Resource } from '../../resource.ts';
-import { type HandlerResponse, inForm, methodNotAllowed, negotiate } from '../../responses.ts';
+import { convertToFormat, type HandlerResponse, methodNotAllowed, negotiate } from '../../responses.ts';
 import { column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 
 interface ComponentStatus extends KubeObject {
   conditions?: { type: string; status: string; message?: string; error?: string }[];
@@ -16,7 +16,7 @@ interface ComponentStatus extends KubeObject {
  * Source: pkg/registry/core/componentstatus.
  */
 export const componentStatuses: Resource<ComponentStatus> = {
-  ...served('v1', 'componentstatuses'),
+  ...resourceNames('v1', 'componentstatuses'),
   deprecated: 'v1 ComponentStatus is deprecated in v1.19+',
   verbs: ['get', 'list'],
   connect: answer,
@@ -42,12 +42,12 @@ const components = ['controller-manager', 'etcd-0', 'scheduler'].map(
 
 async function answer({ server, info, request }: RequestContext, resource: Resource): HandlerResponse {
   const form = await negotiate(request, resource, server.sim);
-  const respondWith = (body: Parameters<typeof inForm>[0]) => ({
+  const respondWith = (body: Parameters<typeof convertToFormat>[0]) => ({
     status: 200,
-    body: inForm(body, form, server.sim.now),
+    body: convertToFormat(body, form, server.sim.now),
   });
   if (info.verb === 'list') {
-    const matches = await selection(server, resource, request.query ?? {});
+    const matches = await buildSelectorFilter(server, resource, request.query ?? {});
     const items = components.filter(matches).map(({ kind: _, apiVersion: __, ...item }) => item);
     return respondWith({
       kind: 'ComponentStatusList',

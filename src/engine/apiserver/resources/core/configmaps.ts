@@ -1,11 +1,11 @@
 import type { ConfigMap } from '../../../api/generated/core-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 
 /** The ConfigMap resource. Source: pkg/registry/core/configmap. */
 export const configMaps: Resource<ConfigMap> = {
-  ...served('v1', 'configmaps'),
+  ...resourceNames('v1', 'configmaps'),
   loadValidation: () => import('../../validation/config-map.ts'),
   ...table<ConfigMap>(
     nameColumn,

@@ -1,7 +1,7 @@
 import type { Event } from '../../../api/generated/core-v1.ts';
 import type { DeepReadonly, KubeObject } from '../../../api/object.ts';
 import type { Resource } from '../../resource.ts';
-import { coreEvent, newEvent } from '../../validation/event.ts';
+import { coreEventValidation, createEventsV1Validation } from '../../validation/event.ts';
 import type { NewEvent } from './event-fields.ts';
 
 /** The settings that Events in core/v1 and events.k8s.io/v1 share. Source: pkg/registry/core/event. */
@@ -20,7 +20,7 @@ export const events: Resource<Event> = {
   ...shared,
   group: '',
   canonicalize,
-  ...coreEvent,
+  ...coreEventValidation,
   loadFields: async () => (await import('./event-fields.ts')).eventFields,
   loadTable: async () => (await import('./event-table.ts')).eventTable,
 };
@@ -28,7 +28,7 @@ export const events: Resource<Event> = {
 export const newEvents: Resource<NewEvent> = {
   ...shared,
   group: 'events.k8s.io',
-  ...newEvent(toCore),
+  ...createEventsV1Validation(toCore),
   loadFields: async () => (await import('./event-fields.ts')).newEventFields,
   loadTable: async () => {
     const { columns, cells } = (await import('./event-table.ts')).eventTable;

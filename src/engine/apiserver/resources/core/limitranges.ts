@@ -1,13 +1,13 @@
 import type { LimitRange } from '../../../api/generated/core-v1.ts';
 import type { Resource } from '../../resource.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 
 /**
  * The LimitRange resource.
  * Source: pkg/registry/core/limitrange, pkg/apis/core/v1/defaults.go `SetDefaults_LimitRangeItem`.
  */
 export const limitRanges: Resource<LimitRange> = {
-  ...served('v1', 'limitranges'),
+  ...resourceNames('v1', 'limitranges'),
   defaults: ({ spec }) => {
     for (const item of spec?.limits ?? []) {
       if (item.type !== 'Container') continue;

@@ -2,12 +2,12 @@ import type { ResourceQuota } from '../../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../../api/object.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 import { clearStatus, keepStatus, statusSubresource } from '../spec-and-status.ts';
 
 /** The ResourceQuota resource. Source: pkg/registry/core/resourcequota. */
 export const resourceQuotas: Resource<ResourceQuota> = {
-  ...served('v1', 'resourcequotas'),
+  ...resourceNames('v1', 'resourcequotas'),
   returnsDeleted: true,
   prepareForCreate: clearStatus,
   prepareForUpdate: keepStatus,

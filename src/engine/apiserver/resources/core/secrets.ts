@@ -3,11 +3,11 @@ import type { Secret } from '../../../api/generated/core-v1.ts';
 import { setOwn } from '../../../api/own-value.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 
 /** The Secret resource. Source: pkg/registry/core/secret, pkg/apis/core/v1/{defaults,conversion}.go. */
 export const secrets: Resource<Secret> = {
-  ...served('v1', 'secrets'),
+  ...resourceNames('v1', 'secrets'),
   defaults: (draft) => {
     draft.type ||= 'Opaque';
     const { stringData } = draft;

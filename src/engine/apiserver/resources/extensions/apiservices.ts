@@ -2,16 +2,16 @@ import type { APIService } from '../../../api/generated/apiregistration-v1.ts';
 import type { DeepReadonly } from '../../../api/object.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { keepCondition } from '../kept-condition.ts';
+import { startConditionController } from '../kept-condition.ts';
 import { endpointSlices } from '../networking/endpointslices.ts';
 import { services } from '../networking/services.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 import { keepMetadata, keepStatus, statusSubresource } from '../spec-and-status.ts';
 import { availability, isBehindService } from './apiservice-availability.ts';
 
 /** The APIService resource. Source: kube-aggregator pkg/registry/apiservice. */
 export const apiServices: Resource<APIService> = {
-  ...served('apiregistration.k8s.io/v1', 'apiservices'),
+  ...resourceNames('apiregistration.k8s.io/v1', 'apiservices'),
   defaults: ({ spec }) => {
     if (spec?.service) spec.service.port ??= 443;
   },
@@ -23,7 +23,7 @@ export const apiServices: Resource<APIService> = {
   prepareForUpdate: keepStatus,
   confirm: async ({ server }, written) => {
     if (!isBehindService(written)) return;
-    keepCondition<APIService>(server, {
+    startConditionController<APIService>(server, {
       resource: apiServices,
       inputs: [services, endpointSlices],
       conditionOf: (each) => availability(server, each),

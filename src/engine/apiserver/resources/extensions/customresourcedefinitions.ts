@@ -1,8 +1,8 @@
 import type { CustomResourceDefinition } from '../../../api/generated/apiextensions-v1.ts';
-import { CLEANUP, withCondition } from '../../custom-resources/conditions.ts';
+import { CLEANUP_FINALIZER, withCondition } from '../../custom-resources/conditions.ts';
 import type { Resource } from '../../resource.ts';
-import { served } from '../served-names.ts';
-import { keepMetadata, keepStatusAndCount, statusSubresource } from '../spec-and-status.ts';
+import { resourceNames } from '../served-names.ts';
+import { keepMetadata, keepStatusAndUpdateGeneration, statusSubresource } from '../spec-and-status.ts';
 
 /**
  * The CustomResourceDefinition resource. Source:
@@ -10,7 +10,7 @@ import { keepMetadata, keepStatusAndCount, statusSubresource } from '../spec-and
  * pkg/apis/apiextensions/v1/defaults.go.
  */
 export const customResourceDefinitions: Resource<CustomResourceDefinition> = {
-  ...served('apiextensions.k8s.io/v1', 'customresourcedefinitions'),
+  ...resourceNames('apiextensions.k8s.io/v1', 'customresourcedefinitions'),
   storagePrefix: 'apiextensions.k8s.io/customresourcedefinitions',
   allowUnconditionalUpdate: false,
   defaults: ({ spec }) => {
@@ -28,7 +28,7 @@ export const customResourceDefinitions: Resource<CustomResourceDefinition> = {
     rememberVersion(draft);
   },
   prepareForUpdate: (draft, old) => {
-    keepStatusAndCount(draft, old);
+    keepStatusAndUpdateGeneration(draft, old);
     rememberVersion(draft);
   },
   loadValidation: () => import('../../validation/extensions/custom-resource-definition.ts'),
@@ -38,7 +38,7 @@ export const customResourceDefinitions: Resource<CustomResourceDefinition> = {
    */
   isHeld: ({ metadata }) => !metadata.deletionTimestamp,
   markDeleted: (draft) => {
-    draft.metadata.finalizers = [...new Set([...(draft.metadata.finalizers ?? []), CLEANUP])];
+    draft.metadata.finalizers = [...new Set([...(draft.metadata.finalizers ?? []), CLEANUP_FINALIZER])];
     draft.status = withCondition(draft, draft.metadata.deletionTimestamp as string, {
       type: 'Terminating',
       status: 'True',

@@ -2,19 +2,19 @@
 import { deepEqual, type KubeObject } from '../../../api/object.ts';
 import type { MatchResources, PolicyBinding, PolicySpec } from '../../admission/policies/policy.ts';
 import type { Resource, TablePrinter } from '../../resource.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 import {
-  clearStatusAndStartCount,
+  clearStatusAndInitGeneration,
+  initGeneration,
   keepMetadata,
   keepStatus,
-  startCount,
   statusSubresource,
 } from '../spec-and-status.ts';
 
 const registration = <T extends KubeObject>(kind: string): Resource<T> => ({
-  ...served('admissionregistration.k8s.io/v1', `${kind.toLowerCase()}s`.replace('ys', 'ies')),
+  ...resourceNames('admissionregistration.k8s.io/v1', `${kind.toLowerCase()}s`.replace('ys', 'ies')),
   allowUnconditionalUpdate: false,
-  prepareForCreate: startCount,
+  prepareForCreate: initGeneration,
   prepareForUpdate(draft, old) {
     if ('status' in old) keepStatus(draft, old);
     if (!deepEqual({ ...draft, metadata: 0 }, { ...old, metadata: 0 }))
@@ -104,7 +104,7 @@ const binding = (kind: string): Resource<Binding> => ({
 
 const validatingAdmissionPolicies: Resource<Policy> = {
   ...policy('ValidatingAdmissionPolicy'),
-  prepareForCreate: clearStatusAndStartCount,
+  prepareForCreate: clearStatusAndInitGeneration,
   subresources: statusSubresource<Policy>({ prepareForUpdate: keepMetadata }),
 };
 

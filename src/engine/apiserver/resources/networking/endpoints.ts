@@ -2,11 +2,11 @@ import type { Endpoints } from '../../../api/generated/endpoints-v1.ts';
 import type { DeepReadonly } from '../../../api/object.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, firstThree, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 
 /** The Endpoints resource. Source: pkg/registry/core/endpoint. */
 export const endpoints: Resource<Endpoints> = {
-  ...served('v1', 'endpoints'),
+  ...resourceNames('v1', 'endpoints'),
   deprecated: 'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice',
   storagePrefix: 'services/endpoints',
   defaults: ({ subsets }) => {

@@ -2,15 +2,15 @@ import type { EndpointSlice } from '../../../api/generated/discovery-v1.ts';
 import { semanticEqual } from '../../../api/semantic-equal.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, firstThree, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
-import { startCount } from '../spec-and-status.ts';
+import { resourceNames } from '../served-names.ts';
+import { initGeneration } from '../spec-and-status.ts';
 
 /**
  * The EndpointSlice resource. Source: pkg/registry/discovery/endpointslice,
  * pkg/apis/discovery/v1/defaults.go.
  */
 export const endpointSlices: Resource<EndpointSlice> = {
-  ...served('discovery.k8s.io/v1', 'endpointslices'),
+  ...resourceNames('discovery.k8s.io/v1', 'endpointslices'),
   defaults: ({ ports, endpoints }) => {
     for (const endpoint of endpoints ?? []) delete endpoint.deprecatedTopology;
     for (const port of ports ?? []) {
@@ -18,7 +18,7 @@ export const endpointSlices: Resource<EndpointSlice> = {
       port.protocol ??= 'TCP';
     }
   },
-  prepareForCreate: startCount,
+  prepareForCreate: initGeneration,
   prepareForUpdate: (draft, old) => {
     const content = ({ addressType, endpoints, ports, metadata }: typeof old): unknown => [
       ...[addressType, endpoints, ports, metadata.labels ?? {}],

@@ -2,8 +2,8 @@ import type { IngressClass } from '../../../api/generated/networking-v1.ts';
 import type { DeepReadonly, ObjectMeta } from '../../../api/object.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
-import { countChanges, startCount } from '../spec-and-status.ts';
+import { resourceNames } from '../served-names.ts';
+import { initGeneration, updateGeneration } from '../spec-and-status.ts';
 
 const isDefault = ({ annotations }: DeepReadonly<ObjectMeta>): boolean =>
   annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true';
@@ -13,12 +13,12 @@ const isDefault = ({ annotations }: DeepReadonly<ObjectMeta>): boolean =>
  * pkg/apis/networking/v1/defaults.go.
  */
 export const ingressClasses: Resource<IngressClass> = {
-  ...served('networking.k8s.io/v1', 'ingressclasses'),
+  ...resourceNames('networking.k8s.io/v1', 'ingressclasses'),
   defaults: ({ spec }) => {
     if (spec?.parameters) spec.parameters.scope ??= 'Cluster';
   },
-  prepareForCreate: startCount,
-  prepareForUpdate: countChanges,
+  prepareForCreate: initGeneration,
+  prepareForUpdate: updateGeneration,
   loadValidation: () => import('../../validation/networking/ingress-class.ts'),
   ...table<IngressClass>(
     { ...nameColumn, cell: ({ metadata }) => `${metadata.name}${isDefault(metadata) ? ' (default)' : ''}` },

@@ -1,15 +1,19 @@
 import type { Ingress } from '../../../api/generated/networking-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, firstThree, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
-import { clearStatusAndStartCount, keepStatusAndCount, statusSubresource } from '../spec-and-status.ts';
+import { resourceNames } from '../served-names.ts';
+import {
+  clearStatusAndInitGeneration,
+  keepStatusAndUpdateGeneration,
+  statusSubresource,
+} from '../spec-and-status.ts';
 
 /** The Ingress resource. Source: pkg/registry/networking/ingress. */
 export const ingresses: Resource<Ingress> = {
-  ...served('networking.k8s.io/v1', 'ingresses'),
+  ...resourceNames('networking.k8s.io/v1', 'ingresses'),
   storagePrefix: 'ingress',
-  prepareForCreate: clearStatusAndStartCount,
-  prepareForUpdate: keepStatusAndCount,
+  prepareForCreate: clearStatusAndInitGeneration,
+  prepareForUpdate: keepStatusAndUpdateGeneration,
   loadValidation: () => import('../../validation/networking/ingress.ts'),
   ...table<Ingress>(
     nameColumn,

@@ -1,15 +1,15 @@
 import type { NetworkPolicy } from '../../../api/generated/networking-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, selectorCell, table } from '../columns.ts';
-import { served } from '../served-names.ts';
-import { countChanges, startCount } from '../spec-and-status.ts';
+import { resourceNames } from '../served-names.ts';
+import { initGeneration, updateGeneration } from '../spec-and-status.ts';
 
 /**
  * The NetworkPolicy resource. Source: pkg/registry/networking/networkpolicy,
  * pkg/apis/networking/v1/defaults.go.
  */
 export const networkPolicies: Resource<NetworkPolicy> = {
-  ...served('networking.k8s.io/v1', 'networkpolicies'),
+  ...resourceNames('networking.k8s.io/v1', 'networkpolicies'),
   defaults: ({ spec }) => {
     if (!spec) return;
     for (const { ports } of [...(spec.ingress ?? []), ...(spec.egress ?? [])])
@@ -17,8 +17,8 @@ export const networkPolicies: Resource<NetworkPolicy> = {
     if (!spec.policyTypes?.length)
       spec.policyTypes = spec.egress?.length ? ['Ingress', 'Egress'] : ['Ingress'];
   },
-  prepareForCreate: startCount,
-  prepareForUpdate: countChanges,
+  prepareForCreate: initGeneration,
+  prepareForUpdate: updateGeneration,
   loadValidation: () => import('../../validation/networking/network-policy.ts'),
   ...table<NetworkPolicy>(
     nameColumn,

@@ -7,17 +7,17 @@ import type { IPAddress, ServiceCIDR } from '../../../api/generated/networking-v
 import type { DeepReadonly } from '../../../api/object.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 import { clearStatus, keepMetadata, keepStatus, statusSubresource } from '../spec-and-status.ts';
 
 export const ipAddresses: Resource<IPAddress> = {
-  ...served('networking.k8s.io/v1', 'ipaddresses'),
+  ...resourceNames('networking.k8s.io/v1', 'ipaddresses'),
   loadValidation: async () => (await import('../../validation/networking/service-addresses.ts')).ipAddress,
   ...table<IPAddress>(nameColumn, column('ParentRef', parentText)),
 };
 
 export const serviceCidrs: Resource<ServiceCIDR> = {
-  ...served('networking.k8s.io/v1', 'servicecidrs'),
+  ...resourceNames('networking.k8s.io/v1', 'servicecidrs'),
   prepareForCreate: clearStatus,
   prepareForUpdate: keepStatus,
   loadValidation: async () => (await import('../../validation/networking/service-addresses.ts')).serviceCidr,

@@ -4,13 +4,13 @@ import { labelsText } from '../../../api/selector-text.ts';
 import type { Resource } from '../../resource.ts';
 import { isExternal, validate, validateUpdate, warnings } from '../../validation/networking/service.ts';
 import { ageColumn, column, nameColumn, table, wideColumn } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 import { clearStatus, keepStatus, statusSubresource } from '../spec-and-status.ts';
 import { allocateService } from './service-addresses.ts';
 
 /** The Service resource. Source: pkg/registry/core/service, pkg/apis/core/v1/defaults.go. */
 export const services: Resource<Service> = {
-  ...served('v1', 'services'),
+  ...resourceNames('v1', 'services'),
   storagePrefix: 'services/specs',
   returnsDeleted: true,
   defaults: (draft) => {

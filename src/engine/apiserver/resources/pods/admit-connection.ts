@@ -1,6 +1,6 @@
 /** Admission for exec, attach, port-forward and proxy. Source: endpoints/handlers/rest.go, `ConnectResource`, 1.36.4. */
 import type { KubeObject } from '../../../api/object.ts';
-import { attributes } from '../../endpoints/admit.ts';
+import { buildAdmissionAttributes } from '../../endpoints/admit.ts';
 import type { RequestContext } from '../../request/request-context.ts';
 import type { Resource } from '../../resource.ts';
 
@@ -11,7 +11,7 @@ export async function admitConnection(
   options: Pick<KubeObject, 'kind' | 'apiVersion'>,
 ): Promise<void> {
   const { server, step } = context;
-  const admissionAttributes = attributes(
+  const admissionAttributes = buildAdmissionAttributes(
     context,
     resource,
     'CONNECT',

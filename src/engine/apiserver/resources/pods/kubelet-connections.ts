@@ -18,17 +18,17 @@ import { ErrorList } from '../../../api/validation/field-errors.ts';
 import { STEP } from '../../../sim/step.ts';
 import { seconds } from '../../../sim/time.ts';
 import { attributesOf } from '../../authorization.ts';
-import { integer } from '../../decoding/options.ts';
+import { parseIntegerParam } from '../../decoding/options.ts';
 import type { RequestContext } from '../../request/request-context.ts';
 import type { Resource } from '../../resource.ts';
-import type { NonResourceAnswer } from '../../responses.ts';
+import type { NonResourceResponse } from '../../responses.ts';
 import { admitConnection } from './admit-connection.ts';
 import { relayLog, relayPorts, relayProcess } from './relayed-streams.ts';
 
 const KUBELET_PORT = 10_250;
 const DIAL_TIMEOUT_MICROS = seconds(30);
 
-export async function podLog(context: RequestContext, pods: Resource): Promise<NonResourceAnswer> {
+export async function podLog(context: RequestContext, pods: Resource): Promise<NonResourceResponse> {
   checkLogOptions(context);
   const pod = await podOf(context, pods);
   const container = containerOf(pod, context.request.query?.container);
@@ -75,10 +75,10 @@ function checkLogOptions({ info, request: { query = {} } }: RequestContext): voi
   if (wrongTime) throw badRequest(wrongTime);
   const errors = new ErrorList();
   const positive = (name: string): void => {
-    const value = integer(query[name]);
+    const value = parseIntegerParam(query[name]);
     if (value !== undefined && value < 1) errors.invalid(name, value, 'must be greater than 0');
   };
-  errors.notNegative('tailLines', integer(query.tailLines));
+  errors.notNegative('tailLines', parseIntegerParam(query.tailLines));
   positive('limitBytes');
   if (query.sinceSeconds && query.sinceTime)
     errors.forbidden('[]', 'at most one of `sinceTime` or `sinceSeconds` may be specified');

@@ -12,7 +12,7 @@ import type { ApiServerEvents } from '../../trace-events.ts';
 type Ending = Pick<ApiServerEvents['stream.closed'], 'exitCode' | 'lost'>;
 export type LostPart = NonNullable<Ending['lost']>;
 
-export interface Route {
+export interface StreamRoute {
   readonly context: RequestContext;
   readonly pod: string;
   readonly node: string;
@@ -27,14 +27,14 @@ interface LinkOptions {
 
 export class NodeLink {
   readonly #sim: Simulation;
-  readonly #route: Route;
+  readonly #route: StreamRoute;
   readonly #options: LinkOptions;
   readonly #queued: (() => void)[] = [];
   #stopWaiting: (() => void) | undefined;
   #lost: LostPart | undefined;
   #isOver = false;
 
-  constructor(route: Route, options: LinkOptions) {
+  constructor(route: StreamRoute, options: LinkOptions) {
     const { server, id } = route.context;
     this.#sim = server.sim;
     this.#route = route;
@@ -44,7 +44,7 @@ export class NodeLink {
     this.#handleOutageChange();
   }
 
-  get isSilent(): boolean {
+  get isUnreachable(): boolean {
     return this.#sim.outages.has(`kubelet/${this.#route.node}`);
   }
 
@@ -52,9 +52,9 @@ export class NodeLink {
    * Delivers a message in either direction. Queues it while the node is unreachable, and drops it if the
    * connection has ended.
    */
-  carry(deliver: () => void): void {
+  send(deliver: () => void): void {
     if (this.#isOver || this.#lost) return;
-    if (this.isSilent) this.#queued.push(deliver);
+    if (this.isUnreachable) this.#queued.push(deliver);
     else deliver();
   }
 
@@ -75,7 +75,7 @@ export class NodeLink {
     if (isStopped('kubelet')) this.#lost ??= 'kubelet';
     if (isStopped('containerd') && this.#options.needsRuntime) this.#lost ??= 'containerd';
     // A node without power or network can't even close the connection.
-    if (this.isSilent) {
+    if (this.isUnreachable) {
       this.#stopWaiting ??= sim.after(this.#options.timeout, () => {
         sim.spawn('a silent stream', async () => this.end({ lost: 'node' }));
       });

@@ -10,15 +10,15 @@ import { badRequest, invalid, StatusError, success, tooManyRequests } from '../.
 import type { PodDisruptionBudget } from '../../../api/types/policy-v1.ts';
 import { ErrorList } from '../../../api/validation/field-errors.ts';
 import { rfc3339 } from '../../../sim/time.ts';
-import type { DeleteOptions, GivenDeleteOptions } from '../../decoding/options.ts';
+import type { DeleteOptions, RawDeleteOptions } from '../../decoding/options.ts';
 import { checkPreconditions, remove } from '../../endpoints/delete.ts';
-import { checkedOptions } from '../../endpoints/delete-options.ts';
+import { validateDeleteOptions } from '../../endpoints/delete-options.ts';
 import { namespaceMismatch } from '../../endpoints/draft.ts';
 import type { RequestContext } from '../../request/request-context.ts';
 import type { Resource } from '../../resource.ts';
 import { podDisruptionBudgets } from '../policy/poddisruptionbudgets.ts';
 
-type EvictionOptions = GivenDeleteOptions & {
+type EvictionOptions = RawDeleteOptions & {
   readonly ignoreStoreReadErrorWithClusterBreakingPotential?: boolean;
 };
 
@@ -41,7 +41,7 @@ export async function evict(context: RequestContext, body: KubeObject, pods: Res
   const ignoresBudget = ['Succeeded', 'Failed', 'Pending'].includes(phase) || pod.metadata.deletionTimestamp;
   if (!ignoresBudget) await consumeBudget(context, pod, dryRun);
   await addDisruptionCondition(context, pods, options);
-  checkedOptions(context.request, deleteOptions);
+  validateDeleteOptions(context.request, deleteOptions);
   const latest = await server.storage.get(pods, info.namespace, info.name);
   // Drop the resourceVersion precondition, because adding the DisruptionTarget condition changed it.
   const { resourceVersion: _, ...sameUid } = options.preconditions ?? {};
@@ -116,7 +116,7 @@ async function decrement(
       const status = (draft.status ??= {});
       status.disruptionsAllowed = disruptionsAllowed - 1;
       status.disruptedPods = { ...status.disruptedPods, [info.name]: rfc3339(server.sim.now) };
-      return codec.finished(draft, podDisruptionBudgets);
+      return codec.finalize(draft, podDisruptionBudgets);
     },
     { dryRun },
   );
@@ -156,6 +156,6 @@ async function addDisruptionCondition(
         message: 'Eviction API: evicting',
       },
     ];
-    return codec.finished(draft, pods);
+    return codec.finalize(draft, pods);
   });
 }

@@ -4,19 +4,19 @@ import type { PodTemplate } from '../../../api/types/apps-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { validateMetadata } from '../../validation/metadata.ts';
 import { column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
-import { startCount } from '../spec-and-status.ts';
-import { containersText, defaultTemplate } from '../workloads/workloads.ts';
+import { resourceNames } from '../served-names.ts';
+import { initGeneration } from '../spec-and-status.ts';
+import { defaultTemplate, formatContainers } from '../workloads/workloads.ts';
 
 /** The PodTemplate resource. Source: pkg/registry/core/podtemplate. */
 export const podTemplates: Resource<PodTemplate> = {
-  ...served('v1', 'podtemplates'),
+  ...resourceNames('v1', 'podtemplates'),
   returnsDeleted: true,
   defaults: (draft) => {
     draft.template ??= {};
     defaultTemplate(draft.template);
   },
-  prepareForCreate: startCount,
+  prepareForCreate: initGeneration,
   prepareForUpdate: ({ metadata, template }, old) => {
     if (!deepEqual(template, old.template)) metadata.generation = (old.metadata.generation ?? 0) + 1;
   },
@@ -32,8 +32,8 @@ export const podTemplates: Resource<PodTemplate> = {
   },
   ...table<PodTemplate>(
     nameColumn,
-    column('Containers', ({ template }) => containersText(template, 'name')),
-    column('Images', ({ template }) => containersText(template, 'image')),
+    column('Containers', ({ template }) => formatContainers(template, 'name')),
+    column('Images', ({ template }) => formatContainers(template, 'image')),
     column('Pod Labels', ({ template }) => labelsText(template?.metadata?.labels)),
   ),
 };

@@ -10,7 +10,7 @@ import type {
 import { Channel } from '../../../sim/channel.ts';
 import type { Simulation } from '../../../sim/simulation.ts';
 import { micros, seconds } from '../../../sim/time.ts';
-import { type LostPart, NodeLink, type Route } from './node-link.ts';
+import { type LostPart, NodeLink, type StreamRoute } from './node-link.ts';
 
 /** How long `logs -f` survives an unreachable node. Only TCP keepalive detects the loss. */
 const LOG_TIMEOUT = seconds(165);
@@ -29,7 +29,7 @@ function brokenProcessError(lost: LostPart): string | undefined {
   return `error reading from error stream: next reader: ${why}`;
 }
 
-export function relayLog(route: Route, source: OutputStream): OutputStream {
+export function relayLog(route: StreamRoute, source: OutputStream): OutputStream {
   const { sim } = route.context.server;
   const output = new Channel<OutputPiece>(sim, 'lines of a log');
   const stream: OutputStream = { output, close: () => link.end() };
@@ -47,16 +47,16 @@ export function relayLog(route: Route, source: OutputStream): OutputStream {
   return stream;
 }
 
-export function relayProcess(route: Route, source: ProcessStream): ProcessStream {
+export function relayProcess(route: StreamRoute, source: ProcessStream): ProcessStream {
   const { sim } = route.context.server;
   const stream: ProcessStream = {
     output: new Channel(sim, 'output of a process'),
     reads: new Channel(sim, 'reads of a process'),
     exitCode: undefined,
-    write: (text) => link.carry(() => source.write(text)),
-    endInput: () => link.carry(() => source.endInput()),
+    write: (text) => link.send(() => source.write(text)),
+    endInput: () => link.send(() => source.endInput()),
     close() {
-      link.carry(() => source.close());
+      link.send(() => source.close());
       link.end();
     },
   };
@@ -76,13 +76,13 @@ export function relayProcess(route: Route, source: ProcessStream): ProcessStream
   return stream;
 }
 
-export function relayPorts<L>(route: Route, source: PortForwarder<L>): PortForwarder<L> {
+export function relayPorts<L>(route: StreamRoute, source: PortForwarder<L>): PortForwarder<L> {
   const { sim } = route.context.server;
   const openedAt = sim.now;
   let isOver = false;
   const forwarder: PortForwarder<L> = {
     async connect(port) {
-      while (link.isSilent && !isOver) await sim.sleep('1s');
+      while (link.isUnreachable && !isOver) await sim.sleep('1s');
       return isOver ? { error: 'lost connection to pod' } : source.connect(port);
     },
     close: () => link.end(),
@@ -103,8 +103,8 @@ function pump<T>(sim: Simulation, link: NodeLink, from: Channel<T>, to: Channel<
   sim.spawn('relay a stream', async () => {
     for (let next = await from.receive(); next; next = await from.receive()) {
       const message = next;
-      link.carry(() => to.send(message));
+      link.send(() => to.send(message));
     }
-    if (end) link.carry(end);
+    if (end) link.send(end);
   });
 }

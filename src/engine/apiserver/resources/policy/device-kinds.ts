@@ -13,29 +13,29 @@ import type {
 import type { DeepReadonly } from '../../../api/object.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 import {
   clearStatus,
-  countChanges,
+  initGeneration,
   keepMetadata,
   keepStatus,
-  startCount,
   statusSubresource,
+  updateGeneration,
 } from '../spec-and-status.ts';
 import { confirmAllocation, confirmRequests } from './admin-access.ts';
 import { confirmPermissions } from './claim-permissions.ts';
 
 export const deviceClasses: Resource<DeviceClass> = {
-  ...served('resource.k8s.io/v1', 'deviceclasses'),
+  ...resourceNames('resource.k8s.io/v1', 'deviceclasses'),
   returnsDeleted: true,
-  prepareForCreate: startCount,
-  prepareForUpdate: countChanges,
+  prepareForCreate: initGeneration,
+  prepareForUpdate: updateGeneration,
   loadValidation: async () => (await import('../../validation/devices/devices.ts')).deviceClass,
   ...table<DeviceClass>(nameColumn, ageColumn),
 };
 
 export const resourceClaims: Resource<ResourceClaim> = {
-  ...served('resource.k8s.io/v1', 'resourceclaims'),
+  ...resourceNames('resource.k8s.io/v1', 'resourceclaims'),
   returnsDeleted: true,
   defaults: ({ spec }) => defaultClaim(spec),
   confirm: async (context, claim, old) => {
@@ -56,7 +56,7 @@ export const resourceClaims: Resource<ResourceClaim> = {
 };
 
 export const resourceClaimTemplates: Resource<ResourceClaimTemplate> = {
-  ...served('resource.k8s.io/v1', 'resourceclaimtemplates'),
+  ...resourceNames('resource.k8s.io/v1', 'resourceclaimtemplates'),
   returnsDeleted: true,
   defaults: ({ spec }) => defaultClaim(spec?.spec),
   confirm: async (context, template, old) => {
@@ -67,10 +67,10 @@ export const resourceClaimTemplates: Resource<ResourceClaimTemplate> = {
 };
 
 export const resourceSlices: Resource<ResourceSlice> = {
-  ...served('resource.k8s.io/v1', 'resourceslices'),
+  ...resourceNames('resource.k8s.io/v1', 'resourceslices'),
   returnsDeleted: true,
-  prepareForCreate: startCount,
-  prepareForUpdate: countChanges,
+  prepareForCreate: initGeneration,
+  prepareForUpdate: updateGeneration,
   loadValidation: () => import('../../validation/devices/resource-slice.ts'),
   fieldNames: ['spec.nodeName', 'spec.driver'],
   fields: ({ spec }) => ({ 'spec.nodeName': spec?.nodeName ?? '', 'spec.driver': spec?.driver ?? '' }),

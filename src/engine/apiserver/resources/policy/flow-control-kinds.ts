@@ -7,12 +7,12 @@ import type { FlowSchema, PriorityLevelConfiguration } from '../../../api/genera
 import type { Server } from '../../request/request-context.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { keepCondition } from '../kept-condition.ts';
-import { served } from '../served-names.ts';
+import { startConditionController } from '../kept-condition.ts';
+import { resourceNames } from '../served-names.ts';
 import {
-  clearStatusAndStartCount,
+  clearStatusAndInitGeneration,
   keepMetadata,
-  keepStatusAndCount,
+  keepStatusAndUpdateGeneration,
   statusSubresource,
 } from '../spec-and-status.ts';
 
@@ -20,12 +20,12 @@ const DEFAULT_MATCHING_PRECEDENCE = 1_000;
 const DEFAULT_CONCURRENCY_SHARES = 30;
 
 export const flowSchemas: Resource<FlowSchema> = {
-  ...served('flowcontrol.apiserver.k8s.io/v1', 'flowschemas'),
+  ...resourceNames('flowcontrol.apiserver.k8s.io/v1', 'flowschemas'),
   defaults: ({ spec }) => {
     if (spec) spec.matchingPrecedence ||= DEFAULT_MATCHING_PRECEDENCE;
   },
-  prepareForCreate: clearStatusAndStartCount,
-  prepareForUpdate: keepStatusAndCount,
+  prepareForCreate: clearStatusAndInitGeneration,
+  prepareForUpdate: keepStatusAndUpdateGeneration,
   confirm: async ({ server }) => maintainDanglingCondition(server),
   loadValidation: async () => (await import('../../validation/flow-control.ts')).flowSchema,
   ...table<FlowSchema>(
@@ -43,7 +43,7 @@ export const flowSchemas: Resource<FlowSchema> = {
 };
 
 export const priorityLevelConfigurations: Resource<PriorityLevelConfiguration> = {
-  ...served('flowcontrol.apiserver.k8s.io/v1', 'prioritylevelconfigurations'),
+  ...resourceNames('flowcontrol.apiserver.k8s.io/v1', 'prioritylevelconfigurations'),
   defaults: ({ spec }) => {
     if (spec?.exempt) spec.exempt = { nominalConcurrencyShares: 0, lendablePercent: 0, ...spec.exempt };
     if (!spec?.limited) return;
@@ -58,8 +58,8 @@ export const priorityLevelConfigurations: Resource<PriorityLevelConfiguration> =
     queuing.queues ||= 64;
     queuing.queueLengthLimit ||= 50;
   },
-  prepareForCreate: clearStatusAndStartCount,
-  prepareForUpdate: keepStatusAndCount,
+  prepareForCreate: clearStatusAndInitGeneration,
+  prepareForUpdate: keepStatusAndUpdateGeneration,
   loadValidation: async () => (await import('../../validation/flow-control.ts')).priorityLevel,
   ...table<PriorityLevelConfiguration>(
     nameColumn,
@@ -84,7 +84,7 @@ function maintainDanglingCondition(server: Server): void {
   const { group, resource } = priorityLevelConfigurations;
   // This lookup is only for its side effect: it creates the built-in priority levels.
   server.lookup(group, resource, '', '');
-  keepCondition<FlowSchema>(server, {
+  startConditionController<FlowSchema>(server, {
     resource: flowSchemas,
     inputs: [priorityLevelConfigurations],
     conditionOf({ spec }) {

@@ -1,15 +1,19 @@
 import type { PodDisruptionBudget } from '../../../api/types/policy-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
-import { clearStatusAndStartCount, keepStatusAndCount, statusSubresource } from '../spec-and-status.ts';
+import { resourceNames } from '../served-names.ts';
+import {
+  clearStatusAndInitGeneration,
+  keepStatusAndUpdateGeneration,
+  statusSubresource,
+} from '../spec-and-status.ts';
 
 /** Defines the PodDisruptionBudget resource. Source: pkg/registry/policy/poddisruptionbudget. */
 export const podDisruptionBudgets: Resource<PodDisruptionBudget> = {
-  ...served('policy/v1', 'poddisruptionbudgets'),
+  ...resourceNames('policy/v1', 'poddisruptionbudgets'),
   allowUnconditionalUpdate: false,
-  prepareForCreate: clearStatusAndStartCount,
-  prepareForUpdate: keepStatusAndCount,
+  prepareForCreate: clearStatusAndInitGeneration,
+  prepareForUpdate: keepStatusAndUpdateGeneration,
   loadValidation: () => import('../../validation/workloads/pod-disruption-budget.ts'),
   ...table<PodDisruptionBudget>(
     nameColumn,

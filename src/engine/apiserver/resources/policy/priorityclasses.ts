@@ -2,17 +2,17 @@ import { forbidden } from '../../../api/status.ts';
 import type { PriorityClass } from '../../../api/types/scheduling-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
-import { startCount } from '../spec-and-status.ts';
+import { resourceNames } from '../served-names.ts';
+import { initGeneration } from '../spec-and-status.ts';
 import { systemPriorityClasses } from './system-priority-classes.ts';
 
 /** Defines the PriorityClass resource. Source: pkg/registry/scheduling/priorityclass. */
 export const priorityClasses: Resource<PriorityClass> = {
-  ...served('scheduling.k8s.io/v1', 'priorityclasses'),
+  ...resourceNames('scheduling.k8s.io/v1', 'priorityclasses'),
   defaults: (draft) => {
     draft.preemptionPolicy ??= 'PreemptLowerPriority';
   },
-  prepareForCreate: startCount,
+  prepareForCreate: initGeneration,
   loadValidation: () => import('../../validation/priority-class.ts'),
   validateDelete: (name) => {
     if (systemPriorityClasses.some((known) => known.metadata.name === name))

@@ -1,13 +1,13 @@
 import type { CSIDriver } from '../../../api/types/storage-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 
 /**
  * Defines the CSIDriver resource. Source: pkg/registry/storage/csidriver, pkg/apis/storage/v1/defaults.go.
  */
 export const csiDrivers: Resource<CSIDriver> = {
-  ...served('storage.k8s.io/v1', 'csidrivers'),
+  ...resourceNames('storage.k8s.io/v1', 'csidrivers'),
   returnsDeleted: true,
   allowUnconditionalUpdate: false,
   defaults: (draft) => {

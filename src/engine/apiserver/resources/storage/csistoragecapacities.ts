@@ -1,13 +1,13 @@
 import type { CSIStorageCapacity } from '../../../api/types/storage-v1.ts';
 import type { Resource } from '../../resource.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 
 /**
  * Defines the CSIStorageCapacity resource: the space that a CSI driver has left for a set of nodes.
  * Source: pkg/registry/storage/csistoragecapacity.
  */
 export const csiStorageCapacities: Resource<CSIStorageCapacity> = {
-  ...served('storage.k8s.io/v1', 'csistoragecapacities'),
+  ...resourceNames('storage.k8s.io/v1', 'csistoragecapacities'),
   allowUnconditionalUpdate: false,
   loadValidation: () => import('../../validation/storage/csi-storage-capacity.ts'),
 };

@@ -1,13 +1,13 @@
 import type { PersistentVolumeClaim } from '../../../api/generated/core-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table, wideColumn } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 import { keepStatus, statusSubresource } from '../spec-and-status.ts';
-import { accessModesText, classOf } from './volume-claims.ts';
+import { formatAccessModes, storageClassNameOf } from './volume-claims.ts';
 
 /** Defines the PersistentVolumeClaim resource. Source: pkg/registry/core/persistentvolumeclaim. */
 export const persistentVolumeClaims: Resource<PersistentVolumeClaim> = {
-  ...served('v1', 'persistentvolumeclaims'),
+  ...resourceNames('v1', 'persistentvolumeclaims'),
   returnsDeleted: true,
   defaults: (draft) => {
     draft.spec ??= {};
@@ -35,9 +35,11 @@ export const persistentVolumeClaims: Resource<PersistentVolumeClaim> = {
     column('Volume', ({ spec }) => spec?.volumeName ?? ''),
     column('Capacity', ({ spec, status }) => (spec?.volumeName ? (status?.capacity?.storage ?? '0') : '')),
     column('Access Modes', ({ spec, status }) =>
-      spec?.volumeName ? accessModesText(status?.accessModes) : '',
+      spec?.volumeName ? formatAccessModes(status?.accessModes) : '',
     ),
-    column('StorageClass', ({ metadata, spec }) => classOf(metadata.annotations, spec?.storageClassName)),
+    column('StorageClass', ({ metadata, spec }) =>
+      storageClassNameOf(metadata.annotations, spec?.storageClassName),
+    ),
     column('VolumeAttributesClass', ({ spec }) => spec?.volumeAttributesClassName ?? '<unset>'),
     ageColumn,
     wideColumn('VolumeMode', ({ spec }) => spec?.volumeMode ?? '<unset>'),

@@ -2,13 +2,13 @@ import type { PersistentVolume, Volume } from '../../../api/generated/core-v1.ts
 import { defaultVolumeSource } from '../../defaults/optional-fields.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table, wideColumn } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 import { keepStatus, statusSubresource } from '../spec-and-status.ts';
-import { accessModesText, classOf } from './volume-claims.ts';
+import { formatAccessModes, storageClassNameOf } from './volume-claims.ts';
 
 /** Defines the PersistentVolume resource. Source: pkg/registry/core/persistentvolume. */
 export const persistentVolumes: Resource<PersistentVolume> = {
-  ...served('v1', 'persistentvolumes'),
+  ...resourceNames('v1', 'persistentvolumes'),
   returnsDeleted: true,
   defaults: (draft) => {
     draft.spec ??= {};
@@ -26,13 +26,15 @@ export const persistentVolumes: Resource<PersistentVolume> = {
   ...table<PersistentVolume>(
     nameColumn,
     column('Capacity', ({ spec }) => spec?.capacity?.storage ?? '0'),
-    column('Access Modes', ({ spec }) => accessModesText(spec?.accessModes)),
+    column('Access Modes', ({ spec }) => formatAccessModes(spec?.accessModes)),
     column('Reclaim Policy', ({ spec }) => spec?.persistentVolumeReclaimPolicy ?? ''),
     column('Status', ({ metadata, status }) =>
       metadata.deletionTimestamp ? 'Terminating' : (status?.phase ?? ''),
     ),
     column('Claim', ({ spec }) => (spec?.claimRef ? `${spec.claimRef.namespace}/${spec.claimRef.name}` : '')),
-    column('StorageClass', ({ metadata, spec }) => classOf(metadata.annotations, spec?.storageClassName)),
+    column('StorageClass', ({ metadata, spec }) =>
+      storageClassNameOf(metadata.annotations, spec?.storageClassName),
+    ),
     column('VolumeAttributesClass', ({ spec }) => spec?.volumeAttributesClassName ?? '<unset>'),
     column('Reason', ({ status }) => status?.reason ?? ''),
     ageColumn,

@@ -2,13 +2,13 @@ import { isDefaultClass } from '../../../api/default-class.ts';
 import type { StorageClass } from '../../../api/types/storage-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 
 /**
  * Defines the StorageClass resource. Source: pkg/registry/storage/storageclass, pkg/apis/storage/validation.
  */
 export const storageClasses: Resource<StorageClass> = {
-  ...served('storage.k8s.io/v1', 'storageclasses'),
+  ...resourceNames('storage.k8s.io/v1', 'storageclasses'),
   returnsDeleted: true,
   defaults: (draft) => {
     draft.reclaimPolicy ??= 'Delete';

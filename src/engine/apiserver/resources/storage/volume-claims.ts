@@ -9,12 +9,12 @@ export const shortModes: Readonly<Record<string, string>> = {
 };
 
 /** Abbreviates access modes in a fixed order, such as `RWO,RWX`. */
-export const accessModesText = (modes: readonly string[] = []): string =>
+export const formatAccessModes = (modes: readonly string[] = []): string =>
   Object.keys(shortModes)
     .filter((mode) => modes.includes(mode))
     .map((mode) => shortModes[mode])
     .join(',');
 
 /** The name of the storage class. The old annotation takes precedence over the field. */
-export const classOf = (annotations: ObjectMeta['annotations'], storageClassName = ''): string =>
+export const storageClassNameOf = (annotations: ObjectMeta['annotations'], storageClassName = ''): string =>
   annotations?.['volume.beta.kubernetes.io/storage-class'] ?? storageClassName;

@@ -3,12 +3,12 @@ import type { VolumeAttachment } from '../../../api/types/storage-v1.ts';
 import { defaultVolumeSource } from '../../defaults/optional-fields.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 import { keepMetadata, keepStatus, statusSubresource } from '../spec-and-status.ts';
 
 /** Defines the VolumeAttachment resource. Source: pkg/registry/storage/volumeattachment. */
 export const volumeAttachments: Resource<VolumeAttachment> = {
-  ...served('storage.k8s.io/v1', 'volumeattachments'),
+  ...resourceNames('storage.k8s.io/v1', 'volumeattachments'),
   returnsDeleted: true,
   allowUnconditionalUpdate: false,
   defaults: ({ spec }) => {

@@ -2,11 +2,11 @@ import type { DeepReadonly } from '../../../api/object.ts';
 import type { ControllerRevision } from '../../../api/types/daemonsets-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 
 /** Defines the ControllerRevision resource. Source: pkg/registry/apps/controllerrevision. */
 export const controllerRevisions: Resource<ControllerRevision> = {
-  ...served('apps/v1', 'controllerrevisions'),
+  ...resourceNames('apps/v1', 'controllerrevisions'),
   loadValidation: () => import('../../validation/workloads/controller-revision.ts'),
   ...table<ControllerRevision>(
     nameColumn,

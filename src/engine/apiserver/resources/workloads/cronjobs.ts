@@ -2,14 +2,18 @@ import type { CronJob } from '../../../api/generated/batch-v1.ts';
 import { age } from '../../../api/tables.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, selectorCell, table, wideColumn } from '../columns.ts';
-import { served } from '../served-names.ts';
-import { clearStatusAndStartCount, keepStatusAndCount, statusSubresource } from '../spec-and-status.ts';
+import { resourceNames } from '../served-names.ts';
+import {
+  clearStatusAndInitGeneration,
+  keepStatusAndUpdateGeneration,
+  statusSubresource,
+} from '../spec-and-status.ts';
 import { defaultJobTemplate } from './jobs.ts';
-import { containersText } from './workloads.ts';
+import { formatContainers } from './workloads.ts';
 
 /** Defines the CronJob resource. Source: pkg/registry/batch/cronjob, pkg/apis/batch/v1/defaults.go. */
 export const cronJobs: Resource<CronJob> = {
-  ...served('batch/v1', 'cronjobs'),
+  ...resourceNames('batch/v1', 'cronjobs'),
   defaults: (draft) => {
     draft.spec ??= { schedule: '', jobTemplate: {} };
     const { spec } = draft;
@@ -21,8 +25,8 @@ export const cronJobs: Resource<CronJob> = {
     spec.jobTemplate.spec ??= { template: {} };
     defaultJobTemplate(spec.jobTemplate.spec);
   },
-  prepareForCreate: clearStatusAndStartCount,
-  prepareForUpdate: keepStatusAndCount,
+  prepareForCreate: clearStatusAndInitGeneration,
+  prepareForUpdate: keepStatusAndUpdateGeneration,
   loadValidation: () => import('../../validation/workloads/cron-job.ts'),
   ...table<CronJob>(
     nameColumn,
@@ -34,8 +38,8 @@ export const cronJobs: Resource<CronJob> = {
       status?.lastScheduleTime ? age(status.lastScheduleTime, now) : '<none>',
     ),
     ageColumn,
-    wideColumn('Containers', ({ spec }) => containersText(spec?.jobTemplate.spec?.template, 'name')),
-    wideColumn('Images', ({ spec }) => containersText(spec?.jobTemplate.spec?.template, 'image')),
+    wideColumn('Containers', ({ spec }) => formatContainers(spec?.jobTemplate.spec?.template, 'name')),
+    wideColumn('Images', ({ spec }) => formatContainers(spec?.jobTemplate.spec?.template, 'image')),
     wideColumn('Selector', ({ spec }) => selectorCell(spec?.jobTemplate.spec?.selector)),
   ),
   subresources: statusSubresource(),

@@ -3,8 +3,8 @@ import { semanticEqual } from '../../../api/semantic-equal.ts';
 import type { DaemonSet } from '../../../api/types/daemonsets-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, selectorCell, table, wideColumn } from '../columns.ts';
-import { served } from '../served-names.ts';
-import { keepStatusAndCount, statusSubresource } from '../spec-and-status.ts';
+import { resourceNames } from '../served-names.ts';
+import { keepStatusAndUpdateGeneration, statusSubresource } from '../spec-and-status.ts';
 import { containerColumns, defaultTemplate } from './workloads.ts';
 
 /** The annotation that counts changes to the Pod template. Source: pkg/apis/apps/v1/conversion.go. */
@@ -12,7 +12,7 @@ const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation';
 
 /** Defines the DaemonSet resource. Source: pkg/registry/apps/daemonset, pkg/apis/apps/v1/defaults.go. */
 export const daemonSets: Resource<DaemonSet> = {
-  ...served('apps/v1', 'daemonsets'),
+  ...resourceNames('apps/v1', 'daemonsets'),
   defaults: (draft) => {
     draft.spec ??= { template: {} };
     const { spec } = draft;
@@ -37,7 +37,7 @@ export const daemonSets: Resource<DaemonSet> = {
     delete draft.status;
   },
   prepareForUpdate: (draft, old) => {
-    keepStatusAndCount(draft, old);
+    keepStatusAndUpdateGeneration(draft, old);
     const count = Number(old.metadata.annotations?.[TEMPLATE_GENERATION] ?? 1);
     const changed = !semanticEqual(draft.spec?.template, old.spec?.template);
     draft.metadata.annotations = {

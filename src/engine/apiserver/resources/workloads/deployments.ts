@@ -3,14 +3,14 @@ import type { Deployment } from '../../../api/types/apps-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, selectorCell, table, wideColumn } from '../columns.ts';
 import { restoreField } from '../kept-metadata.ts';
-import { served } from '../served-names.ts';
-import { keepStatusAndCount, statusSubresource } from '../spec-and-status.ts';
-import { containerColumns, defaultWorkload, workload } from './workloads.ts';
+import { resourceNames } from '../served-names.ts';
+import { keepStatusAndUpdateGeneration, statusSubresource } from '../spec-and-status.ts';
+import { containerColumns, defaultWorkload, workloadStrategy } from './workloads.ts';
 
 /** Defines the Deployment resource. Source: pkg/registry/apps/deployment, pkg/apis/apps/v1/defaults.go. */
 export const deployments: Resource<Deployment> = {
-  ...served('apps/v1', 'deployments'),
-  ...workload,
+  ...resourceNames('apps/v1', 'deployments'),
+  ...workloadStrategy,
   defaults: (draft) => {
     defaultWorkload(draft);
     const spec = draft.spec ?? {};
@@ -20,13 +20,13 @@ export const deployments: Resource<Deployment> = {
     draft.spec = { revisionHistoryLimit: 10, progressDeadlineSeconds: 600, ...spec, strategy };
   },
   prepareForUpdate: (draft, old) => {
-    keepStatusAndCount(draft, old);
+    keepStatusAndUpdateGeneration(draft, old);
     // Changed annotations count as a new generation, because the ReplicaSets get copies of them.
     if (!semanticEqual(draft.metadata.annotations ?? {}, old.metadata.annotations ?? {}))
       draft.metadata.generation = (old.metadata.generation ?? 0) + 1;
   },
   subresources: {
-    ...workload.subresources,
+    ...workloadStrategy.subresources,
     ...statusSubresource({
       prepareForUpdate: ({ metadata }, old) => restoreField(metadata, old.metadata, 'labels'),
     }),

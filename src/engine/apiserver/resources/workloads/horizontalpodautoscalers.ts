@@ -1,15 +1,15 @@
 import type { HorizontalPodAutoscaler, HPAScalingRules } from '../../../api/generated/autoscaling-v2.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 import { keepStatus, statusSubresource } from '../spec-and-status.ts';
-import { metricsText } from './hpa-metrics.ts';
+import { formatHpaMetrics } from './hpa-metrics.ts';
 import {
   cpuMetric,
   DEFAULT_CPU_PERCENT,
   fromVersion1,
   type HorizontalPodAutoscalerV1,
-  PREFIX,
+  HPA_ANNOTATION_PREFIX,
   toVersion1,
 } from './hpa-version-1.ts';
 
@@ -20,7 +20,7 @@ const hundredPercent = { type: 'Percent', value: 100, periodSeconds: 15 };
  * Source: pkg/registry/autoscaling/horizontalpodautoscaler, pkg/apis/autoscaling/v2/defaults.go.
  */
 export const horizontalPodAutoscalers: Resource<HorizontalPodAutoscaler> = {
-  ...served('autoscaling/v2', 'horizontalpodautoscalers'),
+  ...resourceNames('autoscaling/v2', 'horizontalpodautoscalers'),
   versions,
   defaults: ({ spec }) => {
     if (!spec) return;
@@ -42,7 +42,9 @@ export const horizontalPodAutoscalers: Resource<HorizontalPodAutoscaler> = {
   ...table<HorizontalPodAutoscaler>(
     nameColumn,
     column('Reference', ({ spec }) => `${spec?.scaleTargetRef.kind}/${spec?.scaleTargetRef.name}`),
-    column('Targets', ({ spec, status }) => metricsText(spec?.metrics ?? [], status?.currentMetrics ?? [])),
+    column('Targets', ({ spec, status }) =>
+      formatHpaMetrics(spec?.metrics ?? [], status?.currentMetrics ?? []),
+    ),
     column('MinPods', ({ spec }) => String(spec?.minReplicas ?? '<unset>')),
     column('MaxPods', ({ spec }) => spec?.maxReplicas ?? 0),
     column('Replicas', ({ status }) => status?.currentReplicas ?? 0),
@@ -53,12 +55,12 @@ export const horizontalPodAutoscalers: Resource<HorizontalPodAutoscaler> = {
 
 /** Serves the stored v2 autoscalers as autoscaling/v1, whose only metric field is CPU utilization. */
 export const horizontalPodAutoscalersV1: Resource<HorizontalPodAutoscalerV1> = {
-  ...served('autoscaling/v1', 'horizontalpodautoscalers'),
+  ...resourceNames('autoscaling/v1', 'horizontalpodautoscalers'),
   versions,
   defaults: ({ metadata, spec }) => {
     if (!spec) return;
     spec.minReplicas ??= 1;
-    if (!metadata.annotations?.[`${PREFIX}metrics`])
+    if (!metadata.annotations?.[`${HPA_ANNOTATION_PREFIX}metrics`])
       spec.targetCPUUtilizationPercentage ??= DEFAULT_CPU_PERCENT;
   },
   prepareForCreate: (draft) => {

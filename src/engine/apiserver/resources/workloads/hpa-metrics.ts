@@ -13,7 +13,7 @@ import type { DeepReadonly } from '../../../api/object.ts';
 
 const SHOWN_MAX = 2;
 
-export function metricsText(
+export function formatHpaMetrics(
   specs: DeepReadonly<MetricSpec[]>,
   statuses: DeepReadonly<MetricStatus[]>,
 ): string {

@@ -16,7 +16,7 @@ export type HorizontalPodAutoscalerV1 = v1.HorizontalPodAutoscaler;
 /** The target CPU utilization of an autoscaler without metrics. */
 export const DEFAULT_CPU_PERCENT = 80;
 
-export const PREFIX = 'autoscaling.alpha.kubernetes.io/';
+export const HPA_ANNOTATION_PREFIX = 'autoscaling.alpha.kubernetes.io/';
 
 type Json = Record<string, unknown>;
 
@@ -44,7 +44,7 @@ export function toVersion1(object: DeepReadonly<HorizontalPodAutoscaler>): Horiz
   if (Object.keys(v2OnlyFields).length > 0) {
     metadata.annotations = { ...metadata.annotations };
     for (const [name, value] of Object.entries(v2OnlyFields))
-      metadata.annotations[PREFIX + name] = JSON.stringify(value);
+      metadata.annotations[HPA_ANNOTATION_PREFIX + name] = JSON.stringify(value);
   }
   return {
     kind: 'HorizontalPodAutoscaler',
@@ -67,9 +67,9 @@ export function fromVersion1(object: DeepReadonly<HorizontalPodAutoscalerV1>): H
   const v1Status = status ?? { currentReplicas: 0, desiredReplicas: 0 };
   const { currentCPUUtilizationPercentage: used, currentReplicas, ...counts } = v1Status;
   const extractAnnotation = (name: string): unknown => {
-    const text = metadata.annotations?.[PREFIX + name];
+    const text = metadata.annotations?.[HPA_ANNOTATION_PREFIX + name];
     if (text === undefined) return undefined;
-    delete metadata.annotations?.[PREFIX + name];
+    delete metadata.annotations?.[HPA_ANNOTATION_PREFIX + name];
     try {
       return JSON.parse(text);
     } catch {

@@ -5,8 +5,8 @@ import { EPOCH_SECONDS, type Micros, parseRfc3339 } from '../../../sim/time.ts';
 import type { Resource } from '../../resource.ts';
 import { metadataInOrder } from '../../storage/metadata.ts';
 import { ageColumn, column, nameColumn, selectorCell, table, wideColumn } from '../columns.ts';
-import { served } from '../served-names.ts';
-import { keepStatusAndCount, statusSubresource } from '../spec-and-status.ts';
+import { resourceNames } from '../served-names.ts';
+import { keepStatusAndUpdateGeneration, statusSubresource } from '../spec-and-status.ts';
 import { containerColumns, defaultTemplate } from './workloads.ts';
 
 /** The default backoffLimit of a Job with backoffLimitPerIndex, so that only the per-index limit applies. */
@@ -14,7 +14,7 @@ const BACKOFF_LIMIT_MAX = 2_147_483_647;
 
 /** Defines the Job resource. Source: pkg/registry/batch/job, pkg/apis/batch/v1/defaults.go. */
 export const jobs: Resource<Job> = {
-  ...served('batch/v1', 'jobs'),
+  ...resourceNames('batch/v1', 'jobs'),
   defaults: (draft) => {
     draft.spec ??= { template: {} };
     const { spec } = draft;
@@ -50,7 +50,7 @@ export const jobs: Resource<Job> = {
       delete draft.metadata.labels;
     return draft;
   },
-  prepareForUpdate: keepStatusAndCount,
+  prepareForUpdate: keepStatusAndUpdateGeneration,
   orphansByDefault:
     'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning',
   loadValidation: () => import('../../validation/workloads/job.ts'),

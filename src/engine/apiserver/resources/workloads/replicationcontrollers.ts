@@ -2,14 +2,14 @@ import { labelsText } from '../../../api/selector-text.ts';
 import type { ReplicationController } from '../../../api/types/apps-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { table, wideColumn } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 import { scaleSubresource, workloadScaling } from './scaling.ts';
-import { defaultWorkload, replicaColumns, workload } from './workloads.ts';
+import { defaultWorkload, replicaColumns, workloadStrategy } from './workloads.ts';
 
 /** Defines the ReplicationController resource. Source: pkg/registry/core/replicationcontroller. */
 export const replicationControllers: Resource<ReplicationController> = {
-  ...served('v1', 'replicationcontrollers'),
-  ...workload,
+  ...resourceNames('v1', 'replicationcontrollers'),
+  ...workloadStrategy,
   storagePrefix: 'controllers',
   orphansByDefault: true,
   defaults: (draft) => {
@@ -20,7 +20,7 @@ export const replicationControllers: Resource<ReplicationController> = {
     draft.metadata.labels ??= { ...labels };
   },
   loadValidation: async () => (await import('../../validation/workloads/workload.ts')).replicationController,
-  subresources: { ...workload.subresources, ...scaleSubresource(workloadScaling(true)) },
+  subresources: { ...workloadStrategy.subresources, ...scaleSubresource(workloadScaling(true)) },
   fieldNames: ['status.replicas'],
   fields: ({ status }) => ({ 'status.replicas': String(status?.replicas ?? 0) }),
   ...table<ReplicationController>(

@@ -1,14 +1,14 @@
 import type { StatefulSet } from '../../../api/types/apps-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
-import { served } from '../served-names.ts';
+import { resourceNames } from '../served-names.ts';
 import { persistentVolumeClaims } from '../storage/persistentvolumeclaims.ts';
-import { containerColumns, defaultWorkload, workload } from './workloads.ts';
+import { containerColumns, defaultWorkload, workloadStrategy } from './workloads.ts';
 
 /** Defines the StatefulSet resource. Source: pkg/registry/apps/statefulset, pkg/apis/apps/v1/defaults.go. */
 export const statefulSets: Resource<StatefulSet> = {
-  ...served('apps/v1', 'statefulsets'),
-  ...workload,
+  ...resourceNames('apps/v1', 'statefulsets'),
+  ...workloadStrategy,
   defaults: (draft) => {
     defaultWorkload(draft);
     const { updateStrategy, persistentVolumeClaimRetentionPolicy: retention } = draft.spec ?? {};

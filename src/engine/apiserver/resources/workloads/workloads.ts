@@ -5,7 +5,11 @@ import type { PodTemplateSpec, ReplicaStatus } from '../../../api/types/apps-v1.
 import { defaultPodSpec } from '../../defaults/pod.ts';
 import type { Resource } from '../../resource.ts';
 import { ageColumn, type Column, column, nameColumn, wideColumn } from '../columns.ts';
-import { clearStatusAndStartCount, keepStatusAndCount, statusSubresource } from '../spec-and-status.ts';
+import {
+  clearStatusAndInitGeneration,
+  keepStatusAndUpdateGeneration,
+  statusSubresource,
+} from '../spec-and-status.ts';
 import { scaleSubresource, workloadScaling } from './scaling.ts';
 
 interface Workload extends KubeObject {
@@ -14,9 +18,9 @@ interface Workload extends KubeObject {
 }
 
 /** The create and update behavior of Deployments, ReplicaSets, StatefulSets and ReplicationControllers. */
-export const workload = {
-  prepareForCreate: clearStatusAndStartCount,
-  prepareForUpdate: keepStatusAndCount,
+export const workloadStrategy = {
+  prepareForCreate: clearStatusAndInitGeneration,
+  prepareForUpdate: keepStatusAndUpdateGeneration,
   subresources: { ...statusSubresource(), ...scaleSubresource(workloadScaling()) },
 } satisfies Partial<Resource<Workload>>;
 
@@ -36,12 +40,14 @@ export function defaultTemplate(template: PodTemplateSpec): void {
 }
 
 /** Lists the names or the images of a template's containers. */
-export const containersText = (template: DeepReadonly<PodTemplateSpec> | undefined, key: 'name' | 'image') =>
-  (template?.spec?.containers ?? []).map((container) => container[key]).join(',');
+export const formatContainers = (
+  template: DeepReadonly<PodTemplateSpec> | undefined,
+  key: 'name' | 'image',
+) => (template?.spec?.containers ?? []).map((container) => container[key]).join(',');
 
 export const containerColumns: Column<{ spec?: { template?: PodTemplateSpec } }>[] = [
-  wideColumn('Containers', ({ spec }) => containersText(spec?.template, 'name')),
-  wideColumn('Images', ({ spec }) => containersText(spec?.template, 'image')),
+  wideColumn('Containers', ({ spec }) => formatContainers(spec?.template, 'name')),
+  wideColumn('Images', ({ spec }) => formatContainers(spec?.template, 'image')),
 ];
 
 /** The columns that ReplicaSets and ReplicationControllers share. */

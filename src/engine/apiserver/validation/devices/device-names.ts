@@ -3,7 +3,7 @@
 import type { Device } from '../../../api/generated/resource-v1.ts';
 import type { DeepReadonly } from '../../../api/object.ts';
 import type { ErrorList } from '../../../api/validation/field-errors.ts';
-import { dnsSubdomainErrors, qualifiedNameErrors, regexSentence } from '../../../api/validation/names.ts';
+import { dnsSubdomainErrors, qualifiedNameErrors, regexError } from '../../../api/validation/names.ts';
 import type { Check } from '../checks.ts';
 
 const IDENTIFIER = '[A-Za-z_][A-Za-z0-9_]*';
@@ -25,7 +25,7 @@ export const validateAttributeName: Check<string> = (text, field, errors) => {
   else if (domain) validateDeviceDriver(domain, field, errors);
   if (name === '' && domain !== undefined) errors.invalid(field, '', 'the name must not be empty');
   else if (!new RegExp(`^${IDENTIFIER}$`).test(name))
-    errors.invalid(field, name, regexSentence(IDENTIFIER_RULE, IDENTIFIER, 'my_name', 'MY_NAME', 'MyName'));
+    errors.invalid(field, name, regexError(IDENTIFIER_RULE, IDENTIFIER, 'my_name', 'MY_NAME', 'MyName'));
 };
 
 export const validatePoolName: Check<string> = (name, field, errors) => {
@@ -33,7 +33,7 @@ export const validatePoolName: Check<string> = (name, field, errors) => {
   for (const part of name.split('/')) errors.allInvalid(field, part, dnsSubdomainErrors(part));
 };
 
-export function validateBinding(
+export function validateBindingConditions(
   device: DeepReadonly<Pick<Device, 'bindingConditions' | 'bindingFailureConditions'>>,
   field: string,
   errors: ErrorList,

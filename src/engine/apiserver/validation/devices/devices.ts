@@ -95,18 +95,18 @@ const validateClaim: Check<ResourceClaimSpec | undefined> = (spec, field, errors
   if (constraints.length > CONSTRAINTS_MAX)
     errors.tooMany(`${at}.constraints`, constraints.length, CONSTRAINTS_MAX);
   eachItem(constraints, `${at}.constraints`, (constraint, path) => {
-    validateReferences(constraint.requests, spec, path, errors);
+    validateRequestNameRefs(constraint.requests, spec, path, errors);
     validateConstraint(constraint, path, errors);
   });
   if (config.length > CONFIG_MAX) errors.tooMany(`${at}.config`, config.length, CONFIG_MAX);
   eachItem(config, `${at}.config`, (each, path) => {
-    validateReferences(each.requests, spec, path, errors);
+    validateRequestNameRefs(each.requests, spec, path, errors);
     validateOpaque(each.opaque, path, errors);
   });
 };
 
 /** Validates a reference to one of the claim's requests: `request` or `request/subrequest`. */
-export function validateReference(
+export function validateRequestNameRef(
   name: string,
   spec: DeepReadonly<ResourceClaimSpec> | undefined,
   field: string,
@@ -126,13 +126,13 @@ export function validateReference(
     );
 }
 
-export function validateReferences(
+export function validateRequestNameRefs(
   references: readonly string[] = [],
   spec: DeepReadonly<ResourceClaimSpec> | undefined,
   field: string,
   errors: ErrorList,
 ): void {
-  eachItem(references, `${field}.requests`, (name, at) => validateReference(name, spec, at, errors));
+  eachItem(references, `${field}.requests`, (name, at) => validateRequestNameRef(name, spec, at, errors));
   for (const [i, name] of references.entries())
     if (references.indexOf(name) < i) errors.duplicate(`${field}.requests[${i}]`, name);
 }

@@ -13,8 +13,8 @@ import { type Check, eachItem, requireOneOf, type ValidateUpdate } from '../chec
 import { parseCidr } from '../networking/ip-addresses.ts';
 import { validateNodeSelector } from '../pods/affinity.ts';
 import { validateConditions } from '../status.ts';
-import { validateBinding, validateDeviceDriver, validatePoolName } from './device-names.ts';
-import { validateOpaque, validateReference, validateReferences } from './devices.ts';
+import { validateBindingConditions, validateDeviceDriver, validatePoolName } from './device-names.ts';
+import { validateOpaque, validateRequestNameRef, validateRequestNameRefs } from './devices.ts';
 
 type Claim = DeepReadonly<ResourceClaim>;
 type DeviceName = Pick<AllocatedDeviceStatus, 'driver' | 'pool' | 'device' | 'shareID'>;
@@ -58,14 +58,14 @@ function validateAllocation(
   const field = 'status.allocation.devices';
   if (results.length > RESULTS_MAX) errors.tooMany(`${field}.results`, results.length, RESULTS_MAX);
   eachItem(results, `${field}.results`, (result, at) => {
-    validateReference(result.request, spec, `${at}.request`, errors);
+    validateRequestNameRef(result.request, spec, `${at}.request`, errors);
     validateName(result, at, errors);
-    validateBinding(result, at, errors);
+    validateBindingConditions(result, at, errors);
     validateShareId(result, at, errors);
   });
   eachItem(config, `${field}.config`, ({ source, requests, opaque }, at) => {
     requireOneOf(`${at}.source`, source, ['FromClaim', 'FromClass'], errors);
-    validateReferences(requests, spec, at, errors);
+    validateRequestNameRefs(requests, spec, at, errors);
     validateOpaque(opaque, at, errors);
   });
   if (nodeSelector) validateNodeSelector(nodeSelector, 'status.allocation.nodeSelector', errors);

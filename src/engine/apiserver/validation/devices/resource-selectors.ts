@@ -7,7 +7,7 @@ import type { ResourceFieldSelector } from '../../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../../api/object.ts';
 import type { ErrorList } from '../../../api/validation/field-errors.ts';
 import type { Check } from '../checks.ts';
-import type { Use } from '../field-selectors.ts';
+import type { DownwardApiTarget } from '../field-selectors.ts';
 
 const resources = ['limits', 'requests'].flatMap((list) =>
   ['cpu', 'ephemeral-storage', 'memory'].map((name) => `${list}.${name}`),
@@ -16,7 +16,7 @@ const resources = ['limits', 'requests'].flatMap((list) =>
 export function validateResourceSelector(
   selector: DeepReadonly<ResourceFieldSelector>,
   field: string,
-  use: Use,
+  use: DownwardApiTarget,
   errors: ErrorList,
 ): void {
   const { containerName, resource } = selector;

@@ -15,7 +15,7 @@ import { validateNodeSelector } from '../pods/affinity.ts';
 import {
   deviceTaintEffects,
   validateAttributeName,
-  validateBinding,
+  validateBindingConditions,
   validateDeviceDriver,
   validatePoolName,
 } from './device-names.ts';
@@ -120,7 +120,7 @@ function validateDevice(device: DeepReadonly<Device>, spec: Spec, field: string,
       '`nodeName`, `nodeSelector` and `allNodes` can only be set if `perDeviceNodeSelection` is set to true in the ResourceSlice spec';
     errors.invalid(field, null, why);
   }
-  validateBinding(device, field, errors);
+  validateBindingConditions(device, field, errors);
 }
 
 function validateCounters(

@@ -40,7 +40,7 @@ export const policyErrors: Validate<KubeObject> = (policy) => {
     'spec.matchConditions',
     matchConditions,
     errors,
-    (expression) => conditions.expression(expression, BOOLEAN).compileError,
+    (expression) => conditions.compileExpression(expression, BOOLEAN).compileError,
   );
   const compiler = new PolicyCompiler(paramKind !== undefined, mutates || variables.length > 0);
   eachItem(variables, 'spec.variables', (variable, at) => validateVariable(at, variable, compiler, errors));
@@ -94,7 +94,7 @@ function validateVariable(
   else if (!/^[_a-zA-Z][_a-zA-Z0-9]*$/.test(name) || celReservedWords.includes(name))
     errors.invalid(`${at}.name`, name, 'must be a valid CEL identifier');
   if (!expression?.trim()) return errors.required(`${at}.expression`, 'expression is not specified');
-  const { compileError: error } = compiler.variable({ name: name ?? '', expression });
+  const { compileError: error } = compiler.compileVariable({ name: name ?? '', expression });
   if (error !== undefined) errors.invalid(`${at}.expression`, expression, error);
 }
 
@@ -135,7 +135,7 @@ function validateValidation(
   errors: ErrorList,
 ): void {
   const checkCompiles = (field: string, text: string, types: ReturnTypes, authorizer = true): void => {
-    const { compileError: error } = compiler.expression(text, types, { authorizer });
+    const { compileError: error } = compiler.compileExpression(text, types, { authorizer });
     if (error !== undefined) errors.invalid(`${at}.${field}`, text, error);
   };
   if (expression.trim() === '') errors.required(`${at}.expression`, 'expression is not specified');
@@ -165,7 +165,7 @@ function validateAnnotation(
   if (trimmed === '') return errors.required(field, 'valueExpression is not specified');
   if (utf8(trimmed).length > ANNOTATION_EXPRESSION_BYTES_MAX)
     return errors.required(field, `must not exceed ${ANNOTATION_EXPRESSION_BYTES_MAX} bytes in length`);
-  const { compileError: error } = compiler.expression(trimmed, [STRING, NULL]);
+  const { compileError: error } = compiler.compileExpression(trimmed, [STRING, NULL]);
   if (error !== undefined) errors.invalid(field, valueExpression, error);
 }
 
@@ -200,7 +200,7 @@ function validateMutation(
     const type = patchType === 'JSONPatch' ? JSON_PATCH_TYPE : APPLY_CONFIGURATION_TYPE;
     if (text === '') errors.required(`${at}.${patchField}.expression`);
     else {
-      const { compileError: error } = compiler.expression(text, [type], { patchTypes: true });
+      const { compileError: error } = compiler.compileExpression(text, [type], { patchTypes: true });
       if (error !== undefined) errors.invalid(`${at}.${patchField}.expression`, text, error);
     }
   }

@@ -11,7 +11,7 @@ import { semanticEqual } from '../../../api/semantic-equal.ts';
 import type { ReasonCause } from '../../../api/status.ts';
 import { ErrorList } from '../../../api/validation/field-errors.ts';
 import { dnsSubdomainErrors, label1035Errors } from '../../../api/validation/names.ts';
-import { isTrue } from '../../custom-resources/conditions.ts';
+import { isConditionTrue } from '../../custom-resources/conditions.ts';
 import { followPath } from '../../custom-resources/field-path.ts';
 import type { Schema } from '../../custom-resources/schema.ts';
 import {
@@ -24,7 +24,7 @@ import {
 } from '../checks.ts';
 import { validateMetadata } from '../metadata.ts';
 import { validateSchema } from './custom-schema.ts';
-import { validateClient, validateVersions } from './webhook-configuration.ts';
+import { validateClientConfig, validateReviewVersions } from './webhook-configuration.ts';
 
 type Definition = DeepReadonly<CustomResourceDefinition>;
 type Spec = NonNullable<Definition['spec']>;
@@ -51,7 +51,7 @@ export const validateUpdate: ValidateUpdate<Definition> = (definition, old) => {
   const errors = new ErrorList();
   const [{ spec = emptySpec }, { spec: oldSpec }] = [definition, old];
   validateSpec(spec, errors);
-  if (isTrue(old, 'Established')) {
+  if (isConditionTrue(old, 'Established')) {
     errors.immutable('spec.scope', spec.scope, oldSpec?.scope);
     errors.immutable('spec.names.kind', spec.names.kind, oldSpec?.names.kind);
   }
@@ -209,9 +209,9 @@ function validateConversion({ strategy, webhook }: NonNullable<Spec['conversion'
     if (versions.length > 0) errors.forbidden(versionsField, why);
     return;
   }
-  if (clientConfig) validateClient(clientConfig, clientField, errors);
+  if (clientConfig) validateClientConfig(clientConfig, clientField, errors);
   else errors.required(clientField, 'required when strategy is set to Webhook');
-  if (versions.length > 0) validateVersions(versions, versionsField, errors);
+  if (versions.length > 0) validateReviewVersions(versions, versionsField, errors);
   else errors.required(versionsField);
 }
 

@@ -6,11 +6,11 @@
 import { goJson } from '../../../api/encoding/go-values.ts';
 import type { ErrorList } from '../../../api/validation/field-errors.ts';
 import { estimateCost } from '../../../cel/estimate.ts';
-import { times } from '../../../cel/estimate-call.ts';
+import { multiplyCosts } from '../../../cel/estimate-call.ts';
 import { followPath } from '../../custom-resources/field-path.ts';
 import { compileRule, type Rule, usesOldSelf } from '../../custom-resources/rules.ts';
 import type { Schema } from '../../custom-resources/schema.ts';
-import { mostInRequest, sizesIn } from '../../custom-resources/schema-sizes.ts';
+import { createSizeEstimator, maxCardinality } from '../../custom-resources/schema-sizes.ts';
 import { type Check, eachItem } from '../checks.ts';
 import { invalidWithoutValue } from '../without-value.ts';
 import type { RuleBudget } from './rule-budget.ts';
@@ -34,7 +34,7 @@ export const validateRuleFields: Check<Schema> = (schema, field, errors) => {
 };
 
 /** A root or nested schema, and its position in the CustomResourceDefinition. */
-export interface Part {
+export interface SchemaNode {
   readonly schema: Schema;
   readonly field: string;
   /**
@@ -50,7 +50,7 @@ export interface Part {
 }
 
 export function validateCompilation(
-  { schema, field, unmatchedIn, count }: Part,
+  { schema, field, unmatchedIn, count }: SchemaNode,
   budget: RuleBudget,
   errors: ErrorList,
 ): void {
@@ -60,11 +60,11 @@ export function validateCompilation(
       try {
         const compiled = compileRule(rule[name] ?? '', rule, schema);
         if (compiled.type.kind === kind && compiled.program()) {
-          const runs = name === 'rule' ? (count ?? mostInRequest(schema)) : 1;
+          const runs = name === 'rule' ? (count ?? maxCardinality(schema)) : 1;
           budget.spend(
             `${at}.${name}`,
             name,
-            times(runs, estimateCost(compiled.checked, sizesIn(schema))),
+            multiplyCosts(runs, estimateCost(compiled.checked, createSizeEstimator(schema))),
             errors,
           );
           return true;

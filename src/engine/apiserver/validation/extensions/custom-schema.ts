@@ -18,7 +18,7 @@ import {
 import { causesBelow } from '../../custom-resources/validate-object.ts';
 import { validateValue } from '../../custom-resources/validate-value.ts';
 import type { Check } from '../checks.ts';
-import { type Part, validateCompilation, validateRuleFields } from './custom-schema-rules.ts';
+import { type SchemaNode, validateCompilation, validateRuleFields } from './custom-schema-rules.ts';
 import { RuleBudget } from './rule-budget.ts';
 import { combinationsOf, requireType, structureErrors } from './structural-schema.ts';
 
@@ -36,7 +36,7 @@ const MAP_KEYS = 'x-kubernetes-list-map-keys';
 const MAP_TYPE = 'x-kubernetes-map-type';
 
 /** Yields a schema and all the schemas that are nested in it. */
-function* walkSchema(part: Part): Generator<Part> {
+function* walkSchema(part: SchemaNode): Generator<SchemaNode> {
   yield part;
   const { schema, field, unmatchedIn, count } = part;
   const { type, additionalProperties, properties = {}, maxItems, maxProperties } = schema;
@@ -78,7 +78,7 @@ const hasStructure = (schema: Schema): boolean =>
   !Array.isArray(schema.items) &&
   schema['x-kubernetes-preserve-unknown-fields'] !== false;
 
-function validateDefault({ schema, field }: Part, errors: ErrorList): void {
+function validateDefault({ schema, field }: SchemaNode, errors: ErrorList): void {
   if (schema.default === undefined || schema.default === null) return;
   const value = deepCopy(schema.default as Json);
   if (prune(value, schema, '', isEmbedded(schema)).length > 0)
@@ -88,7 +88,7 @@ function validateDefault({ schema, field }: Part, errors: ErrorList): void {
   errors.causes.push(...causesBelow(`${field}.default`, defaultErrors));
 }
 
-function validateKeywords({ schema, field }: Part, errors: ErrorList): void {
+function validateKeywords({ schema, field }: SchemaNode, errors: ErrorList): void {
   const { type, additionalProperties = true, properties = {} } = schema;
   errors.oneOf(`${field}.type`, type, types);
   for (const keyword of unsupported)

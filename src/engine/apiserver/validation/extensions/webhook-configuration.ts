@@ -14,7 +14,7 @@ import { validateLenientMetadata } from '../metadata.ts';
 import { validateSelector } from '../pods/affinity.ts';
 import { type CompileCheck, validateMatchConditions } from './match-conditions.ts';
 
-export interface Rule {
+export interface RuleWithOperations {
   readonly operations?: readonly string[];
   readonly apiGroups?: readonly string[];
   readonly apiVersions?: readonly string[];
@@ -33,7 +33,7 @@ interface Webhook {
       readonly port?: number;
     };
   };
-  readonly rules?: readonly Rule[];
+  readonly rules?: readonly RuleWithOperations[];
   readonly failurePolicy?: string;
   readonly matchPolicy?: string;
   readonly namespaceSelector?: LabelSelector;
@@ -47,7 +47,8 @@ interface Webhook {
 
 const VERSIONS = ['v1', 'v1beta1'];
 
-export const validate: Validate<KubeObject> = (configuration) => causesOf(configuration, () => undefined);
+export const validate: Validate<KubeObject> = (configuration) =>
+  validateWebhookConfiguration(configuration, () => undefined);
 
 export const validateUpdate = validate;
 
@@ -61,7 +62,7 @@ export const warnings: Warnings<KubeObject> = ({ metadata }) =>
       ]
     : [];
 
-export function causesOf(
+export function validateWebhookConfiguration(
   configuration: DeepReadonly<KubeObject>,
   compileError: CompileCheck,
 ): readonly ReasonCause[] {
@@ -71,7 +72,7 @@ export function causesOf(
   eachItem(webhooks, 'webhooks', (webhook, at) => {
     const mutates = configuration.kind === 'MutatingWebhookConfiguration';
     validateWebhook(at, webhook, mutates, errors, compileError);
-    validateVersions(webhook.admissionReviewVersions ?? [], `${at}.admissionReviewVersions`, errors);
+    validateReviewVersions(webhook.admissionReviewVersions ?? [], `${at}.admissionReviewVersions`, errors);
     if (webhook.name) requireUnique(`${at}.name`, webhook.name, names, errors);
   });
   return errors.causes;
@@ -99,7 +100,7 @@ function validateWebhook(
   validateSelector(webhook.namespaceSelector, `${at}.namespaceSelector`, errors);
   validateSelector(webhook.objectSelector, `${at}.objectSelector`, errors);
   if (mutates) errors.oneOf(`${at}.reinvocationPolicy`, webhook.reinvocationPolicy, ['IfNeeded', 'Never']);
-  validateClient(webhook.clientConfig ?? {}, `${at}.clientConfig`, errors);
+  validateClientConfig(webhook.clientConfig ?? {}, `${at}.clientConfig`, errors);
   validateMatchConditions(`${at}.matchConditions`, matchConditions, errors, compileError);
 }
 
@@ -111,7 +112,7 @@ function validateName(field: string, name: string, errors: ErrorList): void {
     errors.invalid(field, name, 'should be a domain with at least three segments separated by dots');
 }
 
-export const validateRule: Check<Rule> = (rule, at, errors) => {
+export const validateRule: Check<RuleWithOperations> = (rule, at, errors) => {
   const { operations = [], apiGroups = [], apiVersions = [], resources = [], scope } = rule;
   const validateWildcardList = (field: string, list: readonly string[], what: string): void => {
     if (list.length === 0) errors.required(`${at}.${field}`);
@@ -157,7 +158,11 @@ function validateResources(field: string, resources: readonly string[], errors: 
   }
 }
 
-export const validateClient: Check<NonNullable<Webhook['clientConfig']>> = ({ url, service }, at, errors) => {
+export const validateClientConfig: Check<NonNullable<Webhook['clientConfig']>> = (
+  { url, service },
+  at,
+  errors,
+) => {
   if ((url === undefined) === (service === undefined))
     return errors.required(at, 'exactly one of url or service is required');
   if (url !== undefined) return validateUrl(`${at}.url`, url, errors);
@@ -192,7 +197,7 @@ const validatePath: Check<string> = (path, field, errors) => {
   }
 };
 
-export const validateVersions: Check<readonly string[]> = (versions, field, errors) => {
+export const validateReviewVersions: Check<readonly string[]> = (versions, field, errors) => {
   if (versions.length === 0) return errors.required(field, `must specify one of ${VERSIONS.join(', ')}`);
   const seen = new Set<string>();
   eachItem(versions, field, (version, at) => {

@@ -19,7 +19,7 @@ import {
   type Warnings,
 } from '../checks.ts';
 import { validateMetadata } from '../metadata.ts';
-import { addressErrors, endpointAddressErrors, parseCidr, spellingWarnings } from './ip-addresses.ts';
+import { addressErrors, endpointAddressErrors, nonCanonicalIpWarnings, parseCidr } from './ip-addresses.ts';
 
 const ADDRESSES_MAX = 100;
 const PORTS_MAX = 20_000;
@@ -119,6 +119,8 @@ function validateHints(
 export const warnings: Warnings<EndpointSlice> = ({ addressType, endpoints }) => [
   ...(addressType === 'FQDN' ? ['spec.addressType: FQDN endpoints are deprecated'] : []),
   ...(endpoints ?? []).flatMap(({ addresses }, i) =>
-    (addresses ?? []).flatMap((address, j) => spellingWarnings(address, `endpoints[${i}].addresses[${j}]`)),
+    (addresses ?? []).flatMap((address, j) =>
+      nonCanonicalIpWarnings(address, `endpoints[${i}].addresses[${j}]`),
+    ),
   ),
 ];

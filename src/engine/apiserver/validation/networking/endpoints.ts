@@ -6,7 +6,7 @@ import { ErrorList } from '../../../api/validation/field-errors.ts';
 import { dnsLabelErrors, dnsSubdomainErrors, qualifiedNameErrors } from '../../../api/validation/names.ts';
 import { type Check, eachItem, type Validate, type ValidateUpdate, type Warnings } from '../checks.ts';
 import { validateMetadata } from '../metadata.ts';
-import { addressErrors, endpointAddressErrors, spellingWarnings } from './ip-addresses.ts';
+import { addressErrors, endpointAddressErrors, nonCanonicalIpWarnings } from './ip-addresses.ts';
 
 export const validate: Validate<Endpoints> = (endpoints) => {
   const errors = validateMetadata(endpoints.metadata);
@@ -57,6 +57,6 @@ function validatePort(
 export const warnings: Warnings<Endpoints> = ({ subsets = [] }) =>
   subsets.flatMap(({ addresses = [], notReadyAddresses = [] }, i) =>
     Object.entries({ addresses, notReadyAddresses }).flatMap(([name, list]) =>
-      list.flatMap(({ ip }, j) => spellingWarnings(ip, `subsets[${i}].${name}[${j}].ip`)),
+      list.flatMap(({ ip }, j) => nonCanonicalIpWarnings(ip, `subsets[${i}].${name}[${j}].ip`)),
     ),
   );

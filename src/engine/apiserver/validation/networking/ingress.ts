@@ -8,12 +8,12 @@ import {
   dnsLabelErrors,
   dnsSubdomainErrors,
   pathSegmentErrors,
-  regexSentence,
+  regexError,
 } from '../../../api/validation/names.ts';
 import { portNameErrors } from '../../../api/validation/text-formats.ts';
 import { type Check, eachItem, requireName, type Validate, type Warnings } from '../checks.ts';
 import { validateMetadata } from '../metadata.ts';
-import { addressErrors, spellingWarnings } from './ip-addresses.ts';
+import { addressErrors, nonCanonicalIpWarnings } from './ip-addresses.ts';
 
 const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 const notAnAddress = 'must be a DNS name, not an IP address';
@@ -79,7 +79,7 @@ function hostErrors(host: string): string[] {
   if (matches(pattern, host)) return [];
   const rule =
     "a wildcard DNS-1123 subdomain must start with '*.', followed by a valid DNS subdomain, which must consist of lower case alphanumeric characters, '-' or '.' and end with an alphanumeric character";
-  return [regexSentence(rule, pattern, '*.example.com')];
+  return [regexError(rule, pattern, '*.example.com')];
 }
 
 const invalidPathSequences = ['//', '/./', '/../', '%2f', '%2F'];
@@ -130,7 +130,7 @@ export const warnings: Warnings<Ingress> = ({ metadata, spec, status }, old) => 
       ? [`annotation "${CLASS_ANNOTATION}" is deprecated, please use 'spec.ingressClassName' instead`]
       : []),
     ...(status?.loadBalancer?.ingress ?? []).flatMap(({ ip }, i) =>
-      ip ? spellingWarnings(ip, `status.loadBalancer.ingress[${i}]`) : [],
+      ip ? nonCanonicalIpWarnings(ip, `status.loadBalancer.ingress[${i}]`) : [],
     ),
   ];
 };

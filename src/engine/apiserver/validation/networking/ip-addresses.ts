@@ -77,7 +77,7 @@ export function endpointAddressErrors(text: string): string[] {
 }
 
 /** Warns about an IPv6 address that isn't in its canonical form. Source: `GetWarningsForIP`, `GetWarningsForCIDR`. */
-export function spellingWarnings(text: string, field: string): string[] {
+export function nonCanonicalIpWarnings(text: string, field: string): string[] {
   const [ip = '', bits] = text.split('/');
   const { address } = parseLeniently(ip) ?? {};
   if (address?.family !== 6) return [];

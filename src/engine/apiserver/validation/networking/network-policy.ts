@@ -12,7 +12,7 @@ import { portNameErrors } from '../../../api/validation/text-formats.ts';
 import { type Check, eachItem, type Validate, type ValidateUpdate, type Warnings } from '../checks.ts';
 import { validateMetadata } from '../metadata.ts';
 import { validateSelector } from '../pods/affinity.ts';
-import { cidrErrors, isStrictSubset, parseCidr, spellingWarnings } from './ip-addresses.ts';
+import { cidrErrors, isStrictSubset, nonCanonicalIpWarnings, parseCidr } from './ip-addresses.ts';
 
 type Spec = NonNullable<DeepReadonly<NetworkPolicy>['spec']>;
 
@@ -114,9 +114,9 @@ export const warnings: Warnings<NetworkPolicy> = ({ spec }) =>
   (spec ? peersOf(spec) : []).flatMap(([{ ipBlock }, field]) =>
     ipBlock
       ? [
-          ...spellingWarnings(ipBlock.cidr, `${field}.ipBlock.cidr`),
+          ...nonCanonicalIpWarnings(ipBlock.cidr, `${field}.ipBlock.cidr`),
           ...(ipBlock.except ?? []).flatMap((text, i) =>
-            spellingWarnings(text, `${field}.ipBlock.except[${i}]`),
+            nonCanonicalIpWarnings(text, `${field}.ipBlock.except[${i}]`),
           ),
         ]
       : [],

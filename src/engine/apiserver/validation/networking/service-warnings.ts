@@ -3,7 +3,7 @@
 import type { Service } from '../../../api/generated/core-v1.ts';
 import { eachItem, type Warnings } from '../checks.ts';
 import { isHeadless } from './cluster-ips.ts';
-import { spellingWarnings } from './ip-addresses.ts';
+import { nonCanonicalIpWarnings } from './ip-addresses.ts';
 
 const HINTS = 'service.kubernetes.io/topology-aware-hints';
 
@@ -16,7 +16,7 @@ export const warnings: Warnings<Service> = ({ metadata, spec = {} }) => {
       `annotation ${HINTS} is deprecated, please use service.kubernetes.io/topology-mode instead`,
     );
   const warnIfNonCanonical = (field: string, texts: readonly string[]): void => {
-    eachItem(texts, `spec.${field}`, (text, at) => messages.push(...spellingWarnings(text, at)));
+    eachItem(texts, `spec.${field}`, (text, at) => messages.push(...nonCanonicalIpWarnings(text, at)));
   };
   if (headless) {
     if (loadBalancerIP) messages.push('spec.loadBalancerIP is ignored for headless services');
@@ -27,7 +27,7 @@ export const warnings: Warnings<Service> = ({ metadata, spec = {} }) => {
   warnIfNonCanonical('externalIPs', externalIPs);
   if (externalIPs.length > 0 && !headless && type !== 'ExternalName')
     messages.push('spec.externalIPs is deprecated and may no longer be implemented in some clusters');
-  if (loadBalancerIP) messages.push(...spellingWarnings(loadBalancerIP, 'spec.loadBalancerIP'));
+  if (loadBalancerIP) messages.push(...nonCanonicalIpWarnings(loadBalancerIP, 'spec.loadBalancerIP'));
   warnIfNonCanonical('loadBalancerSourceRanges', spec.loadBalancerSourceRanges ?? []);
   if (type === 'ExternalName') {
     if (externalIPs.length > 0) messages.push('spec.externalIPs is ignored when spec.type is "ExternalName"');

@@ -24,7 +24,7 @@ export function validateContainerResources(
 export const validateRestart: Check<Container> = (container, field, errors) => {
   const { restartPolicy } = container;
   const rules = container.restartPolicyRules ?? [];
-  requirePolicy(container, field, errors);
+  requireRestartPolicyForRules(container, field, errors);
   errors.oneOf(`${field}.restartPolicy`, restartPolicy, restartPolicies);
   if (rules.length > RULES_MAX) errors.tooMany(`${field}.restartPolicyRules`, rules.length, RULES_MAX);
   eachItem(rules, `${field}.restartPolicyRules`, ({ action = '', exitCodes }, at) => {
@@ -39,13 +39,17 @@ export const validateRestart: Check<Container> = (container, field, errors) => {
   });
 };
 
-export const requirePolicy: Check<Container> = ({ restartPolicy, restartPolicyRules }, field, errors) => {
+export const requireRestartPolicyForRules: Check<Container> = (
+  { restartPolicy, restartPolicyRules },
+  field,
+  errors,
+) => {
   if (restartPolicy === undefined && restartPolicyRules?.length)
     errors.required(`${field}.restartPolicy`, 'must specify restartPolicy when restart rules are used');
 };
 
 /** Validates a container's lifecycle hooks and probes. */
-export function validateLife(
+export function validateLifecycleAndProbes(
   container: DeepReadonly<Container>,
   field: string,
   spec: DeepReadonly<PodSpec>,

@@ -9,7 +9,7 @@ import type { ErrorList } from '../../../api/validation/field-errors.ts';
 import { dnsLabelErrors } from '../../../api/validation/names.ts';
 import { validateMounts } from '../storage/volume-mounts.ts';
 import type { Volumes } from '../storage/volumes.ts';
-import { rareFields, saysSomething } from './rare-fields.ts';
+import { hasAnyField, rareFields } from './rare-fields.ts';
 
 const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
 const terminationMessagePolicies = ['File', 'FallbackToLogsOnError'];
@@ -25,7 +25,7 @@ export function validateContainers(spec: DeepReadonly<PodSpec>, volumes: Volumes
     if (names.has(container.name)) errors.duplicate(`${field}.name`, container.name);
     names.add(container.name);
     if (lifecycle || livenessProbe || readinessProbe || startupProbe)
-      rareFields().validateLife(container, field, spec, errors);
+      rareFields().validateLifecycleAndProbes(container, field, spec, errors);
     if (container.restartPolicy !== undefined || container.restartPolicyRules)
       rareFields().validateRestart(container, field, errors);
   });
@@ -63,7 +63,7 @@ function validateCommon(
   if (!imagePullPolicy) errors.required(`${field}.imagePullPolicy`);
   else if (!pullPolicies.includes(imagePullPolicy))
     errors.notSupported(`${field}.imagePullPolicy`, imagePullPolicy, pullPolicies);
-  if (saysSomething(resources)) rareFields().validateContainerResources(container, field, spec, errors);
+  if (hasAnyField(resources)) rareFields().validateContainerResources(container, field, spec, errors);
   if (resizePolicy)
     rareFields().validateResizePolicy(resizePolicy, `${field}.resizePolicy`, spec.restartPolicy, errors);
   if (securityContext)

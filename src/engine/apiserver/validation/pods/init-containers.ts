@@ -4,7 +4,11 @@ import type { Container, PodSpec } from '../../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../../api/object.ts';
 import type { ErrorList } from '../../../api/validation/field-errors.ts';
 import { eachItem } from '../checks.ts';
-import { requirePolicy, validateLife, validateRestart } from './container-fields.ts';
+import {
+  requireRestartPolicyForRules,
+  validateLifecycleAndProbes,
+  validateRestart,
+} from './container-fields.ts';
 import { validateHostPorts } from './container-ports.ts';
 
 const sidecarOnlyFields = ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const;
@@ -19,7 +23,7 @@ export function validateInitContainers(
   eachItem(spec.initContainers, 'spec.initContainers', (container, field) => {
     validateCommon(container, field);
     // An init container's restart rules are only validated if it has a restart policy.
-    if (container.restartPolicy === undefined) requirePolicy(container, field, errors);
+    if (container.restartPolicy === undefined) requireRestartPolicyForRules(container, field, errors);
     else validateRestart(container, field, errors);
     if (names.has(container.name)) errors.duplicate(`${field}.name`, container.name);
     else if (container.name) names.add(container.name);
@@ -27,7 +31,7 @@ export function validateInitContainers(
     validateHostPorts([container], () => 'spec.initContainers[0]', errors);
     const isSidecar = container.restartPolicy === 'Always';
     if (isSidecar) {
-      validateLife(container, field, spec, errors);
+      validateLifecycleAndProbes(container, field, spec, errors);
     } else {
       const why = 'may not be set for init containers without restartPolicy=Always';
       for (const part of sidecarOnlyFields) if (container[part]) errors.forbidden(`${field}.${part}`, why);

@@ -75,7 +75,7 @@ export function validateDns({ dnsPolicy, dnsConfig }: DeepReadonly<PodSpec>, err
 }
 
 /** Validates the fields that are checked last, such as host aliases, class names, overhead and OS. */
-export function validateRareNames(spec: DeepReadonly<PodSpec>, errors: ErrorList): void {
+export function validateRemainingFields(spec: DeepReadonly<PodSpec>, errors: ErrorList): void {
   const { hostAliases = [], priorityClassName, runtimeClassName, preemptionPolicy, overhead } = spec;
   validateHostAliases(hostAliases, errors);
   if (priorityClassName)

@@ -14,7 +14,7 @@ import type { ErrorList } from '../../../api/validation/field-errors.ts';
 import { goStruct } from '../../decoding/go-struct.ts';
 import { validateAnnotationsUpdate } from '../annotations.ts';
 import { eachItem } from '../checks.ts';
-import { structDiff, withEmpties } from '../struct-diff.ts';
+import { restoreEmptyCollections, structDiff } from '../struct-diff.ts';
 import { validatePodState } from './pod.ts';
 import { validateTolerations } from './tolerations.ts';
 
@@ -58,7 +58,7 @@ export function validatePodUpdate(
   // empty.
   const rebuilt = { initContainers: undefined, tolerations: undefined, schedulingGates: undefined };
   const sentSpec = { ...(sent as Partial<Pod> | undefined)?.spec, ...rebuilt };
-  const diff = structDiff('PodSpec', old.spec, withEmpties(comparable, sentSpec));
+  const diff = structDiff('PodSpec', old.spec, restoreEmptyCollections(comparable, sentSpec));
   errors.forbidden('spec', `${MUTABLE_FIELDS}\n${diff}`);
   return errors.causes;
 }

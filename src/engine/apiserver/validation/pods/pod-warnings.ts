@@ -7,7 +7,7 @@ import type { Pod } from '../../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../../api/object.ts';
 import { dnsLabelErrors } from '../../../api/validation/names.ts';
 import { overlappingPaths } from '../storage/overlapping-paths.ts';
-import { rareFields, saysSomething } from './rare-fields.ts';
+import { hasAnyField, rareFields } from './rare-fields.ts';
 import { visitContainers } from './visit-containers.ts';
 
 export function podWarnings({ metadata, spec }: DeepReadonly<Pod>): readonly string[] {
@@ -31,7 +31,7 @@ export function podWarnings({ metadata, spec }: DeepReadonly<Pod>): readonly str
   let hasPorts = false;
   visitContainers(spec, (container, path) => {
     if (annotations) rareFields().warnOfSeccomp(annotations, container.securityContext, container.name, warn);
-    if (saysSomething(container.resources)) rareFields().warnOfResources(container, path, warn);
+    if (hasAnyField(container.resources)) rareFields().warnOfResources(container, path, warn);
     if (container.env) rareFields().warnOfVariables(container.env, `${path}.env`, warn);
     hasPorts ||= container.ports !== undefined;
   });

@@ -11,7 +11,7 @@ import { dnsLabelErrors, dnsSubdomainErrors } from '../../../api/validation/name
 import { validateLabels, validateMetadata } from '../metadata.ts';
 import { validateVolumes } from '../storage/volumes.ts';
 import { validateContainers } from './containers.ts';
-import { rareFields, saysSomething } from './rare-fields.ts';
+import { hasAnyField, rareFields } from './rare-fields.ts';
 import { validateTolerations } from './tolerations.ts';
 import { visitContainers } from './visit-containers.ts';
 
@@ -61,7 +61,7 @@ export function validatePodSpec(
   if (!dnsPolicies.includes(spec.dnsPolicy ?? ''))
     errors.notSupported('spec.dnsPolicy', spec.dnsPolicy, dnsPolicies);
   validateLabels('spec.nodeSelector', spec.nodeSelector, errors);
-  let hasSecuritySettings = saysSomething(spec.securityContext) || spec.hostPID;
+  let hasSecuritySettings = hasAnyField(spec.securityContext) || spec.hostPID;
   visitContainers(spec, ({ securityContext }) => {
     hasSecuritySettings ||= securityContext !== undefined;
   });
@@ -77,7 +77,7 @@ export function validatePodSpec(
   const { preemptionPolicy = 'PreemptLowerPriority' } = spec;
   const isPlain = preemptionPolicy === 'PreemptLowerPriority' && !spec.containers?.some(({ env }) => env);
   if (!isPlain || remainingFields.some((name) => spec[name] !== undefined))
-    rareFields().validateRareNames(spec, errors);
+    rareFields().validateRemainingFields(spec, errors);
 }
 
 const remainingFields = [

@@ -4,4 +4,4 @@ import { onDemand } from '../../../sim/on-demand.ts';
 export const rareFields = onDemand(() => import('../every-field.ts'));
 
 /** Whether a struct has any fields set. */
-export const saysSomething = (struct: object | undefined): boolean => Object.keys(struct ?? {}).length > 0;
+export const hasAnyField = (struct: object | undefined): boolean => Object.keys(struct ?? {}).length > 0;

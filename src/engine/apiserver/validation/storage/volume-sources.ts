@@ -122,7 +122,7 @@ function validateClaimName(podName: string, volumeName: string, field: string, e
 }
 
 /** Rejects a volume that refers to the claim generated for one of the Pod's own ephemeral volumes. */
-export function validateClaimOf(
+export function rejectEphemeralClaimRef(
   { persistentVolumeClaim }: DeepReadonly<Volume>,
   volumes: readonly DeepReadonly<Volume>[],
   podName: string,

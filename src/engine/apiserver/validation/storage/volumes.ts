@@ -29,7 +29,8 @@ export function validateVolumes(
     else errors.allInvalid(`${field}.name`, name, dnsLabelErrors(name));
     if (valid.has(name)) errors.duplicate(`${field}.name`, name);
     if (errors.causes.length === before) valid.set(name, volume);
-    if (volume.persistentVolumeClaim) rareFields().validateClaimOf(volume, volumes, podName, field, errors);
+    if (volume.persistentVolumeClaim)
+      rareFields().rejectEphemeralClaimRef(volume, volumes, podName, field, errors);
   });
   return valid;
 }

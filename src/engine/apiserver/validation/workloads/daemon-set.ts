@@ -7,7 +7,13 @@ import type { Validate, ValidateUpdate, Warnings } from '../checks.ts';
 import { validateMetadata } from '../metadata.ts';
 import { validateSelector } from '../pods/affinity.ts';
 import { templateWarnings } from '../pods/template-warnings.ts';
-import { isZeroShare, type Strategy, strategyInGo, validateShare, validateShareMost } from '../shares.ts';
+import {
+  isZeroIntOrPercent,
+  type RolloutStrategy,
+  toGoStrategy,
+  validateAtMost100Percent,
+  validateIntOrPercent,
+} from '../shares.ts';
 import { validateRunsForever, validateSelectorMatches, validateTemplate } from './workload.ts';
 
 export const validate: Validate<DaemonSet> = ({ metadata, spec }) => {
@@ -32,21 +38,21 @@ export const validateUpdate: ValidateUpdate<DaemonSet> = (daemonSet, old) => {
   return [...errors.causes, ...validate(daemonSet)];
 };
 
-function validateUpdateStrategy(strategy: Strategy | undefined, errors: ErrorList): void {
+function validateUpdateStrategy(strategy: RolloutStrategy | undefined, errors: ErrorList): void {
   const field = 'spec.updateStrategy';
   if (strategy?.type === 'OnDelete') return;
   if (strategy?.type !== 'RollingUpdate')
-    return errors.notSupported(field, strategyInGo(strategy), ['RollingUpdate', 'OnDelete']);
+    return errors.notSupported(field, toGoStrategy(strategy), ['RollingUpdate', 'OnDelete']);
   const { maxUnavailable = 0, maxSurge = 0 } = strategy.rollingUpdate ?? {};
   const limits = { maxUnavailable, maxSurge };
   for (const [name, limit] of Object.entries(limits))
-    validateShare(`${field}.rollingUpdate.${name}`, limit, errors);
+    validateIntOrPercent(`${field}.rollingUpdate.${name}`, limit, errors);
   for (const [name, limit] of Object.entries(limits))
-    validateShareMost(`${field}.rollingUpdate.${name}`, limit, errors);
-  if (!isZeroShare(maxUnavailable) && !isZeroShare(maxSurge)) {
+    validateAtMost100Percent(`${field}.rollingUpdate.${name}`, limit, errors);
+  if (!isZeroIntOrPercent(maxUnavailable) && !isZeroIntOrPercent(maxSurge)) {
     const why = 'may not be set when maxUnavailable is non-zero';
     errors.invalid(`${field}.rollingUpdate.maxSurge`, maxSurge, why);
-  } else if (isZeroShare(maxUnavailable) && isZeroShare(maxSurge))
+  } else if (isZeroIntOrPercent(maxUnavailable) && isZeroIntOrPercent(maxSurge))
     errors.required(`${field}.rollingUpdate.maxUnavailable`, 'cannot be 0 when maxSurge is 0');
 }
 

@@ -5,8 +5,13 @@ import type { Deployment, DeploymentStrategy } from '../../../api/types/apps-v1.
 import { ErrorList } from '../../../api/validation/field-errors.ts';
 import type { Validate, ValidateUpdate } from '../checks.ts';
 import { validateMetadata } from '../metadata.ts';
-import { isZeroShare, strategyInGo, validateShare, validateShareMost } from '../shares.ts';
-import { validateSelecting } from './workload.ts';
+import {
+  isZeroIntOrPercent,
+  toGoStrategy,
+  validateAtMost100Percent,
+  validateIntOrPercent,
+} from '../shares.ts';
+import { validateSelectorAndTemplate } from './workload.ts';
 
 export const validate: Validate<Deployment> = ({ metadata, spec = {} }) =>
   validateSpec(spec, validateMetadata(metadata)).causes;
@@ -14,7 +19,7 @@ export const validate: Validate<Deployment> = ({ metadata, spec = {} }) =>
 function validateSpec(spec: NonNullable<DeepReadonly<Deployment>['spec']>, errors: ErrorList): ErrorList {
   const { minReadySeconds = 0, progressDeadlineSeconds } = spec;
   errors.notNegative('spec.replicas', spec.replicas);
-  validateSelecting(spec, errors);
+  validateSelectorAndTemplate(spec, errors);
   validateStrategy(spec.strategy ?? {}, errors);
   errors.notNegative('spec.minReadySeconds', minReadySeconds);
   errors.notNegative('spec.revisionHistoryLimit', spec.revisionHistoryLimit);
@@ -41,14 +46,14 @@ function validateStrategy(strategy: DeepReadonly<DeploymentStrategy>, errors: Er
     return;
   }
   if (type !== 'RollingUpdate')
-    return errors.notSupported(field, strategyInGo(strategy), ['Recreate', 'RollingUpdate']);
+    return errors.notSupported(field, toGoStrategy(strategy), ['Recreate', 'RollingUpdate']);
   const { maxUnavailable = 0, maxSurge = 0 } = rollingUpdate ?? {};
   const unavailableField = `${field}.rollingUpdate.maxUnavailable`;
-  validateShare(unavailableField, maxUnavailable, errors);
-  validateShare(`${field}.rollingUpdate.maxSurge`, maxSurge, errors);
-  if (isZeroShare(maxUnavailable) && isZeroShare(maxSurge))
+  validateIntOrPercent(unavailableField, maxUnavailable, errors);
+  validateIntOrPercent(`${field}.rollingUpdate.maxSurge`, maxSurge, errors);
+  if (isZeroIntOrPercent(maxUnavailable) && isZeroIntOrPercent(maxSurge))
     errors.invalid(unavailableField, maxUnavailable, 'may not be 0 when `maxSurge` is 0');
-  validateShareMost(unavailableField, maxUnavailable, errors);
+  validateAtMost100Percent(unavailableField, maxUnavailable, errors);
 }
 
 export { workloadWarnings as warnings } from '../pods/template-warnings.ts';

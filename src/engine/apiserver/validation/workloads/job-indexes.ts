@@ -10,7 +10,7 @@ interface ParseFailure {
 type Interval = readonly [from: number, to: number];
 
 /** Counts the indexes in the text, or returns an error if the text is invalid. */
-export function totalOfIndexes(text: string, completions: number): number | ParseFailure {
+export function countIndexes(text: string, completions: number): number | ParseFailure {
   if (text === '') return 0;
   let last: number | undefined;
   let total = 0;
@@ -47,7 +47,7 @@ function parseInterval(text: string, completions: number): Interval | ParseFailu
 }
 
 /** The first index that's in both lists, or undefined. Invalid intervals are ignored. */
-export function sharedIndex(one: string, other: string, completions: number): number | undefined {
+export function findSharedIndex(one: string, other: string, completions: number): number | undefined {
   const intervals = (text: string): Interval[] =>
     text.split(',').flatMap((part) => {
       const interval = parseInterval(part, completions);

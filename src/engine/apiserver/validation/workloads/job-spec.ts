@@ -8,7 +8,7 @@ import { withGoNames } from '../../decoding/go-names.ts';
 import { type Check, eachItem, requireUnique } from '../checks.ts';
 import { validateDomainPath } from '../domain-path.ts';
 import { invalidWithoutValue } from '../without-value.ts';
-import { totalOfIndexes } from './job-indexes.ts';
+import { countIndexes } from './job-indexes.ts';
 import { validateTemplate } from './workload.ts';
 
 const PARALLELISM_MAX = 100_000;
@@ -156,7 +156,7 @@ function validateSuccessRule(
     errors.required(field, 'at least one of succeededCount or succeededIndexes must be specified');
   let indexes = 0;
   if (succeededIndexes !== undefined) {
-    const total = totalOfIndexes(succeededIndexes, completions);
+    const total = countIndexes(succeededIndexes, completions);
     if (typeof total === 'number') indexes = total;
     else {
       const why = `error parsing succeededIndexes: ${total.error}`;

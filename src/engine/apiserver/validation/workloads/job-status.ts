@@ -5,7 +5,7 @@ import { type DeepReadonly, deepEqual } from '../../../api/object.ts';
 import { ErrorList } from '../../../api/validation/field-errors.ts';
 import { eachItem, type ValidateUpdate } from '../checks.ts';
 import { invalidWithoutValue } from '../without-value.ts';
-import { sharedIndex, totalOfIndexes } from './job-indexes.ts';
+import { countIndexes, findSharedIndex } from './job-indexes.ts';
 
 type Status = NonNullable<DeepReadonly<Job>['status']>;
 
@@ -115,7 +115,7 @@ function validateIndexes(
   const { completions = 0, completionMode, backoffLimitPerIndex } = spec ?? {};
   const { completedIndexes = '', failedIndexes } = status;
   const check = (field: 'completedIndexes' | 'failedIndexes', text: string): void => {
-    const total = totalOfIndexes(text, completions);
+    const total = countIndexes(text, completions);
     if (typeof total !== 'number')
       errors.invalid(`status.${field}`, text, `error parsing ${field}: ${total.error}`);
   };
@@ -137,7 +137,7 @@ function validateIndexes(
     }
   }
   if (!completedChanged && !failedChanged) return;
-  const shared = sharedIndex(completedIndexes, failedIndexes ?? '', completions);
+  const shared = findSharedIndex(completedIndexes, failedIndexes ?? '', completions);
   if (shared !== undefined) {
     const why = `failedIndexes and completedIndexes overlap at index: ${shared}`;
     errors.invalid('status.failedIndexes', failedIndexes, why);

@@ -5,7 +5,7 @@ import type { PodDisruptionBudget } from '../../../api/types/policy-v1.ts';
 import { ErrorList } from '../../../api/validation/field-errors.ts';
 import type { Validate } from '../checks.ts';
 import { validateSelector } from '../pods/affinity.ts';
-import { validateShare, validateShareMost } from '../shares.ts';
+import { validateAtMost100Percent, validateIntOrPercent } from '../shares.ts';
 
 export const validate: Validate<PodDisruptionBudget> = ({ spec = {} }) => {
   const errors = new ErrorList();
@@ -13,8 +13,8 @@ export const validate: Validate<PodDisruptionBudget> = ({ spec = {} }) => {
   if (minAvailable !== undefined && maxUnavailable !== undefined)
     errors.invalid('spec', toGoSpec(spec), 'minAvailable and maxUnavailable cannot be both set');
   for (const [name, value] of Object.entries({ minAvailable, maxUnavailable })) {
-    validateShare(`spec.${name}`, value ?? 0, errors);
-    validateShareMost(`spec.${name}`, value ?? 0, errors);
+    validateIntOrPercent(`spec.${name}`, value ?? 0, errors);
+    validateAtMost100Percent(`spec.${name}`, value ?? 0, errors);
   }
   validateSelector(selector, 'spec.selector', errors);
   errors.oneOf('spec.unhealthyPodEvictionPolicy', unhealthyPodEvictionPolicy, [

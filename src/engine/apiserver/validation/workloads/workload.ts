@@ -36,7 +36,7 @@ type Spec<T extends KubeObject & { spec?: object }> = NonNullable<DeepReadonly<T
 function validateReplicaSet(spec: Spec<ReplicaSet>, errors: ErrorList): ErrorList {
   errors.notNegative('spec.replicas', spec.replicas);
   errors.notNegative('spec.minReadySeconds', spec.minReadySeconds);
-  validateSelecting(spec, errors);
+  validateSelectorAndTemplate(spec, errors);
   return errors;
 }
 
@@ -56,7 +56,10 @@ function validateController(spec: Spec<ReplicationController>, errors: ErrorList
 }
 
 /** Validates the selector and template of a ReplicaSet or a Deployment, which get the same messages. */
-export function validateSelecting({ selector, template = {} }: Spec<ReplicaSet>, errors: ErrorList): void {
+export function validateSelectorAndTemplate(
+  { selector, template = {} }: Spec<ReplicaSet>,
+  errors: ErrorList,
+): void {
   const before = errors.causes.length;
   if (!selector) errors.required('spec.selector');
   else {

@@ -3,12 +3,12 @@
  * flags and files, and writes a log. While it runs, it enables the engine component that does the real work.
  */
 import { errnoOf } from '../../../linux/errno.ts';
-import { klogLine, type Log } from '../../../linux/klog.ts';
+import { formatKlogLine, type Log } from '../../../linux/klog.ts';
 import type { LinuxProcess } from '../../../linux/process.ts';
-import { differences, type Flags, parseFlags, StartError } from '../flags.ts';
+import { type ComponentFlags, findChangedKeys, parseFlags, StartError } from '../flags.ts';
 import type { knownFlags } from '../known-flags.ts';
-import { type Component, type Layout, manifestsOf } from '../manifests.ts';
-import { filesOf } from '../node-files.ts';
+import { buildManifests, type ControlPlaneLayout, type SystemComponent } from '../manifests.ts';
+import { kubeadmFilesOf } from '../node-files.ts';
 
 export interface PortOptions {
   /** The addresses to listen on. Defaults to all of the machine's addresses. */
@@ -17,15 +17,15 @@ export interface PortOptions {
 }
 
 /** The context that a kube-system program gets each time it starts. */
-export interface Invocation {
+export interface ComponentInvocation {
   readonly process: LinuxProcess;
   readonly args: readonly string[];
-  readonly layout: Layout;
+  readonly layout: ControlPlaneLayout;
   log(...line: Parameters<Log>): Promise<void>;
   /**
    * Enables an engine component until the program exits. `component` is a name that `cluster.stop` accepts.
    */
-  works(component: string): void;
+  enableComponent(component: string): void;
   /** Listens on a port until the program ends. Throws a StartError if the port is taken. */
   listen(port: number, options?: PortOptions): void;
   /** Whether the API server accepts connections. */
@@ -33,12 +33,12 @@ export interface Invocation {
 }
 
 export const logTo =
-  (process: LinuxProcess): Invocation['log'] =>
+  (process: LinuxProcess): ComponentInvocation['log'] =>
   (...line) =>
-    process.complain(klogLine(process.sim.now, process.pid, ...line));
+    process.printError(formatKlogLine(process.sim.now, process.pid, ...line));
 
 /** Reads a file in the container. Returns undefined if it's missing or unreadable. */
-export function textIn({ files, user }: LinuxProcess, path: string): string | undefined {
+export function readContainerFile({ files, user }: LinuxProcess, path: string): string | undefined {
   return errnoOf(() => files.read(path, user)) ? undefined : files.read(path, user);
 }
 
@@ -53,27 +53,27 @@ const WITHOUT_EFFECT = ['profiling=false', 'profiling=true'];
  * a "not simulated" note.
  */
 export function readFlags(
-  run: Invocation,
-  name: Component & keyof typeof knownFlags,
+  run: ComponentInvocation,
+  name: SystemComponent & keyof typeof knownFlags,
   simulated: readonly string[],
-): Flags {
+): ComponentFlags {
   const { process, args, layout } = run;
   const flags = parseFlags(name, args);
-  const inlineFiles = (values: Flags, read: (path: string) => string | undefined): Flags =>
+  const inlineFiles = (values: ComponentFlags, read: (path: string) => string | undefined): ComponentFlags =>
     new Map(
       [...values].map(([flag, value]) => [flag, READS_FILE.test(flag) ? (read(value) ?? value) : value]),
     );
   for (const [flag, path] of flags)
-    if (READS_FILE.test(flag) && path && textIn(process, path) === undefined)
+    if (READS_FILE.test(flag) && path && readContainerFile(process, path) === undefined)
       throw new StartError(
         `${flag.endsWith('kubeconfig') ? 'stat' : 'open'} ${path}: no such file or directory`,
       );
 
-  const [, ...defaultArgs] = manifestsOf(layout).get(name)?.spec.containers[0]?.command ?? [];
-  const defaultFiles = filesOf(layout.controlPlane, layout);
+  const [, ...defaultArgs] = buildManifests(layout).get(name)?.spec.containers[0]?.command ?? [];
+  const defaultFiles = kubeadmFilesOf(layout.controlPlane, layout);
   const defaults = inlineFiles(parseFlags(name, defaultArgs), (path) => defaultFiles.get(path));
-  for (const flag of differences(
-    inlineFiles(flags, (path) => textIn(process, path)),
+  for (const flag of findChangedKeys(
+    inlineFiles(flags, (path) => readContainerFile(process, path)),
     defaults,
   ))
     if (!simulated.includes(flag) && !WITHOUT_EFFECT.includes(`${flag}=${flags.get(flag)}`))

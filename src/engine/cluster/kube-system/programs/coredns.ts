@@ -3,7 +3,7 @@
  * Source: CoreDNS plugin.cfg, plugin/reload.
  */
 import { COREFILE } from '../add-ons.ts';
-import { type Invocation, textIn } from './component.ts';
+import { type ComponentInvocation, readContainerFile } from './component.ts';
 
 const plugins =
   `acl any auto autopath azure bind bufsize cache cancel chaos clouddns debug dns64 dnssec dnstap erratic errors
@@ -15,7 +15,7 @@ const plugins =
 const PORTS = [53, 8080, 8181, 9153];
 const RELOAD_EVERY = '30s';
 
-export async function coreDns(run: Invocation): Promise<number> {
+export async function coreDns(run: ComponentInvocation): Promise<number> {
   const { process, args } = run;
   process.argv = ['/coredns', ...args];
   const path = /-conf[= ](\S+)/.exec(args.join(' '))?.[1] ?? 'Corefile';
@@ -28,7 +28,7 @@ export async function coreDns(run: Invocation): Promise<number> {
       );
     return parseError;
   };
-  let corefile = textIn(process, path);
+  let corefile = readContainerFile(process, path);
   if (corefile === undefined)
     return process.fail(`loading Caddyfile via flag: open ${path}: no such file or directory`);
   const parseError = loadCorefile(corefile);
@@ -39,7 +39,7 @@ export async function coreDns(run: Invocation): Promise<number> {
   // If a changed Corefile is invalid, CoreDNS logs an error and keeps the old one. It only fails on restart.
   for (;;) {
     await process.sleep(RELOAD_EVERY);
-    const text = textIn(process, path) ?? '';
+    const text = readContainerFile(process, path) ?? '';
     if (text === corefile) continue;
     corefile = text;
     const error = loadCorefile(text);

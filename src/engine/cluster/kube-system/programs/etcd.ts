@@ -1,17 +1,17 @@
 /** The program in etcd's static Pod. Source: etcd server/etcdmain. */
-import { addressesOf } from '../../../linux/sockets.ts';
+import { parseListenAddresses } from '../../../linux/sockets.ts';
 import { rfc3339Micro } from '../../../sim/time.ts';
-import { type Flags, StartError } from '../flags.ts';
+import { type ComponentFlags, StartError } from '../flags.ts';
 import { hostAndPortOf } from '../kubeconfigs.ts';
 import { ETCD_DATABASE, pemName } from '../node-files.ts';
-import { type Invocation, readFlags, textIn } from './component.ts';
+import { type ComponentInvocation, readContainerFile, readFlags } from './component.ts';
 
 const isSecure = (url: string): boolean => url.startsWith('https:');
 
-export async function etcd(run: Invocation): Promise<number> {
+export async function etcd(run: ComponentInvocation): Promise<number> {
   const { process } = run;
   const log = (level: string, msg: string, fields: object = {}): Promise<void> =>
-    process.complain(JSON.stringify({ level, ts: rfc3339Micro(process.sim.now), msg, ...fields }));
+    process.printError(JSON.stringify({ level, ts: rfc3339Micro(process.sim.now), msg, ...fields }));
   try {
     await log('info', 'Running: ', { args: process.argv });
     const flags = readFlags(run, 'etcd', [
@@ -28,8 +28,8 @@ export async function etcd(run: Invocation): Promise<number> {
     if (clients.some((url) => !isSecure(url)))
       process.notSimulated('etcd without TLS', 'The API server can only reach it with https.');
     for (const urls of [clients, ...others]) listenOn(run, urls);
-    run.works('etcd-1');
-    if (textIn(process, `${flags.get('data-dir')}/${ETCD_DATABASE}`) === undefined)
+    run.enableComponent('etcd-1');
+    if (readContainerFile(process, `${flags.get('data-dir')}/${ETCD_DATABASE}`) === undefined)
       process.notSimulated(
         'etcd with an empty data directory',
         'It still has all objects, while a real one would have none.',
@@ -49,16 +49,20 @@ export async function etcd(run: Invocation): Promise<number> {
   return process.waitForSignal();
 }
 
-function listenOn(run: Invocation, urlTexts: readonly string[]): void {
+function listenOn(run: ComponentInvocation, urlTexts: readonly string[]): void {
   const urls = urlTexts.map(hostAndPortOf);
   for (const port of new Set(urls.map((url) => url.port))) {
     const hosts = urls.flatMap((url) => (url.port === port ? url.host : []));
-    run.listen(Number(port), { addresses: addressesOf(hosts.join(), run.process.network.address) });
+    run.listen(Number(port), { addresses: parseListenAddresses(hosts.join(), run.process.network.address) });
   }
 }
 
 /** Throws a StartError if an https address lacks a certificate and the key that belongs to it. */
-function checkCertificates({ process }: Invocation, flags: Flags, clients: readonly string[]): void {
+function checkCertificates(
+  { process }: ComponentInvocation,
+  flags: ComponentFlags,
+  clients: readonly string[],
+): void {
   const peer = flags.get('listen-peer-urls')?.split(',').find(isSecure);
   if (peer && !flags.get('peer-cert-file') && !flags.get('peer-key-file'))
     throw new StartError(
@@ -73,7 +77,7 @@ function checkCertificates({ process }: Invocation, flags: Flags, clients: reado
     );
   if (!cert || !key)
     throw new StartError(`KeyFile and CertFile must both be present[key: ${key}, cert: ${cert}]`);
-  const [certName, keyName] = [cert, key].map((path) => pemName(textIn(process, path) ?? ''));
+  const [certName, keyName] = [cert, key].map((path) => pemName(readContainerFile(process, path) ?? ''));
   if (!certName) throw new StartError('tls: failed to find any PEM data in certificate input');
   if (certName.replace(/\.crt$/, '.key') !== keyName || certName === keyName)
     throw new StartError('tls: private key does not match public key');

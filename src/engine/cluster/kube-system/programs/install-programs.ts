@@ -11,15 +11,21 @@ import { SIGINT, SIGTERM } from '../../../linux/signals.ts';
 import { changeFaults } from '../../faults.ts';
 import type { ClusterParts } from '../../parts.ts';
 import { StartError } from '../flags.ts';
-import { CONTROL_PLANE_ADDRESS, type Component, images, type Layout, manifestsOf } from '../manifests.ts';
-import { type Invocation, logTo, type PortOptions } from './component.ts';
+import {
+  buildManifests,
+  CONTROL_PLANE_ADDRESS,
+  type ControlPlaneLayout,
+  images,
+  type SystemComponent,
+} from '../manifests.ts';
+import { type ComponentInvocation, logTo, type PortOptions } from './component.ts';
 import { coreDns } from './coredns.ts';
 import { etcd } from './etcd.ts';
 import { kubeApiServer } from './kube-apiserver.ts';
 import { kubeProxy } from './kube-proxy.ts';
 import { kubeControllerManager, kubeScheduler } from './leaders.ts';
 
-const programs: Readonly<Record<Component, (run: Invocation) => Promise<number>>> = {
+const programs: Readonly<Record<SystemComponent, (run: ComponentInvocation) => Promise<number>>> = {
   coredns: coreDns,
   etcd,
   'kube-apiserver': kubeApiServer,
@@ -28,10 +34,13 @@ const programs: Readonly<Record<Component, (run: Invocation) => Promise<number>>
   'kube-scheduler': kubeScheduler,
 };
 
-const addOns: readonly Component[] = ['coredns', 'kube-proxy'];
+const addOns: readonly SystemComponent[] = ['coredns', 'kube-proxy'];
 
 /** Registers the programs. Returns a live map from each component to its number of running instances. */
-export function installPrograms(parts: ClusterParts, layout: Layout): ReadonlyMap<string, number> {
+export function installPrograms(
+  parts: ClusterParts,
+  layout: ControlPlaneLayout,
+): ReadonlyMap<string, number> {
   const { sim, network } = parts;
   const counts = new Map<string, number>();
   const updateCount = (component: string, change: 1 | -1): void => {
@@ -41,7 +50,7 @@ export function installPrograms(parts: ClusterParts, layout: Layout): ReadonlyMa
     );
   };
 
-  for (const name of [...manifestsOf(layout).keys(), ...addOns]) {
+  for (const name of [...buildManifests(layout).keys(), ...addOns]) {
     const { repository, tag } = parseReference(images[name]);
     componentPrograms(sim).set(repository, (process, args) => {
       if (![name, 'stand-in'].includes(baseName(process.name))) return undefined;
@@ -52,12 +61,12 @@ export function installPrograms(parts: ClusterParts, layout: Layout): ReadonlyMa
       if (process.group.image.tag !== tag)
         process.notSimulated(`other versions of ${name}`, `It behaves like ${tag}.`);
       const cleanups: (() => void)[] = [];
-      const run: Invocation = {
+      const run: ComponentInvocation = {
         process,
         args,
         layout,
         log: logTo(process),
-        works(component) {
+        enableComponent(component) {
           updateCount(component, 1);
           cleanups.push(() => updateCount(component, -1));
         },
@@ -71,8 +80,8 @@ export function installPrograms(parts: ClusterParts, layout: Layout): ReadonlyMa
 }
 
 async function runToEnd(
-  program: (run: Invocation) => Promise<number>,
-  run: Invocation,
+  program: (run: ComponentInvocation) => Promise<number>,
+  run: ComponentInvocation,
   cleanups: readonly (() => void)[],
 ): Promise<number> {
   const { process } = run;
@@ -112,7 +121,7 @@ function listen({ network, hostPid }: LinuxProcess, port: number, options: PortO
  * Reports a startup error and returns the exit code. Flag errors are plain text, since logging isn't set up
  * yet.
  */
-async function reportStartError({ process, log }: Invocation, err: string): Promise<number> {
+async function reportStartError({ process, log }: ComponentInvocation, err: string): Promise<number> {
   if (/^unknown (shorthand )?flag|does not take any arguments/.test(err))
     return process.fail(`Error: ${err}`);
   await log('E run.go:72', 'command failed', { err });

@@ -3,22 +3,22 @@
  * exits if it loses the API server. Source: client-go tools/leaderelection, cmd/kube-{scheduler,controller-manager}/app, 1.36.4.
  */
 import { apiServerAddress } from '../../../api/client/client.ts';
-import type { Origin } from '../../../linux/klog.ts';
-import { addressesOf } from '../../../linux/sockets.ts';
-import { differences } from '../flags.ts';
-import { addressError, dialError, readKubeconfig, SERVER } from '../kubeconfigs.ts';
+import type { KlogOrigin } from '../../../linux/klog.ts';
+import { parseListenAddresses } from '../../../linux/sockets.ts';
+import { findChangedKeys } from '../flags.ts';
+import { addressError, dialError, readKubeconfig, SERVER_SETTING } from '../kubeconfigs.ts';
 import { VERSION } from '../manifests.ts';
-import { filesOf } from '../node-files.ts';
-import { type Invocation, readFlags, textIn } from './component.ts';
+import { kubeadmFilesOf } from '../node-files.ts';
+import { type ComponentInvocation, readContainerFile, readFlags } from './component.ts';
 
 interface Leader {
   readonly name: 'kube-scheduler' | 'kube-controller-manager';
   readonly port: number;
   readonly kubeconfig: string;
   /** The log line at startup. */
-  readonly starts: readonly [Origin, string];
+  readonly starts: readonly [KlogOrigin, string];
   /** The log line when the program loses its lease. */
-  readonly loses: readonly [Origin, string];
+  readonly loses: readonly [KlogOrigin, string];
 }
 
 const RENEW_EVERY = '5s';
@@ -27,7 +27,7 @@ const RENEW_EVERY = '5s';
  */
 const FAILURES_MAX = 2;
 
-export const kubeScheduler = (run: Invocation): Promise<number> =>
+export const kubeScheduler = (run: ComponentInvocation): Promise<number> =>
   runWithLeaderElection(run, {
     name: 'kube-scheduler',
     port: 10_259,
@@ -36,7 +36,7 @@ export const kubeScheduler = (run: Invocation): Promise<number> =>
     loses: ['E server.go:328', 'Leaderelection lost'],
   });
 
-export const kubeControllerManager = (run: Invocation): Promise<number> =>
+export const kubeControllerManager = (run: ComponentInvocation): Promise<number> =>
   runWithLeaderElection(run, {
     name: 'kube-controller-manager',
     port: 10_257,
@@ -45,7 +45,7 @@ export const kubeControllerManager = (run: Invocation): Promise<number> =>
     loses: ['E controllermanager.go:413', 'leaderelection lost/stopped'],
   });
 
-async function runWithLeaderElection(run: Invocation, leader: Leader): Promise<number> {
+async function runWithLeaderElection(run: ComponentInvocation, leader: Leader): Promise<number> {
   const { process, layout, log } = run;
   const { name } = leader;
   const flags = readFlags(run, name, [
@@ -57,7 +57,7 @@ async function runWithLeaderElection(run: Invocation, leader: Leader): Promise<n
   ]);
   const server = readServerUrl(run, leader, flags.get('kubeconfig'));
   const port = Number(flags.get('secure-port') ?? leader.port);
-  const addresses = addressesOf(flags.get('bind-address') ?? '', process.network.address);
+  const addresses = parseListenAddresses(flags.get('bind-address') ?? '', process.network.address);
   run.listen(port, { addresses });
   const lock = `kube-system/${name}`;
   await log(...leader.starts, { version: VERSION });
@@ -74,7 +74,7 @@ async function runWithLeaderElection(run: Invocation, leader: Leader): Promise<n
       await log('E leaderelection.go:452', 'Error retrieving lease lock', { err, lock });
     } else if (!isLeader) {
       isLeader = true;
-      run.works(name);
+      run.enableComponent(name);
       await log('I leaderelection.go:272', 'Successfully acquired lease', { lock });
     }
   }
@@ -83,10 +83,14 @@ async function runWithLeaderElection(run: Invocation, leader: Leader): Promise<n
 }
 
 /** Reads the API server's URL from the kubeconfig. Throws a StartError if the kubeconfig can't be used. */
-function readServerUrl({ process, layout }: Invocation, { name, kubeconfig }: Leader, path = ''): string {
-  const settings = readKubeconfig(path, path && textIn(process, path));
-  const defaults = readKubeconfig(kubeconfig, filesOf(layout.controlPlane, layout).get(kubeconfig));
-  if (differences(settings, defaults).some((setting) => setting !== SERVER))
+function readServerUrl(
+  { process, layout }: ComponentInvocation,
+  { name, kubeconfig }: Leader,
+  path = '',
+): string {
+  const settings = readKubeconfig(path, path && readContainerFile(process, path));
+  const defaults = readKubeconfig(kubeconfig, kubeadmFilesOf(layout.controlPlane, layout).get(kubeconfig));
+  if (findChangedKeys(settings, defaults).some((setting) => setting !== SERVER_SETTING))
     process.notSimulated(`changes to the kubeconfig of ${name}, except for its server`);
-  return settings.get(SERVER) ?? '';
+  return settings.get(SERVER_SETTING) ?? '';
 }

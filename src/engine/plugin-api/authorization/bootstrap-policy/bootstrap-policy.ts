@@ -14,7 +14,7 @@ export const AGGREGATE: string = `${GROUP}/aggregate-to-`;
  * Parses the compact text of a generated policy. A line with `=` starts a role, a line with `+` adds a
  * binding to that role, and any other line adds a rule.
  */
-export function objectsOf(policy: string, created: string): (Role | RoleBinding)[] {
+export function parseBootstrapPolicy(policy: string, created: string): (Role | RoleBinding)[] {
   const objects: (Role | RoleBinding)[] = [];
   let role = undefined as ClusterRole | undefined;
   for (const line of policy.split('\n')) {
@@ -90,7 +90,7 @@ function parseRule(line: string): PolicyRule {
 
 /** The roles and bindings of the cluster's own components. They're frozen, so all clusters share one copy. */
 const coreBootstrapPolicy: readonly (Role | RoleBinding)[] = deepFreeze(
-  objectsOf(corePolicy, rfc3339(0 as Micros)),
+  parseBootstrapPolicy(corePolicy, rfc3339(0 as Micros)),
 );
 
 /**

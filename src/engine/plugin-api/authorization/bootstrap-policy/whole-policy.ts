@@ -1,6 +1,6 @@
 /** All built-in roles and bindings. They load when a request reads roles, or the core policy denies it. */
 import type { ClusterRole, PolicyRule, Role, RoleBinding } from '../../../api/types/rbac-v1.ts';
-import { AGGREGATE, objectsOf } from './bootstrap-policy.ts';
+import { AGGREGATE, parseBootstrapPolicy } from './bootstrap-policy.ts';
 import { policy } from './generated/policy.ts';
 
 /**
@@ -8,7 +8,7 @@ import { policy } from './generated/policy.ts';
  * also fills in the rules of admin, edit and view.
  */
 export function wholeBootstrapPolicy(created: string, aggregated: boolean): (Role | RoleBinding)[] {
-  const objects = objectsOf(policy, created);
+  const objects = parseBootstrapPolicy(policy, created);
   if (aggregated) aggregateRoles(objects);
   return objects;
 }

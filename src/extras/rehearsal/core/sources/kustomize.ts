@@ -1,6 +1,6 @@
 /** Builds a folder that has a kustomization, with the engine's `kubectl kustomize`. */
 import { Cluster } from '#engine';
-import { absolute } from '../../../../engine/kubectl/load-kubeconfig.ts';
+import { absolutePath } from '../../../../engine/kubectl/load-kubeconfig.ts';
 import { BadInput } from '../../../../explain/manifest/bad-input.ts';
 import { code, formatList } from '../../../../explain/words.ts';
 import { BadFile, type Disk, type FileLine, readAndParseFile } from './disk.ts';
@@ -84,7 +84,7 @@ async function readOverlay(
     for (const field of [...FIELDS_WITH_FOLDERS, ...FIELDS_WITH_FILES])
       for (const name of stringsIn(fields[field])) {
         // A generator may name its key, as in `nginx.conf=prod.conf`.
-        const target = absolute(name.replace(/^[\w.-]+=/, ''), folder);
+        const target = absolutePath(name.replace(/^[\w.-]+=/, ''), folder);
         // Kustomize only reads files inside its folder. A path outside has to be another kustomization.
         const content = target.startsWith(`${folder}/`) ? await readTextOrEmpty(disk, target) : undefined;
         if (content !== undefined) files.set(target, content);

@@ -3,7 +3,7 @@
  * mark code.
  */
 import type { EventData } from '#engine';
-import { dateInWords } from '../../../../../engine/display/date-words.ts';
+import { formatLongDate } from '../../../../../engine/display/date-words.ts';
 import type { TrialTally } from '../../../../../explain/admission/outcome.ts';
 import { code, formatList } from '../../../../../explain/words.ts';
 
@@ -18,7 +18,7 @@ export function describeRuleReads(
   const fields = formatList([...new Set(absent.map(formatField))], 'and', 3);
   return [
     dateReadAt !== undefined
-      ? `${reader} read the clock, and got ${dateInWords(dateReadAt)}. Every simulation starts on that date.`
+      ? `${reader} read the clock, and got ${formatLongDate(dateReadAt)}. Every simulation starts on that date.`
       : [],
     fields ? `${reader} read ${fields}, which no ${kinds.length === 1 ? kinds[0] : 'object'} here has.` : [],
   ].flat();

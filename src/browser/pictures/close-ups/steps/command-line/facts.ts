@@ -2,7 +2,7 @@
  * Extracts step 1's data from the trace: the Pod that kubectl built, and which argument each of its lines
  * comes from.
  */
-import { shellWords } from '../../../../../engine/kubectl/command-line/shell-words.ts';
+import { splitShellWords } from '../../../../../engine/kubectl/command-line/shell-words.ts';
 import { linesOf, type PodLine } from '../../../../../explain/questions/lines.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { builtPod, type Command, commandsWith, subjectsOf } from '../client/commands.ts';
@@ -85,7 +85,7 @@ export function read(run: Run, subject: string): Facts | undefined {
  * Repeated flags are joined.
  */
 function parseArguments(line: string): Omit<Word, 'paths'>[] {
-  const rest = shellWords(line)?.slice(1) ?? [];
+  const rest = splitShellWords(line)?.slice(1) ?? [];
   rest.splice(rest.indexOf('run'), 1);
   const texts = new Map<string, string[]>();
   const add = (role: string, ...words: string[]) => texts.set(role, [...(texts.get(role) ?? []), ...words]);

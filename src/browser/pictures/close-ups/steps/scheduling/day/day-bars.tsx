@@ -1,12 +1,12 @@
 /** Draws one metric for one side of a scheduler comparison, with a bar per day. Both sides share a scale. */
 import type { VNode } from 'preact';
 import type { Side } from '../../../../../../engine/workbench/comparison/figures.ts';
-import type { Row } from '../../../../../../engine/workbench/comparison/result.ts';
+import type { MetricRow } from '../../../../../../engine/workbench/comparison/result.ts';
 import { rounded } from '../../../../shapes/projection.ts';
 
 const HEIGHT = 20;
 
-export function DayBars({ row, side, days }: { row: Row; side: Side; days: number }): VNode {
+export function DayBars({ row, side, days }: { row: MetricRow; side: Side; days: number }): VNode {
   const least = Math.min(0, ...row.with, ...row.without);
   const range = Math.max(...row.with, ...row.without) - least || 1;
   const bars = row[side].map(

@@ -3,13 +3,16 @@
  */
 import type { ComparedDay, Comparison, DayFigures } from '#engine';
 import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
-import { findingOf } from '../../../../../../engine/workbench/comparison/finding.ts';
-import { type Member, membersOf } from '../../../../../../engine/workbench/comparison/members.ts';
+import { describeFinding } from '../../../../../../engine/workbench/comparison/finding.ts';
+import {
+  listMetricMembers,
+  type MetricMember,
+} from '../../../../../../engine/workbench/comparison/members.ts';
 import { metricOf } from '../../../../../../engine/workbench/comparison/metrics.ts';
 import {
+  analyzeComparison,
   type ComparisonResult,
-  type Row,
-  resultOf,
+  type MetricRow,
 } from '../../../../../../engine/workbench/comparison/result.ts';
 import { ruleNameOf } from '../../../../../../engine/workbench/comparison/summary.ts';
 import { nameOf } from '../../../../../../explain/questions/run.ts';
@@ -28,10 +31,10 @@ export interface ChartBlock {
   readonly column: number | 'pending' | 'waiting';
 }
 
-export interface OpenFigure extends Pick<Row, 'figure' | 'name'> {
+export interface OpenFigure extends Pick<MetricRow, 'figure' | 'name'> {
   /** An index into the day's `series`. */
   readonly index: number;
-  readonly members: readonly Member[];
+  readonly members: readonly MetricMember[];
 }
 
 export interface DayFacts extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConfigured'> {
@@ -60,7 +63,7 @@ export interface DayFacts extends Pick<Comparison, 'digest' | 'plannedDays' | 'i
   readonly unfolded?: readonly OpenFigure[] | undefined;
   /** Each side's metrics, with one entry per finished day. */
   readonly figures: Readonly<Record<Side, readonly DayFigures[]>>;
-  readonly series: readonly Row[];
+  readonly series: readonly MetricRow[];
   /** The index in `series` of the most notable metric that rises or falls, or -1. */
   readonly leading: number;
   readonly ruleName: string;
@@ -94,7 +97,7 @@ export const ruleOf = (comparison: Comparison): string => ruleNameOf(comparison,
 const results = new WeakMap<Comparison, ComparisonResult>();
 
 export function cachedResultOf(comparison: Comparison): ComparisonResult {
-  const result = results.get(comparison) ?? resultOf(comparison);
+  const result = results.get(comparison) ?? analyzeComparison(comparison);
   results.set(comparison, result);
   return result;
 }
@@ -125,7 +128,7 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     return loads;
   };
   const result = cachedResultOf(comparison);
-  const sentence = findingOf(comparison, result, 'metric');
+  const sentence = describeFinding(comparison, result, 'metric');
   const blocksOf = (side: Side): ChartBlock[] => {
     const blocks = arrived.flatMap((index): ChartBlock | [] => {
       const [pod, place] = [pods[index], day[side].places[index] ?? 'pending'];
@@ -198,7 +201,7 @@ function buildMetricDetails(
           without: row.without[day] ?? 0,
           with: value,
         }))
-      : membersOf(comparison, kind);
+      : listMetricMembers(comparison, kind);
   return { index, figure, name, members };
 }
 

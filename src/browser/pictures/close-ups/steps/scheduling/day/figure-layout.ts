@@ -3,12 +3,12 @@
  * names.
  */
 import {
-  isOwn,
+  isCustomMetric,
   isSearched,
   isShift,
   metricOf,
 } from '../../../../../../engine/workbench/comparison/metrics.ts';
-import type { Row } from '../../../../../../engine/workbench/comparison/result.ts';
+import type { MetricRow } from '../../../../../../engine/workbench/comparison/result.ts';
 import { WIDE } from '../../../close-up.ts';
 import { LINE_HEIGHT, widthOf, wrapText } from '../../../kit/text.tsx';
 import type { DayFacts } from './facts.ts';
@@ -23,7 +23,7 @@ const LINES_MAX = 3;
 export const PADDING = 8;
 
 export interface PlacedRow {
-  readonly row: Row;
+  readonly row: MetricRow;
   /** An index into the day's `series`. */
   readonly index: number;
   readonly lines: number;
@@ -39,12 +39,12 @@ export interface FigureLayout {
   readonly height: number;
 }
 
-const mayBeWorse = (row: Row): boolean =>
+const mayBeWorse = (row: MetricRow): boolean =>
   row.hasHarm || row.verdict === 'worse' || (metricOf(row).suspect?.includes(row.verdict) ?? false);
 
 /** A comparator that puts the reader's custom metrics first. */
-export const compareCustomFirst = (a: Pick<Row, 'figure'>, b: Pick<Row, 'figure'>): number =>
-  Number(isOwn(b)) - Number(isOwn(a));
+export const compareCustomFirst = (a: Pick<MetricRow, 'figure'>, b: Pick<MetricRow, 'figure'>): number =>
+  Number(isCustomMetric(b)) - Number(isCustomMetric(a));
 
 export function layOutFigures(
   { series, leading }: Pick<DayFacts, 'series' | 'leading'>,
@@ -61,7 +61,7 @@ export function layOutFigures(
       row.hasHarm,
       row.verdict === 'worse',
       mayBeWorse(row),
-      isOwn(row),
+      isCustomMetric(row),
       row.verdict === 'better',
       index === leading,
       isShift(row),

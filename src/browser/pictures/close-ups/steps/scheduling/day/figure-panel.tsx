@@ -4,11 +4,11 @@
  */
 import type { ComponentChildren, RenderableProps } from 'preact';
 import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
-import { meanOf, shortNumber } from '../../../../../../engine/workbench/comparison/figures.ts';
+import { formatShortNumber, meanOf } from '../../../../../../engine/workbench/comparison/figures.ts';
 import {
+  formatMetricNumber,
+  formatMetricValue,
   metricOf,
-  shownNumber,
-  valueInWords,
 } from '../../../../../../engine/workbench/comparison/metrics.ts';
 import { formatCount } from '../../../../../base/words/format-count.ts';
 import { VIEW_SEPARATOR } from '../../../close-up.ts';
@@ -87,7 +87,7 @@ function Figure({ day, open }: Props): ComponentChildren {
         </span>
         {(['without', 'with'] as const).map((side) => (
           <span key={side}>
-            {valueInWords(row, meanOf(row[side]))}
+            {formatMetricValue(row, meanOf(row[side]))}
             {metricOf(row).unit === 'dollars' && ' a day'}
             <DayBars row={row} side={side} days={day.plannedDays} />
           </span>
@@ -114,8 +114,8 @@ function Label({ label, values }: LabelCounts): ComponentChildren {
           {apps.map((each) => (
             <div key={each.app} class="figure-member">
               <span translate={false}>{each.app}</span>
-              <span>{shortNumber(each.without)}</span>
-              <span>{shortNumber(each.with)}</span>
+              <span>{formatShortNumber(each.without)}</span>
+              <span>{formatShortNumber(each.with)}</span>
             </div>
           ))}
         </div>
@@ -132,8 +132,8 @@ function Members({ day, open }: Props): ComponentChildren {
       {open.members.map((member) => (
         <div key={member.name} class="figure-member">
           <span translate={false}>{member.name}</span>
-          <span>{shownNumber(open, member.without)}</span>
-          <span>{shownNumber(open, member.with)}</span>
+          <span>{formatMetricNumber(open, member.without)}</span>
+          <span>{formatMetricNumber(open, member.with)}</span>
           {member.note && (
             <span class="reason" translate={false}>
               {member.note}

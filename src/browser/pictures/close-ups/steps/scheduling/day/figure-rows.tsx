@@ -5,8 +5,8 @@
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
-import { shownNumber } from '../../../../../../engine/workbench/comparison/metrics.ts';
-import type { Row } from '../../../../../../engine/workbench/comparison/result.ts';
+import { formatMetricNumber } from '../../../../../../engine/workbench/comparison/metrics.ts';
+import type { MetricRow } from '../../../../../../engine/workbench/comparison/result.ts';
 import { formatCount } from '../../../../../base/words/format-count.ts';
 import { rounded } from '../../../../shapes/projection.ts';
 import type { Tone } from '../../../../shapes/tone.ts';
@@ -23,7 +23,7 @@ const MORE_WIDTH = 72;
 const SWING = 11;
 const SIDES = ['without', 'with'] as const;
 
-const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
+const verdicts: Readonly<Record<MetricRow['verdict'], readonly [Tone, string]>> = {
   better: ['good', 'Better, by more than chance explains'],
   worse: ['bad', 'Worse, by more than chance explains'],
   rises: ['reader', 'Rises, by more than chance explains'],
@@ -35,7 +35,7 @@ const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
 };
 
 /** Returns the color for a metric's verdict, and a sentence that explains it. */
-export function describeVerdict({ verdict, hasHarm }: Row): readonly [Tone, string] {
+export function describeVerdict({ verdict, hasHarm }: MetricRow): readonly [Tone, string] {
   if (!hasHarm || verdict === 'worse') return verdicts[verdict];
   return verdict === 'better'
     ? ['reader', 'Better in total, but worse for one of the apps']
@@ -55,7 +55,7 @@ export function FigureRows({
   const pitch = (strip - 4) / day.plannedDays;
   const leftOf = (side: Side): number => (side === 'with' ? width - MARGIN - strip : MARGIN);
   const xOf = (side: Side, index: number): number => leftOf(side) + 2 + pitch * (index + 0.5);
-  const sideOf = (row: Row, side: Side): ComponentChildren => {
+  const sideOf = (row: MetricRow, side: Side): ComponentChildren => {
     const [least, most] = [Math.min(...row.with, ...row.without), Math.max(...row.with, ...row.without)];
     const yOf = (value: number): number =>
       most > least ? SWING * (0.5 - (value - least) / (most - least)) : 0;
@@ -89,7 +89,7 @@ export function FigureRows({
             />
           )}
           <Text tone={tone} isBold>
-            {shownNumber(row, meanOf(row[side]))}
+            {formatMetricNumber(row, meanOf(row[side]))}
           </Text>
         </At>
       </g>
@@ -144,7 +144,7 @@ export function FigureRows({
               <title>
                 {[
                   `Day ${index + 1}`,
-                  ...rows.map(({ row }) => `${row.name}: ${shownNumber(row, row[side][index] ?? 0)}`),
+                  ...rows.map(({ row }) => `${row.name}: ${formatMetricNumber(row, row[side][index] ?? 0)}`),
                 ].join('\n')}
               </title>
             </rect>

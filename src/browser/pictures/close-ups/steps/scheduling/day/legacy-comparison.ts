@@ -4,7 +4,7 @@
  */
 import type { Comparison, DayOutcome, Node, Pod } from '#engine';
 import { podRequests } from '../../../../../../engine/plugin-api/scheduling/pod-requests.ts';
-import { figuresOf } from '../../../../../../engine/workbench/comparison/figures.ts';
+import { computeFigures } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { ofKind, type Run } from '../../../../../../explain/questions/run.ts';
 import { readCycles } from '../../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../../explain/questions/versions.ts';
@@ -38,7 +38,7 @@ export function readLegacyComparison(run: Run): Comparison | undefined {
     const places = stored.map(
       ([key, pod]) => indexes.get(nodeOf(pod)) ?? (waiting.includes(key) ? 'waiting' : 'pending'),
     );
-    return { places, figures: figuresOf({ nodes, pods }, places), hasPluginActed };
+    return { places, figures: computeFigures({ nodes, pods }, places), hasPluginActed };
   };
   const assumed = ofKind(run.events, 'pod.assumed').map(({ data }) => data.pod);
   const error = ofKind(run.events, 'cycle.failed').find(({ data }) => data.reason === 'SchedulerError')?.data

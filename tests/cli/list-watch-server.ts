@@ -20,7 +20,7 @@ export const podOn = (nodeName: string | undefined, name: string): Json => ({
  * @param lists the objects to serve, by resource name, such as `pods`
  * @param forbidden the resources that get a 403
  */
-export async function listedCluster(lists: Record<string, Json[]>, forbidden: readonly string[] = []) {
+export async function startListWatchServer(lists: Record<string, Json[]>, forbidden: readonly string[] = []) {
   const podWatches = new Set<Response & NodeJS.WritableStream>();
   const unsent: string[] = [];
   const flush = (): void => {

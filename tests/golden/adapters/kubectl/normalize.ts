@@ -2,14 +2,14 @@
 import type { KubectlCase } from './recording.ts';
 
 /** Masks a watch's random timeout in a URL, and sorts the terms of a field selector for Events. */
-export const steadyTarget = (target: string): string =>
+export const normalizeUrl = (target: string): string =>
   (target.includes('allowWatchBookmarks')
     ? target.replace(/(timeout(?:Seconds)?=)[^&"]*/g, '$1<random>')
     : target
   ).replace(/(?<=fieldSelector=)involvedObject[^&"]*/, (terms) => terms.split('%2C').sort().join('%2C'));
 
 /** Returns sorted header lines, without random values or the headers that only frame the body. */
-export function steadyHeaders(headers: Readonly<Record<string, string | readonly string[]>>): string[] {
+export function normalizeHeaders(headers: Readonly<Record<string, string | readonly string[]>>): string[] {
   return Object.entries(headers)
     .map(([name, value]) => `${name.toLowerCase()}: ${[value].flat().join(', ')}`)
     .filter((line) => !/^(content-length|transfer-encoding):/.test(line))
@@ -18,8 +18,8 @@ export function steadyHeaders(headers: Readonly<Record<string, string | readonly
 }
 
 /** Removes the temporary folders and timestamps that `kubectl diff` prints, and sorts unordered lines. */
-export const steadyStdout = (stdout: string, recorded: KubectlCase): string =>
-  inSteadyOrder(
+export const normalizeStdout = (stdout: string, recorded: KubectlCase): string =>
+  sortIfUnordered(
     stdout.replace(/\S*\/(LIVE|MERGED)-[^/]+(\S+)(\t.*)?/g, '$1$2').split(/^/m),
     'stdout',
     recorded,
@@ -29,7 +29,7 @@ export const steadyStdout = (stdout: string, recorded: KubectlCase): string =>
  * Sorts the items if the case's `unstable` note says that this part has no fixed order. That happens where
  * kubectl iterates over a Go map, as in `label --list`.
  */
-export function inSteadyOrder<T>(
+export function sortIfUnordered<T>(
   items: readonly T[],
   part: 'stdout' | 'stderr' | 'requests',
   { unstable = '' }: KubectlCase,
@@ -39,7 +39,7 @@ export function inSteadyOrder<T>(
 }
 
 /** Blanks a kubeconfig's CA certificate, which the recordings don't include. */
-export const steadyFile = (text: string): string =>
+export const normalizeFile = (text: string): string =>
   text.replace(/("certificate-authority-data":)"[^"]*"/, '$1""');
 
 /** Replacements for stderr. Each only applies if the case's `unstable` note contains `mention`. */
@@ -57,14 +57,14 @@ const unstableParts: readonly (readonly [mention: string, part: RegExp, replacem
   ],
 ];
 
-export function steadyStderr(stderr: string, recorded: KubectlCase): string {
+export function normalizeStderr(stderr: string, recorded: KubectlCase): string {
   const { unstable = '' } = recorded;
   const normalized = stderr
     .replace(/^([IWEF])\d{4} [\d:.]{15}\s+\d+ /gm, '$1')
     .replace(/(?<=illiseconds=)\d+/g, '0')
     .replace(/(?<=totalItems=\d+ duration=")[^"]*/g, '0s')
     .replace(/current time \S+ is after/g, 'current time <now> is after')
-    .replace(/url="[^"]*"/g, steadyTarget)
+    .replace(/url="[^"]*"/g, normalizeUrl)
     // Go prints the headers of a curl command in the random order of a map.
     .replace(/( -H "[^"]*")+/g, (headers) =>
       headers
@@ -79,5 +79,5 @@ export function steadyStderr(stderr: string, recorded: KubectlCase): string {
       normalized,
     )
     .split(/^/m);
-  return inSteadyOrder(lines, 'stderr', recorded).join('');
+  return sortIfUnordered(lines, 'stderr', recorded).join('');
 }

@@ -18,15 +18,15 @@ const volatileKeys = new Set([
 ]);
 
 /** Returns a deep copy with placeholders for varying values, and without managedFields. */
-export function steadyObject(value: unknown, key = ''): unknown {
+export function normalizeObject(value: unknown, key = ''): unknown {
   if (value === null || value === undefined) return value;
   if (volatileKeys.has(key)) return `(${key})`;
-  if (typeof value === 'string') return steadyMessage(value);
-  if (Array.isArray(value)) return value.map((item) => steadyObject(item));
+  if (typeof value === 'string') return normalizeMessage(value);
+  if (Array.isArray(value)) return value.map((item) => normalizeObject(item));
   if (typeof value !== 'object') return value;
   const copy: Record<string, unknown> = {};
   for (const [name, field] of Object.entries(value)) {
-    if (name !== 'managedFields' && !isNoLimit(field)) copy[name] = steadyObject(field, name);
+    if (name !== 'managedFields' && !isNoLimit(field)) copy[name] = normalizeObject(field, name);
   }
   return copy;
 }
@@ -35,14 +35,14 @@ export function steadyObject(value: unknown, key = ''): unknown {
  * Normalizes a Pod status patch. Drops lastTransitionTime, which a patch omits if it's in the same second as
  * the previous one. Also drops resources that are empty, or only have cgroup v1's value for "no limit".
  */
-export function steadyPatch(patch: unknown): unknown {
+export function normalizePatch(patch: unknown): unknown {
   const text = JSON.stringify(patch, (key, value) => {
     if (key === 'lastTransitionTime' && typeof value === 'string') return undefined;
     const none =
       key === 'resources' && (isNoLimit(value.limits) || /^{("limits":null)?}$/.test(JSON.stringify(value)));
     return none ? undefined : value;
   });
-  return steadyObject(JSON.parse(text));
+  return normalizeObject(JSON.parse(text));
 }
 
 /** Masks the registry's address in an error message, because the recorded node pulled from a local mirror. */
@@ -53,7 +53,7 @@ export const withoutMirror = (text: string): string =>
   );
 
 /** Masks durations, IDs and addresses in the text of an Event or a status. */
-export const steadyMessage = (message: string): string =>
+export const normalizeMessage = (message: string): string =>
   withoutMirror(message)
     .replace(/[0-9a-f]{64}/g, '(id)')
     .replace(/[0-9a-f]{8}-[0-9a-f-]{27}/g, '(uid)')
@@ -64,7 +64,7 @@ export const steadyMessage = (message: string): string =>
     .replace(/Image size: \d+/, 'Image size: (bytes)');
 
 /** Masks the addresses, veth names and network namespaces in a CNI plugin's input or output. */
-export function steadyNetwork(value: unknown): unknown {
+export function normalizeNetwork(value: unknown): unknown {
   if (value === undefined || value === null) return null;
   const text = JSON.stringify(value)
     .replace(/"mac":"(?!00:00)[0-9a-f:]+"/g, '"mac":"(mac)"')
@@ -75,7 +75,7 @@ export function steadyNetwork(value: unknown): unknown {
 }
 
 /** Masks a deleted Pod's back-off reason, as timing decides between ErrImagePull and ImagePullBackOff. */
-export function steadyWaiting(pod: Json): Json {
+export function normalizeWaiting(pod: Json): Json {
   const { deletionTimestamp } = pod['metadata'] as { deletionTimestamp?: string };
   if (deletionTimestamp === undefined) return pod;
   return JSON.parse(

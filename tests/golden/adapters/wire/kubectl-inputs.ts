@@ -3,10 +3,10 @@
  * recording doesn't include them.
  */
 import { unpackTar } from '../../../../src/engine/api/encoding/tar.ts';
-import { absolute } from '../../../../src/engine/kubectl/load-kubeconfig.ts';
+import { absolutePath } from '../../../../src/engine/kubectl/load-kubeconfig.ts';
 import { apiServerCertificate } from '../../../../src/engine/kubectl/rest/local-machine.ts';
 import type { RecordedExchange } from './exchanges.ts';
-import { inputFiles, valuesOf } from './input-files.ts';
+import { flagValuesOf, reconstructInputFiles } from './input-files.ts';
 import { textOn } from './recorded-streams.ts';
 import { extensionOf, messageOf, type RecordedConnection, type WireRecording } from './recording.ts';
 import type { StandIns } from './stand-ins.ts';
@@ -15,7 +15,7 @@ import { streamMessages } from './stream-messages.ts';
 /** The length of the TLS record with a CertificateVerify, which only a client with a certificate sends. */
 const SIGNATURE_BYTES = 281;
 
-export interface Surroundings {
+export interface KubectlInputs {
   readonly files: Readonly<Record<string, string>>;
   readonly stdin: string;
 }
@@ -37,14 +37,14 @@ export function certificateOf(connection: RecordedConnection): string {
   return shown ? `subject=${shown.subject}\nissuer=${shown.issuer}` : '';
 }
 
-export async function surroundingsOf(
+export async function reconstructKubectlInputs(
   recording: WireRecording,
   env: Readonly<Record<string, string>>,
   exchanges: readonly RecordedExchange[],
   standIns: StandIns,
-): Promise<Surroundings> {
+): Promise<KubectlInputs> {
   const { argv, connections } = recording;
-  const { '-': piped, ...files } = await inputFiles(argv, exchanges, standIns);
+  const { '-': piped, ...files } = await reconstructInputFiles(argv, exchanges, standIns);
   const stdin = textOn(connections.flatMap(streamMessages), 'client', 'stdin');
   const source =
     argv.includes('cp') && argv.slice(argv.indexOf('cp') + 1).find((word) => !word.startsWith('-'));
@@ -63,7 +63,7 @@ function kubeconfigFiles(
   env: Readonly<Record<string, string>>,
   exchange: RecordedExchange | undefined,
 ): Record<string, string> {
-  const flag = (name: string) => valuesOf(argv, `--${name}`)[0];
+  const flag = (name: string) => flagValuesOf(argv, `--${name}`)[0];
   const names = {
     cluster: flag('cluster') ?? 'c',
     user: flag('user') ?? 'u',
@@ -103,7 +103,7 @@ function kubeconfigFiles(
   return {
     [flag('kubeconfig') ?? env['KUBECONFIG']?.split(':')[0] ?? '~/.kube/config']: JSON.stringify(
       config,
-      (name, value) => (/certificate|key/.test(name) ? absolute(value) : value),
+      (name, value) => (/certificate|key/.test(name) ? absolutePath(value) : value),
     ),
     [authority]: `subject=CN=${isRefused ? 'another' : apiServerCertificate.issuer}`,
     [certificate]: certificateOf(first),

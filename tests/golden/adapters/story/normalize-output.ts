@@ -1,7 +1,7 @@
 /**
  * Normalizes kubectl's output by masking what varies between runs, as listed in recordings/story/README.md.
  */
-import { withoutMirror } from './steady.ts';
+import { withoutMirror } from './normalize.ts';
 
 const volatile: readonly (readonly [RegExp, string])[] = [
   [
@@ -30,7 +30,7 @@ const volatile: readonly (readonly [RegExp, string])[] = [
   [/[ \t]+/g, ' '],
 ];
 
-export function steadyOutput(text: string): string[] {
+export function normalizeOutput(text: string): string[] {
   const lines = volatile
     .reduce((steady, [pattern, name]) => steady.replace(pattern, name), withoutMirror(text))
     .split('\n')

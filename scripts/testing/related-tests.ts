@@ -1,10 +1,10 @@
 /** Finds the tests related to a source file, a step or a program, for `npm test -- PATH`. */
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
-import { escaped, root } from './counts.ts';
-import { namedAfter, nearestTests } from './mirror.ts';
+import { escapeRegExp, root } from './counts.ts';
+import { nearestTests, testsNamedAfter } from './mirror.ts';
 
-export interface Belonging {
+export interface RelatedTests {
   /** The Node.js test files that are dedicated to the path. All of their tests run. */
   readonly own?: readonly string[];
   /** Test files that cover the path among other things. `npm test` skips their slow tests. */
@@ -48,17 +48,17 @@ const stepPart =
 const exists = (path: string): boolean => existsSync(join(root, path));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 /** Matches a name, but not a longer one that contains it. */
-const wholeNamePattern = (name: string): string => `(?<![\\w-])${escaped(name)}(?![\\w-])`;
+const wholeNamePattern = (name: string): string => `(?<![\\w-])${escapeRegExp(name)}(?![\\w-])`;
 
 /** Returns the tests related to a path, if any. All paths are relative to the project's root. */
-export function belongingTo(path: string, testFiles: readonly string[]): Belonging | undefined {
+export function findRelatedTests(path: string, testFiles: readonly string[]): RelatedTests | undefined {
   if (!exists(path)) return undefined;
   const step = stepPart.exec(path)?.[1];
   if (step && exists(`content/steps/${step}.mdx`)) return findStepTests(step, path, testFiles);
   if (/^components\b|\.(?:astro|css)$/.test(path)) return { needsPage: true };
   if (/^(?:content|docs)\b|\.md$/.test(path)) return findContentTests(path, testFiles);
   if (!/^(?:src|scripts|tests)\b(?!\/e2e)/.test(path)) return undefined;
-  const own = /\.\w+$/.test(path) ? namedAfter(path, testFiles) : [];
+  const own = /\.\w+$/.test(path) ? testsNamedAfter(path, testFiles) : [];
   const near = [...testsAround(path, testFiles), ...testsOfImporters(path, testFiles)];
   return { own, near: [...new Set(near)].filter((file) => !own.includes(file)) };
 }
@@ -77,7 +77,7 @@ const INDIRECT_TESTS_MAX = 50;
  * with the fewest tests.
  */
 function testsOfImporters(path: string, testFiles: readonly string[]): string[] {
-  if (namedAfter(path, testFiles).length > 0) return [];
+  if (testsNamedAfter(path, testFiles).length > 0) return [];
   const groups = globSync('{src,scripts}/**/*.{ts,tsx}', { cwd: root })
     .map((file) => file.replaceAll('\\', '/'))
     .filter((file) => imports(file, path))
@@ -91,8 +91,8 @@ function testsOfImporters(path: string, testFiles: readonly string[]): string[] 
   return selected;
 }
 
-function findStepTests(step: string, path: string, testFiles: readonly string[]): Belonging {
-  const own = namedAfter(`${CLOSE_UPS}/${step}`, testFiles);
+function findStepTests(step: string, path: string, testFiles: readonly string[]): RelatedTests {
+  const own = testsNamedAfter(`${CLOSE_UPS}/${step}`, testFiles);
   const cases = [`^(?:steps/)?${wholeNamePattern(step)}`];
   if (path.startsWith('src/')) return { step, own, sweeps: closeUpSweeps, cases };
   return {
@@ -109,7 +109,7 @@ const casesOfText = (path: string): string[] =>
     wholeNamePattern,
   );
 
-function findContentTests(path: string, testFiles: readonly string[]): Belonging {
+function findContentTests(path: string, testFiles: readonly string[]): RelatedTests {
   const below = (...starts: readonly string[]): string[] =>
     testFiles.filter((file) => starts.some((start) => file.startsWith(start)));
   const mystery = /^content\/mysteries\/([\w-]+)/.exec(path)?.[1];
@@ -123,7 +123,9 @@ function findContentTests(path: string, testFiles: readonly string[]): Belonging
   if (path.endsWith('.mdx')) return { near, sweeps: textSweeps, cases: casesOfText(path) };
   return {
     near,
-    own: path.startsWith('content/ledger') ? below('tests/build/book/prose') : namedAfter(path, testFiles),
+    own: path.startsWith('content/ledger')
+      ? below('tests/build/book/prose')
+      : testsNamedAfter(path, testFiles),
   };
 }
 

@@ -5,7 +5,7 @@ import type { TypedCommand } from '../../src/runtime/replay/typed-commands.ts';
 /**
  * Runs lines in a cluster's terminal. A line is either kubectl's arguments or a sleep, such as `sleep 5s`.
  */
-export async function typeAt(cluster: Cluster, lines: readonly string[]): Promise<TypedCommand[]> {
+export async function typeCommands(cluster: Cluster, lines: readonly string[]): Promise<TypedCommand[]> {
   const typed: TypedCommand[] = [];
   for (const text of lines) {
     const [, span] = /^sleep (.+)$/.exec(text) ?? [];

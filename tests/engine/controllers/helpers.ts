@@ -1,7 +1,7 @@
 /** Helpers for controller tests, which apply manifests and inspect the cluster. */
 import { Cluster, type KubeList, type KubeObject } from '#engine';
 
-export async function applied(...manifests: readonly string[]): Promise<Cluster> {
+export async function createClusterWith(...manifests: readonly string[]): Promise<Cluster> {
   const cluster = new Cluster();
   await apply(cluster, ...manifests);
   return cluster;
