@@ -1,4 +1,7 @@
-/** The workbench's policy on 200 objects, from a new cluster to the table's rows. They're copies of the book's busy day. */
+/**
+ * Times the Validate workbench's policy on 200 copies of its sample objects, from creating the cluster to
+ * building the result table.
+ */
 import { strictEqual } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { Cluster, host } from '#engine';
@@ -8,17 +11,21 @@ import { type Bench, median } from './bench.ts';
 
 const OBJECTS = 200;
 
-const fileOf = (name: string): string => readFileSync(`content/cells/workbench/validate/${name}`, 'utf8');
+const readWorkbenchFile = (name: string): string =>
+  readFileSync(`content/cells/workbench/validate/${name}`, 'utf8');
 
 export const bench: Bench = {
   name: 'admission',
   async run() {
-    const day = fileOf('objects.yaml').split('---\n');
+    const samples = readWorkbenchFile('objects.yaml').split('---\n');
     const objects = Array.from({ length: OBJECTS }, (_, index) =>
-      day[index % day.length]?.replace(/\b(?:name|app): [\w-]+/g, `$&-${Math.floor(index / day.length)}`),
+      samples[index % samples.length]?.replace(
+        /\b(?:name|app): [\w-]+/g,
+        `$&-${Math.floor(index / samples.length)}`,
+      ),
     );
     const { files } = host;
-    host.files = { 'policy.yaml': fileOf('policy.yaml'), 'objects.yaml': objects.join('---\n') };
+    host.files = { 'policy.yaml': readWorkbenchFile('policy.yaml'), 'objects.yaml': objects.join('---\n') };
     const times: number[] = [];
     for (let run = 0; run < 6; run++) {
       const start = performance.now();

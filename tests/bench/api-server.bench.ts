@@ -1,7 +1,7 @@
 /**
- * The API server in Node: Pods created through the whole chain, from JSON text to etcd and the watch cache; a change
- * told to 5,000 watchers, all of which or one of which it concerns; and what a stored Pod takes. Each with ten times
- * as much beside it, to see what grows.
+ * Benchmarks the API server in Node.js: creating Pods (from JSON text to etcd and the watch cache), notifying
+ * 5,000 watchers of a change, and the memory per stored Pod. Each runs at two sizes, ten times apart, to show
+ * how it scales.
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -13,14 +13,14 @@ const PODS = 1_000;
 const PODS_LARGE = 10_000;
 const WATCHERS = 5_000;
 const CHANGES = 40;
-/** `kubectl get pods --watch` on a thousand screens. */
+/** The number of watchers that ask for Table output, as `kubectl get pods --watch` does. */
 const TABLE_WATCHERS = 1_000;
 const TABLE_CHANGES = 245;
 const PAGE = 500;
 
 setFlagsFromString('--expose-gc');
 const gc = runInNewContext('gc') as () => void;
-/** What only a WeakMap held goes with the second round. */
+/** Collects garbage twice, because values that only a WeakMap held are freed in the second pass. */
 function collectGarbage(): void {
   gc();
   gc();
@@ -31,11 +31,14 @@ const pods = '/api/v1/namespaces/default/pods';
 export const bench: Bench = {
   name: 'api-server',
   async run() {
-    // V8 has seen the code.
-    await bytesPerPod(PODS);
-    const [small, large] = [await creates(PODS), await creates(PODS_LARGE)];
-    const [few, many] = [await fanOut(WATCHERS / 10, 'all'), await fanOut(WATCHERS, 'all')];
-    const [oneOfFew, oneOfMany] = [await fanOut(WATCHERS / 10, 'one'), await fanOut(WATCHERS, 'one')];
+    // Warm up the JIT.
+    await measureBytesPerPod(PODS);
+    const [small, large] = [await measureCreates(PODS), await measureCreates(PODS_LARGE)];
+    const [few, many] = [await measureFanOut(WATCHERS / 10, 'all'), await measureFanOut(WATCHERS, 'all')];
+    const [oneOfFew, oneOfMany] = [
+      await measureFanOut(WATCHERS / 10, 'one'),
+      await measureFanOut(WATCHERS, 'one'),
+    ];
     return {
       what: `${PODS} Pods, and ${PODS_LARGE}; ${WATCHERS} watchers, and a tenth; microseconds of processor time`,
       createPodsPerSecond: perSecond(small.microsPerPod),
@@ -45,8 +48,8 @@ export const bench: Bench = {
       listMicrosPerPod: small.listMicrosPerPod,
       [`listMicrosPerPodOf${PODS_LARGE}`]: large.listMicrosPerPod,
       [`pagesOf${PAGE}MicrosPerPodOf${PODS_LARGE}`]: large.pagesMicrosPerPod,
-      storedBytesPerPod: await bytesPerPod(PODS),
-      [`storedBytesPerPodOf${PODS_LARGE}`]: await bytesPerPod(PODS_LARGE),
+      storedBytesPerPod: await measureBytesPerPod(PODS),
+      [`storedBytesPerPodOf${PODS_LARGE}`]: await measureBytesPerPod(PODS_LARGE),
       watchersMicrosPerEvent: many.microsPerEvent,
       watchEventsPerSecond: perSecond(many.microsPerEvent),
       [`watchTimePerEventAt${WATCHERS}Over${WATCHERS / 10}`]: ratio(many.microsPerEvent, few.microsPerEvent),
@@ -55,7 +58,7 @@ export const bench: Bench = {
         oneOfMany.microsPerChange,
         oneOfFew.microsPerChange,
       ),
-      [`megabytesAfter${TABLE_CHANGES}ChangesFor${TABLE_WATCHERS}Tables`]: await megabytesOfTables(),
+      [`megabytesAfter${TABLE_CHANGES}ChangesFor${TABLE_WATCHERS}Tables`]: await measureTableMegabytes(),
     };
   },
 };
@@ -64,8 +67,8 @@ const perSecond = (micros: number): number => Math.round(1e6 / micros);
 const ratio = (one: number, other: number): number => Math.round((one / other) * 100) / 100;
 const rounded = (micros: number): number => Math.round(micros * 100) / 100;
 
-/** The processor's time, with the garbage collector's: it does not see what else the machine does. */
-async function micros(work: () => Promise<unknown>): Promise<number> {
+/** Returns the CPU time of `work` in µs, including garbage collection but not other processes. */
+async function measureCpuMicros(work: () => Promise<unknown>): Promise<number> {
   const before = process.cpuUsage();
   await work();
   const { user, system } = process.cpuUsage(before);
@@ -98,22 +101,22 @@ async function createPods({ send }: TestServer, from: number, to: number): Promi
   }
 }
 
-interface Creates {
+interface CreateTimings {
   readonly microsPerPod: number;
-  /** Of the last tenth. */
+  /** The average for the last tenth of the Pods. */
   readonly microsPerPodAtEnd: number;
   readonly listMicrosPerPod: number;
   readonly pagesMicrosPerPod: number;
 }
 
-function creates(count: number): Promise<Creates> {
+function measureCreates(count: number): Promise<CreateTimings> {
   const server = testServer();
   const last = count / 10;
   return server.sim.call('bench', async () => {
-    const first = await micros(() => createPods(server, 0, count - last));
-    const end = await micros(() => createPods(server, count - last, count));
-    const list = await micros(() => server.send('GET', pods));
-    const pages = await micros(async () => {
+    const first = await measureCpuMicros(() => createPods(server, 0, count - last));
+    const end = await measureCpuMicros(() => createPods(server, count - last, count));
+    const list = await measureCpuMicros(() => server.send('GET', pods));
+    const pages = await measureCpuMicros(async () => {
       for (let query: Record<string, string> | undefined = { limit: String(PAGE) }; query; ) {
         const { body } = await server.send('GET', pods, undefined, { query });
         const token = (body as { metadata: { continue?: string } }).metadata.continue;
@@ -129,8 +132,8 @@ function creates(count: number): Promise<Creates> {
   });
 }
 
-/** What remains of a Pod that is created: its value and history in etcd, the watch cache, and its events in the trace. */
-async function bytesPerPod(count: number): Promise<number> {
+/** Measures the heap bytes that each new Pod retains in etcd, the watch cache and the trace. */
+async function measureBytesPerPod(count: number): Promise<number> {
   const server = testServer();
   return server.sim.call('bench', async () => {
     await createPods(server, 0, 1);
@@ -142,8 +145,8 @@ async function bytesPerPod(count: number): Promise<number> {
   });
 }
 
-/** What remains when many watchers are sent each change as a Table, and haven't read it yet. */
-function megabytesOfTables(): Promise<number> {
+/** Measures the heap growth when many watchers are sent each change as a Table, and don't read it. */
+function measureTableMegabytes(): Promise<number> {
   const { sim, server, send } = testServer();
   const headers = { accept: 'application/json;as=Table;v=v1;g=meta.k8s.io,application/json' };
   return sim.call('bench', async () => {
@@ -168,21 +171,24 @@ function megabytesOfTables(): Promise<number> {
   });
 }
 
-/** Changes of a Pod, told to watchers of all Pods, or to those of a node each, of which one has the Pod. */
-function fanOut(
+/**
+ * Times the delivery of a Pod's changes to watchers. With 'all', every watcher matches the Pod. With 'one',
+ * each watcher selects a different node, so only one matches.
+ */
+function measureFanOut(
   watchers: number,
-  concerned: 'all' | 'one',
+  matching: 'all' | 'one',
 ): Promise<{ microsPerEvent: number; microsPerChange: number }> {
   const { sim, server, send } = testServer();
   return sim.call('bench', async () => {
     await send('POST', pods, undefined, { bodyText: podText('pod') });
     const open: Watch[] = [];
     for (let index = 0; index < watchers; index++) {
-      const selector = concerned === 'one' && { fieldSelector: `spec.nodeName=node-${index + 1}` };
+      const selector = matching === 'one' && { fieldSelector: `spec.nodeName=node-${index + 1}` };
       const query = { resourceVersion: String(server.storage.revision), ...selector };
       open.push(await server.watch({ method: 'GET', path: '/api/v1/pods', query }, admin));
     }
-    const changes = async (round: string): Promise<number> => {
+    const sendChanges = async (round: string): Promise<number> => {
       for (let change = 0; change < CHANGES; change++) {
         const headers = { 'content-type': 'application/merge-patch+json' };
         const body = { metadata: { labels: { change: `${round}-${change}` } } };
@@ -195,12 +201,12 @@ function fanOut(
       }
       return received;
     };
-    await changes('warm-up');
+    await sendChanges('warm-up');
     let received = 0;
-    const spent = await micros(async () => {
-      received = await changes('measured');
+    const spent = await measureCpuMicros(async () => {
+      received = await sendChanges('measured');
     });
-    const expected = CHANGES * (concerned === 'one' ? 1 : watchers);
+    const expected = CHANGES * (matching === 'one' ? 1 : watchers);
     if (received !== expected) throw new Error(`${received} events came, of ${expected}`);
     return { microsPerEvent: rounded(spent / received), microsPerChange: rounded(spent / CHANGES) };
   });

@@ -6,27 +6,28 @@ export type Measures = Record<string, number | string>;
 
 export interface Bench {
   name: string;
-  run(surroundings: Surroundings): Promise<Measures>;
+  run(environment: Surroundings): Promise<Measures>;
 }
 
+/** A build of the book, served over HTTP. */
 export interface Book {
   /** `this` is the checkout's own build, and `other` is the folder after `--against`. */
   readonly name: 'this' | 'other';
   readonly url: string;
 }
 
-/** Servers and the browser start when a benchmark first asks for them. */
+/** What the runner provides to a benchmark. Servers and the browser start on first use. */
 export interface Surroundings {
-  /** The built book, served. */
+  /** Returns the server for this checkout's build of the book. */
   site(): Promise<RunningServer>;
-  /** The books to compare. Take turns between them, because a machine's speed drifts. */
+  /** Returns the builds to compare. Alternate between them, because a machine's speed drifts. */
   books(): Promise<readonly Book[]>;
-  /** The numbers after `--steps`, such as 14 and 27. */
+  /** The step numbers passed with `--steps`, such as 14 and 27. */
   readonly steps: readonly number[] | undefined;
   browser(): Promise<Browser>;
 }
 
-/** The middle one of the measured values, rounded to two digits after the point. */
+/** Returns the median, rounded to two decimal places. */
 export function median(values: readonly number[]): number {
   const sorted = [...values].sort((a, b) => a - b);
   return Math.round((sorted[Math.floor(sorted.length / 2)] ?? Number.NaN) * 100) / 100;

@@ -1,4 +1,7 @@
-/** The Score workbench: its 30 days after a change of weight or a key, also with a plugin that reads all nodes, and the time and memory that 100 nodes take. */
+/**
+ * Times the Score workbench's 30 busy days (rounds of scheduling) after a weight change or a keystroke. Also
+ * measures a plugin that reads all nodes, and the time and memory for 100 nodes.
+ */
 import { execFileSync } from 'node:child_process';
 import { setTimeout } from 'node:timers/promises';
 import type { Browser, Page } from '@playwright/test';
@@ -11,7 +14,7 @@ const TURNS = 9;
 const REST_MS = 300;
 const LARGE_MS_MAX = 180_000;
 
-/** Packs tightly, compared with the fullest node. Each call reads every node. */
+/** A bin-packing plugin that scores a node relative to the fullest one, so each call reads all nodes. */
 const READS_ALL_NODES = `import type { AnyPlugin } from '#engine';
 
 export const plugin: AnyPlugin = {
@@ -27,15 +30,15 @@ export const weight = 3;
 
 export const bench: Bench = {
   name: 'busy-day',
-  async run(surroundings) {
-    const browser = await surroundings.browser();
-    const books = await surroundings.books();
+  async run(environment) {
+    const browser = await environment.browser();
+    const books = await environment.books();
     const measures: Measures = {};
-    const report = (name: string, [own = 0, other]: readonly number[], goal?: number): void => {
-      const ratio = other && `${(own / other).toFixed(2)} times the other book's ${Math.round(other)}`;
+    const report = (name: string, [current = 0, other]: readonly number[], goal?: number): void => {
+      const ratio = other && `${(current / other).toFixed(2)} times the other book's ${Math.round(other)}`;
       measures[name] = ratio
-        ? `${Math.round(own)}, ${ratio}${goal ? ` (goal: at most ${goal})` : ''}`
-        : Math.round(own);
+        ? `${Math.round(current)}, ${ratio}${goal ? ` (goal: at most ${goal})` : ''}`
+        : Math.round(current);
     };
 
     const steps: TimedStep[] = [];
@@ -95,7 +98,7 @@ const dropFile = (page: Page, name: string, text: string): Promise<void> =>
     { name, text },
   );
 
-/** Each book's median time from a change until all 30 days are painted. */
+/** Returns each build's median time from a change until all 30 days are painted. */
 async function takeTurns(
   steps: readonly TimedStep[],
   change: (step: TimedStep, turn: number) => Promise<Timing | undefined>,
@@ -111,12 +114,15 @@ async function takeTurns(
 
 interface LargeRun {
   readonly ms: number;
-  /** After a change, only the reader's scheduler runs again. */
+  /** The time for a rerun after a weight change, in which only the reader's scheduler runs again. */
   readonly againMs: number;
   readonly peakMegabytes: number;
 }
 
-/** Memory is the resident size of the browser's renderers, which includes the sandbox's worker. It needs `ps`. */
+/**
+ * Measures a run with 100 nodes and 2,000 Pods. Memory is the resident size of the browser's renderer
+ * processes, which include the sandbox's worker. Needs `ps`.
+ */
 async function runLarge(browser: Browser, book: string): Promise<LargeRun> {
   const step = await openPacking(browser, book);
   const { page } = step;

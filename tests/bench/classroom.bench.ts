@@ -1,7 +1,7 @@
 /**
- * A room of thirty: each opens a chapter from the workshop's server at the same time, joins the class, and solves two
- * exercises. Measured on one machine, which also runs all thirty browsers: how long a solved exercise takes until the
- * instructor's page shows it, and whether any is lost.
+ * Simulates a class of 30 readers, who open a chapter from the workshop's server at once, join, and solve two
+ * exercises. Measures how long a solution takes to appear on the instructor's page, and whether any is lost.
+ * The server and all browsers share one machine.
  */
 
 import { spawn } from 'node:child_process';
@@ -13,12 +13,12 @@ import { unpackWorkshop } from '../e2e/unpacked-workshop.ts';
 import { type Bench, median } from './bench.ts';
 
 const READERS = 30;
-/** Their titles in the book, by which the instructor's page names their marks. */
+/** Maps each exercise's file to its title, which the instructor's page uses to label results. */
 const exercises = { 'client/same-body.ts': 'Before you press Enter', 'client/rehearsal.ts': 'A rehearsal' };
 
 declare global {
   interface Window {
-    /** When each exercise was solved, or each mark was seen: milliseconds since 1970. */
+    /** When each solved exercise appeared on the instructor's page, in ms since 1970. */
     times: Record<string, number>;
   }
 }
@@ -26,16 +26,16 @@ declare global {
 export const bench: Bench = {
   name: 'classroom',
   async run({ site, browser }) {
-    await site(); // The book is built by now.
+    await site(); // Makes sure that the book is built.
     const workshop = unpackWorkshop();
     const server = spawn(process.execPath, ['serve.mjs', '--port', '0', '--class'], { cwd: workshop.folder });
     try {
       const address = await new Promise<URL>((resolve) => {
-        let said = '';
+        let stdout = '';
         server.stdout.on('data', (part: Buffer) => {
-          said += part;
-          const found = /http:\S+#key=[\w-]+/.exec(said)?.[0];
-          if (found) resolve(new URL(found));
+          stdout += part;
+          const match = /http:\S+#key=[\w-]+/.exec(stdout)?.[0];
+          if (match) resolve(new URL(match));
         });
       });
       const chromium = await browser();
@@ -47,7 +47,7 @@ export const bench: Bench = {
       const opened = performance.now();
       const readers = await Promise.all(
         Array.from({ length: READERS }, async (_, index) => {
-          // A phone's page is the least to draw, and drawing is most of what thirty pages on one machine do.
+          // Use a phone's small viewport, because rendering is most of the load of 30 pages.
           const page = await (await chromium.newContext({ viewport: phone })).newPage();
           page.setDefaultTimeout(600_000);
           await page.goto(`${address.origin}/1-client/`);
@@ -63,14 +63,14 @@ export const bench: Bench = {
         number
       >;
       const workedMs = performance.now() - opened - joinedMs;
-      const told = Object.keys(solvedAt);
+      const solvedKeys = Object.keys(solvedAt);
       await instructor
-        .waitForFunction((count) => Object.keys(window.times).length >= count, told.length, {
+        .waitForFunction((count) => Object.keys(window.times).length >= count, solvedKeys.length, {
           timeout: 30_000,
         })
-        .catch(() => undefined); // Then some are lost, which the figures say.
+        .catch(() => undefined); // A timeout shows up as `lost` in the results.
       const seenAt = await instructor.evaluate(() => window.times);
-      const delays = told.flatMap((key) =>
+      const delays = solvedKeys.flatMap((key) =>
         key in seenAt ? [(seenAt[key] ?? 0) - (solvedAt[key] ?? 0)] : [],
       );
       await Promise.all(readers.map((page) => page.context().close()));
@@ -78,8 +78,8 @@ export const bench: Bench = {
         readers: READERS,
         allJoinedMs: Math.round(joinedMs),
         allSolvedMs: Math.round(workedMs),
-        solved: told.length,
-        lost: told.length - delays.length,
+        solved: solvedKeys.length,
+        lost: solvedKeys.length - delays.length,
         solvedToSeenMs: median(delays),
         solvedToSeenMsMax: Math.max(...delays),
         zipBytes: readPackInfo().bytes,
@@ -91,7 +91,7 @@ export const bench: Bench = {
   },
 };
 
-/** On the instructor's page: notes when each mark appears, by its title, "Reader 7: Gather". */
+/** Runs in the instructor's page. Records when each result appears, keyed like "Reader 7: A rehearsal". */
 function watchMarks(): void {
   window.times = {};
   new MutationObserver(() => {

@@ -1,6 +1,6 @@
 /**
- * From a control or a key to the painted picture. Each figure is a median, apart from the first changes. With `--against`,
- * the two books take turns, a few changes at a time.
+ * Times a step's picture, from moving a control or pressing a key until it's painted. Each result is a
+ * median, except for the first change. With `--against`, the two builds alternate every few changes.
  */
 import { setTimeout } from 'node:timers/promises';
 import { bookSteps } from '../../src/build/book/steps.ts';
@@ -12,10 +12,10 @@ const QUICK_STEP = 14;
 const STEP_WITH_MOST_PARTS = 27;
 /** The steps with a workbench, the slowest ones, and those with the most shapes. */
 const DEFAULT_STEPS = [7, 9, 13, 14, 17, 21, 22, 26, 27, 28];
-/** A median of fewer moves differs by a third from one run to the next. */
+/** Rounds per build. With fewer, the median varies by a third from run to run. */
 const TURNS = 6;
 const CHANGES_PER_TURN = 5;
-/** Lets one book finish what it does after a change, before it's the other's turn. */
+/** A pause that lets one build finish its background work before the other is timed. */
 const REST_MS = 600;
 
 type Change = (step: TimedStep, count: number) => Promise<Timing | undefined>;
@@ -27,32 +27,32 @@ const type: Change = (step, count) => step.type(9 - (count % 9));
 
 export const bench: Bench = {
   name: 'close-up',
-  async run(surroundings) {
+  async run(environment) {
     const measures: Measures = {};
     for (const { number, name: step, path } of bookSteps()) {
-      if (!(surroundings.steps ?? DEFAULT_STEPS).includes(number)) continue;
+      if (!(environment.steps ?? DEFAULT_STEPS).includes(number)) continue;
       const report = (what: string, timings: readonly Timing[][]): void => {
         // The workbench “Filter” has no controls.
         if (!timings[0]?.length) return;
         const name = `step ${number}, ${what}`;
-        measures[name] = comparison(timings);
+        measures[name] = formatComparison(timings);
         console.error(`${name}: ${measures[name]}`);
       };
-      await measureStep(surroundings, number, path, report);
+      await measureStep(environment, number, path, report);
       const workbench = workbenches.find((each) => each.step === step);
-      if (workbench) await measureWorkbench(surroundings, workbench, report);
+      if (workbench) await measureWorkbench(environment, workbench, report);
     }
     return measures;
   },
 };
 
 async function measureStep(
-  surroundings: Surroundings,
+  environment: Surroundings,
   number: number,
   path: string,
   report: Report,
 ): Promise<void> {
-  const { steps, firstChanges } = await openInEachBook(surroundings, path);
+  const { steps, firstChanges } = await openInEachBook(environment, path);
   report('first change', firstChanges);
   report('control', await takeTurns(steps, TURNS, move));
   if (number === QUICK_STEP) {
@@ -61,10 +61,10 @@ async function measureStep(
   }
   for (const { page } of steps) await page.close();
   if (number !== STEP_WITH_MOST_PARTS) return;
-  const slowed = await openInEachBook(surroundings, path, { megabits: 10 });
+  const slowed = await openInEachBook(environment, path, { megabits: 10 });
   report('first change at 10 Mbit/s', slowed.firstChanges);
   for (const { page } of slowed.steps) await page.close();
-  const saving = await openInEachBook(surroundings, path, { savesBook: true });
+  const saving = await openInEachBook(environment, path, { savesBook: true });
   report('first change while the book is being saved', saving.firstChanges);
 }
 
@@ -104,7 +104,7 @@ async function openInEachBook(
   return { steps, firstChanges };
 }
 
-/** The timings in each book. */
+/** Applies `change` to each build in turn, and returns a list of timings per build. */
 async function takeTurns(steps: readonly TimedStep[], turns: number, change: Change): Promise<Timing[][]> {
   const books = steps.map((step) => ({ step, timings: [] as Timing[] }));
   for (let turn = 0; turn < turns; turn++)
@@ -119,15 +119,15 @@ async function takeTurns(steps: readonly TimedStep[], turns: number, change: Cha
   return books.map(({ timings }) => timings);
 }
 
-/** Such as `48 ms (page CPU 21), against 96 ms (page CPU 50): 2.00 times as fast`. */
-function comparison(books: readonly Timing[][]): string {
-  const [own, other] = books.map((timings) => {
+/** Formats timings like `48 ms (page CPU 21), against 96 ms (page CPU 50): 2.00 times as fast`. */
+function formatComparison(books: readonly Timing[][]): string {
+  const [current, other] = books.map((timings) => {
     const [ms, cpu] = [
       median(timings.map(({ ms }) => ms)),
       median(timings.map(({ pageCpuMs }) => pageCpuMs)),
     ];
-    return { ms, words: `${Math.round(ms)} ms (page CPU ${Math.round(cpu)})` };
+    return { ms, text: `${Math.round(ms)} ms (page CPU ${Math.round(cpu)})` };
   });
-  if (!own || !other) return own?.words ?? '';
-  return `${own.words}, against ${other.words}: ${(other.ms / own.ms).toFixed(2)} times as fast`;
+  if (!current || !other) return current?.text ?? '';
+  return `${current.text}, against ${other.text}: ${(other.ms / current.ms).toFixed(2)} times as fast`;
 }

@@ -1,4 +1,4 @@
-/** A Deployment with 50 Pods per node, until all are ready: the CPU time per Pod shouldn't grow with the cluster. */
+/** Measures the CPU time per Pod to roll out a Deployment. It shouldn't grow with the cluster's size. */
 import { Cluster } from '#engine';
 import { type Bench, median } from './bench.ts';
 
@@ -8,7 +8,7 @@ const [SMALL, LARGE] = [1_000, 5_000];
 export const bench: Bench = {
   name: 'deployment',
   async run() {
-    // The first run loads and compiles the engine, which would flatter the large one.
+    // Discard the first run, which loads and compiles the engine and would skew the ratio.
     await cpuMsPerPod(SMALL);
     const before = await cpuMsPerPod(SMALL);
     const large = await cpuMsPerPod(LARGE);

@@ -1,6 +1,6 @@
 /**
- * From a click in the code on a cold page until a letter that was typed in the editor is in the cell's text, and what
- * it downloads for that, as brotli would send it.
+ * Times the editor's startup on a cold page, from a click in the code until a typed letter reaches the cell's
+ * text. Also measures the brotli size of the scripts that the editor downloads.
  */
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
@@ -14,7 +14,7 @@ const selectors = {
   codemirror: '.cm-content',
 };
 
-/** Without the engine, which the first touch of the page fetches, whatever it is. */
+/** Sums the size of the loaded scripts, except for the engine, which any first interaction fetches. */
 async function pageBytes(page: Page): Promise<number> {
   return sum(new Map([...(await scriptBytes(page))].filter(([path]) => !/\/runtime\//.test(path))));
 }

@@ -1,6 +1,6 @@
 /**
- * `one-pod extender` in a cluster with 5,000 nodes and 150,000 Pods, the most that Kubernetes supports. In each cycle, a
- * new Pod is filtered, scored and bound. kube-scheduler asks about 500 of the nodes, unless it's configured otherwise.
+ * Benchmarks `one-pod extender` with 5,000 nodes and 150,000 Pods, the most that Kubernetes supports. Each
+ * cycle filters, scores and binds a new Pod. By default, kube-scheduler only sends 500 of the nodes.
  */
 import { strictEqual } from 'node:assert';
 import { nodeObject } from '../../src/engine/cluster/initial-objects.ts';

@@ -1,6 +1,7 @@
 /**
- * A first visit to step 14, with an empty cache, over HTTP/1.1 with 150 ms of latency and 10 Mbit/s. As soon as the card
- * is live, the reader double-clicks a word in its code and types another. All times count from opening the page.
+ * Times a first visit to step 14, with an empty cache, over HTTP/1.1 with 150 ms of latency and 10 Mbit/s. As
+ * soon as the card is interactive, the reader replaces a word in its code. All times count from opening the
+ * page.
  */
 import type { Browser, Page } from '@playwright/test';
 import { type Bench, type Measures, median } from './bench.ts';
@@ -15,7 +16,7 @@ const network = {
 };
 
 const CARD = 'one-pod-cell[data-file="steps/score.ts"]';
-/** Each moment is the first frame that has such an element. */
+/** The milestones to time. Each is reached in the first frame in which its selector matches. */
 const moments = {
   'text and picture': 'one-pod-close-up svg',
   'live card': `${CARD} [data-action="run"]`,
@@ -34,18 +35,18 @@ export const bench: Bench = {
       for (const { url, visits } of all) visits.push(await visit(await browser(), url));
     const measures: Measures = {};
     for (const moment of Object.keys(moments)) {
-      const [own = Number.NaN, other] = all.map(({ visits }) =>
+      const [current = Number.NaN, other] = all.map(({ visits }) =>
         Math.round(median(visits.map((times) => times[moment] ?? Number.NaN))),
       );
       measures[moment] =
-        `${own} ms${other ? `, against ${other} ms: ${Math.round((100 * own) / other)}%` : ''}`;
+        `${current} ms${other ? `, against ${other} ms: ${Math.round((100 * current) / other)}%` : ''}`;
     }
     return measures;
   },
 };
 
 async function visit(browser: Browser, book: string): Promise<Times> {
-  // A service worker's requests wouldn't be slowed down.
+  // Block service workers, because their requests bypass network throttling.
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Network.enable');
@@ -57,7 +58,7 @@ async function visit(browser: Browser, book: string): Promise<Times> {
 }
 
 async function edit(page: Page): Promise<void> {
-  // A locator would only look every half second.
+  // Check on every frame. A locator would only poll every half second.
   await page.waitForFunction((live) => document.querySelector(live), moments['live card']);
   const { x, y } = await page
     .locator(`${CARD} .code`)
@@ -71,7 +72,7 @@ async function edit(page: Page): Promise<void> {
   await page.keyboard.insertText('node-3');
 }
 
-/** Runs in the page. */
+/** Runs in the page. Returns the time at which each selector first matches. */
 async function timesOf(selectors: Record<string, string>): Promise<Times> {
   const times: Times = {};
   while (Object.keys(times).length < Object.keys(selectors).length) {

@@ -1,8 +1,11 @@
-/** What the benches that time an animation's frames share. */
+/** Helpers for the benchmarks that time an animation's frames. */
 
 export const FRAME_MS = 1000 / 60;
 
-/** Runs in the page. Each frame moves the animation on by the same time, so a busy computer draws the same frames. */
+/**
+ * Runs in the page. Makes animation time advance by exactly `frameMs` per frame, so that a busy computer
+ * draws the same frames as an idle one.
+ */
 export function fixClock(frameMs: number): void {
   const request = requestAnimationFrame;
   let real = 0;
@@ -15,13 +18,13 @@ export function fixClock(frameMs: number): void {
     });
 }
 
-/** @param frames the time from each frame to the next, in ms */
+/** Computes statistics from `frames`, which holds the time between consecutive frames in ms. */
 export function frameFigures(frames: readonly number[], goalMs: number): Record<string, number> {
   const late = frames.filter((ms) => ms >= goalMs);
   return {
     PercentInTime: 100 - (100 * late.length) / frames.length,
     P95Ms: frames.toSorted((a, b) => a - b)[Math.floor(frames.length * 0.95)] ?? Number.NaN,
-    // A long stall is only one late frame, but counts here with its whole length.
+    // The total time over the goal. It reveals a long stall, which only counts as one late frame.
     LateMs: late.reduce((sum, ms) => sum + ms - goalMs, 0),
   };
 }

@@ -1,8 +1,8 @@
-/** The headline command, end to end, in Node, warm. To compare two versions, run them in turns. */
+/** Times `kubectl run nginx` end to end in a warm Node.js. To compare two versions, alternate their runs. */
 import { Cluster } from '#engine';
 import { type Bench, median } from './bench.ts';
 
-/** V8 goes on optimizing for about so many runs. */
+/** V8 keeps optimizing for about this many runs. */
 const WARM_UP_RUNS = 200;
 const MEASURED_RUNS = 101;
 

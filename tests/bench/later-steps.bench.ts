@@ -1,14 +1,14 @@
 /**
- * From a key to the step's own picture, and to the row of later steps. With `--against`, the two books take
- * turns. The picture should take at most 10% longer than in a book without the row, and the row at most four
- * times as long as the picture.
+ * Times a keystroke until the step's picture is painted, and until the row that shows the edit's effect on
+ * later steps is up to date. With `--against`, two builds alternate. The picture should take at most 10%
+ * longer than in a build without the row, and the row at most four times as long as the picture.
  */
 import { setTimeout } from 'node:timers/promises';
 import { cell, pageOf, rewrite } from '../e2e/cell-card.ts';
 import { type Bench, type Measures, median, type Surroundings } from './bench.ts';
 import { TimedStep } from './timed-step.ts';
 
-/** Each step's edit. The line with `DIGIT` ends in the digit that the benchmark types over. */
+/** A line that each edit below inserts. The benchmark types over its last digit. */
 const DIGIT = 'const digit = 1';
 const edits = [
   {
@@ -26,24 +26,24 @@ const edits = [
 ] as const;
 
 const TURNS = 6;
-/** The pauses before the keys of one turn. After a short pause, the key arrives during the previous replay. */
+/** The pause before each keystroke of a turn. After a short one, the later steps are still running. */
 const PAUSES_MS = [600, 50, 150, 250];
 
 export const bench: Bench = {
   name: 'later-steps',
-  async run(surroundings) {
+  async run(environment) {
     const measures: Measures = {};
     for (const edit of edits) {
       const {
-        pictureMs: [own = 0, other],
+        pictureMs: [current = 0, other],
         rowMs,
-      } = await measure(surroundings, edit);
+      } = await measure(environment, edit);
       const against = other
-        ? `, against ${Math.round(other)} ms: ${(own / other).toFixed(2)} times as long`
+        ? `, against ${Math.round(other)} ms: ${(current / other).toFixed(2)} times as long`
         : '';
-      measures[`step ${edit.number}, picture`] = `${Math.round(own)} ms${against}`;
+      measures[`step ${edit.number}, picture`] = `${Math.round(current)} ms${against}`;
       measures[`step ${edit.number}, row`] =
-        `${Math.round(rowMs)} ms: ${(rowMs / own).toFixed(2)} times the picture’s time`;
+        `${Math.round(rowMs)} ms: ${(rowMs / current).toFixed(2)} times the picture’s time`;
     }
     return measures;
   },

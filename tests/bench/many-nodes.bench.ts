@@ -1,6 +1,6 @@
 /**
- * A cell with 1,000 nodes in Chromium: a rerun with a changed ScorePlugin over 200 Pods, from the call to the drawn
- * output, aim under one second; and the frames while its table is scrolled from end to end.
+ * Benchmarks a cell with 1,000 nodes and 200 Pods in Chromium. Times a rerun with a changed ScorePlugin until
+ * the output is drawn (goal: under a second), and the frames while its table is scrolled.
  */
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
@@ -16,9 +16,9 @@ export const bench: Bench = {
     const { url } = await site();
     const page = await (await browser()).newPage();
     await page.goto(new URL('3-handoff/score/', url).href, { waitUntil: 'networkidle' });
-    const sampled = await reruns(page, '');
+    const sampled = await timeReruns(page, '');
     const frames = await scroll(page);
-    const all = await reruns(page, ', config: { percentageOfNodesToScore: 100 }');
+    const all = await timeReruns(page, ', config: { percentageOfNodesToScore: 100 }');
     await page.close();
     return {
       rerunMs: median(sampled),
@@ -32,10 +32,10 @@ export const bench: Bench = {
   },
 };
 
-async function reruns(page: Page, more: string): Promise<number[]> {
+async function timeReruns(page: Page, extraOptions: string): Promise<number[]> {
   const milliseconds: number[] = [];
   for (let count = 0; count <= RERUNS; count++) {
-    const program = manyNodesProgram(`(node.pods.length + ${count}) % 100`, more);
+    const program = manyNodesProgram(`(node.pods.length + ${count}) % 100`, extraOptions);
     const took = await page
       .locator('one-pod-cell[data-file="handoff/prefer-quiet-nodes.ts"]')
       .evaluate(async (element, text) => {
@@ -49,7 +49,7 @@ async function reruns(page: Page, more: string): Promise<number[]> {
         await new Promise(requestAnimationFrame);
         const took = performance.now() - started;
         if (!cell.querySelector('[data-part="output"] .long-table')) throw new Error(cell.textContent);
-        // The worker of the next run is made ready meanwhile, as it is while a reader reads.
+        // Let the next run's worker start up, as it would while a reader looks at the output.
         await new Promise((ready) => setTimeout(ready, 1_000));
         return took;
       }, program);
@@ -58,7 +58,7 @@ async function reruns(page: Page, more: string): Promise<number[]> {
   return milliseconds;
 }
 
-/** The time between frames while the table is scrolled evenly. */
+/** Scrolls the table at a constant speed, and returns the times between frames. */
 function scroll(page: Page): Promise<number[]> {
   return page.locator('.long-table').evaluate(async (element, count) => {
     const scroller = element as HTMLElement;

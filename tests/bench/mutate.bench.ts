@@ -1,7 +1,7 @@
 /**
- * The time from a keystroke in Mutate's hook until the table shows its change. The hook changes each Pod's `spec`, so
- * the page then checks whether the Pods still run. For `table`, the next keystroke comes while it does. `lastVerdict`
- * waits for the check to end.
+ * Times a keystroke in the Mutate workbench's hook. The hook changes each Pod's `spec`, so the page updates
+ * its table and then checks whether the Pods still run. `table` is the time until the table updates, while
+ * the previous check is still running. `lastVerdict` is the time until the check ends.
  */
 import type { Browser, Page } from '@playwright/test';
 import { type Bench, median } from './bench.ts';
@@ -17,11 +17,11 @@ export const bench: Bench = {
   async run({ books, browser }) {
     const visits: Times[] = [];
     for (const { url } of await books()) visits.push(await visit(await browser(), url));
-    const compared = (name: keyof Times): string => {
-      const [own = Number.NaN, other] = visits.map((times) => Math.round(median(times[name])));
-      return `${own} ms${other ? `, against ${other} ms: ${Math.round((100 * own) / other)}%` : ''}`;
+    const formatComparison = (name: keyof Times): string => {
+      const [current = Number.NaN, other] = visits.map((times) => Math.round(median(times[name])));
+      return `${current} ms${other ? `, against ${other} ms: ${Math.round((100 * current) / other)}%` : ''}`;
     };
-    return { table: compared('table'), lastVerdict: compared('lastVerdict') };
+    return { table: formatComparison('table'), lastVerdict: formatComparison('lastVerdict') };
   },
 };
 
@@ -35,7 +35,7 @@ async function visit(browser: Browser, book: string): Promise<Times> {
   let name = 'host-x';
   await page.keyboard.insertText(` spec.hostname = '${name}'`);
   await page.keyboard.press('ArrowLeft');
-  await shows(page, name);
+  await waitForText(page, name);
   const timeKeys = async (keys: string, wait?: (page: Page) => Promise<unknown>): Promise<number[]> => {
     const times: number[] = [];
     for (const key of keys) {
@@ -43,21 +43,21 @@ async function visit(browser: Browser, book: string): Promise<Times> {
       name += key;
       const start = performance.now();
       await page.keyboard.press(key);
-      await shows(page, name);
+      await waitForText(page, name);
       await wait?.(page);
       times.push(performance.now() - start);
     }
     return times;
   };
   const table = await timeKeys(HASTY_KEYS);
-  await hasLastVerdict(page);
-  const lastVerdict = await timeKeys(PATIENT_KEYS, hasLastVerdict);
+  await waitForLastVerdict(page);
+  const lastVerdict = await timeKeys(PATIENT_KEYS, waitForLastVerdict);
   await page.close();
   return { table, lastVerdict };
 }
 
-const shows = (page: Page, text: string): Promise<unknown> =>
+const waitForText = (page: Page, text: string): Promise<unknown> =>
   page.waitForFunction((wanted) => document.querySelector('.requests')?.textContent?.includes(wanted), text);
 
-/** Some samples have an image that we don't know. The table says so once all Pods have been checked. */
-const hasLastVerdict = (page: Page): Promise<unknown> => shows(page, 'we can’t check');
+/** Waits until all Pods are checked. Only then does the table mention the samples with unknown images. */
+const waitForLastVerdict = (page: Page): Promise<unknown> => waitForText(page, 'we can’t check');

@@ -1,4 +1,4 @@
-/** A full node, and many nodes with a Pod each. Time and memory for each Pod should stay the same as they grow. */
+/** Measures time and memory per Pod, on one node and on many. Neither should grow with the Pod count. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { Cluster } from '#engine';
@@ -22,12 +22,12 @@ export const bench: Bench = {
       collect();
       return process.memoryUsage().heapUsed;
     };
-    // If they were collected during a later measurement, it would seem to need less memory.
-    const kept: Cluster[] = [];
+    // Retain the clusters. Collecting one during a later measurement would make that result too low.
+    const retained: Cluster[] = [];
     const measure = async (nodes: number, pods: number): Promise<Measures> => {
       const [bytes, began] = [heap(), process.cpuUsage()];
-      const cluster = await filled(nodes, pods);
-      kept.push(cluster);
+      const cluster = await createClusterWithPods(nodes, pods);
+      retained.push(cluster);
       const { user, system } = process.cpuUsage(began);
       const name = `${pods} Pods on ${nodes} node${nodes > 1 ? 's' : ''}`;
       return {
@@ -44,8 +44,8 @@ export const bench: Bench = {
   },
 };
 
-/** Each Pod names its node, because the scheduler has a bench of its own. */
-async function filled(nodes: number, pods: number): Promise<Cluster> {
+/** Creates a cluster with ready Pods. They bypass the scheduler, which has its own benchmark. */
+async function createClusterWithPods(nodes: number, pods: number): Promise<Cluster> {
   const cluster = new Cluster({ nodes });
   const names = Array.from({ length: pods }, (_, index) => `pod-${index}`);
   await Promise.all(

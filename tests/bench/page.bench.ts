@@ -1,10 +1,8 @@
 /**
- * A step's page in Chromium: the bytes of script before anything is touched, those from opening the page to the first
- * output of a cell (what is fetched ahead afterwards is not in it), the time from a click on a cold page to the first
- * output, and that of a rerun at a reader's pace: the thread for the next run is made while nobody waits. Bytes are
- * counted as brotli would send them. Then the player is scrubbed to and fro, an input a frame, over the headline run
- * and over one with 200 Pods: the time from frame to frame, the work that the player does in one (a part of it),
- * and the longest task.
+ * Benchmarks a step's page in Chromium:
+ * - The brotli size of the scripts loaded before any interaction, and up to a cell's first output.
+ * - The time from a click to the output, on a cold page and on a rerun whose worker is already started.
+ * - Frame times, work per frame and the longest task while scrubbing through runs with 1 and 200 Pods.
  */
 import type { Page } from '@playwright/test';
 import { pageOf } from '../e2e/cell-card.ts';
@@ -63,22 +61,22 @@ export const bench: Bench = {
       coldClickToOutputMsLimit: 300,
       rerunMs: median(warmMs),
       rerunMsLimit: 16,
-      ...named('scrub', headline),
-      ...named('scrub200Pods', long),
+      ...prefixKeys('scrub', headline),
+      ...prefixKeys('scrub200Pods', long),
       longestTaskMsLimit: 50,
     };
   },
 };
 
-interface Scrubbed {
+interface ScrubStats {
   readonly frameMs: number;
   readonly frameMs99: number;
   readonly workMs99: number;
   readonly longestTaskMs: number;
 }
 
-/** Moves the scrubber once a frame, from end to end and back in leaps, as a hand does. */
-async function scrub(page: Page): Promise<Scrubbed> {
+/** Drags the player's scrubber back and forth, with one move per frame, and measures the frames. */
+async function scrub(page: Page): Promise<ScrubStats> {
   await scrubberOf(page).hover();
   await page.mouse.down();
   const { frames, work, tasks } = await scrubberOf(page).evaluate(async (scrubber, count) => {
@@ -93,12 +91,12 @@ async function scrub(page: Page): Promise<Scrubbed> {
     const work: number[] = [];
     let before = await frame();
     for (let index = 0; index < count; index++) {
-      const there = Math.abs(((index * 7) % (2 * count)) - count) / count;
-      scrubber.dispatchEvent(new PointerEvent('pointermove', { clientX: left + there * width }));
+      const fraction = Math.abs(((index * 7) % (2 * count)) - count) / count;
+      scrubber.dispatchEvent(new PointerEvent('pointermove', { clientX: left + fraction * width }));
       const now = await frame();
       frames.push(now - before);
       before = now;
-      // What the player drew in this frame came before this, and its layout is made now.
+      // The player has already rendered this frame. Force a layout to include its cost.
       const started = performance.now();
       scrubber.getBoundingClientRect();
       work.push(performance.now() - now + (performance.now() - started));
@@ -121,7 +119,7 @@ function percentile(values: readonly number[], part: number): number {
   return Math.round((sorted[Math.floor((sorted.length - 1) * part)] ?? Number.NaN) * 100) / 100;
 }
 
-const named = (name: string, figures: Scrubbed): Measures =>
+const prefixKeys = (name: string, figures: ScrubStats): Measures =>
   Object.fromEntries(
     Object.entries(figures).map(([key, value]) => [`${name}${key[0]?.toUpperCase()}${key.slice(1)}`, value]),
   );

@@ -1,4 +1,7 @@
-/** How fast three etcd members commit, how their time and memory grow with the log, and how fast the checker is. */
+/**
+ * Measures how fast three etcd members commit, how time and memory grow with the log, and how many random
+ * fault schedules the Raft tests check per second.
+ */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { resolveEtcdSettings } from '../../src/engine/etcd/members/settings.ts';
@@ -33,7 +36,7 @@ export const bench: Bench = {
   },
 };
 
-/** Each write goes through the client, the network, and the write-ahead logs and stores of all three members. */
+/** Measures `entries` writes through the client, the network, and each member's write-ahead log and store. */
 function commit(entries: number): { readonly ms: number; readonly bytes: number } {
   const before = liveBytes();
   const start = performance.now();

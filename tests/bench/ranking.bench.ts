@@ -1,4 +1,7 @@
-/** The class view ranks 30 plugins in the finale. One of them loops. The goal is about a minute. */
+/**
+ * Times how long the instructor's page takes to rank 30 Score plugins in a workshop's final contest. One
+ * plugin loops forever. The goal is about a minute.
+ */
 import { DatabaseSync } from 'node:sqlite';
 import { serve } from '../../src/cli/site/site-server.ts';
 import { CONTEST_CELL } from '../../src/workshop/participant/contest.ts';
@@ -24,7 +27,12 @@ export const bench: Bench = {
     const store = new ClassStore(new DatabaseSync(':memory:'));
     for (const text of plugins)
       store.code.submit(store.join('', 0).number, CONTEST_CELL, text, 0, { task: '', verdict: '' });
-    const beside = new ClassRequests({ store, key: 'key', contents, mysteries: { all: [], problems: [] } });
+    const classRequests = new ClassRequests({
+      store,
+      key: 'key',
+      contents,
+      mysteries: { all: [], problems: [] },
+    });
     const server = await serve({
       folder: 'dist',
       port: 0,
@@ -32,7 +40,7 @@ export const bench: Bench = {
       base: '/',
       isolation: true,
       strictPort: true,
-      middleware: beside,
+      middleware: classRequests,
     });
     const page = await (await browser()).newPage({ serviceWorkers: 'block' });
     try {
@@ -40,8 +48,8 @@ export const bench: Bench = {
       await page.getByRole('button', { name: 'Results' }).click();
       await page.getByRole('button', { name: 'Run the finale' }).click();
       const start = performance.now();
-      const secondsUntil = async (words: RegExp): Promise<number> => {
-        await page.getByText(words).waitFor({ timeout: 600_000 });
+      const secondsUntil = async (text: RegExp): Promise<number> => {
+        await page.getByText(text).waitFor({ timeout: 600_000 });
         return Math.round((performance.now() - start) / 100) / 10;
       };
       return {

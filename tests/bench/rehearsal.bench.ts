@@ -1,4 +1,7 @@
-/** All four events of a Deployment with three replicas, and of ten. The goals are two seconds, and ten times one's CPU time. */
+/**
+ * Times a rehearsal (four simulated disruptions) of one Deployment with three replicas, and of ten
+ * Deployments. One should take at most two seconds, and ten at most ten times the CPU time of one.
+ */
 import { rehearse } from '../../src/extras/rehearsal/core/rehearse.ts';
 import { defaultSetup } from '../../src/extras/rehearsal/core/report.ts';
 import { app, budget } from '../extras/rehearsal/core/manifests.ts';
@@ -22,7 +25,7 @@ export const bench: Bench = {
     const first = await measure(1);
     const later = [await measure(1), await measure(1), await measure(1)];
     const ten = await measure(10);
-    // The engine is still warming up in the first rounds, which would flatter the ratio.
+    // Measure again, because the earlier rounds include JIT warm-up, which would skew the ratio.
     const warm = [await measure(1), await measure(1), await measure(1)];
     return {
       firstMs: Math.round(first.ms),

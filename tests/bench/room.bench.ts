@@ -1,6 +1,7 @@
 /**
- * A hundred participants behind one address, as HTTP clients that send what a page sends. The instructor presses Next
- * five times in a second, and asks a question, and everyone votes at once. The server has a process of its own.
+ * Load-tests the workshop's server with 100 participants from one IP address, simulated by HTTP clients. The
+ * instructor presses Next five times in a second and asks a question, and everyone votes at once. The server
+ * runs in a separate process.
  */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,7 +17,7 @@ import type { Bench, Measures } from './bench.ts';
 const PARTICIPANTS = 100;
 const NEXTS = 5;
 const NEXT_MS = 200;
-/** Whatever hasn't arrived by then counts as taking this long. */
+/** The timeout for an update. One that never arrives counts as taking this long. */
 const WAIT_MS_MAX = 20_000;
 
 const SERVER = `
@@ -36,13 +37,13 @@ export const bench: Bench = {
     const server = spawn(process.execPath, ['--input-type=module', '-e', SERVER, folder]);
     const exited = once(server, 'exit');
     try {
-      let said = '';
-      let found: RegExpExecArray | null = null;
-      while (!found) {
-        said += await once(server.stdout, 'data');
-        found = /(http\S+)#key=([\w-]+)\n/.exec(said);
+      let stdout = '';
+      let match: RegExpExecArray | null = null;
+      while (!match) {
+        stdout += await once(server.stdout, 'data');
+        match = /(http\S+)#key=([\w-]+)\n/.exec(stdout);
       }
-      return await measureRoom(found[1] ?? '', found[2] ?? '');
+      return await measureRoom(match[1] ?? '', match[2] ?? '');
     } finally {
       server.kill();
       await exited;
@@ -51,12 +52,12 @@ export const bench: Bench = {
   },
 };
 
-/** @param classView the address of the class view, without its key */
+/** Runs the load test. `classView` is the URL of the instructor's page, without the key. */
 async function measureRoom(classView: string, key: string): Promise<Measures> {
   const { steps, questions }: Catalog = await (await fetch(`${classView}catalog.json`)).json();
   const stop = new AbortController();
   const counts = { requests: 0, refused: 0 };
-  const ask = async (method: string, path: string, token: string, body?: object): Promise<Response> => {
+  const send = async (method: string, path: string, token: string, body?: object): Promise<Response> => {
     const response = await fetch(`${classView}api/${path}`, {
       method,
       headers: { 'content-type': 'application/json', authorization: `Bearer ${token}` },
@@ -70,41 +71,43 @@ async function measureRoom(classView: string, key: string): Promise<Measures> {
     for (; !stop.signal.aborted; await sleep(everyMs)) await (await request()).arrayBuffer();
   };
 
-  /** For each participant, their seats and when each arrived. */
+  /** Each participant's updates from the server (their `Seat` state), with arrival times. */
   const arrivals: { seat: Seat; at: number }[][] = [];
   const enter = async (): Promise<string> => {
-    await (await ask('GET', 'lesson', '')).arrayBuffer();
-    const { token }: { token: string } = await (await ask('POST', 'join', '', { name: '' })).json();
-    await ask('PUT', 'solved', token, { cells: [] });
-    const seats = readSeatStream(await ask('POST', 'stream', token, {}));
-    const own: (typeof arrivals)[number] = [];
-    arrivals.push(own);
+    await (await send('GET', 'lesson', '')).arrayBuffer();
+    const { token }: { token: string } = await (await send('POST', 'join', '', { name: '' })).json();
+    await send('PUT', 'solved', token, { cells: [] });
+    const seats = readSeatStream(await send('POST', 'stream', token, {}));
+    const updates: (typeof arrivals)[number] = [];
+    arrivals.push(updates);
     const listen = async (): Promise<void> => {
-      for await (const seat of seats) if (seat) own.push({ seat, at: performance.now() });
+      for await (const seat of seats) if (seat) updates.push({ seat, at: performance.now() });
     };
     listen().catch(() => {}); // The stream breaks when the server stops.
     return token;
   };
-  /** Milliseconds from `since` until the last participant had such a seat. */
+  /** Waits until every participant has a matching update, and returns the longest delay in ms. */
   const slowest = async (since: number, isAwaited: (seat: Seat) => boolean): Promise<number> => {
     const delays = (): number[] =>
-      arrivals.map((own) => (own.find(({ seat }) => isAwaited(seat))?.at ?? since + WAIT_MS_MAX) - since);
+      arrivals.map(
+        (updates) => (updates.find(({ seat }) => isAwaited(seat))?.at ?? since + WAIT_MS_MAX) - since,
+      );
     while (Math.max(...delays()) > performance.now() - since) await sleep(50);
     return Math.round(Math.max(...delays()));
   };
   const move = async (moment: RoomMoment): Promise<number> => {
     const since = performance.now();
-    await ask('PUT', 'moment', key, moment);
+    await send('PUT', 'moment', key, moment);
     return slowest(since, (seat) => JSON.stringify(seat.moment) === JSON.stringify(moment));
   };
 
   const tokens = await Promise.all(Array.from({ length: PARTICIPANTS }, enter));
-  const ofWindow = ['room', 'participants', 'plan', 'submissions', 'ranking'];
+  const instructorPaths = ['room', 'participants', 'plan', 'submissions', 'ranking'];
   const polls = [
-    ...[...ofWindow, ...ofWindow].map((path) => poll(1_000, () => ask('GET', path, key))),
-    ...tokens.map((token) => poll(5_000, () => ask('GET', 'lesson', token))),
+    ...[...instructorPaths, ...instructorPaths].map((path) => poll(1_000, () => send('GET', path, key))),
+    ...tokens.map((token) => poll(5_000, () => send('GET', 'lesson', token))),
     // A page sends this at most every two seconds.
-    ...tokens.map((token) => poll(2_000, () => ask('PUT', 'activity', token, {}))),
+    ...tokens.map((token) => poll(2_000, () => send('PUT', 'activity', token, {}))),
   ];
   const nexts = await Promise.all(
     steps
@@ -114,9 +117,11 @@ async function measureRoom(classView: string, key: string): Promise<Measures> {
   const question = questions[0]?.id ?? '';
   const questionMs = await move({ kind: 'question', id: question, isOpen: true });
   const votedAt = performance.now();
-  await Promise.all(tokens.map((token, index) => ask('PUT', 'vote', token, { question, choice: index % 2 })));
+  await Promise.all(
+    tokens.map((token, index) => send('PUT', 'vote', token, { question, choice: index % 2 })),
+  );
   const votesMs = await slowest(votedAt, ({ vote }) => vote !== undefined);
-  const { votes }: Room = await (await ask('GET', 'room', key)).json();
+  const { votes }: Room = await (await send('GET', 'room', key)).json();
   stop.abort();
   await Promise.all(polls);
   return {

@@ -1,7 +1,7 @@
 /**
- * The scheduling cycle: UpdateSnapshot, PreFilter, Filter, PreScore, Score, select, assume; pods one after another, as
- * we measured it on the real 1.36.4. Those figures stand beside ours, with the ratio, which
- * is indicative: they come from another run on a shared machine.
+ * Times the scheduling cycle (UpdateSnapshot, PreFilter, Filter, PreScore, Score, select, assume), one Pod at
+ * a time, and compares it with the real kube-scheduler 1.36.4. The ratio is only a rough guide, because the
+ * real figures come from a separate run on a shared machine.
  */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
@@ -17,7 +17,7 @@ const PODS = 1_000;
 const RUNS = 3;
 const ZONES = 3;
 
-/** Pods a second of the real one, one core, by nodes and percentageOfNodesToScore. */
+/** The real scheduler's Pods per second on one core, by workload/nodes. `/all` scores every node. */
 const recorded: Readonly<Record<string, number>> = {
   'plain/100': 2816.7,
   'plain/1000': 975.4,
@@ -31,9 +31,9 @@ type PodOf = (index: number) => Pod;
 
 const workloads: Readonly<Record<string, PodOf>> = {
   plain: (index) => pod(index, '100m'),
-  /** No two pods ask for the same: nothing that is remembered of one helps the next. */
+  /** Every Pod has different requests, so nothing cached for one Pod helps the next. */
   noTwoAlike: (index) => pod(index, '100m', {}, `${128 * 1_024 + index}Ki`),
-  /** DoNotSchedule over zones, ScheduleAnyway over hosts. */
+  /** Topology spread constraints: DoNotSchedule over zones, and ScheduleAnyway over hosts. */
   spreading: (index) =>
     pod(index, '100m', {
       topologySpreadConstraints: [
@@ -41,7 +41,7 @@ const workloads: Readonly<Record<string, PodOf>> = {
         spread('kubernetes.io/hostname', 'ScheduleAnyway'),
       ],
     }),
-  /** Required: near a pod of the same app by zone, on a host without one. Preferred: away from it by zone. */
+  /** Requires a zone that has a Pod of the same app, and prefers a host that doesn't. */
   interPodAffinity: (index) =>
     pod(index, '100m', {
       affinity: {
@@ -61,7 +61,7 @@ interface Case {
   readonly workload: string;
   readonly nodes: number;
   readonly all?: boolean;
-  /** Every plugin is asked about every node: what the fast path is measured by in the same run. */
+  /** Turns off the fast path, so that every plugin is called for every node. This gives a baseline. */
   readonly pluginsAlone?: boolean;
 }
 
@@ -84,9 +84,9 @@ export const bench: Bench = {
       what: `microseconds a pod and pods a second over ${PODS} pods, best of ${RUNS}; real: kube-scheduler 1.36.4, ratio indicative`,
     };
     const best = new Map<string, number>();
-    for (const one of cases) {
-      const name = nameOf(one);
-      const { seconds, cpuSeconds, heapMiB } = await bestOf(one);
+    for (const benchCase of cases) {
+      const name = nameOf(benchCase);
+      const { seconds, cpuSeconds, heapMiB } = await bestOf(benchCase);
       best.set(name, seconds);
       measures[`${name} podsPerSecond`] = Math.round(PODS / seconds);
       measures[`${name} microsPerPod`] = Math.round((seconds / PODS) * 1e6);
@@ -106,7 +106,7 @@ export const bench: Bench = {
   },
 };
 
-/** `cpuSeconds` is the processor's time, with the garbage collector's: it does not see what else the machine does. */
+/** One run's results. `cpuSeconds` includes garbage collection, but not other processes. */
 interface Measured {
   readonly seconds: number;
   readonly cpuSeconds: number;
@@ -116,9 +116,9 @@ interface Measured {
 const nameOf = ({ workload, nodes, all, pluginsAlone }: Case): string =>
   `${workload}/${nodes}${all ? '/all' : ''}${pluginsAlone ? '/plugins alone' : ''}`;
 
-async function bestOf(one: Case): Promise<Measured> {
+async function bestOf(benchCase: Case): Promise<Measured> {
   const runs: Measured[] = [];
-  for (let run = 0; run < RUNS; run++) runs.push(await measure(one));
+  for (let run = 0; run < RUNS; run++) runs.push(await measure(benchCase));
   return {
     seconds: Math.min(...runs.map(({ seconds }) => seconds)),
     cpuSeconds: Math.min(...runs.map(({ cpuSeconds }) => cpuSeconds)),

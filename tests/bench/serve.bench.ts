@@ -55,7 +55,7 @@ async function measure(name: string, server: RunningApiServer): Promise<Measures
   }
 }
 
-/** One client, and the watchers of its namespace, which have a connection of their own. */
+/** A simulated user: one client, plus watchers of its namespace on a separate connection. */
 class User {
   events = 0;
   readonly #client: Client;
@@ -83,15 +83,15 @@ class User {
     this.#pods = `/api/v1/namespaces/${namespace}/pods`;
   }
 
-  /** Returns the milliseconds that each request took. */
+  /** Sends requests for `ms` milliseconds, and returns each request's latency in ms. */
   async work(ms: number): Promise<number[]> {
-    const own = `${this.#pods}/nginx`;
+    const podPath = `${this.#pods}/nginx`;
     const round: Parameters<Client['send']>[] = [
       ['POST', this.#pods, pod],
-      ['GET', own],
-      ['PATCH', own, { metadata: { labels: { team: 'web' } } }],
+      ['GET', podPath],
+      ['PATCH', podPath, { metadata: { labels: { team: 'web' } } }],
       ['GET', this.#pods],
-      ['DELETE', own],
+      ['DELETE', podPath],
     ];
     const latencies: number[] = [];
     for (const end = performance.now() + ms; performance.now() < end; )

@@ -1,4 +1,4 @@
-/** What the engine and the runtimes weigh when they are built: each file, brotli, and the engine's entry. */
+/** Reports the brotli size of each built engine and runtime file, and the total for the first run. */
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

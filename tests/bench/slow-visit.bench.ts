@@ -1,7 +1,7 @@
 /**
- * A first visit on a slow phone: a CPU four times slower than this one, and a network of 1.6 Mbit/s with 150 ms to the server
- * (Lighthouse's "slow 4G"), files sent as brotli. For each page the bytes that came, the time to the first paint of text,
- * and the time until it is interactive: its scripts have run, and no task after them held the page for 50 ms or more.
+ * Simulates a first visit on a slow phone: a four times slower CPU, 1.6 Mbit/s, 150 ms of latency
+ * (Lighthouse's "slow 4G") and brotli. Reports each page's bytes, first contentful paint, and time to
+ * interactive, which is when its scripts have run and the last task of 50 ms or more has ended.
  */
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -22,7 +22,7 @@ const network = {
 export const bench: Bench = {
   name: 'slow-visit',
   async run({ site, browser }) {
-    const { url, close } = await compressed((await site()).url);
+    const { url, close } = await startBrotliProxy((await site()).url);
     const measures: Measures = {};
     try {
       for (const [name, path] of Object.entries(pages)) {
@@ -77,8 +77,8 @@ async function visit(browser: Browser, address: string): Promise<Visit> {
   return { bytes, ...times };
 }
 
-/** The site as a host sends it, which compresses what it can; scripts/serve.ts does not. */
-async function compressed(site: string): Promise<{ url: string; close(): void }> {
+/** Starts a proxy that compresses the site with brotli, as a real host would. scripts/serve.ts doesn't. */
+async function startBrotliProxy(site: string): Promise<{ url: string; close(): void }> {
   const bodies = new Map<string, Promise<{ type: string; body: Buffer }>>();
   const load = async (path: string) => {
     const answer = await fetch(new URL(path, site));

@@ -1,6 +1,6 @@
 /**
- * The frames of a step's close-up on a laptop, from Play to the last stop, and then during the step's first what-if.
- * They're measured like the story's frames. The goal is that 95% of them take less than 20 ms.
+ * Times the frames of a step's close-up on a laptop, for the default run and then for the step's first
+ * what-if (a preset edit). The goal is that 95% of the frames take less than 20 ms.
  */
 import type { Browser } from '@playwright/test';
 import { bookSteps } from '../../src/build/book/steps.ts';
@@ -35,7 +35,7 @@ export const bench: Bench = {
 async function playStep(browser: Browser, address: string, whatIf: string | undefined): Promise<number[]> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
   await page.addInitScript(fixClock, FRAME_MS);
-  // The engine isn't loaded, because a reader only waits for that once.
+  // Block the engine's download, a one-time cost that would distort the frame times.
   await page.route('**/runtime/**', () => {});
   await page.goto(address);
   await page.keyboard.press('Shift');
@@ -53,7 +53,7 @@ async function playStep(browser: Browser, address: string, whatIf: string | unde
   return frames;
 }
 
-/** Runs in the page, and returns the real time between its frames. */
+/** Runs in the page. Plays the close-up to its end, and returns the real times between frames. */
 async function playToEnd(play: HTMLElement): Promise<number[]> {
   const isPlaying = (): boolean => play.textContent === 'Pause';
   const frames: number[] = [];

@@ -10,13 +10,16 @@ const DEVICES = {
   normal: { viewport: { width: 1440, height: 900 }, rate: 1, goalMs: 20 },
   slowed: { viewport: { width: 390, height: 844 }, rate: 4, goalMs: 36 },
 };
-/** These three play for 20 seconds, and each begins with a long zoom. `STORY_SCENES=send,check` picks others. */
+/**
+ * The scenes to time, which `STORY_SCENES=send,check` overrides. The defaults play for 20 seconds, and each
+ * begins with a long zoom.
+ */
 const SCENES = (process.env['STORY_SCENES'] ?? 'schedule,bind,sandbox').split(',');
 const GLIDE_MS = 950;
 
 type Device = (typeof DEVICES)[keyof typeof DEVICES];
 
-/** A glide, or the rest of its scene. */
+/** Measurements for one phase of a scene: the opening camera move ("glide"), or the rest. */
 interface Sample {
   readonly phase: 'Glide' | 'Rest';
   /** The time from each frame to the next, in ms. */
@@ -28,18 +31,18 @@ interface Sample {
 
 export const bench: Bench = {
   name: 'story',
-  async run(surroundings) {
+  async run(environment) {
     const measures: Measures = { percentInTimeGoal: 95 };
     for (const [deviceName, device] of Object.entries(DEVICES)) {
       measures[`${deviceName}GoalMs`] = device.goalMs;
       const samples = new Map<string, Sample[]>();
       for (const scene of SCENES)
-        for (const { name, url } of await surroundings.books()) {
-          const played = await playScene(await surroundings.browser(), url, device, scene);
+        for (const { name, url } of await environment.books()) {
+          const played = await playScene(await environment.browser(), url, device, scene);
           samples.set(name, [...(samples.get(name) ?? []), ...played]);
         }
       for (const [book, played] of samples)
-        for (const [name, value] of Object.entries(figuresOf(played, device)))
+        for (const [name, value] of Object.entries(computeStats(played, device)))
           measures[`${book}.${deviceName}${name}`] = Math.round(value * 10) / 10;
     }
     return measures;
@@ -48,18 +51,18 @@ export const bench: Bench = {
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-function figuresOf(samples: readonly Sample[], { rate, goalMs }: Device): Record<string, number> {
+function computeStats(samples: readonly Sample[], { rate, goalMs }: Device): Record<string, number> {
   const figures = frameFigures(
     samples.flatMap(({ frames }) => frames),
     goalMs,
   );
-  // Chromium slows a thread down by keeping it busy, which would count as CPU time.
+  // Skip CPU times when throttled: Chromium throttles by busy-waiting, which counts as CPU time.
   if (rate > 1) return figures;
   for (const phase of ['Glide', 'Rest']) {
-    const own = samples.filter((sample) => sample.phase === phase);
-    const count = sum(own.map((sample) => sample.frames.length));
-    figures[`${phase}CpuMsPerFrame`] = sum(own.map(({ pageMs }) => pageMs)) / count;
-    figures[`${phase}RasterMsPerFrame`] = sum(own.map(({ rasterMs }) => rasterMs)) / count;
+    const phaseSamples = samples.filter((sample) => sample.phase === phase);
+    const count = sum(phaseSamples.map((sample) => sample.frames.length));
+    figures[`${phase}CpuMsPerFrame`] = sum(phaseSamples.map(({ pageMs }) => pageMs)) / count;
+    figures[`${phase}RasterMsPerFrame`] = sum(phaseSamples.map(({ rasterMs }) => rasterMs)) / count;
   }
   return figures;
 }
@@ -105,7 +108,10 @@ async function playScene(
   ];
 }
 
-/** Leaves the page at that scene's last frame. The engine isn't loaded, because a reader only waits for that once. */
+/**
+ * Opens the story at the last frame of the scene before `scene`. Blocks the engine's download, a one-time
+ * cost that would distort the frame times.
+ */
 async function openSceneBefore(page: Page, url: string, scene: string): Promise<void> {
   await page.route('**/runtime/**', () => {});
   await page.goto(url);
@@ -121,7 +127,7 @@ async function openSceneBefore(page: Page, url: string, scene: string): Promise<
   await page.waitForTimeout(400);
 }
 
-/** Runs in the page, and returns the real time between its frames. */
+/** Runs in the page. Plays the next scene, and returns the real times between frames. */
 async function playNextScene({
   scene,
   glideMs,

@@ -1,4 +1,4 @@
-/** A step's page or a workbench, in which each change is timed from its input event until the frame with the new picture is painted. */
+/** Drives a step's page or a workbench, and times each change from its input event to the painted picture. */
 import type { Browser, CDPSession, Locator, Page } from '@playwright/test';
 import { type Workbench, workbenchPath } from '../../src/explain/workbenches.ts';
 import { openEditor } from '../e2e/cell-card.ts';
@@ -11,7 +11,10 @@ export interface Timing {
 
 export interface Visit {
   readonly megabits?: number;
-  /** Saves the offline copy, as a first visit does. That goes on for seconds, so close the page before another book's turn. */
+  /**
+   * Whether the page saves the offline copy, as on a first visit. That takes seconds, so close the page
+   * before timing another build.
+   */
   readonly savesBook?: boolean;
 }
 
@@ -23,7 +26,7 @@ export class TimedStep {
   readonly page: Page;
   readonly #devtools: CDPSession;
   readonly #figure: Locator;
-  /** The positions that the controls have had, such as `2,0,1`. */
+  /** The combinations of control positions tried so far, such as `2,0,1`. */
   readonly #visited = new Set<string>();
 
   constructor(page: Page, devtools: CDPSession) {
@@ -59,19 +62,21 @@ export class TimedStep {
     await page.keyboard.press('Shift');
     const step = new TimedStep(page, devtools);
     await step.#figure.hover();
-    // A workbench and an older book show their controls without being asked.
+    // Workbenches and older builds have no such button, and always show their controls.
     const showControls = page.getByRole('button', { name: 'Show controls' });
     if (await showControls.isVisible()) await showControls.click();
     await page.waitForTimeout(LOOKING_MS);
     return step;
   }
 
-  /** Opens a workbench. */
   static openBusyDay(browser: Browser, book: string, workbench: Workbench): Promise<TimedStep> {
     return TimedStep.open(browser, new URL(workbenchPath(workbench), book).href);
   }
 
-  /** Moves one control, to a program that hasn't run yet while there is one. Undefined if there are no controls. */
+  /**
+   * Times the move of one control, preferring a combination that hasn't run yet. Returns undefined if there
+   * are no controls.
+   */
   async move(): Promise<Timing | undefined> {
     const controls = this.#figure.locator('[data-setting]');
     const ranges = await controls.evaluateAll(rangesOf);
@@ -93,30 +98,30 @@ export class TimedStep {
   /** Opens the editor, with the cursor after the value of the first setting that's one digit. */
   async openEditor(): Promise<void> {
     const card = this.page.locator('one-pod-cell:is([data-file^="steps/"], [data-file^="workbench/"])');
-    // A control may have opened another file. An older book's lesson has no tabs.
+    // Select the first tab, because a control may have opened another file. Older builds have no tabs.
     if (await card.getByRole('tab').count()) await card.getByRole('tab').first().click();
     await openEditor(card);
     await card.locator('.setting', { hasText: /^\d$/ }).first().click({ force: true });
     for (const key of ['End', ...Array<string>(await this.#afterDigit(card)).fill('ArrowLeft')])
       await this.page.keyboard.press(key);
-    // Monaco's type checker takes a core while it starts.
+    // Wait for Monaco's type checker, which occupies a core while it starts.
     await this.page.waitForTimeout(2 * LOOKING_MS);
   }
 
-  /** Opens the editor, with the cursor at the end of the line that has these words. */
-  async openEditorAt(words: string, card = this.page.locator('one-pod-cell')): Promise<void> {
+  /** Opens the editor, with the cursor at the end of the line that contains `text`. */
+  async openEditorAt(text: string, card = this.page.locator('one-pod-cell')): Promise<void> {
     await openEditor(card);
-    await this.page.locator('.view-line', { hasText: words }).click();
+    await this.page.locator('.view-line', { hasText: text }).click();
     await this.page.keyboard.press('End');
     await this.page.waitForTimeout(2 * LOOKING_MS);
   }
 
-  /** How many characters follow the digit on its line, which differs between books. */
+  /** Counts the characters after the setting's digit on its line. This differs between builds. */
   async #afterDigit(card: Locator): Promise<number> {
     return /weight:\s\d\s\};/.test(`${await card.textContent()}`) ? ' };'.length : ';'.length;
   }
 
-  /** Types over that digit. */
+  /** Replaces the character before the cursor with `digit`, and times the change. */
   async type(digit: number): Promise<Timing> {
     await this.page.keyboard.press('Shift+ArrowLeft');
     return this.#time(() => this.page.keyboard.press(String(digit)));

@@ -3,7 +3,7 @@
 const WARM_UP_MS = 1_000;
 const MEASURED_MS = 5_000;
 
-/** Each client sends its next request when it has the answer to the last one. */
+/** Measures throughput and latency with `clients` concurrent loops, each sending one request at a time. */
 export async function underLoad(
   name: string,
   clients: number,

@@ -1,4 +1,4 @@
-/** `one-pod webhook` with the book's add-team.ts, answering a real API server's request over TLS. */
+/** Load-tests `one-pod webhook` over TLS, with add-team.ts and a request recorded from a real API server. */
 import { strictEqual } from 'node:assert';
 import { loadRecording } from '../cli/recorded.ts';
 import { readCellFile, startService } from '../cli/running-service.ts';

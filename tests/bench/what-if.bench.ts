@@ -1,4 +1,4 @@
-/** From pressing a what-if to the first painted frame of its run, for every what-if in the book. The goal is 50 ms. */
+/** Times every what-if button (a preset edit), from the click to its run's first frame. The goal is 50 ms. */
 import { setTimeout } from 'node:timers/promises';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { type Bench, median } from './bench.ts';
@@ -20,7 +20,7 @@ export const bench: Bench = {
       await page.locator('one-pod-close-up[data-ready]').waitFor();
       await setTimeout(LOOKING_MS);
       for (const button of await page.locator('.what-if .ask button:visible').all()) {
-        // Further up the screen, an open what-if would show its run before the press.
+        // Keep the button at the bottom. Further up, an open what-if would show its run before the click.
         await button.evaluate((element) => element.scrollIntoView({ block: 'end' }));
         await setTimeout(100);
         times.push({ step: number, ms: await button.evaluate(timePress) });
@@ -37,10 +37,11 @@ export const bench: Bench = {
   },
 };
 
-/** It runs in the page. A task that's posted in a frame's callback runs after that frame's paint. */
+/** Runs in the page. Clicks the button, and returns the ms until its run is painted. */
 async function timePress(button: HTMLElement): Promise<number> {
   const startedAt = performance.now();
   button.click();
+  // A task that's posted in a frame's callback runs after that frame's paint.
   do await new Promise((resolve) => requestAnimationFrame(() => window.setTimeout(resolve)));
   while (document.querySelector('.close-up-name p')?.textContent !== button.closest('.what-if')?.ariaLabel);
   return performance.now() - startedAt;

@@ -1,4 +1,4 @@
-/** "Why is my Pod pending?" with a file close to the page's limit: the time to the answer, and the longest freeze. */
+/** Times the answer and the longest freeze of "Why is my Pod pending?", for a file near the size limit. */
 import { createWriteStream, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

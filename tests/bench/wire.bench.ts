@@ -1,6 +1,7 @@
 /**
- * From the first click on a message until its bytes are painted: on a page where nothing has run, and after the reader's
- * own run. No pointer comes near the button first. In the worst case, the button hasn't even been in view.
+ * Times the byte viewer, from the first click on a network message until its bytes are painted, both before
+ * and after the reader runs a program. The pointer never hovers over the button first. In the worst case, the
+ * button hasn't even been in view.
  */
 import type { Page } from '@playwright/test';
 import { type Bench, median } from './bench.ts';
@@ -18,7 +19,7 @@ const firstClickMs = (page: Page): Promise<number> =>
   });
 
 async function runProgram(page: Page): Promise<void> {
-  // The exercise is far below the button.
+  // This scrolls the message's button out of view, because the exercise is far below it.
   await page.locator('[data-file="client/same-body.ts"] [data-action="run"]').press('Enter');
   await page.locator('.result .output').waitFor();
   // The reader looks at the result.
@@ -40,7 +41,7 @@ export const bench: Bench = {
       for (let count = 0; count < PAGES; count++) {
         const page = await (await browser()).newPage({ serviceWorkers: 'block' });
         await page.goto(new URL('1-client/post/', url).href, { waitUntil: 'networkidle' });
-        // The button and the exercise are under More.
+        // Expand the collapsed sections that contain the button and the exercise.
         await page.locator('details').evaluateAll((all) => {
           for (const each of all)
             if (each.querySelector('[data-bytes], one-pod-cell')) each.setAttribute('open', '');

@@ -1,4 +1,7 @@
-/** From a key to the painted log of 20 commands, in turns with typing on step 14. The goal is a ratio of at most 2. */
+/**
+ * Times a keystroke on the "Your cluster" page until its log of 20 commands is repainted. The goal is at most
+ * twice the time of a keystroke on step 14.
+ */
 import { setTimeout } from 'node:timers/promises';
 import { YOUR_CLUSTER } from '../../src/explain/course.ts';
 import { type Bench, median } from './bench.ts';
@@ -8,7 +11,7 @@ const TURNS = 4;
 const KEYS_PER_TURN = 5;
 const REST_MS = 600;
 
-/** They follow the page's own first command. */
+/** The 19 commands to type after the one that the page starts with. */
 const commands = [
   'apply -f web.yaml',
   ...['redis', 'httpd', 'busybox'].flatMap((name) => [
@@ -37,7 +40,7 @@ export const bench: Bench = {
         .nth(at + 1)
         .waitFor();
     }
-    // Each key then switches between spreading and packing, so that Pods move.
+    // Add a line whose digit switches between spreading and packing, so that each keystroke moves Pods.
     await cluster.openEditorAt('fitting.sort');
     await page.keyboard.insertText(' if (0 % 2) fitting.reverse();');
     for (const _ of ' % 2) fitting.reverse();') await page.keyboard.press('ArrowLeft');

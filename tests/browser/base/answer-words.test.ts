@@ -1,4 +1,4 @@
-/** The sentence that sums up why the API server rejected a request. */
+/** Tests the sentence that sums up why the API server rejected a request. */
 import { expect, test } from 'vitest';
 import { describeApiError } from '../../../src/browser/base/words/describe-api-error.ts';
 
@@ -15,6 +15,6 @@ test.each([
   ],
   [404, 'pods "web" not found', "There's no Pod named web"],
   [409, 'pods "web" already exists', "There's already a Pod named web"],
-])('%i: %s', (status, message, words) => {
-  expect(describeApiError(status, message, { verb: 'create', resource: 'pods' })).toBe(words);
+])('%i: %s', (status, message, expected) => {
+  expect(describeApiError(status, message, { verb: 'create', resource: 'pods' })).toBe(expected);
 });

@@ -1,4 +1,4 @@
-/** The Playground's buttons, on a real cluster: what each one does, and what the map plays for it. */
+/** Tests what the Playground's experiment buttons do to a simulated cluster, and what the map animates. */
 import { afterEach, expect, test } from 'vitest';
 import type { Experiment } from '../../../src/browser/pages/playground/experiments.ts';
 import { emptyRun, playgroundRun } from '../../../src/browser/pages/playground/first-run.ts';
@@ -16,21 +16,21 @@ import { nodeStore } from '../state/run/node-sandbox.ts';
 let terminal: Terminal;
 afterEach(() => terminal.close());
 
-function newBench(): PlaygroundController {
+function createPlayground(): PlaygroundController {
   terminal = new Terminal(nodeStore().store);
   terminal.store.setClusterSource({ firstRun: playgroundRun });
   return new PlaygroundController(terminal);
 }
 
-async function answerTo(line: string): Promise<string | undefined> {
+async function stdoutOf(line: string): Promise<string | undefined> {
   await terminal.submit(line);
   return terminal.store.answer.value?.stdout;
 }
 
-/** The captions of the film of an experiment. */
-async function filmed(bench: PlaygroundController, experiment: Experiment): Promise<string> {
+/** Runs an experiment, and returns the captions of its animation. */
+async function runExperiment(playground: PlaygroundController, experiment: Experiment): Promise<string> {
   const from = terminal.store.run.value?.events.length;
-  await bench.queueExperiment(experiment);
+  await playground.queueExperiment(experiment);
   await terminal.submit('sleep 10s');
   const { stops } = buildFilm(terminal.store.run.value ?? { events: [], untraced: [] }, from);
   return stops.map(({ caption }) => caption).join('\n');
@@ -39,37 +39,39 @@ async function filmed(bench: PlaygroundController, experiment: Experiment): Prom
 test('the experiments work one after the other, starting with the sample app', {
   tags: ['slow'],
 }, async () => {
-  const bench = newBench();
-  const ready = () => answerTo('get deployment sample -o jsonpath={.status.readyReplicas}');
-  expect(await filmed(bench, 'scale')).toContain('kubectl scales the Deployment to 6');
+  const playground = createPlayground();
+  const ready = () => stdoutOf('get deployment sample -o jsonpath={.status.readyReplicas}');
+  expect(await runExperiment(playground, 'scale')).toContain('kubectl scales the Deployment to 6');
   expect(await ready()).toBe('6');
-  expect(await filmed(bench, 'scale')).toContain('kubectl scales the Deployment down to 2');
-  expect(await filmed(bench, 'rollout')).toMatch(/creates a ReplicaSet.*scales the ReplicaSet down to 0/s);
-  expect(await filmed(bench, 'budget')).toMatch(/cordons node-\d.*the budget says no/s);
-  expect(await filmed(bench, 'drain')).toMatch(/cordons node-\d.*to stop.*as ready/s);
-  expect(await filmed(bench, 'dead')).toMatch(/components stop.*NotReady.*to stop.*as ready/s);
+  expect(await runExperiment(playground, 'scale')).toContain('kubectl scales the Deployment down to 2');
+  expect(await runExperiment(playground, 'rollout')).toMatch(
+    /creates a ReplicaSet.*scales the ReplicaSet down to 0/s,
+  );
+  expect(await runExperiment(playground, 'budget')).toMatch(/cordons node-\d.*the budget says no/s);
+  expect(await runExperiment(playground, 'drain')).toMatch(/cordons node-\d.*to stop.*as ready/s);
+  expect(await runExperiment(playground, 'dead')).toMatch(/components stop.*NotReady.*to stop.*as ready/s);
   expect(await ready()).toBe('2');
-  await filmed(bench, 'drain');
-  expect(await answerTo('get nodes')).not.toContain('NotReady');
+  await runExperiment(playground, 'drain');
+  expect(await stdoutOf('get nodes')).not.toContain('NotReady');
   expect(await ready()).toBe('2');
 });
 
-test('a drain plays as one film of all nodes, a lost node is dead, and both become a program', {
+test('a drain animates all nodes in one film, a killed node shows as down, and both export as a program', {
   tags: ['slow'],
 }, async () => {
-  const bench = newBench();
+  const playground = createPlayground();
   const { store } = terminal;
   const playback = new PlayerPlayback(store, undefined, {
     nextFrame: () => () => {},
     prefersReducedMotion: () => false,
   });
-  await bench.queueExperiment('drain');
+  await playground.queueExperiment('drain');
   const cordoned = playback.film.value.stops.flatMap(({ changes }) =>
     changes.flatMap(({ name, node }) => (name === 'Cordoned' ? node : [])),
   );
   expect(cordoned).toEqual(['node-1', 'node-2', 'node-3']);
 
-  await bench.queueExperiment('dead');
+  await playground.queueExperiment('dead');
   playback.clock.seek(1);
   expect(playback.caption.value).toMatch(/^node-\d stops$/);
   playback.close();
@@ -86,37 +88,37 @@ test('a drain plays as one film of all nodes, a lost node is dead, and both beco
 });
 
 test('an experiment uses the reader’s own Deployment, in its namespace', async () => {
-  const bench = newBench();
+  const playground = createPlayground();
   const namespace = 'apiVersion: v1\nkind: Namespace\nmetadata: { name: shop }\n---\n';
-  bench.write(namespace + firstManifest.replace('name: sample', 'name: cart\n  namespace: shop'));
-  await bench.queueExperiment('scale');
-  expect(await answerTo('get deployment cart -n shop')).toMatch(/cart +6\/6/);
+  playground.write(namespace + firstManifest.replace('name: sample', 'name: cart\n  namespace: shop'));
+  await playground.queueExperiment('scale');
+  expect(await stdoutOf('get deployment cart -n shop')).toMatch(/cart +6\/6/);
 });
 
-test('a manifest that fails, or has no Deployment, says so', async () => {
-  const bench = newBench();
-  await bench.startOver(emptyRun());
-  bench.write(firstManifest.replace('replicas', 'replica'));
-  await bench.queueExperiment('scale');
-  expect(bench.problem.value).toContain('unknown field "spec.replica"');
-  bench.write('apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\n');
-  await bench.queueExperiment('drain');
-  expect(bench.problem.value).toBe('Add a Deployment to your YAML to try that.');
+test('an experiment reports a manifest that’s invalid or has no Deployment', async () => {
+  const playground = createPlayground();
+  await playground.startOver(emptyRun());
+  playground.write(firstManifest.replace('replicas', 'replica'));
+  await playground.queueExperiment('scale');
+  expect(playground.problem.value).toContain('unknown field "spec.replica"');
+  playground.write('apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\n');
+  await playground.queueExperiment('drain');
+  expect(playground.problem.value).toBe('Add a Deployment to your YAML to try that.');
 });
 
-test('the editor and the terminal share the file', async () => {
-  const bench = newBench();
-  expect(await answerTo('cat playground.yaml')).toBe(firstManifest);
+test('the editor and the terminal share playground.yaml', async () => {
+  const playground = createPlayground();
+  expect(await stdoutOf('cat playground.yaml')).toBe(firstManifest);
   await terminal.submit('sed -i s/nginx/redis/ playground.yaml');
-  expect(bench.text.value).toContain('image: redis');
+  expect(playground.text.value).toContain('image: redis');
 });
 
-test('kube-system has its Pods, but the map only has the reader’s', async () => {
-  const bench = newBench();
-  await bench.apply();
+test('kubectl lists the Pods in kube-system, but the map only shows the reader’s', async () => {
+  const playground = createPlayground();
+  await playground.apply();
   await terminal.submit('rollout restart -n kube-system deployment coredns');
   await terminal.submit('sleep 10s');
-  expect(await answerTo('get pods -n kube-system')).toMatch(/coredns.*kube-apiserver-control-plane +1\/1/s);
+  expect(await stdoutOf('get pods -n kube-system')).toMatch(/coredns.*kube-apiserver-control-plane +1\/1/s);
   const { stops } = buildFilm(terminal.store.run.value ?? { events: [], untraced: [] });
   expect(new Set(stops.at(-1)?.census.pods.map(({ id }) => id.slice(0, 14)))).toEqual(
     new Set(['default/sample']),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { formatCheckReport, runChecks } from '../../../src/browser/pages/service-check/results.ts';
 
-test('a failure says what to do, and only skips the later checks if they need it', async () => {
+test('a failed check shows its advice, and later checks are only skipped if they depend on it', async () => {
   const fail = (): Promise<void> => Promise.reject(new Error('404\n  Not Found.'));
   let report = '';
   await runChecks(

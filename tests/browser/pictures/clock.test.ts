@@ -8,7 +8,10 @@ const stops: Stop[] = [
   { name: 'Running', isMissed: true },
 ];
 
-/** A clock at its first stop, and a function that draws a frame some seconds after the first one. */
+/**
+ * Returns a clock at its first stop, and a function that draws the frame at `seconds` and returns the clock's
+ * position, in stops.
+ */
 function start(isReduced = false, restSeconds = 0): [Clock, (seconds: number) => number] {
   let draw: ((now: number) => void) | undefined;
   const nextFrame = (next: typeof draw) => {
@@ -34,7 +37,7 @@ describe('the clock', () => {
     expect(createClock(stops).time.value).toBe(2);
   });
 
-  test('that starts by itself only offers Pause after its first move', () => {
+  test('on autoplay, only reports isPlaying after its first move', () => {
     const [clock, timeAfter] = start(false, 1);
     clock.autoplay();
     const states = [0, 0.5, 2, 3.5, 60].map((seconds) => [timeAfter(seconds), clock.isPlaying.value]);
@@ -54,7 +57,7 @@ describe('the clock', () => {
     expect(clock.isPlaying.value).toBe(false);
   });
 
-  test('cuts from stop to stop with reduced motion', () => {
+  test('jumps from stop to stop with reduced motion', () => {
     const [clock, timeAfter] = start(true);
     clock.play();
     expect([0, 0.9, 1.1, 2.9, 3.1].map(timeAfter)).toEqual([0, 0, 1, 1, 2]);
@@ -64,13 +67,13 @@ describe('the clock', () => {
     expect(clock.time.value).toBe(0);
   });
 
-  test('reaches a stop within two seconds, and never a missed one', () => {
+  test('goes to a stop within two seconds, but never to one that the run didn’t reach', () => {
     const [clock, timeAfter] = start();
     clock.goTo(3);
     expect([0, 0.3, 2].map(timeAfter)).toEqual([0, 0.5, 2]);
   });
 
-  test('stays where it is after a pause, and starts over from the end', () => {
+  test('holds its position when paused, and restarts when played from the end', () => {
     const [clock, timeAfter] = start();
     clock.play();
     [0, 1].forEach(timeAfter);

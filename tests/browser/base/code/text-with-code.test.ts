@@ -7,6 +7,6 @@ test.each([
   ["Add .ts, as in './loop.ts'. It's the file's name.", "Add .ts, as in './loop.ts'. It’s the file’s name."],
   ["Pass '/pods' or '/nodes'.", "Pass '/pods' or '/nodes'."],
   ["The nodes' rules aren't the Pods' rules.", 'The nodes’ rules aren’t the Pods’ rules.'],
-])('only apostrophes are curled: %s', (of, shown) => {
+])('TextWithCode curls apostrophes, but not single quotes: %s', (of, shown) => {
   expect(renderToString(h(TextWithCode, { of }))).toBe(shown);
 });

@@ -1,4 +1,4 @@
-/** Nothing that a reader pastes gets into a link or a handout without the question. */
+/** Tests that a confirmation dialog appears before anything pasted is shared in a link or a handout. */
 import { globSync, readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import fc from 'fast-check';
@@ -33,14 +33,14 @@ vi.stubGlobal('localStorage', {
 
 // Test files share their modules, so `vi.mock` would miss any that an earlier file has loaded.
 const dialog = vi.spyOn(shareDialog, 'showShareDialog');
-const asked = (): readonly FileToConfirm[] | undefined => dialog.mock.lastCall?.[1];
+const filesInDialog = (): readonly FileToConfirm[] | undefined => dialog.mock.lastCall?.[1];
 
-/** Unless a test says otherwise, the reader cancels. */
-function forget(): void {
+/** Clears the saved choices and the dialog's mock. By default, the mock cancels the dialog. */
+function resetDialog(): void {
   dialog.mockReset().mockResolvedValue(undefined);
   stored.clear();
 }
-beforeEach(forget);
+beforeEach(resetDialog);
 afterAll(() => {
   dialog.mockRestore();
   vi.unstubAllGlobals();
@@ -55,7 +55,7 @@ const send = (way: ShareMethod, source: CellSource, text: string): Promise<strin
 const linkTo = (source: CellSource, text: string, asksAgain = false): Promise<string | undefined> =>
   shareCardLink({ source, text, asksAgain }, {}, (hash) => hash);
 
-const MARK = 'hunter2';
+const PASSWORD = 'hunter2';
 const object = (kind: string, rest: object): object => ({
   apiVersion: 'v1',
   kind,
@@ -64,15 +64,15 @@ const object = (kind: string, rest: object): object => ({
 });
 const podWith = (container: object): object =>
   object('Pod', { spec: { containers: [{ name: 'a', ...container }] } });
-/** No pattern would find the password in most of these. */
+/** Generates Kubernetes objects. Most contain a password that pattern matching wouldn't detect. */
 const objects = fc.constantFrom(
-  object('ConfigMap', { data: { 'redis.conf': `maxmemory 256mb\nrequirepass ${MARK}\n` } }),
-  object('ConfigMap', { data: { 'init.sql': `CREATE USER 'shop'@'%' IDENTIFIED BY '${MARK}';` } }),
+  object('ConfigMap', { data: { 'redis.conf': `maxmemory 256mb\nrequirepass ${PASSWORD}\n` } }),
+  object('ConfigMap', { data: { 'init.sql': `CREATE USER 'shop'@'%' IDENTIFIED BY '${PASSWORD}';` } }),
   object('Namespace', {}),
-  object('Secret', { stringData: { a: MARK } }),
-  object('Database', { spec: { login: MARK } }),
-  object('List', { items: [podWith({ args: ['-p', MARK] })] }),
-  podWith({ env: [{ name: 'A', value: MARK }] }),
+  object('Secret', { stringData: { a: PASSWORD } }),
+  object('Database', { spec: { login: PASSWORD } }),
+  object('List', { items: [podWith({ args: ['-p', PASSWORD] })] }),
+  podWith({ env: [{ name: 'A', value: PASSWORD }] }),
 );
 const formats = fc.constantFrom<(value: object) => string>(
   toYaml,
@@ -80,7 +80,7 @@ const formats = fc.constantFrom<(value: object) => string>(
   (value) => JSON.stringify(value, null, 4),
   (value) => JSON.stringify(value).replace(/"(\w+)":/g, '$1: '),
 );
-const copies = fc.constantFrom<(text: string) => string>(
+const pasteStyles = fc.constantFrom<(text: string) => string>(
   (text) => text,
   (text) => `\ufeff${text.replaceAll('\n', '\r\n')}`,
   (text) => text.replace(/^/gm, '      '),
@@ -92,30 +92,33 @@ const copies = fc.constantFrom<(text: string) => string>(
   (text) => `const mine = ${JSON.stringify(text)};`,
 );
 const documents = fc.tuple(objects, formats).map(([value, format]) => format(value));
-const pastes = fc.tuple(documents, copies).map(([text, copy]) => copy(text));
+const pastes = fc.tuple(documents, pasteStyles).map(([text, copy]) => copy(text));
 
-/** Pastes between two lines of `before`, or in its place. `leave` resolves to what got out. */
+/**
+ * Pastes generated text into `before`, or over it, and expects `share` to open the dialog. `share` must
+ * resolve to whatever was shared.
+ */
 async function pasteInto(
   before: string,
-  leave: (text: string) => Promise<unknown>,
+  share: (text: string) => Promise<unknown>,
   pasted = pastes,
 ): Promise<void> {
   const lines = before.split('\n');
   const property = fc.asyncProperty(pasted, fc.option(fc.nat(lines.length)), async (paste, at) => {
-    forget();
-    expect(await leave(at === null ? paste : lines.toSpliced(at, 0, paste).join('\n'))).toBeUndefined();
+    resetDialog();
+    expect(await share(at === null ? paste : lines.toSpliced(at, 0, paste).join('\n'))).toBeUndefined();
     expect(dialog).toHaveBeenCalledOnce();
   });
   await fc.assert(property, { seed: before.length, numRuns: cases(12) });
 }
 
 const programs = { webhook: 'const a = 1;', plugin: 'const b = 2;' };
-const story = (manifest: string, own = {}) =>
-  shareStory({ input: { command: '', manifest }, programs: own, scene: 'send' }, programs);
+const story = (manifest: string, editedPrograms = {}) =>
+  shareStory({ input: { command: '', manifest }, programs: editedPrograms, scene: 'send' }, programs);
 const rehearsal = (manifest: string) => shareRehearsal({ manifest, setup: defaultSetup });
 const mystery = readFileSync('content/pages/own-mystery.yaml', 'utf8');
 
-describe('a pasted object waits for the question', () => {
+describe('sharing a pasted object opens the confirmation dialog', () => {
   for (const [some, options] of fewThenSlow(cards, 5))
     test.for(some)('in each tab of $key', options, async (source) => {
       for (const name of [undefined, ...Object.keys(splitFiles(source.original).others)]) {
@@ -125,7 +128,7 @@ describe('a pasted object waits for the question', () => {
       }
     });
 
-  test('in an exercise in YAML', async () => {
+  test('in a YAML exercise', async () => {
     const original = readFileSync('content/cells/node/soup/web.yaml', 'utf8');
     const source = { key: 'node/soup.ts', original, yaml: { name: 'web.yaml', program: '' } };
     await pasteInto(original, (text) => linkTo(source, text));
@@ -133,8 +136,8 @@ describe('a pasted object waits for the question', () => {
 
   test('in the story and the rehearsal, alone or after an example', { tags: ['slow'] }, async () => {
     for (const { manifest = '' } of [...examples.map(({ input }) => input), ...rehearsalExamples])
-      for (const leave of [story, rehearsal])
-        await pasteInto('', (text) => leave(`${manifest}\n---\n${text}`), documents);
+      for (const share of [story, rehearsal])
+        await pasteInto('', (text) => share(`${manifest}\n---\n${text}`), documents);
     const input = { command: 'kubectl run nginx --image nginx' };
     for (const [name, program] of Object.entries(programs))
       await pasteInto(program, (text) =>
@@ -142,24 +145,26 @@ describe('a pasted object waits for the question', () => {
       );
   });
 
-  test('in a mystery', async () => {
-    const own = new MysteryEditor(mystery);
+  test('in the mystery editor', async () => {
+    const editor = new MysteryEditor(mystery);
     await pasteInto(mystery, (text) => {
-      own.replace(text);
-      return own.createLinkHash();
+      editor.replace(text);
+      return editor.createLinkHash();
     });
   });
 });
 
-test('an embed asks about a password in a setting, and holds nothing else that was pasted', async () => {
+test('embed code asks about a password in a setting, and never includes pasted files', async () => {
   const step = { title: '', page: '', embed: 'embed/' };
   const original = "const command = 'get pods';";
-  const pasted = withFile(original, 'pod.yaml', toYaml(object('Secret', { stringData: { a: MARK } })));
+  const pasted = withFile(original, 'pod.yaml', toYaml(object('Secret', { stringData: { a: PASSWORD } })));
   expect(await buildEmbedCode(step, original, pasted)).toContain('src="embed/"');
-  expect(await buildEmbedCode(step, original, `const command = 'get pods --token ${MARK}';`)).toBeUndefined();
+  expect(
+    await buildEmbedCode(step, original, `const command = 'get pods --token ${PASSWORD}';`),
+  ).toBeUndefined();
 });
 
-test('the book’s own texts leave without a question', async () => {
+test('the book’s own programs and examples are shared without a dialog', async () => {
   for (const source of cards) {
     const { original, starters = [] } = source;
     const started = starters.map((starter) => withStarter(original, { original }, starter));
@@ -175,49 +180,53 @@ test('the book’s own texts leave without a question', async () => {
   expect(dialog).not.toHaveBeenCalled();
 });
 
-test('after a yes, the story’s and the rehearsal’s links still drop a Secret’s values', async () => {
+test('story and rehearsal links drop a Secret’s values even after the reader confirms', async () => {
   dialog.mockResolvedValue([]);
-  const manifest = toYaml(object('Secret', { data: { a: MARK }, stringData: { b: MARK } }));
-  const told = await decodeStoryLink((await story(manifest))?.fragment ?? '', programs);
-  expect(asked()).toMatchObject([{ objects: 1, passwords: [] }]);
+  const manifest = toYaml(object('Secret', { data: { a: PASSWORD }, stringData: { b: PASSWORD } }));
+  const storyLink = await decodeStoryLink((await story(manifest))?.fragment ?? '', programs);
+  expect(filesInDialog()).toMatchObject([{ objects: 1, passwords: [] }]);
   const rehearsed = await decodeRehearsalLink((await rehearsal(manifest))?.fragment ?? '');
-  for (const text of [told.input.manifest, rehearsed.manifest]) {
+  for (const text of [storyLink.input.manifest, rehearsed.manifest]) {
     expect(text).toContain('kind: Secret');
-    expect(text).not.toContain(MARK);
+    expect(text).not.toContain(PASSWORD);
   }
 });
 
-describe('a card with objects.yaml', () => {
-  const books = toYaml(podWith({ image: 'nginx' }))
+describe('the share dialog for a card with objects.yaml', () => {
+  const sampleYaml = toYaml(podWith({ image: 'nginx' }))
     .replace('mine', 'web')
     .trim();
-  const source = { key: 'workbench/validate.ts', original: withFile('run();', 'objects.yaml', books) };
+  const source = { key: 'workbench/validate.ts', original: withFile('run();', 'objects.yaml', sampleYaml) };
   const withObjects = (text: string): string => withFile(source.original, 'objects.yaml', text);
   const settings = (count: number): string =>
     Array.from({ length: count }, (_, at) => `\n  a${at}: b`).join('');
-  const redis = `${books}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: s4\ndata:\n  a: requirepass ${MARK}`;
+  const redis = `${sampleYaml}\n---\napiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: s4\ndata:\n  a: requirepass ${PASSWORD}`;
 
   test.for([
-    ['five new lines', withObjects(books + settings(5)), undefined],
-    ['six new lines', withObjects(books + settings(6)), [{ name: 'objects.yaml', lines: 6, objects: 0 }]],
-    ['a new name', withObjects(books.replace('web', 'shop')), undefined],
+    ['five new lines', withObjects(sampleYaml + settings(5)), undefined],
+    [
+      'six new lines',
+      withObjects(sampleYaml + settings(6)),
+      [{ name: 'objects.yaml', lines: 6, objects: 0 }],
+    ],
+    ['a new name', withObjects(sampleYaml.replace('web', 'shop')), undefined],
     ['an object', withObjects(redis), [{ name: 'objects.yaml', lines: 7, objects: 1, passwords: [] }]],
-    ['a variable', withObjects(`${books}\n    env:\n    - name: MODE\n      value: fast`), undefined],
-    ['a token', withObjects(`${books}\ntoken: a`), [{ passwords: [{ number: 9, text: 'token: a' }] }]],
+    ['a variable', withObjects(`${sampleYaml}\n    env:\n    - name: MODE\n      value: fast`), undefined],
+    ['a token', withObjects(`${sampleYaml}\ntoken: a`), [{ passwords: [{ number: 9, text: 'token: a' }] }]],
     ['a long program', `${'use({\n  a: 1,\n  b: [2],\n});\n'.repeat(9)}${source.original}`, undefined],
     ['YAML in a program', `\`${settings(7)}\n\`;\n${source.original}`, [{ name: basename(source.key) }]],
-  ] as const)('with %s', async ([, text, files]) => {
+  ] as const)('appears only if the edit may be private: %s', async ([, text, files]) => {
     await linkTo(source, text);
-    if (files) expect(asked()).toMatchObject(files);
-    else expect(asked()).toBeUndefined();
+    if (files) expect(filesInDialog()).toMatchObject(files);
+    else expect(filesInDialog()).toBeUndefined();
   });
 
-  test('a submission only waits for a line with a password', async () => {
+  test('only appears for a submission if a line looks like a password', async () => {
     expect(await send('submission', source, withObjects(redis))).toBe(withObjects(redis));
     expect(await send('submission', source, withObjects(`${redis}\n  url: db://a:b@c`))).toBeUndefined();
   });
 
-  test('the question comes again after a no, for another audience, and after the file has changed', async () => {
+  test('appears again after a cancel, for another audience, and after the file changes', async () => {
     const text = withObjects(redis);
     await linkTo(source, text);
     dialog.mockResolvedValue([]);
@@ -232,7 +241,7 @@ describe('a card with objects.yaml', () => {
     expect(dialog).toHaveBeenCalledTimes(5);
   });
 
-  test('a file that’s left out stays out until the reader chooses again, and the link says so', async () => {
+  test('remembers an excluded file until the reader chooses again, and the link lists it as left out', async () => {
     const text = `// Mine\n${withObjects(redis)}`;
     dialog.mockResolvedValueOnce(['objects.yaml']).mockResolvedValueOnce([]);
     for (const _ of [1, 2])

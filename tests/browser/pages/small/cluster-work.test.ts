@@ -15,7 +15,7 @@ const TAB = 'schedule.ts';
 const BOOK = tabsIn(bookCluster)[TAB] ?? '';
 const clusterWith = (text: string): string => withTabs(bookCluster, { [TAB]: text });
 
-/** Saved work with these texts, by their keys. */
+/** Loads a ClusterWork from fake storage. `texts` maps each storage key to its saved text. */
 async function workWith(texts: Record<string, string | undefined>, marks: OriginMarks = {}) {
   const revisions = Object.entries(texts).flatMap(([cell, text]): Revision[] =>
     text === undefined ? [] : [{ cell, text, began: 0, at: 0, tab: 'earlier', reason: 'typed', ...marks }],
@@ -38,20 +38,23 @@ test.for([
   ['a tab that was edited before the exercise', 'one', undefined, 'edit', 'edit', 'edited', true],
   ['a handout with the book’s text', 'one', 'one', BOOK, BOOK, 'book', true],
   ['the book’s solution as an answer', BOOK, undefined, undefined, BOOK, 'book', false],
-] as const)('%s', async ([, passed, taken, saved, text, owner, isOffered]) => {
-  const { work } = await workWith({
-    'small/schedule.ts': 'a later attempt',
-    'small/admission.ts': 'an experiment',
-    'Passed: small/schedule.ts': passed,
-    'Notes: small/cluster.ts': JSON.stringify({ taken: { [TAB]: taken } }),
-    'small/cluster.ts': saved && clusterWith(saved),
-  });
-  expect(work.trustedText).toBe(clusterWith(text));
-  expect(tabOriginOf(work.trustedText, TAB, work.sources)).toBe(owner);
-  expect(findTabsWithOfferedAnswers(work.trustedText, work.sources)).toEqual(isOffered ? [TAB] : []);
-});
+] as const)(
+  'a tab gets the right text and origin: %s',
+  async ([, passed, taken, saved, text, owner, isOffered]) => {
+    const { work } = await workWith({
+      'small/schedule.ts': 'a later attempt',
+      'small/admission.ts': 'an experiment',
+      'Passed: small/schedule.ts': passed,
+      'Notes: small/cluster.ts': JSON.stringify({ taken: { [TAB]: taken } }),
+      'small/cluster.ts': saved && clusterWith(saved),
+    });
+    expect(work.trustedText).toBe(clusterWith(text));
+    expect(tabOriginOf(work.trustedText, TAB, work.sources)).toBe(owner);
+    expect(findTabsWithOfferedAnswers(work.trustedText, work.sources)).toEqual(isOffered ? [TAB] : []);
+  },
+);
 
-test('taking an offered answer keeps the edit in the history, even if the notes are damaged', async () => {
+test('importing an exercise’s answer keeps the tab’s edit in the history, even if the notes are corrupt', async () => {
   const { work, history } = await workWith({
     'Passed: small/schedule.ts': 'one',
     'Notes: small/cluster.ts': '{"tak',
@@ -62,7 +65,7 @@ test('taking an offered answer keeps the edit in the history, even if the notes 
   expect(work.notes.taken).toEqual({ [TAB]: 'one' });
 });
 
-test('a saved link that hasn’t run isn’t the reader’s own text', async () => {
+test('code from a link isn’t trusted until it has run', async () => {
   const { work } = await workWith({ 'small/cluster.ts': clusterWith('linked') });
   work.updateNotes({ beforeLink: clusterWith('edit') });
   await work.load();
@@ -70,7 +73,7 @@ test('a saved link that hasn’t run isn’t the reader’s own text', async () 
 });
 
 test.each(['small/cluster.ts', 'Passed: small/schedule.ts'])(
-  'nor is %s from a file, until it has run',
+  '%s from an imported file isn’t trusted until it has run',
   async (key) => {
     const texts = { [key]: key.startsWith('Passed') ? 'theirs' : clusterWith('theirs') };
     for (const waitsForRun of [true, false]) {
@@ -83,7 +86,7 @@ test.each(['small/cluster.ts', 'Passed: small/schedule.ts'])(
   },
 );
 
-test('pasted lines become commands, which are saved as they are', () => {
+test('pasted lines are parsed into commands, which are saved unchanged', () => {
   const lines = parseCommandLines(
     '\uFEFF$ kubectl run a \\\r\n  --image b\r\n\r\n# why\n- kubectl get "a: #b"\n//# file=custom.ts',
   );

@@ -10,7 +10,7 @@ import { buildNginxProgram } from '../../../../src/browser/pages/small/programs.
 import { readLogOrError } from '../../../../src/browser/pages/small/run-in-background.ts';
 import { runAtBuild } from '../../../../src/build/prerender/prerender.ts';
 
-async function nginxOn(text: string) {
+async function runNginx(text: string) {
   const program = buildNginxProgram(text);
   return readLogOrError((await runAtBuild(program.entry, { program })).outputs);
 }
@@ -26,13 +26,19 @@ test.for([
     'With your edit, nginx is gone.',
     `Error from server (Forbidden): there's no team "web"`,
   ],
-] as const)('%s becomes %s', async ([text, replacement, headline, why]) => {
-  const [before, after] = [await nginxOn(bookCluster), await nginxOn(bookCluster.replace(text, replacement))];
-  expect(describeEdit(before.log as StoreLog, after.log as StoreLog)).toBe(headline);
-  expect(describeNginxFailure(after)).toBe(why && `Plain nginx wouldn’t start on this cluster. ${why}`);
-});
+] as const)(
+  'the summary describes what happens to nginx when %s becomes %s',
+  async ([text, replacement, headline, why]) => {
+    const [before, after] = [
+      await runNginx(bookCluster),
+      await runNginx(bookCluster.replace(text, replacement)),
+    ];
+    expect(describeEdit(before.log as StoreLog, after.log as StoreLog)).toBe(headline);
+    expect(describeNginxFailure(after)).toBe(why && `Plain nginx wouldn’t start on this cluster. ${why}`);
+  },
+);
 
-test('a check that doesn’t get to its end solves nothing', () => {
+test('a challenge isn’t solved if its check doesn’t finish', () => {
   const error = { name: 'SyntaxError', message: 'A } is missing.', file: 'small/custom.ts', line: 4 };
   expect(readChallengeVerdict({ log: undefined, error })).toEqual({
     isSolved: false,

@@ -8,7 +8,7 @@ test.each([
   'export const enum Phase { Running }',
   'class Queue { constructor(size: number, private api: Client) {} }',
   'const set = <ReplicaSet>object;',
-])('Node.js refuses %s, and the download says so', (code) => {
+])('the download warns about syntax that Node.js can’t strip: %s', (code) => {
   expect(() => stripTypeScriptTypes(code)).toThrow();
   expect(describeUnsupportedSyntax({ 'custom.ts': `/* One\r\ntwo */\r\n${code}` })).toContain(
     'custom.ts, line 3:',

@@ -1,4 +1,4 @@
-/** The notes, the poster and the descriptions only say what happened in this run. */
+/** Tests that the story's notes, closing summary and picture descriptions match what happened in the run. */
 // @module-tag slow
 import { expect, test } from 'vitest';
 import { takeaway } from '../../../../src/browser/pages/story/words/describe-run.ts';
@@ -41,12 +41,12 @@ test.for<[string, StoryInput, string]>([
     ),
     'The Pod has been deleted.',
   ],
-])('%s', async ([, input, words]) => {
+])('the story’s text matches a run in which %s', async ([, input, expected]) => {
   const story = await tellStory(input);
   const poster = posterLinesOf(story).map(({ who, does }) => `${who} ${does}.`);
   const descriptions = story.scenes.map((scene) => describePicture(story, scene));
   const results = story.summary?.results.map(({ subject, text }) => `${subject}: ${text}`) ?? [];
   expect([...story.notes, ...results, ...poster, ...descriptions, takeaway(story)].join(' ')).toContain(
-    words,
+    expected,
   );
 });

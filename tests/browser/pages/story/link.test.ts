@@ -1,4 +1,4 @@
-/** Links to a story, and the files that a story can come from. */
+/** Tests encoding and decoding links to a story, and reading the manifest files that a reader picks. */
 import { expect, test } from 'vitest';
 import {
   decodeStoryLink,
@@ -11,30 +11,30 @@ import { readManifest } from '../../../../src/explain/manifest/read.ts';
 import type { StoryInput } from '../../../../src/explain/story/input.ts';
 
 const originals = { webhook: 'the webhook', plugin: 'the plugin' };
-const shared = async (link: StoryLink): Promise<StoryLink> =>
+const roundTrip = async (link: StoryLink): Promise<StoryLink> =>
   decodeStoryLink((await encodeStoryLink(link, originals)).fragment, originals);
-const sharedInput = async (input: StoryInput): Promise<StoryInput> =>
-  (await shared({ input, programs: {}, scene: 'send' })).input;
+const roundTripInput = async (input: StoryInput): Promise<StoryInput> =>
+  (await roundTrip({ input, programs: {}, scene: 'send' })).input;
 
-test('a link has the input, the programs and the scene', async () => {
+test('a story link preserves the input, the programs and the scene', async () => {
   const link = {
     input: { command: 'run a --image b' },
     programs: { webhook: 'edited', plugin: 'the plugin' },
     scene: 'bind',
   };
-  expect(await shared(link)).toEqual(link);
+  expect(await roundTrip(link)).toEqual(link);
 });
 
-test('only a link with interventions needs version 2, and their targets are plain names', async () => {
+test('only a link with interventions uses version 2, and their targets must be plain names', async () => {
   const plain = { input: { command: 'run a --image b' }, programs: {}, scene: 'watch' };
   const touched: StoryLink = { ...plain, interventions: ['cordon node-1', 'stop kube-scheduler'] };
   expect((await encodeStoryLink(plain, originals)).fragment).toMatch(/^#story1\./);
   expect((await encodeStoryLink(touched, originals)).fragment).toMatch(/^#story2\./);
-  expect(await shared(touched)).toEqual(touched);
-  await expect(shared({ ...plain, interventions: ['as jane; ls'] })).rejects.toThrow();
+  expect(await roundTrip(touched)).toEqual(touched);
+  await expect(roundTrip({ ...plain, interventions: ['as jane; ls'] })).rejects.toThrow();
 });
 
-test('a link of version 1 opens', async () => {
+test('a version 1 link decodes, and a newer or truncated link is rejected', async () => {
   const fragment = `#story1.${await pack('{"command":"","manifest":"kind: Pod","follow":0,"plugin":true,"scene":"check"}')}`;
   expect(await decodeStoryLink(fragment, originals)).toEqual({
     input: { command: '', manifest: 'kind: Pod', follow: 0 },
@@ -47,7 +47,7 @@ test('a link of version 1 opens', async () => {
   await expect(decodeStoryLink(fragment.slice(0, -9), originals)).rejects.toThrow('missing');
 });
 
-test('a link of version 2 opens', async () => {
+test('a version 2 link decodes with its interventions', async () => {
   const json = '{"command":"run a --image b","scene":"watch","interventions":["cordon node-1"]}';
   expect((await decodeStoryLink(`#story2.${await pack(json)}`, originals)).interventions).toEqual([
     'cordon node-1',
@@ -74,7 +74,7 @@ stringData:
 ---
 {apiVersion: v1, kind: ConfigMap, metadata: {name: d}, data: {key: plain}}
 `;
-  const { manifest: sent = '' } = await sharedInput({ command: '', manifest });
+  const { manifest: sent = '' } = await roundTripInput({ command: '', manifest });
   expect(sent).not.toContain('hunter');
   expect(readManifest(sent).objects).toMatchObject([
     { data: { key: 'e30=' }, stringData: { other: '{}' } },
@@ -93,11 +93,11 @@ test.for([
     'create secret docker-registry a --docker-password hunter3',
     'create secret docker-registry a --docker-password removed',
   ],
-])('a link leaves the values out of %s', async ([command = '', sent]) => {
-  expect((await sharedInput({ command })).command).toBe(sent);
+])('a link removes the secret values from %s', async ([command = '', sent]) => {
+  expect((await roundTripInput({ command })).command).toBe(sent);
 });
 
-test('a file gives the same text in every encoding', async () => {
+test('a manifest file decodes to the same text from UTF-8, UTF-16 and Latin-1', async () => {
   const text = 'kind: Pod\r\n# Zoë\r\n';
   const littleEndian = Buffer.from(`\ufeff${text}`, 'utf16le');
   const files = [
@@ -111,7 +111,7 @@ test('a file gives the same text in every encoding', async () => {
     expect(await readManifestFiles([new Blob([new Uint8Array(bytes)])])).toBe('kind: Pod\n# Zoë\n');
 });
 
-test('a link has the assumptions that were taken away', async () => {
+test('a link preserves which assumptions about the cluster the reader turned off', async () => {
   const input = { command: '', manifest: 'kind: Pod\n', without: ['size', 'Secret'] };
-  expect(await sharedInput(input)).toEqual(input);
+  expect(await roundTripInput(input)).toEqual(input);
 });

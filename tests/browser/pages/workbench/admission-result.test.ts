@@ -1,4 +1,4 @@
-/** What the Mutate workbench says about a hook, once it has checked the sample Pods. */
+/** Tests the Mutate workbench's summary of a hook, after it has checked whether the sample Pods start. */
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
@@ -10,7 +10,7 @@ import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/wo
 import { checkStartup, type StartupResult } from '../../../../src/explain/admission/startup/check.ts';
 import { play } from '../../pictures/close-ups/play.ts';
 
-async function wordsFor(line: string): Promise<string> {
+async function renderSummary(line: string): Promise<string> {
   const { facts } = await play(mutate, (card) => card.replace(/metadata.labels = .*/, line));
   const table = facts.table as TrialTable;
   const results = new Map<string, StartupResult>();
@@ -68,18 +68,18 @@ test.for<[string, string, string[]]>([
     "metadata.labels = { ...metadata.labels, team: 'db' };",
     ['Your hook changes 10 of 11 objects.', 'No Pod loses its controller or Service.'],
   ],
-])('%s', async ([, line, sentences]) => {
-  const words = await wordsFor(line);
-  for (const sentence of sentences) expect(words).toContain(sentence);
+])('the summary describes the effect of %s', async ([, line, sentences]) => {
+  const summary = await renderSummary(line);
+  for (const sentence of sentences) expect(summary).toContain(sentence);
 });
 
-test('the diff leaves out the default tolerations, which come back in the second round', async () => {
-  const words = await wordsFor(
+test('the diff omits the default tolerations, which the API server restores after the hook', async () => {
+  const summary = await renderSummary(
     "if (metadata.name === 'plain') spec.tolerations = [{ key: 'spot', operator: 'Exists' }];",
   );
-  expect(words).toContain(
+  expect(summary).toContain(
     'Your hook changes 1 of 11 objects. The diff leaves out what the API server restores',
   );
-  expect(words).toContain('key: spot');
-  expect(words).not.toContain('unreachable');
+  expect(summary).toContain('key: spot');
+  expect(summary).not.toContain('unreachable');
 });

@@ -1,4 +1,7 @@
-/** What the Score and Filter workbenches say about 30 days, and which day they draw. */
+/**
+ * Tests the report of the Score and Filter workbenches, which compare the scheduler with and without the
+ * reader's plugin over 30 "days" (rounds of scheduling), and draw one of those days.
+ */
 import { signal } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
 import { withReport } from '../../../../src/browser/pages/workbench/days/with-report.ts';
@@ -17,7 +20,7 @@ import { programOf, runText } from '../../pictures/close-ups/play.ts';
 
 const PACK = 'score: (_, node) => Math.round((100 * node.requested.milliCpu) / node.allocatable.milliCpu)';
 
-async function resultOf(
+async function runPlugin(
   method: string,
   { figures = '', days = 30, view = '', metadata = '', label = '', cluster = '' } = {},
 ) {
@@ -46,8 +49,8 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('packing gets an outcome, a gain and a harm, each with a day that shows it', async () => {
-  const result = await resultOf(PACK);
+test('a packing plugin’s report has a headline, a gain and a harm, with example days', async () => {
+  const result = await runPlugin(PACK);
   expect(result).toMatchObject({
     headline: 'Your plugin fits all Pods on 25 of 30 days, up from 14.',
     sentences: [
@@ -56,20 +59,20 @@ test('packing gets an outcome, a gain and a harm, each with a day that shows it'
     ],
     number: 4,
   });
-  expect((await resultOf(PACK, { view: `${result.lines[1]?.day} cpu` })).caption[1]).toContain(
+  expect((await runPlugin(PACK, { view: `${result.lines[1]?.day} cpu` })).caption[1]).toContain(
     'is in one zone',
   );
-  expect(await resultOf(PACK, { view: '0 memory' })).toMatchObject({ number: 4, picked: 0 });
+  expect(await runPlugin(PACK, { view: '0 memory' })).toMatchObject({ number: 4, picked: 0 });
 });
 
-test('an unchanged figure of the reader’s comes before a gain', async () => {
-  const { headline, sentences } = await resultOf(PACK, { figures: 'nodes: (all) => all.length', days: 10 });
+test('a custom metric gets the headline even if it didn’t change', async () => {
+  const { headline, sentences } = await runPlugin(PACK, { figures: 'nodes: (all) => all.length', days: 10 });
   expect(headline).toBe('“nodes” didn’t change.');
   expect(sentences[0]).toMatch(/^An average day costs/);
 });
 
-test('if no figure changed, that comes before a lesser effect', async () => {
-  const { headline, sentences } = await resultOf(
+test('if no main metric changed, the headline says so, and minor effects follow', async () => {
+  const { headline, sentences } = await runPlugin(
     "score: (pod, { name }) => (name === 'node-2' && pod.metadata.name < 'web-3' && pod.metadata.name > 'w' ? 100 : 0)",
   );
   expect(headline).toMatch(/doesn’t help more|could be chance/);
@@ -77,7 +80,7 @@ test('if no figure changed, that comes before a lesser effect', async () => {
 });
 
 test('a filter that refuses every Pod gets no credit for empty nodes, and its reason is quoted', async () => {
-  const { headline, sentences, caption } = await resultOf("filter: () => Status.unschedulable('no way')", {
+  const { headline, sentences, caption } = await runPlugin("filter: () => Status.unschedulable('no way')", {
     days: 10,
   });
   expect(headline).toBe('Your plugin fits all Pods on 0 of 10 days, down from 4.');
@@ -85,9 +88,9 @@ test('a filter that refuses every Pod gets no credit for empty nodes, and its re
   expect(caption.join()).toMatch(/biggest loss.*no way/);
 });
 
-test('a rule without an effect hears which date it got, and that no Pod restarts', async () => {
+test('a plugin with no effect gets caveats about the simulated date and the lack of restarts', async () => {
   host.dateReadAt = 0;
-  const { caveats } = await resultOf('score: () => 0', {
+  const { caveats } = await runPlugin('score: () => 0', {
     days: 1,
     metadata: 'creationTimestamp: "2027-01-01T00:00:00Z"',
   });
@@ -98,7 +101,7 @@ test('a rule without an effect hears which date it got, and that no Pod restarts
 });
 
 test('the chart shows the label that the plugin reads, and counts each app’s Pods by its values', async () => {
-  const { day } = await resultOf(
+  const { day } = await runPlugin(
     "filter: (pod, node) => (node.labels['example.com/type'] === 'spot') === pod.metadata.name.startsWith('api') ? undefined : Status.unschedulable('no')",
     { days: 2, label: 'example.com/type: spot', view: '1 cpu all' },
   );
@@ -110,8 +113,8 @@ test('the chart shows the label that the plugin reads, and counts each app’s P
   }
 });
 
-test('a day’s caption quotes the try that the reader’s filter decided, and not a later one', async () => {
-  const { caption } = await resultOf(
+test('a day’s caption quotes the scheduling attempt that the reader’s filter decided, not a later one', async () => {
+  const { caption } = await runPlugin(
     "filter: (_, node, state) => node.requested.milliCpu + state.podRequests.milliCpu > 0.8 * node.allocatable.milliCpu ? Status.unschedulable('over 80%') : undefined",
     { days: 5, view: '5 cpu' },
   );
@@ -119,14 +122,17 @@ test('a day’s caption quotes the try that the reader’s filter decided, and n
 });
 
 test('printing a node’s labels doesn’t count as reading them', async () => {
-  const { day } = await resultOf('score: (_, node) => JSON.stringify([node.labels, { ...node.node }]) && 0', {
-    days: 1,
-  });
+  const { day } = await runPlugin(
+    'score: (_, node) => JSON.stringify([node.labels, { ...node.node }]) && 0',
+    {
+      days: 1,
+    },
+  );
   expect([day?.chartLabels, day?.labels]).toEqual([['disk'], []]);
 });
 
 test('a filter’s rejections are counted', async () => {
-  const { rejections } = await resultOf(
+  const { rejections } = await runPlugin(
     "filter: (pod, node) => pod.metadata.name === 'web-1' && node.name === 'node-2' ? Status.unschedulable('no') : undefined",
     { days: 1 },
   );
@@ -143,19 +149,19 @@ test.each([
     'void state.podRequests.cpu',
     '`state.podRequests.cpu` is always undefined. Read `state.podRequests.milliCpu`',
   ],
-])('the filter %s is told what to change', async (body, advice) => {
-  const { caveats } = await resultOf(`filter: (pod, node, state) => ${body}`, { days: 1 });
+])('the filter %s gets advice on what to change', async (body, advice) => {
+  const { caveats } = await runPlugin(`filter: (pod, node, state) => ${body}`, { days: 1 });
   expect(caveats).toEqual([expect.stringContaining(advice)]);
 });
 
-test('apps in one zone are told as days, and not as a fraction of an app', async () => {
-  const { headline, sentences } = await resultOf(
+test('the report counts the days on which an app is in one zone, instead of averaging apps', async () => {
+  const { headline, sentences } = await runPlugin(
     "score: (pod, node) => (pod.metadata.name.startsWith('web') && node.name < 'node-3' ? 100 : 0)",
   );
   expect([headline, ...sentences].join(' ')).toMatch(/in one zone on \d+ (of 30 )?days, up from 0/);
 });
 
-test('a failed run keeps the last good scene, and so do a quick run’s first days', () => {
+test('the last good scene stays after a failed run, and briefly while new days are computed', () => {
   vi.useFakeTimers();
   const sceneWith = (day: object): Scene => ({ subjects: [], facts: { day } });
   const first = sceneWith({});
@@ -170,7 +176,7 @@ test('a failed run keeps the last good scene, and so do a quick run’s first da
   expect(drawn.value).toBe(state.scene.value);
 });
 
-test('a run that fails before its first answer shows the last table without an error', () => {
+test('a run that fails before producing a row shows the last error-free table', () => {
   const sceneWith = (rows: object[]): Scene => ({ subjects: [], facts: { table: { rows } } });
   const first = sceneWith([{ title: 'Pod plain' }]);
   const state = { scene: signal(first), isFillingIn: signal(false) };
@@ -181,7 +187,7 @@ test('a run that fails before its first answer shows the last table without an e
   expect(drawn.value).toBe(first);
 });
 
-test('a comparison that a newer run interrupts gives way to the last complete one', () => {
+test('when a newer run interrupts a comparison, the last complete one is shown', () => {
   const complete: Scene = { subjects: [], facts: { day: { repeats: true } } };
   const state = { scene: signal(complete), isFillingIn: signal(false) };
   const isSuperseded = signal(false);
@@ -205,8 +211,8 @@ const twoNodesWith = (replicas: number): string =>
       template: { spec: { containers: [{ name: web, resources: { requests: { cpu: 1 } } }] } } } }`,
   ].join('\n---\n');
 
-test('if only the lesser metrics change, one gets the headline, and the summary names the others', async () => {
-  const { headline, sentences, day } = await resultOf("score: (_, node) => node.name === 'a' ? 100 : 0", {
+test('if only minor metrics change, one gets the headline, and the summary names the others', async () => {
+  const { headline, sentences, day } = await runPlugin("score: (_, node) => node.name === 'a' ? 100 : 0", {
     cluster: twoNodesWith(6),
     days: 12,
   });
@@ -226,8 +232,8 @@ test.each([
   "async preBind(pod, _, { handle }) { await handle.sleep('20s'); }",
   "async preBind(pod, _, { handle }) { await Promise.all([handle.sleep('1s'), handle.sleep('20s')]); }",
   "preBind: (pod, _, { handle }) => Promise.race([handle.sleep('20s'), handle.sleep('1m')])",
-])('a plugin that waits binds every Pod, and learns its delay: %s', async (method) => {
-  const { caveats, unplaced } = await resultOf(method, { cluster: twoNodesWith(2), days: 1 });
+])('a plugin that waits still binds every Pod, and the report shows its delay: %s', async (method) => {
+  const { caveats, unplaced } = await runPlugin(method, { cluster: twoNodesWith(2), days: 1 });
   expect(unplaced.with).toEqual([0]);
   expect(caveats[0]).toBe('Your plugin delayed bindings by up to 20s.');
 });

@@ -1,4 +1,4 @@
-/** The extender's command has the run's weight, and the page knows which plugins the extender refuses. */
+/** Tests the workbench's advice for `one-pod extender`: the `--weight` flag, and unsupported plugins. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
@@ -36,23 +36,31 @@ test.for<[string, (string | undefined)?, string?]>([
     '--weight 7',
     configWith('score: { enabled: [{ name: Yours, weight: 7 }] }'),
   ],
-])('the command only has a weight that the file lacks (%#)', async ([plugin, flags, config]) => {
-  expect(await adviceFor('score', plugin, config)).toEqual(flags ? { flags, message: expect.any(String) } : {});
-});
+])(
+  'the command only gets --weight if plugin.ts doesn’t export the weight that ran (%#)',
+  async ([plugin, flags, config]) => {
+    expect(await adviceFor('score', plugin, config)).toEqual(
+      flags ? { flags, message: expect.any(String) } : {},
+    );
+  },
+);
 
 test.for([
   [pluginWith("create: () => ({ score: () => 1, ['post' + 'Bind']() {} })"), 'Yours uses PostBind.'],
   [pluginWith('filter() {}, reserve() {}, permit() {}'), 'Yours uses Reserve and Permit.'],
   [pluginWith('preScore() {}'), 'no plugin that filters or scores'],
   [`${SCORES}export const weight = 2.5;`, 'is 2.5'],
-] as const)('the page knows that the extender will refuse a plugin (%#)', async ([plugin, words]) => {
-  expect(await adviceFor('score', plugin)).toEqual({
-    isRefused: true,
-    message: expect.stringContaining(words),
-  });
-});
+] as const)(
+  'the page warns about a plugin that the extender would refuse (%#)',
+  async ([plugin, expected]) => {
+    expect(await adviceFor('score', plugin)).toEqual({
+      isRefused: true,
+      message: expect.stringContaining(expected),
+    });
+  },
+);
 
-test('a method that never runs is no reason to refuse, and code without a result gets no promise', async () => {
+test('a disabled extension point causes no warning, and a plugin that crashes gets “no result”', async () => {
   const off = configWith('postBind: { disabled: [{ name: "*" }] }');
   expect(await adviceFor('filter', pluginWith('filter() {}, postBind() {}'), off)).toEqual({});
   expect((await adviceFor('score', `${SCORES}throw new Error();`)).message).toContain('no result');

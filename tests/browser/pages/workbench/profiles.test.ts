@@ -1,4 +1,4 @@
-/** Trying a profile, and taking the configuration along. */
+/** Tests choosing a scheduler profile on the workbench, and exporting its configuration. */
 import { expect, test } from 'vitest';
 import { parse } from 'yaml';
 import { configurationOf } from '../../../../src/browser/pages/workbench/files/download-configuration.ts';
@@ -7,7 +7,7 @@ import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { buildSchedulerConfiguration } from '../../../../src/cli/extender/configuration.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 
-test('the profile that was tried goes into the download, and from there into the extender’s scheduler', () => {
+test('the chosen profile is included in the download and in the extender’s scheduler configuration', () => {
   const original = readCardText('workbench/score.ts');
   expect(configurationOf(original, original, true)).toBeUndefined();
   const enabled = [{ name: 'NodeResourcesFit', weight: 9 }];

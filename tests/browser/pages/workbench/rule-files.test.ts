@@ -23,7 +23,7 @@ test.each([
     [],
   ],
   ['a program that still imports the weight', inProgram, ['plugin-tab.ts']],
-])('the download has a plugin that’s in %s, and what it imports', (_, text, more) => {
+])('the download includes the plugin and its imports when the plugin is in %s', (_, text, more) => {
   expect(filesOf(text)['plugin.ts']).toContain(PLUGIN);
   expect(Object.keys(filesOf(text))).toEqual(['plugin.ts', ...more, 'figures.ts']);
 });

@@ -5,38 +5,38 @@ import type { CardResultData } from '../../../../src/browser/widgets/cell/runs.t
 
 afterEach(() => void vi.useRealTimers());
 
-function typing() {
+function createFakeEditor() {
   vi.useFakeTimers();
   const [text, result] = [signal(''), signal<CardResultData | undefined>(undefined)];
-  const trouble = debounceRunError(text, result, signal(false));
+  const runError = debounceRunError(text, result, signal(false));
   const type = (code: string, message?: string, wasAskedFor = false): void => {
     text.value = code;
     const outputs = message ? [{ kind: 'error', error: { name: 'SyntaxError', message } } as const] : [];
     result.value = { code, outputs, wasAskedFor };
   };
-  return { trouble, type };
+  return { runError, type };
 }
 
-test('half-typed code never turns the headline red', () => {
-  const { trouble, type } = typing();
+test('no error is shown while the reader keeps typing', () => {
+  const { runError, type } = createFakeEditor();
   for (const code of ['f(', 'f(a,', 'f(a, b']) {
     type(code, 'unfinished');
     vi.advanceTimersByTime(TYPING_PAUSE_MS - 1);
-    expect(trouble.value).toBeUndefined();
+    expect(runError.value).toBeUndefined();
   }
   type('f(a, b)');
   vi.runAllTimers();
-  expect(trouble.value).toBeUndefined();
+  expect(runError.value).toBeUndefined();
 });
 
-test('after a pause or Run, the error stays until a run works', () => {
-  const { trouble, type } = typing();
+test('an error appears after a pause or a click on Run, and stays until a run succeeds', () => {
+  const { runError, type } = createFakeEditor();
   type('f(', 'first');
   vi.advanceTimersByTime(TYPING_PAUSE_MS);
   type('f(a', 'second');
-  expect(trouble.value?.message).toBe('first');
+  expect(runError.value?.message).toBe('first');
   type('f(a,', 'third', true);
-  expect(trouble.value?.message).toBe('third');
+  expect(runError.value?.message).toBe('third');
   type('f(a)');
-  expect(trouble.value).toBeUndefined();
+  expect(runError.value).toBeUndefined();
 });

@@ -1,4 +1,4 @@
-/** Runs a plugin.ts on a workbench for one day, and returns what "Use it on your cluster" makes of that. */
+/** Runs a plugin on a workbench for one round, and returns the advice under "Use it on your cluster". */
 import {
   buildExtenderAdvice,
   type ExtenderAdvice,

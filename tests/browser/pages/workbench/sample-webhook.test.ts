@@ -1,4 +1,4 @@
-/** When an edit moves the switch of a workbench's webhook. */
+/** Tests which edits automatically switch a workbench's sample webhook or sample policy on or off. */
 import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
 import { connectSampleWebhook } from '../../../../src/browser/pages/workbench/sample-webhook.ts';
@@ -22,7 +22,7 @@ function open({ program: key, settings }: typeof mutate | typeof validate, saved
   return {
     notice: (name = 'webhook') => notices.byName.value[name],
     policy: () => fileIn(text.value, 'policy.yaml'),
-    /** Returns whether the webhook is on afterward. */
+    /** Replaces a file's content as if it were typed, and returns whether the webhook is on afterward. */
     type(file: string, content: string) {
       text.value = cell.extensions.get('amendEdit')?.(withFile(text.value, file, content)) ?? '';
       return readSettings(text.value, settings)['hasWebhook'];
@@ -30,27 +30,30 @@ function open({ program: key, settings }: typeof mutate | typeof validate, saved
   };
 }
 
-test.for(['policy.yaml', 'objects.yaml'])('only the first policy in %s switches the sample off', (file) => {
-  const { type, notice } = open(mutate, (text) => withSettings(text, { reinvokes: true }, mutate.settings));
-  expect([type(file, `# ${POLICY}`), type(file, `${POLICY}Binding`), type(file, POLICY)]).toEqual([
-    true,
-    true,
-    false,
-  ]);
-  expect(notice()?.message).toContain('switched off our sample');
-  notice()?.actions?.[0]?.press();
-  expect([notice(), type(file, ''), type(file, POLICY)]).toEqual([undefined, true, true]);
-});
+test.for(['policy.yaml', 'objects.yaml'])(
+  'adding a policy to %s switches the sample webhook off, but only once',
+  (file) => {
+    const { type, notice } = open(mutate, (text) => withSettings(text, { reinvokes: true }, mutate.settings));
+    expect([type(file, `# ${POLICY}`), type(file, `${POLICY}Binding`), type(file, POLICY)]).toEqual([
+      true,
+      true,
+      false,
+    ]);
+    expect(notice()?.message).toContain('switched off our sample');
+    notice()?.actions?.[0]?.press();
+    expect([notice(), type(file, ''), type(file, POLICY)]).toEqual([undefined, true, true]);
+  },
+);
 
 test.for([
   ['a saved policy', (text: string) => withFile(text, 'policy.yaml', POLICY)],
   ['the reader’s webhook', (text: string) => text.replace("team: 'web'", "team: 'db'")],
-] as const)('with %s, the switch stays on', ([, saved]) => {
+] as const)('with %s, editing the policy leaves the webhook on', ([, saved]) => {
   const { type, notice } = open(mutate, saved);
   expect([type('policy.yaml', `${POLICY}\n`), notice()]).toEqual([true, undefined]);
 });
 
-test('editing the sample switches it on, and a webhook that the reader switched off stays off', () => {
+test('editing the sample webhook switches it on, but one that the reader switched off stays off', () => {
   expect(open(validate).type('webhook.ts', '// Mine')).toBe(true);
   const { type, notice } = open(validate, (text) => withFile(text, 'webhook.ts', '// Mine'));
   expect([type('webhook.ts', '// Ours'), notice()?.message]).toEqual([
@@ -69,9 +72,12 @@ test('the first edit of the webhook comments out the sample policy, and a button
   expect([policy(), notice('policy')]).toEqual([sample, undefined]);
 });
 
-test.for(['policy.yaml', 'webhook.ts'])('with a saved %s, the policy stays', (file) => {
-  const { type, notice, policy } = open(validate, (text) => withFile(text, file, POLICY));
-  const saved = policy();
-  type('webhook.ts', '// Mine');
-  expect([policy(), notice('policy')]).toEqual([saved, undefined]);
-});
+test.for(['policy.yaml', 'webhook.ts'])(
+  'with a saved %s, editing the webhook leaves the policy unchanged',
+  (file) => {
+    const { type, notice, policy } = open(validate, (text) => withFile(text, file, POLICY));
+    const saved = policy();
+    type('webhook.ts', '// Mine');
+    expect([policy(), notice('policy')]).toEqual([saved, undefined]);
+  },
+);

@@ -1,4 +1,4 @@
-/** When the page checks the changed Pods, and when it stops. */
+/** Tests when the Mutate workbench starts and cancels its check of whether the changed Pods still run. */
 import { signal } from '@preact/signals';
 import { expect, test, vi } from 'vitest';
 import { describePodProblems } from '../../../../src/browser/pages/workbench/describe-pods.ts';
@@ -27,7 +27,7 @@ function open(pods: number) {
   };
 }
 
-test('ten Pods are checked unasked, and the others on request', async () => {
+test('the first ten Pods are checked automatically, and the rest on request', async () => {
   const { check, startups, headline } = open(25);
   await expect.poll(headline).toBe('With your hook, at least 10 Pods won’t run.');
   expect(check).toHaveBeenCalledOnce();
@@ -35,7 +35,7 @@ test('ten Pods are checked unasked, and the others on request', async () => {
   await expect.poll(headline).toBe('With your hook, 25 Pods won’t run.');
 });
 
-test('an edit cancels the check, and its late answer is dropped', async () => {
+test('an edit cancels the check, and its late result is ignored', async () => {
   const { check, isCurrent, startups } = open(2);
   isCurrent.value = false;
   expect(check.mock.lastCall?.[1].aborted).toBe(true);
@@ -43,7 +43,7 @@ test('an edit cancels the check, and its late answer is dropped', async () => {
   expect(startups.value).toEqual({ status: 'idle', results: new Map() });
 });
 
-test('the results only stay while the Pods are the same', async () => {
+test('the results are cleared only when the Pods change', async () => {
   const { table, headline } = open(2);
   await expect.poll(headline).toBeDefined();
   table.value = tableWith(2);

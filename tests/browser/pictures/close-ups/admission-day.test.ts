@@ -1,4 +1,4 @@
-/** Readers' own webhooks, policies and objects in the table of steps 7 and 9. */
+/** Tests the Mutate and Validate workbenches' table with a reader's own webhooks, policies and objects. */
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import { Cluster, type MutatingHook } from '#engine';
 import { withStarter } from '../../../../src/browser/pages/workbench/files/with-rule.ts';
@@ -18,7 +18,7 @@ import { withFile } from '../../../../src/runtime/card-text.ts';
 import { recordedProgram, releases } from '../../../released/recordings.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
-async function busyDay<Facts>(
+async function runWorkbench<Facts>(
   closeUp: CloseUp<Facts>,
   edit = (text: string) => text,
   settings: Settings = {},
@@ -29,12 +29,14 @@ async function busyDay<Facts>(
   return { ...draw(closeUp, run, { program, goal: 0 }), run, open };
 }
 
-const hook = (body: string, settings?: Settings) =>
-  busyDay(mutating, (text) => text.replace(/metadata.labels = .*/, body), settings);
-const answering = (response: string) =>
-  busyDay(mutating, (text) => text.replace('{ allowed: true, patch }', response));
-const pasted = (policy: string, objects = service()) =>
-  busyDay(validating, (text) => withFile(withFile(text, 'policy.yaml', policy), 'objects.yaml', objects));
+const runHook = (body: string, settings?: Settings) =>
+  runWorkbench(mutating, (text) => text.replace(/metadata.labels = .*/, body), settings);
+const runHookWithResponse = (response: string) =>
+  runWorkbench(mutating, (text) => text.replace('{ allowed: true, patch }', response));
+const runPolicy = (policy: string, objects = service()) =>
+  runWorkbench(validating, (text) =>
+    withFile(withFile(text, 'policy.yaml', policy), 'objects.yaml', objects),
+  );
 
 const service = (port = 80, metadata = ''): string =>
   `apiVersion: v1\nkind: Service\nmetadata: { name: web, ${metadata} }\nspec: { ports: [{ port: ${port} }] }\n---\n`;
@@ -53,8 +55,8 @@ spec:
 const binding = (spec: string): string =>
   `apiVersion: admissionregistration.k8s.io/v1\nkind: ValidatingAdmissionPolicyBinding\nmetadata: { name: b }\nspec: { policyName: p, ${spec} }`;
 
-test('a Deployment’s row has its rejected Pods, and opens on the field that decided', async () => {
-  const { text, open } = await busyDay(validating);
+test('a Deployment’s row shows its rejected Pods, and its details mark the deciding field', async () => {
+  const { text, open } = await runWorkbench(validating);
   expect(text).toContain(
     'that object itself gets in. Pod two-containers Pods of Deployment agent Pod kube-system/cni Allowed',
   );
@@ -68,8 +70,10 @@ test('a Deployment’s row has its rejected Pods, and opens on the field that de
 test.each([
   [true, 'Denied by no-privileged'],
   [false, 'Allowed'],
-])('a CronJob that isn’t due has its Pods in its row (privileged: %s)', async (privileged, words) => {
-  const cronJob = `apiVersion: batch/v1
+])(
+  'a CronJob is started early, so that its row shows its Pods (privileged: %s)',
+  async (privileged, expected) => {
+    const cronJob = `apiVersion: batch/v1
 kind: CronJob
 metadata: { name: backup, namespace: ops }
 spec:
@@ -81,40 +85,44 @@ spec:
           restartPolicy: Never
           containers: [{ name: a, image: busybox, securityContext: { privileged: ${privileged} } }]
 `;
-  const { text } = await busyDay(validating, (card) => withFile(card, 'objects.yaml', cronJob));
-  expect(text).toContain('We started the CronJob backup early');
-  expect(text).toMatch(new RegExp(`${words}.* Pods of CronJob ops/backup`));
-  expect(text).not.toContain('Job ops/backup-1');
-});
+    const { text } = await runWorkbench(validating, (card) => withFile(card, 'objects.yaml', cronJob));
+    expect(text).toContain('We started the CronJob backup early');
+    expect(text).toMatch(new RegExp(`${expected}.* Pods of CronJob ops/backup`));
+    expect(text).not.toContain('Job ops/backup-1');
+  },
+);
 
 test.each([
   [80, true],
   [81, false],
-])('a second copy with port %d gets a note if kubectl would skip it', async (port, isSkipped) => {
-  const { text } = await pasted(policy('true'), service() + service(port));
-  expect(text).toContain('Service web (update)');
-  expect(text.includes('kubectl apply would skip it')).toBe(isSkipped);
-});
+])(
+  'a repeated Service with port %d gets a note only if kubectl apply would skip it',
+  async (port, isSkipped) => {
+    const { text } = await runPolicy(policy('true'), service() + service(port));
+    expect(text).toContain('Service web (update)');
+    expect(text.includes('kubectl apply would skip it')).toBe(isSkipped);
+  },
+);
 
 test('a policy and its binding in an older version share one note', async () => {
   const file = policy('true') + binding('validationActions: [Deny]');
-  const { text } = await pasted(file.replaceAll('k8s.io/v1', 'k8s.io/v1beta1'));
+  const { text } = await runPolicy(file.replaceAll('k8s.io/v1', 'k8s.io/v1beta1'));
   expect(text.match(/v1beta1/g)).toHaveLength(1);
 });
 
-test('the hint waits for a change to the rule', async () => {
-  expect((await busyDay(validating)).hint).toBeUndefined();
-  expect((await busyDay(validating, undefined, { readsInit: true })).hint).toContain('network plugin');
+test('the goal’s hint only appears after the policy has changed', async () => {
+  expect((await runWorkbench(validating)).hint).toBeUndefined();
+  expect((await runWorkbench(validating, undefined, { readsInit: true })).hint).toContain('network plugin');
 });
 
-test('the goals know the book’s objects', async () => {
+test('the digests in the goals match the book’s sample objects', async () => {
   const digests: string[] = [];
   for (const [closeUp, { titles }] of [
     [mutating, hookDay],
     [validating, day],
     [step9, twoPods],
   ] as const) {
-    const { run } = await busyDay(closeUp as CloseUp, undefined, { sendsRisky: true });
+    const { run } = await runWorkbench(closeUp as CloseUp, undefined, { sendsRisky: true });
     digests.push(digestOf(indexByTitle(readAdmissions(run)), titles));
   }
   expect(digests).toEqual([hookDay, day, twoPods].map(({ digests }) => digests[0]));
@@ -122,7 +130,7 @@ test('the goals know the book’s objects', async () => {
 
 test('exempting kube-system from only one of the two rules misses the goal', async () => {
   const exempt = (text: string) => text.replace('!object.spec', "request.namespace == 'kube-system' || $&");
-  expect(await busyDay(validating, exempt, { readsInit: true })).toMatchObject({
+  expect(await runWorkbench(validating, exempt, { readsInit: true })).toMatchObject({
     isGoalMet: false,
     hint: expect.stringContaining('network plugin'),
   });
@@ -151,15 +159,15 @@ describe('a pasted policy', { tags: ['slow'] }, () => {
       'rejected',
       policy('false') + binding('matchResources: { namespaceSelector: { matchLabels: { a: b } } }'),
     ],
-  ])('gives “%s”, and no hint (%#)', async (words, ending, yaml) => {
-    const { open, hint } = await pasted(yaml);
-    expect(open('Service web')).toContain(`Service web: ${ending} by the API server ${words}`);
+  ])('gives “%s”, and no hint (%#)', async (expected, ending, yaml) => {
+    const { open, hint } = await runPolicy(yaml);
+    expect(open('Service web')).toContain(`Service web: ${ending} by the API server ${expected}`);
     expect(hint).toBeUndefined();
   });
 
   test('sees the old object of an update, in an assumed namespace', async () => {
     const rule = policy('oldObject == null || oldObject.spec.ports[0].port == object.spec.ports[0].port');
-    const { text, open } = await pasted(rule, service(80, 'namespace: a') + service(81, 'namespace: a'));
+    const { text, open } = await runPolicy(rule, service(80, 'namespace: a') + service(81, 'namespace: a'));
     expect(text).toMatch(/no binding.*Denied.*\(update\) Allowed Service a\/web.*no namespace a/);
     expect(open('Service a/web (update)')).toMatch(
       / port: 81 read.*oldObject.spec.ports.0.port: 80.*was false/,
@@ -172,12 +180,12 @@ describe('a pasted policy', { tags: ['slow'] }, () => {
       .replace('services', 'proxies');
     const proxy = (size: number): string =>
       `apiVersion: example.com/v1\nkind: Proxy\nmetadata: { name: a }\nspec: { size: ${size} }\n---\n`;
-    expect((await pasted(rule, proxy(1) + proxy(2))).text).toMatch(
+    expect((await runPolicy(rule, proxy(1) + proxy(2))).text).toMatch(
       /Denied.*Proxy a \(update\) Allowed Proxy a/,
     );
   });
 
-  test('has the Pods of every Deployment, although the controllers fall behind', async () => {
+  test('is tested on the Pods of every Deployment, even when the controllers lag', async () => {
     const deployments = Array.from(
       { length: 40 },
       (_, index) => `apiVersion: apps/v1
@@ -191,7 +199,7 @@ spec:
     spec: { containers: [{ name: c, image: v${index % 2} }] }`,
     );
     const rule = policy("object.spec.containers[0].image == 'v0'").replace('services', 'pods');
-    const { run } = await pasted(rule, deployments.join('\n---\n'));
+    const { run } = await runPolicy(rule, deployments.join('\n---\n'));
     expect(readAdmissions(run).map(({ dependent }) => dependent?.isAccepted)).toEqual(
       deployments.map((_, index) => index % 2 === 0),
     );
@@ -202,7 +210,7 @@ spec:
   mutations:
   - patchType: ApplyConfiguration
     applyConfiguration: { expression: "Object{metadata: Object.metadata{labels: {'a': 'b'}}}" }`;
-    const { open } = await pasted(
+    const { open } = await runPolicy(
       policy('')
         .replace('Validating', 'Mutating')
         .replace(/validations.*/s, mutation),
@@ -217,7 +225,7 @@ spec:
         'object.spec.ports[0].port > int(params.data.least)',
         `paramKind: { apiVersion: ${kind} }`,
       );
-      const { text, run } = await pasted(
+      const { text, run } = await runPolicy(
         `${rule}{ apiVersion: ${kind}, metadata: { name: c }, data: { least: '99' } }`,
       );
       expect(text).toContain('Denied by p: No. Service web');
@@ -232,13 +240,13 @@ spec:
     },
   );
 
-  test('gets no warning for a quantity, which Kubernetes’ own check can’t type', async () => {
+  test('gets no type warning for a quantity, which Kubernetes’ own type check doesn’t support', async () => {
     const rule = policy('object.spec.containers.all(c, has(c.resources.limits))').replace('services', 'pods');
-    expect((await pasted(rule)).text).not.toContain('Type check');
+    expect((await runPolicy(rule)).text).not.toContain('Type check');
   });
 
   test('gets a warning on the line of a misspelled field', async () => {
-    const { text } = await pasted(policy('true &&\n      !object.spec.?tpye.hasValue()'));
+    const { text } = await runPolicy(policy('true &&\n      !object.spec.?tpye.hasValue()'));
     expect(text).toContain("policy.yaml, line 11: Type check: undefined field 'tpye'");
   });
 
@@ -254,15 +262,15 @@ spec:
     [/isn't valid YAML/, 14, `${policy('true')}a: 1\nb: c: d`],
     [/has no ValidatingAdmissionPolicy/, 1, '# Empty'],
     [/more than 500 objects/, 1, service().repeat(501)],
-  ])('is refused with %s on line %i', async (words, line, yaml) => {
-    const { error } = (await pasted(yaml)).run;
-    expect(error).toMatchObject({ file: 'policy.yaml', line, message: expect.stringMatching(words) });
+  ])('is refused with %s on line %i', async (expected, line, yaml) => {
+    const { error } = (await runPolicy(yaml)).run;
+    expect(error).toMatchObject({ file: 'policy.yaml', line, message: expect.stringMatching(expected) });
   });
 
   test.each(startersOf(validating.program))(
     'the starter “$title” denies some, without a warning',
     async (starter) => {
-      const { caption, text } = await busyDay(validating, (card) =>
+      const { caption, text } = await runWorkbench(validating, (card) =>
         withStarter(card, { original: card, places: validating.settings }, starter),
       );
       expect(caption).toMatch(/^\d denied/);
@@ -272,7 +280,7 @@ spec:
 });
 
 test('a mutating policy’s failed patch names the policy, the field and the value', async () => {
-  const { text } = await pasted(`apiVersion: admissionregistration.k8s.io/v1
+  const { text } = await runPolicy(`apiVersion: admissionregistration.k8s.io/v1
 kind: MutatingAdmissionPolicy
 metadata: { name: p }
 spec:
@@ -299,12 +307,12 @@ describe('a webhook', { tags: ['slow'] }, () => {
     ],
     ['{ allowed: false }', /gave no reason.*lock out/],
     ["{ allowed: true, warnings: ['Hm.'] }", /warned by yours.example.com: Hm\./],
-  ])('that answers %s is explained', async (response, words) => {
-    expect((await answering(response)).open('Pod kube-system/cni')).toMatch(words);
+  ])('that responds with %s gets an explanation', async (response, expected) => {
+    expect((await runHookWithResponse(response)).open('Pod kube-system/cni')).toMatch(expected);
   });
 
-  test('that needs annotations fails for a controller’s Pods, which lack the one from kubectl apply', async () => {
-    const { text, open } = await answering(adding('/metadata/annotations/a'));
+  test('that assumes that annotations exist fails for a controller’s Pods, which have none', async () => {
+    const { text, open } = await runHookWithResponse(adding('/metadata/annotations/a'));
     expect(text).toContain('Changed Pod plain');
     expect(open('Deployment shop')).toMatch(
       /in yours.example.com: add \/metadata\/annotations\/a with the value "x".*no \/metadata\/annotations, and add doesn’t create a missing parent/,
@@ -312,19 +320,19 @@ describe('a webhook', { tags: ['slow'] }, () => {
   });
 
   test('that only forgets to escape a slash isn’t told to add a parent', async () => {
-    const text = (await answering(adding('/metadata/labels/a.io/b'))).open('Pod kube-system/cni');
+    const text = (await runHookWithResponse(adding('/metadata/labels/a.io/b'))).open('Pod kube-system/cni');
     expect(text).toContain('written as ~1');
     expect(text).not.toContain('missing parent');
   });
 
-  test('that adds its sidecar twice is explained', async () => {
-    const { open } = await hook("spec.containers.push({ name: 'log', image: 'busybox' });", {
+  test('that adds its sidecar twice gets an explanation', async () => {
+    const { open } = await runHook("spec.containers.push({ name: 'log', image: 'busybox' });", {
       reinvokes: true,
     });
     expect(open('Pod plain')).toMatch(/Duplicate.*container log, twice.*both times/);
   });
 
-  test('that uses the cluster gets a warning, and no hint', async () => {
+  test('that accesses the cluster object gets a warning, and no hint', async () => {
     const inOneFile = recordedProgram(mutating.program, releases[4]);
     expect(
       await play(mutating, () => inOneFile.replace(/metadata.labels = .*/, "cluster.pod('a');")),
@@ -338,14 +346,14 @@ describe('a webhook', { tags: ['slow'] }, () => {
     ['spec.containers', /container setup/],
     ['[...spec.containers, ...(spec.initContainers ?? [])]', /digest had its own/],
   ])('that overwrites the limits of %s misses the goal', async (list, hint) => {
-    const drawn = await hook(`for (const c of ${list}) c.resources = { limits: { memory: '128Mi' } };`);
+    const drawn = await runHook(`for (const c of ${list}) c.resources = { limits: { memory: '128Mi' } };`);
     expect(drawn).toMatchObject({ isGoalMet: false, hint: expect.stringMatching(hint) });
   });
 
   test.each(startersOf(mutating.program))(
     'from the starter “$title” is safe to call twice',
     async (starter) => {
-      const { facts, caption } = await busyDay(mutating, (card) =>
+      const { facts, caption } = await runWorkbench(mutating, (card) =>
         withStarter(card, { original: card, places: mutating.settings }, starter),
       );
       expect(caption).toMatch(/^\d+ changed/);
@@ -369,7 +377,7 @@ await cluster.kubectl('apply --server-side -f web.yaml');`;
 });
 
 test('a repeated request gets a row of its own', async () => {
-  const { run } = await pasted(policy('false'), service(80) + service(81));
+  const { run } = await runPolicy(policy('false'), service(80) + service(81));
   expect([...indexByTitle(readAdmissions(run)).keys()].slice(-2)).toEqual([
     'Service web',
     'Service web, request 2',
@@ -377,7 +385,7 @@ test('a repeated request gets a row of its own', async () => {
 });
 
 test('a row says that a hook’s failure was ignored', async () => {
-  const { run } = await busyDay(mutating, (text) =>
+  const { run } = await runWorkbench(mutating, (text) =>
     text
       .replace(/metadata.labels = .*/, "throw new Error('down');")
       .replace('MutatingHook = {', "$& failurePolicy: 'Ignore',"),

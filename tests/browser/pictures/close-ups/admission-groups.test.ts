@@ -1,4 +1,7 @@
-/** The table says each change and reason once, and names what a rule read in vain. */
+/**
+ * Tests that the admission workbenches' table groups identical changes and denials, and lists the fields that
+ * a hook or policy read but no object has.
+ */
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { type MutatingHook, type Pod, patched } from '#engine';
@@ -27,7 +30,7 @@ const pods = [
   pod('c', { hostPID: true }),
 ];
 
-function reviewed(review: MutatingHook['review']): Promise<TrialTable> {
+function tableForReview(review: MutatingHook['review']): Promise<TrialTable> {
   const hook: MutatingHook = {
     name: 'own.example.com',
     rules: [{ operations: ['CREATE'], resources: ['pods'] }],
@@ -36,11 +39,11 @@ function reviewed(review: MutatingHook['review']): Promise<TrialTable> {
   return table([], pods, { cluster: { admission: { mutating: [hook] } } });
 }
 
-const edited = (edit: (pod: Pod) => unknown): Promise<TrialTable> =>
-  reviewed(({ object }) => ({ allowed: true, patch: patched(object, (draft) => edit(draft as Pod)) }));
+const tableForEdit = (edit: (pod: Pod) => unknown): Promise<TrialTable> =>
+  tableForReview(({ object }) => ({ allowed: true, patch: patched(object, (draft) => edit(draft as Pod)) }));
 
 test('each change is listed once, with the Pods and containers that got it', async () => {
-  const { changes } = await edited(({ metadata, spec }) => {
+  const { changes } = await tableForEdit(({ metadata, spec }) => {
     metadata.labels = { team: 'web' };
     spec.hostname = `${metadata.name}`;
     for (const container of spec.containers) container.tty = true;
@@ -58,8 +61,8 @@ test('each change is listed once, with the Pods and containers that got it', asy
   ]);
 });
 
-test('a diff marks a parent key that’s new or gone', async () => {
-  const { changes } = await edited(({ metadata, spec }) => {
+test('a diff marks a parent key that was added or removed', async () => {
+  const { changes } = await tableForEdit(({ metadata, spec }) => {
     if (metadata.name !== 'a') return;
     delete metadata.labels;
     spec.initContainers = [{ name: 'first', image: 'busybox' }];
@@ -73,7 +76,7 @@ test('a diff marks a parent key that’s new or gone', async () => {
   ]);
 });
 
-test('only the reader’s own denials are red', async () => {
+test('only denials by the reader’s policy are marked as harm, not those by PodSecurity', async () => {
   const { rows } = await table(policy('false', rule('pods', 'CREATE')), pods, {
     cluster: { admission: { podSecurity: 'baseline' } },
   });
@@ -84,7 +87,7 @@ test('only the reader’s own denials are red', async () => {
 });
 
 test('messages that only differ in an object’s name share a group', async () => {
-  const { rows } = await reviewed(({ name, object }) => ({
+  const { rows } = await tableForReview(({ name, object }) => ({
     allowed: false,
     status: { message: `Pod ${name}: ${object.spec.hostPID ? 'no hostPID' : 'no team'}.` },
   }));
@@ -94,7 +97,7 @@ test('messages that only differ in an object’s name share a group', async () =
   ]);
 });
 
-test('a group folds after ten rows', async () => {
+test('a group shows ten rows, and collapses the rest', async () => {
   const objects = fileOf(...Array.from({ length: 12 }, (_, index) => pod(`p${index}`)));
   const { text } = await play(mutate, (card) => withFile(card, 'objects.yaml', objects));
   expect(text).toMatch(/12 Pods get this change .* Pod p9 Show all 12/);
@@ -112,17 +115,17 @@ test.for<[string, (pod: Pod) => unknown, string?]>([
   ],
   ['the clock', () => new Date().toISOString(), 'got Monday, November 23, 2026'],
   ['a date of its own', () => new Date(0)],
-])('a hook reads %s', async ([, edit, words]) => {
-  expect((await edited(edit)).reads).toEqual(words ? [expect.stringContaining(words)] : []);
+])('the table only notes reads of missing fields or the clock: %s', async ([, edit, expected]) => {
+  expect((await tableForEdit(edit)).reads).toEqual(expected ? [expect.stringContaining(expected)] : []);
 });
 
-test('a policy without an effect is told what no Pod has', async () => {
+test('a policy with no effect gets a note about the field that no Pod has', async () => {
   const { reads } = await table(policy('!has(object.spec.hostIPC)', rule('pods', 'CREATE')), pods);
   expect(reads).toEqual(['Your policy read `spec.hostIPC`, which no Pod here has.']);
 });
 
-test('a watched object can be cloned, compared and turned into JSON', async () => {
-  const { outcome, reads } = await reviewed(({ object }) => ({
+test('an object whose reads are tracked can still be cloned, compared and turned into JSON', async () => {
+  const { outcome, reads } = await tableForReview(({ object }) => ({
     allowed: [structuredClone(object), JSON.parse(JSON.stringify(object))].every((copy) =>
       isDeepStrictEqual(copy, object),
     ),
@@ -134,12 +137,15 @@ test('a watched object can be cloned, compared and turned into JSON', async () =
 test.for([
   ['mutate', mutate],
   ['validate', validate],
-] as const)('the old samples of %s count for its goal', async ([name, closeUp]) => {
-  const old = fileIn(recordedProgram(closeUp.program, releases[4]), 'objects.yaml') ?? '';
-  expect(old).toContain('sha256:4c0f');
-  const solve = workbenchSolutions[name][0] as (text: string, places: unknown) => string;
-  const drawn = await play(closeUp as typeof mutate, (text, places) =>
-    withFile(solve(text, places), 'objects.yaml', old),
-  );
-  expect(drawn).toMatchObject({ isGoalMet: true, facts: { table: { hasOnlySamples: true } } });
-});
+] as const)(
+  'the sample objects of an older release still count for the goal of %s',
+  async ([name, closeUp]) => {
+    const old = fileIn(recordedProgram(closeUp.program, releases[4]), 'objects.yaml') ?? '';
+    expect(old).toContain('sha256:4c0f');
+    const solve = workbenchSolutions[name][0] as (text: string, places: unknown) => string;
+    const drawn = await play(closeUp as typeof mutate, (text, places) =>
+      withFile(solve(text, places), 'objects.yaml', old),
+    );
+    expect(drawn).toMatchObject({ isGoalMet: true, facts: { table: { hasOnlySamples: true } } });
+  },
+);

@@ -1,4 +1,4 @@
-/** The headline and the table's rows tell the same story. */
+/** Tests that an admission workbench's headline agrees with the rows of its table. */
 import { expect, test } from 'vitest';
 import type { MutatingHook, SendOptions } from '#engine';
 import {
@@ -47,11 +47,11 @@ test.each([
   [[service('a'), invalid('b')], 'Your policy skips 1 of 2 objects. Another 1 wasn’t tested.'],
   [[service('a')], 'Your policy ran on none of the objects.'],
   [[pod('own'), invalid('b')], 'The answer for 1 of 2 objects depends on a guess. Another 1 wasn’t tested.'],
-])('only a pass counts as a pass (%#)', async (objects, headline) => {
+])('the headline doesn’t count skipped or untested objects as allowed (%#)', async (objects, headline) => {
   expect(describeTrialOutcome((await table(notBad, objects)).outcome)).toBe(headline);
 });
 
-test('the rows that need attention come first, and the headline and the caption count them alike', async () => {
+test('rows that need attention come first, and the headline and the caption have the same counts', async () => {
   const { rows, outcome } = await table(notBad, [
     service('s'),
     pod('a'),
@@ -66,7 +66,7 @@ test('the rows that need attention come first, and the headline and the caption 
   expect(formatResultCounts(outcome)).toBe('1 denied, 1 depends, 1 not tested, 1 allowed, 1 not matched');
 });
 
-test('a warning belongs to whoever gave it', async () => {
+test('a warning is attributed to the policy or plugin that issued it', async () => {
   const { rows, outcome } = await table(
     [policy("object.metadata.name != 'a'", rule('pods', 'CREATE')), binding({ validationActions: ['Warn'] })],
     [pod('a'), pod('b', { hostNetwork: true })],
@@ -79,7 +79,7 @@ test('a warning belongs to whoever gave it', async () => {
   expect(describeTrialOutcome(outcome)).toBe('Admission warns about 2 of 2 objects.');
 });
 
-test('the details tell what a hook added from what it changed', async () => {
+test('a row’s details distinguish what a hook added, changed and removed', async () => {
   const patch = [
     { op: 'add', path: '/spec/dnsConfig', value: { searches: ['new.test'] } },
     { op: 'replace', path: '/spec/hostAliases/0/ip', value: '192.0.2.2' },
@@ -112,7 +112,7 @@ test('the details tell what a hook added from what it changed', async () => {
   expect(marked).toEqual(expect.arrayContaining(['removed app: old', 'added app: new', 'added team: web']));
 });
 
-test('a denial names its guess in the headline and in its row', async () => {
+test('a denial that rests on an assumption names it in the headline and in its row', async () => {
   const namespaceSelector = { matchExpressions: [{ key: 'trusted', operator: 'DoesNotExist' }] };
   const { rows, outcome } = await table(
     [notBad, binding({ matchResources: { namespaceSelector } })],
@@ -138,21 +138,24 @@ test.for<[object, object, SendOptions, string, string?]>([
   [rule('*', 'UPDATE', { apiGroups: ['apps'] }), {}, {}, 'Tried: create, update.'],
   [rule('*', 'CREATE'), {}, {}, 'Tried: create.', 'every resource'],
   [rule('pods deployments', 'UPDATE'), notPods, {}, 'Tried: create, update.'],
-])('the table says what wasn’t tried (%#)', async ([named, bound, options, words, warning]) => {
-  const objects = [pod('a'), workload('Deployment', 'd'), workload('Deployment', 'd', { replicas: 2 })];
-  const { coverage } = await table([policy('true', named), binding(bound)], objects, options);
-  expect(coverage && describeCoverage(coverage)).toBe(words);
-  expect(coverage && describeBroadRules(coverage)).toEqual(
-    warning ? [expect.stringContaining(`p matches ${warning}`)] : [],
-  );
-});
+])(
+  'the table lists the operations that a policy matches but that weren’t tried (%#)',
+  async ([named, bound, options, expected, warning]) => {
+    const objects = [pod('a'), workload('Deployment', 'd'), workload('Deployment', 'd', { replicas: 2 })];
+    const { coverage } = await table([policy('true', named), binding(bound)], objects, options);
+    expect(coverage && describeCoverage(coverage)).toBe(expected);
+    expect(coverage && describeBroadRules(coverage)).toEqual(
+      warning ? [expect.stringContaining(`p matches ${warning}`)] : [],
+    );
+  },
+);
 
 test('a row names a workload’s Pods if only they were denied', async () => {
   const { rows } = await table(policy('false', rule('pods', 'CREATE')), [workload('Deployment', 'a')]);
   expect(rows).toMatchObject([{ result: 'denied', subject: 'Pods of Deployment', name: 'a' }]);
 });
 
-test('a warning doesn’t hide a change, and a rejected request isn’t changed', async () => {
+test('a request can count as both warned and changed, but a rejected one never counts as changed', async () => {
   const hook: MutatingHook = {
     name: 'own.example.com',
     rules: [{ operations: ['CREATE'], resources: ['pods'] }],

@@ -1,4 +1,7 @@
-/** The table of steps 7 and 9 never looks like a pass unless it is one, and offers the request that a rule is about. */
+/**
+ * Tests that the admission table never shows an untested object as allowed, and that it offers the kind of
+ * request that a policy matches, such as a delete.
+ */
 import { expect, test } from 'vitest';
 import {
   readSettings,
@@ -43,7 +46,7 @@ async function tableFor(
 
 const privileged = { containers: [{ name: 'a', image: 'nginx', securityContext: { privileged: true } }] };
 
-test('a reader’s Pod named nginx is the only nginx, and the counts add up', async () => {
+test('a reader’s Pod named nginx isn’t confused with the book’s, and the counts add up', async () => {
   const objects = fileOf(
     pod('nginx', privileged),
     pod('bad', { containers: [] }),
@@ -79,7 +82,7 @@ test.each([
   expect(text).not.toMatch(/passes|nginx allowed/);
 });
 
-test('a policy about deletions says what it waits for, and offers that request', async () => {
+test('for a policy that only matches deletions, the table says so and offers a delete request', async () => {
   const files = {
     'policy.yaml': fileOf(policy("oldObject.metadata.name != 'a'", rule('pods', 'DELETE'))),
     'objects.yaml': fileOf(pod('a'), pod('b')),
@@ -95,7 +98,7 @@ test('a policy about deletions says what it waits for, and offers that request',
   expect(deleted.open('Pod a (delete)').text).toMatch(/name: a read.*was false/);
 });
 
-test('a policy says that it waits for params, and isn’t said to wait if nothing was tested', async () => {
+test('the table mentions a policy’s params, and the caption suggests no other request if nothing was tested', async () => {
   const { text, caption } = await tableFor({
     'policy.yaml': fileOf(
       policy('false', rule('pods', 'CREATE'), { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } }),
@@ -108,7 +111,7 @@ test('a policy says that it waits for params, and isn’t said to wait if nothin
   expect(caption).toBe('1 not tested. Select a row for details.');
 });
 
-test('a row says what it depends on, and typing that settles it', async () => {
+test('a row names the missing input that its result depends on, and entering it gives a definite result', async () => {
   const files = {
     'policy.yaml': fileOf(policy("'a' in request.userInfo.extra['a.io/node']", rule('pods', 'CREATE'))),
     'objects.yaml': fileOf(pod('a')),
@@ -123,7 +126,7 @@ test('a row says what it depends on, and typing that settles it', async () => {
   expect((await tableFor(files, { request: 'delete' })).text).not.toContain('dry-run');
 });
 
-test('one line lists what we filled in for a hook', async () => {
+test('one line lists the values that were filled in for a hook', async () => {
   const objects = fileOf(pod('a', { priorityClassName: 'high' }), pod('b', {}, { namespace: 'shop' }));
   const files = { 'policy.yaml': '', 'objects.yaml': objects };
   const { text, caption } = await tableFor(files, { hasWebhook: true });
@@ -141,7 +144,7 @@ test('one line lists what we filled in for a hook', async () => {
   expect((await tableFor(reading, { hasWebhook: true })).text).toMatch(/UserGroups.*2 depends/);
 });
 
-test('that line also covers a claim that the table leaves out', async () => {
+test('the filled-in values include those for a PersistentVolumeClaim that has no row', async () => {
   const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
   const db = workload('StatefulSet', 'db', { volumeClaimTemplates: [{ metadata: { name: 'data' }, spec }] });
   const hook = `${fileIn(programOf(validating), 'webhook.ts')}`.replace(
@@ -152,7 +155,7 @@ test('that line also covers a claim that the table leaves out', async () => {
   expect(facts.table?.filled).toEqual(['the namespace `default`', "your cluster's default StorageClass"]);
 });
 
-test('notes that decide nothing are set aside', async () => {
+test('notes that don’t affect a result are listed separately', async () => {
   const { facts } = await tableFor({
     'policy.yaml': fileOf(policy('true', rule('pods', 'CREATE'))),
     'objects.yaml': fileOf(cronJob('c', { namespace: 'shop' })),
@@ -164,7 +167,7 @@ test('notes that decide nothing are set aside', async () => {
   });
 });
 
-test('an update reaches a workload’s old Pod, if a rule is about that', async () => {
+test('an update is also sent for a workload’s existing Pod if the policy matches Pod updates', async () => {
   const kinds = ['StatefulSet', 'DaemonSet', 'Deployment'].map((kind) => workload(kind, 'w'));
   const fixed = workload('Deployment', 'w', {}, { hostPID: true });
   const update = (resources: string) =>
@@ -181,7 +184,7 @@ test('an update reaches a workload’s old Pod, if a rule is about that', async 
   expect((await update('services')).open('Deployment w (update)').text).not.toContain('Its Pods (update)');
 });
 
-test('the book’s objects never depend on a guess', async () => {
+test('results for the book’s sample objects never depend on a guess', async () => {
   const books = [validating, step9, mutating].flatMap((each) =>
     ['objects.yaml', 'risky.yaml'].flatMap((file) => fileIn(programOf(each), file) ?? []),
   );
@@ -215,7 +218,7 @@ test.each([validating, mutating])(
   },
 );
 
-test('the switches know how saved programs spell their settings', () => {
+test('settings are read from the syntax that older saved programs use', () => {
   const flag = String.raw`kubectl('run nginx --image nginx --overrides \'{"spec":{"automountServiceAccountToken":false}}\'')`;
   expect(readSettings(flag, step7.settings)['automount']).toBe(false);
   const saved = `spec:
@@ -228,7 +231,7 @@ test('the switches know how saved programs spell their settings', () => {
   expect(readSettings(withFile('', 'policy.yaml', saved), step9.settings)['readsInit']).toBe(true);
 });
 
-test('an open row names the namespace that we chose for it', async () => {
+test('an expanded row names the namespace that was assumed for it', async () => {
   const commented = fileIn(programOf(validating), 'policy.yaml')?.replace(/^/gm, '# ') ?? '';
   const { text, open } = await tableFor({ 'policy.yaml': commented }, { hasWebhook: true });
   expect(text.match(/default/g)).toHaveLength(1);

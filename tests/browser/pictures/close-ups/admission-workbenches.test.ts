@@ -1,4 +1,4 @@
-/** The controls of Mutate and Validate, and what a reader can download after a run. */
+/** Tests the controls of the Mutate and Validate workbenches, and what a reader can download after a run. */
 import { expect, test } from 'vitest';
 import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';

@@ -1,4 +1,4 @@
-/** What a step's card says about an edit of the reader's own, as soon as typing pauses. */
+/** Tests the "answer": the sentence in a step's card that describes the effect of a reader's edit. */
 import { expect, test } from 'vitest';
 import { describeEditResult } from '../../../../src/browser/pictures/close-ups/answer.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
@@ -110,9 +110,13 @@ test.each<[string, Edit, string]>([
     ["['CREATE']", "['UPDATE']"],
     'ServiceAccount added the token’s volume. No webhook was called for this Pod.',
   ],
-])('%s: a changed caption is the whole answer (%#)', { tags: ['slow'] }, async (step, edit, answer) => {
-  expect(await answerTo(step, edit)).toBe(answer);
-});
+])(
+  '%s: if an edit changes the last caption, that caption is the card’s answer (%#)',
+  { tags: ['slow'] },
+  async (step, edit, answer) => {
+    expect(await answerTo(step, edit)).toBe(answer);
+  },
+);
 
 test.each<[string, Edit, string]>([
   [
@@ -142,20 +146,20 @@ test.each<[string, Edit, string]>([
     'nginx exits with code 0, which kubectl doesn’t show yet.',
   ],
   ['coming-back', ['--image nginx', '--image nope'], 'A Pod of web can’t start'],
-])('%s: a failed Pod is added, with the reason (%#)', async (step, edit, words) => {
-  expect(await answerTo(step, edit)).toContain(words);
+])('%s: if an edit makes the Pod fail, the card’s answer says why (%#)', async (step, edit, expected) => {
+  expect(await answerTo(step, edit)).toContain(expected);
 });
 
 test.each<[string, Edit]>([
-  // The start takes a millisecond longer.
+  // The Pod only takes a millisecond longer to start.
   ['sync-pod', container(`env: [{ name: A, value: ${'b'.repeat(2000)} }]`)],
-  // The picture only ends at an earlier stop.
+  // The only difference is that the picture ends at an earlier stop.
   ['cni-add', ['-sSI 10.244.1.2', '-m 1 10.244.1.9']],
-  // The reader's plugin is as it was.
+  // The edit doesn't affect the reader's plugin.
   ['score', ['--image nginx', '--image redis']],
-  // A container that dies with its machine hasn't failed.
+  // A container that dies with its node doesn't count as a failure.
   ['node-dies', ['--replicas 2', '--replicas 4']],
-])('%s: the picture leaves this edit to the comparison', async (step, edit) => {
+])('%s: an edit that doesn’t change the picture’s outcome gets no answer from it', async (step, edit) => {
   expect(await answerTo(step, edit)).toBeUndefined();
 });
 
@@ -165,7 +169,7 @@ const privileged = container('securityContext: { privileged: true }');
 const halfCpu = container('resources: { limits: { cpu: 500m } }');
 const variable = container('env: [{ name: MODE, value: dev }]');
 
-test.each<[step: string, edit: Edit, said: string, drawn: string]>([
+test.each<[step: string, edit: Edit, inAnswer: string, inPicture: string]>([
   ['tcp-and-tls', server('http://172.18.0.2:6443'), 'only accepts TLS', 'plain HTTP'],
   ['tcp-and-tls', server('https://172.18.0.2:443'), 'Nothing listens', 'refused'],
   ['tcp-and-tls', server('https://nope:6443'), 'no address for that name', 'no such host'],
@@ -203,10 +207,10 @@ test.each<[step: string, edit: Edit, said: string, drawn: string]>([
 ])(
   '%s: the sentence and the picture show the edit (%#)',
   { tags: ['slow'] },
-  async (step, edit, said, seen) => {
+  async (step, edit, inAnswer, inPicture) => {
     const { answer, drawn } = await outcomeOf(step, edit);
-    expect(answer).toContain(said);
-    expect(drawn.text).toContain(seen);
+    expect(answer).toContain(inAnswer);
+    expect(drawn.text).toContain(inPicture);
   },
 );
 
@@ -216,7 +220,7 @@ test.each<[string, Edit, RegExp]>([
     ['image: nginx', 'image: nginx\n    resources: { limits: { memory: 128Mi } }'],
     /<none> +128Mi +128Mi/,
   ],
-  // Nothing else starts the controller that deletes a Pod whose node doesn't exist.
+  // The Pod garbage collector must start for a Pod on a missing node, even if nothing else needs it.
   [
     'bind',
     [/name: node \}(.*)const columns/s, "name: 'node-9' }$1await cluster.sleep('70s');const columns"],

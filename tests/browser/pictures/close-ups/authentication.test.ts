@@ -22,13 +22,13 @@ test.each([
   },
 );
 
-test('a token next to a valid certificate is a near miss', async () => {
+test('a token sent with a valid certificate isn’t checked, and the goal gives a hint', async () => {
   const { at, hint } = await play(closeUp, { user: 'both' }, 1);
   expect(at('Token').caption).toBe('The certificate passed, so the token isn’t checked.');
   expect(hint).toBe('When would the token get a turn?');
 });
 
-test('each client of a run is a subject, and the trace doesn’t have the text of a token', async () => {
+test('the picture offers each client of a run, and the trace never contains a token’s text', async () => {
   const run = await runCell('gate/callers.ts');
   expect(draw(closeUp, run).scene.subjects).toEqual([
     'yours: certificate → jane',

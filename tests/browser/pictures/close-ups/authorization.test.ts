@@ -27,7 +27,7 @@ test('jane can’t read the Secret, but she can create a Pod whose kubelet can',
   expect([at('Ask').text.includes('403'), text.includes('403')]).toEqual([false, true]);
 });
 
-test('the first goal’s last caption is about her Pod, whatever she asks next', async () => {
+test('once jane’s Pod has the Secret, the last caption says so, whatever she requests next', async () => {
   const { caption } = await play(closeUp, { creator: 'jane', usesSecret: true });
   expect(caption).toBe('jane’s Pod has the Secret. A role lets jane list pods.');
 });
@@ -38,7 +38,7 @@ test('the role is drawn for a user who is bound to it', async () => {
   expect((await play(closeUp, { question: 'get pods --as sam' })).text).not.toContain('Role developer');
 });
 
-test('Jane’s request passes three doors before RBAC compares it with her role', async () => {
+test('jane’s request passes three authorizers before RBAC compares it with her role', async () => {
   const { stops, at } = await play(closeUp);
   expect(stops).toEqual(['Start', 'Pod', 'Ask', 'Doors', 'Answer']);
   expect(at('Ask').text).not.toMatch(/not a kubelet|Role developer/);
@@ -77,7 +77,7 @@ test.each<[string, string, [string, string], (string | undefined)[], boolean]>([
     true,
   ],
 ])(
-  'all three words match only if RBAC allows the request: %s',
+  'subject, verb and resource all match only if RBAC allows the request: %s',
   async (_, command, edit, matches, isAllowed) => {
     const { asked } = (await play(closeUp, codeSolution({ question: `${command} --as jane` }, edit))).facts;
     const { subjects, verbs, resources } = asked.bound ?? {};
@@ -106,16 +106,19 @@ test.each([
   ['get pods --as jane', 'All three words match. A role lets jane list pods.'],
   ['delete pod nginx --as jane', 'Yours says no, so no other authorizer is asked.'],
   ['delete pod nginx --as on-call', 'Yours lets on-call delete pods.'],
-])('your nginx passes at the first door, and then: %s', async (question, answer) => {
-  const { at, caption } = await play(closeUp, { question });
-  expect([at('Pod').caption, caption]).toEqual(['Members of system:masters may do anything.', answer]);
-});
+])(
+  'system:masters allows the reader’s Pod, and the caption explains the next request: %s',
+  async (question, answer) => {
+    const { at, caption } = await play(closeUp, { question });
+    expect([at('Pod').caption, caption]).toEqual(['Members of system:masters may do anything.', answer]);
+  },
+);
 
 test.each([
   ['--role missing --user jane', 'jane is refused. The role missing doesn’t exist.'],
   ['--role reader --user joe', 'jane is refused. The binding is for someone else: joe.'],
   ['--role reader --user jane', 'jane is refused. The role only allows “get pods.”'],
-])('says what’s wrong with a binding: %s', async (flags, caption) => {
+])('the caption says what’s wrong with a RoleBinding: %s', async (flags, caption) => {
   const run = await runText(`import { Cluster } from '#engine';
     const cluster = new Cluster();
     await cluster.kubectl('create role reader --verb get --resource pods');

@@ -4,7 +4,10 @@ import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/bind.t
 import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { type Drawn, draw, play, runWith } from './play.ts';
 
-/** The wide drawing's blocks in the scheduler's list, and its filled nodeNames, which have the server's tone. */
+/**
+ * Lists the Pods in the desktop drawing as "tone name". "scheduler nginx" is in the scheduler's cache,
+ * "server nginx" is bound in etcd, and "bad redis" doesn't fit.
+ */
 const blocksIn = ({ html }: Drawn<unknown>): string[] =>
   [...(html.split('</svg><svg')[0] ?? '').matchAll(/data-tone="(\w+)" data-pod="(\w+)"/g)].map(
     ([, tone, pod]) => `${tone} ${pod}`,
@@ -12,7 +15,7 @@ const blocksIn = ({ html }: Drawn<unknown>): string[] =>
 
 const race = { cpu: '1200m', redisAfter: '0ms' };
 
-test('redis is turned away while etcd still has room', async () => {
+test('redis is refused because nginx is assumed, while etcd still shows room', async () => {
   const { facts, stops, caption, at } = await play(closeUp, race);
   expect(facts).toMatchObject({
     node: 'node-1',
@@ -34,14 +37,14 @@ test('redis is turned away while etcd still has room', async () => {
   expect(caption).toBe('The scheduler’s list counted nginx 4\u00a0ms before etcd.');
 });
 
-test('coming later doesn’t help redis', async () => {
+test('redis is still refused if it arrives after nginx is bound', async () => {
   const { stops, caption, hint } = await play(closeUp, { ...race, redisAfter: '10ms' });
   expect(stops).toEqual(['Pods', 'Assume', 'Store', 'Refuse']);
   expect(caption).toBe('redis doesn’t fit, because the list has too little CPU left.');
   expect(hint).toBe('Waiting isn’t enough: nginx keeps its reservation.');
 });
 
-test('a failed binding frees the spot, but only for the next try', async () => {
+test('a failed binding frees the node, but redis only gets it on its next attempt', async () => {
   const { at, hint, isGoalMet } = await play(closeUp, { ...race, fails: true }, 1);
   expect(at('Undo').caption).toBe('The binding fails, so nginx comes off the list.');
   expect(blocksIn(at('Undo'))).toEqual([]);
@@ -86,10 +89,10 @@ test.each<[string, [string, string], string, string]>([
     'Store',
     'The binding puts',
   ],
-])('the Pod only reaches a node whose watch gets it: %s', async (_, edit, lastStop, words) => {
+])('the Pod only reaches a node whose watch gets it: %s', async (_, edit, lastStop, expected) => {
   const { stops, caption } = await play(closeUp, codeSolution({}, edit));
   expect(stops.at(-1)).toBe(lastStop);
-  expect(caption).toContain(words);
+  expect(caption).toContain(expected);
 });
 
 test('a Pod that doesn’t fit sticks out of its node by the CPU that’s missing', async () => {
@@ -105,18 +108,18 @@ test('the controls still edit a saved program that starts redis with &', () => {
   expect(withSettings(saved, { redisAfter: '4ms' }, closeUp.settings)).toBe(saved.replace('0.008', '0.004'));
 });
 
-test('a Pod that waits in Permit keeps its spot', async () => {
+test('a Pod that waits in Permit keeps its reservation', async () => {
   const plugin = "{ name: 'Mine', permit: () => ({ status: Status.wait(), timeout: '1m' }) }";
   const { caption } = draw(closeUp, await runWith(`{ scheduler: { plugins: [{ plugin: ${plugin} }] } }`));
   expect(caption).toBe('nginx isn’t bound yet, but stays on the list.');
 });
 
-test('the clock agrees with the caption', async () => {
+test('the times in the drawing match those in the caption', async () => {
   expect((await play(closeUp)).at('Store').text.match(/\d+ ms/g)).toEqual(['4 ms', '4 ms']);
   expect((await play(closeUp, { redisAfter: '0ms' })).text).toMatch(/ 6 ms .* etcd has it at 6 ms/);
 });
 
-test('a Pod’s block is as long as its request, however long its name is', async () => {
+test('the width of a Pod’s block is proportional to its CPU request', async () => {
   const lengthOf = ({ html }: Drawn<unknown>): number =>
     Number(/data-pod="nginx"><rect[^>]*? width="([\d.]+)"/.exec(html)?.[1]);
   expect(lengthOf(await play(closeUp))).toBeLessThan(3);

@@ -1,4 +1,4 @@
-/** Which words of a caption a translator leaves alone. */
+/** Tests which words of a caption get `translate="no"`, so that a browser's translator skips them. */
 import { type ComponentChildren, Fragment, h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
@@ -8,20 +8,20 @@ import { withUntranslatedNames } from '../../../../src/build/book/untranslated.t
 
 const name = (children: string) => h(Name, { tone: 'good', children });
 
-/** The caption as the build writes it, with brackets around what isn't translated. */
-const built = (...caption: ComponentChildren[]): string =>
+/** Renders a caption as the build does, and puts brackets around the parts that aren't translated. */
+const renderCaption = (...caption: ComponentChildren[]): string =>
   withUntranslatedNames(renderToString(h('p', {}, withMarkedNames(h(Fragment, {}, ...caption)))))
     .replace(/<\w+ translate="no">(.*?)<\/\w+>/g, '[$1]')
     .replace(/<.*?>/g, '');
 
-test('Kubernetes’ names are marked, wherever they are', () => {
-  expect(built('The kubelet starts ', 2, ' Pods on node-1. ', name('A Pod answers.'))).toBe(
+test('Kubernetes terms are marked as untranslatable, even inside nested elements', () => {
+  expect(renderCaption('The kubelet starts ', 2, ' Pods on node-1. ', name('A Pod answers.'))).toBe(
     'The [kubelet] starts 2 [Pods] on [node-1]. A [Pod] answers.',
   );
 });
 
-test('a colored word is a name, and a colored phrase isn’t', () => {
-  expect(built(name('web'), ' waits, and ', name('the pull fails'), h('code', {}, 'get Pod'))).toBe(
+test('a single colored word is untranslatable, but a colored phrase is translated', () => {
+  expect(renderCaption(name('web'), ' waits, and ', name('the pull fails'), h('code', {}, 'get Pod'))).toBe(
     '[web] waits, and the pull fails[get Pod]',
   );
 });

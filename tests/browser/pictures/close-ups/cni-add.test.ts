@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/cni-add.tsx';
 import { draw, play, runText } from './play.ts';
 
-test('the book’s run', async () => {
+test('by default, the Pod gets 10.244.1.2 on eth0, and nginx answers on port 80', async () => {
   expect((await play(closeUp)).facts).toMatchObject({
     cable: { podEnd: 'eth0', address: '10.244.1.2' },
     packet: { port: 80, outcome: 'answered', isPluggedIn: true },
@@ -10,14 +10,14 @@ test('the book’s run', async () => {
   });
 });
 
-test('the address is there before any process is', async () => {
+test('the Pod has its address before any process starts', async () => {
   const { at } = await play(closeUp);
   expect(at('Cable').text).not.toContain('10.244.1.2');
   expect(at('Address').text).toContain('10.244.1.2');
   expect(at('Address').text).not.toContain('pause');
 });
 
-test('the plugin arrives before the cable, and has left before any process starts', async () => {
+test('the CNI plugin appears before the veth pair, and exits before any process starts', async () => {
   const { at } = await play(closeUp);
   expect(at('Empty').text).not.toContain('CNI plugin');
   expect(at('Plugin').text).toMatch(/veth pair not yet .* ADD CNI plugin/);
@@ -25,7 +25,7 @@ test('the plugin arrives before the cable, and has left before any process start
   expect(at('Start').text).not.toContain('plugin');
 });
 
-test('curl to a Pod without a container is a near miss', async () => {
+test('curl to a Pod without a container gets a hint for the second goal', async () => {
   expect((await play(closeUp, { image: 'nginx:typo' }, 1)).hint).toBe(
     'It got there, but curl needs a server.',
   );
@@ -45,7 +45,7 @@ test.each([
   expect(isGoalMet).toBe(false);
 });
 
-test('a Pod with hostNetwork has no cable', async () => {
+test('a Pod with hostNetwork has no veth pair', async () => {
   const run = await runText(`import { Cluster } from '#engine';
     const cluster = new Cluster();
     await cluster.kubectl('run nginx --image nginx --overrides \\'{"spec":{"hostNetwork":true}}\\'');
@@ -53,7 +53,7 @@ test('a Pod with hostNetwork has no cable', async () => {
   expect(draw(closeUp, run).caption).toBe('This Pod uses the node’s network, so it needs no veth pair.');
 });
 
-test('an unplugged cable takes the route with it, and kubectl says Running', async () => {
+test('taking the link down removes the route, while kubectl still says Running', async () => {
   const { text, at } = await play(closeUp, { link: 'down' });
   expect(at('Address').text).toContain('route: 10.244.1.2');
   expect(text).not.toContain('route:');

@@ -18,7 +18,7 @@ test.each([true, false])(
   },
 );
 
-test('the new Pod is stored after the count, and counted the next time around', async () => {
+test('the new Pod appears after the controller counts, and is counted in the next reconcile', async () => {
   const { at, caption } = await play(closeUp, { isYours: false });
   expect(at('Count').text).toContain('wants 2, finds 1');
   expect(at('Count').text).not.toContain('n87hz');
@@ -27,7 +27,7 @@ test('the new Pod is stored after the count, and counted the next time around', 
   expect(caption).toBe('The ReplicaSet controller wanted 2 Pods, counted 1, and created another.');
 });
 
-test('the calls of the reader’s reconcile play in the picture', async () => {
+test('the picture shows each call of the reader’s reconcile function', async () => {
   const { at, stops } = await play(closeUp);
   expect(at('Write').text).toContain('web-7887448d46 → create');
   expect(at(stops.indexOf('Again') - 0.3).text).toContain('web-7887448d46 → no writes');
@@ -37,14 +37,14 @@ test('the calls of the reader’s reconcile play in the picture', async () => {
 test.each([
   ['count < 1', 'Your controller creates nothing, so no Pod comes back.', 0],
   ['count < 4', 'Your controller created another, which makes 4 Pods. The ReplicaSet asks for 2.', 1],
-])('with %s in reconcile, it draws what that does', async (condition, caption, created) => {
+])('with %s in reconcile, the picture shows the resulting Pods', async (condition, caption, created) => {
   const drawn = draw(closeUp, await runText(programOf(closeUp).replace('count < wanted', condition)));
   expect(drawn.caption).toBe(caption);
   expect(drawn.facts.items.filter(({ write }) => write === 'created')).toHaveLength(created);
 });
 
 test.each([true, false])(
-  'changes that pile up during a pause lead to one turn (yours: %s)',
+  'changes that pile up during a pause lead to one reconcile (yours: %s)',
   async (isYours) => {
     const { facts } = await play(closeUp, { secondPod: 'relabel', isPaused: true, isYours });
     expect(facts).toMatchObject({ wasStopped: true, count: { wanted: 2, found: [] } });
@@ -83,7 +83,7 @@ test.each([
   expect(await play(closeUp, settings, 1)).toMatchObject({ isGoalMet: false, hint });
 });
 
-test('of a reader’s controller, it draws what it read and what it wrote', async () => {
+test('the picture shows what a reader’s custom controller read and wrote', async () => {
   const { facts, at, text } = draw(closeUp, await runCell('life/keeper/solution.ts'), {
     subject: 'ConfigMap blog',
   });

@@ -1,6 +1,6 @@
 import type { Setting } from '../../../../src/browser/pictures/close-ups/settings.ts';
 
-/** The values that the controls in this HTML can give their settings. Of a slider, the two ends. */
+/** Lists the [setting, value] pairs that the controls in `html` offer. A slider gives only its two ends. */
 export function controlValues(
   html: string,
   settings: Readonly<Record<string, Setting>>,

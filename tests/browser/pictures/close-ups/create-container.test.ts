@@ -11,23 +11,26 @@ test.each<[Settings, string]>([
   [{ command: ['echo'], args: ['hello'] }, 'pod: echo | pod: hello'],
   [{ image: 'busybox' }, 'neither:  | image: sh'],
   [{ image: 'busybox', args: ['hello'] }, 'neither:  | pod: hello'],
-])('where the command line of %j comes from', async (settings, halves) => {
-  const { facts, isGoalMet } = await play(closeUp, { args: [], ...settings }, 1);
-  const described = halvesOf(facts).map(({ source, words }) => `${source}: ${words.join(' ')}`);
-  expect(described.join(' | ')).toBe(halves);
-  expect(isGoalMet).toBe(false);
-});
+])(
+  'with %j, each half of the command line is attributed to the image or the Pod',
+  async (settings, halves) => {
+    const { facts, isGoalMet } = await play(closeUp, { args: [], ...settings }, 1);
+    const described = halvesOf(facts).map(({ source, words }) => `${source}: ${words.join(' ')}`);
+    expect(described.join(' | ')).toBe(halves);
+    expect(isGoalMet).toBe(false);
+  },
+);
 
 test.each<[Settings, string]>([
   [{ args: ['nginx', '-v'] }, 'with your args in place of its CMD'],
   [{ args: [] }, 'ENTRYPOINT, followed by its CMD'],
   [{ command: ['echo'], args: [] }, 'your command alone'],
   [{ image: 'busybox', args: [] }, 'the first word of the image’s CMD'],
-])('the last caption for %j', async (settings, words) => {
-  expect((await play(closeUp, settings)).caption).toContain(words);
+])('with %j, the last caption explains the command line', async (settings, expected) => {
+  expect((await play(closeUp, settings)).caption).toContain(expected);
 });
 
-test('the image’s words are in the slots until the Pod’s arrive, and then the result is written', async () => {
+test('the image’s CMD is shown until the Pod’s args replace it, and then config.json is written', async () => {
   const { at, text, hint } = await play(closeUp, { args: ['echo', 'hello'] });
   const copiesOfCmd = (stop: string): number => at(stop).text.split('daemon off;').length - 1;
   expect(['Image', 'Defaults', 'Pod'].map(copiesOfCmd)).toEqual([1, 2, 1]);

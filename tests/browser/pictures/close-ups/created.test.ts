@@ -27,32 +27,35 @@ test.each([
     'Without a node, no kubelet gets a copy. There’s only the record.',
   ],
   [{ stopped: ['kubelet/node-1'] }, 'Kubelet', 'The kubelet is stopped, so there’s only the record.'],
-])('%j', async (settings, stop, caption) => {
-  const { at, text, isGoalMet } = await play(closeUp, settings, 1);
-  expect(at(stop).caption).toBe(caption);
-  expect(text).toContain('pod/nginx created');
-  expect(isGoalMet).toBe(false);
-});
+])(
+  'with %j, kubectl still prints “created”, and the caption says what follows',
+  async (settings, stop, caption) => {
+    const { at, text, isGoalMet } = await play(closeUp, settings, 1);
+    expect(at(stop).caption).toBe(caption);
+    expect(text).toContain('pod/nginx created');
+    expect(isGoalMet).toBe(false);
+  },
+);
 
-test('version 1 has a dry run', async () => {
+test('the version 1 embed shows that a dry run stores nothing', async () => {
   const { at } = await play(version1, { request: 'dryRun' });
   expect(at('Record').caption).toBe('A dry run doesn’t store anything.');
 });
 
-test('each stop shows the record as it was then', async () => {
+test('each stop shows the stored Pod as it was at that moment', async () => {
   const { at } = await play(closeUp);
   expect(at('Answer').text).toContain('nginx no node Pending');
   expect(at('Kubelet').text).toContain('nginx node-1 Pending');
   expect(at('Status').text).toContain('nginx node-1 Running');
 });
 
-test('stopping the scheduler is a near miss', async () => {
+test('stopping only the scheduler gets a hint for the second goal', async () => {
   expect((await play(closeUp, { stopped: ['kube-scheduler'] }, 1)).hint).toBe(
     'What would the scheduler have written?',
   );
 });
 
-test('a deleted Pod ran first, and then leaves no record', async () => {
+test('a Pod that’s deleted later is shown running, and then disappears', async () => {
   const { at } = await play(closeUp, (card) =>
     card.replace(/.*wait pod.*/, "$& await cluster.kubectl('delete pod nginx');"),
   );

@@ -12,7 +12,7 @@ test('pod.yaml gets the same seven defaults as the Pod of kubectl run', async ()
   expect(stops.map((stop) => at(stop).text.includes('PeriodSeconds: 30'))).toEqual([false, true, true]);
 });
 
-test('step 7 counts the same defaults, and they aren’t only a color', async () => {
+test('defaults are marked in text as well as color, and step 7 counts the same seven', async () => {
   const { text, html } = await play(closeUp);
   expect(text.match(/\+ /g)).toHaveLength(7);
   expect(/The defaults are (.*?)\."/.exec(html)?.[1]?.split(', ')).toHaveLength(7);

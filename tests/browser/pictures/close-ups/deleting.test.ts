@@ -5,7 +5,7 @@ import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/
 import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { draw, play, runText } from './play.ts';
 
-const saves = 'sleep 10; exit 0';
+const savingHandler = 'sleep 10; exit 0';
 
 const secondsLeft = ({ stop, killedAt = 0 }: Facts): number =>
   Math.round((killedAt - (stop?.at ?? 0)) / 1000);
@@ -27,8 +27,8 @@ test('without a handler, Linux drops SIGTERM, and the kubelet removes the Pod af
   );
 });
 
-test('preStop takes its time from the handler', async () => {
-  const { facts, hint, isGoalMet } = await play(closeUp, { handler: saves, preStopSeconds: 25 }, 1);
+test('a preStop hook uses up grace time that the SIGTERM handler needs', async () => {
+  const { facts, hint, isGoalMet } = await play(closeUp, { handler: savingHandler, preStopSeconds: 25 }, 1);
   expect(secondsLeft(facts)).toBe(5);
   expect(hint).toBe('Saving takes 10\u00a0s, and only 5\u00a0s were left.');
   expect(isGoalMet).toBe(false);
@@ -61,7 +61,7 @@ await cluster.kubectl('delete pod app');`);
 test.each([
   ['', 'containerd sends SIGTERM. Without a handler, Linux drops it.'],
   ['exit 0', 'containerd sends SIGTERM to the first process.'],
-])('with the handler %j, the caption at the signal says where it goes', async (handler, caption) => {
+])('with the handler %j, the caption says what happens to SIGTERM', async (handler, caption) => {
   expect((await play(closeUp, { handler })).at('Signal').caption).toBe(caption);
 });
 
@@ -81,7 +81,7 @@ test('deleting a Pod that doesn’t exist shows kubectl’s error', async () => 
   expect(scene.stopped).toContain('pods "shop" not found');
 });
 
-test('a trap doesn’t start while the shell waits for its command, so it earns no tick', async () => {
+test('a trap doesn’t run while the shell waits for a foreground command, so the goal isn’t met', async () => {
   const { caption, isGoalMet, hint } = await play(
     closeUp,
     codeSolution({}, ['- sleep 1h & wait', "- trap 'exit 0' TERM; sleep 1h"]),

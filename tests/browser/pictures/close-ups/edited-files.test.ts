@@ -1,4 +1,4 @@
-/** Whatever the reader does to a step's files, a control changes only its own value, or is gray. */
+/** Tests that however a reader reformats a step's files, a control changes only its value or is disabled. */
 import { globSync } from 'node:fs';
 import { basename } from 'node:path';
 import fc from 'fast-check';
@@ -22,6 +22,7 @@ import { isYaml, joinFiles, splitFiles } from '../../../../src/runtime/card-text
 import { cases } from '../../../soak.ts';
 import { controlValues } from './control-values.ts';
 
+/** Generates a reader's coding style, and extra code of theirs. */
 const habits = fc.record({
   hasDoubleQuotes: fc.boolean(),
   hasNoSemicolons: fc.boolean(),
@@ -29,9 +30,9 @@ const habits = fc.record({
   hasComments: fc.boolean(),
   indent: fc.constantFrom(2, 4),
   isFlow: fc.boolean(),
-  /** The reader's lines go above this statement. */
+  /** The index of the statement above which the extra code is inserted. */
   position: fc.nat(30),
-  /** The reader has copied this statement into a function of their own, so a control may have two candidates. */
+  /** The index of a statement to copy into the extra code, so that a control may match twice. */
   copied: fc.option(fc.nat(30), { freq: 2 }),
 });
 type Habits = typeof habits extends fc.Arbitrary<infer Value> ? Value : never;
@@ -46,7 +47,7 @@ const tokensIn = (program: string): { text: string; start: number; end: number }
 const isString = (text: string): boolean => /^(['"]).*\1$/.test(text);
 const unquoted = (text: string): string => text.slice(1, -1).replace(/\\(['"])/g, '$1');
 
-function reformatted(program: string, habits: Habits): string {
+function reformat(program: string, habits: Habits): string {
   const tokens = tokensIn(program);
   const pieces = tokens.map(({ text, start, end }, index) => {
     const gap = program.slice(tokens[index - 1]?.end ?? 0, start);
@@ -68,14 +69,14 @@ function withOwnLines(program: string, habits: Habits): { program: string; own: 
   const own = `${comments}async function mine() {\nconst pattern = /['\`]/, half = (1 + 2) / 2;\n${copy}\n}\n`;
   const at = habits.position % statements.length;
   const [above, below] = [statements.slice(0, at), statements.slice(at)].map((part) =>
-    reformatted(part.join(''), habits),
+    reformat(part.join(''), habits),
   );
   return { program: `${above}${own}${below}`, own };
 }
 
 const OWN_OBJECT = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: mine }\n---\n';
 
-function reformattedYaml(text: string, habits: Habits): string {
+function reformatYaml(text: string, habits: Habits): string {
   const documents = parseAllDocuments(text, { version: '1.1' }).map((document) => {
     visit(document, {
       Collection: (key, node) => void (node.flow = habits.isFlow && key === 'value'),
@@ -90,8 +91,8 @@ function reformattedYaml(text: string, habits: Habits): string {
   return OWN_OBJECT + documents.join('---\n');
 }
 
-/** What a program means, whatever its format. */
-const meaningOf = (program: string): string[] =>
+/** Returns a program's tokens without quotes, commas and semicolons, to compare it regardless of style. */
+const normalizedTokens = (program: string): string[] =>
   tokensIn(program).flatMap(({ text }) =>
     /^[;,]?$/.test(text) ? [] : isString(text) ? unquoted(text) : text,
   );
@@ -113,7 +114,7 @@ describe.each([...steps, ...workbenches])('%s', async (name) => {
   const moves = movesIn(readSettings(book, places));
   const move = fc.constantFrom(...moves);
 
-  test('each control changes only its own value, or is gray', { tags: ['slow'] }, () => {
+  test('each control changes only its own value, or is disabled', { tags: ['slow'] }, () => {
     const property = fc.property(habits, move, move, (habits, earlier, [name, value]) => {
       const original = withSettings(book, Object.fromEntries([earlier]), places);
       const { first, others } = splitFiles(original);
@@ -121,7 +122,7 @@ describe.each([...steps, ...workbenches])('%s', async (name) => {
       const files = [...new Set(Object.values(places).flatMap(({ file }) => file ?? []))];
       const tabs = files.map((file) => [
         file,
-        (isYaml(file) ? reformattedYaml : reformatted)(others[file] ?? '', habits),
+        (isYaml(file) ? reformatYaml : reformat)(others[file] ?? '', habits),
       ]);
       const edited = joinFiles({ first: program, others: { ...others, ...Object.fromEntries(tabs) } });
       const changed = withSettings(edited, { [name]: value }, places);
@@ -137,10 +138,12 @@ describe.each([...steps, ...workbenches])('%s', async (name) => {
       ];
       expect(got.first).toContain(own);
       expect(got.first.split('/* mine */').length).toBe(program.split('/* mine */').length);
-      expect(meaningOf(got.first.replace(own, ''))).toEqual(meaningOf(wanted.first));
+      expect(normalizedTokens(got.first.replace(own, ''))).toEqual(normalizedTokens(wanted.first));
       for (const file of files)
         if (!isYaml(file))
-          expect(meaningOf(got.others[file] ?? '')).toEqual(meaningOf(wanted.others[file] ?? ''));
+          expect(normalizedTokens(got.others[file] ?? '')).toEqual(
+            normalizedTokens(wanted.others[file] ?? ''),
+          );
         else expect(objectsIn(got.others[file])).toEqual(objectsIn(OWN_OBJECT + wanted.others[file]));
     });
     fc.assert(property, { seed: 1, numRuns: cases(25), endOnFailure: true });

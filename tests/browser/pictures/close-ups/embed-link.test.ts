@@ -18,20 +18,20 @@ const read = (settings: unknown) =>
     1,
   );
 
-test('an address has the changed settings, and gives them back', () => {
+test('an embed’s URL round-trips the changed settings', () => {
   expect(embedAddress(page, original, original)).toBe(page);
   const changed = { weight: 0.5, image: "a'b\\&#ü", flags: [], probe: true };
   const address = embedAddress(page, original, `${withSettings(original, changed)}const other = 1;`);
   expect(parseFragmentSettings(new URL(address).hash, readSettings(original), 3)).toEqual(changed);
 });
 
-test('version 1 still opens', () => {
+test('a version 1 fragment is still parsed', () => {
   expect(parseFragmentSettings('#v=1&settings=%7B%22weight%22%3A1%7D', readSettings(original), 1)).toEqual({
     weight: 1,
   });
 });
 
-test('a fragment can only give values of the types that the book has', () => {
+test('a fragment’s settings are ignored unless they’re known and have the right type', () => {
   expect(read({ weight: '1; loop()', image: 1, flags: [1], probe: 'true', unknown: 1 })).toEqual({});
   expect(read({ weight: 1e21, image: 'a\nb', flags: ['x'.repeat(500)] })).toEqual({});
   for (const json of [null, 1, 'text', []]) expect(read(json)).toEqual({});
@@ -51,6 +51,6 @@ test.each([
   expect((await play(closeUp, open)).finding).toBe(finding);
 });
 
-test('a title stays text in the iframe', () => {
+test('the title and the URL are escaped in the iframe’s HTML', () => {
   expect(iframeFor(`${page}#a&b`, '"><b>')).not.toMatch(/<b>|a&b/);
 });

@@ -6,7 +6,7 @@ import { draw, play, runText, runWith } from './play.ts';
 
 const two = ['etcd-3', 'etcd-2'];
 
-test('two of three disks are enough', async () => {
+test('a write commits with two of three members', async () => {
   const { facts, at, caption } = await play(closeUp, { stopped: ['etcd-3'] });
   expect(facts.members.map(({ savedAt }) => savedAt)).toEqual([2200, 2500, undefined]);
   expect(at('Majority').caption).toBe('nginx is on 2 of 3 disks, so it’s stored.');
@@ -14,13 +14,13 @@ test('two of three disks are enough', async () => {
   expect(caption).toBe('nginx is on a majority, 2 of 3 disks, so etcd answers after 3.2\u00a0ms.');
 });
 
-test('nothing is ticked until a majority has the Pod, even if the error comes first', async () => {
+test('no disk gets a check mark until a majority has the Pod, even if the error comes first', async () => {
   const { stops, at } = await play(closeUp, { stopped: two, backAfter: 10 });
   expect(stops).toEqual(['Start', 'Leader', 'Copy', 'Answer', 'Back', 'Majority']);
   expect(stops.filter((stop) => at(stop).html.includes('<g data-tone="good"'))).toEqual(['Majority']);
 });
 
-test('a third disk that gets the Pod isn’t ticked, because two are a majority', async () => {
+test('the third disk gets no check mark, because two are already a majority', async () => {
   const [threeDisks, twoDisks] = [await play(closeUp), await play(closeUp, { stopped: ['etcd-3'] })];
   const ticks = /<g data-tone="good"/g;
   expect(threeDisks.at('Copy').caption).toContain('2 members save them');
@@ -41,7 +41,7 @@ test('the headline run has one member', async () => {
   });
 });
 
-test('one disk is too few', async () => {
+test('a write times out with one of three members', async () => {
   const { facts, caption, text, at } = await play(closeUp, { stopped: two });
   expect(facts.members.map(({ savedAt }) => savedAt !== undefined)).toEqual([true, false, false]);
   expect(caption).toBe('One disk isn’t a majority, so etcd waits 7\u00a0s for another, and then gives up.');
@@ -49,7 +49,7 @@ test('one disk is too few', async () => {
   expect(text).toContain('etcdserver: request timed out needs 2 disks, has 1 7 s');
 });
 
-test('a member that’s back in time saves the request', async () => {
+test('the write succeeds if a member returns before the timeout', async () => {
   const { facts, isGoalMet, hint } = await play(closeUp, { stopped: two, backAfter: 3 }, 1);
   expect([facts.answer?.error, isGoalMet, hint]).toEqual([
     undefined,
@@ -58,11 +58,11 @@ test('a member that’s back in time saves the request', async () => {
   ]);
 });
 
-test('it doesn’t matter which two members stop', async () => {
+test('the second goal is met no matter which two members stop', async () => {
   expect((await play(closeUp, { stopped: ['etcd-3', 'etcd-1'], backAfter: 10 }, 1)).isGoalMet).toBe(true);
 });
 
-test('in a quiet namespace, the Pod reaches no log', async () => {
+test('without a recent Pod in the namespace, the request blocks on a read, and no member saves it', async () => {
   const { facts } = await play(version1, { stopped: two, hasRecentPod: false });
   expect(facts.isStuckInRead).toBe(true);
   expect(facts.members.map(({ savedAt }) => savedAt)).toEqual([undefined, undefined, undefined]);
@@ -94,7 +94,7 @@ test('the picture follows a renamed Pod, and not the dry run before it', async (
   expect(facts.pod).toBe('web');
 });
 
-test('a leader that stops after the write loses its crown', async () => {
+test('the picture shows a new leader if the old one stops after the write', async () => {
   const { at, text, caption } = await play(
     closeUp,
     codeSolution({}, ['await answer);', "await answer);\nawait cluster.stop('etcd-1');"]),

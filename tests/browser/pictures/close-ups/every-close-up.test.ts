@@ -1,4 +1,7 @@
-/** What holds for every close-up: its goal, its controls, its cues, and that it draws any run. */
+/**
+ * Checks every step's close-up: its goals, its controls, the `<Cue>` tags that link the text to its stops,
+ * and that it can draw any run.
+ */
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -41,9 +44,9 @@ beforeAll(async () => {
   for (const [name, run] of Object.entries(otherRuns)) runs.set(name, await run());
 });
 
-const MOST_LINES = 14;
+const MAX_VISIBLE_LINES = 14;
 
-const unfinished = /undefined|NaN|Infinity|\[object Object\]/;
+const badValuePattern = /undefined|NaN|Infinity|\[object Object\]/;
 
 for (const [step, solved] of Object.entries(solutions))
   describe(step, slowUnless(isQuickStep(step)), () => testCloseUp(step, solved));
@@ -55,7 +58,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
 
   const text = readFileSync(`content/steps/${step}.mdx`, 'utf8');
 
-  test('its program is the only one in the main text, and each control has its place in it', async () => {
+  test('the step’s main text has only one program, which contains every control’s setting', async () => {
     const main = text.split(/^## More/m)[0] ?? '';
     const programs = cellsIn(main).filter(({ exercise }) => exercise === undefined);
     expect(programs.map(({ file }) => file)).toEqual([`steps/${step}.ts`]);
@@ -63,13 +66,13 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     const opened = fileIn(programOf(closeUp), ruleFileOf(programOf(closeUp))) ?? '';
     const [, first = 1, last = opened.split('\n').length] =
       /<Cell file="steps\/[^>]*? lines=\{\[(\d+), (\d+)\]\}/.exec(main)?.map(Number) ?? [];
-    expect(last - first + 1, 'lines in view').toBeLessThanOrEqual(MOST_LINES);
+    expect(last - first + 1, 'lines in view').toBeLessThanOrEqual(MAX_VISIBLE_LINES);
     expect(Object.keys(readSettings(programOf(closeUp), closeUp.settings ?? {}))).toEqual(
       Object.keys(closeUp.settings ?? {}),
     );
   });
 
-  test('each value of each control is read back, and the book’s value restores the book’s files', async () => {
+  test('each control’s values round-trip, and resetting them restores the original files', async () => {
     const [original, places] = [programOf(closeUp), closeUp.settings];
     const settings = readSettings(original, places);
     for (const [name, value] of controlValues((await play(closeUp)).html, settings)) {
@@ -79,7 +82,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     }
   });
 
-  test('each button in its text sets controls that it has, changes the picture, and wins no goal', async () => {
+  test('each what-if button sets existing controls, changes the picture, and meets no goal', async () => {
     for (const { button, set } of whatIfsIn(text)) {
       expect(
         readSettings(withSettings(programOf(closeUp), set, closeUp.settings), closeUp.settings),
@@ -105,7 +108,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     expect(changed.facts).not.toEqual((await play(closeUp)).facts);
   });
 
-  test('the card’s answer has the words of the last caption', async () => {
+  test('lastCaptionOf matches the last caption that’s drawn', async () => {
     for (const settings of [{}, ...solved]) {
       const { scene, caption } = await play(closeUp, settings);
       expect(lastCaptionOf(closeUp, scene)).toBe(caption);
@@ -119,7 +122,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     expect(fileIn(withEdits(step, original, edits), tab)).not.toBe(fileIn(original, tab));
   });
 
-  test('it draws each program that names a subject', async () => {
+  test('the close-up draws each program on the page that has a subject attribute', async () => {
     const placed = [...text.matchAll(/<(?:Cell|Exercise) file="([^"]+)" subject="([^"]+)"/g)].map(
       ([, file = '', subject]) => ({ file, subject }),
     );
@@ -131,7 +134,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     }
   });
 
-  test('is in its step, and the cues name its stops in order', async () => {
+  test('the step’s text includes the close-up, and its cues follow the order of the stops', async () => {
     expect(text).toContain(`<CloseUp of="${step}" />`);
     const answers = /<WhatIf .*?<\/WhatIf>/gs;
     const parts = [text.replace(answers, ''), ...(text.match(answers) ?? [])];
@@ -139,7 +142,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
       const cues = [...part.matchAll(/<Cue stop="([^"]+)"/g)].map(([, stop]) => stop);
       const { stops } = await play(closeUp, whatIfsIn(text)[index - 1]?.set);
       if (index === 0) expect(cues.length).toBeGreaterThan(1);
-      // After an experiment, the text may return to the stop that it left.
+      // Ignore repeats, because the text may return to the same stop after a what-if.
       expect(cues.filter((cue, at) => cue !== cues[at - 1])).toEqual(
         stops.filter((stop) => cues.includes(stop)),
       );
@@ -147,7 +150,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
   });
 
   test.each([...closeUp.goals.keys()])(
-    'goal %i takes more than the book’s run, and can be reached',
+    'goal %i isn’t met by default, and is met by its solution',
     async (goal) => {
       expect(await play(closeUp, {}, goal)).toMatchObject({ isGoalMet: false, hint: undefined });
       expect((await play(closeUp, solved[goal], goal)).isGoalMet).toBe(true);
@@ -158,12 +161,12 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     expect((await play(closeUp, solved[0], 1)).isGoalMet).toBe(false);
   });
 
-  test('it has three to eight stops with few words, and something moves between each two', async () => {
+  test('the close-up has three to eight stops with short captions, and animates between them', async () => {
     for (const settings of [{}, ...solved]) {
       const drawn = await play(closeUp, settings);
       expect(drawn.stops.length).toBeGreaterThanOrEqual(3);
       expect(drawn.stops.length).toBeLessThanOrEqual(8);
-      expectFewWords(drawn);
+      expectShortCaptions(drawn);
     }
     const book = await play(closeUp);
     const drawingAt = (time: number): string =>
@@ -174,24 +177,31 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     }
   });
 
-  test.runIf(step in released)('its version 1 embed has its program, its controls and its goal', async () => {
-    const { closeUp: version1 } = (await import(
-      `../../../../src/browser/pictures/close-ups/version-1/${step}.tsx`
-    )) as { closeUp: CloseUp };
-    const { program, types } = released[step as keyof typeof released];
-    const settings = Object.entries(readSettings(programOf(version1)));
-    expect(version1.program).toBe(program);
-    expect(Object.fromEntries(settings.map(([name, value]) => [name, typeof value]))).toMatchObject(types);
-    expect(
-      retiredPrograms(step).map(({ file }) => file),
-      'links and saved work need its card',
-    ).toContain(program);
-    const [opening, reached] = [await play(version1), await play(version1, version1Solutions[step])];
-    expect([opening.facts !== undefined, opening.isGoalMet, reached.isGoalMet]).toEqual([true, false, true]);
-    for (const { text } of [opening, reached]) expect(text).not.toMatch(unfinished);
-  });
+  test.runIf(step in released)(
+    'the version 1 embed keeps its released program, controls and goal',
+    async () => {
+      const { closeUp: version1 } = (await import(
+        `../../../../src/browser/pictures/close-ups/version-1/${step}.tsx`
+      )) as { closeUp: CloseUp };
+      const { program, types } = released[step as keyof typeof released];
+      const settings = Object.entries(readSettings(programOf(version1)));
+      expect(version1.program).toBe(program);
+      expect(Object.fromEntries(settings.map(([name, value]) => [name, typeof value]))).toMatchObject(types);
+      expect(
+        retiredPrograms(step).map(({ file }) => file),
+        'links and saved work need its card',
+      ).toContain(program);
+      const [opening, reached] = [await play(version1), await play(version1, version1Solutions[step])];
+      expect([opening.facts !== undefined, opening.isGoalMet, reached.isGoalMet]).toEqual([
+        true,
+        false,
+        true,
+      ]);
+      for (const { text } of [opening, reached]) expect(text).not.toMatch(badValuePattern);
+    },
+  );
 
-  test('each value of each control runs with few words, and a near miss gets a hint', {
+  test('every control value gives short captions, and at least one gives a hint', {
     tags: ['slow'],
   }, async () => {
     const { html } = await play(closeUp);
@@ -203,7 +213,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
       expect(settings, 'the program has the setting').toHaveProperty(name);
       const drawn = await play(closeUp, { [name]: value });
       expect(drawn.facts, `${name} = ${value} reaches the step`).toBeDefined();
-      expectFewWords(drawn);
+      expectShortCaptions(drawn);
       hints.push(drawn.hint, (await play(closeUp, { [name]: value }, 1)).hint);
     }
     expect(hints.filter(Boolean)).not.toEqual([]);
@@ -218,7 +228,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
       const drawn = draw(closeUp, run, { subject });
       for (const time of [0, ...drawn.stops.map((_, stop) => stop + 0.6)]) {
         const { text, html } = drawn.at(time);
-        expect(text).not.toMatch(unfinished);
+        expect(text).not.toMatch(badValuePattern);
         expect(html).not.toMatch(/NaN|Infinity|echo <b>/);
         expect(html.length, 'a big run is summed up').toBeLessThan(80_000);
       }
@@ -226,11 +236,11 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
   });
 }
 
-function expectFewWords(drawn: Drawn<unknown>): void {
+function expectShortCaptions(drawn: Drawn<unknown>): void {
   expect(new Set(drawn.stops).size, 'each stop has its own name').toBe(drawn.stops.length);
   for (const stop of drawn.stops) {
     const { text, caption } = drawn.at(stop);
-    expect(text).not.toMatch(unfinished);
+    expect(text).not.toMatch(badValuePattern);
     expect(caption).toMatch(/^.{15,90}$/);
   }
 }

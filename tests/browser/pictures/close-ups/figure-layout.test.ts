@@ -19,23 +19,26 @@ const row = (
   with: [],
 });
 
-test.for([NARROW, WIDE])('at a width of %i, every name is whole, and what got worse has its row', (width) => {
-  const changed = [
-    'Pods on karpenter.k8s.aws/instance-generation=6',
-    'most Pods of priority system-cluster-critical on one node',
-    'nvidia.com/gpu on the fullest node',
-  ];
-  const all = [...[...'abcde'].map((name) => row(name)), ...changed.map((name) => row(name, 'worse'))];
-  const { rows, label, height } = layOutFigures({ series: all, leading: -1 }, width);
-  const drawn = rows.map(({ row, lines }) => wrapText(row.name, label - PADDING, lines).join(''));
-  expect(drawn.slice(-3).map((name) => name.replaceAll(' ', ''))).toEqual(
-    changed.map((name) => name.replaceAll(' ', '')),
-  );
-  expect(rows.map(({ index }) => all[index])).toEqual(rows.map(({ row }) => row));
-  expect(height).toBeLessThanOrEqual(140);
-});
+test.for([NARROW, WIDE])(
+  'at a width of %i, no metric’s name is cut off, and each worsened metric has a row',
+  (width) => {
+    const changed = [
+      'Pods on karpenter.k8s.aws/instance-generation=6',
+      'most Pods of priority system-cluster-critical on one node',
+      'nvidia.com/gpu on the fullest node',
+    ];
+    const all = [...[...'abcde'].map((name) => row(name)), ...changed.map((name) => row(name, 'worse'))];
+    const { rows, label, height } = layOutFigures({ series: all, leading: -1 }, width);
+    const drawn = rows.map(({ row, lines }) => wrapText(row.name, label - PADDING, lines).join(''));
+    expect(drawn.slice(-3).map((name) => name.replaceAll(' ', ''))).toEqual(
+      changed.map((name) => name.replaceAll(' ', '')),
+    );
+    expect(rows.map(({ index }) => all[index])).toEqual(rows.map(({ row }) => row));
+    expect(height).toBeLessThanOrEqual(140);
+  },
+);
 
-test('five rows are in view, with the reader’s first, and they take the same room as four', () => {
+test('five metrics are shown, the reader’s first, in the same height as four', () => {
   const usual = [row('a'), row('b'), row('c', 'better'), row('d', 'worse')];
   const series = [
     ...usual,
@@ -48,12 +51,12 @@ test('five rows are in view, with the reader’s first, and they take the same r
   expect(height).toBe(layOutFigures({ series: usual, leading: -1 }, WIDE).height);
 });
 
-test('the reader’s figures never push out a row that got worse', () => {
+test('the reader’s metrics never displace one that got worse', () => {
   const series = [row('cost', 'worse'), ...[...'abcdefgh'].map((name) => row(name, 'falls', 'own'))];
   expect(layOutFigures({ series, leading: 1 }, WIDE).rows.at(-1)?.row.name).toBe('cost');
 });
 
-test('a row with a rare harm is never folded', () => {
+test('a metric with hasHarm is never collapsed, even if its verdict is “same”', () => {
   const series = [...[...'abcdefgh'].map((name) => row(name, 'worse')), { ...row('zones'), hasHarm: true }];
   expect(layOutFigures({ series, leading: -1 }, NARROW).rows.at(-1)?.row.name).toBe('zones');
 });

@@ -14,7 +14,7 @@ import { draw, play, programOf, runText, runWith } from './play.ts';
 
 const fatesOf = ({ lanes }: Facts) => lanes.map(({ name, stoppedBy, result }) => [name, stoppedBy ?? result]);
 
-test('a plain Pod leaves the nodes that the next step scores', async () => {
+test('the nodes that pass for a plain Pod are those that the Score step shows', async () => {
   const { facts, caption, stops } = await play(closeUp);
   const scored = (await play(score)).facts.nodes;
   expect(fatesOf(facts)).toEqual([
@@ -33,7 +33,7 @@ test('a plain Pod leaves the nodes that the next step scores', async () => {
   expect(caption).toBe('3 of 4 nodes pass every filter, and could run nginx.');
 });
 
-test('the event in the step’s text', async () => {
+test('with a cordon, an SSD selector and 1.5 CPUs, each node fails a different filter', async () => {
   const { facts, text, caption, at } = await play(closeUp, { isCordoned: true, disk: 'ssd', cpu: '1500m' });
   expect(fatesOf(facts)).toEqual([
     ['control-plane', 'TaintToleration'],
@@ -57,7 +57,7 @@ test('uncordoning node-1 shows its next reason', async () => {
   expect(caption).toBe('No node is left for nginx. Only each one’s first failure counts.');
 });
 
-test('typing in the plugin changes a node’s reason, and each call plays', async () => {
+test('editing the plugin changes a node’s reason, and the picture shows each call', async () => {
   const reason = 'node(s) had a disk that was much too slow for a web server with this many visitors';
   const program = programOf(closeUp).replace("'broken'", "'hdd'").replace('node(s) had a bad disk', reason);
   const { facts, at } = draw(closeUp, await runText(program), { program });
@@ -85,7 +85,7 @@ const withPlugin = async (plugin: string, more = '') =>
     await runWith(`{ ${more} scheduler: { plugins: [{ plugin: { name: 'Mine', ${plugin} } }] } }`),
   );
 
-test('a reader’s plugin comes last, and isn’t asked about a node that’s out', async () => {
+test('a reader’s plugin comes last, and isn’t called for a node that’s already rejected', async () => {
   const { facts, caption, html, at } = await withPlugin(
     "filter: (pod, node) => (node.name === 'node-2' ? undefined : Status.unschedulable('<i>no</i>'))",
   );
@@ -97,7 +97,7 @@ test('a reader’s plugin comes last, and isn’t asked about a node that’s ou
   expect(caption).toBe('Your plugin ruled out node-1 and node-3. That leaves 1 node for nginx.');
 });
 
-test('of 50 nodes, those that get equally far share a lane', async () => {
+test('with 50 nodes, those with the same result are drawn as one group', async () => {
   const { facts, caption, at } = await withPlugin(
     "filter: async (pod, node) => (node.name.endsWith('7') ? undefined : Status.unschedulable('had no 7'))",
     'nodes: 50,',
@@ -124,7 +124,7 @@ test('a plugin that rejects the Pod in PreFilter stops every node', async () => 
   expect(text).toContain('0/4 nodes are available 4 not today');
 });
 
-test('a plugin that skips the Pod is switched off', async () => {
+test('a plugin that returns Skip from PreFilter filters nothing', async () => {
   const { caption, at } = await withPlugin(
     "preFilter: () => Status.skip(), filter: () => Status.unschedulable('no')",
   );
@@ -144,7 +144,7 @@ test.each([
   expect(facts.lanes.map(({ result }) => result)).toEqual(['none', 'none', 'none', 'none']);
 });
 
-test('the trace says which plugins are the reader’s, so a new built-in one isn’t', async () => {
+test('an unknown built-in plugin isn’t mistaken for the reader’s', async () => {
   const played = await runText(
     `import { Cluster } from '#engine';
 const mine = { name: 'Mine', filter() {}, score: () => 1 };
@@ -153,7 +153,7 @@ const cluster = new Cluster({ scheduler: { plugins: [{ plugin: mine }, { plugin:
 await cluster.kubectl('run nginx --image nginx');
 await cluster.until({ pod: 'nginx', condition: 'PodScheduled' });`,
   );
-  // The browser has no words for this name, as with a plugin that's new in the registry.
+  // Simulate a new built-in plugin, whose name the browser code doesn't know.
   const events = JSON.parse(JSON.stringify(played.events).replaceAll('"NodeResourcesFit"', '"NewBuiltIn"'));
   const run = { ...played, events };
   const filters = readFilter(run, 'default/nginx')?.plugins ?? [];

@@ -1,4 +1,7 @@
-/** "Done" states only what the run shows, even if the reader gets there in another way than the book's solution. */
+/**
+ * Tests each goal's "finding", the sentence shown when the goal is met. It must be true of the run, even if
+ * the reader's solution differs from the book's.
+ */
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { loadCloseUpOf } from '../../../../src/browser/pictures/close-ups/load-close-up.ts';
@@ -23,7 +26,7 @@ const powerCycle = [
   "stop('node-1'); await cluster.sleep('20s'); await cluster.setFaults([])",
 ] as const;
 
-/** A row without a finding only seems to reach its goal. */
+/** The test cases. A row without a finding looks like a solution, but must not meet the goal. */
 const rows: [step: string, goal: number, change: Solution, finding?: string][] = [
   ['command-line', 0, { name: 'web', flags: ['-l app=shop'] }],
   ['command-line', 0, { flags: [`--overrides '{"metadata":{"labels":null}}'`] }, 'doesn’t need that label'],
@@ -209,7 +212,7 @@ const rows: [step: string, goal: number, change: Solution, finding?: string][] =
   ['logs-and-exec', 1, { stopped: 'containerd/node-1', isDeleted: true }, 'The file stays'],
 ];
 
-test('every goal has a row', () => {
+test('every goal has a test case', () => {
   const goals = [
     ...Object.entries(solutions).flatMap(([step, all]) => all.map((_, goal) => `${step} ${goal}`)),
     ...Object.entries(workbenchSolutions).flatMap(([name, all]) =>
@@ -220,9 +223,13 @@ test('every goal has a row', () => {
 });
 
 for (const [index, [step, goal, change, finding]] of rows.entries())
-  test(`${step}, goal ${goal} (${index})`, slowUnless(isQuickStep(step)), async () => {
-    const closeUp = (await loadCloseUpOf(`${step.includes('/') ? '' : 'steps/'}${step}.ts`)) as CloseUp;
-    const drawn = await play(closeUp, change, goal);
-    expect(drawn.facts, 'the run reaches the step').toBeDefined();
-    expect(drawn.finding).toEqual(finding && expect.stringContaining(finding));
-  });
+  test(
+    `${step}, goal ${goal}: the finding fits the run (${index})`,
+    slowUnless(isQuickStep(step)),
+    async () => {
+      const closeUp = (await loadCloseUpOf(`${step.includes('/') ? '' : 'steps/'}${step}.ts`)) as CloseUp;
+      const drawn = await play(closeUp, change, goal);
+      expect(drawn.facts, 'the run reaches the step').toBeDefined();
+      expect(drawn.finding).toEqual(finding && expect.stringContaining(finding));
+    },
+  );

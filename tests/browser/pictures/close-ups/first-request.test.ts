@@ -4,7 +4,7 @@ import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/first-
 import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { draw, play, runText } from './play.ts';
 
-test('the book’s run has the numbers in the text', async () => {
+test('the default run has the address and request counts that the step’s text quotes', async () => {
   const { facts } = await play(closeUp);
   expect(facts).toMatchObject({ clusterIP: '10.97.19.125', node: 'node-1', askedFor: 'web' });
   const received = facts.backends.map(({ name, address, isInRules }) => [
@@ -19,7 +19,7 @@ test('the book’s run has the numbers in the text', async () => {
   ]);
 });
 
-test('the rules come first, and the packet gets the Service’s address and then a Pod’s', async () => {
+test('kube-proxy’s rules are drawn first, then the packet gets the Service’s address, then a Pod’s', async () => {
   const { at, facts, stops } = await play(closeUp);
   expect(stops).toEqual(['Service', 'List', 'Rules', 'DNS', 'Rewrite', 'Deliver', 'Repeat']);
   const count = (stop: string, address = ''): number => at(stop).text.split(address).length - 1;
@@ -27,7 +27,7 @@ test('the rules come first, and the packet gets the Service’s address and then
   expect(count('Rewrite', facts.requests[0]?.address)).toBe(count('Rules', facts.requests[0]?.address) + 1);
 });
 
-test('a Pod that isn’t ready gets no rule, and the reader gets a hint', async () => {
+test('an unready Pod gets no kube-proxy rule, and the reader gets a hint', async () => {
   const { facts, hint, text } = await play(closeUp, { web2Sleeps: true }, 1);
   expect(facts.backends.map(({ isInRules }) => isInRules)).toEqual([true, false, true]);
   expect(text.match(/\d+%/g)).toEqual(['50%', '50%']);
@@ -39,15 +39,15 @@ test.each([
   [{ web1Sleeps: true, web2Sleeps: true, web3Sleeps: true }, 0, 'own node refuses'],
   [{ web1Sleeps: true, web2Sleeps: true, web3Sleeps: true, hasProbe: false }, 0, '12 of 12 requests fail'],
   [{ port: 8080 }, 0, 'No rule matches port 8080'],
-])('%j misses the goal', async (settings, answered, words) => {
+])('%j misses the goal', async (settings, answered, expected) => {
   const { facts, caption, isGoalMet } = await play(closeUp, settings, 1);
   expect(facts.requests).toHaveLength(12);
   expect(failedRequestCount(facts)).toBe(12 - answered);
-  expect(caption).toContain(words);
+  expect(caption).toContain(expected);
   expect(isGoalMet).toBe(false);
 });
 
-test('requests that followed older rules are left out', async () => {
+test('requests sent before kube-proxy’s rules last changed aren’t drawn', async () => {
   const relabel = "await cluster.kubectl('label pod web-3 app-'); await cluster.sleep('2s');\n";
   expect((await play(closeUp, codeSolution({}, [/(?=for \(const pod)/, relabel]))).facts).toMatchObject({
     backends: [{ isInRules: true }, { isInRules: true }],

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/image-pull.tsx';
 import { draw, play, runWith } from './play.ts';
 
-test('the book’s run', async () => {
+test('the default run downloads seven layers from docker.io, in 11 requests', async () => {
   const { facts, at } = await play(closeUp);
   expect(facts.layers.map(({ bytes }) => bytes)).toEqual([1_971_986, 4_467_236, 209, 183, 178, 179, 175]);
   expect(facts.requests).toBe(11);
@@ -10,7 +10,7 @@ test('the book’s run', async () => {
   expect(at('Download').caption).toBe('containerd downloads 7 layers from docker.io.');
 });
 
-test('the last caption says which server it was, and why', async () => {
+test('the last caption says which registry was used, and why', async () => {
   expect((await play(closeUp)).caption).toContain('from Docker Hub, since the name has no server');
   expect((await play(closeUp, { image: 'example.com/nginx' })).caption).toContain('from example.com, as');
 });
@@ -19,12 +19,12 @@ test.each([
   ['nginx', 'docker.io/ containerd, library/ containerd, nginx you, :latest kubelet'],
   ['example/nginx:1', 'docker.io/ containerd, example/ you, nginx you, :1 you'],
   ['registry.example.com/nginx', 'registry.example.com/ you, nginx you, :latest kubelet'],
-])('who fills in the name %s', async (image, parts) => {
+])('each part of the full name of %s is attributed to whoever added it', async (image, parts) => {
   const { name } = (await play(closeUp, { image })).facts;
   expect(name.map(({ text, author }) => `${text} ${author}`).join(', ')).toBe(parts);
 });
 
-test('a node that has nginx:latest still asks', async () => {
+test('a node that has nginx:latest still contacts the registry', async () => {
   const { facts, isGoalMet, hint } = await play(closeUp, { onNode: ['nginx:latest'] }, 1);
   expect([facts.requests, isGoalMet]).toEqual([1, false]);
   expect(hint).toBe('No download, but it still asked. Why?');
@@ -43,7 +43,7 @@ test('a second tag of nginx only downloads the layers above the base', async () 
   expect(text).toContain('4.5 MB Linux, cached nginx 5 scripts');
 });
 
-test('an old tag has a base of its own', async () => {
+test('an old tag shares no layers with nginx:latest', async () => {
   const { layers } = (await play(closeUp, { image: 'nginx:1.14', onNode: ['nginx:latest'] })).facts;
   expect(layers.map(({ fate }) => fate)).toEqual(Array(7).fill('downloaded'));
 });

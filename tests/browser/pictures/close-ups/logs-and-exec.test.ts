@@ -14,7 +14,7 @@ const before = (place: string, calls: string[]): Solution =>
   edit(place, calls.map((call) => `await cluster.${call};\n`).join('') + place);
 const beforeLogs = (...calls: string[]): Solution => before(LOGS, calls);
 
-test('the line appears in the file, and then in kubectl', async () => {
+test('a request’s log line appears in the log file, and then in kubectl’s output', async () => {
   const drawn = await play(closeUp);
   expect(drawn.stops).toEqual(['Pod', 'Get', 'File', 'Call', 'Exec', 'Write', 'Logs']);
   expect(drawn.stops.map((stop) => drawn.at(stop).text.split('HEAD /').length - 1)).toEqual([
@@ -22,7 +22,7 @@ test('the line appears in the file, and then in kubectl', async () => {
   ]);
 });
 
-test.each<[stop: string, words: string, change: Solution]>([
+test.each<[stop: string, expected: string, change: Solution]>([
   ['Exec', 'times out after 60 s', { stopped: 'node-1' }],
   ['Logs', 'times out after 30 s', { stopped: 'node-1' }],
   ['Logs', 'refused. The file is still there.', { stopped: 'kubelet/node-1' }],
@@ -49,8 +49,8 @@ test.each<[stop: string, words: string, change: Solution]>([
     'which reads 0.log',
     beforeLogs("kubectl('delete pod nginx')", "kubectl('run nginx --image nginx')", "sleep('5s')"),
   ],
-])('at %s, it says: %s', async (stop, words, change) => {
-  expect((await play(closeUp, change)).at(stop).text).toContain(words);
+])('at the stop %s, the picture says: %s', async (stop, expected, change) => {
+  expect((await play(closeUp, change)).at(stop).text).toContain(expected);
 });
 
 test('the log shows its lines before exec runs, and keeps them with --follow', async () => {
@@ -61,7 +61,7 @@ test('the log shows its lines before exec runs, and keeps them with --follow', a
   }
 });
 
-test('a log that no command has reached isn’t drawn blank', async () => {
+test('a log that no command has read is drawn as unread, not as empty', async () => {
   expect((await play(closeUp)).at('Pod').html).toContain('data-unread');
   expect((await play(closeUp, { stopped: 'kubelet/node-1' })).html).toContain('data-unread');
 });
@@ -70,12 +70,12 @@ test.each([
   [1, ['etcd-1'], 'etcd is down'],
   [3, ['etcd-2'], 'reads 0.log'],
   [3, ['etcd-2', 'etcd-3'], 'etcd is down'],
-])('with %i etcd members and %j stopped, the caption says: %s', async (members, stopped, words) => {
+])('with %i etcd members and %j stopped, the caption says: %s', async (members, stopped, expected) => {
   const stops = stopped.map((member) => `await cluster.stop('${member}');\n`).join('');
   const drawn = await play(closeUp, (text) =>
     text.replace('nodes: 1', `nodes: 1, etcd: { members: ${members} }`).replace(LOGS, stops + LOGS),
   );
-  expect(drawn.caption).toContain(words);
+  expect(drawn.caption).toContain(expected);
 });
 
 test('with two containers, the captions say whose log is drawn', async () => {
@@ -90,7 +90,7 @@ test('with two containers, the captions say whose log is drawn', async () => {
 
 const DELETE = "kubectl('delete pod nginx --timeout 5s')";
 
-test.each<[said: string, seen: RegExp, calls: string[]]>([
+test.each<[change: string, seen: RegExp, calls: string[]]>([
   ['the Pod is deleted and 0.log is removed', /no Pod.*not running.*0.log is gone/, [DELETE]],
   ['0.log is removed', /0.log is gone/, ["ssh('node-1', 'rm /var/log/pods/*/nginx/0.log')"]],
   ['the kubelet stops', /kubelet stopped/, ["ssh('node-1', 'systemctl stop kubelet')"]],
@@ -104,10 +104,10 @@ test.each<[said: string, seen: RegExp, calls: string[]]>([
     ["stop('kubelet/node-1')", DELETE],
   ],
   ['a new Pod replaces nginx', /nginx\/0.log/, [DELETE, "kubectl('run nginx --image nginx')", "sleep('5s')"]],
-])('after the last command, %s', async (said, seen, calls) => {
+])('the picture shows that after the last command, %s', async (change, pattern, calls) => {
   const drawn = await play(closeUp, before('const file', calls));
-  expect(drawn.caption).toBe(`Later, ${said}.`);
-  expect(drawn.text).toMatch(seen);
+  expect(drawn.caption).toBe(`Later, ${change}.`);
+  expect(drawn.text).toMatch(pattern);
   expect(drawn.at('Logs').text).toContain('which reads 0.log');
   expect(drawn.at('Logs').text).not.toContain('is gone');
 });
@@ -121,7 +121,7 @@ test.each([
   expect((await play(closeUp, change)).stops.at(-1)).toBe('Logs');
 });
 
-test('the stop comes before the deletion, whichever control is used first', () => {
+test('the controls write cluster.stop() before the deletion, whichever is used first', () => {
   const changes = [{ stopped: 'kubelet/node-1' }, { isDeleted: true }];
   for (const order of [changes, changes.toReversed()]) {
     const text = order.reduce(
