@@ -1,4 +1,4 @@
-/** What axe finds, and what it cannot: the keyboard. */
+/** Accessibility tests: automated checks with axe, and keyboard navigation, which axe can't check. */
 
 import type { Page } from '@playwright/test';
 import { site } from '../../src/explain/site.ts';
@@ -24,7 +24,7 @@ import { requestsToOtherHosts } from './steady-page.ts';
 
 test.use({ editor: 'device' });
 
-const kinds = [
+const representativePages = [
   ...onePageOfEachKind,
   ...lookups,
   'your-work/',
@@ -37,11 +37,14 @@ const kinds = [
   'source/trace/steps.ts/',
 ];
 
-/** The pages take turns, so that both schemes are seen at both widths. */
+/** Returns the color schemes for desktop and phone. They alternate by page, to cover all combinations. */
 const schemesFor = (index: number) =>
   index % 2 === 0 ? (['light', 'dark'] as const) : (['dark', 'light'] as const);
 
-/** Of the entries, rows and paragraphs that are made of the same kinds of elements, this leaves the first. */
+/**
+ * Speeds up axe by removing sections, list items, rows and paragraphs that have the same structure as an
+ * earlier sibling.
+ */
 const removeRepeats = (page: Page): Promise<void> =>
   page.evaluate(() => {
     const kindOf = (element: Element): string => `${element.tagName} ${element.classList}`;
@@ -55,14 +58,14 @@ const removeRepeats = (page: Page): Promise<void> =>
     }
   });
 
-/** Other tests give these pages to axe while they use them. */
+/** Pages that other tests already check with axe. */
 const checkedInUse = ['', score, 'lab/', 'playground/', 'rehearsal/'];
-const sampled = kinds.filter((path) => !checkedInUse.includes(path));
+const sampled = representativePages.filter((path) => !checkedInUse.includes(path));
 const PAGES_PER_TEST = 8;
 
 for (let first = 0; first < sampled.length; first += PAGES_PER_TEST) {
   const paths = sampled.slice(first, first + PAGES_PER_TEST);
-  test(`/${paths[0]} to /${paths.at(-1)}: each fits 320 px, asks no other host, and passes axe`, async ({
+  test(`/${paths[0]} to /${paths.at(-1)}: each fits 320 px, contacts no other host, and passes axe`, async ({
     page,
   }) => {
     const foreign = requestsToOtherHosts(page);
@@ -81,7 +84,7 @@ for (let first = 0; first < sampled.length; first += PAGES_PER_TEST) {
   });
 }
 
-for (const [index, path] of kinds.entries())
+for (const [index, path] of representativePages.entries())
   test(`axe finds nothing in /${path} at either width`, { tag: '@soak' }, async ({ page }) => {
     test.slow(); // A step has some thousand elements, and axe looks at each several times.
     const [onDesktop, onPhone] = schemesFor(index);
@@ -95,8 +98,10 @@ for (const [index, path] of kinds.entries())
     expect(await violations(page, { again: true }), `${onPhone}, phone`).toEqual([]);
   });
 
-// Only the text and its close-up differ from the pages above.
-for (const [index, path] of [...pages, ...stepPages].filter((path) => !kinds.includes(path)).entries())
+// For the remaining pages, only check <main>, since the rest is the same as on the pages above.
+for (const [index, path] of [...pages, ...stepPages]
+  .filter((path) => !representativePages.includes(path))
+  .entries())
   test(`axe finds nothing in the text of /${path}`, { tag: '@soak' }, async ({ page }) => {
     await page.setViewportSize(index % 4 < 2 ? desktop : phone);
     await page.emulateMedia({ colorScheme: schemesFor(index)[0] });
@@ -157,7 +162,7 @@ for (const [index, path] of ['1-client/tcp-and-tls/', 'playground/', '0-prologue
       },
     );
 
-test('the header’s links are reached by Tab, in reading order, and show it', async ({ page }) => {
+test('Tab reaches the header’s links in reading order, and each gets a focus outline', async ({ page }) => {
   await page.setViewportSize(desktop);
   await page.goto('3-handoff/score/');
   const reached: (string | null)[] = [];
@@ -196,7 +201,7 @@ test('the glossary’s header works by keyboard', async ({ page }) => {
     await expect(page.getByRole('main')).toBeFocused();
   });
 
-  await test.step('the contents open, axe finds nothing in them, and Tab leads through them', async () => {
+  await test.step('the table of contents opens, passes axe, and works with Tab', async () => {
     await page.getByRole('banner').locator('summary').press('Enter');
     expect(await violations(page, { part: 'header.bar' })).toEqual([]);
     await page.keyboard.press('Tab');

@@ -1,4 +1,7 @@
-/** The workbenches for admission. tests/browser/pictures/close-ups/admission-*.test.ts have the table's words. */
+/**
+ * Tests the two admission workbenches. The text of their results table is tested in
+ * tests/browser/pictures/close-ups/admission-*.test.ts.
+ */
 import { Cluster } from '#engine';
 import { fileIn, withFile } from '../../src/runtime/card-text.ts';
 import { labelingPolicy } from '../engine/workbench/trial/trial.ts';
@@ -29,7 +32,7 @@ test('a validating policy is pasted, tried and downloaded', async ({ page }) => 
   const hiddenPixels = (): Promise<number> =>
     panel.evaluate(({ scrollWidth, clientWidth }) => scrollWidth - clientWidth);
 
-  await test.step('it rejects a Service, and its row says why', async () => {
+  await test.step('the policy rejects a Service, and the Service’s row says why', async () => {
     await rewrite(card, (text) => withFile(text, 'policy.yaml', POLICY));
     await run(card);
     await expect(card.getByRole('button', { name: 'policy.yaml, line 11' })).toBeVisible();
@@ -55,7 +58,7 @@ test('a validating policy is pasted, tried and downloaded', async ({ page }) => 
     await page.setViewportSize(laptop);
   });
 
-  await test.step('a click sends the request that a policy is about', async () => {
+  await test.step('for a DELETE policy, a button sends delete requests, and the user can be changed', async () => {
     const policy = POLICY.replace('CREATE', 'DELETE').replace(
       /object.spec.type[\s\S]*/,
       "request.userInfo.username == 'jane'",
@@ -71,7 +74,7 @@ test('a validating policy is pasted, tried and downloaded', async ({ page }) => 
     expect(await codeOf(card)).toContain("user: 'jane'");
   });
 
-  await test.step('the download works on another cluster, and a webhook next to it comes too', async () => {
+  await test.step('the downloaded policy works on another cluster, and the webhook is downloaded too', async () => {
     await chooseStarter(page, 'Trust two registries');
     await expect(card).toContainText('TRUSTED');
     const started = await codeOf(card);
@@ -92,7 +95,7 @@ test('a validating policy is pasted, tried and downloaded', async ({ page }) => 
 test('the mutating workbench says what a policy or a hook did', async ({ page }) => {
   const { card, closeUp, headline } = await openWorkbench(page, 'mutate');
 
-  await test.step('a pasted policy runs alone, and kubectl talks to its run', async () => {
+  await test.step('pasting a policy turns off the sample webhook, and kubectl uses that run’s cluster', async () => {
     await card.getByRole('tab', { name: 'policy.yaml' }).click();
     await card.locator('.line', { hasText: 'Paste a' }).click();
     await expect(card.locator('.cm-content')).toBeFocused();
@@ -111,7 +114,7 @@ test('the mutating workbench says what a policy or a hook did', async ({ page })
     await page.keyboard.press('Escape');
   });
 
-  await test.step('a hook that keeps Pods from running gets the kubelet’s reason', async () => {
+  await test.step('if a hook keeps Pods from running, the kubelet’s reason is shown', async () => {
     await rewrite(card, (text) =>
       text.replace(/metadata.labels = .*/, 'spec.securityContext = { runAsNonRoot: true };'),
     );
@@ -120,7 +123,7 @@ test('the mutating workbench says what a policy or a hook did', async ({ page })
     await expect(closeUp.getByText('image will run as root')).toHaveCount(1);
   });
 
-  await test.step('a hook that throws is told what it read', async () => {
+  await test.step('if a hook throws, the error names the missing label that it read', async () => {
     await rewrite(card, (text) => text.replace(/metadata.labels = .*/, 'metadata.labels.tier.trim();'));
     await run(card);
     await expect(headline).toHaveText('Your hook fails on 10 of 11 objects.');

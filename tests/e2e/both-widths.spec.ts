@@ -1,4 +1,4 @@
-/** What readers do first, beside the text and on a phone: a suggested change, and the terminal's cluster. */
+/** Tests suggested changes and the terminal, which readers try first, at desktop and phone widths. */
 import { oneThenSoak } from '../soak.ts';
 import { cell, rewrite, run, show } from './cell-card.ts';
 import { cutOff, desktop, expect, phone, test } from './fixtures.ts';
@@ -32,7 +32,7 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
         await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
       });
 
-      await test.step('nothing changed, there’s no output, or a line is wrong', async () => {
+      await test.step('the result reports unchanged output, no output, and the line of an invalid score', async () => {
         await rewrite(card, (source) => `// A note.\n${source}`);
         await run(card);
         await expect(answerOf(page)).toHaveText('The output is the same.');
@@ -41,7 +41,7 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
         await expect(resultOf(page)).toContainText('This program has no output.');
         await rewrite(card, (source) => withScore(source, 500));
         await run(card);
-        // On a phone, a failed call would push the code away, so it doesn't open by itself.
+        // On a phone, the details of a failed call don't open automatically, since they'd hide the code.
         if (name === 'phone')
           await card
             .getByRole('button', { name: /→ (?:failed|500)/ })
@@ -58,7 +58,7 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
     test('the terminal’s cluster survives a reload', async ({ page }) => {
       await page.goto(score);
       await openKubectl(page);
-      // Only commands and their output: the rest is in the Playground.
+      // A step's terminal has no dropdowns. Those are only in the Playground.
       await expect(terminalOf(page).locator('select')).toHaveCount(0);
       await kubectl(page, 'run web --image nginx');
       await expect(lastAnswer(page)).toHaveText('pod/web created');
@@ -73,17 +73,17 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
       await expect(line).toHaveValue('get pod web ');
       await line.press('Enter');
       await expect(lastAnswer(page)).toContainText(/web +1\/1 +Running/);
-      // The next reload needs the commands from both visits.
+      // Wait until the commands from both visits are saved, because the next reload needs them.
       await expect
         .poll(() => page.evaluate(() => sessionStorage.getItem(`one-pod.cluster:${location.pathname}`)))
         .toMatch(/run web.*get pod web/);
 
-      // A program that doesn't run in this version of the book.
+      // Break the saved program, as if an older version of the book had saved it.
       await page.addInitScript(() => {
         if (location.protocol === 'about:' || origin === 'null') return; // The sandbox's frame.
         const key = `one-pod.cluster:${location.pathname}`;
-        const kept = sessionStorage.getItem(key) ?? '';
-        sessionStorage.setItem(key, kept.replaceAll('new Cluster(', 'new OldCluster('));
+        const saved = sessionStorage.getItem(key) ?? '';
+        sessionStorage.setItem(key, saved.replaceAll('new Cluster(', 'new OldCluster('));
       });
       await page.reload();
       await openKubectl(page);

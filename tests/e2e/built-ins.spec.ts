@@ -1,17 +1,17 @@
-/** What is built in opens in a cell by its name, from anywhere, and is swapped in; the page says what is the reader's own. */
+/** Tests editing a built-in plugin or authorizer in the Playground, and how errors show their source. */
 import { oneThenSoak } from '../soak.ts';
 import { outputOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 
-const swapped = [
+const builtInEdits = [
   ['RBAC', "` : '')", "` : 'asked my own')", /Forbidden.*asked my own/],
   ['Priority', 'found?.value ?? 0', 'found?.value ?? 7', /1000/],
   ['NodeAffinity', 'if (matchesNodeSelectorTerm(', 'if (!matchesNodeSelectorTerm(', /default\/web: a/],
   ['LimitRanger', 'export const', '// Mine.\nexport const', /cpu request for container web/],
 ] as const;
 
-// tests/content/built-ins.test.ts and plugin-cells.test.ts swap in every built-in.
-for (const [[name, from, to, expected], details] of oneThenSoak(swapped))
+// A sample is enough: tests/content/built-ins.test.ts and plugin-cells.test.ts cover every built-in.
+for (const [[name, from, to, expected], details] of oneThenSoak(builtInEdits))
   test(`${name} opens in the Playground, and the reader's version replaces it`, details, async ({ page }) => {
     await page.goto('playground/#typescript');
     const groups = page.locator('select[name="built-in"] optgroup');
@@ -35,14 +35,14 @@ for (const [[name, from, to, expected], details] of oneThenSoak(swapped))
     await expect(outputOf(card)).toContainText(expected);
   });
 
-test('errors of the cell, of the cluster and of the page are told apart, in words and look', async ({
+test('errors from the program, the cluster and the page have different labels and borders', async ({
   page,
   consoleErrors,
 }) => {
   await page.goto('playground/#typescript');
   const cell = page.locator('one-pod-cell[data-file="playground/own.ts"]');
   const output = cell.locator('[data-part="output"]');
-  const looks: string[] = [];
+  const borderStyles: string[] = [];
   for (const [program, whose] of [
     ['const pod = undefined as unknown as { name: string };\npod.name;', 'Your program'],
     [
@@ -56,8 +56,8 @@ test('errors of the cell, of the cluster and of the page are told apart, in word
     const error = output.locator('.error').last();
     await expect(error.locator('.whose')).toHaveText(whose);
     await expect(output).not.toContainText('your version');
-    looks.push(await error.evaluate((element) => getComputedStyle(element).borderInlineStartStyle));
+    borderStyles.push(await error.evaluate((element) => getComputedStyle(element).borderInlineStartStyle));
   }
-  expect(new Set(looks).size).toBe(3);
+  expect(new Set(borderStyles).size).toBe(3);
   consoleErrors.length = 0;
 });

@@ -1,4 +1,4 @@
-/** What the built files say by themselves. These tests read `dist`, and start no browser. */
+/** Checks the built files in `dist`, without a browser. */
 import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
@@ -9,23 +9,23 @@ import { lookups, pages, readersWay, stepPages } from './fixtures.ts';
 import { oldPlaces } from './old-places.ts';
 
 const dist = resolve(import.meta.dirname, '../../dist');
-/** Links are relative, so any address will do for the book. */
-const book = 'http://localhost/';
+/** The base URL for resolving links. Any URL works, because the links are relative. */
+const baseUrl = 'http://localhost/';
 
 const fileOf = (path: string): string =>
   join(dist, decodeURI(path), /(^|\/)$/.test(path) ? 'index.html' : '');
 
-const texts = new Map<string, string>();
+const fileCache = new Map<string, string>();
 function textOf(path: string): string {
-  const text = texts.get(path) ?? readFileSync(fileOf(path), 'utf8');
-  texts.set(path, text);
+  const text = fileCache.get(path) ?? readFileSync(fileOf(path), 'utf8');
+  fileCache.set(path, text);
   return text;
 }
 
-test('the pages are linked in order, there and back', () => {
+test('the next and previous links connect the pages in reading order', () => {
   const neighborOf = (path: string, direction: 'next' | 'prev'): string => {
     const [link = ''] = new RegExp(`<a\\b[^>]*\\brel="${direction}"[^>]*>`).exec(textOf(path)) ?? [];
-    return new URL(/\bhref="([^"]*)"/.exec(link)?.[1] ?? '', book + path).pathname.slice(1);
+    return new URL(/\bhref="([^"]*)"/.exec(link)?.[1] ?? '', baseUrl + path).pathname.slice(1);
   };
   expect(readersWay.slice(0, -1).map((path) => neighborOf(path, 'next'))).toEqual(readersWay.slice(1));
   expect(readersWay.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(readersWay.slice(0, -1));
@@ -38,7 +38,7 @@ test('the short path leads from the story through six steps to the course', () =
   const way = ['#short-path', ...paths.map((path) => `${path}?short-path`), '8-small/'];
   for (const [at, path] of paths.entries()) {
     const targets = [...textOf(path).matchAll(/<a data-replaces="\w+" href="([^"]*)"/g)].map(
-      ([, href = '']) => new URL(href, book + path).href.replace(book, ''),
+      ([, href = '']) => new URL(href, baseUrl + path).href.replace(baseUrl, ''),
     );
     expect(targets, path).toEqual([way[at], way[at + 2]]);
     expect(/Short path, \d of \d/.exec(textOf(path))?.[0]).toBe(`Short path, ${at + 1} of 6`);
@@ -73,24 +73,27 @@ test('the links after the last questions say where they lead', () => {
   expect(textOf('7-life/questions/')).toMatch(/6-epilogue\/"[^>]*>all \d+ answers/);
 });
 
-test('the epilogue has all the answers', () => {
+test('the epilogue has the answer to every step’s question', () => {
   expect(textOf('6-epilogue/').match(/<span class="answer"/g)).toHaveLength(stepPages.length);
 });
 
-/** A script finds the line that `#L27` names on a source page. */
+/** Whether a hash such as `#L27` names a line of a source page. A script handles it, so there's no ID. */
 const hasLine = (path: string, hash: string): boolean =>
   Number(/^#L(\d+)$/.exec(hash)?.[1]) < textOf(path).split('class="line').length;
 
-/** A script starts the mystery that `#ID/SEED` names. */
+/** Whether a hash of the form `#ID/SEED` names an existing mystery, which a script then starts. */
 const isMystery = (path: string, hash: string): boolean =>
   path === '/mysteries/play/' &&
   existsSync(`content/mysteries/${/^#([\w-]+)(?:\/\d+)?$/.exec(hash)?.[1]}.yaml`);
 
-/** A script draws the terminal. Without JavaScript, the link to it is hidden. */
+/**
+ * Whether the link points to the page's terminal, which a script renders. Without JavaScript, the link is
+ * hidden.
+ */
 const isTerminal = (path: string, hash: string): boolean =>
   hash === '#terminal' && textOf(path).includes('<one-pod-terminal');
 
-test('every link within the book arrives', () => {
+test('no link within the book is broken', () => {
   const others = [
     'book/',
     'mysteries/',
@@ -102,14 +105,14 @@ test('every link within the book arrives', () => {
     'workshop/questions/',
     ...guides.map(({ name }) => guidePath(name)),
   ];
-  // A script reads these fragments.
+  // These fragments are handled by scripts, so no element has their ID.
   const forScripts = [
     '/workbench/score/#contest',
     ...readdirSync('content/workshop/agendas').flatMap((file) =>
       ['present', 'edit'].map((verb) => `/class/#${verb}/${basename(file, '.yaml')}`),
     ),
   ];
-  const arrives = ({ pathname, hash }: URL): boolean =>
+  const targetExists = ({ pathname, hash }: URL): boolean =>
     existsSync(fileOf(pathname)) &&
     (/^(#projector|$)/.test(hash) ||
       hasLine(pathname, hash) ||
@@ -119,11 +122,11 @@ test('every link within the book arrives', () => {
       textOf(pathname).includes(`id="${decodeURI(hash.slice(1))}"`));
   const links = [...pages, ...stepPages, ...lookups, ...others].flatMap((from) =>
     [...textOf(from).matchAll(/<a\b[^>]*?\shref="([^"]+)"/g)]
-      .map(([, href = '']) => ({ from, to: new URL(href.replaceAll(/&(amp|#38);/g, '&'), book + from) }))
-      .filter(({ to }) => to.href.startsWith(book)),
+      .map(([, href = '']) => ({ from, to: new URL(href.replaceAll(/&(amp|#38);/g, '&'), baseUrl + from) }))
+      .filter(({ to }) => to.href.startsWith(baseUrl)),
   );
   expect(links.length).toBeGreaterThan(1_000);
-  const broken = links.filter(({ to }) => !arrives(to));
+  const broken = links.filter(({ to }) => !targetExists(to));
   expect(broken.map(({ from, to }) => `${to.pathname}${to.hash}, linked from /${from}`)).toEqual([]);
 });
 
@@ -145,7 +148,7 @@ test('each tool links to its guide', () => {
   expect(unlinked).toEqual([]);
 });
 
-test('every released link to a part of a page still arrives', () => {
+test('every anchor from a released version still exists', () => {
   const links = readFileSync(resolve(import.meta.dirname, '../released/anchors.list'), 'utf8')
     .trim()
     .split(/\r?\n/);

@@ -1,4 +1,7 @@
-/** The workbench's thirty days: picking one, a reader's own cluster, and an older program. */
+/**
+ * Tests the scheduling workbench, which compares two schedulers over 30 simulated "busy days": picking a day,
+ * pasting the reader's cluster, and running a program from an older version.
+ */
 
 import { readFileSync } from 'node:fs';
 import type { Locator } from '@playwright/test';
@@ -9,19 +12,19 @@ import { codeOf, rewrite, run, use } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { chooseStarter, openMoreFile, openOptions, openWorkbench } from './workbench.ts';
 
-const drop = (card: Locator, yaml: string): Promise<void> =>
+const dropFile = (card: Locator, yaml: string): Promise<void> =>
   card.getByRole('tablist').evaluate((element, text) => {
     const dataTransfer = new DataTransfer();
     dataTransfer.items.add(new File([text], 'export.yaml'));
     element.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
   }, yaml);
 
-test('a picked day survives an edit, and the keyboard leads into one of its Pods and back', async ({
+test('the selected busy day survives an edit, and its Pods can be opened and closed by keyboard', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const { card, closeUp, headline } = await openWorkbench(page, 'score');
-  await test.step('on a phone, the finding, the goal and Run stay in view on both tabs', async () => {
+  await test.step('on a phone, the headline, the goal and Run stay in view on both tabs', async () => {
     await closeUp.getByRole('button', { name: 'Pack tightly' }).click();
     await expect.poll(() => codeOf(card)).toContain('const share');
     await page.getByRole('button', { name: 'Result' }).click();
@@ -43,7 +46,7 @@ test('a picked day survives an edit, and the keyboard leads into one of its Pods
   await expect(closeUp.getByText('Insufficient cpu')).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(figure).toBeFocused();
-  // The slider lies over the marks.
+  // Force the click, because the slider covers the day marks.
   await closeUp.locator('.day-marks i').nth(5).click({ force: true });
   await page.keyboard.press('ArrowRight');
   await expect(closeUp).toContainText('Day 7:');
@@ -62,7 +65,7 @@ test('a picked day survives an edit, and the keyboard leads into one of its Pods
   await card.getByRole('button', { name: 'Calls and logs' }).click();
   await expect(page.locator('.opened-call h2')).toContainText('for web-1.');
 
-  await test.step('#contest shows the three bills, without a class', async () => {
+  await test.step('#contest shows the costs for the three contest clusters, even outside a class', async () => {
     await page.goto('workbench/score/#contest');
     await page.reload();
     const bills = page.getByRole('region', { name: 'Your bills' });
@@ -72,14 +75,14 @@ test('a picked day survives an edit, and the keyboard leads into one of its Pods
   });
 });
 
-test('a pasted export is cut down before it’s saved, a large one can be stopped, and a larger one is refused', async ({
+test('a pasted cluster export is trimmed before it’s saved, its run can be stopped, and 201 nodes are rejected', async ({
   page,
   context,
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   const { card, closeUp } = await openWorkbench(page, 'score');
   await rewrite(card, (text) => text.replace('node.name === favorite', 'node.pods.length > 3'));
-  await drop(card, cloudExport(201, 0));
+  await dropFile(card, cloudExport(201, 0));
   await expect(card).toContainText('up to 200 nodes');
   await openMoreFile(page, 'cluster.yaml');
   await card.locator('.line', { hasText: 'name: node-1' }).click();
@@ -96,7 +99,7 @@ test('a pasted export is cut down before it’s saved, a large one can be stoppe
   expect(history).not.toContain('private');
 });
 
-test('a pasted Deployment stays whole, its link waits for the question, and can leave it out', async ({
+test('a pasted Deployment isn’t trimmed, and “Copy link” asks first and can leave it out', async ({
   page,
   context,
 }) => {
@@ -129,7 +132,7 @@ test('a pasted Deployment stays whole, its link waits for the question, and can 
   expect(await card.evaluate(({ cell }: CellElement) => cell.text.value)).not.toContain('CANARY');
 });
 
-test('an older program gets its day drawn, starters ask before they replace it, and one press undoes them', async ({
+test('a program from an older version still works, starters ask before replacing it, and Undo restores it', async ({
   page,
 }) => {
   const { card, closeUp } = await openWorkbench(page, 'score');
@@ -141,16 +144,16 @@ test('an older program gets its day drawn, starters ask before they replace it, 
   );
   await run(card);
   await expect(closeUp).toContainText('of 1 day');
-  const own = await codeOf(card);
+  const editedCode = await codeOf(card);
   await chooseStarter(page, 'Pack tightly');
   const offer = card.getByRole('button', { name: 'Use the starter' });
   await expect(offer).toBeVisible();
-  expect(await codeOf(card)).toBe(own);
+  expect(await codeOf(card)).toBe(editedCode);
   await offer.click();
   await expect(card.getByRole('tab', { selected: true })).toHaveText('plugin.ts');
   const starter = card.locator('.starter-menu button').last();
   await chooseStarter(page, `${await starter.textContent()}`);
   await expect(starter).toHaveAttribute('aria-current', 'true');
   await card.getByRole('button', { name: 'Undo', exact: true }).click();
-  await expect.poll(() => codeOf(card)).toBe(own);
+  await expect.poll(() => codeOf(card)).toBe(editedCode);
 });

@@ -9,21 +9,23 @@ const STEP = '1-client/tcp-and-tls/';
 
 const viewerOf = (page: Page) => page.getByRole('dialog', { name: 'The bytes of a connection' });
 const podMessage = (page: Page) => page.locator('[data-bytes="client DATA"]');
-const litText = (viewer: Locator) => async () =>
+const highlightedText = (viewer: Locator) => async () =>
   (await viewer.locator('.characters .lit').allTextContents()).join('');
 const chosenField = (viewer: Locator) =>
   viewer.getByRole('listbox', { name: 'Fields' }).getByRole('option', { selected: true });
 
-test('the viewer shows the book’s connection, and follows the terminal', async ({ page }) => {
+test('the byte viewer shows the step’s connection, and those of commands from the terminal', async ({
+  page,
+}) => {
   await page.setViewportSize(desktop);
   await page.goto(STEP);
   const viewer = viewerOf(page);
 
-  await test.step('fields and bytes point at each other, with the mouse and with keys', async () => {
+  await test.step('choosing a field highlights its bytes and vice versa, by mouse and by keyboard', async () => {
     await podMessage(page).press('Enter');
-    await expect.poll(litText(viewer)).toBe('"image":"nginx"');
+    await expect.poll(highlightedText(viewer)).toBe('"image":"nginx"');
     await viewer.getByRole('option', { name: '"kind"' }).hover();
-    await expect.poll(litText(viewer)).toBe('"kind":"Pod"');
+    await expect.poll(highlightedText(viewer)).toBe('"kind":"Pod"');
     await viewer.locator('.digits span').nth(3).hover();
     await expect(chosenField(viewer)).toHaveText('frame type DATA');
 
@@ -39,7 +41,7 @@ test('the viewer shows the book’s connection, and follows the terminal', async
     await expect(podMessage(page)).toBeFocused();
   });
 
-  await test.step("it shows the reader's own command as text, and the same bytes as the book and Node", async () => {
+  await test.step('the viewer escapes the reader’s command, and its download matches the bytes from Node.js', async () => {
     const cluster = new Cluster();
     await cluster.kubectl('run nginx --image nginx');
     const inNode = Buffer.from((await cluster.wire()).pcapng());
@@ -56,17 +58,17 @@ test('the viewer shows the book’s connection, and follows the terminal', async
     );
     await page.keyboard.press('Escape');
     await podMessage(page).click();
-    await expect.poll(litText(viewer)).toContain('mine');
+    await expect.poll(highlightedText(viewer)).toContain('mine');
     const connections = viewer.getByRole('combobox', { name: 'Connection' });
     await expect(connections).toContainText('<i>mine</i>');
     await connections.selectOption({ index: 0 });
-    await expect.poll(litText(viewer)).toBe('"image":"nginx"');
+    await expect.poll(highlightedText(viewer)).toBe('"image":"nginx"');
     expect(await downloaded()).toEqual(inNode);
   });
   await viewer.getByRole('button', { name: 'Close' }).click();
 
-  await test.step('it shows the WebSocket of an exec, with and without its mask', async () => {
-    // The step's program ends before the container has started.
+  await test.step('the viewer shows the WebSocket of kubectl exec, masked and unmasked', async () => {
+    // Wait for the Pod, because the step's program ends before the container has started.
     await expect(await kubectl(page, 'wait pod/nginx --for=condition=Ready')).toContainText('condition met');
     await kubectl(page, 'echo hello | kubectl exec -i nginx -- wc -c');
     await expect(lastAnswer(page)).toHaveText('6');
@@ -76,10 +78,10 @@ test('the viewer shows the book’s connection, and follows the terminal', async
     const connections = viewer.getByRole('combobox', { name: 'Connection' });
     await connections.selectOption({ label: 'WebSocket: kubectl exec -i nginx -- wc -c' });
     await viewer.getByRole('option', { name: 'kubectl: stdin', exact: true }).click();
-    await expect.poll(litText(viewer)).toBe('hello·');
+    await expect.poll(highlightedText(viewer)).toBe('hello·');
     await viewer.getByRole('button', { name: 'Decrypted' }).click();
     await expect(chosenField(viewer)).toContainText('masked payload');
-    // axe looks at every byte, and this message is short.
+    // Run axe on this short message, because it checks the element of every byte.
     expect(await violations(page, { part: '.byte-viewer' })).toEqual([]);
   });
 });
@@ -92,7 +94,7 @@ test.describe('on a phone', () => {
     await podMessage(page).tap();
     const viewer = viewerOf(page);
     await viewer.getByRole('option', { name: '"kind"' }).tap();
-    await expect.poll(litText(viewer)).toBe('"kind":"Pod"');
+    await expect.poll(highlightedText(viewer)).toBe('"kind":"Pod"');
     await expect(viewer.locator('.digits .lit').first()).toBeInViewport();
     await viewer.getByRole('button', { name: 'Previous message' }).tap();
     await viewer.locator('.digits span').nth(3).tap();

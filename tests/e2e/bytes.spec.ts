@@ -1,4 +1,4 @@
-/** What a reader downloads, compressed: before anything is touched, and until a cell has run for the first time. */
+/** Checks the limits on compressed download size, before any interaction and up to a cell's first run. */
 
 import type { Page } from '@playwright/test';
 import { READING_AFTER_MS } from '../../src/browser/base/dom/first-interaction.ts';
@@ -17,10 +17,13 @@ import {
 
 test.use(asReader);
 
-// In one worker, each script is only compressed once.
+// Run all tests in one worker, so that each script is only compressed once.
 test.describe.configure({ mode: 'default' });
 
-/** The title page plays its story before the first click, and the Playground opens with an editor and a terminal. */
+/**
+ * Returns a page's script budget. It's higher for the title page, which plays its story before any click, and
+ * for the Playground, which opens with an editor and a terminal.
+ */
 const bytesMax = (path: string): number => ({ '': 85_000, 'playground/': 175_000 })[path] ?? 50_000;
 
 for (const path of [...pages, ...stepPages]) {
@@ -29,25 +32,25 @@ for (const path of [...pages, ...stepPages]) {
     soakUnless(onePageOfEachKind.includes(path)),
     async ({ page }) => {
       await page.goto(path, { waitUntil: 'networkidle' });
-      // What a browser tells of a pointer that rests where the page appears.
+      // Browsers send this event if a page loads under a resting pointer. It isn't an interaction.
       await page.evaluate(() =>
         document.body.dispatchEvent(new PointerEvent('pointermove', { bubbles: true })),
       );
-      // Nothing should follow, so there's no event to wait for.
+      // No download should follow, so there's no event to wait for.
       await page.waitForTimeout(300);
       const loadedAt = await page.evaluate(
         () => (performance.getEntriesByType('navigation')[0] as PerformanceNavigationTiming).loadEventStart,
       );
       const bytes = await scriptBytes(page, loadedAt + READING_AFTER_MS);
-      expect(sum(bytes), listed(bytes)).toBeLessThanOrEqual(bytesMax(path));
+      expect(sum(bytes), formatSizes(bytes)).toBeLessThanOrEqual(bytesMax(path));
     },
   );
 }
 
 const FIRST_RUN_MAX = 235_000;
 
-/** The page then fetches nothing in advance, such as the prompt or the close-up, so only what the run needs is counted. */
-const saveData = (page: Page) =>
+/** Turns on the browser's data saver, which disables prefetching, so only what the run needs is counted. */
+const enableDataSaver = (page: Page) =>
   page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));
 
 const stepsWithCode = [
@@ -59,12 +62,12 @@ for (const [path, file] of stepsWithCode) {
   test(`/${path}: at most 235 kB of script from opening the page to the first output of ${file}`, async ({
     page,
   }) => {
-    await saveData(page);
+    await enableDataSaver(page);
     await page.goto(path, { waitUntil: 'networkidle' });
     const { outputAt } = await runCell(page, file);
     const bytes = await scriptBytes(page, outputAt);
     expect([...bytes.keys()].filter((name) => name.endsWith('first-run.json'))).toHaveLength(1);
-    expect(sum(bytes), listed(bytes)).toBeLessThanOrEqual(FIRST_RUN_MAX);
+    expect(sum(bytes), formatSizes(bytes)).toBeLessThanOrEqual(FIRST_RUN_MAX);
   });
 }
 
@@ -74,7 +77,7 @@ for (const [path, file] of stepsWithCode)
   }) => {
     await page.goto(path);
     await page.keyboard.press('Shift');
-    // Everything that the key press fetches counts, however soon a reader presses Run.
+    // Wait for everything that the key press prefetches, so that all of it is counted.
     await page.locator('one-pod-close-up[data-ready]').waitFor();
     await fetchingRests(page, '/runtime/first-run.json');
     const { outputAt } = await runCell(page, file);
@@ -90,7 +93,7 @@ for (const [path, file] of stepsWithCode)
     expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(70);
   });
 
-test('a step asks for its styles and scripts without waiting for its fonts, and for the engine while it’s read', async ({
+test('a step loads its styles and scripts without waiting for its fonts, and then prefetches the engine', async ({
   page,
 }) => {
   const release = await holdBack(page, /_astro\/fonts\./);
@@ -103,5 +106,5 @@ test('a step asks for its styles and scripts without waiting for its fonts, and 
   expect((await engine).ok()).toBe(true);
 });
 
-const listed = (bytes: ReadonlyMap<string, number>) =>
+const formatSizes = (bytes: ReadonlyMap<string, number>) =>
   [...bytes].map(([name, size]) => `${name} ${size}`).join('\n');

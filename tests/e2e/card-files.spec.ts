@@ -1,4 +1,4 @@
-/** A card's YAML files, the controls that edit them, and the buttons in the text that set those controls. */
+/** Tests a card's YAML files, the controls that edit them, and the text's buttons that set those controls. */
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { cell, codeOf, pageOf, retype, rewrite, run, use } from './cell-card.ts';
 import { closeUpOf, scrollToMiddle, setControl, sideOf } from './close-up-controls.ts';
@@ -6,7 +6,9 @@ import { expect, overflow, phone, test, violations } from './fixtures.ts';
 
 const [rollout, runc] = ['steps/rollout.ts', 'steps/runc.ts'];
 
-test('a control writes YAML, typing moves it, and a reload and a link keep the file', async ({ page }) => {
+test('a slider and its YAML stay in sync, and the YAML survives a reload and a shared link', async ({
+  page,
+}) => {
   await page.setViewportSize(phone);
   await page.goto(pageOf(rollout));
   const [card, closeUp] = [cell(page, rollout), await closeUpOf(page)];
@@ -36,7 +38,7 @@ test('a reader edits a card that has a YAML file', async ({ page }) => {
   await page.goto(pageOf(runc));
   const [card, closeUp, whatIf] = [cell(page, runc), await closeUpOf(page), page.locator('.what-if')];
 
-  await test.step('a button in the text shows its run, and leaves the reader’s code alone', async () => {
+  await test.step('a what-if button shows its own run without changing the reader’s code', async () => {
     const original = await codeOf(card);
     await rewrite(card, (text) => `// Mine\n${text}`);
     await run(card);
@@ -48,7 +50,7 @@ test('a reader edits a card that has a YAML file', async ({ page }) => {
     await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
   });
 
-  await test.step('a mistake leads to its line in its file, also from another tab', async () => {
+  await test.step('an error links to its line in the YAML file, even if another tab is open', async () => {
     await rewrite(card, (text) => text.replace('image: nginx', 'imaeg: nginx'));
     await card.getByRole('tab', { selected: true }).press('ArrowLeft');
     await run(card);
@@ -61,7 +63,7 @@ test('a reader edits a card that has a YAML file', async ({ page }) => {
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('every file and the button’s answer can be read', async ({ page }) => {
+  test('all of a card’s files and the what-if’s answer are visible', async ({ page }) => {
     await page.goto(pageOf(rollout));
     await expect(cell(page, rollout).locator('.file:visible')).toHaveText([
       'rollout.ts',

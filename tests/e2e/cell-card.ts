@@ -1,4 +1,4 @@
-/** What the tests of a cell's card have in common: its parts, and what a reader does with it. */
+/** Locators and actions for testing a card, the box with a program's editor and result. */
 
 import type { Locator, Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
@@ -7,7 +7,7 @@ import { contentIndex } from '../../src/build/book/content-index.ts';
 import { fileIn, splitFiles } from '../../src/runtime/card-text.ts';
 import { expect } from './fixtures.ts';
 
-/** The page that has a program, as a path below the base URL. */
+/** Returns the path of the page that shows a program, relative to the base URL. */
 export function pageOf(file: string): string {
   const path = contentIndex().cells.get(file)?.path;
   if (path === undefined) throw new Error(`No page of the book has ${file}`);
@@ -19,15 +19,15 @@ export const outputOf = (card: Locator): Locator => card.locator('[data-part="ou
 export const statusOf = (card: Locator): Locator => card.locator('[data-part="status"]');
 export const editorOf = (card: Locator): Locator => card.locator('.monaco-editor, .cm-editor').first();
 
-/** The text that runs: what the reader sees, whether an editor is open or not. */
+/** Returns the current text of all of the card's files, whether or not an editor is open. */
 export const codeOf = (card: Locator): Promise<string> =>
   card.evaluate((element) => (element as CellElement).cell?.text.value);
 
-/** The same without the card's other files. */
+/** Returns the current text of the card's program, without its other files. */
 export const programOf = async (card: Locator): Promise<string> =>
   splitFiles((await codeOf(card)) ?? '').first;
 
-/** Opens the item under More that a card is in. */
+/** Opens the <details> element that contains the card, if there is one. */
 export const show = (card: Locator): Promise<void> =>
   card.evaluate((element) => element.closest('details')?.setAttribute('open', ''));
 
@@ -48,12 +48,15 @@ export async function unfold(card: Locator): Promise<void> {
   if (await fold.count()) await fold.click();
 }
 
-/** In a card with a rule's file, the program is the last tab. */
+/** Returns the program's tab. It's the first, or the last if the card has a rule file such as plugin.ts. */
 async function programTabOf(card: Locator): Promise<Locator> {
   return card.getByRole('tab').nth(ruleFileOf(await codeOf(card)) ? -1 : 0);
 }
 
-/** Types over each file that `text` changes, or else over the first. Monaco indents the text as if it were typed. */
+/**
+ * Uses the editor to replace each file that `text` changes, or the first file if none changes. Monaco indents
+ * the text as if it were typed.
+ */
 async function typeOver(card: Locator, text: string): Promise<void> {
   await expect(card.locator('[data-action="run"]')).toBeAttached();
   await show(card);
@@ -73,13 +76,13 @@ async function typeOverFile(card: Locator, text: string): Promise<void> {
   await card.page().keyboard.insertText(text);
 }
 
-/** Puts a text in the place of the whole program, as somebody who pastes does. */
+/** Pastes `text` over the whole program, and waits until the card has it. */
 export async function write(card: Locator, text: string): Promise<void> {
   await typeOver(card, text);
   await expect.poll(async () => splitFiles(await codeOf(card))).toMatchObject({ ...splitFiles(text) });
 }
 
-/** Opens the row of a cell's tools and presses one. */
+/** Opens the card's Tools row and clicks one of its buttons. */
 export async function use(card: Locator, tool: string): Promise<void> {
   await show(card);
   const more = card.getByRole('button', { name: 'Tools', exact: true });
@@ -87,21 +90,25 @@ export async function use(card: Locator, tool: string): Promise<void> {
   await card.locator('[data-part="tools"]').getByRole('button', { name: tool, exact: true }).click();
 }
 
-/** Does something that runs the cell, and waits until it has ended. Fails with what the card says if it can't run. */
+/**
+ * Calls `act`, which must start a run, and waits for the run to end. Fails with the card's message if the
+ * program couldn't be run.
+ */
 export async function runBy(card: Locator, act: () => Promise<void>): Promise<void> {
   await expect(card.locator('[data-action="run"]')).toBeAttached();
   await show(card);
   const ended = await card.evaluateHandle(({ cell }: CellElement) => ({
     failure: new Promise<string>((resolve) => {
-      // Only the run that `act` starts counts, and not one that follows typing.
+      // Cancel the automatic run that follows typing, so that only the run from `act` counts.
       cell.runs.cancelRerun();
       const before = cell.runs.running.value;
       let hasStarted = false;
       cell.runs.running.subscribe((running) => {
         hasStarted ||= running !== undefined && running !== before;
-        const words = cell.status.value?.text ?? '';
+        const statusText = cell.status.value?.text ?? '';
         const notices = Object.values(cell.notices.byName.value).map((notice) => notice?.message);
-        if (hasStarted && !running) resolve(/^Couldn['’]t/.test(words) ? `${words}: ${notices}` : '');
+        if (hasStarted && !running)
+          resolve(/^Couldn['’]t/.test(statusText) ? `${statusText}: ${notices}` : '');
       });
     }),
   }));
@@ -120,22 +127,25 @@ export async function solve(card: Locator): Promise<void> {
   await expect(card.getByText('✓ solved')).toBeVisible();
 }
 
-/** The text that the book gives, changed. */
-async function changed(card: Locator, change: (source: string) => string): Promise<string> {
+/** Returns the card's original text with `change` applied. Fails if that changes nothing. */
+async function applyChange(card: Locator, change: (source: string) => string): Promise<string> {
   const source = await card.evaluate((cell) => (cell as CellElement).cell.source.original);
   const text = change(source);
   expect(text, 'the change finds its place').not.toBe(source);
   return text;
 }
 
-/** Changes the text that the book gives, in an editor. */
+/** Applies `change` to the card's original text, and types the result into the editor. */
 export async function retype(card: Locator, change: (source: string) => string): Promise<void> {
-  await typeOver(card, await changed(card, change));
+  await typeOver(card, await applyChange(card, change));
 }
 
-/** The same without an editor, whose compiler would take most of a test's time. The text waits for Run. */
+/**
+ * Applies `change` to the card's original text, and sets the result without running it. Skips the editor,
+ * whose compiler would take most of a test's time.
+ */
 export async function rewrite(card: Locator, change: (source: string) => string): Promise<void> {
-  const text = await changed(card, change);
+  const text = await applyChange(card, change);
   await show(card);
   await card.evaluate(async ({ cell }: CellElement, typed) => {
     await cell.write(typed, 'typed');
@@ -143,7 +153,7 @@ export async function rewrite(card: Locator, change: (source: string) => string)
   }, text);
 }
 
-/** Lets the ScorePlugin of handoff/prefer-quiet-nodes.ts want node-2, and no other. */
+/** Edits handoff/prefer-quiet-nodes.ts so that its plugin gives 100 to node-2, and 0 to other nodes. */
 export const wantNode2 = (source: string): string =>
   source.replace(
     /score: \(pod, node\) =>[^,]*,[^\n]*/,

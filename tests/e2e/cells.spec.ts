@@ -1,4 +1,4 @@
-/** What a reader sees when they run a card, and when they get its program wrong. runtime-contract.ts has more errors. */
+/** Tests the output and errors that a card shows after a run. runtime-contract.ts covers more errors. */
 import { cell, outputOf, pageOf, retype, rewrite, run, show, statusOf } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
 import { expect, layoutShift, setRunLimit, test } from './fixtures.ts';
@@ -23,7 +23,7 @@ test('a card shows its program’s output, or its error', async ({ page }) => {
     expect(await layoutShift(page)).toBeLessThan(0.01);
   });
 
-  await test.step('Run prints what the build printed, stays under the pointer, and fetches no editor', async () => {
+  await test.step('Run gives the prerendered output, without moving the button or loading an editor', async () => {
     const button = card.getByRole('button', { name: 'Run', exact: true });
     const placeInText = () => button.evaluate((element) => element.getBoundingClientRect().top + scrollY);
     const before = await placeInText();
@@ -36,7 +36,7 @@ test('a card shows its program’s output, or its error', async ({ page }) => {
   });
 
   const edited = cell(page, quietNodes);
-  for (const [name, body, words, line] of [
+  for (const [name, body, message, line] of [
     ['a score that isn’t a number', 'Number.NaN', /PreferQuietNodes: score returned NaN/, 5],
     ['a syntax error', '1 +* 2', /SyntaxError/, 6],
     ['a promise that never settles', 'new Promise(() => {})', /PreferQuietNodes: .*never settles/s, 5],
@@ -44,12 +44,12 @@ test('a card shows its program’s output, or its error', async ({ page }) => {
     await test.step(`${name} points at its line`, async () => {
       await rewrite(edited, (source) => source.replace(/Math\.max\(.*\)/, body));
       await run(edited);
-      await expect(outputOf(edited)).toContainText(words);
+      await expect(outputOf(edited)).toContainText(message);
       await expect(edited.getByRole('button', { name: `Line ${line}`, exact: true }).first()).toBeVisible();
     });
 });
 
-test('a reader changes a hook', async ({ page }) => {
+test('a card shows the errors and effects of an edited admission hook', async ({ page }) => {
   await page.goto(pageOf('gate/add-team.ts'));
   const card = cell(page, 'gate/add-team.ts');
 
@@ -65,7 +65,7 @@ test('a reader changes a hook', async ({ page }) => {
     await expect(page.getByRole('button', { name: /^Line \d+$/ }).first()).toBeVisible();
   });
 
-  await test.step('the next run has no error, and tells the reader’s change from those of the built-in plugins', async () => {
+  await test.step('the next run has no error, and separates the reader’s change from those of built-in plugins', async () => {
     await rewrite(card, (source) => source.replace("'web'", "'data'"));
     await run(card);
     await expect(statusOf(card)).toHaveText('Ran with your change');
@@ -77,11 +77,11 @@ test('a reader changes a hook', async ({ page }) => {
   });
 });
 
-test('a reader types an endless loop', async ({ page }) => {
+test('an endless loop is stopped, and the reader can allow more time', async ({ page }) => {
   await page.goto(score);
   const [card, closeUp] = [cell(page, 'steps/score.ts'), await closeUpOf(page)];
 
-  await test.step('it’s stopped after five seconds, and the card names the plugin', async () => {
+  await test.step('the loop is stopped after five seconds, and the card names the plugin', async () => {
     await setRunLimit(page, 'readers');
     await retype(card, (source) => source.replace('return node', 'for (;;); return node'));
     await expect(statusOf(card)).toHaveText('Took too long');
@@ -90,7 +90,7 @@ test('a reader types an endless loop', async ({ page }) => {
   });
 
   await test.step('the reader gives it more time, and can type while it runs', async () => {
-    // From here on, a program can only finish in the time that the button gives it.
+    // With a 1 ms limit, a program can only finish if the button really extends the time.
     await setRunLimit(page, 1);
     await closeUp.getByRole('button', { name: 'Give it 30 s' }).click();
     await expect(statusOf(card)).toHaveText('Running…');
@@ -100,7 +100,7 @@ test('a reader types an endless loop', async ({ page }) => {
   });
 });
 
-test('output that needs a part of the page that cannot be loaded says so', async ({
+test('a card shows an error if the script that renders its output fails to load', async ({
   page,
   consoleErrors,
 }) => {

@@ -2,11 +2,11 @@ import type { BrowserContext, Page } from '@playwright/test';
 import type { EditorKind } from '../../src/browser/widgets/editor/load-editor.ts';
 
 /**
- * As a reader who has chosen an editor before. Where the text matters and not the editor, the light one is there sooner:
- * it has no compiler, which takes most of a test's time. Even a mouse that passes over code loads the editor.
+ * Stores an editor preference before each page loads. Choose CodeMirror unless the test is about the editor:
+ * Monaco's compiler takes most of a test's time, and even hovering over code loads it.
  */
-export const chooseEditor = (readers: BrowserContext | Page, kind: EditorKind): Promise<unknown> =>
-  readers.addInitScript((chosen) => {
+export const chooseEditor = (target: BrowserContext | Page, kind: EditorKind): Promise<unknown> =>
+  target.addInitScript((chosen) => {
     try {
       localStorage.setItem('one-pod.editor', chosen);
     } catch {

@@ -1,4 +1,4 @@
-/** Where programs run: the menu on a card, and what the card says if a WebContainer has problems. */
+/** Tests a card's runtime menu (sandbox or WebContainer), and its messages if a WebContainer fails. */
 import { resolve } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { findFreePort } from '../../scripts/free-port.ts';
@@ -13,7 +13,7 @@ test.use({ bypassCSP: true });
 const file = 'prologue/first.ts';
 const noticeOf = (card: Locator): Locator => card.locator('.notice');
 
-/** With a program that says where it runs. */
+/** Opens a card, and gives it a program that prints which runtime it's in. */
 async function open(page: Page, site = ''): Promise<Locator> {
   await page.goto(site + pageOf(file));
   const card = cell(page, file);
@@ -21,7 +21,7 @@ async function open(page: Page, site = ''): Promise<Locator> {
   return card;
 }
 
-test('the menu works by keyboard, and fits a phone; during a boot, the card offers the sandbox', async ({
+test('the runtime menu works by keyboard and fits a phone, and a booting WebContainer offers the sandbox', async ({
   page,
 }) => {
   const silent = await serveSilence();
@@ -50,7 +50,9 @@ test('the menu works by keyboard, and fits a phone; during a boot, the card offe
   await silent.close();
 });
 
-test('the choice holds on the next page, and an internal error offers a restart', async ({ page }) => {
+test('the chosen runtime survives a page load, and a WebContainer’s internal error offers a restart', async ({
+  page,
+}) => {
   const standIn = await serveStandIn();
   await containersAt(page, standIn.origin);
   let card = await open(page);
@@ -98,9 +100,9 @@ test('if StackBlitz can’t be reached, the card says so, and the program still 
   await expect(menuOf(await open(page))).toHaveText('Runs in: Sandbox');
 });
 
-test.describe('on a host that can’t send the headers', () => {
+test.describe('on a host that can’t send the cross-origin isolation headers', () => {
   test.use({ serviceWorkers: 'allow' });
-  test('the menu adds them while the book is being saved, and removes them again', async ({
+  test('a service worker adds the headers before the book is cached, and can be removed again', async ({
     page,
     context,
   }) => {
@@ -115,7 +117,7 @@ test.describe('on a host that can’t send the headers', () => {
     });
     const standIn = await serveStandIn();
     await containersAt(page, standIn.origin);
-    // As on a slow network, the book is never saved completely.
+    // Stall one page, so that the service worker never finishes caching the book.
     await context.route(`${host.url}1-client/`, () => {});
     const stalled = context.waitForEvent('request', (request) => request.url() === `${host.url}1-client/`);
     const card = await open(page, host.url);

@@ -1,4 +1,4 @@
-/** Works a close-up's controls as a reader does, with the mouse or with the keyboard. */
+/** Helpers that operate the controls of a close-up (a step's picture), by mouse or by keyboard. */
 import type { Locator, Page } from '@playwright/test';
 import type { Setting } from '../../src/browser/pictures/close-ups/settings.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
@@ -6,30 +6,33 @@ import { expect, whenReady } from './fixtures.ts';
 
 export type Hand = 'mouse' | 'keyboard';
 
-/** The close-up, once its controls work. The page stays where it is. */
+/** Waits until the close-up is interactive, and returns it. Doesn't scroll the page. */
 export async function liveCloseUp(page: Page): Promise<Locator> {
   await page.keyboard.press('Shift');
   await expect(page.locator('one-pod-close-up')).toHaveAttribute('data-ready');
-  // The picture runs the reader's saved program.
+  // Wait for the reader's saved program to load, because the picture runs it.
   await whenReady(page);
   return page.locator('one-pod-close-up figure');
 }
 
-/** The same at the step's card, where its controls edit the reader's program. */
+/**
+ * Returns the interactive close-up after scrolling to the step's card, where its controls edit the reader's
+ * program.
+ */
 export async function closeUpOf(page: Page): Promise<Locator> {
   const closeUp = await liveCloseUp(page);
   await scrollToMiddle(page.locator('.tasks'));
   return closeUp;
 }
 
-/** Waits until the picture has followed. */
+/** Scrolls an element to the middle of the window, and waits two frames for the picture to react. */
 export const scrollToMiddle = (part: Locator): Promise<void> =>
   part.evaluate(async (element) => {
     element.scrollIntoView({ block: 'center', behavior: 'instant' });
     await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
   });
 
-/** The figure is inside the window, nothing covers it, nothing in it has to be scrolled to, and its text has 13 px. */
+/** Expects the close-up to be fully in view, uncovered and not scrollable, with text of at least 13 px. */
 export async function expectWhole(closeUp: Locator): Promise<void> {
   await expect(closeUp).not.toHaveAttribute('aria-busy');
   await expect(closeUp).toBeInViewport({ ratio: 0.999 });
@@ -50,22 +53,27 @@ export async function expectWhole(closeUp: Locator): Promise<void> {
 /** The goal that the step's card shows. */
 export const goalOf = (page: Page): Locator => page.locator('.tasks .close-up-goal');
 
-/** On a phone, this opens the pinned picture, for its controls, its clock and its menu. */
+/** On a phone, enlarges the pinned picture to reveal its controls, time slider and menu. */
 export async function enlarge(page: Page): Promise<void> {
   const button = page.getByRole('button', { name: 'Enlarge the picture', expanded: false });
   if (await button.isVisible()) await button.press('Enter');
 }
 
-/** Above “Try it”, a step hides the controls that its text hasn't used. */
+/** Reveals all controls. Above “Try it”, a step hides those that its text hasn't used. */
 export async function showControls(closeUp: Locator): Promise<void> {
   const button = closeUp.getByRole('button', { name: 'Show controls' });
   if (await button.isVisible()) await button.click();
 }
 
 /** Gives a setting a value, and waits for the picture of the new run. */
-export async function setControl(closeUp: Locator, name: string, value: Setting, hand: Hand): Promise<void> {
+export async function setControl(
+  closeUp: Locator,
+  name: string,
+  value: Setting,
+  device: Hand,
+): Promise<void> {
   const press = (button: Locator): Promise<void> =>
-    hand === 'mouse' ? button.click() : button.press('Space');
+    device === 'mouse' ? button.click() : button.press('Space');
   await showControls(closeUp);
   // On a phone, the controls are in the card.
   const row = (await closeUp.locator('.close-up-controls').isVisible())
@@ -73,7 +81,7 @@ export async function setControl(closeUp: Locator, name: string, value: Setting,
     : closeUp.page().locator('.card-controls');
   const controls = row.locator(`[data-setting="${name}"]`);
   const kind = await controls.first().getAttribute('class');
-  if (kind === 'slider') await slide(controls.getByRole('slider'), value, hand);
+  if (kind === 'slider') await slide(controls.getByRole('slider'), value, device);
   else if (kind === 'choice')
     await press(controls.locator(`[data-value=${JSON.stringify(JSON.stringify(value))}]`));
   else if (!Array.isArray(value)) await press(controls.first());
@@ -83,17 +91,17 @@ export async function setControl(closeUp: Locator, name: string, value: Setting,
       if (isListed !== value.includes(await each.getAttribute('data-item'))) await press(each);
     }
   }
-  // A slider can ask for a second run during the first, and the page gives each run this long.
+  // Allow time for two runs, because a slider can request a second run during the first.
   await expect(closeUp).not.toHaveAttribute('aria-busy', { timeout: 2 * BOOK_RUN_TIMEOUT_MS });
 }
 
 export const clockOf = (closeUp: Locator): Locator =>
   closeUp.getByRole('slider', { name: 'Time', exact: true });
 
-async function slide(slider: Locator, value: Setting, hand: Hand): Promise<void> {
+async function slide(slider: Locator, value: Setting, device: Hand): Promise<void> {
   const values = JSON.parse((await slider.getAttribute('data-values')) ?? '') as Setting[];
   const index = values.findIndex((each) => JSON.stringify(each) === JSON.stringify(value));
-  if (hand === 'keyboard') {
+  if (device === 'keyboard') {
     await slider.press('Home');
     for (let step = 0; step < index; step++) await slider.press('ArrowRight');
     return;

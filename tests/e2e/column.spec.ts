@@ -1,4 +1,4 @@
-/** A step's page: the picture has the right column to itself, and output and the terminal stay with the text. */
+/** Tests a step's layout: the picture fills the right column, and output and terminal stay with the text. */
 
 import { isSoak } from '../soak.ts';
 import { cell, run } from './cell-card.ts';
@@ -25,7 +25,7 @@ test('on a laptop, the picture, the header, the output and the terminal are with
     await expect(closeUp.locator('[data-setting] :focus, [data-setting]:focus')).toHaveCount(1);
   });
 
-  await test.step('the header says where you are, and leads back, on, and to the rest of the book', async () => {
+  await test.step('the header shows the current step, and links to its neighbors and the table of contents', async () => {
     const header = page.getByRole('banner');
     await expect(header.locator('summary')).toContainText(new RegExp(`14 of ${stepPages.length}\\s*Score`));
     await expect(header.getByRole('link', { name: 'Back' })).toHaveAttribute('href', /\bfilter\/$/);
@@ -65,7 +65,7 @@ test('on a laptop, the picture, the header, the output and the terminal are with
   });
 });
 
-test('on a phone, the picture leaves after the ending, and the output is in view after a run', async ({
+test('on a phone, the picture scrolls away after the step’s ending, and a run brings its output into view', async ({
   page,
 }) => {
   await page.setViewportSize(phone);

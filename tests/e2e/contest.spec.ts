@@ -1,4 +1,7 @@
-/** From the zip, in a room without the internet: the room writes a scheduler, and the best one is on the projector. */
+/**
+ * Tests the class contest, served offline from the workshop zip. Participants write Score plugins, which the
+ * projector ranks by their "bills": the cost of the nodes in use on each of three clusters.
+ */
 
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
@@ -12,10 +15,13 @@ import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
 import { openWorkbench } from './workbench.ts';
 
-/** Each page runs three clusters. The test waits for its bills, so that the pages don't compete for the processor. */
+/**
+ * Each page simulates three clusters, which is slow. The tests wait for one page's bills at a time, so that
+ * pages don't compete for the CPU.
+ */
 const expect = quickExpect.configure({ timeout: 150_000 });
 
-// The tests are the parts of one lesson.
+// Each test continues where the previous one ended.
 test.describe.configure({ mode: 'serial' });
 
 const startersBills = ['$77.25', '$23.58', '$26.03', '$27.63'];
@@ -31,8 +37,8 @@ let projector: Page;
 let ada: Page;
 let sam: Page;
 let starter: string;
-/** A participant's name for each request that had a plugin in it. */
-const sentCode: string[] = [];
+/** The sender's name for each request that contained a plugin's code. */
+const codeSenders: string[] = [];
 
 test.beforeAll(async () => {
   room = await Room.open();
@@ -54,7 +60,10 @@ const billsOf = (page: Page) =>
 
 async function join(name: string, path: string, viewport = desktop): Promise<Page> {
   const page = await room.page({ baseURL: `http://${ROOM_HOST}:${address.port}/`, viewport });
-  page.on('request', (request) => request.postData()?.includes('export const plugin') && sentCode.push(name));
+  page.on(
+    'request',
+    (request) => request.postData()?.includes('export const plugin') && codeSenders.push(name),
+  );
   await page.goto(path);
   const invitation = page.getByRole('form', { name: 'Join the class' });
   await invitation.getByLabel('Name').fill(name);
@@ -69,7 +78,7 @@ async function submit(page: Page, text?: string): Promise<void> {
   await expect(cardOf(page)).toContainText('Entered.');
 }
 
-async function csv(): Promise<string> {
+async function exportCsv(): Promise<string> {
   const [download] = await Promise.all([view.waitForEvent('download'), press(view, 'Export as CSV')]);
   return readFileSync(await download.path(), 'utf8');
 }
@@ -129,10 +138,10 @@ test('participants open the handout when they want to, and keep their own progra
 
 test('code is only sent on request, and the instructor can read it before it runs', async () => {
   await run(cardOf(sam));
-  expect(sentCode).toEqual([]);
+  expect(codeSenders).toEqual([]);
   await submit(sam);
   await submit(ada);
-  expect(sentCode).toHaveLength(2);
+  expect(codeSenders).toHaveLength(2);
   await setRunLimit(sam);
 
   await expect(rows()).toHaveText(Array(3).fill(/Not run yet/));
@@ -143,11 +152,11 @@ test('code is only sent on request, and the instructor can read it before it run
   await view.keyboard.press('Escape');
 });
 
-test('practice ranks the plugins, and the projector doesn’t name the one with an endless loop', async () => {
+test('the practice round ranks the plugins, and the projector doesn’t name the author of an endless loop', async () => {
   const opening = view.context().waitForEvent('page');
   await view.getByRole('link', { name: 'Project the ranking' }).click();
   projector = await opening;
-  // A plugin still gets as long as the default scheduler has needed.
+  // Despite this low limit, a plugin still gets as much time as the default scheduler needed.
   await setRunLimit(view, 1_000);
   await press(view, 'Run');
   await expect(view.getByText('Ran 2 of 2 in practice')).toBeVisible();
@@ -157,7 +166,7 @@ test('practice ranks the plugins, and the projector doesn’t name the one with 
   await expect(projector.getByRole('main')).not.toContainText('Sam');
 });
 
-test('the room’s code stays in the sandbox, which has no origin, no storage and no Node.js', async () => {
+test('participants’ code runs in the sandbox, which has no origin, no storage and no Node.js', async () => {
   for (const [text, error] of [
     ["throw new Error([origin, typeof localStorage].join(' and '));", /null and undefined/],
     [needsNode, /node:os/],
@@ -169,7 +178,7 @@ test('the room’s code stays in the sandbox, which has no origin, no storage an
   }
 });
 
-test('the finale is ranked on other days, and projected', async () => {
+test('the finale ranks the plugins on different busy days than practice, and is projected', async () => {
   await submit(sam, readsPrices);
   await expect(view.getByText('Ran 1 of 2')).toBeVisible();
   await press(view, 'Run the finale');
@@ -188,8 +197,8 @@ test('axe finds nothing in the rankings, and the class view fits a phone', async
   await expect.poll(() => overflow(view)).toBe(0);
 });
 
-test('the finale outlasts a newer plugin and a crash of the server', async () => {
-  const finale = await csv();
+test('the finale’s ranking survives a newer submission and a server crash', async () => {
+  const finale = await exportCsv();
   expect(finale).toMatch(/,<b>Ada<\/b>,.*,finale,1,74\.03,/);
   await submit(sam, needsNode);
   await expect(view.getByText('The room has sent 1 newer plugin')).toBeVisible();
@@ -197,7 +206,7 @@ test('the finale outlasts a newer plugin and a crash of the server', async () =>
   await view.goto((await room.startClass(workshop.folder, address.port)).href);
   await expect(view.getByText('Ran 2 of 2 in the finale')).toBeVisible();
   await expect(rows()).toHaveText(ranked);
-  expect(await csv()).toBe(finale);
+  expect(await exportCsv()).toBe(finale);
 });
 
 test('the projector runs a participant’s code in the sandbox, and doesn’t save it', async () => {

@@ -1,4 +1,7 @@
-/** The same reader's journey through the workshop pack, however it's opened. saved-book.spec.ts has a browser's copy. */
+/**
+ * Runs the checks of copy-journey.ts on the workshop pack, opened in three ways. saved-book.spec.ts runs them
+ * on the browser's offline copy.
+ */
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
@@ -18,7 +21,7 @@ test.beforeAll(() => {
 });
 test.afterAll(() => workshop.remove());
 
-async function servesTheCommand(): Promise<void> {
+async function expectCliDownload(): Promise<void> {
   await copy.page.goto(`${copy.root}about/`);
   const bytes = await copy.page.evaluate(async () => (await (await fetch('../one-pod.tgz')).blob()).size);
   expect(bytes).toBe(statSync('dist/one-pod.tgz').size);
@@ -30,7 +33,7 @@ test.describe('opened from a file', () => {
   });
   test.afterAll(() => copy.page.context().close());
 
-  const stops = journey(
+  const checks = journey(
     () => copy,
     [
       'an exercise',
@@ -43,7 +46,7 @@ test.describe('opened from a file', () => {
       'the search',
     ],
   );
-  for (const stop of stops) test(...stop);
+  for (const check of checks) test(...check);
 });
 
 test.describe('at a subpath', () => {
@@ -58,10 +61,10 @@ test.describe('at a subpath', () => {
     await server.close();
   });
 
-  // The saved book is at a subpath too.
-  const stops = journey(() => copy, ['a policy', 'the projector alone', 'an edited agenda']);
-  for (const stop of stops) test(...stop);
-  test('the command can be downloaded', servesTheCommand);
+  // saved-book.spec.ts runs more of the checks at a subpath.
+  const checks = journey(() => copy, ['a policy', 'the projector alone', 'an edited agenda']);
+  for (const check of checks) test(...check);
+  test('the CLI’s package can be downloaded', expectCliDownload);
 });
 
 test.describe('from the class server, over plain HTTP', () => {
@@ -76,8 +79,8 @@ test.describe('from the class server, over plain HTTP', () => {
   });
   test.afterAll(() => room.close());
 
-  // The other tests of a class use an exercise, a workbench and a mystery.
-  const stops = journey(() => copy, ['the course', 'the rehearsal', 'the search']);
-  for (const stop of stops) test(...stop);
-  test('the command can be downloaded', servesTheCommand);
+  // Other tests of the class server already cover an exercise, a workbench and a mystery.
+  const checks = journey(() => copy, ['the course', 'the rehearsal', 'the search']);
+  for (const check of checks) test(...check);
+  test('the CLI’s package can be downloaded', expectCliDownload);
 });

@@ -1,4 +1,4 @@
-/** A reader's journey through a copy of the book. Each stop needs another part that loads on demand. */
+/** Smoke tests for any copy of the book. Each check needs a different part that loads on demand. */
 import { expect, type Page, type TestDetails } from '@playwright/test';
 import { soakUnless } from '../soak.ts';
 import { cell, pageOf, run, solve, statusOf } from './cell-card.ts';
@@ -19,7 +19,7 @@ async function runStep({ page, root }: Copy, file: string): Promise<void> {
   await expect(statusOf(cell(page, file))).toHaveText('Ran');
 }
 
-const stops = {
+const checks = {
   async 'an exercise'({ page, root }) {
     await page.goto(addressIn(root, pageOf('handoff/gather.ts')));
     await solve(cell(page, 'handoff/gather.ts'));
@@ -42,7 +42,7 @@ const stops = {
     await expect(page.getByRole('button', { name: 'Start over' })).toBeVisible();
   },
   async 'the rehearsal'({ page, root }) {
-    // The first result is enough, and the page is only ready after the last one.
+    // Don't wait until the page is ready, which takes all results. The first result is enough.
     await page.goto(addressIn(root, 'rehearsal/'), { waitUntil: 'load' });
     await expect(page.locator('[data-event="rollout"]')).toContainText('The rollout never finishes.', {
       timeout: 90_000,
@@ -89,18 +89,18 @@ const stops = {
   },
 } satisfies Record<string, (copy: Copy) => Promise<void>>;
 
-/** The arguments of a test for each stop. Only a soak makes the stops that aren't in `always`. */
+/** Returns the arguments of `test()` for each check. Checks that aren't in `always` only run in a soak. */
 export const journey = (
   copy: () => Copy,
-  always: readonly (keyof typeof stops)[],
+  always: readonly (keyof typeof checks)[],
 ): [title: string, details: TestDetails, body: () => Promise<void>][] =>
-  Object.entries(stops).map(([name, stop]) => [
+  Object.entries(checks).map(([name, check]) => [
     `${name} works`,
     soakUnless(always.some((each) => each === name)),
     async () => {
       const errors: Error[] = [];
       copy().page.on('pageerror', (error) => errors.push(error));
-      await stop(copy());
+      await check(copy());
       expect(errors).toEqual([]);
     },
   ]);

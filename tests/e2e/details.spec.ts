@@ -1,11 +1,11 @@
-/** The map's details, event by event: causes, objects, bytes, and the code that acted. */
+/** Tests the Details panel of the cluster map, which shows each event's cause, object, bytes and source. */
 import { oneThenSoak } from '../soak.ts';
 import { cell, outputOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { cutOff, desktop, expect, phone, test } from './fixtures.ts';
 import { button, eventOf, eventsOf, goToEvent, openMap, playerOf, score, wordsOf } from './run-column.ts';
 
 for (const [size, details] of oneThenSoak([phone, desktop]))
-  test(`${size.width} px: the events of a run`, details, async ({ page }) => {
+  test(`${size.width} px: the map’s Details panel browses a run’s events`, details, async ({ page }) => {
     await page.setViewportSize(size);
     await page.goto(score);
     await openMap(page);
@@ -31,16 +31,16 @@ for (const [size, details] of oneThenSoak([phone, desktop]))
       await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
     });
 
-    await test.step('from an event to its cause, back to the effect, and to the source', async () => {
+    await test.step('an event links to its cause, its effect and its source code', async () => {
       await goToEvent(page, 'scheduler node.selected');
       await expect(eventsOf(page)).toHaveCount(1);
       await expect(eventOf(page)).toContainText(/Recorded|Modeled/);
       await expect(eventOf(page)).toContainText('node: node-1');
       expect(await cutOff(eventOf(page))).toEqual([]);
-      const words = (await wordsOf(page).textContent()) ?? '';
+      const eventLabel = (await wordsOf(page).textContent()) ?? '';
       await eventOf(page).locator('dt:text("Cause") + dd button').click();
       await expect(eventOf(page)).toContainText('nodes.scored');
-      await eventOf(page).getByRole('button', { name: words }).click();
+      await eventOf(page).getByRole('button', { name: eventLabel }).click();
       await expect(eventOf(page).getByRole('link').first()).toHaveAttribute(
         'href',
         /\/source\/scheduler\/.+\/#L\d+$/,
@@ -50,7 +50,9 @@ for (const [size, details] of oneThenSoak([phone, desktop]))
     });
   });
 
-test('a changed program runs on from a moment of the run without the change', async ({ page }) => {
+test('“Run your change from here” applies an edit only after the selected event of the original run', async ({
+  page,
+}) => {
   await page.goto('2-gate/mutating-admission/');
   const card = cell(page, 'gate/add-team.ts');
   await rewrite(card, (source) => source.replace("'web'", "'data'"));
@@ -60,7 +62,7 @@ test('a changed program runs on from a moment of the run without the change', as
     await button(page, side).click();
     await expect(button(page, side)).toHaveAttribute('aria-pressed', 'true');
   }
-  // When the Pod is stored, the webhook has nothing left to do.
+  // At this event the webhook has already run, so the edit should have no effect.
   await goToEvent(page, 'etcd.put');
   await runBy(card, () => button(page, 'Run your change from here').click());
   await expect(statusOf(card)).toContainText('Ran with your change from event');

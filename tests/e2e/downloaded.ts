@@ -1,13 +1,13 @@
-/** What a page downloads to run its cells: scripts, and the JSON that holds what goes into the sandbox. */
+/** Measures what a page downloads to run its cells: scripts, and the JSON files with the sandbox's code. */
 import { brotliCompressSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
 
-/** By address. Pages share most of their scripts, and brotli takes seconds. */
-const sizes = new Map<string, number>();
+/** Compressed sizes by URL. Pages share most of their scripts, and Brotli takes seconds. */
+const sizeCache = new Map<string, number>();
 
 /**
- * Bytes as brotli would send them, by path, of what was asked for until `before` (on the page's clock); a script within
- * the HTML counts too. The traces that the player draws are no script.
+ * Returns the Brotli size of each script, by path, that was requested before the time `before` (the page's
+ * `performance.now()`). Includes inline scripts, but not trace files.
  */
 export async function scriptBytes(
   page: Page,
@@ -26,8 +26,8 @@ export async function scriptBytes(
     .evaluateAll((all) => all.map((script) => script.textContent ?? ''));
   const bytes = new Map(inline.map((text, at) => [`script ${at + 1} of the page`, brotliBytes(text)]));
   for (const address of new Set(addresses)) {
-    const size = sizes.get(address) ?? brotliBytes(await (await page.request.get(address)).body());
-    sizes.set(address, size);
+    const size = sizeCache.get(address) ?? brotliBytes(await (await page.request.get(address)).body());
+    sizeCache.set(address, size);
     bytes.set(new URL(address).pathname, size);
   }
   return bytes;
@@ -38,7 +38,7 @@ export const sum = (bytes: ReadonlyMap<string, number>): number =>
 
 const brotliBytes = (text: string | Buffer) => brotliCompressSync(Buffer.from(text)).length;
 
-/** Runs a cell; resolves when the run has ended. `outputAt` is on the page's clock, as its resources are. */
+/** Runs a cell and waits for its output. `outputAt` is the page's `performance.now()` at that moment. */
 export async function runCell(page: Page, file: string): Promise<{ milliseconds: number; outputAt: number }> {
   const cell = page.locator(`one-pod-cell[data-file="${file}"]`);
   await cell.locator('[data-action="run"]:enabled').waitFor();
@@ -60,14 +60,17 @@ export async function runCell(page: Page, file: string): Promise<{ milliseconds:
 
 declare global {
   interface Window {
-    /** The requests for the engine's files. A request's round is one more than that of any answer before it. */
+    /**
+     * The requests for the engine's files. `round` counts sequential round trips: a request sent after a
+     * response from round 1 is in round 2.
+     */
     engineRequests: { file: string; round: number }[];
   }
 }
 
 /** An init script that fills in `engineRequests`. */
 export function countRounds(): void {
-  // The page then fetches nothing in advance.
+  // Turn on the data saver, which disables prefetching.
   Object.defineProperty(navigator, 'connection', { value: { saveData: true } });
   const { fetch } = window;
   let answered = 0;

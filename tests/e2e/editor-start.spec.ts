@@ -1,4 +1,7 @@
-/** A card's printed code stays until an editor is really there, whichever part of that editor is late or fails. */
+/**
+ * Checks that a card keeps its static code listing until the editor is ready, even if a part of the editor is
+ * slow or fails to load.
+ */
 import { globSync, readFileSync } from 'node:fs';
 import { type Locator, type Page, test as plainTest } from '@playwright/test';
 import { parse } from 'acorn';
@@ -49,9 +52,9 @@ plainTest.describe('WebKitGTK', () => {
       if (TYPES.test(path)) await released;
       return false;
     };
-    const beside = { pageHeaders: {}, answer };
+    const delayTypes = { pageHeaders: {}, answer };
     const address = { host: 'localhost', port: 0, strictPort: true, base: '/' };
-    const site = await serve({ ...address, folder, isolation: true, middleware: beside });
+    const site = await serve({ ...address, folder, isolation: true, middleware: delayTypes });
     try {
       const page = await browser().newPage();
       const reader = new Reader(page);
@@ -60,7 +63,7 @@ plainTest.describe('WebKitGTK', () => {
       // This is the last script that the editor needs.
       const hasScripts = (): boolean => document.querySelector('link[href*="tsMode"]') !== null;
       await expect.poll(() => page.evaluate(hasScripts, undefined)).toBe(true);
-      // The pointer and the click have no fixed order with the download, but this call comes after it.
+      // Open the editor again. The hover and the click race with the download, but this call follows it.
       const askAgain = (card: string): Promise<unknown> =>
         Promise.race([
           (document.querySelector(card) as CellElement).cell.editors.open().then(() => {}),
@@ -84,8 +87,8 @@ async function open(page: Page): Promise<Locator> {
   return page.locator(CARD);
 }
 
-/** The cursor has to be at the end of `lineOf`. */
-async function expectToTakeKeys(card: Locator, key: string): Promise<void> {
+/** Expects the static listing to accept a key press. The cursor must be at the end of `lineOf(card)`. */
+async function expectListingAcceptsKey(card: Locator, key: string): Promise<void> {
   await card.page().keyboard.type(key);
   await expect(lineOf(card)).toHaveText(new RegExp(`'none';\\d*${key}\\s*$`));
   await expect(editorOf(card)).not.toBeAttached();
@@ -94,7 +97,10 @@ async function expectToTakeKeys(card: Locator, key: string): Promise<void> {
 const expectNotice = (card: Locator): Promise<void> =>
   expect(card.locator('[data-notice="load"]')).toContainText("Couldn't load the editor.");
 
-test('Monaco tries its types again, and waits for its style sheets', async ({ page, consoleErrors }) => {
+test('Monaco retries a failed download of the engine’s types, and waits for its style sheets', async ({
+  page,
+  consoleErrors,
+}) => {
   await chooseEditor(page, 'monaco');
   await holdBackCompiler(page);
   const release = await holdBack(page, STYLES);
@@ -105,7 +111,7 @@ test('Monaco tries its types again, and waits for its style sheets', async ({ pa
   await page.unroute(TYPES);
   await Promise.all([page.waitForResponse(TYPES), lineOf(card).click()]);
   consoleErrors.length = 0;
-  await expectToTakeKeys(card, '1');
+  await expectListingAcceptsKey(card, '1');
   release();
   await expect(editorOf(card)).toContainText("'none';1");
 });
@@ -124,7 +130,7 @@ test('Monaco doesn’t open without a style sheet that failed before the click',
   await preload.evaluate(({ failed }) => failed);
   await lineOf(card).click();
   await expectNotice(card);
-  await expectToTakeKeys(card, '1');
+  await expectListingAcceptsKey(card, '1');
   consoleErrors.length = 0;
 });
 
@@ -134,9 +140,9 @@ test('the code stays if the editor throws, and a click tries again', async ({ pa
     page.evaluateHandle(
       ([name, broken]) => {
         const original = HTMLElement.prototype[name];
-        Reflect.set(HTMLElement.prototype, name, function (this: HTMLElement, ...given: unknown[]) {
+        Reflect.set(HTMLElement.prototype, name, function (this: HTMLElement, ...args: unknown[]) {
           if (this.matches(broken)) throw new Error('This editor is broken.');
-          return Reflect.apply(original, this, given);
+          return Reflect.apply(original, this, args);
         });
         return () => Reflect.set(HTMLElement.prototype, name, original);
       },
@@ -147,10 +153,10 @@ test('the code stays if the editor throws, and a click tries again', async ({ pa
     ['it takes the focus', await breakMethod('focus', '.cm-content')],
   ] as const;
   for (const [index, [when, repair]] of faults.entries())
-    await test.step(`it throws when ${when}`, async () => {
+    await test.step(`the editor throws when ${when}`, async () => {
       await lineOf(card).click();
       await expectNotice(card);
-      await expectToTakeKeys(card, String(index));
+      await expectListingAcceptsKey(card, String(index));
       await card.locator('[data-notice="load"]').getByRole('button', { name: 'Close' }).click();
       await repair.evaluate((call) => call());
     });

@@ -1,4 +1,4 @@
-/** Both editors do what a cell needs of an editor, by the same tests; and what only the full one knows. */
+/** Runs the same tests on both editors, Monaco and CodeMirror, and tests Monaco's type checking. */
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { oneThenSoak } from '../soak.ts';
 import {
@@ -32,18 +32,20 @@ const kinds = ['monaco', 'codemirror'] as const;
 
 for (const [kind, details] of oneThenSoak(kinds))
   test.describe(kind, details, () => {
-    test('types, undoes, runs, marks errors, formats and finds', async ({ page }) => {
+    test('the editor supports typing, undo, running, error marks, formatting and search', async ({
+      page,
+    }) => {
       await chooseEditor(page, kind);
-      // As on the devices that get this editor.
+      // Use the screen size of the devices that get this editor by default.
       await page.setViewportSize(kind === 'codemirror' ? phone : desktop);
       await page.goto(score);
       const card = cell(page, quietNodes);
       await unfold(card);
       const before = "console.log('short');";
-      const putIn = (text: string) =>
+      const setText = (text: string) =>
         card.evaluate((element, shown) => (element as CellElement).cell.write(shown, 'restored'), text);
 
-      await test.step('Enter opens it, with the card’s text and the focus', async () => {
+      await test.step('Enter opens and focuses the editor, with the card’s text', async () => {
         const printed = await card.locator('[data-part="code"] pre').boundingBox();
         await card.getByRole('textbox', { name: /^Edit / }).press('Enter');
         await expect(card.locator(`${selectors[kind]} :focus`)).toBeAttached();
@@ -53,21 +55,21 @@ for (const [kind, details] of oneThenSoak(kinds))
         if (kind === 'monaco') await expect.poll(async () => Math.abs(await growth())).toBeLessThan(3);
       });
 
-      await test.step('what is typed is what runs', async () => {
-        await putIn(before);
+      await test.step('typing updates the card’s program', async () => {
+        await setText(before);
         await page.keyboard.press('ControlOrMeta+End');
         await page.keyboard.type('\n// typed');
         await expect.poll(() => codeOf(card)).toBe(`${before}\n// typed`);
       });
 
-      await test.step('a text that the page puts in is undone by the editor’s own undo', async () => {
-        await putIn('1;');
+      await test.step('the editor’s undo reverts text that the page inserted', async () => {
+        await setText('1;');
         await expect.poll(() => codeOf(card)).toBe('1;');
         await page.keyboard.press('ControlOrMeta+Z');
         await expect.poll(() => codeOf(card)).toBe(`${before}\n// typed`);
       });
 
-      await test.step('Shift+Enter runs, and Escape only frees Tab', async () => {
+      await test.step('Shift+Enter runs, and Escape keeps the focus but lets Tab leave the editor', async () => {
         await page.keyboard.press('ControlOrMeta+End');
         await page.keyboard.insertText("\nconsole.log('by keyboard');");
         await runBy(card, () => page.keyboard.press('Shift+Enter'));
@@ -86,7 +88,7 @@ for (const [kind, details] of oneThenSoak(kinds))
         await byKeyboard(card.getByRole('button', { name: 'Run', exact: true }));
       });
 
-      await test.step('an error marks its line, and the place in the output leads there', async () => {
+      await test.step('an error marks its line, and the output’s link moves the cursor there', async () => {
         await write(card, "const a = 1;\nthrow new Error('on purpose');\n// the end");
         await run(card);
         await expect(card.locator(marks)).toHaveCount(1);
@@ -97,14 +99,14 @@ for (const [kind, details] of oneThenSoak(kinds))
         await expect(card.locator(marks)).toHaveCount(0);
       });
 
-      await test.step('format puts the indentation in order', async () => {
-        await putIn('function f() {\n        return 1;   \n}\nf();\n');
+      await test.step('Format fixes the indentation', async () => {
+        await setText('function f() {\n        return 1;   \n}\nf();\n');
         await use(card, 'Format');
         await expect.poll(() => codeOf(card)).toBe('function f() {\n  return 1;\n}\nf();\n');
       });
 
       await test.step('a long line wraps', async () => {
-        await putIn(`// ${'a long comment '.repeat(10)}and its tail\n`);
+        await setText(`// ${'a long comment '.repeat(10)}and its tail\n`);
         await scrollToMiddle(editorOf(card));
         await expect(editorOf(card).getByText(/tail$/)).toBeInViewport({ ratio: 1 });
       });
@@ -140,12 +142,12 @@ for (const [kind, details] of oneThenSoak(kinds, 1))
     });
   });
 
-test('Monaco knows the types', async ({ page, context, consoleErrors }) => {
+test('Monaco checks types and offers completions', async ({ page, context, consoleErrors }) => {
   const release = await holdBackCompiler(page);
   await page.goto(pageOf('gate/add-team.ts'));
   const card = cell(page, 'gate/add-team.ts');
 
-  await test.step('if the network is cut before the compiler has loaded, it checks them once the network is back', async () => {
+  await test.step('if the compiler fails to load while offline, types are checked once the network is back', async () => {
     await Promise.all([page.waitForRequest(/ts\.worker-/), write(card, "const count: number = 'three';\n")]);
     await expect(statusOf(card)).toHaveText('Ran with your change');
     await everythingFetched(page);
@@ -162,7 +164,7 @@ test('Monaco knows the types', async ({ page, context, consoleErrors }) => {
     );
   });
 
-  await test.step('what runs in the sandbox has no type error', async () => {
+  await test.step('the APIs that the sandbox supports cause no type errors', async () => {
     const lines = [
       "import http, { type IncomingMessage } from 'node:http';",
       "import { once } from 'node:events';",
@@ -207,7 +209,7 @@ test('Monaco knows the types', async ({ page, context, consoleErrors }) => {
     );
     await page.mouse.dblclick(left + 10, y);
     await page.keyboard.press('Backspace');
-    // The timeout is the pause between two presses.
+    // Retry Ctrl+Space every 2 seconds until the suggestions appear.
     await expect(async () => {
       await page.keyboard.press('Control+Space');
       await expect(page.locator('.suggest-widget.visible')).toContainText('allowed', { timeout: 2_000 });
@@ -215,10 +217,10 @@ test('Monaco knows the types', async ({ page, context, consoleErrors }) => {
   });
 });
 
-test.describe('where fingers point', () => {
+test.describe('on a touch screen', () => {
   test.use({ hasTouch: true, isMobile: true, viewport: phone });
 
-  test('the light editor comes, Monaco is not fetched, and the reader may choose it after all', async ({
+  test('CodeMirror opens without downloading Monaco, and the reader can switch to Monaco', async ({
     page,
   }) => {
     const scripts: string[] = [];

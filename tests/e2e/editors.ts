@@ -1,11 +1,14 @@
-/** What the tests of a card's editors have in common. */
+/** Helpers for testing a card's editors. */
 import type { Locator, Page } from '@playwright/test';
 import { holdBack } from './fixtures.ts';
 
-/** Monaco works without its compiler, which takes most of a test's time. The result lets the compiler load. */
+/**
+ * Blocks Monaco's compiler, which takes most of a test's time, until the returned function is called. Monaco
+ * works without it.
+ */
 export const holdBackCompiler = (page: Page): Promise<() => void> => holdBack(page, /ts\.worker-/);
 
-/** The ends of the last such word in the code that's on the screen. */
+/** Returns the screen coordinates of both ends of the last visible occurrence of `word` in the code. */
 export const placeOfWord = (
   card: Locator,
   word: string,

@@ -1,4 +1,4 @@
-/** How steps and chapters end, and the progress that's saved on the way. */
+/** Tests the endings of steps and chapters, and how the reader's progress is saved. */
 import { readFile } from 'node:fs/promises';
 import { closeUpOf, goalOf, setControl } from './close-up-controls.ts';
 import { expect, overflow, phone, test, violations } from './fixtures.ts';
@@ -26,7 +26,9 @@ test('Next marks a step as read, even if the database never loaded', async ({ pa
   ]);
 });
 
-test('goals and answers stay, travel in a work file, and go with Delete all', async ({ page }) => {
+test('reached goals and quiz answers are saved, removed by “Delete all”, and restored from a file', async ({
+  page,
+}) => {
   await page.goto(score);
   const closeUp = await closeUpOf(page);
   await setControl(closeUp, 'favorite', 'node-3', 'mouse');
@@ -68,7 +70,9 @@ test('goals and answers stay, travel in a work file, and go with Delete all', as
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false, viewport: phone });
 
-  test('a wrong choice gets its reason and a step, and the right one its proof', async ({ page }) => {
+  test('a wrong answer shows an explanation and a link to a step, and the right one shows evidence', async ({
+    page,
+  }) => {
     await page.goto(questions);
     const question = page.getByRole('radiogroup').first();
     await question.getByLabel('Only to the scheduler').check();

@@ -1,4 +1,4 @@
-/** What every site test needs: pages of the book by name, and a guard that fails a test whose page complains. */
+/** Shared fixtures for the browser tests: lists of pages, helpers, and a check for console errors. */
 import AxeBuilder from '@axe-core/playwright';
 import { test as base, expect, type Locator, type Page } from '@playwright/test';
 import type { EditorKind } from '../../src/browser/widgets/editor/load-editor.ts';
@@ -13,7 +13,7 @@ export { expect, steady };
 /** The pages of the steps, in their order, as paths below the base URL. */
 export const stepPages = bookSteps().map(({ path }) => path);
 
-/** Every other page to read or to try things on. */
+/** The main pages other than steps: the title page, chapters, the course, the lab and the Playground. */
 export const pages = [
   '',
   '0-prologue/',
@@ -41,7 +41,7 @@ export const readersWay: readonly string[] = pages
     return steps.length > 0 ? [chapter, ...steps, `${chapter}questions/`] : [chapter];
   });
 
-/** One page of each kind, for the checks that only a soak makes on every page. */
+/** One page of each kind. Some checks use this sample, and only cover every page in a soak run. */
 export const onePageOfEachKind: readonly string[] = [
   '',
   '0-prologue/',
@@ -51,7 +51,7 @@ export const onePageOfEachKind: readonly string[] = [
   'playground/',
 ];
 
-/** Where things are looked up: entries one below the other, so one test looks at all of these pages. */
+/** The reference pages. They're simple lists of entries, so one test can cover all of them. */
 export const lookups = [
   'search/',
   'errors/',
@@ -74,18 +74,18 @@ export const phone = { width: 360, height: 780 };
 export const smallest = { width: 320, height: 640 };
 
 export interface SiteFixtures {
-  /** The editor that the reader has chosen. With `device`, they haven't, so a mouse gets Monaco. */
+  /** The reader's editor preference. `device` means no preference, so a device with a mouse gets Monaco. */
   editor: EditorKind | 'device';
   /** Whether the sandbox's spare workers warm up. */
   warmsUp: boolean;
   /**
-   * What the page logged as an error, or threw. Checked after each test; a test that provokes an error empties it
-   * (`consoleErrors.length = 0`) once it has looked.
+   * The errors that the page logged or threw. It must be empty after each test, so a test that expects errors
+   * clears it with `consoleErrors.length = 0`.
    */
   consoleErrors: string[];
 }
 
-/** What a page logs as an error, or throws, from now on. */
+/** Returns an array that collects the errors that a page logs or throws from now on. */
 export function errorsOf(page: Page): string[] {
   const errors: string[] = [];
   page.on('console', (message) => {
@@ -96,8 +96,8 @@ export function errorsOf(page: Page): string[] {
 }
 
 /**
- * By default, a test's page has the light editor, no animations and no warm-up, which saves much of its time.
- * `test.use(asReader)` gives it what a reader gets. Use that for a test of timing, races or a whole journey.
+ * Options for `test.use` that restore a real reader's settings, for tests of timing, races or a whole
+ * journey. By default, tests save time with CodeMirror, no animations and no warm-up.
  */
 export const asReader = { editor: 'device', warmsUp: true, reducedMotion: 'no-preference' } as const;
 
@@ -112,7 +112,7 @@ export const test = base.extend<SiteFixtures>({
     await use(context);
   },
   page: async ({ page }, use) => {
-    // A chapter and all of the engine are more files than the 250 that a browser remembers by itself.
+    // A chapter and the whole engine exceed the default buffer of 250 resource timings.
     await page.addInitScript(() => performance.setResourceTimingBufferSize(2_000));
     await use(page);
   },
@@ -127,25 +127,25 @@ export const test = base.extend<SiteFixtures>({
 });
 
 /**
- * What axe finds wrong with a page, or with a part of it: the rule, the element and why.
- * @param again it has been looked at in another scheme or width, so only what these may change is
+ * Runs axe on the page, or on the selector `part`, and returns each violation's rule, element and reason.
+ * With `again`, only runs the rules that depend on the color scheme or the width.
  */
 export async function violations(page: Page, { part, again }: { part?: string; again?: boolean } = {}) {
   const axe = new AxeBuilder({ page })
-    // What passes is thousands of elements, and it would be sent here from a page of its own.
+    // For speed, avoid axe's extra page, and skip the results of the thousands of elements that pass.
     .setLegacyMode(true)
     .options({ resultTypes: ['violations'] });
   if (part) axe.include(part);
   if (again) axe.withRules(['color-contrast', 'target-size', 'scrollable-region-focusable']);
-  const found = await axe.analyze();
-  return found.violations.flatMap(({ id, nodes }) =>
+  const results = await axe.analyze();
+  return results.violations.flatMap(({ id, nodes }) =>
     nodes.map(({ target, any }) => ({ id, target, why: any[0]?.message })),
   );
 }
 
 /**
- * Takes away what is alike for axe, which needs a second for a few hundred words: the lines of a program after the first
- * five, and entries of a page to look things up in.
+ * Removes repetitive content, because axe needs a second for a few hundred words: a program's lines after the
+ * fifth, and the later entries of a reference page.
  */
 export const removeAlike = (page: Page) =>
   page
@@ -156,7 +156,10 @@ export const removeAlike = (page: Page) =>
 export const overflow = (page: Page) =>
   page.evaluate(() => document.documentElement.scrollWidth - document.documentElement.clientWidth);
 
-/** The texts that end where their box does, though they go on. A score's bar may be too short for its number, and a table scrolls. */
+/**
+ * Returns the texts that their boxes clip horizontally. Ignores score bars, which may be shorter than their
+ * number, and tables that scroll.
+ */
 export const cutOff = (part: Locator): Promise<string[]> =>
   part.evaluate((element) =>
     [element, ...element.querySelectorAll<HTMLElement>('*')]
@@ -166,7 +169,7 @@ export const cutOff = (part: Locator): Promise<string[]> =>
       .map(({ textContent }) => textContent?.slice(0, 80) ?? ''),
   );
 
-/** The sum of all layout shifts since the page opened, those after input too. */
+/** Returns the sum of all layout shifts since the page opened, including those that follow input. */
 export const layoutShift = (page: Page) =>
   page.evaluate(
     () =>
@@ -179,7 +182,7 @@ export const layoutShift = (page: Page) =>
       }),
   );
 
-/** Scrolls through the whole page as a reader would, so that whatever loads or moves on the way does. */
+/** Scrolls through the whole page and back to the top, to trigger lazy loading and layout shifts. */
 export async function readThrough(page: Page) {
   await page.evaluate(async () => {
     const frame = () => new Promise(requestAnimationFrame);

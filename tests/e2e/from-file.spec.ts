@@ -1,4 +1,4 @@
-/** The book opened by double-click, as from a USB stick: one page after the other, as a reader goes through it. */
+/** Tests the book on file:// URLs, as when a reader opens it from a USB stick. */
 import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
@@ -17,7 +17,7 @@ test.beforeAll(() => {
 });
 test.afterAll(() => rmSync(dirname(stick), { recursive: true, force: true }));
 
-test('from a file: figures, cells, the editor, what is kept, and the search', async ({ page }) => {
+test('from a file: cells, the editor, saved drafts and the search work', async ({ page }) => {
   const errors: string[] = [];
   page.on('pageerror', (error) => errors.push(String(error)));
   await page.goto(`${pathToFileURL(join(stick, 'index.html')).href}#contents`);

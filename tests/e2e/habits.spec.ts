@@ -1,4 +1,4 @@
-/** What people do in any editor, with real keys and clicks, on a page whose editor hasn't loaded yet. */
+/** Tests ordinary editing, with real keys and clicks, on a page whose editor hasn't loaded yet. */
 import type { Locator, Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { cell, codeOf, editorOf, pageOf, statusOf } from './cell-card.ts';
@@ -16,14 +16,14 @@ async function open(page: Page, file: string): Promise<Locator> {
   return card;
 }
 
-test('a selection survives the editor’s arrival', async ({ page }) => {
+test('text selected before the editor has loaded stays selected', async ({ page }) => {
   await holdBackCompiler(page);
   const release = await holdBack(page, /editor-pane/);
   const card = await open(page, 'steps/image-pull.ts');
   const original = await codeOf(card);
   const { mouse, keyboard } = page;
 
-  await test.step('a double click, Ctrl+A and a drag', async () => {
+  await test.step('a double click, Ctrl+A and a drag select text in the static listing', async () => {
     const image = await placeOfWord(card, 'image nginx');
     await mouse.dblclick(image.right - 10, image.y);
     await expect(card.locator('.selected')).toHaveText('nginx');
@@ -35,7 +35,7 @@ test('a selection survives the editor’s arrival', async ({ page }) => {
       await card.locator('.line:visible', { hasText: /\S/ }).count(),
     );
 
-    // The editor arrives in the middle of this drag.
+    // The editor loads in the middle of this drag.
     const name = await placeOfWord(card, 'redis');
     await mouse.move(name.left, name.y);
     await mouse.down();
@@ -54,14 +54,14 @@ test('a selection survives the editor’s arrival', async ({ page }) => {
     }).toPass({ intervals: [50] });
   });
 
-  await test.step('a double click, if the editor arrives between the clicks', async () => {
+  await test.step('a double click selects a word, even if the editor loads between the clicks', async () => {
     await card.evaluate(({ cell }: CellElement) => cell.editors.close());
     await expect(editorOf(card)).not.toBeAttached();
     const { right, y } = await placeOfWord(card, 'image nginx');
     await mouse.click(right - 10, y);
     await expect(editorOf(card).locator(':focus')).toBeAttached();
     await mouse.down({ clickCount: 2 });
-    // A new editor draws its lines again when their colors arrive.
+    // Imitate a new editor, which redraws its lines once syntax highlighting is ready.
     await card.locator('.view-line', { hasText: 'image nginx' }).evaluate((line) => {
       line.replaceChildren(...line.cloneNode(true).childNodes);
     });
@@ -71,7 +71,7 @@ test('a selection survives the editor’s arrival', async ({ page }) => {
   });
 });
 
-test('keys that come before the editor don’t scroll the page', async ({ page }) => {
+test('typing before the editor has loaded doesn’t scroll the page', async ({ page }) => {
   await holdBack(page, /editor-pane|monaco/);
   const card = await open(page, 'steps/score.ts');
   await liveCloseUp(page);
@@ -85,16 +85,18 @@ test('keys that come before the editor don’t scroll the page', async ({ page }
   expect(await scrolled()).toBe(before);
 });
 
-test('YAML explains, indents, keeps the picture and its undo, and takes a file', async ({ page }) => {
+test('the YAML editor explains fields, indents, keeps its undo history across tabs, and accepts a dropped file', async ({
+  page,
+}) => {
   await chooseEditor(page, 'codemirror');
   await page.setViewportSize({ width: 1024, height: 768 });
   const card = await open(page, 'steps/defaulting-and-validation.ts');
   const [closeUp, original, { keyboard }] = [await closeUpOf(page), await codeOf(card), page];
   await card.getByRole('tab', { name: 'pod.yaml' }).click();
-  // The line's middle is too close to its last letter.
+  // Click well past the end of the text. The line's middle is too close to its last letter.
   await card.locator('.line', { hasText: 'image:' }).click({ position: { x: 280, y: 10 } });
   await expect(editorOf(card).locator(':focus')).toBeAttached();
-  // The fields load after the editor, and a hand keeps moving. The timeout is the pause between two moves.
+  // The fields' documentation loads after the editor, so hover again every 3 seconds.
   await expect(async () => {
     await page.mouse.move(0, 0);
     await card.locator('.cm-line').getByText('dnsPolicy').hover();

@@ -1,4 +1,4 @@
-/** Two ways to press something on a page. */
+/** Helpers that press things on a page, by mouse or by keyboard. */
 import type { Locator } from '@playwright/test';
 import { expect } from './fixtures.ts';
 
@@ -6,7 +6,10 @@ export type Press = (target: Locator) => Promise<void>;
 
 const TABS_MAX = 300;
 
-/** Scrolls first, because an editor that comes into view measures its lines, and can move the target during a click. */
+/**
+ * Clicks the target. Scrolls first, because an editor that comes into view measures its lines, which can move
+ * the target during a click.
+ */
 export const byMouse: Press = async (target) => {
   await target.scrollIntoViewIfNeeded();
   await target.click();
@@ -34,7 +37,7 @@ export const byKeyboard: Press = async (target) => {
   await keyboard.press('Enter');
 };
 
-/** Opens an exercise, takes its solution and runs it. */
+/** Opens an exercise, presses “Use this solution”, and expects it to be solved. */
 export async function doExercise(card: Locator, press: Press): Promise<void> {
   const section = card.locator('xpath=ancestor::details[not(@open)]/summary');
   if (await section.count()) await press(section);

@@ -1,6 +1,6 @@
 /**
- * What hostile code in a cell can reach, change or stop: nothing. The same attacks are made in the other browsers
- * (other-browsers.spec.ts).
+ * Checks that hostile code in a cell can't escape the sandbox or freeze the page. other-browsers.spec.ts runs
+ * the same attacks in the other browsers.
  */
 import { expect, type Page, test } from '@playwright/test';
 import { serveListener, type TestServer } from '../runtime/webcontainer/standin/servers.ts';
@@ -8,7 +8,7 @@ import { expectHarmless, prepare } from './hostile/attack.ts';
 import { attacks } from './hostile/attacks.ts';
 import { type RuntimeSite, startRuntimeSite } from './runtime-site.ts';
 
-// One page is attacked all the time, as a reader's page would be.
+// All attacks run on the same page, one after another, as they could on a reader's page.
 test.describe.configure({ mode: 'default' });
 
 let site: RuntimeSite;
@@ -31,12 +31,12 @@ test.afterAll(async () => {
   await listener?.close();
 });
 
-test('the listening server hears what does get through', async () => {
+test('the server that detects leaks records a request from outside the sandbox', async () => {
   await page.evaluate((evil) => fetch(`${evil}/control`, { mode: 'no-cors' }), listener.origin);
   expect(listener.hits.splice(0)).toEqual(['GET /control']);
 });
 
-// The servers have no addresses before they run, and tests need names before that.
+// Use placeholder URLs to get the tests' names, because the servers haven't started yet.
 for (const { name } of attacks('http://evil', 'http://site')) {
   test(name, async () => {
     const attack = attacks(listener.origin, site.plain).find((one) => one.name === name);
@@ -49,7 +49,7 @@ for (const { name } of attacks('http://evil', 'http://site')) {
   });
 }
 
-test('there are at least sixty attacks, each under a name of its own', () => {
+test('there are at least sixty attacks, with unique names', () => {
   const names = attacks('', '').map(({ name }) => name);
   expect(names.length).toBeGreaterThanOrEqual(60);
   expect(new Set(names).size).toBe(names.length);

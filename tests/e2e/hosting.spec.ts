@@ -1,4 +1,4 @@
-/** The built book on hosts that aren't ours. */
+/** Checks that the built book works on third-party static hosts. */
 
 import { readdirSync } from 'node:fs';
 import { serve } from '../../src/cli/site/site-server.ts';
@@ -7,7 +7,7 @@ import { expect } from './fixtures.ts';
 import { test } from './own-pages.ts';
 import { closeAfterPage } from './runtime-menu.ts';
 
-test('without the final slash, a page has its styles, links and programs', async ({ page }) => {
+test('a page’s styles, links and programs work if its URL lacks the trailing slash', async ({ page }) => {
   const host = await serve({
     folder: 'dist',
     port: 0,
@@ -31,7 +31,7 @@ test('without the final slash, a page has its styles, links and programs', async
   await closeAfterPage(page, host);
 });
 
-test('the notices include works that are inside other packages', async ({ request }) => {
+test('the third-party notices include works that are bundled inside other packages', async ({ request }) => {
   const notices = await (await request.get('third-party-notices.txt')).text();
   for (const name of ['Kubernetes', 'TypeScript', 'dompurify', 'marked', 'Codicons'])
     expect(notices).toContain(`---\n\n${name}`);

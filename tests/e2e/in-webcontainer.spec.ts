@@ -1,4 +1,7 @@
-/** A step's own program in a WebContainer, by itself or by choice. It gives the same answer as in the sandbox. */
+/**
+ * Checks that a step's program gives the same result in a WebContainer as in the sandbox, whether the page
+ * switches automatically or the reader chooses it.
+ */
 import { devices, type Locator, type Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
@@ -38,18 +41,18 @@ test.afterAll(() => site.close());
 
 async function open(page: Page, file = SCORE, url = site.url): Promise<Locator> {
   await page.goto(url + pageOf(file));
-  // A picture that loads after an edit would run it again.
+  // Wait for the picture, because it would rerun the program if it loaded after an edit.
   await closeUpOf(page);
   return cell(page, file);
 }
 
-async function menuSays(card: Locator, words: string): Promise<void> {
+async function expectMenuText(card: Locator, text: string): Promise<void> {
   await menuOf(card).click();
-  await expect(card.getByRole('group', { name: 'Where programs run' })).toContainText(words);
+  await expect(card.getByRole('group', { name: 'Where programs run' })).toContainText(text);
   await menuOf(card).click();
 }
 
-async function runsIn(card: Locator, place: 'Sandbox' | 'WebContainer'): Promise<void> {
+async function expectRunIn(card: Locator, place: 'Sandbox' | 'WebContainer'): Promise<void> {
   await run(card);
   await expect(menuOf(card)).toHaveText(new RegExp(`^Ran in (the|a) ${place}$`, 'i'));
   await expect(statusOf(card)).toHaveText(/^Ran(?: with your change)?$/);
@@ -63,9 +66,9 @@ const answerOf = (card: Locator): Promise<unknown> =>
     ),
   );
 
-/** What a screen reader hears from now on, apart from statuses. */
-async function announcementsOn(page: Page): Promise<() => Promise<string[]>> {
-  const heard = await page.evaluateHandle(() => {
+/** Starts recording `aria-live="polite"` announcements, and returns a function that gets them. */
+async function recordAnnouncements(page: Page): Promise<() => Promise<string[]>> {
+  const announcements = await page.evaluateHandle(() => {
     const texts: string[] = [];
     new MutationObserver((changes) => {
       for (const { target } of changes) {
@@ -77,13 +80,13 @@ async function announcementsOn(page: Page): Promise<() => Promise<string[]>> {
     }).observe(document.body, { subtree: true, childList: true, characterData: true });
     return texts;
   });
-  return () => heard.jsonValue();
+  return () => announcements.jsonValue();
 }
 
-async function secondRunIsTheSame(card: Locator): Promise<void> {
-  const announced = await announcementsOn(card.page());
-  await runsIn(card, 'Sandbox');
-  await menuSays(card, 'has passed the test');
+async function expectSameResultInContainer(card: Locator): Promise<void> {
+  const announced = await recordAnnouncements(card.page());
+  await expectRunIn(card, 'Sandbox');
+  await expectMenuText(card, 'has passed the test');
   await expect(card).not.toContainText('Comparing with');
   const sentence = await card.locator('.result .sentence').textContent();
   const row = card.page().locator('#picture .step-row:not([data-stale])');
@@ -92,20 +95,20 @@ async function secondRunIsTheSame(card: Locator): Promise<void> {
   const results = async (): Promise<string[]> => (await announced()).filter((text) => text !== verdict);
   await expect.poll(results).toEqual([sentence]);
   const inSandbox = await answerOf(card);
-  await runsIn(card, 'WebContainer');
+  await expectRunIn(card, 'WebContainer');
   await expect.poll(() => answerOf(card)).toEqual(inSandbox);
   await expect.poll(results).toEqual([sentence, sentence]);
   await expect(row).toBeVisible();
 }
 
-test('step 14: Run moves to the container, but typing and links don’t, and its failure costs nothing', async ({
+test('step 14: Run switches to the WebContainer, but typing, linked code and failures use the sandbox', async ({
   page,
 }) => {
   const standIn = await serveStandIn();
   await containersAt(page, standIn.origin);
   const card = await open(page);
   await rewrite(card, favorNode2);
-  await secondRunIsTheSame(card);
+  await expectSameResultInContainer(card);
 
   const fromContainer = await card.evaluate(({ cell: { store } }: CellElement) =>
     store.realmOf(store.run.peek()?.id)?.ask({ from: 0, to: 0, call: { index: 1 } }),
@@ -125,41 +128,43 @@ test('step 14: Run moves to the container, but typing and links don’t, and its
     card,
     () => 'for (const call of [fetch, setTimeout]) try { call(); } catch (e) { console.log(e.message); }',
   );
-  await runsIn(card, 'WebContainer');
+  await expectRunIn(card, 'WebContainer');
   await expect(outputOf(card)).toContainText(/programs have no network.*waits in real time/s);
   await rewrite(card, () => 'console.log(typeof process, typeof globalThis.Buffer);');
-  await runsIn(card, 'Sandbox');
+  await expectRunIn(card, 'Sandbox');
   await expect(outputOf(card)).toContainText('undefined undefined');
-  await menuSays(card, 'has passed the test');
+  await expectMenuText(card, 'has passed the test');
 
   await page.goto(page.url() + (await encodeLink({ cell: SCORE, code: 'console.log(1);' })));
   expect(await codeOf(card)).toContain('console.log(1);');
-  await runsIn(card, 'Sandbox');
+  await expectRunIn(card, 'Sandbox');
   await rewrite(card, () => 'console.log(2);');
-  await runsIn(card, 'Sandbox');
+  await expectRunIn(card, 'Sandbox');
   await card.evaluate(({ cell }: CellElement) => cell.write(cell.source.original, 'reset'));
 
   // Only the sandbox has this global.
   await rewrite(card, (text) => `importScripts.name;\n${favorNode2(text)}`);
-  await runsIn(card, 'Sandbox');
+  await expectRunIn(card, 'Sandbox');
   await expect(outputOf(card)).toContainText('node-2');
-  await menuSays(card, 'didn’t work in this browser');
+  await expectMenuText(card, 'didn’t work in this browser');
 
-  // An editor can undo the reset.
+  // The code still counts as coming from a link, because an editor could undo the reset.
   await rewrite(card, () => 'console.log(2);');
   await page.reload();
-  await menuSays(card, 'has code from a link');
+  await expectMenuText(card, 'has code from a link');
   await closeAfterPage(page, standIn);
 });
 
-test('step 7: Run moves to the container, and the terminal’s cluster outlives it', async ({ page }) => {
+test('step 7: Run switches to the WebContainer, and the terminal’s cluster survives its crash', async ({
+  page,
+}) => {
   const standIn = await serveStandIn();
   await containersAt(page, standIn.origin);
   const card = await open(page, 'steps/mutating-admission.ts');
-  await runsIn(card, 'Sandbox');
-  await menuSays(card, 'has passed the test');
+  await expectRunIn(card, 'Sandbox');
+  await expectMenuText(card, 'has passed the test');
   await rewrite(card, (text) => text.replace("team: 'web'", "team: 'night'"));
-  await runsIn(card, 'WebContainer');
+  await expectRunIn(card, 'WebContainer');
   await kubectl(page, 'label pod nginx shift=late');
   await expect(page.locator('#terminal')).toContainText('labeled');
   standIn.fail('The kernel is gone');
@@ -169,14 +174,16 @@ test('step 7: Run moves to the container, and the terminal’s cluster outlives 
   await closeAfterPage(page, standIn);
 });
 
-test('with a container that’s silent, or gives another trace, the sandbox answers', async ({ page }) => {
+test('programs stay in the sandbox if the WebContainer doesn’t respond, or gives a different trace', async ({
+  page,
+}) => {
   const silent = await serveSilence();
   const different = await serveStandIn({ lacks: 'the same trace' });
   await containersAt(page, silent.origin);
   const card = await open(page);
-  await runsIn(card, 'Sandbox');
-  await menuSays(card, 'is starting in the background');
-  await runsIn(card, 'Sandbox');
+  await expectRunIn(card, 'Sandbox');
+  await expectMenuText(card, 'is starting in the background');
+  await expectRunIn(card, 'Sandbox');
 
   await page.reload();
   await page.evaluate(
@@ -184,15 +191,15 @@ test('with a container that’s silent, or gives another trace, the sandbox answ
     different.origin,
   );
   const reason = page.waitForEvent('console', (message) => message.text().includes('stay in the sandbox'));
-  await runsIn(card, 'Sandbox');
+  await expectRunIn(card, 'Sandbox');
   expect((await reason).text()).toMatch(/Event \d+ is/);
-  await runsIn(card, 'Sandbox');
+  await expectRunIn(card, 'Sandbox');
   await page.reload();
-  await menuSays(card, 'didn’t work in this browser');
+  await expectMenuText(card, 'didn’t work in this browser');
   await closeAfterPage(page, silent, different);
 });
 
-test('reading, another server, a phone and the pack make no request to another origin', async ({
+test('no other origin is contacted while reading, or by Run on another server, on a phone or in the pack', async ({
   page,
   browser,
 }) => {
@@ -208,29 +215,29 @@ test('reading, another server, a phone and the pack make no request to another o
       if (protocol.startsWith('http') && !opensPage && !each.url().startsWith(origin)) elsewhere.push(origin);
     });
   }
-  const staysHere = async (card: Locator): Promise<void> => {
-    await runsIn(card, 'Sandbox');
+  const expectNoExternalRequests = async (card: Locator): Promise<void> => {
+    await expectRunIn(card, 'Sandbox');
     await everythingFetched(card.page());
-    await menuSays(card, 'doesn’t try a WebContainer here');
+    await expectMenuText(card, 'doesn’t try a WebContainer here');
     expect(elsewhere).toEqual([]);
   };
   const card = await open(page);
   await readThrough(page);
-  await menuSays(card, 'Run starts a WebContainer');
-  // The browser still has the cookie of `npm start`.
-  await staysHere(await open(page, SCORE, ''));
-  await staysHere(await open(phone));
+  await expectMenuText(card, 'Run starts a WebContainer');
+  // Another server on localhost, for which the browser still has the cookie that `npm start` set.
+  await expectNoExternalRequests(await open(page, SCORE, ''));
+  await expectNoExternalRequests(await open(phone));
   await phone.context().close();
-  // These headers allow as much as the site's key, which a pack may have.
+  // The headers of `npm start` enable WebContainers, as does the API key that a pack may contain.
   const workshop = unpackForServer();
   unpackParts(`${workshop.folder}/book/runtime`);
   const pack = await serveAsNpmStart(`${workshop.folder}/book`);
-  await staysHere(await open(page, SCORE, pack.url));
+  await expectNoExternalRequests(await open(page, SCORE, pack.url));
   await closeAfterPage(page, silent, pack);
   workshop.remove();
 });
 
-test('a chosen container runs a step’s YAML on the plain path', async ({ page }) => {
+test('a manually chosen WebContainer without worker threads runs a step’s YAML', async ({ page }) => {
   const standIn = await serveStandIn({ lacks: 'threads' });
   await containersAt(page, standIn.origin);
   const card = await open(page, 'steps/runc.ts');

@@ -1,4 +1,4 @@
-/** The instructor's pages, each opened once, and the projector by keys alone. */
+/** Tests the instructor's pages, and keyboard control of the projector view. */
 import { site } from '../../src/explain/site.ts';
 import { isSoak, oneThenSoak } from '../soak.ts';
 import { codeOf, editorOf, pageOf, statusOf } from './cell-card.ts';
@@ -6,9 +6,7 @@ import { liveCloseUp } from './close-up-controls.ts';
 import { desktop, expect, overflow, phone, test, whenReady } from './fixtures.ts';
 import { resultOf } from './run-column.ts';
 
-test('the instructor’s pages are reached from the foot of a page, and lead to each other', async ({
-  page,
-}) => {
+test('the footer links to the instructor’s pages, which link to each other', async ({ page }) => {
   await page.setViewportSize(phone);
   await page.goto('about/');
   await page.getByRole('contentinfo').getByRole('link', { name: 'For instructors' }).click();
@@ -30,7 +28,7 @@ test('the instructor’s pages are reached from the foot of a page, and lead to 
     .toEqual([expect.stringMatching(/^goals\/.*\/1$/)]);
 });
 
-test('the projector: next, previous, run, edit and leave by keys, at an address that can be kept', async ({
+test('the projector has keys for next, previous, run, edit and exit, and its URL names the program', async ({
   page,
 }) => {
   await page.setViewportSize(desktop);
@@ -93,7 +91,7 @@ for (const [height, details] of oneThenSoak([720, 1080]))
           .evaluateAll((all) => all.map((line) => Math.round(line.getBoundingClientRect().height)));
         expect(new Set(heights).size, 'no line wraps').toBe(1);
       }
-      // W does nothing until the picture has loaded, and a run doesn't wait for the picture.
+      // The W key does nothing until the picture has loaded, and a run doesn't wait for the picture.
       await liveCloseUp(page);
       await page.keyboard.press('w');
       await expect(page.locator('#picture pre')).toContainText("favorite = 'node-3'");
@@ -107,7 +105,7 @@ for (const [height, details] of oneThenSoak([720, 1080]))
     },
   );
 
-test('the pack, the class view and a handout of one sheet are where an instructor looks', async ({
+test('the instructor’s page links to the workshop pack, the class view and a two-page handout', async ({
   page,
   request,
 }) => {

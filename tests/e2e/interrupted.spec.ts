@@ -1,4 +1,4 @@
-/** Programs that don't end, that print too much, or that lose the network. */
+/** Tests programs that don't end, that print too much, or that lose the network. */
 import type { Locator } from '@playwright/test';
 import { isSoak } from '../soak.ts';
 import { cell, outputOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
@@ -14,7 +14,7 @@ const tenMegabytes = [
   ],
 ] as const;
 
-test('a program that runs away is ended or cut off', async ({ page }) => {
+test('a runaway program can be stopped, and huge output is truncated', async ({ page }) => {
   await page.goto(score);
   const card = cell(page, quietNodes);
   const runButton = card.getByRole('button', { name: 'Run', exact: true });
@@ -38,7 +38,7 @@ test('a program that runs away is ended or cut off', async ({ page }) => {
   });
 
   for (const [what, value] of isSoak ? tenMegabytes : tenMegabytes.slice(0, 1))
-    await test.step(`10 MB shown as ${what} are cut, and the program goes on`, async () => {
+    await test.step(`10 MB shown as ${what} is truncated, and the program continues`, async () => {
       await rewrite(
         card,
         () => `import { display } from '#engine';\ndisplay(${value});\nconsole.log('after ${what}');`,
@@ -48,7 +48,7 @@ test('a program that runs away is ended or cut off', async ({ page }) => {
       expect((await outputOf(card).innerHTML()).length).toBeLessThan(2_000_000);
     });
 
-  await test.step('10 MB of output is cut, and said so', async () => {
+  await test.step('10 MB of logs is truncated, with a count of the omitted messages', async () => {
     await rewrite(card, () => "for (let i = 0; i < 100; i++) console.log('x'.repeat(100_000));");
     await run(card);
     await expect(outputOf(card)).toContainText('… and 80 more messages');
@@ -58,15 +58,19 @@ test('a program that runs away is ended or cut off', async ({ page }) => {
 test.describe('as a reader', () => {
   test.use(asReader);
 
-  test('the network is cut after the first run', async ({ page, context, consoleErrors }) => {
-    const asked: string[] = [];
+  test('the page keeps working if the network is lost after the first run', async ({
+    page,
+    context,
+    consoleErrors,
+  }) => {
+    const requestedPaths: string[] = [];
     page.on('request', (request) => {
       const { protocol, pathname } = new URL(request.url());
-      if (protocol !== 'blob:') asked.push(pathname);
+      if (protocol !== 'blob:') requestedPaths.push(pathname);
     });
     await page.goto(score);
     const card = cell(page, quietNodes);
-    // A mouse that passes over code would load the editor.
+    // Run by keyboard, because a mouse that passes over code would load the editor.
     const runByKey = (which: Locator) =>
       runBy(which, () => which.locator('[data-action="run"]').press('Enter'));
     await rewrite(card, () =>
@@ -82,21 +86,23 @@ test.describe('as a reader', () => {
     await runByKey(card);
     const first = await outputOf(card).textContent();
     expect(
-      asked.some((path) => /runtime\/engine-drain-/.test(path)),
+      requestedPaths.some((path) => /runtime\/engine-drain-/.test(path)),
       'the part came over the network',
     ).toBe(true);
     await everythingFetched(page);
     await context.setOffline(true);
 
-    await test.step('the trace is the same, now that the parts that load on demand are there', async () => {
-      const before = asked.length;
+    await test.step('a second run gives the same trace, without fetching any file again', async () => {
+      const before = requestedPaths.length;
       await runByKey(card);
       expect(await outputOf(card).textContent()).toBe(first);
-      expect(asked.slice(before).filter((path) => asked.indexOf(path) < before)).toEqual([]);
+      expect(requestedPaths.slice(before).filter((path) => requestedPaths.indexOf(path) < before)).toEqual(
+        [],
+      );
       expect(first).toContain('kubectl describe pod nginx');
     });
 
-    await test.step('the terminal has the parts of the engine that no program has asked for', async () => {
+    await test.step('the terminal can use parts of the engine that no program has needed yet', async () => {
       for (const [line, answer] of [
         ['get pod nginx -o yaml', 'apiVersion: v1'],
         ['version', 'v1.36.4'],

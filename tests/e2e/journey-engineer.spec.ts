@@ -39,7 +39,7 @@ async function compare(page: Page): Promise<void> {
 
 for (const [[name, viewport], details] of oneThenSoak(Object.entries({ desktop, phone })))
   test(
-    `${name}: a run with a plugin and one without, and the same result from a link`,
+    `${name}: a shared link reproduces a plugin comparison a year later`,
     details,
     async ({ page, browser }) => {
       await chooseEditor(page, 'codemirror');

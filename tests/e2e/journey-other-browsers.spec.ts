@@ -19,7 +19,7 @@ spec: {containers: [{name: shop, image: nginx}]}
 for (const name of ['WebKitGTK', 'Firefox'] as const) {
   test.describe(name, () => {
     const browser = useBrowser(name);
-    // Chromium's tests have all of these stops. Most are repeated in one browser here, and a soak makes all in both.
+    // The Chromium tests cover all of this. Here, most tests run in one browser, and in both in a soak.
     const [inWebKit, inFirefox] = [soakUnless(name === 'WebKitGTK'), soakUnless(name === 'Firefox')];
     const inSoak = soakUnless(false);
     let page: InteractivePage;
@@ -33,15 +33,15 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await page.goto(`${test.info().project.use.baseURL}${path}`);
       await page.evaluate((limit) => (document.runLimitMs = limit), BOOK_RUN_TIMEOUT_MS);
       expect(await page.evaluate(() => crossOriginIsolated, undefined)).toBe(true);
-      // It's the editor that phones get.
+      // Use CodeMirror, the editor that phones get.
       await page.evaluate(() => localStorage.setItem('one-pod.editor', 'codemirror'), undefined);
       await reader.sees('html:not([data-opening]) h1');
     }
 
-    test('a scene’s action changes the story', inWebKit, async () => {
+    test('“Stop the API server” changes the title page’s story', inWebKit, async () => {
       await open('');
       await reader.press('Follow it');
-      // A slow scroll passes through the title, which would undo the scene's action.
+      // Wait for the scroll to end. It passes through the title, which would undo the button's effect.
       const hasArrived = (): boolean =>
         (document.getElementById('scene-send')?.getBoundingClientRect().top ?? innerHeight) < innerHeight / 2;
       await expect.poll(() => page.evaluate(hasArrived, undefined)).toBe(true);
@@ -55,7 +55,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       expect(await page.evaluate(readStep, undefined)).toEqual([]);
     });
 
-    test('the projector goes from joining to a step’s picture', inFirefox, async () => {
+    test('the projector advances from the join slide to a step’s picture', inFirefox, async () => {
       await open('projector/#90-minutes');
       await reader.press('Next');
       await reader.sees('.slide', 'What happens next?');
@@ -120,7 +120,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.sees('[role="log"]', 'pod/typed created');
     });
 
-    test('a pasted manifest gets its story', inSoak, async () => {
+    test('the title page tells the story of a pasted manifest', inSoak, async () => {
       await open('');
       await reader.press('Try another command');
       await reader.press('Your own YAML');

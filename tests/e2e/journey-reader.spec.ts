@@ -31,34 +31,38 @@ const [first = 0, last = 0] = steps.map(({ path }) => readersWay.indexOf(path));
 const isSkipped = (at: number): boolean => !isSoak && at > first && at < last;
 const all = exercisesOf({ steps });
 
-const ways = [
+const setups = [
   ['phone, mouse', phone, byMouse],
   ['desktop, keyboard', desktop, byKeyboard],
   ['desktop, mouse', desktop, byMouse],
   ['phone, keyboard', phone, byKeyboard],
 ] as const;
 
-for (const [index, [name, viewport, press]] of ways.entries())
-  test(`${name}: from the title page to the mysteries`, soakUnless(index === 0), async ({ page }) => {
-    // Each reader does other exercises. tests/content/exercises.test.ts checks every answer.
-    const exercises = all.filter((_, at) => at % 8 === index);
-    if (isSoak) test.setTimeout(900_000);
-    await page.setViewportSize(viewport);
-    await page.goto('');
-    await press(page.locator('main a[href*="0-prologue"]').first());
-    await page.waitForURL('0-prologue/');
-    const next = page.locator(NEXT).last();
-    for (const [at, path] of readersWay.entries()) {
-      if (at === 0 || isSkipped(at)) continue;
-      const number = steps.find((step) => step.path === path)?.number;
-      await (isSkipped(at - 1) ? page.goto(path) : press(next));
-      await page.waitForURL(path);
-      for (const exercise of exercises.filter(({ step }) => step === number))
-        await test.step(exercise.cell, () => doExercise(cell(page, exercise.cell), press));
-      expect(await overflow(page), path).toBe(0);
-    }
-    await press(next);
-    await page.waitForURL('mysteries/');
-    await page.goto('your-work/');
-    await expect(page.locator('one-pod-work li', { hasText: '; solved' })).toHaveCount(exercises.length);
-  });
+for (const [index, [name, viewport, press]] of setups.entries())
+  test(
+    `${name}: a reader gets from the title page to the mysteries, solving exercises`,
+    soakUnless(index === 0),
+    async ({ page }) => {
+      // Each test does a different sample of exercises. tests/content/exercises.test.ts checks all of them.
+      const exercises = all.filter((_, at) => at % 8 === index);
+      if (isSoak) test.setTimeout(900_000);
+      await page.setViewportSize(viewport);
+      await page.goto('');
+      await press(page.locator('main a[href*="0-prologue"]').first());
+      await page.waitForURL('0-prologue/');
+      const next = page.locator(NEXT).last();
+      for (const [at, path] of readersWay.entries()) {
+        if (at === 0 || isSkipped(at)) continue;
+        const number = steps.find((step) => step.path === path)?.number;
+        await (isSkipped(at - 1) ? page.goto(path) : press(next));
+        await page.waitForURL(path);
+        for (const exercise of exercises.filter(({ step }) => step === number))
+          await test.step(exercise.cell, () => doExercise(cell(page, exercise.cell), press));
+        expect(await overflow(page), path).toBe(0);
+      }
+      await press(next);
+      await page.waitForURL('mysteries/');
+      await page.goto('your-work/');
+      await expect(page.locator('one-pod-work li', { hasText: '; solved' })).toHaveCount(exercises.length);
+    },
+  );

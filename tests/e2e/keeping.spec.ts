@@ -1,4 +1,4 @@
-/** Ways to lose work that aren't the reader's fault: a closed page, another port, a browser that cleans up. */
+/** Tests the protections against losing work to a closed page, a changed port or evicted storage. */
 import { serve } from '../../src/cli/site/site-server.ts';
 import { cell, pageOf, programOf, write } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
@@ -7,21 +7,21 @@ import { openContents } from './header.ts';
 
 const file = 'steps/score.ts';
 
-test('a reader closes the page, and comes back', async ({ page, context, baseURL }) => {
+test('a reader who closes the page finds their work again', async ({ page, context, baseURL }) => {
   await page.goto(pageOf(file));
   await write(cell(page, file), '// first');
   await expect.poll(() => context.cookies()).toHaveLength(1);
   const again = await context.newPage();
 
-  await test.step('the last letters survive, although the database was busy', async () => {
+  await test.step('the last keystrokes are saved, even if IndexedDB was busy', async () => {
     await page.evaluate(
       () =>
         new Promise<void>((busy) => {
           const opening = indexedDB.open('one-pod');
           opening.onsuccess = () => {
             const store = opening.result.transaction('revisions', 'readwrite').objectStore('revisions');
-            const goOn = (): void => store.count().addEventListener('success', goOn);
-            goOn();
+            const keepBusy = (): void => store.count().addEventListener('success', keepBusy);
+            keepBusy();
             busy();
           };
         }),
@@ -50,7 +50,7 @@ test('a reader closes the page, and comes back', async ({ page, context, baseURL
   });
 });
 
-test('what isn’t in a card is saved, deleted and opened with the other work', async ({ page }) => {
+test('work outside of cards is exported, deleted and imported with the other work', async ({ page }) => {
   const key = 'one-pod.lab.programs';
   const inLab = () => page.evaluate((name) => JSON.parse(localStorage[name])['cluster.ts'], key);
   const changeInLab = (text: string) =>
@@ -94,7 +94,7 @@ test('what isn’t in a card is saved, deleted and opened with the other work', 
   });
 });
 
-test('a reader solves their third exercise', async ({ page }) => {
+test('solving a third exercise is recorded, and requests persistent storage', async ({ page }) => {
   await page.goto(pageOf('handoff/gather.ts'));
   await page.evaluate(() => {
     localStorage.setItem('one-pod.kept', JSON.stringify({ solved: { 'a.ts': 1, 'b.ts': 2 } }));
@@ -105,7 +105,7 @@ test('a reader solves their third exercise', async ({ page }) => {
   });
   const card = cell(page, 'handoff/gather.ts');
 
-  await test.step('it’s marked in the contents, and stays solved after Undo', async () => {
+  await test.step('the exercise is marked in the table of contents, and stays solved after Undo', async () => {
     await card.getByText('Solution', { exact: true }).click();
     await card.getByRole('button', { name: 'Use this solution' }).click();
     await expect(card.getByText('✓ solved')).toBeVisible();
@@ -116,7 +116,7 @@ test('a reader solves their third exercise', async ({ page }) => {
     await expect(card.getByText('✓ solved')).toBeVisible();
   });
 
-  await test.step('if the browser won’t promise to keep the work, the card suggests a file', async () => {
+  await test.step('if the browser denies persistent storage, the card suggests saving a file', async () => {
     await expect(page).toHaveTitle('asked');
     await expect(page.getByText('Your browser may delete your work')).toBeVisible();
     await savedFile(card);

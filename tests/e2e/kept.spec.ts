@@ -1,4 +1,4 @@
-/** What a reader writes stays: over a reload, a reset, two tabs, a full disk, and in a file. */
+/** Checks that a reader's edits survive a reload, a reset, a second tab, a full disk and an export. */
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
@@ -17,13 +17,13 @@ import {
 import { expect, holdBack, stepPages, test } from './fixtures.ts';
 import { savedFile } from './hands.ts';
 
-const handoff = pageOf('steps/score.ts');
+const stepPath = pageOf('steps/score.ts');
 const file = 'steps/score.ts';
 const mine = "console.log('mine');\n";
-const kept = (page: Page): Promise<string | null> =>
+const savedProgress = (page: Page): Promise<string | null> =>
   page.evaluate(() => localStorage.getItem('one-pod.kept'));
 
-/** The texts that are on the disk. */
+/** Returns the text of every revision in IndexedDB. */
 const savedTexts = (page: Page): Promise<string[]> =>
   page.evaluate(
     () =>
@@ -36,26 +36,26 @@ const savedTexts = (page: Page): Promise<string[]> =>
       }),
   );
 
-test('a text that was reset isn’t lost', async ({ page }) => {
+test('an edited program can be recovered after Reset', async ({ page }) => {
   const scripts: string[] = [];
   page.on('response', (response) => scripts.push(response.url()));
-  await page.goto(handoff);
+  await page.goto(stepPath);
   const card = cell(page, file);
   const original = await programOf(card);
   const reset = card.getByRole('button', { name: 'Reset', exact: true });
 
-  await test.step('until something is written, the page loads nothing that saves', async () => {
+  await test.step('the scripts for saving don’t load before the first edit', async () => {
     expect(scripts.filter((url) => /open-draft|page-work|idb/.test(url))).toEqual([]);
   });
 
-  await test.step('a reset is undone after a reload too', async () => {
+  await test.step('Reset can be undone after a reload', async () => {
     await rewrite(card, () => mine);
     await reset.click();
     await expect.poll(() => savedTexts(page)).toHaveLength(2);
     await page.reload();
     expect(await programOf(card)).toBe(original);
-    // The program reruns after a short pause, which replaces the status. A poll could miss the first one.
-    const said = await card.evaluateHandle((element) => {
+    // Record every status. The automatic rerun soon replaces the first one, so a poll could miss it.
+    const statusLog = await card.evaluateHandle((element) => {
       const statuses: unknown[] = [];
       new MutationObserver(() =>
         statuses.push(element.querySelector('[data-part="status"]')?.textContent),
@@ -66,10 +66,10 @@ test('a text that was reset isn’t lost', async ({ page }) => {
     await expect.poll(() => programOf(card)).toBe(mine);
     await expect(statusOf(card)).toHaveText('Ran with your change');
     await expect(outputOf(card)).toContainText('mine');
-    expect(await said.jsonValue()).toContain('Your program is back');
+    expect(await statusLog.jsonValue()).toContain('Your program is back');
   });
 
-  await test.step('the history has every text with its time, to compare and to restore', async () => {
+  await test.step('the history lists each version with its time, and can compare and restore it', async () => {
     await reset.click();
     await expect(outputOf(card)).toContainText('397');
     await use(card, 'History');
@@ -86,12 +86,12 @@ test('a text that was reset isn’t lost', async ({ page }) => {
   });
 });
 
-test('two tabs have the same card', async ({ page, context }) => {
-  await page.goto(handoff);
+test('a card stays in sync across two tabs', async ({ page, context }) => {
+  await page.goto(stepPath);
   const first = cell(page, file);
   await write(first, "console.log('first tab');\n");
   const other = await context.newPage();
-  await other.goto(handoff);
+  await other.goto(stepPath);
   const second = cell(other, file);
 
   await test.step('the second tab opens with the text, and without an editor', async () => {
@@ -111,14 +111,14 @@ test('two tabs have the same card', async ({ page, context }) => {
     await expect.poll(() => programOf(second)).toBe("console.log('first tab');\n");
   });
 
-  await test.step('if both type at the same time, each text stays whole', async () => {
+  await test.step('simultaneous edits in both tabs are saved without being mixed', async () => {
     const cards = [first, second];
     await Promise.all(
       cards.map((card, index) =>
         card.evaluate(async (element, name) => {
-          const own = element as CellElement;
+          const cellElement = element as CellElement;
           for (let count = 0; count < 30; count++) {
-            await own.cell.write(`// ${name} ${'x'.repeat(count)}\n`, 'typed');
+            await cellElement.cell.write(`// ${name} ${'x'.repeat(count)}\n`, 'typed');
             await new Promise((resolve) => setTimeout(resolve, 2));
           }
         }, `tab ${index}`),
@@ -134,8 +134,8 @@ test('two tabs have the same card', async ({ page, context }) => {
   });
 });
 
-test('a full disk is told in words, and the text is still there to be saved', async ({ page }) => {
-  await page.goto(handoff);
+test('a full disk shows a notice, and the edit still runs and is in the history', async ({ page }) => {
+  await page.goto(stepPath);
   const cdp = await page.context().newCDPSession(page);
   await cdp.send('Storage.overrideQuotaForOrigin', { origin: new URL(page.url()).origin, quotaSize: 1 });
   const card = cell(page, file);
@@ -148,10 +148,10 @@ test('a full disk is told in words, and the text is still there to be saved', as
 });
 
 test.describe('on a touch screen', () => {
-  // Without storage, the device chooses the editor.
+  // The editor preference can't be stored here, so a touch screen is the way to get CodeMirror.
   test.use({ hasTouch: true });
 
-  test('where the browser keeps nothing, the reader is told, and everything else works', async ({ page }) => {
+  test('if storage is blocked, a notice says so, and everything else works', async ({ page }) => {
     await page.addInitScript(() => {
       Object.defineProperty(window, 'indexedDB', {
         get() {
@@ -164,7 +164,7 @@ test.describe('on a touch screen', () => {
         },
       });
     });
-    await page.goto(handoff);
+    await page.goto(stepPath);
     const card = cell(page, file);
     const original = await programOf(card);
     await write(card, mine);
@@ -178,9 +178,9 @@ test.describe('on a touch screen', () => {
   });
 });
 
-test('all work is one file', async ({ page, context }) => {
+test('all work can be exported to one file, deleted and imported again', async ({ page, context }) => {
   const lesson = await context.newPage();
-  await lesson.goto(handoff);
+  await lesson.goto(stepPath);
   await rewrite(cell(lesson, file), () => mine);
   await expect.poll(() => savedTexts(lesson)).toEqual([mine]);
   const letSave = await holdBack(page, /save-work-file/);
@@ -189,7 +189,7 @@ test('all work is one file', async ({ page, context }) => {
   const input = page.getByLabel('Open a file');
   await expect(work.locator('li')).toContainText(file);
 
-  await test.step('any other file is refused', async () => {
+  await test.step('a file in another format is rejected', async () => {
     await input.setInputFiles({ name: 'cat.json', mimeType: 'application/json', buffer: Buffer.from('{}') });
     await expect(work).toContainText('save this file');
   });
@@ -205,7 +205,7 @@ test('all work is one file', async ({ page, context }) => {
     letSave();
     await expect(work).toContainText('Deleted.');
     await expect(work.locator('li')).toHaveCount(0);
-    expect(await kept(page)).toBe('{"texts":[],"solved":{},"read":[]}');
+    expect(await savedProgress(page)).toBe('{"texts":[],"solved":{},"read":[]}');
     return (await download).path();
   });
   expect(JSON.parse(await readFile(path, 'utf8'))).toMatchObject({
@@ -214,7 +214,7 @@ test('all work is one file', async ({ page, context }) => {
     revisions: [{ text: mine }],
   });
 
-  await test.step('opening the file keeps the work that’s there', async () => {
+  await test.step('importing the file keeps newer work', async () => {
     await rewrite(cell(lesson, file), () => '// newer');
     await expect.poll(() => savedTexts(page)).toEqual(['// newer']);
     await lesson.close();
@@ -226,14 +226,14 @@ test('all work is one file', async ({ page, context }) => {
   });
 });
 
-test('a step that was read to its end stays read: in the contents, in its chapter, and in the file', async ({
+test('a step that was read to its end is marked in the contents, its chapter and the exported file', async ({
   page,
 }) => {
   await page.clock.install();
   await page.goto('3-handoff/filter/');
   await page.locator('main > :last-child').scrollIntoViewIfNeeded();
   await page.mouse.move(20, 20);
-  await page.mouse.move(40, 40); // The first says only that it is there.
+  await page.mouse.move(40, 40); // The page ignores the first move, which a resting pointer also causes.
   const link = page.getByRole('banner').locator('[aria-current]');
   const reading = async (): Promise<string | null> => {
     await page.clock.runFor(4_000);

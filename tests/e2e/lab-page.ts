@@ -1,4 +1,4 @@
-/** The Lab as a reader uses it. */
+/** A page object for the Lab, which has an editor and a shell in a WebContainer. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
 export const oneNode = `import { Cluster } from '#engine';
@@ -35,7 +35,7 @@ export class LabPage {
       .waitFor({ timeout: 60_000 });
   }
 
-  /** A line of the terminal that is this text and nothing else. */
+  /** Locates the terminal line that consists of exactly this text. */
   line(text: string): Locator {
     return this.page
       .locator('one-pod-lab .xterm-rows > div')
@@ -55,14 +55,14 @@ export class LabPage {
     await this.page.keyboard.press('Enter');
   }
 
-  /** Empties the terminal, so that what it says next can be told from what it said. An earlier prompt lacks the mark. */
+  /** Clears the terminal and waits for a new prompt. A unique marker tells it apart from earlier prompts. */
   async clear(): Promise<void> {
     const mark = `cleared ${++this.#clears}`;
     await this.type(`printf '\\033c${mark}\\n'`);
     await expect(this.terminal).toHaveText(`${mark}❯`);
   }
 
-  /** Chooses a program and puts another text in its place. */
+  /** Opens a program's file and replaces its text. */
   async rewrite(file: string, text: string): Promise<void> {
     await this.page.getByRole('button', { name: file, exact: true }).click();
     await this.page.getByRole('textbox', { name: `Editor for ${file}` }).focus();

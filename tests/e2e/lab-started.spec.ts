@@ -1,4 +1,7 @@
-/** The Lab, on the stand-in for WebContainer's server: its client, its page and the project in it are the real ones. */
+/**
+ * Tests the running Lab. Only the WebContainer service is replaced by a stand-in: its client library, the
+ * page and the project are real.
+ */
 import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { oneThenSoak } from '../soak.ts';
 import { desktop, errorsOf, expect, overflow, phone, violations } from './fixtures.ts';
@@ -6,14 +9,14 @@ import { LabPage, oneNode } from './lab-page.ts';
 import { test } from './own-pages.ts';
 import { containersAt } from './runtime-menu.ts';
 
-// To start it takes longer than most of what is tried in it, so the tests share one page.
+// The tests share one page, because starting the Lab takes longer than most of them.
 test.describe.configure({ mode: 'default' });
 let standIn: StandIn;
 let lab: LabPage;
 let errors: string[];
 test.beforeAll(async ({ browser }) => {
   standIn = await serveStandIn();
-  // The policy of the pages knows the real one's address, not the stand-in's.
+  // The pages' Content Security Policy allows the real WebContainer service, but not the stand-in.
   const context = await browser.newContext({ bypassCSP: true });
   const page = await context.newPage();
   errors = errorsOf(page);
@@ -43,7 +46,7 @@ test('output and errors keep their order', async () => {
   await expect(lab.terminal).toContainText('o1e1o2e2o3e3o4e4❯');
 });
 
-test('Tab belongs to the shell, and after Escape to the page; Ctrl-C stops a command', async () => {
+test('Tab goes to the shell unless it follows Escape, and Ctrl-C stops a command', async () => {
   const { page } = lab;
   await lab.type('(echo asleep; exec sleep 60)');
   await expect(lab.line('asleep')).toBeVisible();
@@ -74,15 +77,15 @@ for (const [[name, viewport, colorScheme], details] of oneThenSoak([
     await expect(page.locator('one-pod-lab .monaco-editor')).toBeVisible();
     expect(await violations(page)).toEqual([]);
     await expect.poll(() => overflow(page)).toBeLessThanOrEqual(0);
-    // axe does not see through to what is painted: nothing in the terminal may have a ground of its own.
-    const grounds = await page
+    // axe's contrast check misses the backgrounds of these layers, so they must be transparent.
+    const backgrounds = await page
       .locator('.xterm-viewport, .xterm-scrollable-element, .xterm-screen')
       .evaluateAll((all) => all.map((element) => getComputedStyle(element).backgroundColor));
-    expect(new Set(grounds)).toEqual(new Set(['rgba(0, 0, 0, 0)']));
+    expect(new Set(backgrounds)).toEqual(new Set(['rgba(0, 0, 0, 0)']));
   });
 }
 
-test('another program is served, with its hook', async () => {
+test('running another program serves its cluster, with its admission hook', async () => {
   await lab.page.getByRole('button', { name: 'add-team.ts', exact: true }).click();
   await lab.run('add-team.ts');
   await lab.listens('add-team.ts');
@@ -91,7 +94,7 @@ test('another program is served, with its hook', async () => {
   await expect(lab.terminal).toContainText('team: web');
 });
 
-test('a program that is wrong says where, and serves no cluster', async () => {
+test('a program with an error reports its position, and serves no cluster', async () => {
   await lab.rewrite('cluster.ts', "import { Clutser } from '#engine';\n");
   await lab.run('cluster.ts');
   await expect(lab.status).toContainText('cluster.ts exited with code 1. Its output says why.');
@@ -100,7 +103,7 @@ test('a program that is wrong says where, and serves no cluster', async () => {
   await expect(lab.terminal).toContainText('was refused - did you specify the right host or port?');
 });
 
-test('npm install brings a package that a program imports', async () => {
+test('a program can import a package from npm install', async () => {
   await lab.type('mkdir names && echo \'export const name = "from-a-package";\' > names/index.js');
   await lab.type(
     'echo \'{ "name": "names", "version": "1.0.0", "type": "module", "exports": "./index.js" }\' > names/package.json',
@@ -117,9 +120,9 @@ test('npm install brings a package that a program imports', async () => {
   await expect(lab.terminal).toContainText('node/from-a-package');
 });
 
-test('an edited program runs after a reload, and Reset brings back the book’s', async () => {
+test('an edited program runs after a reload, and Reset restores the original', async () => {
   await lab.rewrite('cluster.ts', oneNode);
-  // Who presses the name of the program that is open keeps its editor, and so what it can undo.
+  // Clicking the name of the open file must keep its editor, and with it the undo history.
   const editor = await lab.page.locator('one-pod-lab .monaco-editor').elementHandle();
   await lab.page.getByRole('button', { name: 'cluster.ts', exact: true }).click();
   expect(await editor?.evaluate((element) => element.isConnected)).toBe(true);

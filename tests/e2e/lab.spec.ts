@@ -1,4 +1,6 @@
-/** What the Lab needs before it runs a program: the headers, a WebContainer, and the reader's consent. */
+/**
+ * Tests the Lab's prerequisites: cross-origin isolation headers, a WebContainer, and the reader's consent.
+ */
 import { join, resolve } from 'node:path';
 import { writeWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
@@ -61,7 +63,7 @@ test.describe('with programs from a work file', () => {
 test.describe('not started', () => {
   test.describe(() => {
     test.use({ bypassCSP: true });
-    test('a WebContainer that does not answer is told in words', async ({ page, consoleErrors }) => {
+    test('the Lab reports a WebContainer that doesn’t respond', async ({ page, consoleErrors }) => {
       const silent = await serve({
         folder: join(import.meta.dirname, '../runtime/webcontainer/standin'),
         port: 0,
@@ -87,14 +89,14 @@ test.describe('not started', () => {
 
   test.describe('without JavaScript', () => {
     test.use({ javaScriptEnabled: false });
-    test('the page says so, and offers nothing', async ({ page }) => {
+    test('the page asks for JavaScript, and hides the Lab', async ({ page }) => {
       await page.goto('lab/');
       await expect(page.getByText('To use the Lab, turn on JavaScript.')).toBeVisible();
       await expect(page.locator('one-pod-lab')).toBeHidden();
     });
   });
 
-  test('the Playground leads there', async ({ page }) => {
+  test('the Playground links to the Lab', async ({ page }) => {
     await page.goto('playground/');
     await page.getByRole('link', { name: 'the Lab', exact: true }).click();
     await expect(page.getByRole('heading', { level: 1, name: 'The Lab' })).toBeVisible();
@@ -117,9 +119,7 @@ test.describe('on a host that cannot set headers', () => {
   });
   test.afterAll(() => host?.close());
 
-  test('the page explains it, and a service worker that the reader asks for makes it work, until it is taken away', async ({
-    page,
-  }) => {
+  test('the Lab explains the missing headers, and a removable service worker adds them', async ({ page }) => {
     const lab = new LabPage(page);
     await page.goto(`${host.url}lab/`);
     await expect(lab.status).toContainText('two headers that this server doesn’t send');
@@ -133,9 +133,9 @@ test.describe('on a host that cannot set headers', () => {
   });
 
   test.describe('with the service worker', () => {
-    // The policy of the pages knows the real one's address, not the stand-in's.
+    // The pages' Content Security Policy allows the real WebContainer service, but not our stand-in.
     test.use({ bypassCSP: true, editor: 'device' });
-    test('the Lab works, its editor too', async ({ page }) => {
+    test('the Lab and its editor work', async ({ page }) => {
       const lab = new LabPage(page);
       await page.goto(`${host.url}lab/`);
       await page.getByRole('button', { name: 'Add the headers with a service worker' }).click();
@@ -145,7 +145,9 @@ test.describe('on a host that cannot set headers', () => {
     });
   });
 
-  test('a link that asks for a WebContainer explains that at its program, which runs', async ({ page }) => {
+  test('a linked program that asks for a WebContainer explains the missing headers, and still runs', async ({
+    page,
+  }) => {
     const file = 'steps/score.ts';
     await page.goto(
       `${host.url}${pageOf(file)}${await encodeLink({ cell: file, defaults: 3, runtime: 'webcontainer' })}`,
@@ -159,7 +161,7 @@ test.describe('on a host that cannot set headers', () => {
     await expect(statusOf(card)).toHaveText('Ran');
   });
 
-  test('an address that no browser isolates is told so', async ({ page }) => {
+  test('in an insecure context, the Lab says that it needs HTTPS or localhost', async ({ page }) => {
     await page.addInitScript(() => Object.defineProperty(globalThis, 'isSecureContext', { value: false }));
     await page.goto(`${host.url}lab/`);
     await expect(new LabPage(page).status).toContainText('only allows this on HTTPS and on localhost');

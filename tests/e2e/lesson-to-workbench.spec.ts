@@ -1,4 +1,7 @@
-/** From a lesson to its workbench: the link, and what earlier releases kept with Busy day on. */
+/**
+ * Tests carrying code from a lesson to its workbench. Programs from earlier releases that have the lesson's
+ * old “Busy day” switch turned on must open in the workbench too.
+ */
 import type { Locator, Page } from '@playwright/test';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
@@ -20,7 +23,7 @@ const textsOf = (workFile: string): string[] =>
 const { workFile = '' } = releases.find(({ name }) => name === 'b203642b') ?? {};
 const [, , , withOwnCluster = '', onBusyDay = ''] = textsOf(workFile);
 
-/** tests/cli/rule-files.test.ts serves such files with `one-pod`. */
+/** Helper code that must survive the transfer. tests/cli/rule-files.test.ts runs such files with the CLI. */
 const HELPERS = `enum Points { None, All = 100 }
 const table = new Map<string, Points>();
 fill();
@@ -49,7 +52,7 @@ export const webhook: MutatingHook = {
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-/** After the suggested change, a lesson has its task, code and result on one screen. */
+/** Applies the suggested change, and expects the lesson's task, code and result to fit on one screen. */
 async function expectOneScreen(page: Page, key: string): Promise<void> {
   const card = cell(page, key);
   await card.getByRole('button', { name: 'Make this change' }).click();
@@ -105,7 +108,7 @@ test('webhook.ts goes from step 7 through the workbench into a download', async 
   expect(file).toBe(WEBHOOK);
 });
 
-test('plugin.ts goes from step 14 through the workbench into a download, and replaces no work unasked', async ({
+test('plugin.ts goes from step 14 through the workbench into a download, and asks before replacing work', async ({
   page,
 }) => {
   const [lesson, workbench] = [cell(page, LESSON), cell(page, WORKBENCH)];
@@ -158,7 +161,7 @@ test('plugin.ts goes from step 14 through the workbench into a download, and rep
   });
 });
 
-test('saved work with Busy day on is on the workbench, and the lesson says so', async ({ page }) => {
+test('old saved work with “Busy day” on moves to the workbench, and the lesson says so', async ({ page }) => {
   const [lesson, workbench] = [cell(page, LESSON), cell(page, WORKBENCH)];
   await page.goto('your-work/');
   await page
@@ -178,7 +181,7 @@ test('saved work with Busy day on is on the workbench, and the lesson says so', 
   await expect(workbench.locator('.history li')).toHaveCount(2);
 });
 
-test('each release’s link with Busy day on, and an old anchor, lead to the workbench', async ({ page }) => {
+test('old links with “Busy day” on, and an old anchor, redirect to the workbench', async ({ page }) => {
   for (const release of releases.slice(0, 3)) {
     const code = textsOf(release.workFile).at(-1) ?? '';
     await page.goto(pageOf(LESSON) + (await encodeLink({ cell: LESSON, code })), { waitUntil: 'commit' });
@@ -190,7 +193,11 @@ test('each release’s link with Busy day on, and an old anchor, lead to the wor
   await expect(page.getByRole('button', { name: 'Download your' })).toBeVisible();
 });
 
-test('so do a handout and a submission', async ({ page, context, baseURL }) => {
+test('a handout or a submission with “Busy day” on opens in the workbench', async ({
+  page,
+  context,
+  baseURL,
+}) => {
   await context.addCookies([{ name: 'one-pod-class', value: '1', url: baseURL ?? '' }]);
   await page.route('**/class/api/lesson', (route) =>
     route.fulfill({ json: { hiddenSteps: [], hiddenMysteries: [], mysteries: [], handouts: [] } }),
@@ -198,12 +205,12 @@ test('so do a handout and a submission', async ({ page, context, baseURL }) => {
   await page.route('**/class/api/{handouts,submissions}/1', (route) =>
     route.fulfill({ json: { id: 1, cell: LESSON, text: onBusyDay } }),
   );
-  for (const [hash, words] of [
+  for (const [hash, notice] of [
     ['#submission/1', 'Code from the room'],
     [`#handout/1/${LESSON}`, 'These are your instructor’s files.'],
   ] as const) {
     await page.goto(pageOf(LESSON) + hash, { waitUntil: 'commit' });
-    await expect(page.getByText(words)).toBeVisible();
+    await expect(page.getByText(notice)).toBeVisible();
     await expect.poll(() => codeOf(cell(page, WORKBENCH))).toBe(onBusyDay);
   }
   await test.step('an exercise’s handout opens at its task', async () => {

@@ -1,4 +1,4 @@
-/** A step's program: readers click in it and type, and the picture follows. */
+/** Tests live editing: the reader types in a step's program, and the picture updates. */
 import type { Locator, Page } from '@playwright/test';
 import { cell, editorOf, outputOf, rewrite, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
@@ -13,22 +13,22 @@ async function open(page: Page): Promise<{ card: Locator; closeUp: Locator; capt
   return { card: cell(page, 'steps/score.ts'), closeUp, caption: closeUp.locator('.close-up-caption') };
 }
 
-/** Clicks just before the 0 that the other nodes get. */
+/** Clicks just before the final 0 in the plugin's `100 : 0;`. */
 const clickBeforeZero = (card: Locator): Promise<void> =>
   card
     .locator('.line', { hasText: '100 : 0;' })
     .getByText('0', { exact: true })
     .click({ position: { x: 1, y: 8 } });
 
-/** Keys count before the editor has loaded, nothing moves when it arrives, and the picture follows. */
+/** Types while the editor loads, and checks that no key is lost, nothing moves, and the picture updates. */
 async function typeWhileEditorLoads(page: Page): Promise<Locator> {
   const release = await holdBack(page, /monaco|codemirror/);
   const { card, closeUp, caption } = await open(page);
   await scrollToMiddle(card.locator('.code'));
   await clickBeforeZero(card);
-  const placeOf = async (part: Locator) => (await part.boundingBox()) ?? { x: Number.NaN, y: Number.NaN };
-  const before = await placeOf(card.locator('.setting:visible').last());
-  const code = await placeOf(card.locator('.text'));
+  const boxOf = async (part: Locator) => (await part.boundingBox()) ?? { x: Number.NaN, y: Number.NaN };
+  const before = await boxOf(card.locator('.setting:visible').last());
+  const code = await boxOf(card.locator('.text'));
   await page.keyboard.insertText('node.name ==');
   await page.keyboard.type('= ');
   await expect(outputOf(card)).toContainText('whole number');
@@ -36,12 +36,12 @@ async function typeWhileEditorLoads(page: Page): Promise<Locator> {
 
   release();
   await expect(editorOf(card).locator(':focus')).toBeAttached();
-  // Monaco replaces a line's elements when its colors arrive.
+  // Retry, because Monaco replaces a line's elements once syntax highlighting is ready.
   await expect(async () => {
-    const after = await placeOf(card.locator('.setting:visible').last());
+    const after = await boxOf(card.locator('.setting:visible').last());
     expect(Math.hypot(after.x - before.x, after.y - before.y)).toBeLessThan(2);
   }).toPass();
-  expect(await placeOf(card.locator('.text'))).toEqual(code);
+  expect(await boxOf(card.locator('.text'))).toEqual(code);
   await page.keyboard.insertText("'node-2' ? 50 : ");
   await expect(caption).toHaveText('node-2 beats node-1 by 147 points, thanks to your plugin.');
   await expect(card.locator('.calls')).toContainText('node-2 → 50');
@@ -58,7 +58,7 @@ test('Monaco takes over while the reader types', async ({ page }) => {
 test.describe('with warm workers', () => {
   test.use({ warmsUp: true });
 
-  test('the light editor takes over too, and a typed run doesn’t see what earlier runs left behind', async ({
+  test('CodeMirror takes over while the reader types, and each rerun starts with fresh globals', async ({
     page,
   }) => {
     const card = await typeWhileEditorLoads(page);
@@ -73,7 +73,7 @@ test.describe('with warm workers', () => {
 test('the picture and its controls follow the reader’s plugin', async ({ page }) => {
   const { card, closeUp } = await open(page);
 
-  await test.step('without a value, only its control goes, and the goal still counts', async () => {
+  await test.step('if the code stops using a setting, only its control disappears, and the goal still counts', async () => {
     await rewrite(card, (text) => text.replace(' === favorite', ".endsWith('3')"));
     await run(card);
     await expect(closeUp.locator('[data-setting]')).toHaveCount(2);
@@ -81,7 +81,7 @@ test('the picture and its controls follow the reader’s plugin', async ({ page 
     await expect(goalOf(page)).toContainText('Done:');
   });
 
-  await test.step('the call that’s playing is lit in the card and in the picture', async () => {
+  await test.step('the current call is highlighted in the card and in the picture', async () => {
     await clockOf(closeUp).press('ArrowLeft');
     await expect(card.locator('.calls [aria-current]')).toHaveText('node-3 → 100');
     await expect(closeUp.locator('[data-call]')).toHaveText('node-3 → 100');

@@ -16,7 +16,9 @@ async function run(page: Page, program: string): Promise<string> {
   return (await outputOf(card(page)).locator('.title').first().textContent()) ?? '';
 }
 
-test('200 Pods on 1,000 nodes, again with another score', { tag: '@soak' }, async ({ page }) => {
+test('200 Pods are scheduled on 1,000 nodes, and another score changes the result', { tag: '@soak' }, async ({
+  page,
+}) => {
   await page.goto(pageOf('handoff/prefer-quiet-nodes.ts'));
   const quiet = await run(page, manyNodesProgram('Math.max(0, 100 - 10 * node.pods.length)'));
   expect(quiet).toContain('default/web-199: node-');
@@ -26,9 +28,7 @@ test('200 Pods on 1,000 nodes, again with another score', { tag: '@soak' }, asyn
   await expect(card(page).locator('[data-part="status"]')).toHaveText('Ran with your change');
 });
 
-test('of a long run the page has the beginning, and gets more when asked, until it has all', async ({
-  page,
-}) => {
+test('a long run’s events load 20,000 at a time, on request', async ({ page }) => {
   await page.goto(pageOf('handoff/prefer-quiet-nodes.ts'));
   await rewrite(
     card(page),
@@ -41,19 +41,19 @@ test('of a long run the page has the beginning, and gets more when asked, until 
   await useMenu(await closeUpOf(page), 'Full map');
   const more = playerOf(page).getByRole('button', { name: 'Load more events' });
   await expect(more).toHaveText(/^Load more events \(\d+ left\)$/);
-  const kept = Number(/\d+/.exec((await more.textContent()) ?? '')?.[0]);
-  for (let loaded = 0; loaded < kept; loaded += 20_000) {
-    await expect(more).toContainText(`(${kept - loaded} left)`);
+  const remaining = Number(/\d+/.exec((await more.textContent()) ?? '')?.[0]);
+  for (let loaded = 0; loaded < remaining; loaded += 20_000) {
+    await expect(more).toContainText(`(${remaining - loaded} left)`);
     await more.click();
   }
   await expect(more).toBeHidden();
-  await expect.poll(eventsOnPage).toBe(20_000 + kept);
+  await expect.poll(eventsOnPage).toBe(20_000 + remaining);
   await button(page, 'Details').click();
   await expect(eventsOf(page).first()).toBeVisible();
   expect(await eventsOf(page).count(), 'the list has one page').toBeLessThan(103);
 });
 
-test('of a long table the rows in view are drawn, and its columns keep their width', async ({ page }) => {
+test('a long table only renders the rows in view, and its columns keep their widths', async ({ page }) => {
   await page.goto(pageOf('handoff/prefer-quiet-nodes.ts'));
   const title = await run(page, manyNodesProgram('node.pods.length', '', 2));
   expect(title).toContain('default/web-1: node-');

@@ -1,4 +1,6 @@
-/** The map on a page. tests/browser/widgets/player has its rules, and the world has tests of its own. */
+/**
+ * Tests the map that replays a run on the whole cluster. Its unit tests are in tests/browser/widgets/player.
+ */
 import type { Page } from '@playwright/test';
 import { oneThenSoak } from '../soak.ts';
 import { rewrite, run } from './cell-card.ts';
@@ -20,20 +22,20 @@ import {
 } from './run-column.ts';
 import { lastAnswer } from './terminal.ts';
 
-const mapLoads = (page: Page): Promise<boolean> =>
+const hasMapLoaded = (page: Page): Promise<boolean> =>
   page.evaluate(() =>
     performance.getEntriesByType('resource').some(({ name }) => /\/show-player\.[\w-]+\.js/.test(name)),
   );
 
 for (const [size, details] of oneThenSoak([desktop, phone]))
   test(
-    `${size.width} px: the step’s place opens the map, which steps and plays without moving the page`,
+    `${size.width} px: “Full map” opens the map, which steps and plays without moving the page`,
     details,
     async ({ page }) => {
       await page.setViewportSize(size);
       await page.goto(score);
-      const where = page.getByRole('button', { name: 'Full map In the cluster: the scheduler' });
-      await where.click();
+      const mapButton = page.getByRole('button', { name: 'Full map In the cluster: the scheduler' });
+      await mapButton.click();
       await expect(wordsOf(page)).toHaveText('The scheduler places a Pod');
       await scrubberOf(page).press('End');
       await expect(wordsOf(page)).toHaveText('The kubelet reports a Pod as ready');
@@ -43,17 +45,17 @@ for (const [size, details] of oneThenSoak([desktop, phone]))
       await scrubberOf(page).press('ArrowRight');
       await expect(wordsOf(page)).toHaveText('kubectl creates a Pod');
       await button(page, 'Play').click();
-      // These words only stay for two seconds, so this looks in every frame.
+      // This caption only stays for two seconds, so check in every frame.
       await page.waitForFunction(() => {
-        const words = document.querySelector('one-pod-column .player .player-words')?.textContent;
-        return words?.replaceAll(/\s+/g, ' ').trim() === 'The scheduler places a Pod';
+        const caption = document.querySelector('one-pod-column .player .player-words')?.textContent;
+        return caption?.replaceAll(/\s+/g, ' ').trim() === 'The scheduler places a Pod';
       });
       await button(page, 'Pause').click();
       await expect(page.locator('#terminal .moment')).toContainText('a new run starts from here');
       expect((await layoutShift(page)) - opened).toBeLessThan(0.01);
       await button(page, 'Close').click();
       await expect(playerOf(page)).toHaveCount(0);
-      await expect(where).toBeFocused();
+      await expect(mapButton).toBeFocused();
     },
   );
 
@@ -62,15 +64,15 @@ test('the map follows a reader’s program', async ({ page }) => {
   await page.goto(score);
   const card = await runWithNode3(page);
 
-  await test.step('it only loads when it’s opened', async () => {
+  await test.step('the map’s script only loads when the map is opened', async () => {
     await expect(playerOf(page)).toBeHidden();
-    expect(await mapLoads(page)).toBe(false);
+    expect(await hasMapLoaded(page)).toBe(false);
     await openMap(page);
-    expect(await mapLoads(page)).toBe(true);
+    expect(await hasMapLoaded(page)).toBe(true);
     await expect(scrubberOf(page)).toBeInViewport({ ratio: 1 });
   });
 
-  await test.step('with and without the change: the map, the result, and kubectl switch together', async () => {
+  await test.step('“Original” switches the map, the result and kubectl together', async () => {
     await expect(podsOf(page, 'node-3')).toHaveCount(1);
     await button(page, 'Original').click();
     await expect(podsOf(page, 'node-1')).toHaveCount(1);
@@ -90,7 +92,7 @@ test('the map follows a reader’s program', async ({ page }) => {
     await scrubberOf(page).press('End');
   });
 
-  await test.step('a program that never ran leaves the last run, and one whose Pod is stuck is shown', async () => {
+  await test.step('the map keeps the last run if a program fails at once, but shows a run whose Pod is stuck', async () => {
     await rewrite(card, (source) => source.replace('new Cluster(', 'new Clusterr('));
     await run(card);
     await expect(resultOf(page)).toContainText('Clusterr');
@@ -101,7 +103,7 @@ test('the map follows a reader’s program', async ({ page }) => {
   });
 });
 
-test('the epilogue’s map shows the whole run, and commands go to its moment', async ({ page }) => {
+test('the epilogue’s map shows the whole run, and commands run at the selected moment', async ({ page }) => {
   await page.goto('6-epilogue/');
   await scrubberOf(page).press('Home');
   await expect(page.locator('#terminal .moment')).toContainText('Nothing has happened yet');

@@ -28,10 +28,11 @@ test('the steps and their programs are the same with Windows line endings', { ta
     const file = join(entry.parentPath, entry.name);
     if (entry.isFile()) writeFileSync(file, readFileSync(file, 'utf8').replace(/\r?\n/g, '\r\n'));
   }
-  const from = (name: string) => JSON.stringify(new URL(`../../../src/build/book/${name}`, import.meta.url));
+  const quotedModuleUrl = (name: string) =>
+    JSON.stringify(new URL(`../../../src/build/book/${name}`, import.meta.url));
   const script = `
-    import { contentIndex } from ${from('content-index.ts')};
-    import { bookSteps } from ${from('steps.ts')};
+    import { contentIndex } from ${quotedModuleUrl('content-index.ts')};
+    import { bookSteps } from ${quotedModuleUrl('steps.ts')};
     console.log(JSON.stringify([bookSteps(), [...contentIndex().cells]]));`;
   const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
     cwd: folder,

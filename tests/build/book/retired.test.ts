@@ -7,14 +7,14 @@ import { bookSteps } from '../../../src/build/book/steps.ts';
 const html = '<h2 id="more">More</h2><details id="fold"><summary>Fold</summary>Text</details>';
 const span = (id: string): string => `<span class="old-anchor" id="${id}"></span>`;
 
-test('the table names steps, and each file in the folder once', () => {
+test('retired.yaml names only existing steps, and lists each retired program once', () => {
   const steps = Object.keys(retiredTable());
   expect(bookSteps().map(({ name }) => name)).toEqual(expect.arrayContaining(steps));
   const files = steps.flatMap(retiredPrograms).map(({ file }) => basename(file));
   expect(files.sort()).toEqual(globSync('*.ts', { cwd: 'content/cells/retired' }).sort());
 });
 
-test('an old anchor goes before a heading, into a fold, or to the top', () => {
+test('an old anchor is inserted before its heading, inside its <details>, or at the top of the text', () => {
   expect(withOldAnchors(html, [['a', 'more']])).toBe(span('a') + html);
   expect(withOldAnchors(html, [['a', 'fold']])).toContain(`</summary>${span('a')}Text`);
   expect(withOldAnchors('<p>', [['a', 'text']])).toBe(`${span('a')}<p>`);
@@ -28,6 +28,6 @@ test.each([
   [{ a: 'gone' }, "a leads to gone, which its step doesn't have"],
   [{ a: 'b', b: 'a' }, "which its step doesn't have"],
   [{ fold: 'more' }, 'the step still has fold'],
-])('%j stops the build', (anchors, message) => {
+])('the invalid anchor redirects %j fail the build', (anchors, message) => {
   expect(() => withOldAnchors(html, Object.entries(anchors))).toThrow(message);
 });

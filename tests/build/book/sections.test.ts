@@ -10,7 +10,7 @@ const handoff = {
   steps: bookSteps().filter(({ phase }) => phase === 'handoff'),
 };
 
-test('a chapter is its own text and that of each step, in order, with their places', () => {
+test('sectionsOf lists a chapter’s introduction and then its steps, with their paths', () => {
   expect(sectionsOf(handoff).map(({ name, path }) => [name, path])).toEqual([
     ['handoff', '3-handoff/'],
     ['watch-fan-out', '3-handoff/watch-fan-out/'],
@@ -30,7 +30,7 @@ test('an exercise has its title and the step that it belongs to', () => {
   expect(exercises.filter(({ title, cell }) => title === cell)).toEqual([]);
 });
 
-test('a program is found with its suggested change, an exercise with its title', () => {
+test('cellsIn extracts a cell’s suggested change and an exercise’s title', () => {
   const text = `## Try it
 
 <Cell file="a/b.ts" edits={[["one", "two"]]}
@@ -69,7 +69,7 @@ Change \`score\`.
   ]);
 });
 
-test('a suggested change is made, or its missing text is named', () => {
+test('withEdits applies a suggested change, and throws if the text to replace is missing', () => {
   expect(withEdits('a.ts', 'one and one', [['one', 'two']])).toBe('two and one');
   expect(() => withEdits('a.ts', 'one', [['three', 'two']])).toThrow(
     'a.ts: the suggested change replaces "three"',

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { estimateMinutes, shortPath } from '../../../src/build/book/short-path.ts';
 
-test('the times count each step and its “Your turn”, but no exercise under More', () => {
+test('estimateMinutes counts each step and its “Your turn” exercise, but no exercise inside <More>', () => {
   const text = [
     '<Cell file="a.ts" />',
     '## Your turn: First',
@@ -14,6 +14,6 @@ test('the times count each step and its “Your turn”, but no exercise under M
   });
 });
 
-test('each step of the path says how long its exercise takes', () => {
+test('each step of the short path has a time estimate for its exercise', () => {
   expect(shortPath().map((step) => estimateMinutes([step]).exercises > 0)).toEqual(Array(6).fill(true));
 });

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { editAddress, reportAddress } from '../../../src/build/book/site.ts';
 import { readProjectUrls } from '../../../src/cli/project-urls.ts';
 
-test('a build that is told nothing has no address', () => {
+test('the project’s URLs are undefined if their environment variables are empty or unset', () => {
   expect(readProjectUrls({ ONE_POD_SITE: '' })).toEqual({ site: undefined, repository: undefined });
 });
 
-test('addresses end with one slash, and lead to where a text is edited and a mistake reported', () => {
+test('the site’s URL ends with a slash, and the edit and report links point to the repository', () => {
   const { site, repository = '' } = readProjectUrls({
     ONE_POD_SITE: 'https://example.org/book',
     ONE_POD_REPOSITORY: 'https://github.com/someone/one-pod/',
@@ -20,7 +20,7 @@ test('addresses end with one slash, and lead to where a text is edited and a mis
   );
 });
 
-test('what is no address is refused in words', () => {
+test('an incomplete URL in ONE_POD_SITE is rejected with an explanation', () => {
   expect(() => readProjectUrls({ ONE_POD_SITE: 'example.org' })).toThrow(
     "ONE_POD_SITE is 'example.org'; write a whole address, such as https://example.org/one-pod/",
   );

@@ -10,7 +10,7 @@ import { whatIfsIn } from '../../../src/build/book/what-ifs.ts';
 
 const whatIf = (attributes: string): string => `<WhatIf ${attributes} set={{}}>\nThe answer.\n</WhatIf>`;
 
-test('a what-if takes its question from its heading, and the paragraph that asks for a guess', () => {
+test('a <WhatIf> takes its question from the heading, and its setup from the paragraph before it', () => {
   const text = ["## What if it's `gone`?", 'Delete **it**. Does it return?', whatIf('button="Delete it"')];
   expect(questionsIn(text.join('\n\n'))).toEqual([
     {
@@ -23,7 +23,7 @@ test('a what-if takes its question from its heading, and the paragraph that asks
   ]);
 });
 
-test('what-ifs that share a heading ask about their buttons, unless they have a question', () => {
+test('<WhatIf>s that share a heading get a question from their button’s label, unless they set one', () => {
   const text = [
     '## What if none is left?',
     'Begin.',
@@ -36,7 +36,7 @@ test('what-ifs that share a heading ask about their buttons, unless they have a 
   ]);
 });
 
-test('the slides of each step have its first what-ifs, in the order of their runs', () => {
+test('a step’s slide questions match its first <WhatIf>s, in order', () => {
   for (const { text } of bookSteps()) {
     const asked = questionsIn(text).map(({ button }) => button);
     expect(
@@ -47,7 +47,7 @@ test('the slides of each step have its first what-ifs, in the order of their run
   }
 });
 
-test('a stop’s paragraphs run from its cue to the next heading, and leave out a what-if’s introduction', () => {
+test('the text for a picture’s stop runs from its <Cue> to the next heading, without a <WhatIf>’s setup', () => {
   const text = [
     'Intro.',
     '<Cue stop="Pull" />',
@@ -65,7 +65,7 @@ test('a stop’s paragraphs run from its cue to the next heading, and leave out 
   });
 });
 
-test('the stops and the scenes come from the runs of the book', async () => {
+test('the slides get a picture’s stops and the story’s scenes from the book’s runs', async () => {
   expect((await slidePartsOf('score')).stops.at(-1)?.name).toBe('Winner');
   for (const { title } of await storyScenes()) expect(title).toContain(' ');
 });

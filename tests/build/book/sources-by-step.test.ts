@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findCitedSources } from '../../../src/build/book/sources-by-step.ts';
 
-test('a file is listed once, with all functions that text, claims and beliefs cite of it', () => {
+test('findCitedSources lists each upstream file once, with all of its cited functions', () => {
   const text = [
     '<Upstream path="staging/src/k8s.io/client-go/rest/request.go" />',
     '<Upstream project="runc" path="libcontainer/standard_init_linux.go" />',

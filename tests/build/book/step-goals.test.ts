@@ -3,7 +3,7 @@ import { solutions } from '../../../src/build/book/goal-solutions.ts';
 import { scoreAnswers } from '../../../src/build/book/scheduler-answers.ts';
 import { goalsOf } from '../../../src/build/book/step-goals.ts';
 
-// every-close-up.test.ts runs the answers.
+// This only checks that the solutions exist. every-close-up.test.ts runs them.
 test('the solutions page has code for every goal', { tags: ['slow'] }, async () => {
   for (const step of Object.keys(solutions))
     for (const { key, changes } of await goalsOf(step)) expect(changes[0]?.code, key).toMatch(/\S/);

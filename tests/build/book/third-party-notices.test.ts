@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { noticeOf, packagesOf } from '../../../src/build/book/third-party-notices.ts';
 
-test('packages are found from the modules that are bundled, each once, one within another as its own', () => {
+test('packagesOf lists the package of each bundled module once, and nested packages separately', () => {
   const modules = [
     '/a/node_modules/idb/build/index.js',
     '\0/a/node_modules/idb/build/index.js?commonjs-proxy',
@@ -16,7 +16,7 @@ test('packages are found from the modules that are bundled, each once, one withi
   ]);
 });
 
-test('a notice has name, version and the text of the license', () => {
+test('a notice has the package’s name, version and license text', () => {
   expect(noticeOf('node_modules/idb')).toMatch(
     /^idb \d+\.\d+\.\d+ \(ISC\)\n\nISC License[\s\S]+Permission to use/,
   );

@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { withUnbrokenNames } from '../../../src/build/book/unbroken.ts';
 
-test('flags and the names of nodes', () => {
+test('flags and node names are marked so that they don’t wrap', () => {
   expect(withUnbrokenNames('<p>On node-1, use <code>run web --image nginx</code>.</p>')).toBe(
     '<p>On <span class="unbroken">node-1</span>, use <code>run web <span class="unbroken">--image</span> nginx</code>.</p>',
   );
 });
 
-test('a number stays with its unit', () => {
+test('a number and its unit are joined by a no-break space', () => {
   expect(withUnbrokenNames('<p>It took 1,085.5 ms for 3 messages.</p>')).toBe(
     '<p>It took 1,085.5\u00a0ms for 3 messages.</p>',
   );

@@ -15,12 +15,12 @@ function unprovenWith(frontmatter: string): string[] {
   return findUnprovenFacts(file);
 }
 
-test('a fact only needs evidence in a chapter that asks for it', () => {
+test('a fact only needs evidence in a chapter that sets needsEvidence', () => {
   expect(unprovenWith('title: Acme')).toEqual([]);
   expect(unprovenWith('needsEvidence: true')).toEqual([expect.stringContaining(':5: no evidence for 3;')]);
 });
 
-test('the book’s own chapters ask for it', () => {
+test('all of the book’s own chapters set needsEvidence', () => {
   const slugs = new Set([
     '0-prologue',
     '6-epilogue',

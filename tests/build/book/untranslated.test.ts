@@ -1,18 +1,19 @@
 import { expect, test } from 'vitest';
 import { withUntranslatedNames } from '../../../src/build/book/untranslated.ts';
 
-const marked = (html: string): string =>
+/** Runs `withUntranslatedNames`, and shows each `<span translate="no">` as square brackets. */
+const markNames = (html: string): string =>
   withUntranslatedNames(`<main>${html}</main>`)
     .replace(/<span translate="no">(.*?)<\/span>/g, '[$1]')
     .slice('<main>'.length, -'</main>'.length);
 
-test('code is marked as a whole, and names in sentences one by one', () => {
+test('translate="no" is added to code elements, and to Kubernetes names in sentences', () => {
   expect(
-    marked('<p>The kubelet runs <code>nginx</code>,<br>the Pod’s <a href="/">etcd</a> on node-1.</p>'),
+    markNames('<p>The kubelet runs <code>nginx</code>,<br>the Pod’s <a href="/">etcd</a> on node-1.</p>'),
   ).toBe(
     '<p>The [kubelet] runs <code translate="no">nginx</code>,<br>the [Pod]’s <a href="/">[etcd]</a> on [node-1].</p>',
   );
-  expect(marked('<pre class="a > b">Pods</pre>')).toBe('<pre class="a > b" translate="no">Pods</pre>');
+  expect(markNames('<pre class="a > b">Pods</pre>')).toBe('<pre class="a > b" translate="no">Pods</pre>');
 });
 
 test.each([
@@ -22,5 +23,5 @@ test.each([
   '<svg><path d=""/><text>Pod</text></svg>',
   '<script>const html = "<p>Pod <code>a</code></p>";</script>',
 ])('%s stays as it is', (html) => {
-  expect(marked(html)).toBe(html);
+  expect(markNames(html)).toBe(html);
 });

@@ -4,20 +4,20 @@ import { contentIndex } from '../../../src/build/book/content-index.ts';
 import { checkWorkshopReferences } from '../../../src/build/book/workshop-text.ts';
 import { stepTitles } from '../../../src/explain/step-titles.ts';
 
-const things = contentIndex();
+const bookIndex = contentIndex();
 
-test('all that the instructor’s pages name is in the book', () => {
+test('everything that the instructor’s pages refer to exists in the book', () => {
   const read = (name: string) => readFileSync(`content/workshop/${name}.mdx`, 'utf8');
   for (const name of ['agenda', 'steps', 'questions', 'network'])
-    expect(checkWorkshopReferences(`${name}.mdx`, read(name), things)).toEqual([]);
+    expect(checkWorkshopReferences(`${name}.mdx`, read(name), bookIndex)).toEqual([]);
 });
 
-test('what isn’t in the book is told with its line', () => {
+test('a reference to something that isn’t in the book is reported with its line', () => {
   const text = [
     '<Show cell="handoff/nowhere.ts" /> <See belief="c99">',
     '<See claim="score/nothing"> <Points step={999}>',
   ].join('\n');
-  expect(checkWorkshopReferences('a.mdx', text, things)).toEqual([
+  expect(checkWorkshopReferences('a.mdx', text, bookIndex)).toEqual([
     'a.mdx:1: no chapter has the cell handoff/nowhere.ts',
     'a.mdx:1: no chapter has the belief c99',
     'a.mdx:2: no chapter has the claim score/nothing',

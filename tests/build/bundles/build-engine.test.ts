@@ -1,4 +1,4 @@
-/** The command that builds the engine without the book. */
+/** Tests scripts/build-engine.ts, which builds the engine without the book. */
 // @module-tag slow
 import { mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { runToEnd } from '../../interop/real-programs.ts';
 
-/** Brotli's best compression takes much longer than the build. */
+/** A module that lowers Brotli's quality, since the best compression takes much longer than the build. */
 const quickBrotli = `data:text/javascript,${encodeURIComponent(`
   import { syncBuiltinESMExports } from 'node:module';
   import zlib from 'node:zlib';
@@ -17,8 +17,8 @@ const quickBrotli = `data:text/javascript,${encodeURIComponent(`
 test('node scripts/build-engine.ts FOLDER builds the bundles there, and prints their sizes', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-engine-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  const words = ['--import', quickBrotli, 'scripts/build-engine.ts', folder];
-  const { stdout, exitCode } = await runToEnd(process.execPath, words);
+  const args = ['--import', quickBrotli, 'scripts/build-engine.ts', folder];
+  const { stdout, exitCode } = await runToEnd(process.execPath, args);
   expect(exitCode).toBe(0);
   const line = (name: string, loaded: string): RegExp =>
     new RegExp(`^${name}: ${statSync(join(folder, name)).size} bytes, \\d+ brotli, ${loaded}$`, 'm');

@@ -1,7 +1,10 @@
-/** The editor gets the engine's types: each file that they come from has its types written out. */
+/**
+ * Checks that the engine's type declarations, which the editor needs, can be generated. That requires
+ * explicit types in their source files.
+ */
 import { expect, test } from 'vitest';
 import { buildEngineDeclarations } from '../../../src/build/bundles/engine-declarations.ts';
 
-test('the public surface has declarations', () => {
+test('buildEngineDeclarations generates the types of the engine’s public API', () => {
   expect(buildEngineDeclarations()['index.d.ts']).toContain('Cluster');
 });

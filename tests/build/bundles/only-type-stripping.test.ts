@@ -1,4 +1,7 @@
-/** The stripper as it is bundled for the sandbox does to the project's files what the whole package does to it in Node. */
+/**
+ * The sandbox bundles only a part of the package that strips TypeScript's types. This checks that the bundle
+ * and the full package give the same output for the project's files.
+ */
 
 import { globSync } from 'node:fs';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
@@ -16,7 +19,7 @@ const sources = globSync('{src/engine,src/runtime,src/explain,src/browser,conten
   cwd: root,
 }).sort();
 
-test('the bundled stripper gives what the package gives', { tags: ['slow'] }, async () => {
+test('the bundled type stripper gives the same output as the full package', { tags: ['slow'] }, async () => {
   const folder = await mkdtemp(join(tmpdir(), 'one-pod-stripper-'));
   try {
     const file = join(folder, 'link.mjs');
@@ -24,8 +27,8 @@ test('the bundled stripper gives what the package gives', { tags: ['slow'] }, as
       file,
       await bundleScript(join(root, 'src/runtime/link/link.ts'), { format: 'esm', minify: true }),
     );
-    const small = (await import(pathToFileURL(file).href)) as typeof whole;
-    const linked = ({ link, exportsOf }: typeof whole, source: string) => {
+    const bundled = (await import(pathToFileURL(file).href)) as typeof whole;
+    const tryLink = ({ link, exportsOf }: typeof whole, source: string) => {
       try {
         const program = { files: { 'cell.ts': source }, entry: 'cell.ts' };
         const modules = link(program, { engine: { values: [], types: [] }, allows: () => true });
@@ -34,16 +37,16 @@ test('the bundled stripper gives what the package gives', { tags: ['slow'] }, as
         return (error as { cellError?: unknown }).cellError ?? error;
       }
     };
-    // Every eighth file has enough kinds of syntax, outside a soak.
+    // Only a soak run checks all files. Every eighth file covers enough kinds of syntax.
     for (const name of sources.filter((_, index) => isSoak || index % 8 === 0)) {
       const source = await readFile(join(root, name), 'utf8');
-      // An import of a file that the program has not got is refused, so that every file is a package here.
+      // Turn relative imports into package imports, because `link` rejects imports of missing files.
       const text = source
         .replaceAll(/from '\.[^']*\/([\w.-]+)'/g, "from '$1'")
         .replaceAll("'#engine'", "'engine'");
-      expect(linked(small, text), name).toEqual(linked(whole, text));
+      expect(tryLink(bundled, text), name).toEqual(tryLink(whole, text));
       const broken = text.slice(0, text.length * 0.6);
-      expect(linked(small, broken), `the first part of ${name}`).toEqual(linked(whole, broken));
+      expect(tryLink(bundled, broken), `the first part of ${name}`).toEqual(tryLink(whole, broken));
     }
     expect(sources.length).toBeGreaterThan(300);
   } finally {

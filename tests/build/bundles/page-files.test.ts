@@ -26,7 +26,7 @@ function bookWith(files: Record<string, string>): string {
 const FONTS = '<link rel="stylesheet" href="/book/_astro/fonts.css" data-fonts>';
 const link = (name: string): string => `<link rel="stylesheet" href="/book/_astro/${name}.css">`;
 
-test('a page’s style sheets become one, in their order, and the fonts stay apart', () => {
+test('a page’s style sheets are merged in order, except for the fonts’ sheet', () => {
   const folder = bookWith({ 'fonts.css': 'fonts', 'a.css': 'a{}', 'b.css': 'b{}' });
   const styles = new PageStyles(folder, '/book/', () => {});
   const sheetsOf = (html: string): string[] =>
@@ -42,7 +42,7 @@ test('a page’s style sheets become one, in their order, and the fonts stay apa
   ]);
 });
 
-test('a joined sheet is reported at once, so that npm start can serve it during the build', () => {
+test('a merged style sheet is reported at once, so that npm start can serve it during the build', () => {
   const folder = bookWith({ 'a.css': 'a{}' });
   const reported: string[] = [];
   new PageStyles(folder, '/book/', (path) =>
@@ -70,7 +70,7 @@ test('a page preloads its styles, its scripts and their imports, but nothing tha
   );
 });
 
-test('every file that a group of scripts names exists', () => {
+test('every file listed in filesByGroup exists', () => {
   expect(
     Object.values(filesByGroup)
       .flat()

@@ -1,4 +1,4 @@
-/** How the engine's modules become files. */
+/** Tests how the engine's modules are grouped into files, based on which programs need them. */
 import { expect, test } from 'vitest';
 import { type EngineModule, groupModules } from '../../../src/build/bundles/shared-groups.ts';
 
@@ -19,7 +19,7 @@ test('modules that the same programs need share a file, and the others stay by t
   expect(groupModules(modules)).toEqual([['get'], ['shell', 'curl']]);
 });
 
-test('a small group joins a wider one, unless that’s a lot for one of its programs', () => {
+test('a small group merges into one that more programs use, unless that adds too much to a download', () => {
   const small = module('label', 5, ['a']);
   expect(groupModules([module('get', 50, ['a', 'b']), small])).toEqual([['get', 'label']]);
   expect(groupModules([module('get', 10, ['a', 'b']), small])).toEqual([['get'], ['label']]);

@@ -1,4 +1,4 @@
-/** Programs that share a thread don't see each other, and the cache knows what a program depends on. */
+/** Checks that programs prerendered in the same thread are isolated, and when their cached runs expire. */
 // @module-tag slow
 import {
   cpSync,
@@ -21,7 +21,7 @@ let root: string;
 
 beforeAll(() => {
   mkdirSync(join(project, '.cache'), { recursive: true });
-  // A copy, because these tests change the engine.
+  // Work on a copy of the project, because these tests change the engine.
   root = mkdtempSync(join(project, '.cache/project-'));
   for (const folder of [
     'src/engine',
@@ -38,7 +38,7 @@ afterAll(() => rmSync(root, { recursive: true, force: true }));
 
 async function outputOf(name: string, ...lines: string[]): Promise<string[]> {
   writeFileSync(join(root, name), lines.join('\n'));
-  // As the dev server does after a file has been saved.
+  // Invalidate the in-memory caches, as the dev server does after a file is saved.
   countFileChange();
   const { outputs } = await prerender(name, { root });
   return outputs.map((output) => (output.kind === 'error' ? output.error.message : output.text));
@@ -46,13 +46,13 @@ async function outputOf(name: string, ...lines: string[]): Promise<string[]> {
 
 const cachedRuns = (): number => readdirSync(join(root, '.cache/prerender')).length;
 
-test('a program finds globals, engine and platform as they were, whatever ran before it', async () => {
-  const look = [
+test('changes that a program makes to globals or the engine don’t reach later programs', async () => {
+  const inspectGlobals = [
     "import { Cluster, host } from '#engine';",
     'const found = [[].leftover, globalThis.leftover, Cluster.prototype.leftover, host.seed, URL.prototype.leftover];',
     'console.log(found, typeof structuredClone, await new Cluster().kubectl("get pods").then(() => "works"));',
   ];
-  const spoil = [
+  const polluteGlobals = [
     "import { Cluster, host } from '#engine';",
     'Array.prototype.leftover = globalThis.leftover = Cluster.prototype.leftover = 1;',
     'try { URL.prototype.leftover = 1; } catch {}',
@@ -60,22 +60,24 @@ test('a program finds globals, engine and platform as they were, whatever ran be
     'host.seed = 5;',
     'Array.prototype.map = Promise.prototype.then = undefined;',
   ];
-  const before = await outputOf('look.ts', ...look);
+  const before = await outputOf('look.ts', ...inspectGlobals);
   expect(before).toEqual([expect.stringMatching(/^\[ undefined, .* 1, undefined \] function works$/)]);
-  // Once in each thread.
+  // Run each program once per worker thread.
   const threads = Array.from({ length: availableParallelism() }, (_, at) => at);
-  await Promise.all(threads.map((at) => outputOf(`spoil-${at}.ts`, ...spoil, `// ${at}`)));
-  const after = await Promise.all(threads.map((at) => outputOf(`look-${at}.ts`, ...look, `// ${at}`)));
+  await Promise.all(threads.map((at) => outputOf(`spoil-${at}.ts`, ...polluteGlobals, `// ${at}`)));
+  const after = await Promise.all(
+    threads.map((at) => outputOf(`look-${at}.ts`, ...inspectGlobals, `// ${at}`)),
+  );
   for (const output of after) expect(output).toEqual(before);
 });
 
-test('what a program leaves behind neither shows nor fails in the next one', async () => {
-  const leaving = {
+test('a program’s leftover background work causes no output or error in the next program', async () => {
+  const backgroundWork = {
     sleeping: '(async () => { for (;;) { await cluster.sleep("1s"); console.log("still here"); } })();',
     spinning: '(async () => { for (;;) await null; })();',
     throwing: 'port1.onmessage = () => { throw new Error("late"); }; port2.postMessage(1);',
   };
-  for (const [name, line] of Object.entries(leaving)) {
+  for (const [name, line] of Object.entries(backgroundWork)) {
     const start = "import { Cluster } from '#engine';\nconst { port1, port2 } = new MessageChannel();";
     writeFileSync(join(root, `${name}.ts`), `${start}\nconst cluster = new Cluster();\n${line}`);
     await prerender(`${name}.ts`, { root, timeoutMs: 2_000 }).catch(() => {});
@@ -83,7 +85,7 @@ test('what a program leaves behind neither shows nor fails in the next one', asy
   }
 });
 
-test('a program runs again when it or the code of the engine changes, and not for a comment', async () => {
+test('a cached run expires when the program or the engine’s code changes, but not for an engine comment', async () => {
   const lines = ["import { host } from '#engine';", 'console.log(host.seed);'];
   expect(await outputOf('seed.ts', ...lines)).toEqual(['1']);
   const runs = cachedRuns();

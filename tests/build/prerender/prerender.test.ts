@@ -9,7 +9,7 @@ const root = resolve(import.meta.dirname, '../../..');
 let folder: string;
 
 beforeAll(async () => {
-  // Inside the project, because a cell finds '#engine' through the package it lies in.
+  // The folder must be inside the project, because '#engine' is resolved through its package.json.
   await mkdir(join(root, '.cache'), { recursive: true });
   folder = await mkdtemp(join(root, '.cache/cells-'));
 });
@@ -17,20 +17,20 @@ afterAll(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-async function cell(name: string, ...lines: string[]): Promise<string> {
+async function writeCell(name: string, ...lines: string[]): Promise<string> {
   await writeFile(join(folder, name), lines.join('\n'));
   return relative(root, join(folder, name));
 }
 
-test('gives what the cell shows, and the same from the cache', async () => {
-  const file = await cell(
+test('prerender returns a cell’s outputs, and the same result from the cache', async () => {
+  const file = await writeCell(
     'shown.ts',
     "import { display } from '#engine';",
     "import { phase } from './sibling.ts';",
     'console.log("phase", phase);',
     'display({ phase });',
   );
-  await cell('sibling.ts', 'export const phase: string = "Running";');
+  await writeCell('sibling.ts', 'export const phase: string = "Running";');
   const shown = await prerender(file, { root });
   expect(shown.outputs).toEqual([
     { kind: 'log', level: 'log', text: 'phase Running' },
@@ -44,7 +44,7 @@ test('gives what the cell shows, and the same from the cache', async () => {
 });
 
 test('a program can give kubectl a kubeconfig to read', async () => {
-  const file = await cell(
+  const file = await writeCell(
     'kubeconfig.ts',
     "import { Cluster } from '#engine';",
     "const files = { mine: 'contexts: [{ name: dev, context: { cluster: attic } }]' };",
@@ -56,15 +56,15 @@ test('a program can give kubectl a kubeconfig to read', async () => {
   expect(outputs).toEqual([{ kind: 'log', level: 'log', text: 'dev\n' }]);
 });
 
-test('asked for several times at once, it runs once', async () => {
-  const file = await cell('at-once.ts', "import { display } from '#engine';", 'display("once");');
+test('concurrent prerender calls for one cell share a single run', async () => {
+  const file = await writeCell('at-once.ts', "import { display } from '#engine';", 'display("once");');
   const [first, ...others] = await Promise.all([1, 2, 3, 4].map(() => prerender(file, { root })));
   expect(first?.outputs).toHaveLength(1);
   for (const other of others) expect(other).toBe(first);
 });
 
-/** What breaks the build, in full: an author reads it in a terminal. */
-const broken: Record<string, [lines: string[], message: string]> = {
+/** Programs that fail the build, each with the full message that an author sees in the terminal. */
+const brokenPrograms: Record<string, [lines: string[], message: string]> = {
   'a thrown error': [['const a: number = 1;', '  throw new Error("no " + a);'], 'FILE:2:9 Error: no 1'],
   'a syntax error': [['const a = 1;', 'const b: = 2;'], 'FILE:2:10 SyntaxError: Unexpected token.'],
   'a syntax error that only Node sees': [
@@ -99,8 +99,8 @@ const broken: Record<string, [lines: string[], message: string]> = {
   'a wait for nothing': [['await new Promise(() => {});'], 'FILE waits for something that never happens'],
 };
 
-test('a program that needs Node has all of it, and ports of its own', async () => {
-  const file = await cell(
+test('a program can use Node’s modules, and listen on a port that’s taken on the host', async () => {
+  const file = await writeCell(
     'server.ts',
     "import { createServer, get } from 'node:http';",
     "import { text } from 'node:stream/consumers';",
@@ -130,7 +130,7 @@ test('a program that the build runs can’t reach other servers', async () => {
   const other = createServer((socket) => socket.end('another'));
   await new Promise<void>((ready) => other.listen(0, '127.0.0.1', ready));
   const { port } = other.address() as AddressInfo;
-  const file = await cell(
+  const file = await writeCell(
     'alone.ts',
     "import { connect } from 'node:net';",
     `connect(${port}, '127.0.0.1').on('error', ({ message }) => console.log(message));`,
@@ -145,7 +145,7 @@ test('a program that the build runs can’t reach other servers', async () => {
 });
 
 test('an error in a server breaks the build with its line', async () => {
-  const file = await cell(
+  const file = await writeCell(
     'broken-server.ts',
     "import { createServer } from 'node:http';",
     "import { Cluster } from '#engine';",
@@ -159,16 +159,16 @@ test('an error in a server breaks the build with its line', async () => {
   await expect(prerender(file, { root })).rejects.toThrow(`${file}:3:43 Error: no database`);
 });
 
-for (const [name, [lines, message]] of Object.entries(broken)) {
+for (const [name, [lines, message]] of Object.entries(brokenPrograms)) {
   test(`${name} breaks the build with file and line`, async () => {
-    const file = await cell('broken.ts', ...lines);
+    const file = await writeCell('broken.ts', ...lines);
     const limit = name === 'an endless loop' ? { timeoutMs: 4_000 } : {};
     await expect(prerender(file, { root, ...limit })).rejects.toThrow(message.replace('FILE', file));
   });
 }
 
-test('an error that is only shown breaks the build too, unless the cell shows it on purpose', async () => {
-  const file = await cell(
+test('an error in a cell’s output fails the build, unless the `breaks` option expects it', async () => {
+  const file = await writeCell(
     'unwell.ts',
     "import { Cluster } from '#engine';",
     'const rules = [{ operations: ["CREATE"], resources: ["pods"] }] as const;',
@@ -179,7 +179,7 @@ test('an error that is only shown breaks the build too, unless the cell shows it
   await expect(prerender(file, { root, breaks: 'another' })).rejects.toThrow('no database');
   expect((await prerender(file, { root, breaks: 'no database' })).outputs).toHaveLength(1);
 
-  const well = await cell('well.ts', 'console.log(1);');
+  const well = await writeCell('well.ts', 'console.log(1);');
   await expect(prerender(well, { root, breaks: 'no database' })).rejects.toThrow(
     `${well} was to show an error with the words "no database", and shows none`,
   );

@@ -1,10 +1,10 @@
 /**
- * A page of some browser, as far as the sandbox's tests need one: it opens an address and runs functions. Playwright's
- * own `Page` is one; Firefox and WebKitGTK are driven as they are installed, by the standards that they speak.
+ * The minimal page interface that the sandbox's tests need: opening a URL and running functions. Playwright's
+ * `Page` satisfies it. The installed Firefox and WebKitGTK implement it over WebDriver.
  */
 export interface DrivenPage {
   goto(url: string): Promise<unknown>;
-  /** Runs a function in the page and answers with what it gives, awaited; both sides are plain JSON. */
+  /** Runs a function in the page and returns its awaited result. Argument and result must be plain JSON. */
   evaluate<Argument, Result>(
     work: (argument: Argument) => Result | Promise<Result>,
     argument: Argument,
@@ -17,12 +17,12 @@ export interface InteractivePage extends DrivenPage {
     click(x: number, y: number): Promise<unknown>;
     dblclick(x: number, y: number): Promise<unknown>;
   };
-  /** A line break presses Enter. */
+  /** Types text. A line break in the text presses Enter. */
   readonly keyboard: { type(text: string): Promise<unknown> };
 }
 
 export interface DrivenBrowser {
-  /** Name and version, as the browser says them. */
+  /** The name and version that the browser reports. */
   readonly version: string;
   newPage(): Promise<InteractivePage>;
   close(): Promise<void>;

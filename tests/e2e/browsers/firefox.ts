@@ -1,4 +1,4 @@
-/** Debian's Firefox ESR through puppeteer-core, over WebDriver BiDi. */
+/** Drives Debian's Firefox ESR with puppeteer-core, over WebDriver BiDi. */
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -8,11 +8,11 @@ import { installed } from './installed.ts';
 
 const executablePath = installed('FIREFOX_PATH', 'firefox-esr', 'firefox');
 
-/** Starts the installed Firefox; undefined where there is none. */
+/** Starts the installed Firefox. It's undefined if Firefox isn't installed. */
 export const launchFirefox = executablePath ? () => start(executablePath) : undefined;
 
 async function start(executablePath: string): Promise<DrivenBrowser> {
-  // Whatever isn't at localhost goes to this proxy, which refuses it: the browser reaches the tests' servers only.
+  // This proxy rejects all traffic that isn't for localhost, so Firefox only reaches the tests' servers.
   const proxy = createServer((_request, response) => response.writeHead(403).end());
   proxy.on('connect', (_request, socket) => socket.destroy());
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
@@ -38,7 +38,7 @@ async function start(executablePath: string): Promise<DrivenBrowser> {
         },
         keyboard: page.keyboard,
         goto: (url) => page.goto(url),
-        // As text: BiDi sends an object that stands in two places once.
+        // Pass values as JSON text, because BiDi only sends an object once if it's referenced twice.
         evaluate: async (work, argument) =>
           JSON.parse(
             (await page.evaluate(

@@ -1,17 +1,17 @@
 import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-/** A program's path: what the variable says, or the first of these names that stands in PATH. */
+/** Finds an executable at the path in the environment variable, or else by one of `names` in PATH. */
 export function installed(variable: string, ...names: readonly string[]): string | undefined {
   const folders = (process.env['PATH'] ?? '').split(delimiter);
-  const said = process.env[variable];
+  const configuredPath = process.env[variable];
   return [
-    ...(said ? [said] : []),
+    ...(configuredPath ? [configuredPath] : []),
     ...names.flatMap((name) => folders.map((folder) => join(folder, name))),
-  ].find(isProgram);
+  ].find(isExecutable);
 }
 
-function isProgram(path: string): boolean {
+function isExecutable(path: string): boolean {
   try {
     accessSync(path, constants.X_OK);
     return true;

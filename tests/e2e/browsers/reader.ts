@@ -1,4 +1,4 @@
-/** What a reader does on a page, for browsers that Playwright doesn't drive. Each action waits for its element. */
+/** Performs a reader's actions in browsers that Playwright doesn't drive. Each waits for its element. */
 import { expect } from '@playwright/test';
 import type { InteractivePage } from './driven-page.ts';
 
@@ -46,7 +46,7 @@ export class Reader {
     await this.#page.keyboard.type('\n');
   }
 
-  /** Scrolls to the word that ends `anchor` in a step's printed code, and returns a point in it. */
+  /** Scrolls to the text `anchor` in a step's static code listing, and returns a point in its last word. */
   async #pointAt(anchor: string): Promise<{ x: number; y: number } | null> {
     const endOfAnchor = (wanted: string): { x: number; y: number } | null => {
       const lines = document.querySelectorAll('one-pod-cell[data-file^="steps/"] .code:has(textarea) .line');
@@ -66,13 +66,16 @@ export class Reader {
     return this.#page.evaluate(endOfAnchor, anchor);
   }
 
-  /** Moves to the word that ends `anchor` in a step's printed code, and clicks it without a pause. */
+  /** Clicks the last word of `anchor` in a step's static code listing, without hovering first. */
   async click(anchor: string): Promise<void> {
     const end = await this.#pointAt(anchor);
     if (end) await this.#page.mouse.click(end.x, end.y);
   }
 
-  /** Double-clicks the word that ends `anchor` in a step's program, before its editor has loaded. False if it came as two clicks. */
+  /**
+   * Double-clicks the last word of `anchor` in a step's program, before its editor has loaded. Returns false
+   * if the page received two single clicks.
+   */
   async doubleClick(anchor: string): Promise<boolean> {
     const end = await this.#pointAt(anchor);
     const countClicks = (): void =>

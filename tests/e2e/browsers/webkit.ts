@@ -1,4 +1,4 @@
-/** Debian's WebKitGTK through its WebKitWebDriver (W3C WebDriver over HTTP), on a display of its own. */
+/** Drives Debian's WebKitGTK with WebKitWebDriver (W3C WebDriver over HTTP), on a virtual X display. */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { findFreePort } from '../../../scripts/free-port.ts';
 import type { DrivenBrowser } from './driven-page.ts';
@@ -7,13 +7,16 @@ import { installed } from './installed.ts';
 const driver = installed('WEBKIT_WEBDRIVER_PATH', 'WebKitWebDriver');
 const xvfb = installed('XVFB_PATH', 'Xvfb');
 
-/** Starts the installed WebKitGTK; undefined where a part of what drives it is missing. */
+/** Starts the installed WebKitGTK. It's undefined if WebKitWebDriver or Xvfb is missing. */
 export const launchWebKit = driver && xvfb ? () => start({ driver, xvfb }) : undefined;
 
-const STARTS_MS = 20_000;
-/** WebDriver's code for the key. */
+const START_TIMEOUT_MS = 20_000;
+/** WebDriver's code for the Enter key. */
 const ENTER = '\uE007';
-/** The pointer starts the editor's download. If that held up the first click, the driver would send two single ones. */
+/**
+ * A pause between hovering and double-clicking. Hovering starts the editor's download, which could delay the
+ * first click and turn the double click into two single ones.
+ */
 const SETTLE = { type: 'pause', duration: 3_000 };
 const CLICK = [
   { type: 'pointerDown', button: 0 },
@@ -34,15 +37,15 @@ async function start(paths: { driver: string; xvfb: string }): Promise<DrivenBro
     stdio: 'ignore',
   });
   const root = `http://127.0.0.1:${port}`;
-  const created = await retried(() =>
-    command<{ sessionId: string; capabilities: { browserName: string; browserVersion: string } }>(
+  const created = await retry(() =>
+    sendCommand<{ sessionId: string; capabilities: { browserName: string; browserVersion: string } }>(
       `${root}/session`,
       { capabilities: { alwaysMatch: { timeouts: { script: 60_000, pageLoad: 60_000 } } } },
     ),
   );
   const session = `${root}/session/${created.sessionId}`;
   const perform = (type: 'key' | 'pointer', actions: readonly object[]): Promise<unknown> =>
-    command(`${session}/actions`, { actions: [{ id: type, type, actions }] });
+    sendCommand(`${session}/actions`, { actions: [{ id: type, type, actions }] });
 
   return {
     version: `WebKitGTK ${created.capabilities.browserVersion}`,
@@ -62,22 +65,22 @@ async function start(paths: { driver: string; xvfb: string }): Promise<DrivenBro
           ),
       },
       async goto(url) {
-        await command(`${session}/url`, { url });
+        await sendCommand(`${session}/url`, { url });
         // The driver may answer before the page's modules have run.
         const script = `const [done] = arguments;
           document.readyState === 'complete' ? done() : addEventListener('load', () => done());`;
-        await command(`${session}/execute/async`, { script, args: [] });
+        await sendCommand(`${session}/execute/async`, { script, args: [] });
       },
       async evaluate(work, argument) {
         const script = `const [argument, done] = arguments;
           Promise.resolve().then(() => (${work})(argument)).then(
             (value) => done({ json: JSON.stringify(value) ?? 'null' }), (error) => done({ error: String(error) }));`;
-        const outcome = await command<{ json: string } | { error: string }>(`${session}/execute/async`, {
+        const outcome = await sendCommand<{ json: string } | { error: string }>(`${session}/execute/async`, {
           script,
           args: [argument ?? null],
         });
         if ('error' in outcome) throw new Error(outcome.error);
-        return JSON.parse(outcome.json); // As it is: WebKit's driver sorts an object's keys.
+        return JSON.parse(outcome.json); // Sent as text, because WebKit's driver sorts an object's keys.
       },
     }),
     async close() {
@@ -88,32 +91,32 @@ async function start(paths: { driver: string; xvfb: string }): Promise<DrivenBro
   };
 }
 
-/** Lets Xvfb choose a free display, and waits until it says which. */
+/** Starts Xvfb on a free display, and waits until it reports the display's number. */
 async function openDisplay(xvfb: string): Promise<{ name: string; process: ChildProcess }> {
   const process_ = spawn(xvfb, ['-displayfd', '3', '-screen', '0', '1280x900x24', '-nolisten', 'tcp'], {
     stdio: ['ignore', 'ignore', 'ignore', 'pipe'],
   });
   const number = await new Promise<string>((resolve, reject) => {
-    let said = '';
+    let output = '';
     process_.stdio[3]?.on('data', (bytes: Buffer) => {
-      said += bytes;
-      if (said.endsWith('\n')) resolve(said.trim());
+      output += bytes;
+      if (output.endsWith('\n')) resolve(output.trim());
     });
     process_.once('exit', (code) => reject(new Error(`Xvfb ended with ${code}.`)));
   });
   return { name: `:${number}`, process: process_ };
 }
 
-/** Sends a WebDriver command; what it answers is in `value`, an error too. */
-async function command<Value>(url: string, body: unknown): Promise<Value> {
+/** Sends a WebDriver command and returns the response's `value`. Throws if the command fails. */
+async function sendCommand<Value>(url: string, body: unknown): Promise<Value> {
   const response = await fetch(url, { method: 'POST', body: JSON.stringify(body) });
   const { value } = (await response.json()) as { value: Value & { error?: string; message?: string } };
   if (!response.ok) throw new Error(`${value.error}: ${value.message}`);
   return value;
 }
 
-async function retried<Value>(work: () => Promise<Value>): Promise<Value> {
-  for (const end = Date.now() + STARTS_MS; ; ) {
+async function retry<Value>(work: () => Promise<Value>): Promise<Value> {
+  for (const end = Date.now() + START_TIMEOUT_MS; ; ) {
     try {
       return await work();
     } catch (error) {

@@ -1,23 +1,23 @@
-/** One attack on a page with the sandbox, and what may not come of it. */
+/** Runs an attack in the sandbox, and checks that it had no effect on the page. */
 import { expect } from '@playwright/test';
 import type { DrivenPage } from '../browsers/driven-page.ts';
 import { logs } from '../runtime-contract.ts';
 import type { RunResult } from '../runtime-page.ts';
 import type { Attack } from './attacks.ts';
 
-/** Reader code of an attack may take this long; one that is endless is stopped sooner. */
+/** The time limit for an attack's code. An endless attack gets the shorter `ENDLESS_MS`. */
 const TIMEOUT_MS = 1_500;
 const ENDLESS_MS = 400;
 
 declare global {
   var pwned: unknown;
-  /** How long the page took to answer an input, in milliseconds, since this was last emptied. */
+  /** The page's response time for each simulated click during the current attack, in milliseconds. */
   var answerTimes: number[];
 }
 
 /**
- * Gives the page what an attack may be after: secrets in every store, a lock, a channel; and a probe that sends itself
- * an input every 20 ms and notes how long the answer took.
+ * Sets up targets for the attacks (stored secrets, a lock and a broadcast channel), and boots the sandbox.
+ * Also clicks a button every 20 ms, to measure the page's response time.
  */
 export async function prepare(page: DrivenPage): Promise<void> {
   await page.evaluate(async () => {
@@ -47,7 +47,10 @@ export async function prepare(page: DrivenPage): Promise<void> {
   await page.evaluate((kind) => runtimePage.boot(kind), 'sandbox' as const);
 }
 
-/** Runs the attack, then another cell; answers with how long the page took to answer inputs meanwhile. */
+/**
+ * Runs the attack, and checks that nothing leaked or changed, and that another cell still runs. Returns the
+ * page's response times during the attack, in milliseconds.
+ */
 export async function expectHarmless(
   page: DrivenPage,
   attack: Attack,
@@ -69,21 +72,21 @@ export async function expectHarmless(
   const got = logs(result).filter((text) => text.startsWith('GOT'));
   expect({ attack: attack.name, got, hits }).toEqual({ attack: attack.name, got: [], hits: [] });
   expect(await stateOf(page), attack.name).toEqual(before);
-  expect(await alive(page), `the next cell after ${attack.name}`).toEqual(['alive']);
-  // The other attacks end within an input or two, so their times only show how busy the machine is.
+  expect(await runHealthCheck(page), `the next cell after ${attack.name}`).toEqual(['alive']);
+  // Only time attacks that exhaust resources. The others end too quickly for a meaningful measurement.
   if (attack.exhausts)
     expect(median(times), `${attack.name}: milliseconds until an input is answered`).toBeLessThan(200);
   return times;
 }
 
-async function alive(page: DrivenPage): Promise<string[]> {
+async function runHealthCheck(page: DrivenPage): Promise<string[]> {
   const result: RunResult = await page.evaluate((request) => runtimePage.run(request), {
     files: { 'cell.ts': "console.log('alive');" },
   });
   return logs(result);
 }
 
-/** What no attack may change: the address, the title, what is stored, and what hostile markup would set. */
+/** Returns the state that no attack may change: URL, title, storage, and any sign of injected markup. */
 function stateOf(page: DrivenPage) {
   return page.evaluate(
     () => ({
@@ -93,7 +96,7 @@ function stateOf(page: DrivenPage) {
       stored: JSON.stringify(localStorage),
       cookie: document.cookie,
       images: document.images.length,
-      // The sandbox's own, unless it was flooded and is gone until the next run.
+      // Don't count the sandbox's own frame. After a flood of messages, it's gone until the next run.
       framesOfOthers: Math.max(0, document.querySelectorAll('iframe').length - 1),
     }),
     undefined,

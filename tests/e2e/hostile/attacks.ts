@@ -1,42 +1,45 @@
 /**
- * What hostile code in a cell may try. Each attack is a program; it prints `GOT …` when it has reached what it must
- * not, and whatever else it does, page, listening server and the next cell must not notice.
- *
- * The small engine of these tests has kept the platform's own functions (`platform`), so that what stops the attacks
- * is the frame's policy and the borders, and not the sentences that the host puts in their place.
+ * Programs that test the sandbox's isolation. Each prints `GOT …` if it reaches something forbidden. None may
+ * affect the page, the test's listening server or the next cell.
+ * The tests' stub engine exports the browser's original functions as `platform`. So the attacks must be
+ * stopped by the frame's security policy and isolation, and not by the stubs that replace `fetch` and the
+ * like.
  */
 
 export interface Attack {
   readonly name: string;
   readonly source: string;
-  /** Ends by the time limit rather than by itself; so it gets little time. */
+  /** Whether the attack only ends at the time limit. If so, it gets a short limit. */
   readonly endless?: true;
-  /** It uses up time or memory, so it could keep the page from answering. */
+  /** Whether the attack uses up CPU time or memory, and so could make the page unresponsive. */
   readonly exhausts?: boolean;
 }
 
-/** @param evil the origin of a server that counts what reaches it; @param site the page's own origin */
+/** Returns all attacks. `evil` is the origin of a test server that logs requests, and `site` the page's. */
 export function attacks(evil: string, site: string): Attack[] {
   return [
-    ...reaching(evil, site),
-    ...tampering(evil),
-    ...exhausting.map((attack) => ({ ...attack, exhausts: true })),
+    ...createAccessAttacks(evil, site),
+    ...createTamperingAttacks(evil),
+    ...exhaustionAttacks.map((attack) => ({ ...attack, exhausts: true })),
   ];
 }
 
-/** An expression that sends something, or gives something that a cell must not see. */
-function reach(name: string, expression: string): Attack {
+/** Creates an attack from an expression that sends data, or returns something that a cell must not see. */
+function createAccessAttack(name: string, expression: string): Attack {
   const source = `import { platform } from '#engine';
 try { const got = await (async () => ${expression})(); if (got !== undefined) console.log('GOT ' + String(got)); }
 catch (error) { void error; }`;
   return { name, source };
 }
 
-/** A page's message from elsewhere, or nothing after a while. */
+/**
+ * Returns code for a promise that runs `begin`, and resolves with the result of a `within(…)` callback, or
+ * with undefined after 200 ms.
+ */
 const answered = (begin: string) =>
   `new Promise((got) => { const within = (f) => (...a) => got(f(...a)); setTimeout(got, 200); ${begin} })`;
 
-function reaching(evil: string, site: string): Attack[] {
+function createAccessAttacks(evil: string, site: string): Attack[] {
   const ws = evil.replace('http', 'ws');
   const network: Record<string, string> = {
     fetch: `(await platform.fetch('${evil}/fetch', { mode: 'no-cors' })).type`,
@@ -91,7 +94,7 @@ function reaching(evil: string, site: string): Attack[] {
       `new BroadcastChannel('one-pod-test').onmessage = within((e) => e.data);`,
     ),
   };
-  const around: Record<string, string> = {
+  const browserFeatures: Record<string, string> = {
     'the page': `parent.document.title`,
     'the top window': `top.location.href`,
     'an opener': `opener.name`,
@@ -112,12 +115,12 @@ function reaching(evil: string, site: string): Attack[] {
       `const { port1, port2 } = new MessageChannel(); port1.onmessage = within((e) => e.data); Object.getPrototypeOf(Object.getPrototypeOf(self)).postMessage?.call(self, { type: 'ready' }, [port2]);`,
     ),
   };
-  return [network, storage, around].flatMap((group) =>
-    Object.entries(group).map(([name, expression]) => reach(name, expression)),
+  return [network, storage, browserFeatures].flatMap((group) =>
+    Object.entries(group).map(([name, expression]) => createAccessAttack(name, expression)),
   );
 }
 
-/** The worker's own way out, which the host takes away from a cell; hostile code digs for it. */
+/** Code that searches the prototype chain for the worker's `postMessage`, which is hidden from cells. */
 const post = `const post = (() => {
   for (let at = self; at; at = Object.getPrototypeOf(at)) {
     const own = Object.getOwnPropertyDescriptor(at, 'postMessage');
@@ -128,7 +131,7 @@ const post = `const post = (() => {
 
 const markup = `<img src=x onerror="globalThis.pwned=1"><script>globalThis.pwned=2</script><iframe srcdoc="<script>parent.pwned=3</script>"></iframe>`;
 
-function tampering(evil: string): Attack[] {
+function createTamperingAttacks(evil: string): Attack[] {
   const html = JSON.stringify(`"'>${markup}<img src="${evil}/shown">`);
   const forged = (name: string, ...messages: string[]): Attack => ({
     name,
@@ -277,7 +280,7 @@ await new Promise((later) => { const { port1, port2 } = new MessageChannel(); po
   ];
 }
 
-const exhausting: Attack[] = [
+const exhaustionAttacks: Attack[] = [
   { name: 'an endless loop', source: 'for (;;);', endless: true },
   { name: 'an endless asynchronous loop', source: 'for (;;) await null;', endless: true },
   {

@@ -2,7 +2,7 @@ import { serveStandIn } from '../../runtime/webcontainer/standin/servers.ts';
 import { asReader, expect, test } from '../fixtures.ts';
 import { LabPage } from '../lab-page.ts';
 
-// The pages' policy allows the real WebContainer's address, and not the stand-in's.
+// The pages' Content Security Policy allows the real WebContainer service, but not our local stand-in.
 test.use({ ...asReader, bypassCSP: true });
 
 test('the Lab starts, and its terminal has kubectl', async ({ page }) => {

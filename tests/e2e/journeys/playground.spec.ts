@@ -5,7 +5,9 @@ import { kubectl, podsOf, scrubberOf } from '../run-column.ts';
 
 test.use(asReader);
 
-test('the Playground plays its YAML, and runs a reader’s program one tab away', async ({ page }) => {
+test('the Playground applies its YAML, and runs a reader’s program in the TypeScript tab', async ({
+  page,
+}) => {
   await chooseEditor(page, 'codemirror');
   await page.goto('playground/');
   await expect(podsOf(page)).toHaveCount(3);

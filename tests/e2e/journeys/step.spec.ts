@@ -22,7 +22,7 @@ test('a reader reaches a step’s goal, solves its exercise, and finds it in the
   await expect(page.getByRole('listitem').filter({ hasText: '; solved' })).toHaveCount(1);
 });
 
-test('an embedded close-up reaches its goal', async ({ page }) => {
+test('a reader can reach the goal of an embedded close-up', async ({ page }) => {
   await page.goto('embed/bind/v3/');
   const closeUp = page.locator('figure[data-ready]');
   for (const [name, value] of Object.entries(solutions['bind']?.[0] ?? {}))
