@@ -8,8 +8,8 @@ import type { Starter } from '../../widgets/cell/source.ts';
 import { findEditedFiles, withStarter } from './files/with-rule.ts';
 
 /**
- * Applies a starter. If the reader's rule is inside their main program, the starter has to replace that whole
- * program, so a notice asks first.
+ * Applies a starter. If the reader's plugin or hook is inside their main program, the starter has to replace
+ * that whole program, so a notice asks first.
  */
 export async function chooseStarter(cell: Cell, starter: Starter): Promise<void> {
   const [closeUp] = await Promise.all([loadCloseUpOf(cell.source.key), cell.loadSavedDraft()]);
@@ -24,8 +24,8 @@ export async function chooseStarter(cell: Cell, starter: Starter): Promise<void>
   const { kind } = parseCard(cell.text.peek());
   if (kind === 'rule') return applyStarter();
   const replace = (): void => {
-    // Save the current text as typed, so that Undo returns to it. Undo skips starters and unsaved text from a
-    // link.
+    // Save the current text as if the reader had typed it, so that Undo returns to it. Undo skips starters,
+    // and unsaved text that came from a shared link.
     cell.draft.write(cell.text.peek(), 'typed');
     void applyStarter();
   };

@@ -54,7 +54,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   const { clock } = playback;
   const status = createRunStatus(cell, workbench, state, playback.scene);
 
-  // Skip the animation for the prerendered first result, for tables, and while days are still being computed.
+  // Skip the animation for the prerendered result, for tables, and while a scheduler comparison is running.
   clock.seek(clock.end.peek());
   playback.scene.subscribe(
     (scene) => (workbenchFactsOf(scene).table || state.isFillingIn.peek()) && clock.seek(clock.end.peek()),

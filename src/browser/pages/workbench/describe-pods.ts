@@ -85,7 +85,7 @@ export function describeChecks({ rows }: TrialTable, { results }: Startups): str
   ].flat();
 }
 
-/** Describes the effects that are easy to miss in the diff, and aren't a problem in themselves. */
+/** Describes changes to a Pod that are easy to miss but aren't problems, such as a new QoS class. */
 export const describeSideEffects = (table: TrialTable): string[] => [
   ...describeTransitions(table, 'QoS class', qosClass),
   ...describeTransitions(table, 'DNS policy', ({ spec }) => spec.dnsPolicy ?? 'ClusterFirst'),

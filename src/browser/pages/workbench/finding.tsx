@@ -20,7 +20,7 @@ export const Finding = ({ headline, caveat, children }: RenderableProps<Props>):
 
 export const Gain = ({ children }: RenderableProps<object>): VNode => <b class="gain">{children}</b>;
 
-/** Highlights a regression in red. Only use it for problems that the reader's rule caused. */
+/** Highlights a regression in red. Only use it for problems that the reader's code caused. */
 export const Harm = ({ children }: RenderableProps<object>): VNode => <b class="harm">{children}</b>;
 
 /** Formats the parts in backquotes as code. */

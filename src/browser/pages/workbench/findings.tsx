@@ -31,7 +31,7 @@ interface Props extends FrameProps {
   readonly error?: { readonly headline: string } | undefined;
   /** Whether the editor's code has failed, so that `scene` is from the last run that worked. */
   readonly isOld?: boolean;
-  /** Whether the run behind `scene` has been discarded, so that no other day can be selected. */
+  /** Whether the run behind `scene` has been discarded, which disables a scheduler comparison's picture. */
   readonly isFrozen?: boolean;
   /** Whether `scene` is from a run that ended without errors, so that it can be checked against the goal. */
   readonly isJudged?: boolean;

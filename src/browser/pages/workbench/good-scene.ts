@@ -1,6 +1,6 @@
 /**
- * Chooses the scene that a workbench draws: that of the last run that worked. A comparison's partial results
- * only appear if it takes longer than `SLOW_DAYS_MS`.
+ * Chooses the scene (picture data) that a workbench draws, which is from the last run that worked. A
+ * scheduler comparison's partial results only appear if it takes longer than `SLOW_DAYS_MS`.
  */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
@@ -26,7 +26,7 @@ export function trackLastGoodScene(
     return () => clearTimeout(timer);
   });
   let last = state.scene.peek();
-  let worked = last;
+  let lastGood = last;
   return computed(() => {
     if (state.isFillingIn.value && !isSlow.value) return last;
     const { day, table } = workbenchFactsOf(state.scene.value);
@@ -34,8 +34,8 @@ export function trackLastGoodScene(
     const isDrawn = day
       ? !day.error && !(isPartial(state.scene.value) && isSuperseded())
       : hasAnswers || !hasError();
-    last = isDrawn ? state.scene.value : worked;
-    if (!state.isFillingIn.value && !hasError() && !isPartial(last)) worked = last;
+    last = isDrawn ? state.scene.value : lastGood;
+    if (!state.isFillingIn.value && !hasError() && !isPartial(last)) lastGood = last;
     return last;
   });
 }

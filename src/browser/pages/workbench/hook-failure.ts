@@ -1,6 +1,6 @@
 /**
- * Builds the headline for a run in which an admission hook failed. It uses the run itself, because the table
- * on screen may still be from an older one.
+ * Builds the headline for a run in which an admission hook failed. It reads the run directly, because the
+ * results on screen may still be from an older run.
  */
 import { readAdmissions } from '../../../explain/questions/admission.ts';
 import { ofKind } from '../../../explain/questions/run.ts';

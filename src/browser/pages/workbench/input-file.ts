@@ -1,11 +1,9 @@
-/**
- * Identifies the YAML file that a workbench tests the reader's rule on, such as cluster.yaml or objects.yaml.
- */
+/** Identifies the YAML file that a workbench tests the reader's code on, such as cluster.yaml. */
 import { fileIn } from '../../../runtime/card-text.ts';
 
 const INPUT_FILE_CALL = /(?:\bcluster:\s*readFile|\.sendEach)\(\s*['"`]([\w.-]+)/;
 
-/** Returns the name of the input file that the program reads. In a class, that may not be the default one. */
+/** Returns the name of the input file that the program reads. A workshop may use a non-default file. */
 export const findInputFile = (text: string): string =>
   INPUT_FILE_CALL.exec(fileIn(text) ?? '')?.[1] ??
   (fileIn(text, 'objects.yaml') === undefined ? 'cluster.yaml' : 'objects.yaml');

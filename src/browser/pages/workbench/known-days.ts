@@ -8,10 +8,7 @@ import { readComparison } from '../../../explain/questions/comparison.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 
-/**
- * The comparison with the most days for the current input. The latest may have fewer, if it was stopped
- * early.
- */
+/** The current input's comparison with the most completed rounds. A later one may have stopped early. */
 let longest: Comparison | undefined;
 
 export function withKnownDays(program: Program, { run }: PageStore): Program {

@@ -1,6 +1,6 @@
 /**
- * Gives runs on a large cluster a longer timeout, and the default scheduler's cached results. Each simulated
- * day takes seconds there, even with a fast plugin.
+ * Gives runs on a large cluster a longer timeout, and the default scheduler's cached results. Each round of
+ * the scheduler comparison takes seconds there, even with a fast plugin.
  */
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import type { RunRequest } from '../../state/run/run.ts';

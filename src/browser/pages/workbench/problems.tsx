@@ -11,8 +11,8 @@ const LAST_LINES = 3;
 /**
  * Renders the list of problems, or returns undefined if there are none.
  * @param hasFailed Whether the result's headline reports a failure, which also turns this list red.
- * @param clues Hints about why a plugin or hook failed. They go here, because opening a call hides the
- * result.
+ * @param clues Hints about why a plugin or hook failed. They go in this list, because the "Calls and logs"
+ * panel hides the result.
  */
 export function renderProblems(
   cell: Cell,
@@ -37,8 +37,8 @@ export function renderProblems(
     ...problems,
   ];
   if (errors.length + listed.length === 0 && !advice && !clues) return undefined;
-  // Find the logs from before the error. A run that typing triggered only has those, but lists the error
-  // first.
+  // Find the logs from before the error. A run that was triggered by typing has no later logs, but lists the
+  // error first.
   const errorAt = outputs.findIndex(({ kind }) => kind === 'error');
   const before = wasAskedFor ? outputs.slice(0, errorAt) : outputs;
   const logs = errorAt < 0 ? [] : before.filter((output) => output.kind === 'log');

@@ -1,6 +1,6 @@
 /**
- * Keeps our samples out of the reader's results. Adding a policy switches the sample webhook off. Editing that webhook
- * switches it on, and comments out the sample policy.
+ * Keeps the book's sample webhook and policy from affecting the reader's results. Adding a policy switches
+ * the sample webhook off. Editing that webhook switches it on, and comments out the sample policy.
  */
 import { computed } from '@preact/signals';
 import { fileIn, isYaml, splitFiles, withFile } from '../../../runtime/card-text.ts';

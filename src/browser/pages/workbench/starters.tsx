@@ -1,6 +1,6 @@
 /**
- * Offers a workbench's starters (example rules to build on) in a menu, and as buttons until the code is
- * edited.
+ * Offers a workbench's starters (example plugins, hooks or policies to build on) in a menu, and as buttons
+ * until the code is edited.
  */
 import type { VNode } from 'preact';
 import { fileIn } from '../../../runtime/card-text.ts';

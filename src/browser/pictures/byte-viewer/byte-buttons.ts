@@ -1,4 +1,7 @@
-/** Buttons that open the byte viewer: `data-bytes` names a message, and `data-connection` can name a connection. */
+/**
+ * Enables the buttons that open the byte viewer, a hex dump of kubectl's traffic. `data-bytes` names the
+ * message to show, such as `client DATA`, and the optional `data-connection` is a connection's ID.
+ */
 import { computed } from '@preact/signals';
 import { idle } from '../../base/dom/first-interaction.ts';
 import { storeOf } from '../../state/run/store-of.ts';

@@ -1,4 +1,7 @@
-/** The dialog that shows the bytes of a connection. It loads when a reader first points at a button that opens it. */
+/**
+ * The dialog that shows a connection between kubectl and the API server as a hex dump. This module loads when
+ * the reader first hovers over a button that opens the dialog.
+ */
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { Listing } from '../../../engine/wire/capture/listing.ts';

@@ -1,4 +1,7 @@
-/** One connection: the list of its messages, and the chosen message in one of its layers. */
+/**
+ * Lists a network connection's messages, and shows the selected message's bytes at one protocol layer, such
+ * as the TCP packet or the decrypted TLS record.
+ */
 import { Fragment, type VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Layer, ListedMessage } from '../../../engine/wire/capture/listing.ts';

@@ -1,4 +1,4 @@
-/** Moving through a list with the pointer or the keyboard. Each item has its position in `data-index`. */
+/** Helpers for navigating a list by pointer or keyboard. Each item has its index in `data-index`. */
 
 /** Page Up and Page Down move by this many rows. */
 const PAGE_ROWS = 8;

@@ -1,6 +1,6 @@
 /**
- * Loads a connection's messages for the byte viewer. Uses the page's current run, and falls back to the
- * prebuilt headline run.
+ * Loads a network connection's messages for the byte viewer. Uses the page's current run, and falls back to
+ * the prebuilt headline run (`kubectl run nginx`).
  */
 import type { Listing } from '../../../engine/wire/capture/listing.ts';
 import type { PageStore } from '../../state/run/page-store.ts';

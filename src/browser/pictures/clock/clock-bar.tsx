@@ -1,14 +1,14 @@
-/** A clock's controls: Play, and a bar with named stops that you can drag, click, or move by keyboard. */
+/** An animation's controls: a Play button, and a timeline with named stops (keyframes). */
 
 import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import type { Clock } from './clock.ts';
 
-/** A pointer that moves less than this, in px, is a click. */
+/** A press that moves less than this many pixels counts as a click instead of a drag. */
 const DRAG_DISTANCE = 4;
-/** A drag that ends this close to a stop snaps to it. */
-const SNAP = 0.15;
+/** A drag that ends near a stop snaps to it, within this fraction of the gap between two stops. */
+const SNAP_DISTANCE = 0.15;
 /** With more stops than this, only the current one shows its name. */
 const LABELED_STOPS_MAX = 8;
 
@@ -102,7 +102,7 @@ export function StopBar({ clock }: { readonly clock: Clock }): ComponentChildren
       }}
       onPointerUp={(event) => {
         const stop = Math.round(timeAt(event));
-        if (press.current && (!press.current.isDrag || Math.abs(timeAt(event) - stop) < SNAP))
+        if (press.current && (!press.current.isDrag || Math.abs(timeAt(event) - stop) < SNAP_DISTANCE))
           clock.goTo(stop);
       }}
       onLostPointerCapture={() => {

@@ -9,7 +9,7 @@ export interface Stop {
   readonly name: string;
   /** How long the move from the previous stop takes. The default is one second. */
   readonly seconds?: number;
-  /** The run ended before this stop. The bar shows it crossed out. */
+  /** Whether the run ended before this stop. The timeline shows such a stop crossed out. */
   readonly isMissed?: boolean;
 }
 
@@ -24,7 +24,7 @@ export interface Clock {
   readonly target: ReadonlySignal<number | undefined>;
   /** Replaces the stops and pauses at `time`, which defaults to the end. */
   load(stops: readonly Stop[], time?: number): void;
-  /** Plays to the end. At the end, it starts over. */
+  /** Plays to the end. If the clock is already there, restarts from the beginning. */
   play(): void;
   /**
    * Plays, but leaves `isPlaying` false until stop 1, so that a reader who's about to press Play doesn't hit
@@ -32,7 +32,7 @@ export interface Clock {
    */
   autoplay(): void;
   pause(): void;
-  /** Moves to a stop within two seconds. */
+  /** Animates to a stop, taking at most two seconds. */
   goTo(stop: number): void;
   /** Jumps to a time, or with reduced motion to the nearest stop. */
   seek(time: number): void;

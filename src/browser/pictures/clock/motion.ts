@@ -1,4 +1,7 @@
-/** Interpolation and easing functions for animations. A `share` is a fraction from 0 to 1. */
+/**
+ * Interpolation and easing functions for animations. A `share` is a fraction from 0 to 1. A stop is a
+ * keyframe, and a move is the transition from one stop to the next.
+ */
 
 export const clamp = (value: number, low = 0, high = 1): number => Math.min(high, Math.max(low, value));
 

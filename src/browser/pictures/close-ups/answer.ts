@@ -33,7 +33,7 @@ export function describeEditResult(
       ? { sentence, without: [bookCaption], captions: [bookCaption, ...(failed.length > 0 ? [] : sentence)] }
       : undefined;
   }
-  // If any stop of the book's scene has this caption, it's no news: the run has at most ended sooner.
+  // A caption that also appears in the book's scene says nothing new: at most, the run ended sooner.
   const isInBookScene = stopsOf(closeUp, book).some((stop) =>
     equalsIgnoringTiming(caption, textOf(stop.caption)),
   );

@@ -1,6 +1,6 @@
 /**
- * The top row of an embedded close-up. An embed has no card, so this row shows the goals and can reveal the
- * code.
+ * The top row of a close-up that's embedded in another page. It has no editor, so this row shows the goals
+ * and can reveal the code.
  */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
@@ -12,7 +12,8 @@ import { readSettings, withSettings } from './settings.ts';
 
 export function EmbedTop(props: FrameProps): ComponentChildren {
   const { closeUp, scene, original, program, label, isPending, isReplaying, actions } = props;
-  // Each mode remembers its current goal. The busy day starts at the second goal, which is written for it.
+  // Track the current goal separately for one Pod and for the busy day (a scheduler test with many Pods). The
+  // busy day starts at the second goal, which is written for it.
   const [onePodGoal, busyDayGoal] = [useState(props.firstGoal ?? 0), useState(1)];
   const isBusyDay = readSettings(program, closeUp.settings)['busyDay'] === true;
   const [index, setIndex] = isBusyDay ? busyDayGoal : onePodGoal;

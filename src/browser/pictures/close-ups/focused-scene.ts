@@ -1,4 +1,4 @@
-/** Builds a step's scene from the run of another step's program. */
+/** Builds the data for one lesson's picture from the run of another lesson's program. */
 import type { Run } from '../../../explain/questions/run.ts';
 import type { PictureFocus } from '../../state/change/later-steps/difference.ts';
 import { type CloseUp, VIEW_SEPARATOR } from './close-up.ts';
@@ -13,10 +13,10 @@ export function buildFocusedScene(closeUp: CloseUp, whole: Run, pod: string, foc
     const subject = !subjects || subjects.includes(pod) ? pod : subjects.at(-1);
     const scene = buildScene(closeUp, run, container ? subject + VIEW_SEPARATOR + container : subject);
     stopsOf(closeUp, scene);
-    // Drop the other subjects and the calls, because only the other step's card can open them.
+    // Drop the other subjects and the calls to the reader's code, which only the other lesson can open.
     return Object.assign(scene, { subjects: [], calls: [], outlined });
   } catch (error) {
-    // A reader's program can put anything into its trace, so reading its facts or their stops may fail.
+    // A reader's program can put anything into its trace, so `buildScene` and `stopsOf` may throw.
     console.warn(error);
     return { subjects: [], subject: '' };
   }

@@ -20,11 +20,11 @@ export interface FrameProps extends StageProps {
   readonly isPending?: boolean;
   /** Stops the pending run. Only set while the picture shows that run's partial results. */
   readonly stop?: (() => void) | undefined;
-  /** The clock hasn't reached the end of a new run yet. */
+  /** Whether the animation of a new run has yet to reach its end. */
   readonly isReplaying?: boolean;
-  /** The reader is working with the picture, so a screen reader should read its captions. */
+  /** Whether the reader is using the picture, in which case screen readers announce its captions. */
   readonly hasFocus?: boolean;
-  /** Which of an embed's goals is shown at first, counted from 0. */
+  /** The index of the goal that an embedded close-up shows first. */
   readonly firstGoal?: number;
   /** The handlers for the controls. Undefined in a static, prerendered picture. */
   readonly actions?: FrameActions;

@@ -23,7 +23,7 @@ export interface LiveCloseUp {
   top?(actions: FrameActions): ComponentChildren;
   /** Returns content that replaces everything below the top row, or undefined for the usual picture. */
   body?(): ComponentChildren;
-  /** A scene to play instead of the state's, which comes from another step's program. */
+  /** A scene from another step's program. If set, it plays instead of the scene in `state`. */
   readonly borrowedScene?: ReadonlySignal<Scene | undefined>;
 }
 
@@ -64,7 +64,7 @@ export function mountLiveCloseUp(figure: HTMLElement, live: LiveCloseUp): Playba
   });
   figure.addEventListener('focusin', () => (hasFocus.value = true));
   figure.addEventListener('focusout', () => (hasFocus.value = false));
-  // Print the last stop, because it makes sense without the others.
+  // Print the animation's last frame, because it makes sense without the others.
   addEventListener('beforeprint', () => clock.seek(clock.end.peek()));
   return playback;
 }
@@ -83,7 +83,8 @@ export function createFrameActions(
       const [named, view = scene.view] = picked.split(VIEW_SEPARATOR);
       const subject = named || (scene.subject ?? '');
       state.pick(view ? subject + VIEW_SEPARATOR + view : subject);
-      // Skip the animation when returning to the busy day, because the reader has already seen it.
+      // Skip the animation when returning to the overview of all Pods, because the reader has already seen
+      // it.
       if (subject === BUSY_DAY) clock.seek(clock.end.peek());
     },
   };

@@ -1,4 +1,4 @@
-/** Loads one step's or workbench's close-up, and none of the others. */
+/** Lazily loads the close-up (picture) of a single step or workbench. */
 import type { CloseUp } from './close-up.ts';
 
 const closeUps = import.meta.glob<CloseUp>('./{steps,workbench}/*.tsx', { import: 'closeUp' });
@@ -6,6 +6,6 @@ const closeUps = import.meta.glob<CloseUp>('./{steps,workbench}/*.tsx', { import
 export const loadCloseUp = async (step: string | undefined): Promise<CloseUp | undefined> =>
   closeUps[`./steps/${step}.tsx`]?.();
 
-/** The close-up that draws a step's or a workbench's program, such as `workbench/score.ts`. */
+/** Loads the close-up for a program's path. For example, `workbench/score.ts` loads `score.tsx`. */
 export const loadCloseUpOf = async (program: string): Promise<CloseUp | undefined> =>
   closeUps[`./${program}x`]?.();

@@ -16,7 +16,7 @@ export interface MenuItem {
 
 interface Props {
   readonly items: readonly MenuItem[];
-  /** What comes after the items. */
+  /** Extra content to show below the items. */
   readonly children: ComponentChildren;
 }
 

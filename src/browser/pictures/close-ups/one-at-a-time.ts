@@ -16,7 +16,7 @@ export class OneAtATime {
     this.#task = task;
   }
 
-  /** Another run is waiting for this one to end. */
+  /** Whether another run is queued behind the current one. */
   get hasNext(): boolean {
     return this.#isWanted;
   }

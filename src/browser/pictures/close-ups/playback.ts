@@ -1,6 +1,6 @@
 /**
- * Keeps a close-up's clock in sync with its scene. The clock starts at 0. When the scene changes, it replays
- * from the first stop that differs.
+ * Keeps a close-up's animation clock in sync with its scene (the data that it draws). The clock starts at 0.
+ * When the scene changes, it replays from the first stop (keyframe) that differs.
  */
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import { type Clock, createClock, type Display } from '../clock/clock.ts';
@@ -14,7 +14,7 @@ export interface Playback {
   readonly clock: Clock;
   /** The scene that's loaded into the clock. */
   readonly scene: ReadonlySignal<Scene>;
-  /** The clock has reached the end of this scene, so the goal can be judged. */
+  /** Whether the clock has reached the end of this scene. The reader's goal is only checked after that. */
   readonly hasEnded: ReadonlySignal<boolean>;
   /** Animates ('move') or jumps ('cut') to the stop with this name, or to the end if there's no such stop. */
   show(stop: string | undefined, how?: 'move' | 'cut'): void;

@@ -1,4 +1,7 @@
-/** A setting is a value in a card's files that a control shows and changes. Its `Place` knows where that value is. */
+/**
+ * Reads and writes settings: the values in a card's files that a picture's controls show and change. Each
+ * setting has a `Place`, which locates it in the text.
+ */
 
 import { codeIn, fileIn, withFile } from '../../../runtime/card-text.ts';
 import { parseCard } from '../../../runtime/parse-card.ts';

@@ -1,6 +1,6 @@
 /**
  * Generates feedback on the reader's scheduler plugin: how often its filter rejected a node, and likely
- * mistakes.
+ * mistakes. A "day" is one round of the comparison with the default scheduler.
  */
 import type { Comparison } from '#engine';
 import { formatDuration, millis } from '../../../../engine/sim/time.ts';
@@ -10,7 +10,7 @@ import { describeMissingFields } from '../../../../engine/workbench/comparison/u
 
 const MISREADS_MAX = 2;
 const UNIFORM_READS_MAX = 2;
-/** The extension points that mostly decide when a Pod gets its node. */
+/** The extension points that mainly affect when a Pod is scheduled, rather than where. */
 const TIMING_POINTS = ['PreEnqueue', 'QueueSort', 'Permit', 'PreBind', 'Bind'];
 
 /** Counts how often the reader's filter rejected a node, over all days. Undefined if they have no filter. */
@@ -78,7 +78,7 @@ function guessWhyUnmoved(comparison: Comparison): string {
   const { uniform = [], absent = [], isConfigured, days } = comparison;
   const rejections = countRejections(comparison);
   if (rejections) return '';
-  // Only blame the plugin if there's no score or configuration with an effect, which the reader may be working on.
+  // Only blame the plugin if it had no effect at all, and the reader hasn't configured the scheduler either.
   const isIdle = !isConfigured && days.every((day) => !day.with.hasPluginActed);
   const sameValues = uniform
     .slice(0, UNIFORM_READS_MAX)

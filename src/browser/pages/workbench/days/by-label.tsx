@@ -1,6 +1,6 @@
 /**
- * Lists, below a day's charts, where each app's Pods ran, grouped by the node labels that the reader's plugin
- * reads. Long lists are cut short, and the "All metrics" panel has the rest.
+ * Lists, below a scheduler comparison's charts, where each app's Pods ran, grouped by the node labels that
+ * the reader's plugin reads. Long lists are cut short, and the "All metrics" panel has the rest.
  */
 import type { VNode } from 'preact';
 import { formatList } from '../../../../engine/display/listed.ts';

@@ -1,6 +1,6 @@
 /**
- * Builds the caption for the selected day of a scheduler comparison: why it's shown, and why a Pod got no
- * node.
+ * Builds the caption for the selected day (round) of a scheduler comparison: why that day is shown, and why a
+ * Pod got no node. The reader's "rule" is their plugin or configuration.
  */
 import type { Comparison } from '#engine';
 import { appsInOneZone, type Side } from '../../../../engine/workbench/comparison/figures.ts';

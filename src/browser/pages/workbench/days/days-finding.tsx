@@ -1,6 +1,6 @@
 /**
- * The summary above a 30-day scheduler comparison. Until the reader has written a rule, it says how the
- * default scheduler does.
+ * The summary above a scheduler comparison, which runs 30 simulated days. Until the reader has written a
+ * plugin or configuration, it describes the default scheduler's results.
  */
 import type { ComponentChildren, VNode } from 'preact';
 import { formatDays } from '../../../../engine/workbench/comparison/change-words.ts';

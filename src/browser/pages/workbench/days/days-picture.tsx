@@ -1,6 +1,6 @@
 /**
- * Draws a scheduler comparison: a strip of all days, and the nodes on the selected day with and without the
- * reader's rule. Until the rule moves a Pod, buttons for example rules replace its chart.
+ * Draws a scheduler comparison: a strip of all days (rounds), and the nodes on the selected day with and
+ * without the reader's plugin. Until the plugin moves a Pod, buttons for examples replace its chart.
  */
 
 import type { ComponentChildren, VNode } from 'preact';

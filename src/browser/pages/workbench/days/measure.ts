@@ -1,6 +1,6 @@
 /**
- * Chooses the metric that a scheduler comparison's headline and strip of days show, and the day that
- * illustrates it best.
+ * Chooses a scheduler comparison's headline metric, and the day (round) that illustrates it best. Each metric
+ * has values `with` and `without` the reader's rule, which is their plugin or configuration.
  */
 import type { Comparison } from '#engine';
 import { type Side, verdictOf } from '../../../../engine/workbench/comparison/figures.ts';

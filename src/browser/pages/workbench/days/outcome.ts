@@ -1,6 +1,6 @@
 /**
- * Describes the result of a scheduler comparison: a headline, and lines for what the reader's rule made
- * better and worse.
+ * Describes the result of a scheduler comparison: a headline, and lines for what the reader's rule (plugin or
+ * configuration) made better and worse. A "day" is one round of the comparison.
  */
 import type { Comparison, DayOutcome } from '#engine';
 import { capitalized, formatDays } from '../../../../engine/workbench/comparison/change-words.ts';
@@ -103,7 +103,7 @@ export function describeComparison(
   };
 }
 
-/** Adds the table's remaining changes to a summary. A summary that's already long only gets their number. */
+/** Appends the changed metrics in `rows` to a summary. If it has several lines, only adds their count. */
 function withOtherChanges(
   lines: readonly OutcomeLine[],
   rows: readonly MetricRow[],

@@ -1,5 +1,6 @@
 /**
- * Draws the main metric for each day of a scheduler comparison. An invisible slider on top selects the day.
+ * Draws the main metric for each day (round) of a scheduler comparison. An invisible slider on top selects
+ * the day.
  */
 import { Fragment, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
@@ -11,8 +12,7 @@ import type { DaysProps } from './days-finding.tsx';
 
 export function DayStrip({ day, report, pick }: DaysProps): VNode {
   const { measure, rule, caption } = report;
-  // Remember the requested day. The first selection waits for a run, and the slider mustn't jump back
-  // meanwhile.
+  // Remember the requested day, so that the slider doesn't jump back while its result is being computed.
   const [wanted, setWanted] = useState({ day, number: day.number });
   const number = wanted.day === day ? wanted.number : day.number;
   const sides: Side[] = day.outcome === 'unmoved' ? ['without'] : ['without', 'with'];
@@ -69,8 +69,7 @@ export function DayStrip({ day, report, pick }: DaysProps): VNode {
           max={day.plannedDays}
           value={number}
           onInput={({ currentTarget }) => choose(currentTarget.valueAsNumber)}
-          // Clicking the day that's already shown fires no `input` event, but should still count as picking
-          // it.
+          // Clicking the current day fires no `input` event, but should still count as picking it.
           onClick={({ currentTarget }) => report.picked || choose(currentTarget.valueAsNumber)}
         />
       </div>

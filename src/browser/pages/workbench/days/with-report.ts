@@ -1,6 +1,6 @@
 /**
- * Wraps the close-up of a scheduler comparison to add a written report, and to show the best example day
- * until the reader picks one.
+ * Wraps the close-up of a scheduler comparison to add a written report, and to show the most illustrative day
+ * (round) until the reader picks one.
  */
 import type { Comparison } from '#engine';
 import type { Run } from '../../../../explain/questions/run.ts';
@@ -17,7 +17,7 @@ import { buildUnplacedMetric, chooseHeadlineMetric, findBestExampleDay, type Mea
 import { type DaysOutcome, describeComparison } from './outcome.ts';
 
 export interface DaysReport extends DaysOutcome {
-  /** What the text calls the reader's rule, such as "your plugin". */
+  /** What the report calls the reader's change to the scheduler, such as "your plugin". */
   readonly rule: string;
   readonly measure: Measure;
   readonly unplaced: Measure;

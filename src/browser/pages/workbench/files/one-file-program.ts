@@ -43,7 +43,7 @@ export function asWorkbenchProgram({ kind }: Workbench, program: string): string
   const end = indexOf('cluster') + 1;
   if (end === 0) return undefined;
   const commands = findWithDependents(
-    // Keep `label namespace` commands, because step 9 sets the PodSecurity level with one.
+    // Keep `label namespace` commands, because the book's step 9 sets the PodSecurity level with one.
     ({ uses, text }) => uses.has('cluster') && !text.includes('label namespace'),
     statements.slice(end).filter(({ names, text }) => names.length === 0 || !/\bfunction\b|=>/.test(text)),
   );

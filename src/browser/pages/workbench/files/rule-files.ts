@@ -9,8 +9,8 @@ export function collectRuleFiles({ first, others, kind, ruleFile = '' }: Card, n
   const code = kind === 'rule' ? (others[ruleFile] ?? '') : `${withoutBusyDay(first)}\n`;
   const { [name]: namesake, ...tabs } = importedTabs(code, others, { withTypes: true });
   if (namesake === undefined || namesake === code) return { [name]: code, ...tabs };
-  // An imported tab is also called `name`. Rename the tab, because the page's commands expect the main file
-  // there.
+  // An imported tab is also called `name`. Rename the tab, because the shell commands shown on the page refer
+  // to the main file by that name.
   const renamed = name.replace('.ts', '-tab.ts');
   return Object.fromEntries(
     Object.entries({ [name]: code, [renamed]: namesake, ...tabs }).map(([file, content]) => [

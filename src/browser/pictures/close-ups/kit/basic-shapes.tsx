@@ -251,8 +251,8 @@ interface TowerProps {
 }
 
 /**
- * Draws a component that watches the API server as a tower, as on the map. Its base is at the origin. It's 82
- * units wide, and 69 high at the middle of its roof.
+ * Draws a component that watches the API server as a tower, as on the book's cluster map. Its base is at the
+ * origin. It's 82 units wide, and 69 high at the middle of its roof.
  */
 export function Tower({ tone, awake = 0, isStopped }: TowerProps): ComponentChildren {
   const [x, y] = project([WATCHER_SIZE[0] / 2, WATCHER_SIZE[1] / 2, 0]);

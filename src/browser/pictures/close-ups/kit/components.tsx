@@ -11,11 +11,11 @@ export { Disks } from '../../shapes/buildings.tsx';
 
 const SERVER_SCALE = 0.68;
 
-/** How far the middle of each roof is above the origin, on the screen. */
+/** The height of each shape's roof center above the origin, in SVG units. */
 export const SERVER_ROOF = SERVER_HEIGHT * RISE * SERVER_SCALE;
 export const DISKS_ROOF = DISKS_HEIGHT * RISE;
 
-/** Draws the API server as a round tower, as on the map. It's 94 units wide, with its door on the left. */
+/** Draws the API server as a round tower. It's 94 units wide, with its door on the left. */
 export const ApiServer = ({ isStopped }: { isStopped?: boolean }): ComponentChildren => (
   <At scale={SERVER_SCALE}>
     <Shadow
@@ -28,8 +28,8 @@ export const ApiServer = ({ isStopped }: { isStopped?: boolean }): ComponentChil
 );
 
 /**
- * Draws kube-proxy as a `Tower`, like all components that watch. A signpost distinguishes it from the
- * kubelet.
+ * Draws kube-proxy as a `Tower`, like all components that watch the API server. A signpost distinguishes it
+ * from the kubelet.
  */
 export const KubeProxy = ({ awake = 0 }: { awake?: number }): ComponentChildren => (
   <>

@@ -61,7 +61,7 @@ interface SwitchProps {
   readonly label: string;
   /** The item that the switch adds and removes, if the setting is a list. */
   readonly item?: string;
-  /** The switch is on while the setting is false, or while the list lacks the item. */
+  /** Inverts the switch, so that it's on while the setting is false, or while the list lacks the item. */
   readonly inverted?: boolean;
 }
 

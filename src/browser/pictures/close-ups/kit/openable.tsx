@@ -1,5 +1,6 @@
 /**
- * Makes a Pod or a request in a busy day's drawing clickable. A click selects it as the picture's subject.
+ * Makes a Pod or a request clickable in a drawing that shows many. A click selects it as the picture's
+ * subject, which is then shown in detail.
  */
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
@@ -14,7 +15,7 @@ export const PickContext = createContext<((subject: string) => void) | undefined
 interface Props {
   /** One of the close-up's `subjects`, such as `default/web-1`. */
   readonly subject: string;
-  /** Its tooltip, which screen readers read too. */
+  /** The tooltip, which is also the accessible name. */
   readonly label: string;
   /**
    * Whether this is the drawing's first `Openable`. Only the first is a tab stop, and arrow keys reach the
@@ -56,7 +57,7 @@ export function Openable({ subject, label, isFirst, children }: Props): Componen
   );
 }
 
-/** A button in a drawing that picks another view of the same subject, such as the next day. */
+/** A button in a drawing that switches to another view, such as a scheduler comparison's next round. */
 export function ViewButton({
   view,
   label,

@@ -52,7 +52,7 @@ export function wrapText(text: string, width: number, maxLines = 3, face: Face =
 
 export interface TextProps extends Face {
   readonly x?: number | undefined;
-  /** The middle of the text's height. */
+  /** The y coordinate of the text's vertical center. */
   readonly y?: number | undefined;
   readonly anchor?: 'start' | 'middle' | 'end' | undefined;
   /** The text's theme color. Without `tone` or `color`, the text is gray. */

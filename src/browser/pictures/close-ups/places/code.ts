@@ -61,7 +61,7 @@ export class ScannedCode {
     }
   }
 
-  /** Finds all occurrences of a piece of code, including those inside strings. */
+  /** Finds all occurrences of a piece of code, including occurrences inside strings. */
   matches(piece: string, { below, above }: SearchScope = {}): CodeMatch[] {
     const start = below && this.outermost(this.matches(below));
     const end = above && this.outermost(this.matches(above).reverse());
@@ -110,7 +110,7 @@ export class ScannedCode {
     );
   }
 
-  /** The first and last token of the innermost statement or member that has both of these tokens. */
+  /** Returns the token range of the innermost statement or member that contains `first` and `last`. */
   statementAround(first: number, last = first): [first: number, last: number] {
     const block = this.#blocksOf(first).find((each) => this.#blocksOf(last).includes(each)) ?? -1;
     const isEnd = (index: number): boolean =>
@@ -125,7 +125,7 @@ export class ScannedCode {
     return matches.toSorted((a, b) => this.#blocksOf(a.first).length - this.#blocksOf(b.first).length)[0];
   }
 
-  /** The indexes of the braces around a token, from the inside out, and then -1. */
+  /** Returns the index of each `{` that encloses a token, innermost first, and then -1 for the top level. */
   #blocksOf(index: number): number[] {
     const parent = this.parents[index] ?? -1;
     return parent < 0 ? [-1] : [...(this.textAt(parent) === '{' ? [parent] : []), ...this.#blocksOf(parent)];

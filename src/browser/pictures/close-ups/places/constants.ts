@@ -5,7 +5,8 @@ const STRING = String.raw`'(?:[^'\\\n]|\\['"\\])*'|"(?:[^"\\\n]|\\['"\\])*"|\x60
 export const LITERAL = String.raw`true|false|-?\d+(?:\.\d+)?|${STRING}|\[\s*(?:(?:${STRING})\s*(?:,\s*)?)*\]`;
 
 /**
- * Treats each top-level constant, such as `const weight = 3;`, as a setting. Version 1 embeds rely on this.
+ * Treats each top-level constant, such as `const weight = 3;`, as a setting. Pictures that other sites embed
+ * with version 1 URLs rely on this.
  */
 export const constantsIn = (program: string): Places =>
   Object.fromEntries([...program.matchAll(/^const (\w+)/gm)].map(([, name]) => [name, constant(name)]));

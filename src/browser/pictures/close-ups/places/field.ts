@@ -47,7 +47,7 @@ export function field(file: string, path: Path, { absent, within, ...selector }:
   return { file, find };
 }
 
-/** A switch that adds or removes a field. `yaml` is the field's value. The switch is on for any other value, too. */
+/** A switch that adds a field with the value `yaml`, or removes it. It's on if the field has any value. */
 export const block = (file: string, path: Path, yaml: string, selector: DocumentSelector = {}): Place => ({
   file,
   find(text) {

@@ -7,7 +7,10 @@ import { AmbiguousSettingError, type Place, type Range, replaceRange } from './p
 
 type Position = ({ readonly after: string } | { readonly before: string }) & SearchScope;
 
-/** A switch that adds or removes statements. They go next to the statement that has `after` or `before` in it. */
+/**
+ * A switch that adds or removes the statements in `piece`. They're inserted next to an anchor: the statement
+ * that contains `position.after` or `position.before`.
+ */
 export const lines = (piece: string, position: Position): Place => ({
   find(text) {
     const code = scanCode(text);

@@ -7,7 +7,7 @@ import type { Place, Setting } from './place.ts';
 
 const itemsOf = (value: Setting): string[] => [value].flat().map(String);
 
-/** Splits before each flag. What follows `--` belongs to the container, and stays in one piece. */
+/** Splits a command line before each flag. The container's arguments, after `--`, stay in one piece. */
 const flagsIn = (words: Setting): string[] => `${words}`.split(/(?<! --(?: .*)?) +(?=-)/);
 
 /** The flags that follow `--image` in a `kubectl run`, each with its value. */
@@ -26,10 +26,7 @@ export const runFlags: Place = {
   },
 };
 
-/**
- * A setting that lists the components that the program stops before the code `before`. Each is one
- * `cluster.stop` line.
- */
+/** A setting that lists the stopped components: one `cluster.stop` line each, above the code in `before`. */
 export const stoppedBefore = (before: string): Place => ({
   find(text) {
     const code = scanCode(text);

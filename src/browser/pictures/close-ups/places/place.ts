@@ -1,4 +1,7 @@
-/** A place is where a setting is written in a card's files: a field in YAML, a flag in a command, or a literal in a call. */
+/**
+ * Defines settings and places. A setting is a value that a picture's control changes. Its place is where it's
+ * written in the editor's files: a YAML field, a command's flag, or a literal.
+ */
 
 export type Setting = boolean | number | string | readonly string[];
 export type Settings = Readonly<Record<string, Setting>>;
@@ -33,7 +36,7 @@ export interface LocatedSetting {
   /** The range that the editor highlights in amber. Undefined for an absent field or flag. */
   readonly range?: Range | undefined;
   /**
-   * Returns the file's text with a new value. The value may come from an embed's URL, so it must never be
+   * Returns the file's text with a new value. The value may come from an untrusted URL, so it must never be
    * inserted as code.
    */
   write(value: Setting): string;

@@ -1,4 +1,4 @@
-/** A program's top-level statements, and the names that they declare and use. */
+/** Splits a program into top-level statements, and finds the names that each declares and uses. */
 import { type ScannedCode, scanCode } from './code.ts';
 
 export interface Statement {

@@ -111,7 +111,7 @@ export class YamlField {
     return this.#path.slice(this.#levels.length);
   }
 
-  /** The field, or its highest parent that holds nothing else. */
+  /** The entry that `remove` deletes: the field, or its highest ancestor that contains nothing else. */
   get #outermost(): Level | undefined {
     if (this.#missing.length > 0) return undefined;
     return this.#levels.findLast(({ parent }, depth) => depth === 0 || parent.items.length > 1);
@@ -203,8 +203,8 @@ export class YamlField {
   }
 
   /**
-   * Replaces a range, and moves its comments onto separate lines below. `anchored` is a node whose anchor
-   * shouldn't be moved.
+   * Replaces a range, and moves its comments onto separate lines below. `anchored` is a node whose YAML
+   * anchor (`&name`) stays in place.
    */
   #replace([from, to]: Range, insert: string, anchored?: unknown): string {
     const text = this.#withMovedAnchors([from, to], anchored);
@@ -217,20 +217,20 @@ export class YamlField {
   }
 
   /**
-   * Rescues the anchors in a range that's about to be replaced, by moving each anchor and its value to its
-   * first alias after the range.
+   * Preserves the YAML anchors in a range that's about to be replaced, by moving each anchor and its value to
+   * its first alias after the range.
    */
   #withMovedAnchors([from, to]: Range, anchored: unknown): string {
-    const heirs = new Map<Node, Alias>();
+    const firstAliases = new Map<Node, Alias>();
     visit(this.#document, {
       Alias: (_, alias) => {
         const node = alias.resolve(this.#document);
         const [start] = this.#rangeOf(node);
         const isOrphan = start >= from && start <= to && this.#rangeOf(alias)[0] >= to;
-        if (node && node !== anchored && isOrphan && !heirs.has(node)) heirs.set(node, alias);
+        if (node && node !== anchored && isOrphan && !firstAliases.has(node)) firstAliases.set(node, alias);
       },
     });
-    return [...heirs].reduceRight(
+    return [...firstAliases].reduceRight(
       (text, [node, alias]) =>
         replaceRange(text, this.#rangeOf(alias), `&${alias.source} ${print(this.#valueOf(node), true)}`),
       this.#text,

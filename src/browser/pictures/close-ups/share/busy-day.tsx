@@ -1,4 +1,7 @@
-/** The embed of a step with a workbench has the setting `busyDay`, which swaps the lesson's program for the workbench's. */
+/**
+ * Adds the "Busy day" switch to an embedded picture. It swaps the lesson's program for the matching
+ * workbench's, which tests many Pods or objects.
+ */
 import type { ComponentChildren } from 'preact';
 import { fileIn } from '../../../../runtime/card-text.ts';
 import type { CloseUp } from '../close-up.ts';

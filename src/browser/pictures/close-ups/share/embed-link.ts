@@ -67,7 +67,7 @@ export function buildEmbedProgram(
   return released.edit?.(program, requested) ?? program;
 }
 
-/** Returns the default settings, including those that only exist in the busy day's program. */
+/** Returns the default settings, including those that only exist while `busyDay` is switched on. */
 const defaultsOf = (original: string, places: Places | undefined): Settings => ({
   ...readSettings(withSettings(original, { busyDay: true }, places), places),
   ...readSettings(original, places),

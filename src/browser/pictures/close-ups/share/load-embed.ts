@@ -1,10 +1,10 @@
-/** Loads the close-up of an embed. */
+/** Loads a step's close-up (picture) for embedding in another site's iframe. */
 import { workbenchAfter, workbenchKey } from '../../../../explain/workbenches.ts';
 import type { CloseUp } from '../close-up.ts';
 import { loadCloseUp, loadCloseUpOf } from '../load-close-up.ts';
 import { withBusyDaySwitch } from './busy-day.tsx';
 
-/** Loads a step's close-up. If the step has a workbench, adds a switch to `workbenchProgram`. */
+/** Loads a step's close-up. If the step has a workbench, adds a toggle that runs `workbenchProgram`. */
 export async function loadEmbed(
   step: string,
   text: string,

@@ -1,4 +1,4 @@
-/** Loads a close-up with the program, controls and goal that version 1 embeds have. */
+/** Loads a close-up with its original program, controls and goal, for sites that embed a version 1 URL. */
 import type { CloseUp } from '../close-up.ts';
 
 const closeUps = import.meta.glob<CloseUp>('../version-1/*.tsx', { import: 'closeUp' });

@@ -1,6 +1,7 @@
 /**
- * Version 2 embeds only hold the settings that differ from the defaults of their release. This table has those
- * defaults, and says how to get the same situation from today's program.
+ * Keeps pictures working that other sites embed with a version 2 URL. Such a URL only holds the settings that
+ * differ from that release's defaults. This file lists those defaults, and converts the settings for the
+ * current programs.
  */
 
 import { field } from '../places/field.ts';
