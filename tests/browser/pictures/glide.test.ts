@@ -11,7 +11,7 @@ test.for([
   ['out', near, far, 4],
   ['sideways', far, { ...far, x: -200 }, 1],
 ] as const)(
-  'a glide %s fills the picture from a few canvases, and never enlarges one',
+  'moving the camera %s covers the picture with a few canvases, and never upscales one',
   ([, from, to, count]) => {
     const canvases = new Set<string>();
     for (let frame = 0; frame <= 60; frame++) {

@@ -8,6 +8,6 @@ test.each([
   ['database-12', 40, '12'],
   ['web-server', 40, 'web…'],
   ['nginx', 40, 'nginx'],
-])('%s in %d px is %s', (name, width, short) => {
+])('shortPodName fits %s into %d px as %s', (name, width, short) => {
   expect(shortPodName(name, width)).toBe(short);
 });

@@ -1,4 +1,4 @@
-/** What a program shows, as HTML: the important part first, nothing cut off, and long output folded. */
+/** Tests the HTML for a program's output: key results come first, and long output is collapsed, not cut. */
 import { expect, test } from 'vitest';
 import { outputHtml } from '../../../src/build/book/output-html.ts';
 import {
@@ -13,14 +13,14 @@ import type { Output } from '../../../src/runtime/protocol.ts';
 const log = (text: string): Output => ({ kind: 'log', level: 'log', text });
 const renderView = (view: View): string => outputHtml([{ kind: 'view', view, text: '' }]);
 const view = (value: { view(): View } | undefined): string => renderView((value as { view(): View }).view());
-/** The text of HTML, a space for each tag. */
+/** Extracts the text from HTML, replacing each tag with a space. */
 const textOf = (html: string): string =>
   html
     .replace(/<[^>]+>/g, ' ')
     .replace(/\s+/g, ' ')
     .trim();
 
-test("scores: the winner first, and the reader's plugin in its own color", async () => {
+test('the scores view lists the winner first, and gives the reader’s plugin its own color', async () => {
   const favorite: ScorePlugin = {
     name: 'Favorite',
     score: (_pod, { name }) => (name === 'node-3' ? 100 : 0),
@@ -38,7 +38,7 @@ test("scores: the winner first, and the reader's plugin in its own color", async
   expect(textOf(html)).toContain('control-plane was ruled out by TaintToleration');
 });
 
-test("admission: the reader's change first, then the built-in plugins in one line", async () => {
+test('the admission view lists the reader’s change first, and collapses the built-in plugins', async () => {
   const team: MutatingHook = {
     name: 'team.example.com',
     rules: [{ operations: ['CREATE'], resources: ['pods'] }],
@@ -58,7 +58,7 @@ test("admission: the reader's change first, then the built-in plugins in one lin
   expect(html.indexOf('<details')).toBeGreaterThan(html.indexOf('team: web'));
 });
 
-test("kubectl's table becomes one that can scroll sideways", async () => {
+test('kubectl’s columns become an HTML table that scrolls sideways', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run nginx --image nginx');
   await cluster.until({ pod: 'nginx', phase: 'Running' });
@@ -127,7 +127,7 @@ test('a column of zeros is left out', () => {
   expect(textOf(html)).toBe('Pod Errors a 2 b 0');
 });
 
-test('what a program prints is text, never markup', () => {
+test('HTML in a program’s output is escaped', () => {
   const attack = '<img src=x onerror=alert(1)>';
   const table = `NAME                           READY\n${attack}   1/1`;
   for (const output of [log(attack), log(table)]) expect(outputHtml([output])).not.toContain('<img');

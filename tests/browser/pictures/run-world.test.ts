@@ -10,7 +10,7 @@ import { buildFilm, type Film, positionAt, timeAt } from '../../../src/browser/p
 import { frameAt } from '../../../src/browser/pictures/world/run/frame.ts';
 import { WorldAt } from '../../../src/browser/pictures/world/run/world-at.tsx';
 
-/** The film of what happens to a Deployment of three. */
+/** Runs `act` on a cluster with a three-replica Deployment, and returns the resulting animation ("film"). */
 async function filmAfter(
   act: (cluster: Cluster) => Promise<unknown>,
   wait: `${number}s` = '10s',
@@ -30,7 +30,7 @@ const rowsAt = (film: Film, time: number): string[] =>
 const podsAt = (film: Film, time: number) =>
   Object.values(frameAt(film, time).state.nodes).flatMap(({ pods }) => pods);
 
-describe('the film of a run', () => {
+describe('the animation of a run', () => {
   test('follows a scale from kubectl to the kubelet', async () => {
     const film = await filmAfter((cluster) => cluster.kubectl('scale deployment web --replicas 4'));
     expect(captionsOf(film)).toEqual([
@@ -45,7 +45,7 @@ describe('the film of a run', () => {
     expect(film.stops.map((_, stop) => timeAt(film, positionAt(film, stop)))).toEqual([0, 1, 2, 3, 4, 5]);
   });
 
-  test('tells a rollout’s old Pods from its new ones, and never moves a Pod', async () => {
+  test('distinguishes a rollout’s old and new Pods, and never moves a Pod', async () => {
     const film = await filmAfter((cluster) => cluster.kubectl('rollout restart deployment web'), '20s');
     const pods = film.stops.map((_, stop) => podsAt(film, stop));
     const letters = pods.map((all) =>
@@ -96,7 +96,7 @@ describe('the film of a run', () => {
     expect([html.match(/data-node=/g)?.length, html.match(/data-pod=/g)?.length]).toEqual([50, 200]);
   });
 
-  test('of an empty run is one picture', () => {
+  test('has a single stop if the run is empty', () => {
     const film = buildFilm({ events: [], untraced: [] });
     expect(film.stops).toHaveLength(1);
     expect(renderToString(h(WorldAt, { film, width: 390, height: 300 }))).not.toMatch(
@@ -105,13 +105,13 @@ describe('the film of a run', () => {
   });
 });
 
-describe.each([1, 4, 5, 50])('with %i nodes', (count) => {
+describe.each([1, 4, 5, 50])('the map’s layout with %i nodes', (count) => {
   const layout = buildWorldLayout(Array.from({ length: count }, (_, index) => ({ name: `node-${index}` })));
   const stations = [layout.scheduler, ...layout.controllers, ...layout.plots.map(({ kubelet }) => kubelet)];
   const isOn = ([u, v]: Point, [left, back]: Point, width: number, depth: number): boolean =>
     u >= left && u <= left + width && v >= back && v <= back + depth;
 
-  test('every pipe runs from the API server to its watcher, and every write ends in etcd', () => {
+  test('every watch path runs from the API server to its watcher, and every write path ends in etcd', () => {
     for (const { pipe, write, at, id } of stations) {
       expect(Math.hypot(pipe.at(0)[0] - TOWER, pipe.at(0)[1]), id).toBeLessThanOrEqual(TOWER_RADIUS);
       expect(isOn(pipe.at(1), at, WATCHER_SIZE[0], WATCHER_SIZE[1]), id).toBe(true);
@@ -126,7 +126,7 @@ describe.each([1, 4, 5, 50])('with %i nodes', (count) => {
     }
   });
 
-  test('the lanes of the scheduler and of the nodes never touch', () => {
+  test('the control plane’s paths and the nodes’ paths stay on opposite sides', () => {
     const sides = stations.map(({ road, pipe }) => [
       ...new Set([...road.upTo(1), ...pipe.upTo(1)].map(([, v]) => Math.sign(v))),
     ]);

@@ -93,7 +93,7 @@ for (const [some, options] of fewThenSlow(Object.keys(inputs) as Name[], 2))
   describe.each(some)('the story of %s', options, (name) => {
     const script = scripts[name];
 
-    test('has no broken number or word in any scene', () => {
+    test('renders no NaN, undefined or Infinity in any scene', () => {
       for (const scene of scenesOf(script))
         for (const time of [0.7, undefined])
           expect(
@@ -102,7 +102,7 @@ for (const [some, options] of fewThenSlow(Object.keys(inputs) as Name[], 2))
           ).not.toMatch(/NaN|undefined|Infinity/);
     });
 
-    test('ends each scene with labels that fit, and with nothing halfway', () => {
+    test('ends each scene with no overlapping labels, and no write or layer in transit', () => {
       for (const scene of scenesOf(script)) {
         const frame = buildFrame(script, scene);
         expect(frame.labels.length, scene).toBeLessThanOrEqual(scene === 'poster' ? 15 : 12);
@@ -124,7 +124,7 @@ for (const [some, options] of fewThenSlow(Object.keys(inputs) as Name[], 2))
       }
     });
 
-    test('says why it stops, in the scene where it does', () => {
+    test('shows an error label in the scene where the run gets stuck, if any', () => {
       const { verdict, scenes } = script.story;
       const stuck = scenes.find(({ state }) => state === 'stuck');
       const alarms = buildFrame(script, stuck?.id ?? 'title').labels.filter(
@@ -133,7 +133,7 @@ for (const [some, options] of fewThenSlow(Object.keys(inputs) as Name[], 2))
       expect(alarms.length > 0).toBe(verdict !== undefined);
     });
 
-    test('has a poster that stands alone, with a number for each scene that it reached', () => {
+    test('has a self-contained SVG poster, with a number for each scene that it reached', () => {
       const svg = posterSvg(script.story);
       expect(svg).toContain('Saiyam Pathak');
       // An attribute without a value isn't XML.
@@ -148,7 +148,7 @@ for (const [some, options] of fewThenSlow(Object.keys(inputs) as Name[], 2))
     });
   });
 
-test('the title starts empty, and names each thing when the Pod gets there', () => {
+test('the title scene starts empty, and labels each component when the Pod reaches it', () => {
   const frames = framesOf(scripts.pod, 'title');
   expect(frames[0]?.state.movers).toEqual([]);
   const named = [
@@ -164,7 +164,7 @@ test('the title starts empty, and names each thing when the Pod gets there', () 
   expect([...new Set(frames.flatMap(textsOf))]).toEqual(named);
 });
 
-test('runc starts a bare process, puts up each wall, and is gone at the end', () => {
+test('runc starts a bare process, adds its cgroup, namespaces and layers, and then disappears', () => {
   const frames = Array.from({ length: 41 }, (_, step) => buildFrame(scripts.pod, 'process', step / 20));
   const order = ['runc', 'a bare process', 'cgroup', 'Linux namespaces', 'the image’s layers', 'nginx'];
   expect([...new Set(frames.flatMap(textsOf))]).toEqual(order);
@@ -180,7 +180,7 @@ test('a phone’s picture has at most three labels', () => {
       ).toBeLessThanOrEqual(3);
 });
 
-test('draws each of the Pod’s writes on its way to etcd', () => {
+test('the story draws each of the Pod’s writes on its way to etcd', () => {
   const frames = scenesOf(scripts.pod).flatMap((scene) => framesOf(scripts.pod, scene));
   const travellers = frames.flatMap(({ state }) => state.movers.map(({ key }) => key));
   expect([...new Set(travellers.filter((key) => key.startsWith('write ')))]).toEqual([
@@ -198,7 +198,7 @@ test('the kubelet gets its copy only after the scheduler’s write is stored', (
   );
 });
 
-test('an invalid Pod stops at the fourth gate, and etcd stays empty', () => {
+test('an invalid Pod stops at the API server’s fourth check, and etcd stays empty', () => {
   const { state } = buildFrame(scripts.invalid, 'check');
   expect(state.rejectingGate).toBe(3);
   expect(state.movers.map(({ key }) => key)).toEqual(['original']);
@@ -207,7 +207,7 @@ test('an invalid Pod stops at the fourth gate, and etcd stays empty', () => {
   );
 });
 
-test('the scheduler’s stacks stand level', () => {
+test('the nodes’ score stacks share a baseline on screen', () => {
   expect(new Set([0, 1, 2, 3].map((index) => project(scoreAt(index))[1].toFixed(3))).size).toBe(1);
 });
 
@@ -241,7 +241,7 @@ test('a sandbox without a network has no cable and no address', () => {
   expect(sandboxOf(failed, buildFrame(failed, 'sandbox'))).toMatchObject({ tray: 1, cable: 0, pause: 0 });
 });
 
-test('with 50 nodes, the Pod’s node keeps a plot of its own, and the scheduler lists the best four', () => {
+test('with 50 nodes, the Pod’s node is drawn separately, and the scheduler lists the best four', () => {
   const { story } = scripts.pod;
   const more = Array.from({ length: 46 }, (_, index) => ({
     name: `node-${index + 4}`,
@@ -262,7 +262,7 @@ test('with 50 nodes, the Pod’s node keeps a plot of its own, and the scheduler
   ]);
 });
 
-test('the stills of all scenes stay small, and every reference has its definition', () => {
+test('the scenes’ still images stay small, and every SVG reference resolves', () => {
   const { shared, byScene } = drawStoryStills(scripts.pod.story);
   const html = shared + Object.values(byScene).join('');
   expect(html.length).toBeLessThan(230_000);

@@ -1,4 +1,4 @@
-/** The epilogue answers each step's question in one line, from the step's frontmatter. */
+/** Tests the one-line `answer` in each step's frontmatter, which the epilogue lists. */
 import { expect, test } from 'vitest';
 import { bookSteps, stepFrontmatter } from '../../../src/build/book/steps.ts';
 

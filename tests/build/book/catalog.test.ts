@@ -7,7 +7,7 @@ import { buildSlides } from '../../../src/workshop/agenda/slides.ts';
 import { listPartIds, listSubjects } from '../../../src/workshop/agenda/subjects.ts';
 import { collectNotes } from '../../../src/workshop/presenter/slide-note.ts';
 
-test('the book’s agendas are valid, and have their totals', async () => {
+test('the book’s agendas are valid, and add up to the expected minutes', async () => {
   const totals = await Promise.all(
     AGENDA_IDS.map(async (id) => [id, totalMinutes(await loadBookAgenda(id))]),
   );
@@ -22,7 +22,7 @@ test('the book’s agendas are valid, and have their totals', async () => {
   expect(readdirSync('content/workshop/agendas').sort()).toEqual(AGENDA_IDS.map((id) => `${id}.yaml`).sort());
 });
 
-test('the default agenda has 35 minutes of tasks, and time and notes for every other slide', async () => {
+test('the default agenda has 35 minutes of tasks, and each slide has enough time and its own notes', async () => {
   const agenda = await loadBookAgenda('hands-on');
   const slides = buildSlides(agenda);
   const tasks = agenda.rows.filter(({ kind }) => kind === 'task');
@@ -44,7 +44,7 @@ const namedIds = async (): Promise<string[]> =>
     ),
   ]);
 
-test('no two things have the same ID', async () => {
+test('every ID in the catalog is unique', async () => {
   const ids = await namedIds();
   expect(ids.filter((id, index) => ids.indexOf(id) !== index)).toEqual([]);
 });

@@ -2,7 +2,7 @@ import { mdxToJs } from 'satteri';
 import { expect, test } from 'vitest';
 import { claimParagraphs } from '../../../src/build/book/claim-paragraphs.ts';
 
-test('claims are the words of their paragraph, and an empty line between two begins another', () => {
+test('adjacent <Claim> tags share a paragraph, and a blank line starts a new one', () => {
   const text = '<Claim id="a">One.</Claim> <Claim id="b">Two.</Claim>\n\n<Claim id="c">Three.</Claim>\n';
   const { code } = mdxToJs(text, {
     mdastPlugins: [claimParagraphs],

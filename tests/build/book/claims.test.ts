@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findInRecording, toSearchableText } from '../../../src/build/book/recording-lookup.ts';
 
-test('a place in a recording is found by id, by name and by path', () => {
+test('findInRecording finds an entry by ID or path, and throws if it’s missing', () => {
   expect(findInRecording('story/nginx.json', ['e0002'])).toMatchObject([
     { id: 'e0002', kind: 'api-request' },
   ]);
@@ -14,8 +14,8 @@ test('a place in a recording is found by id, by name and by path', () => {
   );
 });
 
-test('what a value says is its JSON, its texts and its fields', () => {
-  const said = toSearchableText({ name: 'a', body: '{"kind":"Pod"}', ports: [{ port: 80 }] });
-  expect(said).toContain('{"kind":"Pod"}');
-  expect(said).toContain('port: 80');
+test('toSearchableText includes a value’s strings unescaped, and its fields as “key: value”', () => {
+  const text = toSearchableText({ name: 'a', body: '{"kind":"Pod"}', ports: [{ port: 80 }] });
+  expect(text).toContain('{"kind":"Pod"}');
+  expect(text).toContain('port: 80');
 });

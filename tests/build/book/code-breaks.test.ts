@@ -1,4 +1,4 @@
-/** Long code wraps between its words, and its text doesn't change. */
+/** Tests where long code may wrap. In the expected values, `·` stands for `<wbr>`. */
 import { expect, test } from 'vitest';
 import {
   withBlockBreaks,
@@ -26,7 +26,7 @@ test('in a block, flags and the names of nodes stay whole', () => {
   );
 });
 
-test('in a text, only code is marked, and only once', () => {
+test('withBreaksInCode only adds breaks inside <code>, and never twice', () => {
   const path = '/var/run/secrets/kubernetes';
   const marked = '/<wbr>var/<wbr>run/<wbr>secrets/<wbr>kubernetes';
   expect(withBreaksInCode(`<p>${path} <code>${path}</code></p><pre><code>${marked}</code></pre>`)).toBe(
@@ -52,6 +52,6 @@ test.each([
   '<one-pod-story><code>--image</code></one-pod-story>',
   '<script>"<code>--image</code>"</script>',
   '<p title="<code>--image</code>"></p>',
-])('%s stays as it is', (html) => {
+])('withWholeFlagsInCode leaves %s unchanged', (html) => {
   expect(withWholeFlagsInCode(html)).toBe(html);
 });

@@ -7,7 +7,7 @@ import { componentSizes, readEngineTour } from '../../../src/build/book/engine-t
 const tour = readEngineTour();
 const sources = tour.map(({ file }) => readFileSync(`src/engine/${file}`, 'utf8'));
 
-test('the table has each step once, and each step has a file of its own', () => {
+test('the engine guide’s table lists each step once, each with a different file', () => {
   expect(tour.map(({ step }) => step)).toEqual(steps.map(({ number }) => number));
   expect(new Set(tour.map(({ file }) => file)).size).toBe(steps.length);
 });
@@ -17,7 +17,7 @@ test('each file starts by saying which step it is', () => {
   expect(named).toEqual(tour.map(({ step }) => step));
 });
 
-test('the files have at most 4,000 lines in all', () => {
+test('the steps’ files have at most 4,000 lines in total', () => {
   expect(sources.join('').split('\n').length).toBeLessThanOrEqual(4_000);
 });
 
@@ -26,7 +26,7 @@ test('a row with a function that its file lacks is an error', () => {
   expect(() => readEngineTour(row)).toThrow('step 14: scheduler/score.ts has no function syncPod');
 });
 
-test('the headline run loads at most 33,000 lines, and the table of sizes is right within 500', () => {
+test('the headline run loads at most 33,000 lines, and the documented sizes are within 500 lines', () => {
   const loaded = execFileSync(process.execPath, ['tests/build/book/headline-modules.ts'], {
     encoding: 'utf8',
   }).split('\n');

@@ -1,4 +1,4 @@
-/** Each step in the list has all its pieces. A failure says which one to add. */
+/** Checks that each step has its text, evidence, close-up, program, solutions and workshop notes. */
 import { existsSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { loadCloseUp } from '../../../src/browser/pictures/close-ups/load-close-up.ts';
@@ -11,7 +11,7 @@ const noted = [...readFileSync(NOTES, 'utf8').matchAll(/<Points step=\{(\d+)\}/g
   Number(step),
 );
 
-test.each(stepTitles)('step $number has all its pieces', async ({ number, id }) => {
+test.each(stepTitles)('step $number has all its required files and entries', async ({ number, id }) => {
   const step = stepNumbered(number);
   const name = step?.name ?? id.replace(/^step-\d+-/, '');
   const closeUp = await loadCloseUp(name);
@@ -29,7 +29,7 @@ test.each(stepTitles)('step $number has all its pieces', async ({ number, id }) 
   expect(missing.map((piece) => `Add ${piece}.`).join('\n')).toBe('');
 });
 
-test('where the text counts the answers, it counts all steps', () => {
+test('“all N answers” in the text matches the number of steps', () => {
   const files = ['content/chapters/6-epilogue.mdx', ...bookSteps().map(({ file }) => file)];
   const stale = files.filter((file) =>
     [...readFileSync(file, 'utf8').matchAll(/\ball (\d+) answers/gi)].some(

@@ -17,7 +17,7 @@ const word = (id: string, ...forms: string[]): GlossaryTerm => ({
 const marked = (html: string) =>
   withGlossary(html, [word('taint', 'taints'), word('etcd'), word('shim')], (id) => `#${id}`);
 
-test('the first use of a word in a paragraph or list leads to its meaning, the next ones do not', () => {
+test('only the first use of a term links to the glossary', () => {
   expect(marked('<p>Two taints, one taint.</p><li>In etcd<br>, in etcd</li>')).toBe(
     '<p>Two <a href="#taint">taints</a>, one taint.</p><li>In <a href="#etcd">etcd</a><br>, in etcd</li>',
   );
@@ -30,7 +30,7 @@ test.each([
   '<p>an etcd-member of etcdctl</p>',
   '<one-pod-cell><p>etcd</p></one-pod-cell>',
   '<div>etcd</div>',
-])('nothing is changed in %s', (html) => {
+])('no glossary link is added in %s', (html) => {
   expect(marked(html)).toBe(html);
 });
 

@@ -31,7 +31,7 @@ test('without a repository, a link to a file is plain text', () => {
   expect(withSiteLinks(link('kubelet.md#disks'), { base: '/' })).toBe('the <code>text</code>');
 });
 
-test('a page’s path becomes a link, unless it’s in one', () => {
+test('a page’s path in <code> becomes a link, unless it already is one', () => {
   const linked = '<a href="/why/"><code>/why/</code></a> <code>/healthz</code>';
   expect(withSiteLinks('<code>/why/</code> <code>/healthz</code>', { base: '/' })).toBe(linked);
   expect(withSiteLinks(linked, { base: '/' })).toBe(linked);

@@ -6,7 +6,7 @@ const recording = JSON.parse(
   readFileSync('tests/golden/recordings/wire/run-warm.json', 'utf8'),
 ) as WireRecording;
 
-test('a warm run: five flights, and the request is in the last one', () => {
+test('kubectl’s recorded connection has five flights of packets, with the POST in the last', () => {
   const flights = readFlights(recording).map(
     ({ from, messages }) =>
       `${from}: ${messages.map(({ name, of }) => name + (of ? ` ${of}` : '')).join(', ')}`,
@@ -20,7 +20,7 @@ test('a warm run: five flights, and the request is in the last one', () => {
   ]);
 });
 
-test('only the two greetings can be read by others', () => {
+test('only ClientHello and ServerHello are unencrypted', () => {
   const tls = readFlights(recording)
     .flatMap(({ messages }) => messages)
     .filter(({ bytes }) => bytes !== undefined);
@@ -30,6 +30,6 @@ test('only the two greetings can be read by others', () => {
   ]);
 });
 
-test('a connection without a request is refused in words', () => {
+test('readFlights throws if no request follows the handshake', () => {
   expect(() => readFlights({ tcp: [], connections: [] })).toThrow('no request follows the handshake');
 });

@@ -1,4 +1,6 @@
-/** Prints the engine's files that the headline run loads. It needs a process of its own, where none is loaded yet. */
+/**
+ * Prints the engine files that `kubectl run nginx` loads. Run it in a new process, so that none is cached.
+ */
 import { registerHooks } from 'node:module';
 
 registerHooks({

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { highlightWithLezer as highlight } from '../../../src/build/book/highlight-with-lezer.ts';
 import { highlightWithShiki } from '../../../src/build/book/highlight-with-shiki.ts';
 
-test('colors words and leaves the text as it is', () => {
+test('highlight wraps tokens in spans without changing the text', () => {
   const template = '`a < $' + '{pods.length}`';
   const code = `const pods: Pod[] = [];\nrun(${template}); // two\n\nlimit(MAX, undefined);`;
   const lines = highlight(code).split('\n');

@@ -12,6 +12,6 @@ test.each([
   ['no list', 'Look.\n', 'a/hints.md:1: write "1. "'],
   ['a number left out', '1. One.\n3. Three.\n', 'a/hints.md:2: write "2. "'],
   ['nothing', '', 'a/hints.md:1:'],
-])('an author who writes %s is told the line', (_what, text, words) => {
-  expect(() => parseHints('a/hints.md', text)).toThrow(words);
+])('a hints file with %s gets an error with the line number', (_what, text, message) => {
+  expect(() => parseHints('a/hints.md', text)).toThrow(message);
 });

@@ -16,7 +16,7 @@ afterEach(() => {
   rmSync(root, { recursive: true });
 });
 
-test('what was kept is found by its input, until a package changes', () => {
+test('BuildCache returns an entry by its input, until package-lock.json changes', () => {
   expect(new BuildCache('cards').read('a picture')).toBeUndefined();
   expect(new BuildCache('cards').write('a picture', 'its bytes')).toBe('its bytes');
   expect(new BuildCache('cards').read('a picture')?.toString()).toBe('its bytes');

@@ -19,7 +19,7 @@ test.each([
     'go.etcd.io/etcd/server/v3@v3.5.30/etcdserver/v3_server.go',
     'https://github.com/etcd-io/etcd/tree/v3.5.30/server/etcdserver/v3_server.go',
   ],
-])('the source of evidence is a link to the release: %s', (source, href) => {
+])('an upstream source resolves to its release on GitHub: %s', (source, href) => {
   expect(resolveUpstreamSource(source).href).toBe(href);
 });
 
@@ -35,6 +35,6 @@ test.each([
   [{ file: 'nginx.json', id: ['e0016', 'e0017', 'e0018'] }, 'nginx.json, e0016 to e0018'],
   [{ file: 'nginx.json', id: ['e0060', 'e0152'] }, 'nginx.json, e0060, e0152'],
   [{ file: 'experiments.json', at: 'tie' }, 'experiments.json, tie'],
-])('a place in a recording in words: %j', (evidence, words) => {
-  expect(formatRecordingLocation(evidence)).toBe(words);
+])('formatRecordingLocation formats %j', (evidence, expected) => {
+  expect(formatRecordingLocation(evidence)).toBe(expected);
 });

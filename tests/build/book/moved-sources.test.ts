@@ -6,14 +6,14 @@ import { movedSources } from '../../../src/build/book/moved-sources.ts';
 const engine = 'src/engine';
 const moved = movedSources(engine);
 
-test('an old link leads to a file that is there', () => {
+test('every redirect for a moved source file points to an existing file', () => {
   expect(moved.filter(({ to }) => !existsSync(join(engine, to)))).toEqual([]);
 });
 
-test('an old link is not the address of another file', () => {
+test('no redirect shadows an existing file', () => {
   expect(moved.filter(({ from }) => existsSync(join(engine, from)))).toEqual([]);
 });
 
-test('the files of a folder have moved with it', () => {
+test('a moved folder gets a redirect for each of its files', () => {
   expect(moved).toContainEqual({ from: 'trace/state/history.ts', to: 'history/history.ts' });
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { outputFileOf, sortByRenderOrder } from '../../../src/build/book/pages.ts';
 
-test('a page is a folder with an index, but for data and the page that says there is none', () => {
+test('a page is written to index.html in its folder, except for endpoints and the 404 page', () => {
   expect(outputFileOf('/', { type: 'page' })).toBe('index.html');
   expect(outputFileOf('/3-handoff/score/', { type: 'page' })).toBe('3-handoff/score/index.html');
   expect(outputFileOf('/source/tsconfig.json', { type: 'page' })).toBe('source/tsconfig.json/index.html');

@@ -1,4 +1,4 @@
-/** The text of the book: what a machine can find wrong in it, and that it finds it. */
+/** Tests the automatic prose checks, and runs them on the book's text. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { ledgerFiles } from '../../../src/build/book/claims.ts';
@@ -23,7 +23,7 @@ See [step 14](../3-handoff/#score), then go on.
 </Part>
 `;
 
-test('a sentence is told from the next, and knows what is unproven in it', () => {
+test('sentencesIn splits sentences, and flags factual words outside a <Claim>', () => {
   expect(sentencesIn(text).map(({ text, unproven }) => [text, ...unproven])).toEqual([
     ['A letter has two parts.', 'two'],
     ['It goes out on stream 1.'],
@@ -35,7 +35,7 @@ test('a sentence is told from the next, and knows what is unproven in it', () =>
   ]);
 });
 
-test('claims are found with their words', () => {
+test('claimsIn returns each claim’s ID and plain text', () => {
   expect(claimsIn(text)).toEqual([
     { id: 'one', text: 'It goes out on stream 1.' },
     { id: 'two', text: 'Nothing comes first, and nothing is never.' },
@@ -50,12 +50,12 @@ test.each(proseFiles())(
   },
 );
 
-// It runs the programs that the claims cite, unless a build has just done that.
+// Slow, because it runs the programs that the claims cite, unless a build has cached them.
 test.each(proseFiles())('%s: every claim has evidence', { tags: ['slow'] }, async (file) => {
   expect(await claimsWithoutEvidence(file)).toEqual([]);
 });
 
-test('everything that the recorded ledger has is told', () => {
+test('every claim in the recorded ledger is cited in the book', () => {
   const book = proseFiles()
     .map((file) => readFileSync(file, 'utf8'))
     .join('\n');
@@ -63,8 +63,8 @@ test('everything that the recorded ledger has is told', () => {
     .map((file) => readFileSync(file, 'utf8'))
     .join('\n');
   const { claims, leftOut } = recordedLedger();
-  const isTold = ({ id }: { readonly id: string }): boolean =>
+  const isCited = ({ id }: { readonly id: string }): boolean =>
     new RegExp(`<(?:Belief|TrueOrFalse) id="${id}"`).test(book) ||
     new RegExp(`ledger: ${id}\\b`).test(ledgers);
-  expect([...claims, ...leftOut].filter((each) => !isTold(each)).map(({ id }) => id)).toEqual([]);
+  expect([...claims, ...leftOut].filter((each) => !isCited(each)).map(({ id }) => id)).toEqual([]);
 });

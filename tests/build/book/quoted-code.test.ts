@@ -1,4 +1,7 @@
-/** What the book quotes is what runs: the headline command runs each quoted region, except those that show another case. */
+/**
+ * Uses V8 coverage to check that the engine code that the book quotes really runs. For part one, the program
+ * is the headline command, `kubectl run nginx`.
+ */
 // @module-tag slow
 
 import { spawnSync } from 'node:child_process';
@@ -12,7 +15,7 @@ import { type BookStep, bookSteps, partOneSteps } from '../../../src/build/book/
 
 const root = resolve(import.meta.dirname, '../../..');
 
-/** Regions that the headline command has no use for, and why. */
+/** The quoted regions that the headline command doesn't run, each with the reason. */
 const otherCases: Readonly<Record<string, string>> = {
   'src/engine/apiserver/admission/policies/validating-policies.ts#policies':
     'a new cluster has no admission policies',
@@ -47,8 +50,8 @@ interface Coverage {
   }[];
 }
 
-/** Of a file, each function with its blocks. Empty if the file wasn't loaded. */
-type Functions = readonly (readonly Range[])[];
+/** A file's coverage: for each function, its whole range and then its blocks. Empty if it wasn't loaded. */
+type FileCoverage = readonly (readonly Range[])[];
 
 const regionsIn = ({ text }: BookStep) =>
   [...text.matchAll(/<Region file="([^"]+)" name="([^"]+)"/g)].map(([, file = '', name = '']) => ({
@@ -56,11 +59,11 @@ const regionsIn = ({ text }: BookStep) =>
     name,
   }));
 
-function notRunBy(program: string, steps: readonly BookStep[]): string[] {
-  const functionsOf = coverageOf(program);
+function findRegionsNotRun(program: string, steps: readonly BookStep[]): string[] {
+  const functionsOf = collectCoverage(program);
   return steps
     .flatMap(regionsIn)
-    .filter(({ file, name }) => !runs(file, name, functionsOf(file)))
+    .filter(({ file, name }) => !didRegionRun(file, name, functionsOf(file)))
     .map(({ file, name }) => `${file}#${name}`)
     .sort();
 }
@@ -68,7 +71,7 @@ function notRunBy(program: string, steps: readonly BookStep[]): string[] {
 test('the headline command runs what part one quotes', () => {
   expect(partOneSteps().flatMap(regionsIn).length).toBeGreaterThan(40);
   expect(
-    notRunBy('prologue/headline.ts', partOneSteps()),
+    findRegionsNotRun('prologue/headline.ts', partOneSteps()),
     'run these, or say above which other case they show',
   ).toEqual(Object.keys(otherCases).sort());
 });
@@ -79,12 +82,15 @@ test.each(bookSteps().filter(({ part }) => part === 2))(
     expect(regionsIn(step), `quote the engine in ${step.file}, with <Region>`).not.toEqual([]);
     const closeUp = await loadCloseUp(step.name);
     assert(closeUp, `add src/browser/pictures/close-ups/steps/${step.name}.tsx`);
-    expect(notRunBy(closeUp.program, [step])).toEqual([]);
+    expect(findRegionsNotRun(closeUp.program, [step])).toEqual([]);
   },
 );
 
-/** V8 counts by places in the text, and Node only puts blanks in place of types. */
-function coverageOf(program: string): (file: string) => Functions {
+/**
+ * Runs a program, and returns its coverage by file. V8's offsets match the TypeScript source, because Node.js
+ * replaces types with spaces.
+ */
+function collectCoverage(program: string): (file: string) => FileCoverage {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-coverage-'));
   try {
     const { status, stderr } = spawnSync(process.execPath, [`content/cells/${program}`], {
@@ -105,8 +111,8 @@ function coverageOf(program: string): (file: string) => Functions {
   }
 }
 
-/** Whether every function that the region declares was called, or a line of it ran if it's a part of one. */
-function runs(file: string, name: string, [module, ...functions]: Functions): boolean {
+/** Whether each outermost function in the region was called or, inside a function, any of its code ran. */
+function didRegionRun(file: string, name: string, [module, ...functions]: FileCoverage): boolean {
   if (!module) return false;
   const source = readFileSync(join(root, file), 'utf8');
   const start = source.indexOf(`// region: ${name}\n`);
@@ -121,12 +127,13 @@ function runs(file: string, name: string, [module, ...functions]: Functions): bo
     const outermost = declared.filter(
       (each) =>
         !declared.some(
-          (other) => other !== each && isWithin(each, at(other).startOffset, at(other).endOffset),
+          (other) =>
+            other !== each && isWithin(each, wholeRange(other).startOffset, wholeRange(other).endOffset),
         ),
     );
-    return outermost.every((each) => at(each).count > 0);
+    return outermost.every((each) => wholeRange(each).count > 0);
   }
-  // Ranges come from the outside in.
+  // V8 lists outer ranges first, so an inner range overwrites their count.
   const counts = new Int32Array(source.length);
   for (const { startOffset, endOffset, count } of functions.flat())
     counts.fill(count, startOffset, endOffset);
@@ -134,4 +141,4 @@ function runs(file: string, name: string, [module, ...functions]: Functions): bo
   return [...lines.matchAll(/\S+/g)].some(({ index }) => (counts[end - lines.length + index] ?? 0) > 0);
 }
 
-const at = ([whole]: readonly Range[]): Range => whole as Range;
+const wholeRange = ([whole]: readonly Range[]): Range => whole as Range;

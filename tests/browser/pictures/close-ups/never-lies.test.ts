@@ -1,4 +1,4 @@
-/** The picture, its controls and its label always describe the same run. */
+/** Tests that a close-up's picture, controls and status label always describe the same run. */
 
 import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
@@ -20,7 +20,7 @@ import { fileIn, programOfText, withFile } from '../../../../src/runtime/card-te
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 import { programOf, runText } from './play.ts';
 
-async function stepWith(closeUp: CloseUp) {
+async function openStep(closeUp: CloseUp) {
   const { store } = nodeStore();
   const original = programOf(closeUp);
   let text = original;
@@ -45,8 +45,8 @@ async function stepWith(closeUp: CloseUp) {
   };
 }
 
-test('while the controls are ahead of the picture, it’s pending, and the goal isn’t judged', async () => {
-  const { state } = await stepWith(score as CloseUp);
+test('until a control’s run finishes, the picture is pending and the goal doesn’t count as met', async () => {
+  const { state } = await openStep(score as CloseUp);
   await state.set(solutions['score']?.[0] ?? {});
   expect([state.isPending.value, state.metGoals.value[0]]).toEqual([false, true]);
   const solved = state.scene.value;
@@ -66,9 +66,9 @@ test.each([
     ['delete pod nginx --now', 'cordon node-1', 'run nginx --image nginx'],
   ],
 ])(
-  '%s: a command that reads leaves the picture alone, and one that writes is named',
+  '%s: a read-only command leaves the picture alone, and a write changes its label',
   async (name, closeUp, writes) => {
-    const { store, state, bookScene } = await stepWith(closeUp);
+    const { store, state, bookScene } = await openStep(closeUp);
     const kubectl = (line: string) => store.command({ kind: 'kubectl', line });
     await kubectl('get pods -o wide');
     expect([state.scene.value.facts, state.label.value]).toEqual([bookScene.facts, undefined]);
@@ -89,8 +89,8 @@ test.each([
   },
 );
 
-test('a program that fails earns no tick, even if its picture meets the goal', async () => {
-  const { state, edit } = await stepWith(score as CloseUp);
+test('a program that throws doesn’t meet a goal, even if its picture would', async () => {
+  const { state, edit } = await openStep(score as CloseUp);
   const solved = withSettings(state.original, solutions['score']?.[0] ?? {}, score.settings);
   const failing = withFile(solved, undefined, `${fileIn(solved)}\nthrow new Error('Oops');`);
   await edit(failing);
@@ -104,28 +104,28 @@ test('a program that fails earns no tick, even if its picture meets the goal', a
   expect([state.judgedText.value, state.metGoals.value[0]]).toEqual([undefined, false]);
 });
 
-test('a change is only in a goal’s way if the goal’s answer fails on top of it', async () => {
-  const { store, state, edit } = await stepWith(filter as CloseUp);
+test('an edit only counts as blocking a goal if the goal’s solution fails on top of it', async () => {
+  const { store, state, edit } = await openStep(filter as CloseUp);
   const cell = { source: { key: filter.program, original: state.original }, store, origin: signal(OWN) };
   const blocked = watchForBlockedGoal(cell, state, signal(0), [solutions['filter']?.[0] ?? {}], 0);
-  const finding = () => expect.poll(() => blocked.value);
+  const expectBlockedGoal = () => expect.poll(() => blocked.value);
   await edit(state.original.replace("'broken'", "'hdd'"));
-  await finding().toBe(0);
+  await expectBlockedGoal().toBe(0);
   await edit(state.original.replace("'broken'", "'floppy'"));
-  await finding().toBeUndefined();
+  await expectBlockedGoal().toBeUndefined();
   await state.set({ disk: 'ssd' });
-  await finding().toBe(0);
+  await expectBlockedGoal().toBe(0);
   await state.reset();
   expect(blocked.value).toBeUndefined();
 });
 
-const stillShown = 'Your program has an error. This is the last run that worked.';
+const staleRunLabel = 'Your program has an error. This is the last run that worked.';
 
 test('after a syntax error, the label says that the picture is from the run before', async () => {
-  const { state, bookScene, edit } = await stepWith(score as CloseUp);
+  const { state, bookScene, edit } = await openStep(score as CloseUp);
   const broken = `const = ;\n${withSettings(state.original, { taintWeight: 9 }, score.settings)}`;
   await edit(broken);
-  expect(state.label.value?.text).toBe(stillShown);
+  expect(state.label.value?.text).toBe(staleRunLabel);
   expect([state.scene.value, state.program.value]).toEqual([bookScene, state.original]);
 
   await edit(`// A note.\n${state.original}`);
@@ -133,47 +133,47 @@ test('after a syntax error, the label says that the picture is from the run befo
 });
 
 test('a half-typed plugin keeps the last good picture and its cluster, until the reader presses Run', async () => {
-  const { store, state, edit } = await stepWith(score as CloseUp);
+  const { store, state, edit } = await openStep(score as CloseUp);
   await state.set({ favorite: 'node-2' });
   const good = state.scene.value;
   const halfTyped = state.original.replace(': 0;', ': nod;');
   await edit(halfTyped, { trigger: 'typing' });
-  expect([state.scene.value, state.label.value?.text]).toEqual([good, stillShown]);
+  expect([state.scene.value, state.label.value?.text]).toEqual([good, staleRunLabel]);
   expect((await store.command({ kind: 'kubectl', line: 'get pods -o wide' })).stdout).toContain('node-2');
   await edit(halfTyped);
   expect(state.scene.value.facts).toMatchObject({ failure: { plugin: 'Yours' } });
 });
 
 test('after two errors in a row, the picture shows the run from before both', async () => {
-  const { store, state, edit } = await stepWith(score as CloseUp);
+  const { store, state, edit } = await openStep(score as CloseUp);
   await state.set({ favorite: 'node-2' });
   const good = state.scene.value;
   await edit(state.original.replace(': 0;', ': nod;'));
   await edit(`const = ;\n${state.original}`);
   await store.command({ kind: 'kubectl', line: 'get pods' });
-  expect([state.scene.value, state.label.value?.text]).toEqual([good, stillShown]);
+  expect([state.scene.value, state.label.value?.text]).toEqual([good, staleRunLabel]);
   expect(describeStaleRun(store.run.value)).toBe(
     'kubectl still shows an earlier run, which also had an error.',
   );
 });
 
 test('a typed score of 2000 is drawn, as a Pod that stays Pending', async () => {
-  const { state, edit } = await stepWith(score as CloseUp);
+  const { state, edit } = await openStep(score as CloseUp);
   await edit(state.original.replace(': 0;', ': 2000;'), { trigger: 'typing' });
   expect(JSON.stringify(state.scene.value.facts)).toContain('returns an invalid score 2000');
 });
 
 test.each([
   ["metadata.labels.team = 'a';", undefined],
-  ["metadata.lab.team = 'a';", stillShown],
+  ["metadata.lab.team = 'a';", staleRunLabel],
 ])('a typed webhook is drawn if it only fails for some Pods: %s', async (line, label) => {
-  const { state, edit } = await stepWith(admission as CloseUp);
+  const { state, edit } = await openStep(admission as CloseUp);
   await edit(state.original.replace(/metadata.labels = .*/, line), { trigger: 'typing' });
   expect(state.label.value?.text).toBe(label);
 });
 
-test('a pasted file that can’t be read takes the last run’s place', async () => {
-  const { state, edit } = await stepWith(admission as CloseUp);
+test('a pasted file with invalid YAML replaces the last picture with its error', async () => {
+  const { state, edit } = await openStep(admission as CloseUp);
   await edit(state.original.replace('kind: Service', 'kind: Service: x'), { trigger: 'typing' });
   expect(state.scene.value.facts).toMatchObject({ table: { failure: { file: 'objects.yaml' } } });
 });
@@ -183,17 +183,17 @@ const cluster = new Cluster();
 for (const name of ['web-a', 'web-b']) await cluster.kubectl(\`run \${name} --image nginx\`);
 await cluster.sleep('1s');`;
 
-test('another program leaves the picture and its controls alone', async () => {
-  const { state, edit } = await stepWith(score as CloseUp);
+test('running another cell doesn’t change the picture or its controls', async () => {
+  const { state, edit } = await openStep(score as CloseUp);
   await state.set({ favorite: 'node-2' });
   const [scene, program] = [state.scene.value, state.program.value];
   await edit(twoPods, { cell: { key: 'other.ts', code: twoPods } });
   expect([state.scene.value, state.program.value, state.label.value]).toEqual([scene, program, undefined]);
 });
 
-test('if several subjects match, or none does, the reader picks', async () => {
+test('if several Pods match the close-up’s subject, or none does, the reader picks one', async () => {
   for (const subject of ['web-*', 'nginx']) {
-    const { state, edit } = await stepWith({ ...score, subject } as CloseUp);
+    const { state, edit } = await openStep({ ...score, subject } as CloseUp);
     await edit(twoPods);
     expect(state.scene.value).toEqual({ subjects: ['default/web-a', 'default/web-b'], calls: [] });
     state.pick('default/web-a');
@@ -202,14 +202,14 @@ test('if several subjects match, or none does, the reader picks', async () => {
 });
 
 test('one write among commands that only read changes the picture', async () => {
-  const { store, state } = await stepWith(score as CloseUp);
+  const { store, state } = await openStep(score as CloseUp);
   for (const line of ['delete pod nginx --now', 'cordon node-1', 'run nginx --image nginx', 'get pods'])
     await store.command({ kind: 'kubectl', line });
   expect(state.scene.value.facts).toMatchObject({ winner: 'node-2' });
 });
 
 test('the table has every row of a file whose trace is very long', { tags: ['slow'] }, async () => {
-  const { state, store, edit } = await stepWith(admission as CloseUp);
+  const { state, store, edit } = await openStep(admission as CloseUp);
   const deployment = state.original.split('---\n').find((text) => text.includes('kind: Deployment')) ?? '';
   const objects = Array.from({ length: 150 }, (_, index) => deployment.replaceAll('shop', `shop-${index}`));
   await edit(withFile(state.original, 'objects.yaml', objects.join('---\n')), { timeoutMs: 60_000 });

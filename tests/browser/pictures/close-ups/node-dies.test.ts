@@ -31,7 +31,7 @@ test('the Pod says Running until it’s evicted, and is then replaced', async ()
   expect(at('Wait').text).toMatch(/unnoticed 0:55 tolerated 2:30 3:25 node-1 NotReady 1 Running taint/);
 });
 
-test('the wait is shown at the time when the program looks', async () => {
+test('in the version 1 embed, the Wait stop shows the time set by lookSeconds', async () => {
   expect((await play(version1, { lookSeconds: 240 })).at('Wait').text).toContain('4:00');
 });
 
@@ -58,12 +58,12 @@ test.each(['power', 'network', 'kubelet'])(
   },
 );
 
-test('both halves of the picture count the Pods that don’t fit', async () => {
+test('both halves of the picture show a count for the Pods that they have no room to draw', async () => {
   const { text } = await play(closeUp, (program) => program.replace('--replicas 2', '--replicas 5'));
   expect(text.match(/\+3/g)).toHaveLength(2);
 });
 
-test('no controller is left to notice that the control plane’s machine is off', async () => {
+test('if the control plane’s machine dies, the picture ends there, because no controller can react', async () => {
   const { stops, caption, text } = await play(closeUp, (program) =>
     program.replace("'node-1'", "'control-plane'"),
   );
@@ -100,17 +100,20 @@ test.each([
     'The broken taint gets the Pod replaced after 1:00.',
     ['Terminating'],
   ],
-])('after kubectl %s, the picture ends as the run does', async (command, cause, statuses) => {
-  const { facts, caption, at } = await play(closeUp, (program) =>
-    program.replace(
-      "sleep('6m');",
-      `sleep('1m'); await cluster.kubectl('${command}'); await cluster.sleep('2m');`,
-    ),
-  );
-  expect(caption).toContain(cause);
-  expect(at('Evict').caption).toContain('before its time is up');
-  expect(lastSnapshotOf(facts).nodes[0].pods.map(({ status }) => status)).toEqual(statuses);
-});
+])(
+  'after kubectl %s, the picture shows the early eviction and its cause',
+  async (command, cause, statuses) => {
+    const { facts, caption, at } = await play(closeUp, (program) =>
+      program.replace(
+        "sleep('6m');",
+        `sleep('1m'); await cluster.kubectl('${command}'); await cluster.sleep('2m');`,
+      ),
+    );
+    expect(caption).toContain(cause);
+    expect(at('Evict').caption).toContain('before its time is up');
+    expect(lastSnapshotOf(facts).nodes[0].pods.map(({ status }) => status)).toEqual(statuses);
+  },
+);
 
 test('a change after the replacement gets a stop of its own', async () => {
   const { caption, at } = await play(closeUp, (program) =>

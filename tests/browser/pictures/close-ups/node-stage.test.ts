@@ -1,4 +1,4 @@
-/** The node that steps 16 to 22 share shows the reader's run, even in its background. */
+/** Tests that the drawing of a node in steps 16 to 22 reflects the reader's run, even in its background. */
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
@@ -29,13 +29,16 @@ test.each([
   [19, 'not shown 2 containers', imagePull],
   [21, 'not shown 2 containers', runc],
   [22, 'not shown 2 containers', pleg],
-] as [number, string, CloseUp][])('with three containers, step %i says "%s"', async (_, words, closeUp) => {
-  const program = programOf(sandbox).replace('image: nginx', `$&${sleeper('logger')}${sleeper('proxy')}`);
-  expect(draw(closeUp, await runText(program)).text).toContain(words);
-});
+] as [number, string, CloseUp][])(
+  'with three containers, step %i says "%s"',
+  async (_, expected, closeUp) => {
+    const program = programOf(sandbox).replace('image: nginx', `$&${sleeper('logger')}${sleeper('proxy')}`);
+    expect(draw(closeUp, await runText(program)).text).toContain(expected);
+  },
+);
 
 test.each(['hostNetwork', 'hostIPC', 'shareProcessNamespace'])(
-  'with %s, the background has the trays that step 17 builds',
+  'with %s, the background draws one tray for each Linux namespace of the Pod',
   async (field) => {
     const { facts } = await play(sandbox, withSpec(`${field}: true`));
     expect(facts.backdrop.trays).toBe(namespacesOwnedBy(facts.sandbox, 'pod').length);
@@ -95,14 +98,14 @@ test('step 18 takes the address from the node’s range before nginx runs', asyn
   expect(text).toContain('Later kubectl: 1/1 Running');
 });
 
-test('step 22 shows a Service once there’s a probe, and doesn’t blame a probe that helps', async () => {
+test('step 22 only shows a Service if there’s a probe, and credits the probe for restarting a hung nginx', async () => {
   expect((await play(pleg)).text).not.toContain('Service');
   const { at, caption } = await play(pleg, { script: hanging, probe: true });
   expect(at('Probes').text).toContain('with a Service requests would fail');
   expect(caption).toBe('Each time nginx hangs, the liveness probe gets it restarted.');
 });
 
-test('a stopped kubelet gets no lists', async () => {
+test('step 22 shows no new container list while the kubelet is stopped', async () => {
   const { text } = await play(pleg, (program) =>
     program.replace('settled: true });', "$& await cluster.stop('kubelet/node-1');"),
   );

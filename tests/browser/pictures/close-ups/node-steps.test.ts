@@ -1,4 +1,4 @@
-/** What holds for steps 15 to 23: their controls can be undone, and deleting the Pod gets a true picture. */
+/** Tests that the controls of steps 15 to 23 can be undone, and that their pictures handle a deleted Pod. */
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import {
@@ -18,7 +18,7 @@ test.each<[string, string, Setting[]]>([
   ['pleg', 'script', ['echo "a: b" # c', '']],
   ['status-patch', 'startSeconds', [3, 8, 0]],
   ['status-patch', 'probeSeconds', [1, 10, 5, 0]],
-])('%s: %s reads what it wrote, and leaves nothing behind', async (step, name, values) => {
+])('%s: the setting %s round-trips, and resetting it restores the program', async (step, name, values) => {
   const closeUp = await closeUpOf(step);
   let text = programOf(closeUp);
   for (const value of values) {
@@ -34,12 +34,12 @@ test.each([
   ['runc', 'become nginx'],
   ['pleg', 'The Pod was deleted'],
   ['status-patch', 'has been deleted'],
-])('%s: deleting the Pod is neither a failure nor a goal', async (step, words) => {
+])('%s: deleting the Pod is neither a failure nor a goal', async (step, expected) => {
   const deleting = (text: string): string =>
     text.replace('settled: true });', "$& await cluster.kubectl('delete pod nginx');");
   for (const goal of [0, 1])
     expect(await play(await closeUpOf(step), deleting, goal)).toMatchObject({
-      caption: expect.stringContaining(words),
+      caption: expect.stringContaining(expected),
       isGoalMet: false,
       hint: undefined,
     });

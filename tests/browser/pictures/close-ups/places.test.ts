@@ -1,4 +1,4 @@
-/** A control changes its own value where it's used, and leaves the rest of the reader's text alone. */
+/** Tests `Place`, which locates a control's value in the reader's YAML or code, and changes only that. */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { parse } from 'yaml';
@@ -22,7 +22,7 @@ const awkward = fc
   .array(fc.constantFrom(...'\'"`\\{}$[]:#,-& a1', 'yes'), { minLength: 1 })
   .map((parts) => parts.join(''));
 
-describe('a field', () => {
+describe('a place for a YAML field', () => {
   const container = 'spec.containers.0';
   const preStop = field('a.yaml', `${container}.lifecycle.preStop.sleep.seconds`, {
     absent: 0,
@@ -34,21 +34,21 @@ describe('a field', () => {
     `spec:\n  containers:\n  - name: web\n    image:  nginx # mine${more}\n  # Stays.\n  nodeName: a`;
   const hook = '\n    lifecycle:\n      preStop:\n        sleep:\n          seconds: 5';
 
-  test('is written with its parents, shown in amber, and removed with them', () => {
+  test('is written, highlighted and removed together with its parent keys', () => {
     expect(write(preStop, pod(), 5)).toBe(pod(hook));
     expect(write(preStop, pod(hook), 0)).toBe(pod());
     const card = joinFiles({ first: '', others: { 'a.yaml': pod(hook) } });
     expect(findSettingSpans(card, 'a.yaml', { preStop }).map(({ line }) => line)).toEqual([5, 6, 7, 8]);
   });
 
-  test('keeps the comments in what it removes', () => {
+  test('keeps comments when it’s removed', () => {
     expect(write(preStop, pod(`${hook} # why`), 0)).toBe(pod('\n    # why'));
   });
 
-  test('another kind of hook doesn’t look like no hook', () => {
-    const own = pod('\n    lifecycle:\n      preStop:\n        exec: {command: [sleep, "3"]}');
-    expect(preStop.find(own)?.value).toBe(CUSTOM);
-    expect(write(preStop, own, 5)).toBe(pod(hook));
+  test('reads another kind of preStop hook as custom, not as absent', () => {
+    const execHook = pod('\n    lifecycle:\n      preStop:\n        exec: {command: [sleep, "3"]}');
+    expect(preStop.find(execHook)?.value).toBe(CUSTOM);
+    expect(write(preStop, execHook, 5)).toBe(pod(hook));
   });
 
   const styles = [
@@ -59,7 +59,7 @@ describe('a field', () => {
     '\ufeff---\n---\nspec:\n    containers:\n        - command: [a]\n          image: "x"\n          name: web\n',
     '{"spec": {"containers": [{"name": "web", "image": "x"}]}}',
   ];
-  test.each(styles)('gets any value in %j', (style) => {
+  test.each(styles)('accepts any value in %j', (style) => {
     const values = fc.tuple(fc.nat(2), fc.array(awkward, { maxLength: 2 }), awkward);
     const property = fc.property(fc.array(values, { maxLength: 3 }), (moves) => {
       let text = style;
@@ -86,14 +86,14 @@ describe('a field', () => {
     expect([cpu.find(text)?.value, write(cpu, text, value)]).toEqual(['100m', expected]);
   });
 
-  test('is found behind a sidecar, but not through an alias or in one of two Pods', () => {
+  test('is found after a sidecar, but throws for an alias or for two Pods', () => {
     const sidecar = `metadata: {name: web}\n${pod().replace('- name', '- image: envoy\n  - name')}`;
     expect(image.find(sidecar)?.value).toBe('nginx');
     expect(() => image.find(`${pod()}\n---\n${pod()}`)).toThrow('edit line 1 or 8');
     expect(() => preStop.find(`x: &x {}\n${pod('\n    lifecycle: *x')}`)).toThrow('anchor, so edit line 6');
   });
 
-  test('the order in which controls added their fields isn’t an edit', () => {
+  test('counts as a settings-only change, in whatever order the fields were added', () => {
     const places = { preStop, probe: block('a.yaml', `${container}.readinessProbe`, 'httpGet: {port: 80}') };
     const original = joinFiles({ first: '', others: { 'a.yaml': pod() } });
     const text = withSettings(withSettings(original, { probe: true }, places), { preStop: 2 }, places);
@@ -102,7 +102,7 @@ describe('a field', () => {
   });
 });
 
-describe('in the program', () => {
+describe('a place in a program', () => {
   const program = "// 'run nginx'\nrun('run nginx -- sh', { weight: 3 });\nend();";
 
   test.each<[Place, Setting, string]>([
@@ -120,13 +120,13 @@ describe('in the program', () => {
     expect(write(place, changed, place.find(program)?.value ?? '?')).toBe(program);
   });
 
-  test('what follows a pipe belongs to another command', () => {
+  test('flags after a pipe are ignored', () => {
     const piped = "run('get pods | grep -o web');";
     expect(flag('get pods', '-o').find(piped)?.value).toBe('');
     expect(write(flag('get pods', '-o'), piped, 'wide')).toBe("run('get pods -o wide | grep -o web');");
   });
 
-  test('a value that the reader has a second of is gray, and says why', () => {
+  test('a control that matches two values is disabled, and says why', () => {
     const places = { favorite: literal('node.name === ') };
     const text = "if (node.name === 'node-1') return 0;\nif (node.name === 'none') return 100;";
     expect(describeMissingSettings(text, places)).toEqual({
@@ -153,7 +153,7 @@ describe('in the program', () => {
     expect(literal('weight: ').find('{ weight: 3 * 2 }')).toBeUndefined();
   });
 
-  test.each(["'", '"', '`'])('a value stays text in a string with %s', (quote) => {
+  test.each(["'", '"', '`'])('any value is escaped correctly in a string quoted with %s', (quote) => {
     const property = fc.property(awkward, (value) => {
       expect(new Function(`return ${write(flag('run', '-l'), `${quote}run${quote}`, value)}`)()).toBe(
         `run -l ${value}`,
@@ -163,7 +163,7 @@ describe('in the program', () => {
   });
 });
 
-test('a card’s text gives back any files, even if they have lines that look like its markers', () => {
+test('joinFiles and splitFiles round-trip any files, even with lines that look like file markers', () => {
   const text = fc.array(fc.constantFrom('\n', '/', '//# file=a.yaml', 'x')).map((parts) => parts.join(''));
   const property = fc.property(text, text, text, (first, a, b) => {
     const files = { first, others: { 'a.yaml': a, 'b.yaml': b } };

@@ -15,14 +15,14 @@ import { runText as runProgram } from '../../../content/run-cell.ts';
 
 export const programOf = ({ program }: Pick<CloseUp, 'program'>): string => readCardText(program);
 
-interface KeptRun {
+interface CachedRun {
   readonly json: string;
   readonly error: Error | undefined;
 }
 
-/** The runs that this worker has made, by seed and program. Many tests draw the same run. */
-const runs = new Map<string, KeptRun>();
-/** The same for each close-up's scenes, which are much smaller. */
+/** Caches runs by seed and program, because many tests draw the same run. */
+const runs = new Map<string, CachedRun>();
+/** Caches each close-up's scenes as JSON, by seed and program. A scene is much smaller than its run. */
 const scenes = new WeakMap<object, Map<string, string>>();
 const keyOf = (program: string): string => `${host.seed} ${program}`;
 
@@ -33,7 +33,7 @@ export async function runText(text: string): Promise<Run & { readonly error: Err
   return { ...(JSON.parse(run.json) as Run), error: run.error };
 }
 
-async function runOnce(text: string): Promise<KeptRun> {
+async function runOnce(text: string): Promise<CachedRun> {
   const { events, untraced, error } = await runProgram(text);
   return { json: JSON.stringify({ events, untraced }), error };
 }
@@ -45,16 +45,16 @@ export interface Drawn<Facts> {
   readonly stops: readonly string[];
   readonly caption: string;
   readonly hint: string | undefined;
-  /** As the build draws it, with the wide drawing and the narrow one. */
+  /** The HTML as the build renders it, with both the wide and the narrow drawing. */
   readonly html: string;
-  /** What a reader sees, apart from the hint. */
+  /** The visible text, without the hint. */
   readonly text: string;
-  /** How many words that has, apart from the code in the drawing. */
+  /** The number of words in `text`, not counting code in the drawing. */
   readonly words: number;
   readonly isGoalMet: boolean;
-  /** What follows "Done:", if the goal is met. */
+  /** The sentence after "Done:", if the goal is met. */
   readonly finding: string | undefined;
-  /** The same run at a time, or at the stop with this name. */
+  /** Draws the same run at a named stop, or at a position such as 1.5 (between stops 1 and 2). */
   at(time: number | string): Drawn<Facts>;
 }
 
@@ -65,12 +65,12 @@ const textOf = (html: string): string =>
     .replaceAll('&lt;', '<')
     .replaceAll('&amp;', '&');
 
-const unseen = /(?<=<\/svg>)<svg viewBox="0 0 360 .*?<\/svg>|<small>.*?<\/small>/gs;
+const hiddenParts = /(?<=<\/svg>)<svg viewBox="0 0 360 .*?<\/svg>|<small>.*?<\/small>/gs;
 
-const seenText = (html: string): string =>
-  textOf(html.replace(unseen, '').replace(/<\/(?:div|p|span|button|text)>/g, ' ')).replace(/\s+/g, ' ');
+const visibleText = (html: string): string =>
+  textOf(html.replace(hiddenParts, '').replace(/<\/(?:div|p|span|button|text)>/g, ' ')).replace(/\s+/g, ' ');
 
-/** The build sends the scene to the page as JSON. */
+/** Builds a run's scene and serializes it, as the build does for the page. */
 const sceneJsonOf = (closeUp: CloseUp, run: Run, program: string, subject?: string): string =>
   JSON.stringify(
     buildScene(
@@ -82,7 +82,7 @@ const sceneJsonOf = (closeUp: CloseUp, run: Run, program: string, subject?: stri
     ),
   );
 
-/** The close-up at the end of a run. */
+/** Draws the close-up at the end of a run. */
 export function draw<Facts>(
   closeUp: CloseUp<Facts>,
   run: Run,
@@ -95,7 +95,7 @@ export function draw<Facts>(
   return drawScene(closeUp, sceneJsonOf(closeUp as CloseUp, run, program, subject), program, goal);
 }
 
-/** A frame is only rendered if a test reads it. Many only read the facts, or another frame. */
+/** Draws a serialized scene. The HTML is rendered lazily, because many tests don't read it. */
 function drawScene<Facts>(
   closeUp: CloseUp<Facts>,
   json: string,
@@ -131,10 +131,10 @@ function drawScene<Facts>(
         return html();
       },
       get text() {
-        return seenText(html());
+        return visibleText(html());
       },
       get words() {
-        return wordsIn(seenText(html().replace(/<text[^>]*var\(--mono\).*?<\/text>/g, '')));
+        return wordsIn(visibleText(html().replace(/<text[^>]*var\(--mono\).*?<\/text>/g, '')));
       },
       get isGoalMet() {
         return html().includes('data-met');
@@ -148,10 +148,13 @@ function drawScene<Facts>(
   return at(Number.POSITIVE_INFINITY);
 }
 
-/** The words in a text. A number by itself isn't one. */
+/** Counts the words in a text, ignoring bare numbers. */
 export const wordsIn = (text: string): number => text.split(' ').filter((word) => /\p{L}/u.test(word)).length;
 
-/** The close-up after a change to its program, with one of its goals, counted from 0. */
+/**
+ * Applies `change` to the close-up's program, runs it, and draws it. `goal` is the index of the goal to
+ * check.
+ */
 export async function play<Facts>(
   closeUp: CloseUp<Facts>,
   change: Solution = {},
@@ -162,15 +165,15 @@ export async function play<Facts>(
     typeof change === 'function'
       ? change(original, closeUp.settings)
       : withSettings(original, change, closeUp.settings);
-  const known = scenes.get(closeUp) ?? new Map<string, string>();
-  scenes.set(closeUp, known);
+  const sceneCache = scenes.get(closeUp) ?? new Map<string, string>();
+  scenes.set(closeUp, sceneCache);
   const key = keyOf(program);
-  let json = known.get(key);
+  let json = sceneCache.get(key);
   if (json === undefined) {
     const run = await runText(program);
     if (run.error) throw run.error;
     json = sceneJsonOf(closeUp as CloseUp, run, program);
-    known.set(key, json);
+    sceneCache.set(key, json);
   }
   return drawScene(closeUp, json, program, goal);
 }

@@ -1,4 +1,7 @@
-/** After a control moves, the clock replays from where the two runs differ, and the goal waits for its end. */
+/**
+ * Tests that after a control moves, a close-up replays from where the old and new runs differ. The goal's
+ * result is only shown once `hasEnded` is true.
+ */
 import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
 import type { Display } from '../../../../src/browser/pictures/clock/clock.ts';
@@ -39,7 +42,7 @@ test.each([
   expect(playback.hasEnded.value, 'going back keeps the verdict').toBe(true);
 });
 
-test('it opens at its start, and the same run again leaves the clock where it is', async () => {
+test('playback starts at the first stop, and an identical run doesn’t move the clock', async () => {
   const { scene, playback, stop, wait } = await playbackOf();
   expect(playback.clock.time.value).toBe(0);
   playback.clock.seek(1);
@@ -50,7 +53,7 @@ test('it opens at its start, and the same run again leaves the clock where it is
   expect(stop()).toBe('Start');
 });
 
-test('with reduced motion, it cuts to the result', async () => {
+test('with reduced motion, playback jumps to the result', async () => {
   const { scene, playback, stop } = await playbackOf({ reducesMotion: true });
   scene.value = (await play(closeUp, { command: ['ngnix'] })).scene;
   expect([stop(), playback.hasEnded.value]).toEqual(['Error', true]);

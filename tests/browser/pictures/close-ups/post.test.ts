@@ -4,7 +4,7 @@ import { draw, play, runText } from './play.ts';
 
 const pods = '/api/v1/namespaces/default/pods';
 
-test('three requests with an empty cache, and then one', async () => {
+test('kubectl run sends three requests with an empty discovery cache, and one with a full cache', async () => {
   const { facts, caption, at } = await play(closeUp);
   expect(
     facts.calls.map(({ isCached, requests }) => [isCached, ...requests.map(({ path }) => path)]),
@@ -19,7 +19,7 @@ test('three requests with an empty cache, and then one', async () => {
   expect(at('Request').text).toContain(`POST ${pods}`);
 });
 
-test('a kind that isn’t in the cache makes kubectl ask again', async () => {
+test('a resource that isn’t in the cache makes kubectl repeat discovery', async () => {
   const { at, hint, isGoalMet } = await play(closeUp, { second: 'get pdos' }, 1);
   expect(at('Again').caption).toBe('The cache isn’t enough, so kubectl asks.');
   expect(at('Done').text).toContain('pdos → not found');
@@ -35,7 +35,7 @@ test('apply reads the Pod, and creates it if it’s missing', async () => {
   ]);
 });
 
-test('a second run fails, and a second apply only reads', async () => {
+test('repeating kubectl run fails, and repeating kubectl apply only reads', async () => {
   expect((await play(closeUp, { second: 'run nginx --image nginx' })).text).toContain('AlreadyExists');
   const { text, facts } = await play(closeUp, { first: 'apply -f web.yaml', second: 'apply -f web.yaml' });
   expect(text).toContain('GET …/web 404 POST …/pods 201');

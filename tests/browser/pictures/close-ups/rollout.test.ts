@@ -14,7 +14,7 @@ test.each([{}, { hasProbe: true }])('with %j, only the old Pod loses requests', 
   expect(caption).toContain('still led to a stopped Pod');
 });
 
-test('the old Pod stops a second before its rule is removed', async () => {
+test('the old Pod stops a second before kube-proxy removes its rule', async () => {
   const { at } = await play(closeUp);
   const rules = (stop: string): number => at(stop).text.match(/rule (?:old|new)/g)?.length ?? 0;
   expect(['Start', 'Delete', 'Wait', 'Sync'].map(rules)).toEqual([1, 2, 2, 1]);
@@ -29,14 +29,14 @@ test('with more replicas, the Pods are numbered, and the old ones still lose req
   expect(facts.lost.stopped).toBeGreaterThan(0);
 });
 
-test('each lost request is drawn where its Pod has a rule and doesn’t listen', async () => {
+test('each lost request falls in a period when its Pod has a kube-proxy rule but isn’t listening', async () => {
   const { facts } = await play(closeUp, { startSeconds: 2 });
   const lost = facts.requests.filter(([, , isAnswered]) => !isAnswered);
   expect(lost).toHaveLength(countLostRequests(facts));
   expect(Math.min(facts.lost.early, facts.lost.stopped)).toBeGreaterThan(0);
   for (const [at, index] of lost) {
     const backend = facts.backends[index];
-    // A connection takes a millisecond, and times are rounded.
+    // Allow 2 ms, because a connection takes a millisecond, and times are rounded.
     expect(backend && gapsOf(backend).some(({ from, to }) => from - 2 <= at && at <= to)).toBe(true);
   }
 });
@@ -57,9 +57,12 @@ test.each([
   [2, true, undefined],
   [3, false, 'None is lost. Would a shorter sleep do?'],
   [5, false, 'None is lost. Would a shorter sleep do?'],
-])('a sleep of %i s is the shortest that loses nothing: %s', async (preStopSeconds, isGoalMet, hint) => {
-  expect(await play(closeUp, { preStopSeconds })).toMatchObject({ isGoalMet, hint });
-});
+])(
+  'only the shortest preStop sleep that loses no request meets the goal (%i s: %s)',
+  async (preStopSeconds, isGoalMet, hint) => {
+    expect(await play(closeUp, { preStopSeconds })).toMatchObject({ isGoalMet, hint });
+  },
+);
 
 test.each([
   [{ startSeconds: 2 }, 'The old Pod still stops too soon.'],
@@ -89,14 +92,17 @@ test.each([
   expect(at(stop).caption).toBe(caption);
 });
 
-test.each([3, 5])('with Recreate and %d replicas, the caption blames the order', async (replicas) => {
-  const { caption } = await play(closeUp, (text) =>
-    text.replace('replicas: 1', `replicas: ${replicas}\n  strategy: { type: Recreate }`),
-  );
-  expect(caption).toMatch(/lost: the old Pods were deleted before a new one existed/);
-});
+test.each([3, 5])(
+  'with Recreate and %d replicas, the caption says that the old Pods were deleted first',
+  async (replicas) => {
+    const { caption } = await play(closeUp, (text) =>
+      text.replace('replicas: 1', `replicas: ${replicas}\n  strategy: { type: Recreate }`),
+    );
+    expect(caption).toMatch(/lost: the old Pods were deleted before a new one existed/);
+  },
+);
 
-test('no request passes the old Pod’s rule before the new Pod has one', async () => {
+test('no request is drawn past the old Pod’s kube-proxy rule before the new Pod has one', async () => {
   const [wide = ''] = (await play(closeUp)).at('Ready').html.split('</svg><svg');
   const placesAt = (y: number): number[] =>
     Array.from(wide.matchAll(new RegExp(`translate\\(([\\d.]+) ${y}\\)`, 'g')), ([, x]) => Number(x));

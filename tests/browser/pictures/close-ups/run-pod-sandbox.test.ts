@@ -27,7 +27,7 @@ test('the sandbox outlives nginx, but not pause', async () => {
   expect(isGoalMet).toBe(false);
 });
 
-test('what pause held goes with it, and the network stays until its file is removed', async () => {
+test('killing pause ends its namespaces, but the network namespace lasts until its file is removed', async () => {
   const { at, text, stops } = await play(closeUp, { victim: 'pause', restartPolicy: 'Never' });
   expect(stops.slice(-2)).toEqual(['Exit', 'Remove']);
   expect(at('Exit').text).toContain(
@@ -36,7 +36,7 @@ test('what pause held goes with it, and the network stays until its file is remo
   expect(text).toContain('the file held network: gone');
 });
 
-test('a Pod on the node’s network has no file', async () => {
+test('a Pod with hostNetwork has no network namespace file', async () => {
   const { text } = await play(closeUp, { hostNetwork: true, shareProcessNamespace: true });
   expect(text).toContain('the node’s own network hostname pause holds process IDs shared memory');
   expect(text).not.toContain('file');

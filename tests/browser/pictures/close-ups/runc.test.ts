@@ -5,7 +5,7 @@ import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/
 import { runText as runProgram } from '../../../content/run-cell.ts';
 import { play, programOf } from './play.ts';
 
-test('nginx’s own command, with a memory limit', async () => {
+test('nginx with a memory limit passes every stage, with its namespaces, limit and capabilities', async () => {
   expect((await play(version1, { memory: '64Mi' })).facts).toMatchObject({
     program: '/docker-entrypoint.sh',
     joined: ['ipc', 'uts', 'network'],
@@ -16,7 +16,7 @@ test('nginx’s own command, with a memory limit', async () => {
   });
 });
 
-test('a typo ends runc create at the search', async () => {
+test('a misspelled command makes runc create fail at the $PATH search', async () => {
   const { facts, at, stops, text, caption, isGoalMet } = await play(closeUp, { command: ['ngnix'] }, 1);
   expect(facts.failure).toEqual({
     stage: 'search',
@@ -34,7 +34,7 @@ test('a typo ends runc create at the search', async () => {
   expect(isGoalMet).toBe(false);
 });
 
-test('without the typo, the search ends at the folder that has nginx', async () => {
+test('the $PATH search finds nginx in /usr/sbin', async () => {
   expect((await play(closeUp, { command: ['nginx', '-v'] })).facts.foundIn).toBe('/usr/sbin');
 });
 
@@ -49,7 +49,7 @@ test('in the book’s run, the process becomes nginx at the last stop', async ()
   expect(text).toContain('nginx PID 1');
 });
 
-test('a file that can’t be run isn’t called missing', async () => {
+test('a file that isn’t executable isn’t reported as missing', async () => {
   expect((await play(closeUp, { command: ['/etc/passwd'] })).caption).toBe(
     'runc create finds /etc/passwd, but it isn’t executable.',
   );

@@ -1,4 +1,7 @@
-/** Steps 13 and 14 say what a reader's own rule did, for one Pod and on 30 busy days. */
+/**
+ * Tests how the Filter and Score pictures describe a reader's plugin, for one Pod and over 30 busy days
+ * (rounds in which all Pods are scheduled from scratch).
+ */
 
 import { describe, expect, test } from 'vitest';
 import { withStarter } from '../../../../src/browser/pages/workbench/files/with-rule.ts';
@@ -34,8 +37,8 @@ const scoring = (points: string, isOnDays = true) =>
   codeSolution({ yourWeight: 1 }, [RETURN, `return ${points};`], ...(isOnDays ? [threeDays] : []));
 const textOf = (change: ReturnType<typeof codeSolution>): string => change(programOf(score), score.settings);
 const share = 'node.requested.milliCpu / node.allocatable.milliCpu';
-/** Source text for a number below `bound` that only depends on the Pod, the node, its Pods and the seed. */
-const lot = (seed: number, bound: number): string =>
+/** Returns code for a pseudorandom number below `bound`: a hash of the Pod, the node, its Pods and `seed`. */
+const pseudoRandomCode = (seed: number, bound: number): string =>
   `([...pod.metadata.name + node.name + node.pods.map((p) => p.metadata.name)].reduce((h, c) => Math.imul(h ^ c.charCodeAt(0), 2654435761) >>> 3, ${seed}) % ${bound})`;
 
 test.each([
@@ -46,11 +49,11 @@ test.each([
   [`Math.round(100 * ${share})`, true, 'After 3 days, none of our metrics changed by more than chance.'],
   ['state.handle.nodes().length', true, 'Your plugin preferred no node.'],
   ['2000', true, 'Your plugin failed on day 1'],
-])('a score of %s, on busy days: %s', async (points, isOnDays, words) => {
-  expect((await play(isOnDays ? score : lesson, scoring(points, isOnDays))).caption).toMatch(words);
+])('the caption describes the effect of the score %s (busy days: %s)', async (points, isOnDays, expected) => {
+  expect((await play(isOnDays ? score : lesson, scoring(points, isOnDays))).caption).toMatch(expected);
 });
 
-test.each(Object.values(steps))('$program has the cluster that the goals count on', async (step) => {
+test.each(Object.values(steps))('$program has the sample cluster that the goals expect', async (step) => {
   const { facts, html } = await play(step, codeSolution({}, threeDays));
   expect(facts.day).toMatchObject({ digest: BOOK_DIGEST, hasMovedPods: false, arrivals: 20 });
   expect(html).not.toMatch(/data-setting="(?:taintWeight|favorite|cpu)"/);
@@ -65,17 +68,17 @@ test.each([
   ['let every node through that it saw.', 'filter() {}', 'default/ml-1', 5],
   ['skipped this Pod.', 'preFilter: () => Status.skip(), filter() {}', 'default/web-1', 1],
   ['was never called to filter a node, so no Pod moved.', 'score: () => 0', BUSY_DAY, 1],
-])('a filter’s caption says that it %s', async (words, methods, subject, day) => {
+])('a filter’s caption says that it %s', async (expected, methods, subject, day) => {
   const plugin = `import { Status } from '#engine';\nexport const plugin = { name: 'Yours', ${methods} };\n`;
   const program = withFile(programOf(filter), 'plugin.ts', plugin).replace('  figures,', `days: ${day},`);
   const { caption } = draw(filter, await runText(program), {
     subject: subject + VIEW_SEPARATOR + day,
     program,
   });
-  expect(caption).toContain(`Your plugin ${words}`);
+  expect(caption).toContain(`Your plugin ${expected}`);
 });
 
-test('a picked day is drawn, and its Pods open with that day’s reasons', async () => {
+test('selecting a day draws it, and each Pod’s details show that day’s decision', async () => {
   const run = await runText(textOf(codeSolution({}, threeDays)));
   const [first, third] = ['1 cpu', '3 memory'].map(
     (view) => draw(score, run, { subject: BUSY_DAY + VIEW_SEPARATOR + view }).facts.day,
@@ -110,14 +113,14 @@ test.each([
   expect(facts.day?.resources).toEqual(['memory', 'cpu']);
 });
 
-test('a figure opens its Pods, with the scheduler’s reason', async () => {
+test('selecting a metric lists its Pods, with the scheduler’s reason', async () => {
   const run = await runText(textOf(codeSolution({}, threeDays)));
   const { facts, text } = draw(score, run, { subject: `${BUSY_DAY}${VIEW_SEPARATOR}1 cpu 0` });
   expect(facts.day?.open?.members).toMatchObject([{ name: 'ml', without: 3, with: 3 }]);
   expect(text).toContain('6 Insufficient cpu');
 });
 
-test('GPUs come second if most nodes have none', async () => {
+test('GPUs are listed after CPU if only some nodes have them', async () => {
   const node = (name: string, more = ''): string =>
     `{ apiVersion: v1, kind: Node, metadata: { name: ${name} }, status: { allocatable: { cpu: 8, ${more} } } }`;
   const pod = (name: string, gpus: number): string =>
@@ -137,7 +140,7 @@ test.each([
   ['ip-10-0-1-15.ec2.internal ip-10-0-2-15.ec2.internal', '1-15 2-15'],
   ['gke-shop-pool-1a2b3c4d-x7k2 gke-shop-pool-1a2b3c4d-9fqz', 'x7k2 9fqz'],
   ['aks-main-12345678-vmss000000 aks-main-12345678-vmss00000a', '0 a'],
-])('%s are called %s', (names, short) => {
+])('the node names %s are shortened to %s', (names, short) => {
   expect(shortenNames(names.split(' ')).join(' ')).toBe(short);
 });
 
@@ -150,7 +153,7 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
     expect(isGoalMet, hint).toBe(true);
   });
 
-  test('a goal needs 27 of the book’s days, all of which have run', async () => {
+  test('a goal needs 27 successful days on the sample cluster, in a complete and repeatable run', async () => {
     const { day } = (await play(steps.score, withPlugin(scoreAnswers[1]))).facts;
     const isMet = (change: Partial<DayFacts>) => steps.score.goals[1]?.isMet({ day: { ...day, ...change } });
     const spoiled = (count: number): Partial<DayFacts> => ({
@@ -171,12 +174,15 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
   });
 
   const weights = fewUnlessSoak([4, 3, 2, 1], 1);
-  test.each(weights)('random answers and a constant meet no goal, at weight %i', async (seed) => {
-    for (const points of [lot(seed, 101), '100']) {
+  test.each(weights)('random and constant plugins meet no goal, at weight %i', async (seed) => {
+    for (const points of [pseudoRandomCode(seed, 101), '100']) {
       const change = codeSolution({ yourWeight: seed }, [RETURN, `return ${points};`]);
       for (const goal of [0, 1]) expect((await play(score, change, goal)).isGoalMet).toBe(false);
     }
-    const change = codeSolution({}, ["node.labels['disk'] === 'broken'", `${lot(seed, 1 + seed)} === 0`]);
+    const change = codeSolution({}, [
+      "node.labels['disk'] === 'broken'",
+      `${pseudoRandomCode(seed, 1 + seed)} === 0`,
+    ]);
     expect((await play(filter, change)).isGoalMet).toBe(false);
   });
 
@@ -191,24 +197,29 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
   };
   test.each(
     Object.values(steps).flatMap((step) => startersOf(step.program).map((starter) => ({ step, starter }))),
-  )('$starter.title improves its figure, and leaves the goal to the reader', async ({ step, starter }) => {
-    const { facts, isGoalMet, caption } = await play(
-      step,
-      (text) => withStarter(text, { original: text, places: step.settings }, starter),
-      step.goals.length - 1,
-    );
-    const row = facts.day.series.find(({ name }) => name === improves[starter.title]);
-    expect(row?.verdict).toBe(row?.figure === 'own' ? 'falls' : 'better');
-    expect(facts.day.ruleName).toBe(starter.title === 'MostAllocated' ? 'your configuration' : 'your plugin');
-    expect(caption).toMatch(/frees|lowers|falls/i);
-    expect(isGoalMet).toBe(false);
-  });
+  )(
+    'the starter $starter.title improves its metric, but doesn’t meet the goal',
+    async ({ step, starter }) => {
+      const { facts, isGoalMet, caption } = await play(
+        step,
+        (text) => withStarter(text, { original: text, places: step.settings }, starter),
+        step.goals.length - 1,
+      );
+      const row = facts.day.series.find(({ name }) => name === improves[starter.title]);
+      expect(row?.verdict).toBe(row?.figure === 'own' ? 'falls' : 'better');
+      expect(facts.day.ruleName).toBe(
+        starter.title === 'MostAllocated' ? 'your configuration' : 'your plugin',
+      );
+      expect(caption).toMatch(/frees|lowers|falls/i);
+      expect(isGoalMet).toBe(false);
+    },
+  );
 });
 
 test('captions agree with the points, for random plugins', { tags: ['slow'] }, async () => {
   const seen = new Set<number>();
   for (let seed = 1; seed <= 24; seed++) {
-    const points = lot(seed, [1, 2, 3, 10, 101][seed % 5] ?? 1);
+    const points = pseudoRandomCode(seed, [1, 2, 3, 10, 101][seed % 5] ?? 1);
     const program = textOf(
       codeSolution(
         { yourWeight: 1 + (seed % 4) },
@@ -223,8 +234,8 @@ test('captions agree with the points, for random plugins', { tags: ['slow'] }, a
       const { nodes, totals, plugins } = scored.data;
       const { normalized = [], weight = 0 } = plugins.find(({ plugin }) => plugin === 'Yours') ?? {};
       const total = (node: string): number => totals[nodes.indexOf(node)] ?? Number.NaN;
-      const own = (node: string): number => weight * (normalized[nodes.indexOf(node)] ?? Number.NaN);
-      const rest = (node: string): number => total(node) - own(node);
+      const pluginPoints = (node: string): number => weight * (normalized[nodes.indexOf(node)] ?? Number.NaN);
+      const rest = (node: string): number => total(node) - pluginPoints(node);
       const best = (of: typeof total): string[] =>
         nodes.filter((node) => of(node) === Math.max(...nodes.map(of)));
       const won = selected.data.node;
@@ -241,20 +252,24 @@ test('captions agree with the points, for random plugins', { tags: ['slow'] }, a
         [
           `^${won} beats (\\S+) by (\\d+) points?, thanks to your plugin`,
           (rival, lead) =>
-            own(won) > own(rival) && rest(rival) > rest(won) && total(won) - total(rival) === Number(lead),
+            pluginPoints(won) > pluginPoints(rival) &&
+            rest(rival) > rest(won) &&
+            total(won) - total(rival) === Number(lead),
         ],
         [
           `broke a tie between ${won} and (.*)\\.`,
-          (rival) => own(won) > own(rival) && [won, rival].every((node) => best(rest).includes(node)),
+          (rival) =>
+            pluginPoints(won) > pluginPoints(rival) &&
+            [won, rival].every((node) => best(rest).includes(node)),
         ],
-        [`backed ${won}, which would have won anyway`, () => winsAnyway && best(own).includes(won)],
+        [`backed ${won}, which would have won anyway`, () => winsAnyway && best(pluginPoints).includes(won)],
         [
           `preferred (\\S+), but not by enough. ${won} still`,
-          (favorite) => winsAnyway && own(favorite) > own(won),
+          (favorite) => winsAnyway && pluginPoints(favorite) > pluginPoints(won),
         ],
         [
           `gave every node (\\d+). ${won} wins`,
-          (each) => normalized.every((given) => given === Number(each)),
+          (each) => normalized.every((value) => value === Number(each)),
         ],
       ];
       const { caption } = draw(score, run, { subject: pod, program });

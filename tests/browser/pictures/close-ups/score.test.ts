@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
 import { draw, play, runWith } from './play.ts';
 
-test('the book’s run', async () => {
+test('by default, node-1 wins by 3 points because it has more free resources', async () => {
   const { facts, caption, at } = await play(closeUp);
   expect(facts.nodes.map(({ name, total, cpu, isTainted }) => [name, total, cpu, isTainted])).toEqual([
     ['node-1', 397, '2', false],
@@ -20,7 +20,7 @@ test('a tie names each of its nodes', async () => {
   );
 });
 
-test('the favorite’s weight alone doesn’t reach the goal', async () => {
+test('a weight of 2 isn’t enough to make node-3 win', async () => {
   expect((await play(closeUp, { favorite: 'node-3', yourWeight: 2 })).hint).toMatch(
     /^It’s 101 points behind/,
   );
@@ -29,7 +29,7 @@ test('the favorite’s weight alone doesn’t reach the goal', async () => {
   );
 });
 
-test('the plugin’s calls play one after the other, under a caption that starts with them', async () => {
+test('the plugin’s calls are shown one at a time, and their caption appears from the start', async () => {
   const { at, stops } = await play(closeUp, { favorite: 'node-3', yourWeight: 4 });
   const frames = [0.9, 0.5, 0].map((back) => at(stops.indexOf('Yours') - back));
   expect(frames.map(({ text }) => /node-\d → \d+/.exec(text)?.[0])).toEqual([
@@ -47,16 +47,16 @@ const withPlugin = async (plugin: string, weight = 1, more = '') =>
       `{ ${more} scheduler: { score: [{ plugin: { name: 'Mine', ${plugin} }, weight: ${weight} }] } }`,
     ),
   );
-/** The page has each brick twice: in the wide drawing, and in the narrow one. */
-const bricksOf = (html: string): number => (html.split('data-plugin="Mine"').length - 1) / 2;
+/** Counts the plugin's blocks in the score chart. The HTML has each twice, in a wide and a narrow drawing. */
+const countBlocks = (html: string): number => (html.split('data-plugin="Mine"').length - 1) / 2;
 
-test('a reader’s plugin becomes a brick for each unit of its weight', async () => {
+test('a reader’s plugin is drawn as one block per unit of weight', async () => {
   const { caption, html } = await withPlugin("score: (pod, node) => (node.name === 'node-2' ? 40 : 0)", 3);
   expect(caption).toBe('node-2 beats node-1 by 117 points, thanks to its Mine score.');
-  expect(bricksOf(html)).toBe(3);
+  expect(countBlocks(html)).toBe(3);
 });
 
-test('a big weight is one brick, and of 50 nodes the best four are drawn', async () => {
+test('a large weight is drawn as one block, and only the best four of 50 nodes are shown', async () => {
   const { facts, text } = await withPlugin(
     'score: (pod, node) => Number(node.name.slice(5))',
     100,
@@ -67,10 +67,10 @@ test('a big weight is one brick, and of 50 nodes the best four are drawn', async
   expect(text).toContain('+46 nodes');
 });
 
-test('a plugin that gives no points has a station and no brick', async () => {
+test('a plugin that gives no points gets a stop, but no block', async () => {
   const { at, html } = await withPlugin('score: () => 0');
   expect(at('Mine').caption).toBe('Mine gives each node 0 points.');
-  expect(bricksOf(html)).toBe(0);
+  expect(countBlocks(html)).toBe(0);
 });
 
 test.each([
@@ -85,7 +85,7 @@ test('a single node isn’t scored', async () => {
   expect((await withPlugin('score: () => 1', 1, 'nodes: 1,')).caption).toMatch(/^Only node-1 can run nginx/);
 });
 
-test('the first stop outlines the same stack on each node, and has no totals', async () => {
+test('the first stop shows placeholders for each node’s scores, and no totals', async () => {
   const { text } = (await play(closeUp)).at('Nodes');
   expect(text.match(/(Taint \+\? ){3}Room \+\? \?/g)).toHaveLength(3);
   expect(text).not.toContain(' 0 ');

@@ -31,7 +31,7 @@ test('a changed value reads back the same, and the rest of the program stays', (
   expect(differsOnlyInSettings(changed, program)).toBe(true);
 });
 
-test('any other edit is more than a setting', () => {
+test('differsOnlyInSettings is false for an edit that isn’t to a setting’s literal', () => {
   expect(differsOnlyInSettings(program.replace('= 3', '= evil()'), program)).toBe(false);
   expect(differsOnlyInSettings(program.replace('1 + 2', '3'), program)).toBe(false);
 });

@@ -1,4 +1,7 @@
-/** A reader scrolls, presses, edits and types commands at random. After each move, the page has to do what they'd expect. */
+/**
+ * A model-based test of which run a step's picture shows. A simulated reader scrolls, presses what-if
+ * buttons, edits and types commands at random, and each action checks what they'd expect to see.
+ */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
@@ -17,11 +20,11 @@ import {
 const WHAT_IFS = [whatIfPart(0), whatIfPart(1)];
 const PARTS: readonly PagePart[] = ['#opening', ...WHAT_IFS, 'card', '#ending'];
 
-/** What the reader knows about the page, without knowing the reducer's state. */
+/** The simulated reader, who tracks what they've done independently of the reducer. */
 class Reader {
   shown = INITIAL_SHOWN_RUN;
   isAtProjector = false;
-  /** The part whose text they last scrolled to or pressed in. */
+  /** The parts of the page that the reader has scrolled to or clicked in, and can still see. */
   textInView: PagePart[] = ['#opening'];
   cluster: TerminalCluster | undefined;
 
@@ -110,7 +113,7 @@ const moves: Readonly<Record<string, (reader: Reader, pick: Pick) => void>> = {
   },
 };
 
-test('a reader’s random moves', () => {
+test('the picture shows the expected run after any sequence of actions', () => {
   const lists = fc.array(fc.constantFrom(...Object.keys(moves)), { maxLength: 40, size: 'max' });
   fc.assert(
     fc.property(lists, fc.gen(), (names, generate) => {

@@ -1,4 +1,7 @@
-/** What the picture shows while a long run is under way, and after one has timed out. The tests play the sandbox. */
+/**
+ * Tests the picture during a long run and after a timeout. A fake sandbox reports progress one "day" (a round
+ * of the scheduler comparison) at a time.
+ */
 import { expect, test, vi } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../../../src/browser/pictures/close-ups/close-up-state.ts';
@@ -46,7 +49,7 @@ test('the picture draws the first day at once, and Stop keeps the days so far', 
   expect([state.scene.value.facts, state.isPending.value]).toEqual([2, false]);
 });
 
-test.each(['key', 'control'])('a %s doesn’t wait for the remaining days', async (input) => {
+test.each(['key', 'control'])('a %s cancels the remaining days and starts a new run', async (input) => {
   const { state, realms, start, finishDay } = openStep();
   void state.run();
   await vi.waitUntil(() => realms[0], { interval: 1, timeout: 60_000 });

@@ -3,7 +3,7 @@ import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/status
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/status-patch.tsx';
 import { draw, play, programOf, runText } from './play.ts';
 
-test('a plain nginx', async () => {
+test('a plain nginx Pod goes through five versions, from Pending to Running', async () => {
   const { facts, caption, stops, at } = await play(version1);
   expect(facts.versions.map(({ at, author, ready, status }) => `${at} ${author} ${ready} ${status}`)).toEqual(
     [
@@ -22,7 +22,7 @@ test('a plain nginx', async () => {
   expect(caption).toBe('The kubelet wrote the status, and kubectl read it. nginx is Ready, and it answers.');
 });
 
-test('a plain start ends on the five versions and their authors', async () => {
+test('the default run’s picture ends with the Pod’s five versions and their authors', async () => {
   const { stops, text, at } = await play(closeUp);
   expect(stops.slice(-4)).toEqual(['Requests', 'You', 'Scheduler', 'Kubelet']);
   expect(at('Scheduler').text).not.toContain('Creating');
@@ -45,7 +45,7 @@ test('a probe every ten seconds loses none, but is too late for the second goal'
   expect(isGoalMet).toBe(false);
 });
 
-test('a 404 from nginx is an answer', async () => {
+test('a 404 from nginx counts as an answered request', async () => {
   const { facts } = draw(closeUp, await runText(programOf(closeUp).replace('/proxy/', '/proxy/menu')));
   expect(facts.answers.map(({ works }) => works)).toEqual([true]);
 });

@@ -18,14 +18,14 @@ test('the book’s run has the times of the headline run', async () => {
   expect(closeUp.reason?.(facts)).toEqual(['The longest part, 341 ms, is the wait for the token’s volume.']);
 });
 
-test('it ends with only the volume done, and says how long each request will take', async () => {
+test('the picture ends with only the volume done, and shows how long each CRI request will take', async () => {
   const { stops, text, html } = await play(closeUp);
   expect(stops).toEqual(['Watch', 'Pod', 'Volumes', 'Requests']);
   expect(text).toMatch(/RunPodSandbox \+229 ms .* StartContainer \+90 ms 341 ms on the node/);
   expect(/<svg viewBox="0 0 540 .*?<\/svg>/s.exec(html)?.[0].match(/data-tone="good"/g)).toHaveLength(1);
 });
 
-test('at the volumes’ stop, the stopwatch has only counted the wait', async () => {
+test('the Volumes stop doesn’t show the times of later phases', async () => {
   const { text, caption } = (await play(closeUp)).at('Volumes');
   expect(caption).toBe('The volume is ready at 247 ms, but the kubelet doesn’t check again until 341 ms.');
   expect(text).not.toMatch(/229|313|992/);
@@ -39,7 +39,7 @@ test.each([
     'That’s fast enough. Does it work without the cached image?',
   ],
   [{ automount: false }, 655, undefined],
-])('%j takes %d ms', async (settings, millis, expected) => {
+])('with %j, the Pod starts in %d ms', async (settings, millis, expected) => {
   const { facts, hint } = await play(closeUp, settings);
   expect([totalMillis(facts.phases), hint]).toEqual([millis, expected]);
 });
@@ -48,7 +48,7 @@ test.each([
   ['100ms', 'The kubelet is still waiting for a volume.'],
   ['450ms', 'The sandbox is still missing: ContainerCreating.'],
   ['700ms', 'The image is still missing: ContainerCreating.'],
-])('after %s: %s', async (stopAfter, expected) => {
+])('if the run ends after %s, the caption says: %s', async (stopAfter, expected) => {
   const { caption, isGoalMet } = await play(version1, { stopAfter, nodeName: 'node-2' });
   expect([caption, isGoalMet]).toEqual([expected, false]);
 });
@@ -68,7 +68,7 @@ test('a missing ConfigMap doesn’t fail the token’s volume', async () => {
   expect(text).toMatch(/2 volumes.*1 failed/s);
 });
 
-test('no kubelet hears of a Pod on a node that doesn’t exist', async () => {
+test('no kubelet receives a Pod whose node doesn’t exist', async () => {
   const { facts, caption } = await play(version1, { nodeName: 'node-9' });
   expect(facts).toMatchObject({ status: 'Pending', isHeard: false, phases: [] });
   expect(caption).toBe('There’s no node-9, so no kubelet gets nginx.');

@@ -8,10 +8,13 @@ test.each([
   [{ impostor: 'impostor.crt' }, 'forger', 'signature', undefined],
   [{ impostor: 'impostor.crt', flags: ['--insecure-skip-tls-verify'] }, 'forger', undefined, 403],
   [{ impostor: 'apiserver.crt' }, 'thief', undefined, 201],
-])('who answers, and how far the Pod gets: %j', async (settings, peer, failed, status) => {
-  const { facts } = await play(closeUp, settings);
-  expect([facts.peer, facts.failed, facts.status]).toEqual([peer, failed, status]);
-});
+])(
+  'the picture shows who answers, which TLS check fails, and the HTTP status: %j',
+  async (settings, peer, failed, status) => {
+    const { facts } = await play(closeUp, settings);
+    expect([facts.peer, facts.failed, facts.status]).toEqual([peer, failed, status]);
+  },
+);
 
 test.each([
   [{ impostor: 'expired.crt' }, 'Dates', 'The certificate has expired', 'until 2021-01-01'],
@@ -31,7 +34,7 @@ test.each([
   expect(at('Certificate').text).not.toContain('x509');
 });
 
-test('an impostor with stolen keys is a near miss', async () => {
+test('an impostor with stolen keys gets a hint for the second goal', async () => {
   expect((await play(closeUp, { impostor: 'apiserver.crt' }, 1)).hint).toBe(
     'Created, too: this impostor has your key.',
   );

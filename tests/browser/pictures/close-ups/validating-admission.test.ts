@@ -8,7 +8,7 @@ import { closeUp as withTable } from '../../../../src/browser/pictures/close-ups
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/validating-admission.tsx';
 import { draw, play, programOf, runText } from './play.ts';
 
-/** These runs are all drawn as one Pod. */
+/** Narrows the facts' type, because every run here is drawn as a single Pod and not as a table. */
 const closeUp = withTable as CloseUp as CloseUp<Facts>;
 
 const gatesOf = ({ gates }: Facts): string[] => gates.map(({ name, outcome }) => `${name} ${outcome}`);
@@ -44,7 +44,7 @@ test('a rule about labels points at the labels, and its error is shown in full',
   expect(hint).toBeUndefined();
 });
 
-test('the gates after a closed one are never reached, and the error only appears at that gate', async () => {
+test('checks after a rejection aren’t reached, and the error isn’t shown early', async () => {
   const { facts, text, at } = await play(closeUp, { level: 'baseline', sendsRisky: true });
   expect(gatesOf(facts)).toEqual(['PodSecurity rejected', 'no-privileged not reached']);
   expect(facts.isStored).toBe(false);
@@ -167,7 +167,7 @@ test.each([
     ],
     caption: 'a.io rejects nginx, so it’s never stored.',
   },
-])('draws five checks of a reader’s, with $what', async ({ policies, hooks, plugins, gates, caption }) => {
+])('draws five custom admission checks, with $what', async ({ policies, hooks, plugins, gates, caption }) => {
   const run = await runText(`import { Cluster } from '#engine';
     const cluster = new Cluster({ admission: { validating: [${hooks}], plugins: [${plugins}] } });
     const apiVersion = 'admissionregistration.k8s.io/v1';

@@ -4,14 +4,17 @@ import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/watch-
 import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { play } from './play.ts';
 
-/** For each watcher, the first letter of each message. It's in brackets if the watch was closed at the time. */
-const heard = async (settings: Settings): Promise<string[]> =>
+/**
+ * Returns each watcher's events as initials, such as "-AM(D)": nothing, ADDED, MODIFIED, DELETED. Parentheses
+ * mean that the watch was closed at the time.
+ */
+const receivedEvents = async (settings: Settings): Promise<string[]> =>
   (await play(closeUp, settings)).facts.watchers.map(({ deliveries }) =>
     deliveries.map(({ type = '-', wasAway }) => (wasAway ? `(${type[0]})` : type[0])).join(''),
   );
 
-test('the scheduler, two kubelets and the reader each hear what matches', async () => {
-  expect(await heard({})).toEqual(['AMMMM', '-AMMM', '-----', 'AMMMM']);
+test('the scheduler, two kubelets and the reader each get the events that match their selector', async () => {
+  expect(await receivedEvents({})).toEqual(['AMMMM', '-AMMM', '-----', 'AMMMM']);
 });
 
 test.each([
@@ -19,11 +22,11 @@ test.each([
   ['', { breaks: true, reconnects: 'restart' }, 'AMM(-)(A)'],
   ['status.phase=Pending', { breaks: true, reconnects: 'restart' }, 'AMM(-)(-)'],
   ['status.phase=Pending', { breaks: true, reconnects: 'resume' }, 'AMM(M)(D)'],
-])('a watch for %j with %j', async (fieldSelector, connection, messages) => {
-  expect((await heard({ fieldSelector, ...connection })).at(-1)).toBe(messages);
+])('a watch for %j with %j gets the expected events', async (fieldSelector, connection, messages) => {
+  expect((await receivedEvents({ fieldSelector, ...connection })).at(-1)).toBe(messages);
 });
 
-test('a kubelet first hears about the Pod when it’s bound', async () => {
+test('a kubelet gets its first event for the Pod when it’s bound', async () => {
   const { stops, at } = await play(closeUp);
   expect(stops).toEqual(['Open', 'Stored', 'Bound', 'Status', 'Running']);
   expect(at('Stored').text).toContain('no node Pending');
@@ -34,11 +37,11 @@ test.each([
   ['spec.nodeName=', { breaks: true, reconnects: 'resume' }, 'nginx left that filter before the break.'],
   ['status.phase=Pending', { breaks: true, reconnects: 'restart' }, 'A new watch skips what you missed.'],
   ['', { breaks: true, reconnects: 'resume' }, 'Which filter will nginx stop matching?'],
-])('a watch for %j with %j is a near miss', async (fieldSelector, connection, hint) => {
+])('a watch for %j with %j gets a hint for the second goal', async (fieldSelector, connection, hint) => {
   expect((await play(closeUp, { fieldSelector, ...connection }, 1)).hint).toBe(hint);
 });
 
-test('the messages are spelled out as they arrive', async () => {
+test('the picture lists each watcher’s event types as they arrive', async () => {
   const { text, at } = await play(closeUp, { fieldSelector: 'spec.nodeName=' });
   expect(at('Stored').text).not.toMatch(/MODIFIED/);
   expect(text).toContain('unfinished Pods scheduler ADDED MODIFIED×4');
@@ -71,7 +74,7 @@ test.each([
   expect((await play(closeUp, { breaks: true, reconnects })).caption).toBe(caption);
 });
 
-test('the last drawing says which messages were late', async () => {
+test('the picture marks the events that arrived late after a reconnect', async () => {
   const { text } = await play(closeUp, { breaks: true, reconnects: 'resume' });
   expect(text).toContain('ADDED MODIFIED×2 MODIFIED×2 late');
   expect((await play(closeUp)).text).not.toContain('late');

@@ -1,4 +1,4 @@
-/** The workbenches' programs: their goals, their plugin object, and what's left of them in a download. */
+/** Tests the workbenches' programs: their controls, goals, plugin object and downloads. */
 import { describe, expect, test } from 'vitest';
 import { withoutBusyDay } from '../../../../src/browser/pages/workbench/files/one-file-program.ts';
 import { hasBooksInput } from '../../../../src/browser/pages/workbench/input-file.ts';
@@ -24,22 +24,26 @@ describe.each(workbenches)('$name', async (workbench) => {
     recordedProgram(key, releases[3]),
   ];
 
-  test('each control has its place, also in saved work', () => {
+  test('each control finds its setting, in the current program and in an older release’s', () => {
     const names = Object.keys(closeUp.settings ?? {});
     expect(Object.keys(readSettings(original, closeUp.settings))).toEqual(names);
-    // Validate's program in one file has no webhook to switch.
+    // That release's Validate program has no webhook to switch.
     expect(Object.keys(readSettings(released, closeUp.settings))).toEqual(
       names.filter((name) => workbench.name !== 'validate' || name !== 'hasWebhook'),
     );
   });
 
-  test.each([...closeUp.goals.keys()])('goal %i takes its own answer', { tags: ['slow'] }, async (goal) => {
-    const answers = workbenchSolutions[workbench.name];
-    expect((await play(closeUp, answers[goal - 1], goal)).isGoalMet).toBe(false);
-    expect((await play(closeUp, answers[goal], goal)).isGoalMet).toBe(true);
-  });
+  test.each([...closeUp.goals.keys()])(
+    'goal %i is met by its own solution, but not by the previous one',
+    { tags: ['slow'] },
+    async (goal) => {
+      const answers = workbenchSolutions[workbench.name];
+      expect((await play(closeUp, answers[goal - 1], goal)).isGoalMet).toBe(false);
+      expect((await play(closeUp, answers[goal], goal)).isGoalMet).toBe(true);
+    },
+  );
 
-  test('its goals are only for the book’s nodes and objects', () => {
+  test('hasBooksInput ignores comments, but detects changed nodes or objects', () => {
     const noted = original.replaceAll('\napiVersion', '\n\n# Mine\napiVersion');
     const changed = original.replace(/cpu: 8|name: plain/, '$&0');
     expect([released, noted, changed].map((text) => hasBooksInput(text, original))).toEqual([
@@ -57,7 +61,7 @@ describe.each(workbenches)('$name', async (workbench) => {
   });
 });
 
-test('the contest’s other clusters aren’t the book’s', () => {
+test('hasBooksInput is false for the contest’s other clusters', () => {
   const original = readCardText('workbench/score.ts');
   expect(hasBooksInput(withClusterInView(original, 1, 'kind: Node'), original)).toBe(false);
 });
@@ -69,7 +73,7 @@ describe.each([
 ])('in %s', (_, book) => {
   const body = '{ for (const each of scores) each.score = Math.min(100, each.score); }';
   test.each([`function normalizeScore(scores) ${body}`, `const normalizeScore = (scores) => ${body};`])(
-    'a function next to the plugin is found, and works once it’s added (%#)',
+    'normalizeScore outside the plugin object is detected, and works once it’s added (%#)',
     async (declaration) => {
       expect(findUnlistedFunction(book)).toBeUndefined();
       const text = book
@@ -84,7 +88,7 @@ describe.each([
     },
   );
 
-  test('a helper that the reader calls is left alone', () => {
+  test('a helper that the plugin calls isn’t reported as missing from the plugin object', () => {
     const helper = 'function filter(node) { return node.pods.length; }';
     expect(
       findUnlistedFunction(

@@ -1,4 +1,4 @@
-/** "What did my change do?": the sentence for each kind of difference, computed from two runs. */
+/** Tests the sentence that tells a reader what their edit changed, which is computed from two runs. */
 import { expect, test } from 'vitest';
 import { buildFilm } from '../../../../src/browser/pictures/world/run/film.ts';
 import {
@@ -23,7 +23,7 @@ interface Program {
   readonly wait?: string;
 }
 
-async function ran({
+async function runScenario({
   options = {},
   commands = ['run nginx --image nginx'],
   prints,
@@ -36,13 +36,13 @@ async function ran({
   return { events: cluster.trace.events, outputs };
 }
 
-const wordsOf = (parts: readonly SentencePart[]): string =>
+const textOf = (parts: readonly SentencePart[]): string =>
   parts.map((part) => (typeof part === 'string' ? part : `[${part.mark}]`)).join('');
 
 const summary = async (before: Program, after: Program): Promise<string> =>
-  wordsOf(summarizeChange(await ran(before), await ran(after)).parts);
+  textOf(summarizeChange(await runScenario(before), await runScenario(after)).parts);
 
-const wants = (node: string): ScorePlugin => ({
+const pluginFavoring = (node: string): ScorePlugin => ({
   name: 'Favorite',
   score: (_pod, { name }) => (name === node ? 100 : 0),
 });
@@ -62,36 +62,39 @@ const labels = (team: string): ClusterOptions => ({
   },
 });
 
-test('another node', async () => {
-  expect(await summary({ options: score(wants('node-1')) }, { options: score(wants('node-3')) })).toBe(
-    'With your change, nginx goes to [node-3] instead of node-1.',
-  );
+test('the summary reports that a Pod goes to another node', async () => {
+  expect(
+    await summary({ options: score(pluginFavoring('node-1')) }, { options: score(pluginFavoring('node-3')) }),
+  ).toBe('With your change, nginx goes to [node-3] instead of node-1.');
 });
 
-test('the sentence leads to the moment of the decision in both runs', async () => {
-  const [before, after] = [await ran({}), await ran({ options: score(wants('node-3')) })];
+test('the summary points to the deciding event in both runs', async () => {
+  const [before, after] = [
+    await runScenario({}),
+    await runScenario({ options: score(pluginFavoring('node-3')) }),
+  ];
   const { after: at = 0, before: was = 0 } = summarizeChange(before, after);
   expect(after.events[at - 1]?.kind).toBe('node.selected');
   expect(before.events[was - 1]?.kind).toBe('node.selected');
 });
 
-test('several Pods on other nodes', async () => {
+test('the summary groups several Pods that go to one node', async () => {
   const commands = ['one', 'two', 'three', 'four'].map((name) => `run ${name} --image nginx`);
   expect(
     await summary(
       { options: { nodes: 3 }, commands },
-      { options: { nodes: 3, ...score(wants('node-2'), 50) }, commands },
+      { options: { nodes: 3, ...score(pluginFavoring('node-2'), 50) }, commands },
     ),
   ).toBe('With your change, all four Pods go to [node-2].');
 });
 
-test('the same node, with other points', async () => {
-  expect(await summary({}, { options: score(wants('node-1')) })).toBe(
+test('the summary reports a changed score if the node is the same', async () => {
+  expect(await summary({}, { options: score(pluginFavoring('node-1')) })).toBe(
     'With your change, node-1 gets [897 points] instead of 397, and nginx still goes to node-1.',
   );
 });
 
-test('a request that is refused, and one that no longer is', async () => {
+test('the summary reports a request that’s newly refused or newly accepted', async () => {
   const frozen: Authorizer = {
     name: 'Frozen',
     authorize: ({ verb }) =>
@@ -107,7 +110,7 @@ test('a request that is refused, and one that no longer is', async () => {
   expect(await summary(refused, free)).toContain('the request is [accepted]');
 });
 
-test('another label, another image, another name', async () => {
+test('the summary reports a changed label, a new label and a changed name', async () => {
   expect(await summary({ options: labels('web') }, { options: labels('data') })).toBe(
     'With your change, nginx has the label [team=data] instead of team=web.',
   );
@@ -125,12 +128,12 @@ test.each([
   [['a', 'b'], ['c', 'd'], 'the cluster has [c and d] instead of a and b'],
   [['a'], ['b', 'c'], 'the cluster has [b and c] instead of a'],
   [['a', 'b'], ['a'], "there's [no Pod b]"],
-])('the Pods %j become %j', async (before, after, words) => {
+])('the summary reports that the Pods %j become %j', async (before, after, expected) => {
   const runs = (names: string[]): Program => ({ commands: names.map((name) => `run ${name} --image nginx`) });
-  expect(await summary(runs(before), runs(after))).toContain(`With your change, ${words}`);
+  expect(await summary(runs(before), runs(after))).toContain(`With your change, ${expected}`);
 });
 
-test('a container that ends otherwise', async () => {
+test('the summary reports a different exit code', async () => {
   expect(
     await summary(
       { commands: ['run job --image busybox --restart Never -- true'] },
@@ -139,13 +142,13 @@ test('a container that ends otherwise', async () => {
   ).toBe('With your change, job [exits with code 1] instead of finishing.');
 });
 
-test('only the output differs', async () => {
+test('the summary quotes the output if nothing else differs', async () => {
   expect(await summary({ prints: 'a\nb' }, { prints: 'a\nc' })).toBe(
     'With your change, the program prints “[c]” instead of “b”.',
   );
 });
 
-test('of several different lines, the first is quoted', async () => {
+test('the summary only quotes the first of several different lines', async () => {
   expect(await summary({ prints: 'a\nb' }, { prints: 'c\nd' })).toBe(
     'With your change, the program prints “[c]” instead of “a”, and one more line is different.',
   );
@@ -157,9 +160,9 @@ test.each([
   [`${web}:1.29`, 'image of Deployment web is [nginx:1.29] instead of nginx'],
   [`${web} --replicas 3`, 'web ends up with [3 Pods] instead of 1'],
   [`${web}:nope`, 'a Pod of web is stuck in [ErrImagePull]'],
-])('a generated name is never the news: %s', async (command, words) => {
+])('the summary never mentions a generated Pod name: %s', async (command, expected) => {
   const sentence = await summary({ commands: [web] }, { commands: [command] });
-  expect(sentence).toContain(words);
+  expect(sentence).toContain(expected);
   expect(sentence).not.toMatch(/web-\w{5}/);
 });
 
@@ -172,7 +175,7 @@ test('a Pod that’s gone by the end is still compared', async () => {
   );
 });
 
-test('each Deployment’s Pods are counted by themselves', async () => {
+test('each Deployment’s Pods are counted separately', async () => {
   const both = (webs: number, apis: number): Program => ({
     commands: [`${web} --replicas ${webs}`, `create deployment api --image nginx --replicas ${apis}`],
   });
@@ -181,13 +184,16 @@ test('each Deployment’s Pods are counted by themselves', async () => {
   );
 });
 
-test('a stored field ranks below the output', async () => {
-  const [book, own] = [await ran({ prints: 'a' }), await ran({ options: labels('data'), prints: 'b' })];
-  expect(wordsOf(compareRuns(book, own).sentence)).toContain('prints “[b]” instead of “a”');
-  expect(wordsOf(compareRuns(book, own, true).sentence)).toBe(
+test('a difference in the output takes priority over one in a stored field', async () => {
+  const [book, edited] = [
+    await runScenario({ prints: 'a' }),
+    await runScenario({ options: labels('data'), prints: 'b' }),
+  ];
+  expect(textOf(compareRuns(book, edited).sentence)).toContain('prints “[b]” instead of “a”');
+  expect(textOf(compareRuns(book, edited, true).sentence)).toBe(
     'With your change, [one line] of the output is different.',
   );
-  expect(wordsOf(compareRuns(book, { ...own, outputs: book.outputs }, true).sentence)).toBe(
+  expect(textOf(compareRuns(book, { ...edited, outputs: book.outputs }, true).sentence)).toBe(
     'The output is the same. With your change, nginx has the label [team=data].',
   );
 });
@@ -213,32 +219,35 @@ test.each<[string, Program]>([
       resources: { limits: { memory: '64Mi' } },
     }),
   ],
-])('an outcome: %s', async (words, changed) => {
-  expect(await summary(pod({}), changed)).toBe(`With your change, ${words}.`);
+])('the summary reports that %s', async (expected, changed) => {
+  expect(await summary(pod({}), changed)).toBe(`With your change, ${expected}.`);
 });
 
-test('a new command that is rejected', async () => {
+test('the summary reports that an added command is rejected', async () => {
   const commands = ['run nginx --image nginx', 'run nginx --image httpd'];
   expect(await summary({}, { commands })).toMatch(/^With your change, \[.*already/);
 });
 
 test('the map says why a Pod is not starting', async () => {
-  const { events } = await ran(pod({ envFrom: [{ configMapRef: { name: 'none' } }] }));
+  const { events } = await runScenario(pod({ envFrom: [{ configMapRef: { name: 'none' } }] }));
   expect(buildFilm({ events, untraced: [] }).stops.at(-1)?.caption).toBe(
     'The kubelet reports CreateContainerConfigError.',
   );
 });
 
-test('nothing differs', async () => {
+test('the summary says so if nothing differs', async () => {
   expect(await summary({ prints: 'a' }, { prints: 'a' })).toBe('The output is the same.');
 });
 
-test('the sentence for the book’s run has each run on its own side', async () => {
-  const [valid, invalid] = [await ran({}), await ran({ commands: ['run A_b --image nginx'] })];
-  expect(wordsOf(compareRuns(valid, invalid).without ?? [])).toMatch(
+test('“With your change” and “Without your change” each describe the right run', async () => {
+  const [valid, invalid] = [
+    await runScenario({}),
+    await runScenario({ commands: ['run A_b --image nginx'] }),
+  ];
+  expect(textOf(compareRuns(valid, invalid).without ?? [])).toMatch(
     /^Without your change, the request is \[accepted\]. With it, the Pod is invalid/,
   );
-  expect(wordsOf(compareRuns(invalid, valid).sentence)).toMatch(
+  expect(textOf(compareRuns(invalid, valid).sentence)).toMatch(
     /^With your change, the request is \[accepted\]. Without it, the Pod is invalid/,
   );
 });
@@ -246,11 +255,16 @@ test('the sentence for the book’s run has each run on its own side', async () 
 test.each([
   ['run web --image nginx', 'web is [a Pod by itself]'],
   ['get pods', 'the run creates [no Pods] for web'],
-])('without a Deployment, its Pods aren’t counted: %s', async (command, words) => {
-  expect(await summary({ commands: [web] }, { commands: [command] })).toBe(`With your change, ${words}.`);
-});
+])(
+  'if the edit removes a Deployment, the summary doesn’t compare Pod counts: %s',
+  async (command, expected) => {
+    expect(await summary({ commands: [web] }, { commands: [command] })).toBe(
+      `With your change, ${expected}.`,
+    );
+  },
+);
 
-test('another image has another command line', async () => {
+test('the summary reports the different command line of another image', async () => {
   expect(await summary({ wait: '9s' }, { commands: ['run nginx --image redis'], wait: '9s' })).toContain(
     'the container nginx runs “[docker-entrypoint.sh redis-server]” instead of',
   );
@@ -259,20 +273,20 @@ test('another image has another command line', async () => {
 test('a command that only fails with the change is named, if the program shows its error', async () => {
   const error = 'timed out waiting for the condition on pods/nginx';
   const waiting = (timeout: string, prints: string): Promise<ComparableRun> =>
-    ran({
+    runScenario({
       commands: ['run nginx --image nginx', `wait pod/nginx --for=condition=Ready --timeout=${timeout}`],
       prints,
     });
   const [met, late] = [await waiting('5s', 'met'), await waiting('100ms', `error: ${error}`)];
   const { sentence, without = [], failedCommand = [] } = compareRuns(met, late);
-  expect(wordsOf(failedCommand)).toBe(` [kubectl wait fails]: ${error}.`);
-  expect(wordsOf(sentence)).toContain(wordsOf(failedCommand));
-  expect(wordsOf(without)).not.toContain('fails');
+  expect(textOf(failedCommand)).toBe(` [kubectl wait fails]: ${error}.`);
+  expect(textOf(sentence)).toContain(textOf(failedCommand));
+  expect(textOf(without)).not.toContain('fails');
   expect(compareRuns(late, await waiting('200ms', `error: ${error}`)).failedCommand).toEqual([]);
   expect(compareRuns(met, await waiting('100ms', 'hidden')).failedCommand).toEqual([]);
 });
 
-test('an exec that can’t start is told by its cause', async () => {
+test('the summary gives the root cause of an exec that can’t start', async () => {
   const executing = async (command: string): Promise<ComparableRun> => {
     const cluster = new Cluster();
     await cluster.kubectl('run nginx --image nginx');
@@ -281,5 +295,5 @@ test('an exec that can’t start is told by its cause', async () => {
     return { events: cluster.trace.events, outputs: [{ kind: 'log', level: 'log', text: stdout + stderr }] };
   };
   const { failedCommand = [] } = compareRuns(await executing('hostname'), await executing('ps'));
-  expect(wordsOf(failedCommand)).toBe(' [kubectl exec fails]: "ps": executable file not found in $PATH.');
+  expect(textOf(failedCommand)).toBe(' [kubectl exec fails]: "ps": executable file not found in $PATH.');
 });

@@ -1,4 +1,4 @@
-/** Follows an edit of a step's program in this process, as the step's page does. */
+/** Runs an edited step's program in this process, and finds the later steps that the edit affects. */
 import { vi } from 'vitest';
 import type { Cluster } from '#engine';
 import { buildScene } from '../../../../src/browser/pictures/close-ups/scene.ts';
@@ -23,7 +23,7 @@ const { sandbox } = nodeStore().store.runtimes;
 const follower = new EditFollower({
   ...sandbox,
   run(program, options) {
-    // The sandbox for Node.js has no chunks, and turns every view into text. So report the outcome directly.
+    // Stub the lazily loaded `showOutcome`: the Node.js sandbox can't load chunks, and turns views into text.
     const showOutcome = async (cluster: Cluster, until: ContinueUntil): Promise<void> => {
       const value = { outcome: await continueCluster(cluster, until) };
       options.onMessage({
@@ -38,7 +38,7 @@ const follower = new EditFollower({
 
 export const stepAt = (number: number): BookStep => bookSteps()[number - 1] as BookStep;
 
-/** The edits behind a step's "Make this change". */
+/** Returns the edits that a step's "Make this change" button applies. */
 export const suggestedEditsOf = (step: number): readonly TextEdit[] =>
   cellsIn(stepAt(step).text).find(({ file }) => file.startsWith('steps/'))?.edits ?? [];
 

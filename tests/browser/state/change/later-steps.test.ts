@@ -1,4 +1,4 @@
-/** Which later steps an edit affects, what they say, and what their pictures outline. */
+/** Tests the row that lists the later steps that an edit affects, and what their pictures highlight. */
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { describe, expect, test } from 'vitest';
@@ -54,7 +54,7 @@ async function expectRow(edit: FollowedEdit, row: readonly string[]): Promise<vo
     expect((await drawStep(edit, step)).outlined, `step ${step}`).not.toEqual([]);
 }
 
-describe('a line in step 7’s webhook lists the steps whose own result differs', () => {
+describe('adding a line to step 7’s webhook lists the later steps whose result changes', () => {
   test.each([
     ["metadata.labels.tier = 'gold'", [STILL_RUNS]],
     [
@@ -133,7 +133,7 @@ test.each<[number, TextEdit, string[]]>([
   [4, ['web --image nginx', 'web --image ngnix'], ['web can’t start on node-1.', '19: The pull fails']],
   [5, ['O=system:masters', 'O=dev'], ['nginx is rejected.', '6: The request isn’t allowed']],
   [13, ['image: nginx', 'image: ngnix'], [CANT_START, '19: The pull fails']],
-])('an edit on step %i is followed past the end of its program', async (step, edit, row) =>
+])('an edit on step %i lists effects that come after the end of its program', async (step, edit, row) =>
   expectRow(await follow(step, edit), row),
 );
 
@@ -149,7 +149,7 @@ test('a later picture only outlines what the edit caused, and has captions that 
   expect((await drawStep(await follow(7, inWebhook(PROBE)), 23)).caption).toMatch(/counts \d restarts/);
 });
 
-test('a slow probe extends the watch, for both the edited and the original run', async () => {
+test('a delayed probe makes both the edited and the original run last longer', async () => {
   const { verdict, edited, original } = await follow(
     7,
     inWebhook(`${PROBE}; nginx.livenessProbe.initialDelaySeconds = 200`),
@@ -158,7 +158,7 @@ test('a slow probe extends the watch, for both the edited and the original run',
   expect([edited, original].map(({ journey }) => journey.run.outcome.minutes)).toEqual([4, 4]);
 });
 
-test('a folded row keeps the step where the Pod stops, and the selected step', async () => {
+test('a collapsed list keeps the step where the Pod stops, and the selected step', async () => {
   const { later } = await follow(7, inWebhook([LIMITS, SIDECAR, DROP_ALL].join(';')));
   expect(later.map(({ step }) => step)).toEqual([8, 13, 17, 19, 21, 22]);
   expect(pickUnfolded(later).map(({ step }) => step)).toEqual([8, 13, 17, 22]);
@@ -177,7 +177,7 @@ test.each<[string, number, TextEdit]>([
   ['creates no Pod', 1, ["'run nginx --image nginx'", "'get pods'"]],
   ['fails', 14, ['await cluster.until', "throw new Error('Oops');\nawait cluster.until"]],
   ['reads the real clock', 7, inWebhook('metadata.labels.at = String(performance.now())')],
-])('there’s nothing to follow if the program %s', async (_, step, edit) => {
+])('followEdit returns undefined if the program %s', async (_, step, edit) => {
   expect(await followEdit(step, edit)).toBeUndefined();
 });
 

@@ -1,4 +1,4 @@
-/** A written sentence is shown only for the run that it was written for. */
+/** Tests that the prewritten sentence for a suggested change or an exercise only appears if it's true. */
 import { expect, test } from 'vitest';
 import {
   describeExerciseResult,
@@ -24,7 +24,7 @@ test.each([
   ['more than the change', { code: `${suggested}\nstop();`, output }],
   ['output without the evidence', { code: suggested, output: 'nginx Pending\nnode-3' }],
   ['output against the evidence', { code: suggested, output: `${output}\nweb node-1` }],
-])('%s gets none', (_name, ran) => {
+])('a run with %s gets no prewritten sentence', (_name, ran) => {
   expect(describeSuggestedChange(outcome, suggested, ran)).toBeUndefined();
 });
 

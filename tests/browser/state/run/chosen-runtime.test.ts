@@ -22,7 +22,7 @@ const desktop = {
 };
 type Visit = Partial<typeof desktop>;
 
-function pageOf(visit: Visit) {
+function importForVisit(visit: Visit) {
   const { key, siteDefault, saved, protocol, cookie, userAgent, onLine, ...facts } = { ...desktop, ...visit };
   vi.stubEnv('PUBLIC_WEBCONTAINER_KEY', key);
   vi.stubEnv('PUBLIC_DEFAULT_RUNTIME', siteDefault);
@@ -52,7 +52,7 @@ test.each<[Visit, string]>([
   [{ saved: 'webcontainer', isPack: true, isTablet: true }, 'webcontainer'],
   [{ saved: 'webcontainer', key: '' }, 'sandbox'],
 ])('with %j, programs run in: %s', async (visit, expected) => {
-  expect((await pageOf(visit)).chosenRuntime()).toBe(expected);
+  expect((await importForVisit(visit)).chosenRuntime()).toBe(expected);
 });
 
 test.each<[Visit, boolean]>([
@@ -67,5 +67,5 @@ test.each<[Visit, boolean]>([
   [{ onLine: false }, false],
   [{ failedHoursAgo: 23 }, false],
 ])('with %j, Automatic tries a WebContainer: %s', async (visit, expected) => {
-  expect((await pageOf(visit)).shouldTryWebContainer()).toBe(expected);
+  expect((await importForVisit(visit)).shouldTryWebContainer()).toBe(expected);
 });

@@ -64,7 +64,7 @@ test('the first commands share the page’s first run, and add to its trace', as
   expect(typed.filter(({ kind }) => kind === 'kubectl')).toHaveLength(2);
 });
 
-test('a command reads the moment on the screen, and a change there forks the run', async () => {
+test('a command sees the cluster at the selected moment, and a write there forks the run', async () => {
   const { store, started } = nodeStore();
   await store.start(request(creating('ann')));
   store.moment.value = { position: 1, time: '0 ms', words: 'kubectl starts' };
@@ -76,7 +76,7 @@ test('a command reads the moment on the screen, and a change there forks the run
   expect(store.moment.value).toBeUndefined();
 });
 
-test('without the reader’s change, commands read the book’s run and can’t change it', async () => {
+test('in the “without your change” view, commands read the book’s run and can’t change it', async () => {
   const { store } = nodeStore();
   const cell = { key: 'a.ts', code: creating('bea'), original: programOf(creating('ann')) };
   await store.start({ ...request(cell.code), cell });
@@ -107,22 +107,22 @@ test('a cluster comes back after a reload, but doesn’t follow the reader to an
   expect(reloaded.started[0]?.rewound?.stretches[0]?.commands).toMatchObject([{ line: 'get pods -o name' }]);
 });
 
-test('a cluster that can’t be brought back is replaced, and the store says so', async () => {
+test('a saved cluster that can’t be restored is replaced, and hasLostCluster is set', async () => {
   const program = programOf("throw new Error('an older book');");
-  const left: SavedCluster = { program, title: '', clusters: 1, programEvents: 0, stretches: [], leftAt: 0 };
-  const { store } = nodeStore({ read: () => left, write() {} });
+  const saved: SavedCluster = { program, title: '', clusters: 1, programEvents: 0, stretches: [], leftAt: 0 };
+  const { store } = nodeStore({ read: () => saved, write() {} });
   expect(await pods(store)).toBe('');
   expect(store.hasLostCluster.value).toBe(true);
 });
 
 test('a new cluster has the time limit of the book’s programs, also after a reload', async () => {
-  let left: SavedCluster | undefined;
-  const shelf = { read: () => left, write: (cluster?: SavedCluster) => void (left = cluster) };
-  const first = nodeStore(shelf);
+  let saved: SavedCluster | undefined;
+  const storage = { read: () => saved, write: (cluster?: SavedCluster) => void (saved = cluster) };
+  const first = nodeStore(storage);
   await kubectl(first.store, 'run ann --image nginx');
   expect(first.started[0]?.timeoutMs).toBe(BOOK_RUN_TIMEOUT_MS);
 
-  const reloaded = nodeStore(shelf);
+  const reloaded = nodeStore(storage);
   await reloaded.store.open();
   expect(reloaded.started[0]?.rewound).toBeDefined();
   expect(reloaded.store.run.value?.timeoutMs).toBe(BOOK_RUN_TIMEOUT_MS);

@@ -1,4 +1,4 @@
-/** The contract for every place that saves a reader's code or YAML. If you add such a place, add it to `places`. */
+/** Shared tests for every place that saves a reader's code or YAML. Add any new one to `places`. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { LabSession } from '../../../../src/browser/pages/lab/lab-session.ts';
 import { createStoryPage, type StoryPage } from '../../../../src/browser/pages/story/page.ts';
@@ -44,7 +44,7 @@ const storyPage = (): StoryPage =>
     {} as StoryPage,
   );
 
-/** Each page's own way to get its draft. */
+/** Functions that create each page's draft, in the same way as the page does. */
 const drafts = {
   'a step’s card': () => openCard('steps/score.ts'),
   'a workbench': () => openCard('workbench/mutate.ts'),
@@ -75,7 +75,7 @@ const filePlace = (files: PageFiles): Place => ({
   type: (text) => files.write('web.yaml', text),
 });
 
-/** Each opens its place in a new tab. */
+/** Functions that open each place in a new tab. */
 const places: Record<string, () => Promise<Place>> = {
   ...Object.fromEntries(draftNames.map((name) => [name, async () => draftPlace(await openDraft(name))])),
   'a passing answer': async () => {
@@ -104,7 +104,7 @@ describe.each(Object.entries(places))('%s', (_, open) => {
     expect((await open()).read()).toBe(MINE);
   });
 
-  test('the work file takes the text to another browser', async () => {
+  test('exporting and importing the work file copies the text to another browser', async () => {
     const file = await saveAsFile();
     openBrowser();
     await openFile(file);
@@ -126,7 +126,7 @@ describe.each(Object.entries(places))('%s', (_, open) => {
     expect(file).toContain(THEIRS);
   });
 
-  test('a second tab goes on from the text', async () => {
+  test('a second tab can continue editing the text', async () => {
     const second = await open();
     await second.type(`${second.read()}!`);
     expect((await open()).read()).toBe(`${MINE}!`);
@@ -146,7 +146,7 @@ describe.each(draftNames)('the history of %s', (name) => {
   test.each([
     ['link', () => draft.show(THEIRS, FROM_LINK)],
     ['handout', () => draft.write(THEIRS, 'restored', FROM_OUTSIDE)],
-  ])('an edited %s waits for Run, and the reader’s text can come back', async (_, bring) => {
+  ])('an edited %s isn’t run automatically, and the reader’s own text can be restored', async (_, bring) => {
     bring();
     draft.write(`${THEIRS} `, 'typed');
     const again = await openDraft(name);
@@ -159,7 +159,7 @@ describe.each(draftNames)('the history of %s', (name) => {
     expect(again.origin.value).toEqual(OWN);
   });
 
-  test('an imported text waits for Run, and its permission to use the network isn’t saved', async () => {
+  test('an imported text isn’t run automatically, and its network permission isn’t saved', async () => {
     const file = await saveAsFile();
     openBrowser();
     await openFile(file);
@@ -189,7 +189,7 @@ describe.each(draftNames)('the history of %s', (name) => {
     expect(textsOf(await openDraft(name))).toEqual(expect.arrayContaining(['// first', '// second']));
   });
 
-  test('keys that come before the database has opened are saved, next to the older text', async () => {
+  test('text typed before the database opens is saved, along with the older text', async () => {
     const work = await openTab();
     const early = new Draft({ key: draft.history.value[0]?.cell ?? '', original: '' });
     early.write('// early', 'typed');
@@ -203,8 +203,8 @@ describe.each([
   ['the story’s webhook', 'one-pod.story.webhook', (text: string) => `${text}\n`],
   ['the Lab', 'one-pod.lab.programs', (text: string) => JSON.stringify({ 'cluster.ts': text })],
   ['a mystery’s editor', 'one-pod.own-mystery', (text: string) => text],
-] as const)('%s, next to a copy of 990543a0', (name, item, valueFor) => {
-  test('each copy gets the other’s edits, and the history has them all', async () => {
+] as const)('%s, sharing storage with the older release 990543a0', (name, item, valueFor) => {
+  test('each release sees the other’s edits, and the history has them all', async () => {
     localStorage.setItem(item, valueFor('// old 1'));
     const draft = await openDraft(name);
     expect([draft.text.value, draft.origin.value]).toEqual(['// old 1', OWN]);
@@ -215,20 +215,20 @@ describe.each([
     expect(textsOf(await openDraft(name))).toEqual(['// old 1', '// new 1', '// old 2', '// new 2']);
   });
 
-  test('a Reset in the older copy can be undone', async () => {
+  test('a Reset in the older release can be undone', async () => {
     (await openDraft(name)).write(MINE, 'typed');
     localStorage.removeItem(item);
     const draft = await openDraft(name);
     expect([draft.savedText, draft.replacedText]).toEqual([undefined, MINE]);
   });
 
-  test('the work file has a text that only the older copy has seen', async () => {
+  test('the work file includes a text that only the older release has saved', async () => {
     localStorage.setItem(item, valueFor(MINE));
     expect(await saveAsFile()).toContain(MINE);
   });
 });
 
-test('a Lab program that 990543a0 imported, and then saved again without its marks, gets no network', async () => {
+test('an imported Lab program gets no network, even if release 990543a0 dropped its origin flags', async () => {
   const work = await openTab();
   const revision = { cell: 'Lab: cluster.ts', tab: 'old', reason: 'restored', text: THEIRS } as const;
   await work.saveRevision({ ...revision, began: 1, at: 1, isFromOutside: true, waitsForRun: true });

@@ -1,4 +1,4 @@
-/** A browser's storage and tabs, in Node.js. */
+/** Fakes a browser's storage and tabs in Node.js. */
 import 'fake-indexeddb/auto';
 import { IDBFactory } from 'fake-indexeddb';
 import { vi } from 'vitest';
@@ -7,7 +7,7 @@ import { readJournal } from '../../../../src/browser/state/saved-work/journal.ts
 import { type PageWork, pageWork } from '../../../../src/browser/state/saved-work/page-work.ts';
 import { readWorkFile, writeWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
 
-/** Its items are its own properties, as in a browser. */
+/** Creates a fake Storage. As in a browser, its items are own properties, so `Object.keys` lists them. */
 const createStorage = (): Storage =>
   Object.create({
     getItem(this: Record<string, string>, key: string) {
@@ -21,14 +21,14 @@ const createStorage = (): Storage =>
     },
   });
 
-/** Starts with empty storage. */
+/** Installs the globals of a fresh browser with empty storage. */
 export function openBrowser(): void {
   vi.stubGlobal('indexedDB', new IDBFactory());
   vi.stubGlobal('localStorage', createStorage());
   vi.stubGlobal('sessionStorage', createStorage());
   vi.stubGlobal('location', {});
   vi.stubGlobal('addEventListener', () => {});
-  // Without a BroadcastChannel, each tab is like one that's asleep, and misses the others' edits.
+  // This window has no BroadcastChannel, so tabs miss each other's edits, as sleeping tabs do.
   vi.stubGlobal('window', {});
 }
 

@@ -1,4 +1,4 @@
-/** What a reader has solved adds up. */
+/** Tests how solved goals and questions are recorded. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { readMarker } from '../../../../src/browser/state/saved-work/marker.ts';
 import { noteSolved } from '../../../../src/browser/state/saved-work/note-progress.ts';
@@ -16,7 +16,7 @@ test('goals and questions don’t count as exercises', () => {
   expect([goal, question].map(kindOfKey)).toEqual(['goal', 'question']);
 });
 
-test('a solved question joins the goals, and each is stored once', async () => {
+test('solved goals and questions are stored together, each only once', async () => {
   const [items, saveProgress] = [new Map<string, string>(), vi.fn()];
   vi.doMock(PAGE_WORK, () => ({ pageWork: async () => ({ saveProgress }) }));
   vi.stubGlobal('localStorage', { getItem: items.get.bind(items), setItem: items.set.bind(items) });
@@ -30,7 +30,7 @@ test('a solved question joins the goals, and each is stored once', async () => {
   expect(saveProgress).toHaveBeenCalledTimes(2);
 });
 
-test('a released marker keeps its progress and its warm-ups', () => {
+test('progress and warm-ups that an earlier release saved are read unchanged', () => {
   const saved = { texts: ['a.ts'], solved: { 'a.ts': 3 }, read: [1, 2], latest: 3, warmUps: [2] };
   const items = new Map([['one-pod.kept', JSON.stringify(saved)]]);
   vi.stubGlobal('localStorage', { getItem: items.get.bind(items) });

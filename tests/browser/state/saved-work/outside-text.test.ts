@@ -14,7 +14,7 @@ test.each([
   ['typed a imported, typed b', true],
   ['typed a imported, reset book imported, typed b, typed book, typed c', false],
   ['reset a imported, restored a', true],
-])('after %s, the card has text from outside: %s', (changes, expected) => {
+])('after the history “%s”, the card’s text counts as someone else’s: %s', (changes, expected) => {
   const history = changes.split(', ').map((change, at) => {
     const [reason, text = '', imported] = change.split(' ');
     const revision = { cell: 'a.ts', tab: '', began: at, at, reason: reason as RevisionReason, text };

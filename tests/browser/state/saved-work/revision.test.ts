@@ -10,13 +10,13 @@ import {
 
 const typed = (text: string, tab = 'a') => ({ cell: 'c.ts', tab, reason: 'typed', text }) as const;
 
-test('what is typed without a rest grows in one revision', () => {
+test('continuous typing updates a single revision', () => {
   const first = revise(undefined, typed('a'), 1_000);
   const second = revise(first, typed('ab'), 2_000);
   expect(second).toEqual({ ...first, at: 2_000, text: 'ab' });
 });
 
-test('of two changes in one millisecond the second stands', () => {
+test('of two changes in the same millisecond, the second wins', () => {
   const first = revise(undefined, typed('a'), 1_000);
   const second = revise(first, typed('ab'), 1_000);
   expect(mergeHistories([first], [second]).map(({ text }) => text)).toEqual(['ab']);
@@ -38,7 +38,7 @@ test('a revision ends after a minute of typing', () => {
   expect(revise(newest, typed('late'), 60_000).began).toBe(60_000);
 });
 
-test('a clock that was set back does not make a new text old', () => {
+test('a new revision sorts last even if the clock was set back', () => {
   const first = revise(undefined, typed('a'), 1_000);
   const second = revise(first, { ...typed('b'), reason: 'reset' }, 500);
   expect(compareRevisions(first, second)).toBeLessThan(0);
@@ -55,7 +55,7 @@ const revisions = fc.array(
   }),
   { maxLength: 8 },
 );
-/** As a tab writes them: of one revision no two states are of the same time. */
+/** Generates valid histories, in which no two states of one revision have the same timestamp. */
 const histories = revisions.map((list) => [
   ...new Map(list.map((one): [string, Revision] => [`${revisionKeyOf(one)}\n${one.at}`, one])).values(),
 ]);

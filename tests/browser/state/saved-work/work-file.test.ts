@@ -13,17 +13,17 @@ const contents = {
   read: [{ step: 13, at: 4 }],
 };
 
-test('a file holds all of it', () => {
+test('a work file round-trips revisions, solved exercises and read steps', () => {
   expect(readWorkFile(writeWorkFile(contents))).toEqual(contents);
 });
 
-test('a file that an editor saved as UTF-16 holds the same', async () => {
+test('a work file saved as UTF-16 is read correctly', async () => {
   const work = { ...contents, revisions: [{ ...revision, text: '// café' }] };
   const bytes = Buffer.from(`\ufeff${writeWorkFile(work)}`, 'utf16le');
   expect(await openWorkFile(new Blob([bytes]))).toEqual(work);
 });
 
-test('a file of version 1 is read for ever', () => {
+test('a version 1 work file is still readable', () => {
   const file =
     '{"format":"one-pod work","version":1,"revisions":[{"cell":"a.ts","began":1,"at":2,"tab":"t","reason":"typed","text":"let a = 1;\\n"}],"solved":[{"cell":"a.ts","at":3,"step":14}]}';
   expect(readWorkFile(file)).toEqual({ ...contents, read: [] });
@@ -61,6 +61,6 @@ test.each([
     }),
     'program 1 of 1 is incomplete',
   ],
-])('%s gets words', (_what, text, words) => {
-  expect(() => readWorkFile(text)).toThrow(words);
+])('%s is rejected with an explanation', (_what, text, message) => {
+  expect(() => readWorkFile(text)).toThrow(message);
 });

@@ -1,4 +1,4 @@
-/** The reader's work in a database, in the page alone, and on its way from one version of the database to the next. */
+/** Tests saving the reader's work in IndexedDB, the in-memory fallback, and database migrations. */
 import 'fake-indexeddb/auto';
 import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
 import { openDB } from 'idb';
@@ -20,7 +20,7 @@ beforeEach(() => {
   vi.stubGlobal('indexedDB', new IDBFactory());
 });
 
-test('what is kept is there when the work is opened again, cell by cell, in the order of time', async () => {
+test('saved work survives reopening, with each cell’s history in chronological order', async () => {
   const work = await Work.open();
   await Promise.all([
     work.saveRevision(revision('two', 20)),
@@ -37,7 +37,7 @@ test('what is kept is there when the work is opened again, cell by cell, in the 
   expect((await again.contents()).read).toEqual([{ step: 13, at: 25 }]);
 });
 
-test('a lesson’s texts with Busy day on are the workbench’s, and stay stored as they are', async () => {
+test('a lesson’s revisions that call busyDay() appear in the workbench’s history, without being rewritten', async () => {
   const [lesson, workbench] = ['steps/score.ts', 'workbench/score.ts'];
   const work = await Work.open();
   const textsOf = async (cell: string): Promise<string[]> =>
@@ -56,7 +56,7 @@ test('a lesson’s texts with Busy day on are the workbench’s, and stay stored
   expect(await work.hasMoved(lesson)).toBe(false);
 });
 
-test('a revision that grows is one in the history', async () => {
+test('a revision that’s saved repeatedly appears once in the history', async () => {
   const work = await Work.open();
   await work.saveRevision(revision('o', 10));
   void work.saveRevision({ ...revision('on', 10), at: 11 });
@@ -75,7 +75,7 @@ test.each([
         },
       }),
   ],
-])('%s the page keeps what it can, and says so', async (_where, refuse) => {
+])('%s, work is kept in memory, and saveError says so', async (_where, refuse) => {
   refuse();
   const work = await Work.open();
   expect(work.saveError).toContain('doesn’t let this page save anything');
@@ -84,7 +84,7 @@ test.each([
   expect((await work.contents()).revisions).toHaveLength(1);
 });
 
-test('a full disk is told in words; when there is room again, what was refused is written too', async () => {
+test('a full disk sets saveError, and the failed write is retried with the next save', async () => {
   const work = await Work.open();
   const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
     throw new DOMException('full', 'QuotaExceededError');
@@ -99,7 +99,7 @@ test('a full disk is told in words; when there is room again, what was refused i
   expect((await (await Work.open()).history('a.ts')).map(({ text }) => text)).toEqual(['one', 'two']);
 });
 
-test('merging adds what is not there, keeps what is, and deleting leaves nothing', async () => {
+test('merge adds only the missing revisions, and deleteAll removes everything', async () => {
   const work = await Work.open();
   await work.saveRevision(revision('mine', 10));
   const more = {
@@ -114,7 +114,7 @@ test('merging adds what is not there, keeps what is, and deleting leaves nothing
   expect(await work.contents()).toEqual({ revisions: [], solved: [], read: [] });
 });
 
-test('the last run of a program is kept beside its text, until all is deleted', async () => {
+test('a program’s last run is saved, until deleteAll removes it', async () => {
   const work = await Work.open();
   const run = (text: string, at: number): SavedRun => ({
     cell: 'a.ts',
@@ -134,7 +134,7 @@ test('the last run of a program is kept beside its text, until all is deleted', 
 });
 
 describe('migrations', () => {
-  test('a database of version 3 gets a place for runs, and keeps everything else', async () => {
+  test('a version 3 database can save runs, and keeps its data', async () => {
     const old = await openDB(DATABASE, 3, {
       upgrade: (database) => {
         database.createObjectStore('revisions', { keyPath: ['cell', 'began', 'tab'] });
@@ -157,7 +157,7 @@ describe('migrations', () => {
     expect((await work.lastRun('a.ts'))?.at).toBe(30);
   });
 
-  test('a database of version 1 is brought to the newest, and nothing in it is lost', async () => {
+  test('a version 1 database is upgraded without losing data', async () => {
     const old = await openDB(DATABASE, 1, {
       upgrade: (database) => {
         database.createObjectStore('revisions', { keyPath: ['cell', 'began', 'tab'] });

@@ -24,7 +24,7 @@ test.each([
     "get pods -o jsonpath='{.items[0]}|{>}'",
     [{ kind: 'kubectl', line: "get pods -o jsonpath='{.items[0]}|{>}'" }],
   ],
-])('%s', (text, typed) => {
+])('parses %s', (text, typed) => {
   expect(readPasted(text)).toEqual(typed);
 });
 
@@ -46,7 +46,7 @@ test.each(['ls', 'cat pod.yaml', 'watch kubectl get pods', './run.sh', 'kubectl 
   },
 );
 
-test('several pasted lines are several commands, a backslash joins two', () => {
+test('each pasted line is a command, unless a backslash continues it', () => {
   expect(readPasted('$ kubectl run a \\\r\n    --image nginx\r\n\r\n$ kubectl get pods\r\n')).toEqual([
     { kind: 'kubectl', line: 'run a \\\n    --image nginx' },
     { kind: 'kubectl', line: 'get pods' },
@@ -71,7 +71,7 @@ test.each(['apiVersion: v1', '{"kind": "Pod"}', '---\n{\n  # KYAML\n  apiVersion
 );
 
 test.each(['apply -f - <<EOF', 'apply -f - <<EOF\nkind: Pod', "get pods -l 'app", 'get pods \\'])(
-  '%j goes on',
+  '%j is incomplete, and waits for more lines',
   (text) => {
     expect(readPasted(text)).toBeUndefined();
   },
@@ -85,7 +85,7 @@ test.each(['get pods |\n  grep web', 'get pods &&\nkubectl get svc', 'for i in 1
   },
 );
 
-test('a comment can have an apostrophe, and a quotation can have a #', () => {
+test('a comment can contain an apostrophe, and a quoted string can contain a #', () => {
   expect(readPasted("# what's there\nget pods -l 'a #b' # it's empty")).toEqual([
     { kind: 'kubectl', line: "get pods -l 'a #b'" },
   ]);
@@ -98,7 +98,7 @@ test.each(['apply -f - <<EOF\nname: $NAME\nEOF', "apply -f - <<< 'kind: Pod'", '
   },
 );
 
-test('a quotation mark takes lines, too', () => {
+test('a quoted string can span lines', () => {
   expect(readPasted("patch pod a -p '{\n}'")).toEqual([{ kind: 'kubectl', line: "patch pod a -p '{\n}'" }]);
 });
 
@@ -106,9 +106,9 @@ test.each([
   ['docker ps', "docker isn't simulated on this page."],
   ['echo $(helm list)', "helm isn't simulated on this page."],
   ['get pods -o yaml | yq .', "yq isn't simulated on this page."],
-])('%s gets words', (text, words) => {
+])('%s is refused with an explanation', (text, message) => {
   const [typed] = readPasted(text) ?? [];
-  expect(typed).toEqual({ kind: 'refused', words: `${words} ${availableCommandsHint}` });
+  expect(typed).toEqual({ kind: 'refused', words: `${message} ${availableCommandsHint}` });
 });
 
 test('the lines after cd are left out, because they would use the wrong files', () => {
@@ -118,7 +118,7 @@ test('the lines after cd are left out, because they would use the wrong files', 
   ]);
 });
 
-test('what shall be in a file is asked for', () => {
+test('cat > FILE is refused, with advice to use a here-document', () => {
   expect(readPasted('cat > pod.yaml')).toEqual([
     {
       kind: 'refused',

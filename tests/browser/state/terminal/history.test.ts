@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import { CommandHistory } from '../../../../src/browser/state/terminal/history.ts';
 
-function storage(kept: Record<string, string> = {}) {
+function storage(items: Record<string, string> = {}) {
   return {
-    kept,
-    getItem: (key: string) => kept[key] ?? null,
+    items,
+    getItem: (key: string) => items[key] ?? null,
     setItem: (key: string, value: string) => {
-      kept[key] = value;
+      items[key] = value;
     },
   };
 }
 
-test('Up walks back, Down forward, and what was being written comes back behind the last', () => {
+test('Up and Down move through the history, and Down at the end restores the unfinished line', () => {
   const history = new CommandHistory(undefined);
   for (const line of ['get pods', 'get nodes']) history.add(line);
   expect(history.step(-1, 'desc')).toBe('get nodes');
@@ -22,7 +22,7 @@ test('Up walks back, Down forward, and what was being written comes back behind 
   expect(history.step(1, 'desc')).toBeUndefined();
 });
 
-test('a line is there on the next page, and once where it was typed twice in a row', () => {
+test('the history is shared between pages, and skips consecutive duplicates', () => {
   const shared = storage();
   const first = new CommandHistory(shared);
   const second = new CommandHistory(shared);
@@ -32,7 +32,7 @@ test('a line is there on the next page, and once where it was typed twice in a r
   expect(new CommandHistory(shared).lines).toEqual(['get pods', 'get nodes']);
 });
 
-test('the newest line that contains a text is found, then the one before', () => {
+test('search finds the newest matching line first, and then earlier ones', () => {
   const history = new CommandHistory(undefined);
   for (const line of ['run a', 'get pods', 'run b', 'get nodes']) history.add(line);
   const newest = history.search('run');
@@ -41,7 +41,7 @@ test('the newest line that contains a text is found, then the one before', () =>
   expect(history.search('run', 0)).toBeUndefined();
 });
 
-test('at most 200 lines are kept; a storage that is full, forbidden or foreign loses nothing of this page', () => {
+test('the history saves at most 200 lines, and tolerates full or corrupt storage', () => {
   const shared = storage();
   const history = new CommandHistory(shared);
   for (let count = 0; count < 250; count++) history.add(`get pod ${count}`);
@@ -54,8 +54,8 @@ test('at most 200 lines are kept; a storage that is full, forbidden or foreign l
   });
   full.add('get pods');
   expect(full.lines).toEqual(['get pods']);
-  for (const foreign of ['{', '{"a":1}', '[1,"get pods"]'])
-    expect(new CommandHistory(storage({ 'one-pod.prompt': foreign })).lines).toEqual(
-      foreign.startsWith('[') ? ['get pods'] : [],
+  for (const corrupt of ['{', '{"a":1}', '[1,"get pods"]'])
+    expect(new CommandHistory(storage({ 'one-pod.prompt': corrupt })).lines).toEqual(
+      corrupt.startsWith('[') ? ['get pods'] : [],
     );
 });

@@ -13,8 +13,11 @@ test.each([
   ['get pods ', completions(9, 'api', 'web'), 'get pods ', 2],
   ['get pods -o js', completions(12, 'jsonpath='), 'get pods -o jsonpath=', []],
   ['get zzz', completions(4), 'get zzz', []],
-] as const)('%j', (line, found, expected, choices) => {
-  const result = applyCompletions(line, found);
-  expect(result.line).toBe(expected);
-  expect(result.choices).toHaveLength(typeof choices === 'number' ? choices : 0);
-});
+] as const)(
+  'applyCompletions extends %j as far as the candidates agree',
+  (line, candidates, expected, choices) => {
+    const result = applyCompletions(line, candidates);
+    expect(result.line).toBe(expected);
+    expect(result.choices).toHaveLength(typeof choices === 'number' ? choices : 0);
+  },
+);

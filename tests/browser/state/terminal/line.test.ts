@@ -35,17 +35,17 @@ test('Ctrl+U cuts what is before the caret, and Ctrl+Y brings it back', () => {
 });
 
 test('a file that is closed without saving goes back to the text that was saved last', async () => {
-  const kept: string[] = [];
+  const autosaved: string[] = [];
   const file = new OpenFile({
     name: 'a.yaml',
     text: 'a',
     hasViKeys: true,
-    autosave: (text) => kept.push(text),
+    autosave: (text) => autosaved.push(text),
   });
   file.handleInput('ab');
   file.save();
   file.handleInput('abc');
   file.discard();
   expect(await file.closed).toEqual({ saved: 'ab' });
-  expect(kept).toEqual(['ab', 'ab', 'abc', 'ab']);
+  expect(autosaved).toEqual(['ab', 'ab', 'abc', 'ab']);
 });

@@ -4,7 +4,7 @@ import {
   type TerminalCommand,
 } from '../../../../src/browser/state/terminal/command-lines.ts';
 
-/** The commands that the terminal runs for a pasted text. Undefined if it waits for more lines. */
+/** Parses pasted text into commands, as the terminal does. Returns undefined if the text is incomplete. */
 export function readPasted(text: string): TerminalCommand[] | undefined {
   const typed = splitCommandLines(text)?.map((line) => parseTerminalCommand(line));
   const last = typed?.findIndex((each) => each.kind === 'refused' && each.stops) ?? -1;

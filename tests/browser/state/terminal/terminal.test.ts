@@ -1,4 +1,4 @@
-/** The terminal's state, on a real store. */
+/** Tests the terminal's state against a real PageStore. */
 import { expect, onTestFinished, test } from 'vitest';
 import { Terminal } from '../../../../src/browser/state/terminal/terminal.ts';
 import { nodeStore } from '../run/node-sandbox.ts';
@@ -26,13 +26,13 @@ test('pasted lines go to the node between ssh and exit', async () => {
   ]);
 });
 
-test('outside a session, the lines after cd don’t run', async () => {
+test('outside an ssh session, the lines after cd don’t run', async () => {
   const terminal = newTerminal();
   await terminal.submit('cd manifests\nrm pod.yaml');
   expect(screenOf(terminal)).toEqual([expect.stringContaining("There's no cd on this page")]);
 });
 
-test('an incomplete command comes back to the line', async () => {
+test('an incomplete command stays in the input line', async () => {
   const terminal = newTerminal();
   await terminal.submit('apply -f - <<EOF');
   expect([terminal.line.text, screenOf(terminal)]).toEqual(['apply -f - <<EOF\n', []]);
@@ -51,7 +51,7 @@ test('Tab says if there’s nothing to complete, so that the focus can move on',
   expect([await terminal.complete(11), terminal.line.text]).toEqual([false, 'kubectl zzz']);
 });
 
-test('Tab’s answer is dropped if the reader has typed on', async () => {
+test('a completion is discarded if the reader has typed more in the meantime', async () => {
   const terminal = newTerminal();
   terminal.line.write('kubectl desc');
   const completing = terminal.complete(12);

@@ -1,4 +1,4 @@
-/** What becomes of a WebContainer that Automatic gives up. */
+/** Tests what happens to a WebContainer that the "Automatic" runtime setting gives up on. */
 import { afterEach, expect, test, vi } from 'vitest';
 import { FakeClient, setUpFakePage, tearDownFakePage } from '../../../runtime/webcontainer/fake-client.ts';
 
@@ -8,7 +8,7 @@ afterEach(() => {
   tearDownFakePage();
 });
 
-async function tryingPage() {
+async function openPageWithBootingContainer() {
   const [client, setItem] = [new FakeClient(), vi.fn()];
   await setUpFakePage(client);
   vi.doMock(PROOF, () => ({ verifyContainer: async () => {} }));
@@ -29,9 +29,9 @@ async function tryingPage() {
 }
 
 test.each([false, true])(
-  'a late container is freed, unless a program has asked for it: %s',
+  'a container that boots too late is freed, unless a program has asked for it: %s',
   async (isClaimed) => {
-    const { client, runtimes, outcome, claimContainer } = await tryingPage();
+    const { client, runtimes, outcome, claimContainer } = await openPageWithBootingContainer();
     await vi.advanceTimersByTimeAsync(61_000);
     if (isClaimed) claimContainer(runtimes);
     await client.finishBoot();

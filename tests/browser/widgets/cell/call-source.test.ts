@@ -9,7 +9,7 @@ test.each([
   ['never runs code that waits for Run', 'console.log(2);', true, 0],
   ['runs the book’s program once, even next to such code', BOOK, true, 1],
   ['repeats the reader’s own program once if its worker is gone', 'console.log(2);', false, 1],
-])('opening a call %s', async (_, code, waitsForRun, times) => {
+])('inspecting a plugin’s call %s', async (_, code, waitsForRun, times) => {
   const run = vi.fn(() => ({ ask: async () => ({ events: [] }) }));
   const source = new CallSource({
     source: { key: 'steps/score.ts', original: BOOK },

@@ -10,7 +10,7 @@ beforeEach(async () => {
 });
 afterEach(tearDownFakePage);
 
-/** A card whose reader has chosen a WebContainer, and whose program waits for it. */
+/** Creates a card whose program is waiting for a WebContainer to boot. */
 async function waitingCard() {
   const { chooseRuntime } = await import('../../../../src/browser/widgets/cell/node/choose-runtime.ts');
   const { prepareNode } = await import('../../../../src/browser/widgets/cell/node/node-runtime.tsx');
@@ -29,7 +29,7 @@ async function waitingCard() {
   return { place, start, kind: store.runtimes.kind, notice: () => cell.notices.byName.value['runtime'] };
 }
 
-test('while a container boots, the card says so and offers the sandbox; the same boot serves the next choice', async () => {
+test('while a container boots, the card offers the sandbox, and switching back reuses that boot', async () => {
   const { place, start, notice } = await waitingCard();
   expect(notice()).toMatchObject({
     message: expect.stringContaining('Starting a WebContainer.'),

@@ -1,4 +1,4 @@
-/** How a card combines what several parts of a page add to it. */
+/** Tests `Extensions`, through which several parts of a page add hooks to one card. */
 import { expect, test } from 'vitest';
 import { Extensions } from '../../../../src/browser/widgets/cell/extensions.ts';
 

@@ -1,4 +1,4 @@
-/** What the card of a program that needs Node.js says while it waits, and how each wait ends. */
+/** Tests a card's notices while its program waits for a WebContainer (Node.js in the browser) or for npm. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { FakeClient, setUpFakePage, tearDownFakePage } from '../../../runtime/webcontainer/fake-client.ts';
@@ -6,11 +6,11 @@ import { FakeClient, setUpFakePage, tearDownFakePage } from '../../../runtime/we
 let client: FakeClient;
 let cell: Cell;
 let runs: number;
-let wanted: AbortController;
+let runController: AbortController;
 let start: (imported: string) => Promise<boolean>;
 
 const notice = () => cell.notices.byName.value['node'] ?? cell.notices.byName.value['runtime'];
-const wordsOf = (): string | undefined => notice()?.message;
+const noticeText = (): string | undefined => notice()?.message;
 
 beforeEach(async () => {
   client = new FakeClient();
@@ -24,8 +24,8 @@ beforeEach(async () => {
   start = async (imported) => {
     const store = new PageStore(new Runtimes(async () => '{ "engine": [] }', 'automatic'));
     cell = new Cell({ key: 'cell.ts', original: `import '${imported}';` }, store, async () => {});
-    wanted = cell.runs.begin();
-    return (await prepareNode(cell, wanted.signal, () => runs++))?.runtime !== undefined;
+    runController = cell.runs.begin();
+    return (await prepareNode(cell, runController.signal, () => runs++))?.runtime !== undefined;
   };
 });
 afterEach(tearDownFakePage);
@@ -49,13 +49,13 @@ test('code from a link only gets Node.js after the reader has agreed', async () 
   const runLink = (text: string) => {
     cell.draft.show(text, { kind: 'link', waitsForRun: true });
     cell.draft.allowRuns();
-    return prepareNode(cell, wanted.signal, () => runs++);
+    return prepareNode(cell, runController.signal, () => runs++);
   };
   expect(await runLink("import 'node:http';")).toEqual({ timeoutMs: 30_000 });
-  expect(wordsOf()).toContain('lets it use the internet');
+  expect(noticeText()).toContain('lets it use the internet');
   notice()?.actions?.[0]?.press();
   expect(runs).toBe(1);
-  expect((await prepareNode(cell, wanted.signal, () => {}))?.runtime?.kind).toBe('webcontainer');
+  expect((await prepareNode(cell, runController.signal, () => {}))?.runtime?.kind).toBe('webcontainer');
   expect(await runLink("import 'node:net';")).toBeUndefined();
 });
 
@@ -71,20 +71,20 @@ test('Stop ends the installation of packages', async () => {
   const started = start('yaml');
   await client.finishBoot();
   await vi.advanceTimersByTimeAsync(1_000);
-  expect(wordsOf()).toContain('Installing yaml from npm.');
-  wanted.abort();
+  expect(noticeText()).toContain('Installing yaml from npm.');
+  runController.abort();
   expect(await started).toBe(false);
   expect(cell.status.value?.text).toBe('Stopped');
   expect(client.booted[0]?.spawned.find(({ command }) => command.startsWith('npm'))?.isKilled).toBe(true);
 });
 
-test('an internal error ends the installation of packages, and is named', async () => {
+test('a WebContainer error ends the installation of packages, and its message is shown', async () => {
   const started = start('yaml');
   await client.finishBoot();
   await vi.advanceTimersByTimeAsync(1_000);
   client.booted[0]?.fail({ message: 'The kernel is gone' });
   expect(await started).toBe(false);
-  expect(wordsOf()).toContain('StackBlitz says: “The kernel is gone.”');
+  expect(noticeText()).toContain('StackBlitz says: “The kernel is gone.”');
 });
 
 test('a reader who doesn’t want to wait gets a simulated server', async () => {
@@ -92,33 +92,33 @@ test('a reader who doesn’t want to wait gets a simulated server', async () => 
   await vi.advanceTimersByTimeAsync(1_000);
   notice()?.actions?.[0]?.press();
   expect(await started).toBe(false);
-  expect(wordsOf()).toContain('This server is simulated');
+  expect(noticeText()).toContain('This server is simulated');
 });
 
-test('typing follows Run into the container, but installs nothing', async () => {
+test('after Run, typing also runs in the container, but never installs packages', async () => {
   const { prepareNode } = await import('../../../../src/browser/widgets/cell/node/node-runtime.tsx');
   const type = async (text: string) => {
     cell.draft.write(text, 'typed');
-    return (await prepareNode(cell, wanted.signal, () => {}, false))?.runtime?.kind ?? 'sandbox';
+    return (await prepareNode(cell, runController.signal, () => {}, false))?.runtime?.kind ?? 'sandbox';
   };
   const started = start('node:crypto');
   expect(await type("import 'node:crypto';")).toBe('sandbox');
   await client.finishBoot();
   await started;
   expect([await type("import 'node:os';"), await type("import 'yam';")]).toEqual(['webcontainer', 'sandbox']);
-  expect(wordsOf()).toContain('Press Run');
+  expect(noticeText()).toContain('Press Run');
   cell.draft.write('', 'typed');
-  expect(wordsOf()).toBeUndefined();
+  expect(noticeText()).toBeUndefined();
   await type("import 'yam';");
   cell.notices.show('runtime', undefined);
   await type("import 'yam'; // A closed notice stays closed.");
-  expect(wordsOf()).toBeUndefined();
+  expect(noticeText()).toBeUndefined();
 });
 
 test('while a shell is open, typing runs in the sandbox, and Run closes the shell', async () => {
   const { prepareNode } = await import('../../../../src/browser/widgets/cell/node/node-runtime.tsx');
   const runtimeOf = async (isPressed: boolean): Promise<string> =>
-    (await prepareNode(cell, wanted.signal, () => {}, isPressed))?.runtime?.kind ?? 'sandbox';
+    (await prepareNode(cell, runController.signal, () => {}, isPressed))?.runtime?.kind ?? 'sandbox';
   const started = start('node:os');
   await client.finishBoot();
   await started;

@@ -9,7 +9,7 @@ beforeEach(async () => {
 });
 afterEach(tearDownFakePage);
 
-/** Starts a program that never creates a cluster. `failure` is what the terminal says in the end. */
+/** Starts a program that never creates a cluster. `failure` is set once the terminal reports an error. */
 async function serve(): Promise<{ failure?: string }> {
   const { serveProgram } = await import('../../../../src/browser/widgets/cell/node/serve-program.ts');
   const outcome: { failure?: string } = {};

@@ -1,4 +1,7 @@
-/** Someone else's code doesn't run before Run, and gets no network without consent, however it comes back to a card. */
+/**
+ * Tests that someone else's code, however it gets into a card, never runs until the reader presses Run, and
+ * gets no network access (a WebContainer) without consent.
+ */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { chooseStarter } from '../../../../src/browser/pages/workbench/choose-starter.ts';
 import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
@@ -24,7 +27,7 @@ let stored: Revision[];
 let lastRun: { code: string } | undefined;
 let runs = 0;
 
-/** The reader has chosen WebContainers for all programs. */
+/** Opens a card, as a reader who has chosen WebContainers for all programs. */
 async function openPage(source: CellSource = { key: 'a.ts', original: textBy('book') }): Promise<void> {
   cell?.runs.cancelRerun();
   const work = {
@@ -58,7 +61,7 @@ const actions: Record<string, (who: string) => unknown> = {
   submission: (who) => cell.draft.show(textBy(who), SUBMITTED),
   handout: (who) => cell.write(textBy(who), 'restored', FROM_OUTSIDE),
   drop: (who) => cell.write(textBy(who), 'restored', afterRun(FROM_OUTSIDE)),
-  // Ctrl+Z does the same: it brings back one file.
+  // This also stands for Ctrl+Z, which likewise replaces the text of one file.
   type: (who) => cell.applyTypedText(`${who}();`),
   space: () => cell.applyTypedText(`${cell.tabs.openText.value} `),
   reset: () => cell.write(cell.source.original, 'reset'),
@@ -120,7 +123,7 @@ test('a card that was made from someone else’s run stays in the sandbox, even 
   expect(runtimeChoiceFor(cell)).toBe('sandbox');
 });
 
-test('a starter names the edited tab that it resets, and Undo brings that back with its origin', async () => {
+test('choosing a starter example names the edited tab that it resets, and Undo restores its text and origin', async () => {
   const starter = { title: 'Other', tab: 'webhook.ts', files: { 'webhook.ts': '// Other.' } };
   await openPage({ ...readCard('workbench/mutate.ts'), starters: [starter] });
   const notice = () => cell.notices.byName.value['reset tabs'];

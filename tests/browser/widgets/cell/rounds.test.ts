@@ -1,4 +1,4 @@
-/** Which call the panel opens. */
+/** Tests which recorded call of a reader's plugin is opened in the panel that inspects calls. */
 import { expect, test } from 'vitest';
 import { findCall, groupIntoRounds } from '../../../../src/browser/widgets/cell/call/rounds.ts';
 import type { RecordedCall } from '../../../../src/runtime/protocol.ts';
@@ -23,7 +23,7 @@ test.each([
   expect(findCall(groupIntoRounds(calls), undefined, 'web')?.index).toBe(index);
 });
 
-test('a logged line opens the try that logged it, and never another Pod’s call', () => {
+test('a log line opens the scheduling attempt that logged it, and never another Pod’s call', () => {
   const rounds = groupIntoRounds([call('web'), call('a'), call('web')]);
   expect(findCall(rounds, { ...call('web'), day: 1, index: 2 })?.turn).toBe(2);
   expect(findCall(rounds, { ...call('web'), day: 1, index: 1 })).toBeUndefined();

@@ -1,4 +1,7 @@
-/** A card whose rule is a file of its own: its tabs, its controls, its download, and files that are dropped on it. */
+/**
+ * Tests the tabs, controls, download and drag-and-drop of a card whose "rule" (the reader's plugin, hook or
+ * policy) is in a separate file.
+ */
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import {
@@ -16,7 +19,7 @@ import { recordedProgram, releases } from '../../../released/recordings.ts';
 
 const [score, filter] = [readCard('steps/score.ts'), readCard('steps/filter.ts')];
 
-test('the rule is the first tab, and the program is the last', () => {
+test('the plugin or policy is the first tab, and the program is the last', () => {
   expect(shownTabs(filter, filter.original)).toEqual(['plugin.ts', 'pod.yaml', 'filter.ts']);
   const validate = { ...readCard('workbench/validate.ts'), tab: 'policy.yaml' };
   expect(shownTabs(validate, validate.original)).toEqual([
@@ -39,9 +42,9 @@ test.each([
   ['export const weight = 2 * 2;', 'is set by your code'],
   ['const w = 2; export { w as weight };', 'is set by your code'],
   ['const weight = 2;', 'needs “export”'],
-])('the slider leaves %s alone', (line, doubt) => {
+])('the slider leaves %s alone', (line, reason) => {
   const text = score.original.replace('export const weight = 3;', line);
-  expect(describeMissingSettings(text, settings)['yourWeight']).toContain(doubt);
+  expect(describeMissingSettings(text, settings)['yourWeight']).toContain(reason);
   expect(withSettings(text, { yourWeight: 1 }, settings)).toBe(text);
 });
 
@@ -58,7 +61,7 @@ test.each([
   ['mine.ts', 'plugin.ts'],
   ['mine.ts', 'pod.yaml'],
   ['plugin.ts', 'filter.ts'],
-])('%s, dropped on %s, replaces the rule', (name, target) => {
+])('%s, dropped on %s, replaces plugin.ts', (name, target) => {
   const code = "export const plugin = { name: 'Mine' };";
   expect(withDroppedCode(filter, filter.original, target, { [name]: code })).toEqual({
     tab: 'plugin.ts',
@@ -66,13 +69,13 @@ test.each([
   });
 });
 
-test('a dropped program in one file replaces the rule too, and its controls work', () => {
+test('a dropped single-file program replaces the plugin too, and its controls work', () => {
   const older = fileIn(recordedProgram('steps/score.ts', releases[4])) ?? '';
   expect(withDroppedCode(score, score.original, 'plugin.ts', { 'old.ts': older })?.text).toBe(older);
   expect(withSettings(older, { yourWeight: 7 }, settings)).toContain('plugin.name, weight: 7');
 });
 
-test('a dropped program in one file leaves the YAML tabs as they are', () => {
+test('a dropped single-file program leaves the YAML tabs unchanged', () => {
   const first = "// import './plugin.ts';\nconst cluster = new Cluster();";
   const text = withFile(filter.original, 'pod.yaml', '# Mine.');
   const dropped = withDroppedCode(filter, text, 'plugin.ts', { 'old.ts': first });
@@ -85,7 +88,7 @@ test('a dropped file that the plugin imports gets a tab', () => {
   expect(splitFiles(dropped?.text ?? '')).toEqual({ first: fileIn(score.original), others: files });
 });
 
-test('several files need the names of their tabs', () => {
+test('dropping several files is rejected if one matches no tab', () => {
   expect(
     withDroppedCode(score, score.original, 'plugin.ts', { 'a.ts': '', 'plugin.ts': '' }),
   ).toBeUndefined();

@@ -3,7 +3,7 @@ import { withTypeAdvice } from '../../../../src/browser/widgets/cell/type-advice
 
 const problem = { line: 2, column: 1, message: "Property 'template' does not exist on type 'PodSpec'." };
 
-test('a hook that reads a Deployment’s field is told which types to write', () => {
+test('the type error for a Deployment’s field in a hook suggests the type arguments', () => {
   const program = 'function review({ object }: AdmissionRequest) {}\nconst webhook: MutatingHook = {};';
   expect(withTypeAdvice(problem, program)?.message).toContain(
     'write AdmissionRequest<Deployment> and MutatingHook<Deployment>',
@@ -11,7 +11,7 @@ test('a hook that reads a Deployment’s field is told which types to write', ()
   expect(withTypeAdvice(problem, program.replace('Request', 'Request<Job>'))).toBe(problem);
 });
 
-test('a lookup table is told which type to have', () => {
+test('the type error for indexing a lookup table suggests a Record', () => {
   const message =
     "Element implicitly has an 'any' type because expression of type 'string' can't be used to index type '{ ssd: number; hdd: number; }'.";
   expect(withTypeAdvice({ ...problem, message }, '')?.message).toContain('Record<string, number>');
@@ -21,7 +21,7 @@ test.for([
   ['jobs', 'template', 'Job'],
   ['cronjobs', 'schedule', 'CronJob'],
   ['ingresses', 'tls', 'Ingress'],
-] as const)('a hook for %s is told that kind’s type', ([resource, field, kind]) => {
+] as const)('the type error in a hook for %s suggests that kind’s type', ([resource, field, kind]) => {
   const program = `const webhook: ValidatingHook = { rules: [{ resources: ['${resource}'] }] };`;
   const message = problem.message.replace('template', field);
   expect(withTypeAdvice({ ...problem, message }, program)?.message).toContain(`ValidatingHook<${kind}>`);
@@ -29,14 +29,17 @@ test.for([
 
 const spelledOut = `Property 'data' does not exist on type '{ ${'nodeName?: string; '.repeat(15)}}'.`;
 
-test.for(['Job', 'ConfigMap'])('a hook that edits a %s with `patched` is told that type too', (kind) => {
-  const program = `const webhook: MutatingHook = { rules: [{ resources: ['${kind.toLowerCase()}s'] }] };`;
-  expect(withTypeAdvice({ ...problem, message: spelledOut }, program)?.message).toContain(
-    `MutatingHook<${kind}>`,
-  );
-});
+test.for(['Job', 'ConfigMap'])(
+  'the type error in a hook that edits a %s with `patched` suggests that type',
+  (kind) => {
+    const program = `const webhook: MutatingHook = { rules: [{ resources: ['${kind.toLowerCase()}s'] }] };`;
+    expect(withTypeAdvice({ ...problem, message: spelledOut }, program)?.message).toContain(
+      `MutatingHook<${kind}>`,
+    );
+  },
+);
 
-test('a type that TypeScript spells out is cut short, and the words after it stay', () => {
+test('a long inline type in an error is truncated, and the rest of the message stays', () => {
   const message = `${spelledOut} Did you mean 'date'?`;
   expect(withTypeAdvice({ ...problem, message }, '')?.message).toBe(
     "Property 'data' does not exist on type '{ nodeName?: string; nodeName?: string; …'. Did you mean 'date'?",
@@ -53,6 +56,6 @@ test.each([
     'DeepReadonly<Container>',
   ],
   ["Argument of type 'NodeInfo' is not assignable to parameter of type 'Node'.", 'is a NodeInfo'],
-])('a helper’s parameter is told which type to use, case %#', (message, type) => {
+])('the type error for a helper’s parameter suggests the right type (%#)', (message, type) => {
   expect(withTypeAdvice({ line: 1, column: 1, message }, '')?.message).toContain(type);
 });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { ReadingLine, type TextView } from '../../../../src/browser/widgets/close-up/reading-line.ts';
 
+// The reading line is the height on the screen at which a cue in the text advances the picture.
 const MIDDLE = 450;
 const viewAt = (scrolled: number, firstCue = 300): TextView => ({
   scrolled,
@@ -8,9 +9,12 @@ const viewAt = (scrolled: number, firstCue = 300): TextView => ({
   firstCue: firstCue - scrolled,
 });
 
-test.each([200, 450, 900])('on arrival, the line is above a first cue at %i px', (firstCue) => {
-  expect(new ReadingLine().update(viewAt(0, firstCue))).toBeLessThan(firstCue);
-});
+test.each([200, 450, 900])(
+  'on page load, the reading line is above the text’s first cue at %i px',
+  (firstCue) => {
+    expect(new ReadingLine().update(viewAt(0, firstCue))).toBeLessThan(firstCue);
+  },
+);
 
 test.each([80, 450, 800])(
   'a line that starts at %i px drifts to the middle without rewinding or jumping',
@@ -29,7 +33,7 @@ test.each([80, 450, 800])(
   },
 );
 
-test('back at the top of the page, the line is where it was on arrival', () => {
+test('scrolling back to the top resets the reading line', () => {
   const line = new ReadingLine();
   const onArrival = line.update(viewAt(0));
   line.startAt(800, 50);

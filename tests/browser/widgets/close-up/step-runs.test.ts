@@ -1,4 +1,7 @@
-/** Each part of a step's page has its own run, and only the card's program is the reader's. */
+/**
+ * Tests that each part of a step's page (opening, what-if, card, ending) has its own run. Outside the card,
+ * controls edit a temporary copy of the program.
+ */
 import { expect, test, vi } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { readSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
@@ -11,7 +14,7 @@ import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts'
 import { programOf } from '../../pictures/close-ups/play.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 
-// There's no worker to warm, and no browser to become idle.
+// Stub preloading, because Node.js has no web worker and no idle callback.
 vi.mock('../../../../src/browser/widgets/close-up/warm-program.ts', () => ({ warmProgram: async () => {} }));
 vi.mock('../../../../src/browser/base/dom/first-interaction.ts', () => ({
   idle: () => new Promise(() => {}),
@@ -34,7 +37,7 @@ function openStep() {
   return { store, runs, card: cell.text, original, settingsOf, name: () => nameOfRun(runs, cell) };
 }
 
-test('reading shows the scenes from the build, and starts nothing', () => {
+test('scrolling shows the prebuilt scenes, and runs nothing', () => {
   const { store, runs } = openStep();
   const subjects = (['#opening', whatIfPart(0), 'card', '#ending'] as const).map((part) => {
     scrollTo(runs, part);
@@ -43,7 +46,7 @@ test('reading shows the scenes from the build, and starts nothing', () => {
   expect([subjects, store.latest.value]).toEqual([['book', 'what-if', 'book', 'book'], undefined]);
 });
 
-test('a copy stays with its part, and only its moved controls reach the card', async () => {
+test('a what-if’s settings don’t affect other parts, and bringToCard copies only the reader’s changes', async () => {
   const { runs, card, original, settingsOf } = openStep();
   scrollTo(runs, whatIfPart(0));
   await runs.set({ disk: 'ssd' });
@@ -61,7 +64,7 @@ test('a copy stays with its part, and only its moved controls reach the card', a
   expect(settingsOf(card.value)).toMatchObject({ isCordoned: false, disk: 'ssd' });
 });
 
-test('every run has a name, and a copy’s Reset can be undone', async () => {
+test('every run has a label, and resetting a what-if’s settings can be undone', async () => {
   const { runs, name, settingsOf } = openStep();
   for (const part of ['#opening', 'card', '#ending'] as const) {
     scrollTo(runs, part);

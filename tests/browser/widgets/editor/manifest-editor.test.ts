@@ -1,4 +1,4 @@
-/** What the YAML editor marks and completes. */
+/** Tests the YAML editor's diagnostics and autocompletion. */
 import { globSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
@@ -17,7 +17,7 @@ spec:
     image: nginx
 `;
 
-const marks = async (text: string): Promise<string[]> =>
+const findMistakes = async (text: string): Promise<string[]> =>
   (await findManifestMistakes(text)).map(
     ({ from, message }) => `${text.slice(0, from).split('\n').length}: ${message}`,
   );
@@ -27,7 +27,7 @@ describe.each([
   ['a file with a BOM and CRLF', (text: string) => `\ufeff${text.replaceAll('\n', '\r\n')}`, 0],
   ['a later document', (text: string) => `---\n# Nothing\n---\n${pod}---\n${text}---\n`, 12],
 ])('mistakes in %s', (_name, fileOf, linesBefore) => {
-  test('a right manifest has none', async () => expect(await marks(fileOf(pod))).toEqual([]));
+  test('a valid manifest has none', async () => expect(await findMistakes(fileOf(pod))).toEqual([]));
 
   test.each([
     [
@@ -69,10 +69,10 @@ describe.each([
     [`${pod}    workingDir: "/app\n    tty: true\n`, 9, 'This quote isn’t closed.'],
     [pod.replace('Pod', 'pod'), 2, 'There’s no kind “pod”. Did you mean “Pod”?'],
     [pod.replace('Pod', 'Deployment'), 1, 'Deployment needs “apiVersion: apps/v1”.'],
-  ])('%#: line $1, $2', async (text, line, words) => {
-    const found = await marks(fileOf(text));
-    expect(found).toEqual([expect.stringContaining(words)]);
-    expect(Number.parseInt(found[0] ?? '', 10)).toBe(line + linesBefore);
+  ])('%#: line $1, $2', async (text, line, expected) => {
+    const mistakes = await findMistakes(fileOf(text));
+    expect(mistakes).toEqual([expect.stringContaining(expected)]);
+    expect(Number.parseInt(mistakes[0] ?? '', 10)).toBe(line + linesBefore);
   });
 });
 
@@ -84,15 +84,15 @@ test.each([
   'apiVersion: v1\nkind: List\nitems: []\n',
   `${pod.replace('- name: web\n', '- &web\n    name: web\n')}  - <<: *web\n    name: other\n`,
   `${pod}    args:\n    - |\n      all:\n      \tindented with a tab\n`,
-])('%j has no mistakes', async (text) => expect(await marks(text)).toEqual([]));
+])('%j has no mistakes', async (text) => expect(await findMistakes(text)).toEqual([]));
 
-test('the exercises’ answers have no mistakes, and neither has what kubectl edit opens', {
+test('no mistakes are reported in the exercises’ YAML, or in kubectl’s YAML output', {
   tags: ['slow'],
 }, async () => {
-  // These two have mistakes on purpose.
+  // The two files that are skipped have deliberate mistakes.
   for (const file of globSync('content/cells/*/*/*.yaml'))
     if (!/near-miss-first-only|mend-the-pod.pod\.yaml/.test(file))
-      expect(await marks(readFileSync(file, 'utf8')), file).toEqual([]);
+      expect(await findMistakes(readFileSync(file, 'utf8')), file).toEqual([]);
   const cluster = new Cluster();
   await cluster.kubectl('create deployment web --image nginx --port 80');
   await cluster.kubectl('expose deployment web');
@@ -101,11 +101,11 @@ test('the exercises’ answers have no mistakes, and neither has what kubectl ed
   for (const name of ['deployment/web', 'service/web', 'pod/web', 'node/node-1', 'clusterrole/view']) {
     const { stdout } = await cluster.kubectl(`get ${name} -o yaml --show-managed-fields`);
     expect(stdout).toContain('kind:');
-    expect(await marks(stdout), name).toEqual([]);
+    expect(await findMistakes(stdout), name).toEqual([]);
   }
 });
 
-/** `|` is the cursor. */
+/** Returns the completions at the cursor, which `|` marks in `text`. */
 async function suggested(text: string): Promise<string[]> {
   const to = text.indexOf('|');
   const suggestions = await suggestionsAt(text.replace('|', ''), text.slice(0, to).search(/\w*$/), to);
@@ -124,7 +124,7 @@ test.each([
   ['kind: Job\napiVersion: |', 'batch/v1', 'v1'],
   ['a|', 'apiVersion: ', 'spec:\n  '],
   ['apiVersion: v1\nkind: Config\nc|', 'contexts:\n- ', 'spec:\n  '],
-])('completion %#', async (text, offered, notOffered) => {
+])('completion offers only what’s valid at the cursor (%#)', async (text, offered, notOffered) => {
   expect(await suggested(text)).toContain(offered);
   expect(await suggested(text)).not.toContain(notOffered);
 });
@@ -142,17 +142,17 @@ test.each([
     'name',
     /^Name of the object/,
   ],
-])('a field is explained as by kubectl explain: %#', (file, name, words) => {
+])('a field has the same description as in kubectl explain: %#', (file, name, expected) => {
   const field = fieldNameAt(file, file.lastIndexOf(`${name}:`) + 1);
   expect(field && file.slice(field.from, field.to)).toBe(name);
-  expect(field && descriptionOf(field)).toMatch(words);
+  expect(field && descriptionOf(field)).toMatch(expected);
 });
 
-describe('a scheduler’s configuration', () => {
+describe('completion in a KubeSchedulerConfiguration', () => {
   const start = 'apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n';
   const profile = `${start}profiles:\n- schedulerName: default-scheduler\n`;
   const fit = `${profile}  pluginConfig:\n  - name: NodeResourcesFit\n    args:\n`;
-  /** The cursor is at the `|`. */
+  /** Returns the completions at the cursor, which `|` marks in `text`. */
   const offers = (text: string) => suggestionsAt(text.replace('|', ''), text.indexOf('|'), text.indexOf('|'));
   const labels = async (text: string): Promise<string[]> => (await offers(text)).map(({ label }) => label);
 
@@ -171,7 +171,7 @@ describe('a scheduler’s configuration', () => {
     [`${start}enableProfiling: |`, ['true', 'false']],
   ])('%j', async (text, expected) => expect(await labels(text)).toEqual(expected));
 
-  test('it offers the scheduler’s plugins', async () => {
+  test('offers the scheduler’s plugins', async () => {
     expect(await labels(`${profile}  plugins:\n    score:\n      disabled:\n      - name: |`)).toEqual(
       defaultReferences()
         .map(({ name }) => name)
@@ -179,7 +179,7 @@ describe('a scheduler’s configuration', () => {
     );
   });
 
-  test('a list starts with its first dash', async () => {
+  test('adds the first dash after a list’s key', async () => {
     expect(await offers(`${profile}  |`)).toContainEqual(
       expect.objectContaining({ detail: 'a list', apply: 'pluginConfig:\n  - ' }),
     );

@@ -1,4 +1,4 @@
-/** Gives a built book the service worker that the first readers have (`released-worker.js`), with the hashes that it needs. */
+/** Replaces a built book's service worker with the first release's, and fills in the file hashes. */
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

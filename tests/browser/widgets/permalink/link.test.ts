@@ -1,4 +1,6 @@
-/** Links: what is written is read, version 1 is read for ever, and what is no link gets words. */
+/**
+ * Tests that permalinks round-trip, that version 1 stays readable, and that invalid links get clear errors.
+ */
 import { deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
@@ -20,12 +22,12 @@ const link: Link = {
   place,
 };
 
-test('a link is read as it was written', async () => {
+test('a link round-trips through encodeLink and decodeLink', async () => {
   expect(await decodeLink(await encodeLink(link))).toEqual(link);
   expect(await decodeLink(await encodeLink({ cell: 'a.ts' }))).toEqual({ cell: 'a.ts' });
 });
 
-test('any text of a cell survives', { tags: ['slow'] }, async () => {
+test('any code survives the round trip', { tags: ['slow'] }, async () => {
   await fc.assert(
     fc.asyncProperty(fc.string({ unit: 'binary', maxLength: 300 }), async (code) => {
       const read = await decodeLink(await encodeLink({ cell: 'a.ts', code }));
@@ -35,7 +37,7 @@ test('any text of a cell survives', { tags: ['slow'] }, async () => {
   );
 });
 
-test('a browser that packs nothing writes a longer link, which others read', async () => {
+test('without CompressionStream, the link is uncompressed and still decodes', async () => {
   vi.stubGlobal('CompressionStream', undefined);
   const hash = await encodeLink(link);
   vi.unstubAllGlobals();
@@ -43,8 +45,8 @@ test('a browser that packs nothing writes a longer link, which others read', asy
   expect(await decodeLink(hash)).toEqual(link);
 });
 
-// These strings stand for links that people have sent. They are never changed; a new form gets a new version.
-describe('links of version 1 work for ever', () => {
+// These stand for links that people have already shared. Never change them: give a new format a new version.
+describe('version 1 links still decode', () => {
   test.each([
     [
       'packed',
@@ -65,7 +67,7 @@ const plain = (value: unknown): string =>
   `#v1.p.${Buffer.from(typeof value === 'string' ? value : JSON.stringify(value)).toString('base64url')}`;
 const packed = (bytes: Uint8Array): string => `#v1.d.${deflateRawSync(bytes).toString('base64url')}`;
 
-describe('a link that is broken or hostile gets words', () => {
+describe('an invalid or malicious link gets a clear error', () => {
   test.each([
     ['of a later version', '#v2.z.abc', 'A newer version'],
     ['with nothing in it', '#v1.d.', 'is missing or has changed'],
@@ -93,8 +95,8 @@ describe('a link that is broken or hostile gets words', () => {
     ['with half a place', plain({ cell: 'a.ts', place: { step: 1 } }), 'is missing or has changed'],
     ['that is longer than any', `#v1.p.${'A'.repeat(70_000)}`, 'too long'],
     ['that unpacks to a gigabyte’s like', packed(new Uint8Array(30_000_000)), 'too long'],
-  ])('%s', async (_what, hash, words) => {
-    await expect(decodeLink(hash)).rejects.toThrow(words);
+  ])('%s', async (_what, hash, message) => {
+    await expect(decodeLink(hash)).rejects.toThrow(message);
   });
 
   test('a text that is too long is refused when the link is made', async () => {
@@ -103,7 +105,7 @@ describe('a link that is broken or hostile gets words', () => {
     );
   });
 
-  test('what a link has besides is left behind', async () => {
+  test('unknown fields in a link are dropped', async () => {
     expect(await decodeLink(plain({ cell: 'a.ts', __proto__: 1, extra: '<img>' }))).toEqual({ cell: 'a.ts' });
   });
 });

@@ -1,4 +1,4 @@
-/** The player's state, on a real store: what plays when, and where commands go. */
+/** Tests the run player against a real PageStore: what it plays, and which moment of the run commands see. */
 import { signal } from '@preact/signals';
 import { afterEach, expect, test } from 'vitest';
 import type { Display } from '../../../../src/browser/pictures/clock/clock.ts';
@@ -35,7 +35,7 @@ const display: Display = {
   prefersReducedMotion: () => false,
 };
 
-/** Draws frames, one a second, until the clock stands still. */
+/** Draws one frame per simulated second, until the clock stops. */
 function playOut(): void {
   for (let now = 0; frame; now += 1000) {
     const draw = frame;
@@ -45,7 +45,7 @@ function playOut(): void {
 }
 afterEach(playOut);
 
-async function playing(): Promise<{ store: PageStore; playback: PlayerPlayback }> {
+async function startPlayer(): Promise<{ store: PageStore; playback: PlayerPlayback }> {
   const { store } = nodeStore();
   const playback = new PlayerPlayback(store, undefined, display);
   await run(store);
@@ -58,7 +58,7 @@ const podsOf = ({ film }: PlayerPlayback): string[] | undefined =>
   film.value.stops.at(-1)?.census.pods.map(({ id }) => id);
 
 test('a new run plays from its start, and commands still go to its end', async () => {
-  const { store, playback } = await playing();
+  const { store, playback } = await startPlayer();
   expect([playback.clock.time.value, playback.clock.isPlaying.value]).toEqual([0, true]);
   expect(store.moment.value).toBeUndefined();
   playOut();
@@ -66,7 +66,7 @@ test('a new run plays from its start, and commands still go to its end', async (
   expect(store.moment.value).toBeUndefined();
 });
 
-test('a run that was there first is shown at its end, or at the store’s moment', async () => {
+test('a run that ended before the player opened is shown at its end, or at the selected moment', async () => {
   const { store } = nodeStore();
   const { events } = await run(store);
   expect(new PlayerPlayback(store, undefined, display).position.value).toBe(events.length);
@@ -78,7 +78,7 @@ test('a run that was there first is shown at its end, or at the store’s moment
 });
 
 test('a clock that stops before the end sets the moment, and "Back to now" moves it to the end', async () => {
-  const { store, playback } = await playing();
+  const { store, playback } = await startPlayer();
   playback.clock.seek(1);
   const position = playback.film.value.stops[1]?.position;
   expect(store.moment.value).toMatchObject({ position, words: 'kubectl creates a Pod' });
@@ -92,8 +92,8 @@ test('a clock that stops before the end sets the moment, and "Back to now" moves
   expect([store.moment.value, playback.clock.time.value]).toEqual([undefined, 1]);
 });
 
-test('each event is a moment, even where the picture is the same', async () => {
-  const { store, playback } = await playing();
+test('any event can be selected, even one that doesn’t change the picture', async () => {
+  const { store, playback } = await startPlayer();
   const { length } = playback.run.value.events;
   for (const position of [1, 2, 40, length - 1]) {
     playback.goTo(position);
@@ -104,7 +104,7 @@ test('each event is a moment, even where the picture is the same', async () => {
 });
 
 test('a command that writes plays from where it began, and one that reads plays nothing', async () => {
-  const { store, playback } = await playing();
+  const { store, playback } = await startPlayer();
   playOut();
   const before = captionsOf(playback);
   await store.command({ kind: 'kubectl', line: 'get pods' });
@@ -123,16 +123,16 @@ test('a command that writes plays from where it began, and one that reads plays 
   expect(captionsOf(playback)[0]).toBe('kubectl creates a Pod.');
 });
 
-test('an event before the last command brings back the whole run', async () => {
-  const { store, playback } = await playing();
+test('going to an event before the last command loads the whole run’s animation', async () => {
+  const { store, playback } = await startPlayer();
   await store.command({ kind: 'kubectl', line: 'delete pod mine' });
   playback.goTo(1);
   expect(captionsOf(playback)[0]).toBe('kubectl creates a Pod.');
   expect(playback.clock.time.value).toBe(0);
 });
 
-test('the two sides of a comparison', async () => {
-  const { store, playback } = await playing();
+test('showSide switches between the runs with and without the reader’s change', async () => {
+  const { store, playback } = await startPlayer();
   playback.clock.seek(1);
   await playback.showSide('without');
   expect([podsOf(playback), store.moment.value]).toEqual([['default/theirs'], undefined]);
@@ -143,7 +143,7 @@ test('the two sides of a comparison', async () => {
 });
 
 test('a closed player stops its clock, and leaves the store alone', async () => {
-  const { store, playback } = await playing();
+  const { store, playback } = await startPlayer();
   playback.close();
   const film = playback.film.value;
   await store.command({ kind: 'kubectl', line: 'run other --image nginx' });
@@ -153,12 +153,12 @@ test('a closed player stops its clock, and leaves the store alone', async () => 
 
 test('the list of events is filtered by component and kind', async () => {
   const { events } = await run(nodeStore().store);
-  const found = positionsMatching(events, ' Scheduler  node.selected');
-  expect(found.map((position) => events[position - 1]?.kind)).toEqual(['node.selected']);
+  const positions = positionsMatching(events, ' Scheduler  node.selected');
+  expect(positions.map((position) => events[position - 1]?.kind)).toEqual(['node.selected']);
   expect(positionsMatching(events, 'kubectl node.selected')).toEqual([]);
 });
 
-test('a line with several commands is one film, even if its events arrive while it runs', async () => {
+test('a line with several commands plays as one animation, even if its events arrive in batches', async () => {
   const { store } = nodeStore();
   await run(store);
   const before = store.run.value as PageRun;
@@ -178,7 +178,7 @@ test('a line with several commands is one film, even if its events arrive while 
   expect(nodes).toEqual(['node-1', 'node-2']);
 });
 
-test('a command’s Pod appears although the page only gets a long run’s first events by itself', async () => {
+test('a command’s Pod appears even if the run has more events than the page receives by default', async () => {
   const { store } = nodeStore();
   const playback = new PlayerPlayback(store, undefined, display);
   const text = `${programOf('mine').files['a.ts']}

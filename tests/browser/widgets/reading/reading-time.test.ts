@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ReadingTime, SKIMMED_MS } from '../../../../src/browser/widgets/reading/reading-time.ts';
 
-test('a step is read when its end was seen and somebody stayed, in whichever order', () => {
+test('a step counts as read after enough time and reaching its end, in either order', () => {
   const time = new ReadingTime();
   time.setVisibleStep(4, 0);
   expect(time.stepsRead(SKIMMED_MS)).toEqual([]);
@@ -13,7 +13,7 @@ test('a step is read when its end was seen and somebody stayed, in whichever ord
   expect(time.stepsRead(2 * SKIMMED_MS)).toEqual([4, 5]);
 });
 
-test('who scrolls through a chapter has read none of it', () => {
+test('scrolling quickly through a chapter marks no step as read', () => {
   const time = new ReadingTime();
   for (let step = 4; step <= 12; step++) {
     time.setVisibleStep(step, step * 1_000);
@@ -22,7 +22,7 @@ test('who scrolls through a chapter has read none of it', () => {
   expect(time.stepsRead(13_000)).toEqual([]);
 });
 
-test('time in the background is none, and what was read before it counts', () => {
+test('time in a background tab doesn’t count, but the time before it does', () => {
   const time = new ReadingTime();
   time.markEndReached(4);
   time.setVisibleStep(4, 0);

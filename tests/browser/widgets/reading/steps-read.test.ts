@@ -1,4 +1,4 @@
-/** How far a reader is, and where they go on. */
+/** Tests which steps count as read, and which step "Continue" leads to. */
 import { expect, test } from 'vitest';
 import { nextStep, stepsRead, stepToContinue } from '../../../../src/browser/widgets/reading/steps-read.ts';
 
@@ -12,7 +12,7 @@ test.each([
   [[3], 4],
   [[2, 5], 1],
   [[1, 2, 3, 4, 5], undefined],
-])('after %j of five steps comes %s', (read, next) => {
+])('after reading %j of five steps, the next step is %s', (read, next) => {
   expect(nextStep(read, 5)).toBe(next);
 });
 
@@ -24,6 +24,6 @@ test.each([
   ['a step that the class leaves out', [2], 3, [3], 4],
   ['the last step', [1], 5, [], 5],
   ['past the last step', [1, 5], 6, [], 2],
-])('Continue: %s', (_name, read, latest, leftOut, step) => {
+])('Continue picks the right step for: %s', (_name, read, latest, leftOut, step) => {
   expect(stepToContinue({ read, latest, solved: {} }, 5, leftOut)).toBe(step);
 });

@@ -8,7 +8,7 @@ import {
 
 const text = `Step 13, Filter. why is my pod pending. ${TEXT_BEGINS}. The scheduler looks at four nodes. It can't use any, so the Pod stays Pending. Then it waits.`;
 
-test('an excerpt is the sentence that has the most of the words, with the words marked', () => {
+test('an excerpt is the sentence with the most search terms, which are marked', () => {
   expect(excerptOf(text, ['pod', 'pending'])).toEqual([
     "It can't use any, so the ",
     'Pod',
@@ -18,7 +18,7 @@ test('an excerpt is the sentence that has the most of the words, with the words 
   ]);
 });
 
-test('other forms of a word count, and without any there is the first sentence', () => {
+test('a term matches its plural, and without a match, the first sentence is used', () => {
   expect(excerptOf(text, ['node'])).toEqual(['The scheduler looks at four ', 'nodes', '.']);
   expect(excerptOf(text, ['zebra'])).toEqual(['The scheduler looks at four nodes.']);
 });
@@ -29,7 +29,7 @@ test('a sentence can start with a lowercase name', () => {
   expect(excerptOf(two, ['line']).join('')).toBe('kubectl prints one line.');
 });
 
-test('a long sentence is cut between words, around what was found', () => {
+test('a long sentence is trimmed around the match, at word boundaries', () => {
   const long = `${TEXT_BEGINS} ${'one two three '.repeat(40)}pending ${'four five '.repeat(40)}.`;
   const parts = excerptOf(long, ['pending']);
   expect(parts[1]).toBe('pending');
@@ -42,7 +42,7 @@ test('a program is never an excerpt', () => {
   expect(excerptOf(code, ['cluster'])).toEqual(['It has a node.']);
 });
 
-test('nor is a command or what a program printed, and an entry with nothing else has no excerpt', () => {
+test('code blocks are never excerpts, even if an entry has nothing else', () => {
   const code = `${CODE_BEGINS}. kubectl config view --flatten > merged.conf. ${CODE_ENDS}.`;
   expect(excerptOf(`${TEXT_BEGINS}. Name the clusters: ${code} Then merge the config.`, ['config'])).toEqual([
     'Then merge the ',

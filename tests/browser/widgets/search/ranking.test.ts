@@ -7,15 +7,15 @@ test.each([
   ['requests vs. limits', 'What’s the difference between a limit and a request?'],
   ['Pods', 'what is a pod'],
   ['x509: certificate', 'X509 certificate'],
-])('"%s" and "%s" ask for the same thing', (one, other) => {
+])('"%s" and "%s" normalize to the same name', (one, other) => {
   expect(normalizedName(one)).toBe(normalizedName(other));
 });
 
-test('a word that matters makes another name', () => {
+test('normalizing keeps significant words such as “not”', () => {
   expect(normalizedName('node not ready')).not.toBe(normalizedName('node ready'));
 });
 
-test('every step, search phrase and term can be asked for by name', () => {
+test('no step title, search phrase or glossary term normalizes to an empty name', () => {
   const phrases = [
     ...bookSteps().flatMap(({ title, searches }) => [title, ...searches]),
     ...glossary().flatMap(({ word, forms }) => [word, ...forms]),

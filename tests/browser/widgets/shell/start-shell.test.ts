@@ -5,7 +5,7 @@ import { startShell } from '../../../../src/browser/widgets/shell/start-shell.ts
 test.each([
   ['until the shell is ready', 'active\u0007', 1],
   ['for ten seconds if the shell never says so', '', 10_000],
-])('keys wait %s', async (_, rest, waitMs) => {
+])('keystrokes are buffered %s', async (_, rest, waitMs) => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const typed: string[] = [];

@@ -3,7 +3,7 @@ import { layOutLines } from '../../../../src/browser/widgets/terminal/fitting-li
 
 const cellsOf = (text: string) => layOutLines(text).map(({ cells }) => cells);
 
-test('the tables of get are cut at their columns', () => {
+test('the tables of kubectl get are split into columns', () => {
   const text = `LAST SEEN   TYPE     MESSAGE
 0s          Normal   Successfully assigned default/nginx to node-1
 
@@ -23,7 +23,7 @@ node-1  <none>`;
   ]);
 });
 
-test('of describe, only the underlined tables are', () => {
+test('in kubectl describe’s output, only tables with an underlined header are split', () => {
   const text = `Name:   nginx
 IP:     10.244.1.2
 Events:
@@ -42,6 +42,6 @@ Labels: a=b`;
   ]);
 });
 
-test("a line whose columns are elsewhere isn't cut within a word", () => {
+test('a row that doesn’t line up with its header isn’t split', () => {
   expect(cellsOf('NAME   AGE\nnginx-with-a-long-name   3s')[1]).toEqual(['nginx-with-a-long-name   3s']);
 });

@@ -5,7 +5,7 @@ import { splitAtRepeats } from '../../../../src/browser/widgets/terminal/repeats
 const times = (count: number, lines: readonly string[]): string[] =>
   Array.from({ length: count }, () => lines).flat();
 
-test('a round that repeats is shown once, with what comes before and after it', () => {
+test('a repeating group of lines is shown once, and the surrounding lines stay', () => {
   const round = ['evicting pod a', 'error when evicting a', 'evicting pod b', 'error when evicting b'];
   expect(splitAtRepeats(['node cordoned', ...times(175, round), 'timed out'])).toEqual([
     { lines: ['node cordoned', ...round], isRepeat: false },
