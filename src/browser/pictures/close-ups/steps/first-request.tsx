@@ -1,4 +1,7 @@
-/** Step 24: DNS gives the client an address that no machine has, and rules on its own node replace it with a Pod's. */
+/**
+ * Step 24's close-up: DNS gives the client a Service's virtual IP address, and kube-proxy's rules on the
+ * client's node replace it with a Pod's address.
+ */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type ControlOption, Group, Switch } from '../kit/controls.tsx';
 import { Drawing } from './first-request/drawing.tsx';

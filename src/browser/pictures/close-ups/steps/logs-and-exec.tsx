@@ -1,4 +1,4 @@
-/** Step 29: `get` turns around at etcd, while `exec` and `logs` go on to the node. */
+/** Step 29's close-up: `kubectl get` is answered from etcd, but `exec` and `logs` need the Pod's node. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './logs-and-exec/drawing.tsx';

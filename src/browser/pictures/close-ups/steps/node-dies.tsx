@@ -1,4 +1,4 @@
-/** Step 28: what the API server believes about a silent node, above what the machines really do. */
+/** Step 28's close-up: compares the API server's view of a failed node with what really runs on it. */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type ControlOption, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './node-dies/drawing.tsx';
@@ -11,8 +11,8 @@ const failures: readonly ControlOption[] = [
   ['network', 'network'],
   ['kubelet', 'kubelet'],
 ];
-const onClock = (seconds: number): string => formatMinutesAndSeconds(seconds * 1000);
-const outages = [30, 120, 180, 240, 360].map((seconds): ControlOption => [seconds, onClock(seconds)]);
+const formatSeconds = (seconds: number): string => formatMinutesAndSeconds(seconds * 1000);
+const outages = [30, 120, 180, 240, 360].map((seconds): ControlOption => [seconds, formatSeconds(seconds)]);
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/node-dies.ts',
@@ -27,7 +27,7 @@ export const closeUp: CloseUp<Facts> = {
   Controls: () => (
     <>
       <Choice setting="failure" label="node-1 loses" options={failures} />
-      <Slider setting="downSeconds" label="for" options={outages} format={onClock} />
+      <Slider setting="downSeconds" label="for" options={outages} format={formatSeconds} />
       <Switch setting="isRepaired" label="then repair it" />
     </>
   ),

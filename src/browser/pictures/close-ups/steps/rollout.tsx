@@ -1,4 +1,6 @@
-/** Step 27: a request is lost whenever a rule on the client's node leads to a Pod that isn't listening. */
+/**
+ * Step 27's close-up: a rollout loses requests while kube-proxy routes them to a Pod that isn't listening.
+ */
 import type { CloseUp } from '../close-up.ts';
 import { type ControlOption, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './rollout/drawing.tsx';

@@ -1,4 +1,7 @@
-/** Draws the FailedScheduling event. Each reason flies in from the column of a node that it applies to. */
+/**
+ * Draws the FailedScheduling event as a sheet of paper. Each rejection reason flies in from the column (lane)
+ * of a node that it applies to.
+ */
 import type { ComponentChildren } from 'preact';
 import { eased } from '../../../clock/motion.ts';
 import { Box, Sheet } from '../../kit/basic-shapes.tsx';

@@ -1,4 +1,4 @@
-/** What the trace says about filtering: the plugins in their order, and the one that ruled out each node. */
+/** Reads the scheduler's Filter plugins from a trace, in order, and which one ruled out each node. */
 import type { Node } from '#engine';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { decidingCycleOf, type SchedulingCycle } from '../../../../../explain/questions/scheduling.ts';
@@ -24,16 +24,16 @@ interface FilterOutcome {
 
 export interface RejectionReason {
   readonly text: string;
-  /** How many of the lane's nodes were rejected for this reason. */
+  /** How many nodes in the column were rejected for this reason. */
   readonly count: number;
 }
 
-/** One column of the checklist: a single node or, in a large cluster, all nodes with the same outcome. */
+/** One column of the picture: a single node or, in a large cluster, all nodes with the same outcome. */
 export interface FilterLane extends Omit<FilterOutcome, 'reasons'> {
   readonly name: string;
   readonly count: number;
   readonly reasons: readonly RejectionReason[];
-  /** The traits that all of the lane's nodes share. */
+  /** The node properties, such as taints and labels, that are the same for all nodes in the column. */
   readonly traits: Partial<NodeTraits>;
 }
 
@@ -123,7 +123,7 @@ function selectPluginsToDraw(
 function createOutcomeLookup({ events, ...cycle }: SchedulingCycle): (node: string) => FilterOutcome {
   const filtered = cycle.filtered?.data;
   const refused = new Map(filtered?.refused.map((refusal) => [refusal.node, refusal]));
-  // A nominated node is tried first, and if it passes, there's no search.
+  // A node that preemption nominated is tried first. If it passes, no other node is filtered.
   const feasible = new Set(
     filtered?.feasible ?? ofKind(events, 'node.selected').map(({ data }) => data.node),
   );

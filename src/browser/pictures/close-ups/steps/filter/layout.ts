@@ -1,4 +1,4 @@
-/** Where each plugin's row is, and each node's column. */
+/** Lays out step 13's table, which has a row for each Filter plugin and a column for each node. */
 import { slot } from '../../kit/place.tsx';
 import { widthOf } from '../../kit/text.tsx';
 import type { Facts, FilterLane } from './facts.ts';

@@ -4,7 +4,7 @@ import { allocatableCpuOf } from '../scheduling/cpu.ts';
 
 export interface NodeTraits {
   readonly isCordoned: boolean;
-  /** A soft taint has the effect PreferNoSchedule. */
+  /** The node's strongest taint. `soft` is PreferNoSchedule, and `hard` is NoSchedule or NoExecute. */
   readonly taint: 'none' | 'soft' | 'hard';
   /** The node's values for the labels from `labelKeysOf`, joined by commas. Empty if it has none of them. */
   readonly labels: string;

@@ -1,4 +1,7 @@
-/** Step 24's drawing: the Pods' addresses travel to the client's node, where one of them is stuck onto a packet. */
+/**
+ * Step 24's drawing: the addresses of a Service's Pods become kube-proxy rules on the client's node, and one
+ * rule rewrites a packet's destination.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pulse } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
@@ -98,7 +101,7 @@ function Upcoming({ progress, layout: { slice, client, desk, lanes } }: PartProp
   );
 }
 
-/** Where the packet waits while it has no address or no rules. */
+/** Returns the position where the packet waits until its address is rewritten. */
 const besideClient = ({ client, desk }: FirstRequestLayout): Spot => [
   Math.min(desk[0], client[0] + 34 + PACKET_WIDTH / 2),
   desk[1],

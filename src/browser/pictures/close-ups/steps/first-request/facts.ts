@@ -1,4 +1,4 @@
-/** What the trace says about a Service: its Pods, the rules on the client's node, and where the requests went. */
+/** Reads a Service from a trace: its Pods, kube-proxy's rules on the client's node, and the requests. */
 import type { Pod, TraceEvent } from '#engine';
 import type { Service } from '../../../../../engine/api/generated/core-v1.ts';
 import type { EndpointSlice } from '../../../../../engine/api/generated/discovery-v1.ts';
@@ -54,7 +54,7 @@ export interface Facts {
   readonly backends: readonly Backend[];
   /** Whether the selector matches any Pod, even one that has no address yet. */
   readonly hasSelectedPods: boolean;
-  /** Undefined if kube-proxy hasn't written any rule for the Service. */
+  /** The Service's rules on `node`. Undefined if kube-proxy hasn't written any. */
   readonly rules: NodeRules | undefined;
   /** Whether a request reached the Service through another address, such as a node port. */
   readonly hasOtherTraffic: boolean;

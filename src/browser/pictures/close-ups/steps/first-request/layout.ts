@@ -7,12 +7,12 @@ export const NODE_TOP = 92;
 export const NODE_BOTTOM = 254;
 export const SLICE_WIDTH = 136;
 
-/** One Pod, and the places of its address in the EndpointSlice and in the rules. */
+/** One Pod, with the positions of its address in the EndpointSlice (`row`) and in kube-proxy's rules. */
 export interface BackendLane extends Backend {
   readonly row: Spot;
   readonly rule: Spot;
   readonly pod: Spot;
-  /** A packet's route from `Layout.desk`, where its address is rewritten, to the Pod. */
+  /** A packet's route from `desk`, where its address is rewritten, to the Pod. */
   readonly way: readonly Spot[];
 }
 

@@ -25,7 +25,7 @@ interface PacketProps {
   readonly to: string;
   readonly port: number;
   readonly tone: Tone;
-  /** How much of the destination is crossed out. */
+  /** How much of the destination is crossed out, from 0 to 1. */
   readonly struck?: number;
   /** The address that has replaced the original destination. */
   readonly rewritten?: string | undefined;

@@ -1,4 +1,4 @@
-/** The Service's Pods, and the requests that follow the first one. */
+/** Draws a Service's Pods, and the client's requests to them. drawing.tsx draws the first request. */
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { Envelope } from '../../../shapes/document.tsx';
@@ -15,8 +15,8 @@ const TRIP_FRACTION = 0.3;
 const MARKS_ON_A_SIDE = 6;
 
 /**
- * Returns each request's progress, from 0 to 1. The first follows `delivered`, and the others are staggered
- * over `repeated`.
+ * Returns each request's progress, from 0 to 1. `delivered` is the first request's progress. The others start
+ * one after another as `repeated` goes from 0 to 1.
  */
 export function requestProgressOf({ requests }: Facts, delivered: number, repeated: number): number[] {
   return requests.map((_, index) => {
@@ -26,8 +26,8 @@ export function requestProgressOf({ requests }: Facts, delivered: number, repeat
 }
 
 /**
- * Returns a request's route after the rules. It leads nowhere if no rule matches, and back to the client if
- * a rule rejects the request.
+ * Returns a request's route after kube-proxy's rules have handled it. It leads nowhere if no rule matches,
+ * and back to the client if a rule rejects the request.
  */
 export function routeOf(
   { hasRule, rules }: Facts,

@@ -1,4 +1,4 @@
-/** Step 24's stops: how the rules get to the client's node, and what they do to a request. */
+/** Step 24's stops: how kube-proxy's rules get to the client's node, and what they do to a request. */
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';

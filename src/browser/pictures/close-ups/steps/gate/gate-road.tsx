@@ -1,6 +1,4 @@
-/**
- * Draws one of the API server's checks as a gate on the road to its tower, in the same style as the story.
- */
+/** Draws one of the API server's checks, such as authentication, as a gate on a road to the server. */
 
 import type { ComponentChildren } from 'preact';
 import { type GateName, gateNames } from '../../../../../explain/questions/requests.ts';

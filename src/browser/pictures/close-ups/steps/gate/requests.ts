@@ -1,10 +1,10 @@
-/** The requests of a run, for the steps that are about any request, and not only about a Pod. */
+/** Lists a run's API requests, for the close-ups in which the reader picks a request instead of a Pod. */
 import { isFromReader, readRequests, type TracedRequest } from '../../../../../explain/questions/requests.ts';
 import type { Run } from '../../../../../explain/questions/run.ts';
 
 const SUBJECTS_MAX = 30;
 
-/** Indexes a run's requests by label. Those with the same label look the same, so only the latest is kept. */
+/** Indexes a run's requests by label. Of several with the same label, only the latest is kept. */
 export function indexRequestsByLabel(
   run: Run,
   labelOf: (request: TracedRequest) => string | undefined,

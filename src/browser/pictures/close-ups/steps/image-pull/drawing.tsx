@@ -1,4 +1,4 @@
-/** Step 19's drawing: the image's name grows, containerd sends a question to the registry, and layers fly back. */
+/** Step 19's drawing: an image's name is completed, and containerd pulls its layers from the registry. */
 
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
@@ -192,7 +192,7 @@ interface DigestRequestProps {
   readonly isFailed: boolean;
 }
 
-/** containerd's request for the digest, and the registry's answer. */
+/** Draws containerd's request for the image's digest, and the registry's answer. */
 const DigestRequest = memo<DigestRequestProps>(
   ({ facts: { version, digest, error }, from: [x, y], to: [registryX, registryY], asking, isFailed }) => {
     const arch = (top: number, inset: number): Spot[] => [

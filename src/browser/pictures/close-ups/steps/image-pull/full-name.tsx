@@ -1,4 +1,7 @@
-/** An image's name, which grows from what was typed. Each part has the color of its author. */
+/**
+ * Animates how `nginx` becomes `docker.io/library/nginx:latest`. Each part of the name is colored by its
+ * author: the reader, the kubelet or containerd.
+ */
 import type { ComponentChildren } from 'preact';
 import { clamp, eased, mix } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
@@ -71,7 +74,7 @@ export function FullName({ name, width, completed }: FullNameProps): ComponentCh
   );
 }
 
-/** Joins neighbors that have the same author. */
+/** Joins adjacent parts of the name that have the same author. */
 function mergeByAuthor(name: readonly NamePart[]): NamePart[] {
   const parts: NamePart[] = [];
   for (const part of name) {

@@ -1,4 +1,4 @@
-/** Step 19's stops: the name, the kubelet's decision, and as much of a pull as was needed. */
+/** Step 19's stops: completing the image's name, applying the pull policy, and the pull, if there is one. */
 import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';

@@ -1,4 +1,7 @@
-/** Step 2's drawing: the files side by side, each above its cluster, and the wire that kubectl follows through them. */
+/**
+ * Step 2's drawing: the kubeconfig files side by side, each above its cluster. A line (the wire) connects the
+ * entries that kubectl looks up.
+ */
 import type { ComponentChildren } from 'preact';
 import { eased } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';

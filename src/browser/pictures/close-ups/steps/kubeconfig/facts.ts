@@ -1,4 +1,4 @@
-/** What the trace says about step 2: the files that kubectl read, and its way through them to an address. */
+/** Reads from a trace which kubeconfig files kubectl loaded, and which entries led it to an API server. */
 import type { TraceEvent } from '#engine';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { type Command, commandsWith, hostOf, subjectsOf } from '../client/commands.ts';

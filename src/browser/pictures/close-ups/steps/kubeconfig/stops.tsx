@@ -1,4 +1,4 @@
-/** Step 2's stops: the names that kubectl looks up, one after another. */
+/** Step 2's stops: kubectl loads its kubeconfig, looks up the context and cluster, and calls the server. */
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
@@ -8,7 +8,7 @@ export function stops(facts: Facts): Stop[] {
   const { files, fileCount, context, hasContextFlag, cluster, host } = facts;
   const source = files.find((file) => file.cluster?.use === 'used');
   const isShared = files.some((file) => file.cluster?.use === 'ignored' && file.cluster.name === cluster);
-  const isMissing = host === '';
+  const isContextMissing = host === '';
   const lacking = fileCount === 2 ? 'Neither file has a context' : 'Your kubeconfig has no context';
   return [
     {
@@ -21,7 +21,7 @@ export function stops(facts: Facts): Stop[] {
     },
     {
       name: 'Context',
-      caption: isMissing ? (
+      caption: isContextMissing ? (
         `${lacking} called ${context}, so kubectl stops.`
       ) : context ? (
         <>
@@ -30,7 +30,7 @@ export function stops(facts: Facts): Stop[] {
       ) : (
         'There’s no current context.'
       ),
-      shows: [context, hasContextFlag, isMissing],
+      shows: [context, hasContextFlag, isContextMissing],
       seconds: 1.6,
     },
     {
@@ -43,14 +43,14 @@ export function stops(facts: Facts): Stop[] {
             ? `The first cluster called ${cluster} wins.`
             : `The context names the cluster ${cluster}, whose entry has the address.`,
       shows: files.map((file) => file.cluster),
-      isMissed: isMissing,
+      isMissed: isContextMissing,
       seconds: 1.4,
     },
     {
       name: 'Call',
       caption: describeCall(facts),
       shows: host,
-      isMissed: isMissing || facts.lacksCredentials,
+      isMissed: isContextMissing || facts.lacksCredentials,
       seconds: 1.2,
     },
   ];

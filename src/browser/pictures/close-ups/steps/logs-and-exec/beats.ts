@@ -37,7 +37,7 @@ export function buildBeats({ trips }: Facts): CommandBeat[] {
   });
 }
 
-/** Whether the beat only leads up to its command's result. */
+/** Whether the beat comes before its command's result: it shows the log file or the call to the kubelet. */
 export const isLeadIn = ({ name }: CommandBeat): boolean => name === 'File' || name === 'Call';
 
 /** How many lines the log gained while an exec's program ran. */

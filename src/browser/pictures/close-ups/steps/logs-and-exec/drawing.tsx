@@ -1,4 +1,7 @@
-/** Step 29's drawing: each command travels from kubectl as far as it gets, and leaves its wires and its answer behind. */
+/**
+ * Step 29's drawing: each command travels from kubectl as far as it gets. The lines of its route (wires) and
+ * its output stay visible afterward.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, clamp, ease } from '../../../clock/motion.ts';
 import { Document, Envelope, Slip } from '../../../shapes/document.tsx';
@@ -26,7 +29,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const now = later ? undefined : moves.at(-1);
   const situation = (later ?? now)?.situation ?? facts.start;
   const parts = { layout, situation };
-  // Leave out the moves that involved a different container instance than the one that's drawn.
+  // Hide the routes of commands that involved another container instance than the one that's drawn.
   const visibleMoves = moves.filter(
     (move) => now && (move.name === 'Get' || move.trip === now.trip || move.situation.id === situation.id),
   );
@@ -115,7 +118,7 @@ function ControlPlane({
   );
 }
 
-/** The kubelet's port, and the watch that the kubelet has opened. */
+/** Draws the kubelet's port, 10250, and its watch connection to the API server. */
 function Port({
   layout: { server },
   situation: { hasKubelet, hasServer, node },
@@ -163,15 +166,15 @@ function Trail({
   move: { segments, out },
   isOver,
 }: MoveProps & { isOver: boolean }): ComponentChildren {
-  return segments.map((leg, index) => (
+  return segments.map((segment, index) => (
     <Wire
-      key={leg}
-      way={layout.segments[leg]}
-      tone={tones[leg]}
+      key={segment}
+      way={layout.segments[segment]}
+      tone={tones[segment]}
       drawn={clamp(ease(out) * segments.length - index)}
-      width={leg === 'call' || leg === 'port' ? 5 : 2.5}
+      width={segment === 'call' || segment === 'port' ? 5 : 2.5}
       isPale={isOver}
-      hasArrow={leg !== 'port'}
+      hasArrow={segment !== 'port'}
     />
   ));
 }
@@ -188,7 +191,7 @@ function Traveler({ layout, move }: MoveProps): ComponentChildren {
     hasFailed,
     trip: { error },
   } = move;
-  const wayOf = (list: readonly WireSegment[]): Spot[] => list.flatMap((leg) => layout.segments[leg]);
+  const wayOf = (list: readonly WireSegment[]): Spot[] => list.flatMap((segment) => layout.segments[segment]);
   // The request spends the same time on each wire, to stay in sync with the wires that `Trail` draws.
   const done = ease(out) * segments.length;
   const index = Math.min(Math.floor(done), segments.length - 1);
@@ -237,7 +240,7 @@ const failureLabels: Readonly<Partial<Record<CommandFailure, string>>> = {
   broken: 'connection lost',
 };
 
-/** kubectl, with a row for each command. */
+/** Draws kubectl's box, with a row for each command and its result. */
 function Terminal({
   facts: { trips },
   layout: { terminal },

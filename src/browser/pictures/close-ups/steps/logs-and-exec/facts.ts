@@ -102,7 +102,7 @@ function readTrip(run: Run, key: string, command: PodCommand): CommandTrip {
   const target = { container: call?.data.container, id: (reading ?? exec?.data)?.id };
   const at = (id = started.id): Situation => {
     const situation = readSituationAt(run, key, id, target);
-    // A refused call means that the kubelet is down, even without a fault: its config can stop it, too.
+    // A refused call means that the kubelet is down, even if no fault was injected: a bad config can stop it.
     return call?.data.outcome === 'refused' ? { ...situation, hasKubelet: false } : situation;
   };
   const [before, after] = [at(call?.id), at(finished?.id)];
@@ -160,7 +160,7 @@ function appendFollowedLines(
   return files > 1 ? undefined : { lines: log.lines + added.length, lastLines: added.slice(-1) };
 }
 
-/** The events that a call has led to, without those of the command's next request. */
+/** Returns the events that a call to the kubelet caused, up to the command's next request. */
 function effectsOf(call: TraceEvent, events: readonly TraceEvent[]): TraceEvent[] {
   const causes = new Set<number | undefined>([call.id]);
   return events.filter(

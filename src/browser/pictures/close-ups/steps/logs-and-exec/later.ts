@@ -1,4 +1,4 @@
-/** What changes after the last command that step 29 draws. */
+/** Finds what changes in the cluster after the last kubectl command that step 29 draws. */
 import { nameOf, ofKind, PODS, type Run } from '../../../../../explain/questions/run.ts';
 import { readSituationAt, type Situation } from './situation.ts';
 
@@ -26,8 +26,8 @@ export function readLaterChanges(
   const ofPod =
     wasDeleted && to.pod !== 'gone' ? [`a new Pod replaces ${nameOf(key)}`] : describePodChanges(from, to);
   const changes = [...describeComponentChanges(from, to), ...ofPod].filter((change) => change !== false);
-  // Unless a fault changed it, keep the drawn value: `readSituationAt` can't see that a kubelet's config stopped
-  // it.
+  // `readSituationAt` only sees injected faults, and misses a kubelet that a bad config stopped. So keep the
+  // drawn value unless a fault changed it.
   const { hasKubelet } = from.hasKubelet === to.hasKubelet ? drawn : to;
   return changes.length > 0 ? { situation: { ...to, hasKubelet }, changes } : undefined;
 }

@@ -5,7 +5,7 @@ import type { Spot } from '../../kit/place.tsx';
 
 export const NODE_TOP = 166;
 export const SHEET_TOP = 288;
-/** The programs on the node stand on this line, and their names are below it. */
+/** The y coordinate that the node's programs stand on. Their names are below it. */
 export const GROUND = 250;
 export const RADIUS = 25;
 
@@ -29,7 +29,7 @@ export interface LogsAndExecLayout {
   readonly etcd: number;
   readonly kubelet: number;
   readonly containerd: number;
-  /** The container's main process, and the one that exec starts. */
+  /** The x coordinates of the container's main process and of the one that exec starts (`guest`). */
   readonly main: number;
   readonly guest: number;
   readonly segments: Readonly<Record<WireSegment, readonly Spot[]>>;
@@ -40,7 +40,7 @@ export function computeLayout(width: number): LogsAndExecLayout {
   const [terminal, server, etcd] = [x(208, 306), x(258, 394), x(332, 494)];
   const [guest, main, containerd, kubelet] = [x(44, 66), x(98, 128), x(178, 262), server];
   const [call, level] = [server - 14, GROUND - RADIUS];
-  const legs: LogsAndExecLayout['segments'] = {
+  const segments: LogsAndExecLayout['segments'] = {
     request: [
       [terminal, 68],
       [server - 30, 68],
@@ -80,5 +80,5 @@ export function computeLayout(width: number): LogsAndExecLayout {
       [kubelet, SHEET_TOP - 2],
     ],
   };
-  return { width, terminal, server, etcd, kubelet, containerd, main, guest, segments: legs };
+  return { width, terminal, server, etcd, kubelet, containerd, main, guest, segments };
 }

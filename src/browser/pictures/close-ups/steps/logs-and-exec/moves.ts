@@ -1,4 +1,4 @@
-/** Computes the route and the progress of the request in each beat (one phase of the animation). */
+/** Computes the route and progress of a kubectl request in each beat (one phase of the animation). */
 import { between } from '../../../clock/motion.ts';
 import { type CommandBeat, isLeadIn, logGrowthOf } from './beats.ts';
 import type { CommandFailure } from './facts.ts';
@@ -6,7 +6,7 @@ import type { WireSegment } from './layout.ts';
 
 export interface RequestMove extends CommandBeat {
   readonly segments: readonly WireSegment[];
-  /** The wires that the response travels along, listed in the request's direction. */
+  /** The route segments that the response travels along, listed in the request's direction. */
   readonly responseSegments: readonly WireSegment[];
   /** The progress of the request (`out`) and of the response (`back`), from 0 to 1. */
   readonly out: number;

@@ -1,4 +1,4 @@
-/** Step 7's drawing: the plugins in a row, the Pod's way past them, and below it what each one has written. */
+/** Step 7's drawing: a Pod passes a row of admission plugins, above the YAML lines that each one adds. */
 
 import type { ComponentChildren } from 'preact';
 import { arrival, clamp, eased, track } from '../../../clock/motion.ts';

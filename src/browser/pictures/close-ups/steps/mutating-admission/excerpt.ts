@@ -1,4 +1,4 @@
-/** Picks the lines of the Pod's YAML to show at a stop, along with their parent lines for context. */
+/** Picks the lines of a Pod's YAML to show at a stop (keyframe), with their parent lines for context. */
 import { linesAt, type TrackedLine } from './line-history.ts';
 
 export interface ExcerptLine {
@@ -17,7 +17,7 @@ const depthOf = ({ text }: TrackedLine): number => text.search(/[^ -]/) - (/^ *-
 
 const wordsIn = (text: string): string[] => text.match(/\w+/g) ?? [];
 
-/** The position of a line, and of each line above it that it's nested in. */
+/** Returns the indexes of a line's parents, outermost first, followed by its own index. */
 function withParents(lines: readonly TrackedLine[], index: number): number[] {
   const line = lines[index];
   const parent = line ? lines.findLastIndex((each, at) => at < index && depthOf(each) < depthOf(line)) : -1;

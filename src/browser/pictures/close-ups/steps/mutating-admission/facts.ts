@@ -1,4 +1,7 @@
-/** What the trace says about mutating admission: who was asked, and which of the Pod's lines each one wrote. */
+/**
+ * Reads mutating admission from a trace: which mutators (plugins, webhooks and policies) were called, and
+ * which lines of the Pod's YAML each one wrote.
+ */
 
 import type { Pod, TraceEvent } from '#engine';
 import {
@@ -20,9 +23,9 @@ export interface Mutator {
   readonly name: string;
   readonly kind: 'plugin' | 'own plugin' | 'webhook' | 'policy';
   readonly outcome: 'changed' | 'unchanged' | 'off' | 'rejected' | 'failed' | 'ignored' | 'not reached';
-  /** How many lines it wrote in the first round, and in the second. */
+  /** How many lines the mutator wrote in the first round of admission, and in the second (reinvocation). */
   readonly written: readonly [number, number];
-  /** What it changed in each round. */
+  /** What the mutator changed in each round. */
   readonly changes: readonly [PodChange[], PodChange[]];
   /** The indexes of the Pod versions that this mutator produced. */
   readonly versions: readonly number[];

@@ -1,5 +1,6 @@
 /**
- * Lists every YAML line that a Pod had during admission, with the stops at which it was added and removed.
+ * Lists every YAML line that a Pod had during admission, with the stops (keyframes of the animation) at which
+ * it was added and removed.
  */
 
 import { everyLineOf } from '../../../../../explain/questions/lines.ts';

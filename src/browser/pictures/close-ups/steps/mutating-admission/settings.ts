@@ -32,7 +32,7 @@ export const webhookSettings: Places = {
   reinvokes: { ...reinvokes, file: 'webhook.ts', legacyPlace: reinvokes },
 };
 
-/** A switch for some lines in the webhook, below the one that adds the label. */
+/** Creates a switch that inserts `code` into the webhook, below the line that adds a label. */
 const inWebhook = (code: string): Place => ({
   ...lines(code.replace(/^/gm, '      '), { after: 'metadata.labels =' }),
   file: 'webhook.ts',
@@ -40,7 +40,8 @@ const inWebhook = (code: string): Place => ({
 });
 
 /**
- * `reinvokes` without a highlight on the card. The step has no control for it, but released embeds set it.
+ * The `reinvokes` setting, without highlighting its code. The step has no control for it, but sites that
+ * embed the step may set it.
  */
 const unmarkedReinvokes: Place = {
   find(text) {

@@ -1,4 +1,4 @@
-/** Step 28's drawing: two nodes' records on top, their machines at the bottom, and a stopwatch between them. */
+/** Step 28's drawing: the API server's records of two nodes, a stopwatch, and the two real machines. */
 import type { ComponentChildren } from 'preact';
 import { between, clamp, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Slip } from '../../../shapes/document.tsx';
@@ -33,7 +33,7 @@ const timing: Readonly<
   End: { time: [0, 1], record: [0.4, 0.8], machine: [0.4, 0.8] },
 };
 const HEARTBEATS_PER_STOP = 2;
-/** Where the upper half ends. */
+/** The y coordinate at which the drawing's upper half ends. */
 const BORDER = 178;
 const TITLE_HEIGHT = 20;
 

@@ -56,7 +56,10 @@ export interface Facts {
   readonly snapshots: readonly [OutageSnapshot, ...OutageSnapshot[]];
 }
 
-/** How long after the failure, the eviction and the return their snapshots are taken, so that each shows its effects. */
+/**
+ * How long after the failure, the eviction and the node's return a snapshot is taken, so that it shows their
+ * effects.
+ */
 const SILENCE_MS = 20_000;
 const REPLACEMENT_MS = 5_000;
 const RETURN_MS = 40_000;
@@ -125,12 +128,12 @@ export function read(run: Run, node: string): Facts | undefined {
   const times: [OutageSnapshot['name'], number][] = [['Failure', Math.min(SILENCE_MS, until / 2)]];
   if (taintedAt !== undefined) times.push(['Taint', taintedAt]);
   if (taintedAt !== undefined && taintedAt <= until) {
-    // The wait is shown at the time when the program ran `kubectl get`, if that was during it.
+    // If the program ran `kubectl get` between the taint and the eviction, take the Wait snapshot then.
     const lookedAt = getCommands.map(since).findLast((at = 0) => at > taintedAt && at < until);
     times.push(['Wait', lookedAt ?? (until === Infinity ? end : (taintedAt + until) / 2)]);
   }
   if (evictedAt !== undefined) {
-    // A repair soon after the eviction belongs to the next snapshot.
+    // If the node is repaired soon after the eviction, take the Replace snapshot before the repair.
     const latest = backAt !== undefined && backAt > evictedAt + START_MS ? backAt - 1 : Infinity;
     times.push(['Evict', evictedAt], ['Replace', Math.min(evictedAt + REPLACEMENT_MS, latest)]);
   }

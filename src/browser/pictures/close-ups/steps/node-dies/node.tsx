@@ -1,4 +1,4 @@
-/** One node, twice: as the API server has it, and as the machine really is. Heartbeats connect the two. */
+/** Draws a node twice: as the API server's record, and as the real machine that sends heartbeats to it. */
 import type { ComponentChildren } from 'preact';
 import { mix, pop, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
@@ -49,7 +49,7 @@ interface RecordProps extends NodeProps {
    * last.
    */
   readonly hasSettled: boolean;
-  /** The share of the first Pod's toleration that's left. */
+  /** How much of the first Pod's `tolerationSeconds` is left before its eviction, from 0 to 1. */
   readonly tolerance: number | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Step 28's controls write the fault, the wait after it, and the repair. */
+/** Where step 28's controls edit the program: how the node fails, for how long, and whether it's repaired. */
 import { lines, oneOf } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
 import { mapPlace, type Places, type Setting } from '../../places/place.ts';

@@ -1,4 +1,4 @@
-/** Step 28's stops: one for each snapshot. */
+/** Step 28's stops: one for each phase of a node's outage, such as the taint and the eviction. */
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Stop } from '../../close-up.ts';

@@ -1,6 +1,6 @@
 /**
- * Draws a stopwatch that starts when the node fails. One arc shows the time until the taint, and another the
- * time until the eviction. A pale band shows the whole toleration.
+ * Draws a stopwatch that starts when a node fails. One arc shows the time until the node is tainted, and
+ * another the time until its Pod is evicted. A pale band shows the Pod's `tolerationSeconds`.
  */
 import type { ComponentChildren } from 'preact';
 import { clamp } from '../../../clock/motion.ts';

@@ -1,4 +1,4 @@
-/** Where each part of the node is in steps 16 to 22. A step only chooses its camera. */
+/** The 3D positions of a node's parts, shared by steps 16 to 22. Each step only chooses its pan and zoom. */
 
 import type { Footprint } from '../../../shapes/outline.ts';
 import { type Point, project, shifted } from '../../../shapes/projection.ts';

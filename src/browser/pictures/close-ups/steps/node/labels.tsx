@@ -1,4 +1,4 @@
-/** The labels and arrows on the node. They're drawn outside the camera's zoom, so they never shrink. */
+/** The labels and arrows in the drawings of a node. They aren't zoomed with it, so they never shrink. */
 
 import type { ComponentChildren } from 'preact';
 import { clamp } from '../../../clock/motion.ts';
@@ -54,7 +54,7 @@ interface LabelProps {
   /** Fills the label with its color. Only one label at a time should be filled. */
   readonly isMain?: boolean;
   readonly opacity?: number;
-  /** The label's name as a `Part`. */
+  /** The name by which the step's text can highlight this label. See `Part`. */
   readonly part?: string;
 }
 

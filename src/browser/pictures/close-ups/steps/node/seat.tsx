@@ -13,14 +13,14 @@ interface SeatProps {
   readonly name: string;
   readonly note?: string | undefined;
   readonly tone?: Tone;
-  /** How far the process has dropped in, from 0 to 1. */
+  /** The progress of the start animation, in which the process drops into place, from 0 to 1. */
   readonly started: number;
-  /** How far the process has faded after its exit. */
+  /** The progress of the fade-out after the process exits, from 0 to 1. */
   readonly ended?: number;
   readonly isFailed?: boolean | undefined;
 }
 
-/** A process's place on the node. It has an outline before the process starts, and after it ends. */
+/** Draws a process on the node as a ball, or as an outline before it starts and after it exits. */
 export const Seat = memo<SeatProps>(
   ({ spot, radius, name, note, tone = 'good', started, ended = 0, isFailed }) => {
     const presence = between(started, 0, 0.3) * (1 - ended);

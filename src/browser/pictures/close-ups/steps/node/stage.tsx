@@ -1,4 +1,6 @@
-/** The node that steps 16 to 22 share. What earlier steps built is pale, and what's still missing is an outline. */
+/**
+ * Draws the node that steps 16 to 22 share. Parts from earlier steps are pale, and missing ones are outlined.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, ease } from '../../../clock/motion.ts';
 import { Block, Fade, Line, Shadow } from '../../../shapes/block.tsx';
@@ -157,7 +159,9 @@ export const Trays = memo<{ grown: readonly number[]; isFailed?: boolean | undef
   },
 );
 
-/** The veth pair. `unplugged` pulls the cable away from the node's end. */
+/**
+ * Draws the veth pair as a cable. From 0 to 1, `laid` extends it, and `unplugged` pulls it out of the node.
+ */
 export const VethPair = memo<{ laid: number; unplugged?: number }>(({ laid, unplugged = 0 }) => {
   const start = shifted(CABLE.at(0), 34 * unplugged, 10 * unplugged);
   return (
@@ -177,7 +181,7 @@ export const VethPair = memo<{ laid: number; unplugged?: number }>(({ laid, unpl
   );
 });
 
-/** The sandbox as step 17 leaves it, or its outline once it has stopped. */
+/** Draws the Pod's finished sandbox with its pause process, or only its outline if it has stopped. */
 export const BuiltSandbox = memo<{ backdrop: Backdrop; isStopped?: boolean }>(
   ({ backdrop: { trays }, isStopped }) =>
     isStopped ? (

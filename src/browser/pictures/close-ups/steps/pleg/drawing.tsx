@@ -1,5 +1,6 @@
 /**
- * Draws step 22: the kubelet polls containerd for its list of containers, and restarts one that has exited.
+ * Draws step 22: the kubelet's PLEG (Pod Lifecycle Event Generator) polls containerd for its list of
+ * containers, and the kubelet restarts one that has exited.
  */
 
 import type { ComponentChildren } from 'preact';
@@ -160,7 +161,7 @@ interface ColumnsProps {
   readonly restarts: number | undefined;
 }
 
-/** What `kubectl get pods` prints. */
+/** Draws the READY, STATUS and RESTARTS columns of `kubectl get pods`. */
 const Columns = memo<ColumnsProps>(({ width, ready = '', status = '', restarts = 0 }) => {
   const columns = [
     [width - 346, 'READY', ready],

@@ -1,6 +1,4 @@
-/**
- * What the trace says about one of a Pod's containers: its starts and exits, its probe, and what kubectl shows.
- */
+/** Reads one container's starts, exits, probes and status from a trace. Times are in milliseconds. */
 
 import type { Pod, TraceEvent } from '#engine';
 import { findContainer } from '../../../../../explain/questions/containers.ts';
@@ -21,8 +19,8 @@ import { msOf } from '../pod-status/spans.ts';
 import { type Interval, type Outage, readOutages, readSandboxIntervals } from './intervals.ts';
 
 /**
- * A container's exit. `noticedAt` is when PLEG saw it, and `storedAt` when the Pod's status showed it, if
- * ever.
+ * A container's exit. `noticedAt` is when the kubelet's polling loop (PLEG) saw it, and `storedAt` is when
+ * the Pod's status showed it, if ever.
  */
 export interface ContainerExit {
   readonly at: number;

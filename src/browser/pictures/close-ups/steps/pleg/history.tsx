@@ -1,4 +1,7 @@
-/** The time axis below step 22's drawing: a bar for each container, a cross for each failed probe, and an arch for each wait. */
+/**
+ * Draws step 22's timeline: a bar for each container, a cross for each failed probe, and an arch for each
+ * back-off before a restart.
+ */
 
 import type { ComponentChildren } from 'preact';
 import { between, mix } from '../../../clock/motion.ts';
@@ -20,7 +23,7 @@ const AXIS = 308;
 const SHORTEST_AXIS_MS = 65_000;
 const MARGIN = 20;
 /**
- * The most PLEG checks that the axis can mark. With more, the marks would run together, so none are drawn.
+ * The most checks (the kubelet's polls of containerd) to mark. More would overlap, so then none are drawn.
  */
 const MAX_CHECKS = 120;
 

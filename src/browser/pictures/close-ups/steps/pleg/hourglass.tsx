@@ -3,7 +3,10 @@ import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import { At } from '../../kit/place.tsx';
 
-/** The wait before a restart, as an hourglass that stands on the origin. A longer wait has a larger glass. */
+/**
+ * Draws a container's restart back-off as an hourglass, which is larger for a longer wait. `run` is the
+ * elapsed fraction of the wait.
+ */
 export function Hourglass({ seconds, run }: { seconds: number; run: number }): ComponentChildren {
   const left = Math.sqrt(1 - run);
   const fallen = Math.sqrt(run);

@@ -7,7 +7,7 @@ import type { PlegBeat } from './stops.tsx';
 export const CHECK_PERIOD_MILLIS = 1000;
 
 export interface LifeMoment {
-  /** The container's position in `lives`. */
+  /** The index in `Facts.lives`, which has an entry for each start of the container. */
   readonly life: number;
   /** The animation progress of each phase, `started` through `waiting`, from 0 to 1. */
   readonly started: number;

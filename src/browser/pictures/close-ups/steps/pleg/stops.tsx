@@ -1,4 +1,4 @@
-/** Step 22's stops. The first container's life is shown slowly, and the later ones in fast motion. */
+/** Step 22's stops. The container's first run is animated slowly, and its restarts are sped up. */
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../../../base/words/format-count.ts';
 import { Name } from '../../kit/text.tsx';

@@ -12,7 +12,7 @@ export interface Beat {
   readonly seconds: number;
 }
 
-/** Defines a stop by the beat that it ends with. If `last` is undefined, the stop is left out. */
+/** Defines a stop (keyframe) by the beat that it ends with. If `last` is undefined, the stop is left out. */
 export interface StopBoundary<Kind extends Beat> extends Pick<Stop, 'name' | 'caption'> {
   readonly last: Kind | undefined;
 }
@@ -75,7 +75,6 @@ export function playedAt<Kind extends Beat>(
   return { now, played };
 }
 
-/** The beats of one kind. */
 export const beatsOfKind = <Any extends { readonly kind: string }, Kind extends Any['kind']>(
   beats: readonly Any[],
   kind: Kind,

@@ -1,7 +1,7 @@
 import { field } from '../../places/field.ts';
 import { mapPlace, type Place } from '../../places/place.ts';
 
-/** The script in a container's `command: [sh, -c, SCRIPT]`. With '', the container has no command. */
+/** The setting for SCRIPT in pod.yaml's `command: [sh, -c, SCRIPT]`. An empty string removes the command. */
 export const script: Place = mapPlace(
   field('pod.yaml', 'spec.containers.0.command', { absent: [] }),
   (command) => {

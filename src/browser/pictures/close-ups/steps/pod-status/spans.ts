@@ -1,4 +1,4 @@
-/** States on a time axis. All times are in milliseconds. */
+/** Turns a list of state changes into spans for a timeline. All times are in milliseconds. */
 
 export interface Period {
   readonly from: number;

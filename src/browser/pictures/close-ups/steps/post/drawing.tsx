@@ -1,4 +1,7 @@
-/** Step 4's drawing: the road from the laptop to the API server, the cache, and a list of requests for each command. */
+/**
+ * Step 4's drawing: a road from the laptop to the API server, kubectl's discovery cache, and each command's
+ * requests.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
@@ -13,7 +16,7 @@ import { Laptop, NEW_POD, ON_SCREEN, Road, Terminal } from '../client/machines.t
 import { type Facts, isForSchema, type KubectlCall, type KubectlRequest } from './facts.ts';
 import { groupIntoRounds } from './stops.tsx';
 
-/** Requests take the upper lane, and replies the lower one. */
+/** The y coordinates of the road's two lanes, for requests and for replies. */
 const [ROAD, BACK] = [100, 126];
 const CACHE = 208;
 const LISTS = 218;
@@ -216,7 +219,7 @@ const Card = (): ComponentChildren => (
   </g>
 );
 
-/** A command, and a line for each request that it has sent so far. The second command's outcome is stamped below them. */
+/** Draws a command and the requests that it has sent so far. The second command also shows its outcome. */
 function List(props: {
   call: KubectlCall;
   number: number;

@@ -94,7 +94,7 @@ function formatLastRequest({ requests }: KubectlCall): string {
   return `${method} ${path.replace(/\?.*/, '').replace('/namespaces/default/', '/…/')}`;
 }
 
-/** The last caption, if the second command found its path in the cache. */
+/** Returns the last caption for a run whose second command found its API path in the discovery cache. */
 function describeCacheHit(first: KubectlCall, second: KubectlCall): string {
   const { requestCount } = second;
   if (requestCount === 1 && formatLastRequest(second) !== formatLastRequest(first))

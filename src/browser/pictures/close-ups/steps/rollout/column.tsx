@@ -1,4 +1,7 @@
-/** One Pod at one instant, from top to bottom: its entry in the EndpointSlice, its rule, and its process. */
+/**
+ * Draws one Pod of a rollout as a column: its EndpointSlice entry, its kube-proxy rule, and its process.
+ * Requests reach the column along a horizontal line, called the belt.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, ease, mix } from '../../../clock/motion.ts';
 import { Envelope } from '../../../shapes/document.tsx';

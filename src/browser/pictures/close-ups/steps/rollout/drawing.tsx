@@ -1,4 +1,7 @@
-/** Step 27's drawing: requests ride along a belt, and each falls through a rule onto a Pod. The rules lag behind the Pods. */
+/**
+ * Step 27's drawing: requests move along a conveyor belt, and fall onto Pods through funnels, which stand for
+ * kube-proxy's rules. During a rollout, the rules lag behind the Pods.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, track } from '../../../clock/motion.ts';
 import { rounded } from '../../../shapes/projection.ts';
@@ -77,7 +80,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
 
 const TIMER_RADIUS = 6;
 
-/** A pie that shrinks until kube-proxy's next sync. */
+/** Draws a pie chart that counts down to kube-proxy's next update of its rules. */
 const Timer = ({ left }: { left: number }): ComponentChildren => (
   <g data-tone="runtime" transform="rotate(-90)">
     <circle r={2 * TIMER_RADIUS + 1} fill="var(--card)" stroke="var(--solid)" stroke-width="2" />

@@ -1,4 +1,7 @@
-/** What the trace says about a Service's Pods while requests arrive. Times are milliseconds since the first change. */
+/**
+ * Reads from a trace what happens to a Service's Pods and requests during a rollout. A "rule" is kube-proxy's
+ * route to one Pod. Times are in ms since the first change to a Pod or a rule.
+ */
 import type { Pod, TraceEvent } from '#engine';
 import type { EndpointSlice } from '../../../../../engine/api/generated/discovery-v1.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';

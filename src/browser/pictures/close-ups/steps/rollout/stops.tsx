@@ -1,4 +1,6 @@
-/** Step 27's stops are instants of the rollout. The drawing moves the cluster's time from one to the next. */
+/**
+ * Step 27's stops (keyframes). Each is a moment of the rollout, and the drawing interpolates between them.
+ */
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../../../base/words/format-count.ts';
 import { clamp } from '../../../clock/motion.ts';
@@ -18,7 +20,7 @@ interface Instant extends Stop {
   readonly at: number;
 }
 
-/** A stop comes this long after its change, so that the change can be seen. */
+/** The delay between an event, such as a Pod's deletion, and its stop, so that the effect is visible. */
 const SETTLE_MS = 60;
 
 export function stops(facts: Facts): Instant[] {

@@ -183,7 +183,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   );
 }
 
-/** Picks the containers that fit next to pause. Those already in the sandbox have priority. */
+/** Picks the containers to draw next to the pause process, preferring those already in the sandbox. */
 function namesToDraw(sandbox: Sandbox, { containers }: Backdrop): string[] {
   const names = new Set([...sandbox.containers.map(({ name }) => name), ...containers]);
   return [...names].slice(0, PAUSE_SEAT).sort((a, b) => containers.indexOf(a) - containers.indexOf(b));
@@ -197,7 +197,7 @@ interface ContainerProcessProps {
   readonly isDeleted: boolean;
 }
 
-/** A container's process, which may end and be replaced. */
+/** Draws a container's process as it starts, exits or is replaced. */
 function ContainerProcess({ moment, isDeleted, ...seat }: ContainerProcessProps): ComponentChildren {
   const { sandbox, joined, exited, restarted } = moment;
   const container = sandbox.containers.find(({ name }) => name === seat.name);

@@ -30,7 +30,7 @@ export interface SandboxProcess {
 export interface Sandbox {
   readonly isReady: boolean;
   readonly address: string;
-  /** The namespaces that were there before pause, because a file keeps them open. */
+  /** The namespaces that a file keeps open, and that therefore exist before the pause process starts. */
   readonly inFiles: readonly NamespaceType[];
   /** Whether containerd has torn down the sandbox's network, with CNI's DEL. */
   readonly isCleared: boolean;

@@ -1,6 +1,6 @@
 /**
- * Draws what keeps the sandbox's namespaces open, a file or pause, each with a panel that lists its
- * namespaces.
+ * Draws the two things that keep a sandbox's Linux namespaces open, a file and the pause process. Each has a
+ * panel that lists its namespaces.
  */
 import type { ComponentChildren } from 'preact';
 import { Fade, Line } from '../../../shapes/block.tsx';
@@ -18,7 +18,7 @@ import { namespaceNames } from '../node/namespaces.ts';
 import { heldByPause, namespacesOwnedBy, type Sandbox } from './facts.ts';
 
 const FILE: Point = [4, 180, 0];
-const CARD_WIDTH = 150;
+const PANEL_WIDTH = 150;
 const ROW = 19;
 const heightOf = (rows: number): number => 30 + ROW * rows;
 
@@ -28,7 +28,7 @@ interface HoldersProps {
   /** The drawing's size. */
   readonly width: number;
   readonly height: number;
-  /** How far the file and pause have appeared, from 0 to 1. */
+  /** The fade-in progress of the file's panel and of the pause process's panel, from 0 to 1. */
   readonly file: number;
   readonly pause: number;
   readonly isFileRemoved: boolean;
@@ -44,7 +44,7 @@ export const Holders = memo<HoldersProps>((props) => {
   const nodeNamespaces = namespacesOwnedBy(sandbox, 'node');
   const hasFile = sandbox.inFiles.length > 0;
   const bottom = height - EDGE;
-  const right = width - EDGE - CARD_WIDTH;
+  const right = width - EDGE - PANEL_WIDTH;
   const icon = <Document bars={['runtime', 'runtime', 'runtime']} />;
   return (
     <>
@@ -57,7 +57,7 @@ export const Holders = memo<HoldersProps>((props) => {
             </At>
           </>
         )}
-        <Card
+        <Panel
           corner={[EDGE, bottom]}
           title={isFileRemoved ? 'the file held' : 'a file holds'}
           icon={<At scale={0.36}>{icon}</At>}
@@ -70,7 +70,7 @@ export const Holders = memo<HoldersProps>((props) => {
         />
       </Fade>
       <Fade to={nodeNamespaces.length > 0 ? file : 0}>
-        <Card
+        <Panel
           corner={[EDGE, bottom - (hasFile ? heightOf(1) + 4 : 0)]}
           title="the node’s own"
           rows={nodeNamespaces.map((type) => ({ name: namespaceNames[type] }))}
@@ -78,7 +78,7 @@ export const Holders = memo<HoldersProps>((props) => {
         />
       </Fade>
       <Fade to={held.length > 0 ? pause : 0}>
-        <Card
+        <Panel
           corner={[right, bottom]}
           title={hasPauseEnded ? 'pause held' : 'pause holds'}
           icon={<Process tone="quiet" radius={9} mark="asleep" />}
@@ -100,7 +100,7 @@ export const Holders = memo<HoldersProps>((props) => {
   );
 });
 
-/** Draws the rope that ties the file to a ring on the network namespace's tray. */
+/** Draws a line that ties the file to the network namespace in the drawing. */
 const Rope = ({ from, to: [x, y] }: { from: Spot; to: Spot }): ComponentChildren => (
   <>
     <Line d={`M${[...from, x, y].map((value) => rounded(value)).join(' ')}`} color="var(--ink)" width={2.6} />
@@ -115,17 +115,17 @@ const Rope = ({ from, to: [x, y] }: { from: Spot; to: Spot }): ComponentChildren
   </>
 );
 
-interface CardProps {
-  /** The card's bottom left corner. */
+interface PanelProps {
+  /** The panel's bottom left corner. */
   readonly corner: Spot;
   readonly title: string;
   readonly icon?: ComponentChildren;
-  /** Each namespace, and the spot that its line leads to. */
+  /** One row per namespace. A pointer line leads from the row to the position `to`. */
   readonly rows: readonly { readonly name: string; readonly to?: Spot }[];
   readonly tone: Tone;
 }
 
-function Card({ corner: [left, bottom], title, icon, rows, tone }: CardProps): ComponentChildren {
+function Panel({ corner: [left, bottom], title, icon, rows, tone }: PanelProps): ComponentChildren {
   const top = bottom - heightOf(rows.length);
   const yOf = (row: number): number => 36 + ROW * row;
   return (
@@ -135,7 +135,7 @@ function Card({ corner: [left, bottom], title, icon, rows, tone }: CardProps): C
         return to && <LeaderLine key={name} way={[[left, y], [to[0], y], to]} tone={tone} />;
       })}
       <At spot={[left, top]}>
-        <Plate width={CARD_WIDTH} height={heightOf(rows.length)} />
+        <Plate width={PANEL_WIDTH} height={heightOf(rows.length)} />
         <At spot={[17, 24]}>{icon}</At>
         <Text x={icon ? 32 : 8} y={15} anchor="start" size={15} tone={tone} isBold>
           {title}

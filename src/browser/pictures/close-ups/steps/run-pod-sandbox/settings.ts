@@ -15,7 +15,7 @@ const wait = lines(WAIT, { after: 'pkill ', below: 'cluster.until(' });
 const renamed = (text: string, to: string): string => name.find(text)?.write(to) ?? text;
 const switched = (text: string, place: Place, isOn: boolean): string => place.find(text)?.write(isOn) ?? text;
 
-/** The process that the program kills. With '', the lines that do that are left out. */
+/** The setting for which process the program kills. An empty string removes the `pkill` and `sleep` lines. */
 const victim: Place = {
   find(text) {
     const [named, usual] = [name.find(text), renamed(text, 'nginx')];
