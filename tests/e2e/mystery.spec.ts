@@ -1,4 +1,7 @@
-/** The list of mysteries, playing one, and an instructor's own. tests/extras/mysteries/core solves each of them in Node.js. */
+/**
+ * Tests listing, playing and writing mysteries, which are broken clusters for the reader to fix.
+ * tests/extras/mysteries/core solves each of them in Node.js.
+ */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
@@ -61,7 +64,7 @@ for (const [[name, size], details] of oneThenSoak([
       await expect(page.locator('[data-close-up="filter"] [data-setting]:visible')).toHaveCount(0);
       expect(await overflow(page)).toBe(0);
       expect(await violations(page)).toEqual([]);
-      // The cluster must not follow the reader to a page with a map.
+      // The mystery's cluster must not be saved for other pages, where a map would reveal the fault.
       expect(
         await page.evaluate(() => Object.keys(sessionStorage).filter((key) => key.includes('cluster'))),
       ).toEqual([]);
@@ -94,7 +97,7 @@ test('a file from a mystery’s setup can be edited, and starting over brings it
   await expect(editor).toContainText(':6433');
 });
 
-test('a reader works on a node', async ({ page, context }) => {
+test('a mystery can be solved over ssh on a node', async ({ page, context }) => {
   await page.goto('mysteries/play/#says-running/2');
   await button(page, 'Start').click();
   await expect(goal(page)).toContainText('Reached: It’s the same Pod.');
@@ -122,13 +125,15 @@ test('a reader works on a node', async ({ page, context }) => {
     await expect(lastAnswer(page)).toHaveText('node-1');
   });
 
-  await test.step('a goal that is lost for good says so', async () => {
+  await test.step('a goal that can no longer be reached says so', async () => {
     await kubectl(page, 'exit\nkubectl delete pods -l app');
     await expect(goal(page)).toContainText('the same Pod. It’s too late for this goal.');
   });
 });
 
-test('a surprise can be given up, and the list remembers that', async ({ page }) => {
+test('“Surprise me” starts a mystery on the chosen topic, and the list remembers giving up', async ({
+  page,
+}) => {
   await page.goto('mysteries/');
   await expect(page.getByRole('article')).toHaveCount(bookMysteries().length);
   expect(await violations(page)).toEqual([]);
@@ -177,7 +182,9 @@ test('progress, saved programs and links from a book where mysteries were progra
   await expect(page.getByRole('link', { name: 'Mystery: Stuck in Pending' })).toBeInViewport();
 });
 
-test('an instructor fixes a mistake and hands out a link, whose text stays text', async ({ page }) => {
+test('an instructor corrects their own mystery and shares it by link, with its HTML escaped', async ({
+  page,
+}) => {
   const title = '<img src=x onerror=alert(1)> `<b >`';
   const text = readFileSync('content/pages/own-mystery.yaml', 'utf8').replace(
     /^title: .*/m,
@@ -227,7 +234,7 @@ test('an instructor fixes a mistake and hands out a link, whose text stays text'
 test.describe('with a reader’s settings', () => {
   test.use(asReader);
 
-  test('a class sees the instructor’s mystery first, and only the chosen ones of the book', async ({
+  test('a class sees the instructor’s mystery first, and only the built-in ones that the instructor chose', async ({
     page,
     baseURL,
   }) => {
@@ -266,7 +273,7 @@ test.describe('with a reader’s settings', () => {
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false, viewport: phone });
 
-  test('the stories can be read, and a symptom leads to its step', async ({ page }) => {
+  test('the mysteries’ descriptions are visible, and a symptom links to its step', async ({ page }) => {
     await page.goto('mysteries/');
     await expect(page.locator('#stuck-pending')).toContainText('Pending');
     const lead = page.getByRole('link', { name: /FailedScheduling.*describe pod/ });

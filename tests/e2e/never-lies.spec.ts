@@ -1,4 +1,7 @@
-/** What the page shows always belongs to one run. tests/browser/pictures/close-ups/never-lies.test.ts has the same rules without a browser. */
+/**
+ * Checks that the page never mixes the results of different runs.
+ * tests/browser/pictures/close-ups/never-lies.test.ts checks that without a browser.
+ */
 import { closeUpOf } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';
 import { resultOf, score } from './run-column.ts';
@@ -9,7 +12,7 @@ test('the page says which run it shows', async ({ page }) => {
   await page.goto(score, { waitUntil: 'load' });
   const closeUp = await closeUpOf(page);
 
-  await test.step('while a control’s run is under way, the old verdict is gray', async () => {
+  await test.step('after a control is moved, the old caption is dimmed until the new run ends', async () => {
     const caption = closeUp.locator('.close-up-caption');
     await closeUp.getByRole('slider', { name: 'Taint' }).press('ArrowLeft');
     await expect(closeUp.getByText('Running…')).toBeVisible();

@@ -9,7 +9,7 @@ import { answerOf } from './run-column.ts';
 const webhook = 'gate/webhook-server.ts';
 const extender = 'handoff/extender.ts';
 
-// The book's policy only lets it frame StackBlitz.
+// The book's Content Security Policy allows frames from StackBlitz, but not from our local stand-in.
 test.use({ bypassCSP: true });
 let standIn: TestServer;
 
@@ -23,7 +23,7 @@ test.beforeEach(({ page }) =>
   }, standIn.origin),
 );
 
-/** Opens the program's page, and the item under More that has it. */
+/** Opens the program's page and the <details> around its card, and returns the card. */
 async function open(page: Page, file: string): Promise<Locator> {
   await page.goto(pageOf(file));
   const card = cell(page, file);
@@ -31,7 +31,10 @@ async function open(page: Page, file: string): Promise<Locator> {
   return card;
 }
 
-/** The same, with another port: the stand-in's programs share this machine's with everything else. */
+/**
+ * Opens the card, and changes its server's port to a free one. The WebContainer stand-in runs programs on
+ * this machine, where the original port may be taken.
+ */
 async function openOnFreePort(page: Page, file: string): Promise<Locator> {
   const card = await open(page, file);
   const port = String(await findFreePort());
@@ -39,8 +42,8 @@ async function openOnFreePort(page: Page, file: string): Promise<Locator> {
   return card;
 }
 
-/** Changes the text that's there. */
-const change = (card: Locator, text: string, replacement: string): Promise<void> =>
+/** Replaces a string in the card's current text, without running it. */
+const replaceInCard = (card: Locator, text: string, replacement: string): Promise<void> =>
   card.evaluate(
     async (element, [from, to]) => {
       const { cell } = element as CellElement;
@@ -85,7 +88,7 @@ test('a webhook server runs in a WebContainer, next to a terminal with kubectl a
   await expect(screen).toContainText('"team": "web"');
 
   // The next run needs the ports, so it closes the terminal.
-  await change(card, "'web'", "'database'");
+  await replaceInCard(card, "'web'", "'database'");
   await run(card);
   await expect(screen).toHaveCount(0);
   await expect(outputOf(card)).toContainText('team: database');
@@ -98,14 +101,14 @@ test('a scheduler extender decides where the Pod goes', { tag: '@soak' }, async 
   const card = await openOnFreePort(page, extender);
   await run(card);
   await expect(outputOf(card)).toContainText('node-2 ✓');
-  await change(card, "'node-2'", "'node-3'");
-  await change(card, 'weight: 1', 'weight: 4');
+  await replaceInCard(card, "'node-2'", "'node-3'");
+  await replaceInCard(card, 'weight: 1', 'weight: 4');
   await run(card);
   await expect(outputOf(card)).toContainText('node-3 ✓');
   await expect(answerOf(page)).toHaveText('With your change, nginx goes to node-3 instead of node-2.');
 });
 
-test('a program leaves the sandbox for npm packages, the page says if they’re missing, and Stop ends the wait', async ({
+test('importing an npm package starts a WebContainer, a missing one is reported, and Stop cancels an install', async ({
   page,
 }) => {
   const card = await open(page, 'prologue/first.ts');
@@ -117,10 +120,10 @@ test('a program leaves the sandbox for npm packages, the page says if they’re 
   await run(card);
   await expect(outputOf(card)).toHaveText('greeting');
   await expect(container).toHaveCount(1);
-  await change(card, "from 'greeting'", "from 'no-such-package'");
+  await replaceInCard(card, "from 'greeting'", "from 'no-such-package'");
   await card.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(card).toContainText('npm couldn’t install no-such-package: 404 Not Found.');
-  await change(card, "from 'no-such-package'", "from 'endless-package'");
+  await replaceInCard(card, "from 'no-such-package'", "from 'endless-package'");
   await card.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(notice(card)).toContainText('Installing endless-package from npm.');
   await card.getByRole('button', { name: 'Stop', exact: true }).click();

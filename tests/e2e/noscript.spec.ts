@@ -11,7 +11,7 @@ test('a step is opened from the contents, and read', async ({ page }) => {
   await page.waitForURL('3-handoff/score/');
 
   // built-pages.spec.ts looks for these parts in every step's HTML.
-  await test.step('it has its question, its text, its programs with their output, and its place on the map', async () => {
+  await test.step('the step shows its question, text, code and location in the cluster', async () => {
     const main = page.getByRole('main');
     await expect(main.getByRole('heading', { level: 1 })).toHaveText(/\?$/);
     await expect(page.getByRole('banner').locator('summary')).toContainText(
@@ -46,7 +46,7 @@ test('a step is opened from the contents, and read', async ({ page }) => {
     await expect(exercise.getByText('Hint 3 of 3')).toBeVisible();
   });
 
-  await test.step('Next leads on', async () => {
+  await test.step('Next opens the following step', async () => {
     await page
       .getByRole('link', { name: /^Next: / })
       .first()
@@ -55,7 +55,7 @@ test('a step is opened from the contents, and read', async ({ page }) => {
   });
 });
 
-test('nothing that needs a script pretends to work without one', async ({ page }) => {
+test('controls that need JavaScript are hidden', async ({ page }) => {
   await page.goto('6-epilogue/');
   await expect(page.getByRole('button', { name: 'Theme' })).toBeHidden();
   await expect(page.getByText('Skip to the terminal')).toBeHidden();

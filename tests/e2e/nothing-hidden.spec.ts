@@ -1,6 +1,6 @@
 /**
- * On every kind of page, at several widths, before and after a run and a command: the newest output is on the screen and not
- * covered, no text overlaps other text, and no word is broken. The other steps are in each-step.spec.ts.
+ * Checks that the newest output is visible, no text overlaps, and no word is split across lines. Covers each
+ * kind of page at several widths, before and after a run. each-step.spec.ts covers the other steps.
  */
 import type { Locator, Page } from '@playwright/test';
 import { isSoak } from '../soak.ts';
@@ -27,7 +27,7 @@ async function expectReadableRun(page: Page, file: string, lastRow: RegExp): Pro
     await expect
       .poll(async () => (await readLines(page, nodes)).map((line) => line.split(' ')[0]))
       .toEqual(['NAME', 'control-plane', 'node-1', 'node-2', 'node-3']);
-    // Escape closes the drawer.
+    // Close the terminal's drawer.
     await page.keyboard.press('Escape');
   });
   await expectLongOutput(page, 8);
@@ -42,12 +42,12 @@ async function expectLongOutput(page: Page, linesMin: number): Promise<void> {
   }).toPass();
 }
 
-test('a step', async ({ page }) => {
+test('a step’s text and output are readable at each width', async ({ page }) => {
   await page.goto(score);
   await expectReadableRun(page, 'steps/score.ts', /^node-1 has the highest total/);
 });
 
-test('the Playground', async ({ page }) => {
+test('the Playground’s text and output are readable at each width', async ({ page }) => {
   await page.goto('playground/#typescript');
   await expectReadableRun(page, 'playground/own.ts', /^nginx 1\/1 Running/);
 
@@ -72,14 +72,14 @@ test('the Playground', async ({ page }) => {
   });
 });
 
-test('the prologue and its first program', { tag: '@soak' }, async ({ page }) => {
+test('the prologue is readable at each width, before and after a run', { tag: '@soak' }, async ({ page }) => {
   await page.goto('0-prologue/');
   await atEachWidth(page, () => readLines(page));
   await run(page.locator('main one-pod-cell:visible').first());
   await atEachWidth(page, () => readLines(page));
 });
 
-test('the pages without a terminal', async ({ page }) => {
+test('the pages without a terminal are readable at each width', async ({ page }) => {
   const paths = ['', '3-handoff/', 'lab/', 'why/', 'errors/', 'workshop/', 'your-work/', 'reference/'];
   for (const path of new Set([...paths, ...(isSoak ? lookups : [])]))
     await test.step(`/${path}`, async () => {
@@ -88,19 +88,19 @@ test('the pages without a terminal', async ({ page }) => {
     });
 });
 
-test('the judge sees covered output, overlapping text and broken words', async ({ page }) => {
+test('the readability check detects covered output, overlapping text and split words', async ({ page }) => {
   await page.goto('playground/#typescript');
   const answer = await answerTo(page, 'get nodes');
-  const spoil = (rules: string): Promise<void> =>
+  const injectCss = (rules: string): Promise<void> =>
     page.evaluate((text) => {
       const sheet = new CSSStyleSheet();
       sheet.replaceSync(text);
       document.adoptedStyleSheets = [sheet];
     }, rules);
-  await spoil('#terminal form { position: fixed; inset: 0; background: white }');
+  await injectCss('#terminal form { position: fixed; inset: 0; background: white }');
   expect((await look(page, answer)).readable).toEqual([]);
-  await spoil('.code .line { padding: 0 }');
+  await injectCss('.code .line { padding: 0 }');
   expect((await look(page)).overlaps).toContain('import / a line number');
-  await spoil('.answer .line { inline-size: 9ch; white-space: pre-wrap }');
+  await injectCss('.answer .line { inline-size: 9ch; white-space: pre-wrap }');
   expect((await look(page)).broken).toContain('control-plane');
 });

@@ -1,4 +1,4 @@
-/** How a saved book follows its server: changed pages, changed headers, and new versions. */
+/** Tests how the book's offline copy handles altered pages, changed headers and new versions. */
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -21,7 +21,7 @@ const dist = resolve(import.meta.dirname, '../../dist');
 
 test.use({ serviceWorkers: 'allow' });
 
-/** The files that the service worker saves. The server takes all others from `dist`. */
+/** A temporary folder with the files that the service worker saves. All others are served from `dist`. */
 let folder: string;
 let server: RunningServer;
 test.beforeEach(async () => {
@@ -60,22 +60,26 @@ const footer = (page: Page) => page.locator('[data-offline]');
 
 const post = pageOf('steps/post.ts');
 
-/** Opens a page, touches it, and waits until the book is saved. */
-async function saveBook(page: Page, path = post, words = /^Saved for offline, \d\.\d MB$/): Promise<void> {
+/** Opens a page, scrolls to trigger saving, and waits until the footer says that the book is saved. */
+async function saveBook(
+  page: Page,
+  path = post,
+  expectedStatus = /^Saved for offline, \d\.\d MB$/,
+): Promise<void> {
   await page.goto(`${server.url}${path}`);
   await page.mouse.wheel(0, 100);
-  await expect(footer(page)).toHaveText(words, { timeout: 150_000 });
+  await expect(footer(page)).toHaveText(expectedStatus, { timeout: 150_000 });
 }
 
-test('a host that adds a script to pages, and replaces one, costs nothing but that page', async ({
+test('if a host injects scripts and replaces one page, all other pages are still saved', async ({
   page,
   consoleErrors,
 }) => {
   const pages = ['', 'glossary/', 'offline/', '2-gate/', '3-handoff/score/'];
   await saveOnly('_astro', 'icon.svg', 'glossary.json', ...pages.map((path) => `${path}index.html`));
-  const asked: string[] = [];
+  const requestedPaths: string[] = [];
   const answer: Middleware['answer'] = async ({ method }, response, path) => {
-    if (method === 'GET' && path !== 'service-worker.js') asked.push(path);
+    if (method === 'GET' && path !== 'service-worker.js') requestedPaths.push(path);
     if (path !== '' && !path.endsWith('/')) return false;
     const html = readFileSync(join(folder, path, 'index.html'), 'utf8');
     response.setHeader('content-type', 'text/html');
@@ -88,23 +92,23 @@ test('a host that adds a script to pages, and replaces one, costs nothing but th
   server = await start({ middleware: { pageHeaders: {}, answer } });
   await saveBook(page, 'glossary/', /^Saved for offline, except 1 file$/);
 
-  asked.length = 0;
+  requestedPaths.length = 0;
   await footer(page).click();
   const about = page.locator('one-pod-offline');
   await expect(about).toContainText('This site’s server changes or blocks the files below');
   await expect(about.getByRole('listitem')).toHaveText(['2-gate/']);
-  expect(asked).toEqual([]);
+  expect(requestedPaths).toEqual([]);
 
   await server.close();
   await page.goto(`${server.url}3-handoff/score/`);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why node-1?');
-  // After three seconds, the page would ask for the engine, which isn't saved.
+  // Close the page now. After three seconds, it would request the engine, which isn't saved.
   await page.close();
   expect(consoleErrors.filter((error) => !/inline script/.test(error))).toEqual([]);
   consoleErrors.length = 0;
 });
 
-test('a saved page is cross-origin isolated if the server sends the headers today', async ({ page }) => {
+test('a saved page’s cross-origin isolation follows the server’s current headers', async ({ page }) => {
   await saveOnly('about');
   await saveBook(page, 'about/');
   for (const isolation of [true, false]) {
@@ -117,7 +121,7 @@ test('a saved page is cross-origin isolated if the server sends the headers toda
   }
 });
 
-test('an update of the first release waits until the reader opens it, and leaves what they have just typed', async ({
+test('updating the first release’s offline copy waits for the reader, and keeps their latest edit', async ({
   page,
 }) => {
   await saveOnly(post, 'offline', '2-gate/index.html');
@@ -148,7 +152,7 @@ test('an update of the first release waits until the reader opens it, and leaves
   await expect.poll(() => codeOf(cell(page, 'steps/post.ts'))).toContain(typed);
 });
 
-test('a class’s edition replaces the first release’s copy by itself', async ({ page }) => {
+test('a class server’s edition automatically replaces the first release’s offline copy', async ({ page }) => {
   await saveOnly('workshop');
   writeReleasedWorker(folder);
   await saveBook(page, 'workshop/');

@@ -1,11 +1,14 @@
-/** Addresses from when a chapter was one page: links to a place on it, to a program and to a moment lead to the step's page. */
+/**
+ * In early releases, each chapter was a single page. This checks that links from those releases still lead to
+ * the right step.
+ */
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { isSoak } from '../soak.ts';
 import { cell, outputOf, run } from './cell-card.ts';
 import { desktop, expect, phone, test } from './fixtures.ts';
 import { wordsOf } from './run-column.ts';
 
-// built-pages.spec.ts finds these three anchors for every step.
+// One step is enough here. built-pages.spec.ts checks that every step has these three anchors.
 test('a step’s anchors on its chapter’s page lead to the step’s page', async ({ page }) => {
   for (const hash of ['step-14-score', 'step-14-score-title', 'score']) {
     await page.goto('about:blank');
@@ -17,9 +20,7 @@ test('a step’s anchors on its chapter’s page lead to the step’s page', asy
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('there’s a link in that place, and the title page has its phases under the same anchors', async ({
-    page,
-  }) => {
+  test('an old anchor of a step or a phase scrolls to a link to its new page', async ({ page }) => {
     for (const viewport of isSoak ? [phone, desktop] : [phone]) {
       await page.setViewportSize(viewport);
       await page.goto('4-node/#step-20-container-create', { waitUntil: 'load' });
@@ -30,8 +31,8 @@ test.describe('without JavaScript', () => {
   });
 });
 
-test('a link from a book where chapters were pages brings its text, seed and moment', async ({ page }) => {
-  // Made by that book, where the seed was 7 and the map showed nginx's binding. It's never changed.
+test('an old permalink to a chapter restores its code, seed and position on the map', async ({ page }) => {
+  // Don't change this link. An old release made it, with seed 7 and the map at nginx's binding.
   await page.goto(
     '3-handoff/#v1.d.dZBBT8MwDIX_imUO6aSsWxEIlIkT_4DzLmnidmGZXTWJBqr631FX4II4Wu99z36e0FGMaPBk2UvX7ZKTkVKdE2p04gkNhssgY4YJXmNJmUYNPqQh2k-YoRvlAuqOuA9M6nDkIzvhlMGtXngBpusPWW0OR7ZXG371-lxacjlWaiwMS8oHbLfhYntaJ_UXKZxDrCYYxBtQq0vDcLKJDKi3why4VzAv5PelVfXP1p7ykpNgK3ANntRmU6fspeSFXqpIpDpKX6lbVcsg0UMrcr5dhhoTkUfzpHGI1hGaCVOmAU3zqPEc2KPBQXzdSmGPGqV9J5fRoKfOlph3twKLMPrANqJpNPrQU1pMzcPzY-Pv96hx_TEa3NdNvcd5_gI',
   );
@@ -47,18 +48,18 @@ test('a link from a book where chapters were pages brings its text, seed and mom
   await expect(card.getByLabel('Seed')).toHaveValue('7');
 });
 
-test('a program under More is opened with its link', async ({ page }) => {
+test('an old link to a program in a collapsed section opens that section', async ({ page }) => {
   await page.goto(`3-handoff/${await encodeLink({ cell: 'handoff/tie.ts', seed: 7 })}`);
   await expect(page).toHaveURL(/3-handoff\/score\/#v1\./);
   await expect(cell(page, 'handoff/tie.ts')).toBeInViewport();
 });
 
-test('a chapter’s address in the projector leads to the program', async ({ page }) => {
+test('an old projector link to a chapter redirects to the program’s step', async ({ page }) => {
   await page.goto('3-handoff/#projector/handoff/scores.ts');
   await expect(page).toHaveURL(/3-handoff\/score\/#projector\/handoff\/scores\.ts$/);
 });
 
-test('a place that a chapter’s page never had stays on it', async ({ page }) => {
+test('an unknown anchor on a chapter’s page doesn’t redirect', async ({ page }) => {
   await page.goto('3-handoff/#nowhere');
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('The scheduler');
   await expect(page).toHaveURL(/3-handoff\/#nowhere$/);

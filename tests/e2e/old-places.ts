@@ -1,4 +1,4 @@
-/** Each step's anchor on its chapter's page, and its page today. */
+/** The anchors from releases that had one page per chapter: [chapter, old anchor, the step's name now]. */
 export const oldPlaces = [
   ['1-client/', 'step-1-argv-to-pod', 'command-line'],
   ['1-client/', 'step-2-kubeconfig', 'kubeconfig'],

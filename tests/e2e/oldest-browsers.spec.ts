@@ -1,4 +1,7 @@
-/** The built book in the oldest browsers that the README names, and in older ones. */
+/**
+ * Checks that the built book only needs features of the oldest browsers that the README names, and that it's
+ * still readable in even older ones.
+ */
 import { globSync, readdirSync, readFileSync } from 'node:fs';
 import { test as plainTest } from '@playwright/test';
 import { transform } from 'sucrase';
@@ -12,7 +15,7 @@ const files = (): string[] =>
   readdirSync('dist', { recursive: true, encoding: 'utf8' }).map((file) => file.replaceAll('\\', '/'));
 const read = (file: string): string => readFileSync(`dist/${file}`, 'utf8');
 
-/** What may be missing without harm. If you use something that's too new, add it here only if that's true of it. */
+/** Features that are too new for those browsers, but allowed. Only add one if the book works without it. */
 const harmless: readonly { readonly where: RegExp; readonly names: readonly string[] }[] = [
   // Finer points of typography, scroll bars and printing.
   {
@@ -53,9 +56,9 @@ const harmless: readonly { readonly where: RegExp; readonly names: readonly stri
   { where: /\.worker-/, names: ['Symbol.dispose', 'Error.stackTraceLimit'] },
 ];
 
-function unsupported(file: string, found: TooNew): string[] {
+function describeUnsupported(file: string, tooNew: TooNew): string[] {
   const allowed = harmless.flatMap(({ where, names }) => (where.test(file) ? names : []));
-  return [...found]
+  return [...tooNew]
     .filter(([name]) => !allowed.includes(name))
     .map(([name, reason]) => `${file}: ${name} needs ${reason}`);
 }
@@ -80,7 +83,7 @@ plainTest('the scripts use nothing that the oldest browsers lack', () => {
     Object.fromEntries(inline.map(([, code], index) => [`script ${index + 1} of index.html`, code])),
   ];
   const found = bundles.flatMap((bundle) => [...tooNewInBundle(bundle)]);
-  expect(found.flatMap(([file, names]) => unsupported(file, names))).toEqual([]);
+  expect(found.flatMap(([file, names]) => describeUnsupported(file, names))).toEqual([]);
 });
 
 plainTest('the programs use nothing that the oldest browsers lack', () => {
@@ -93,13 +96,13 @@ plainTest('the programs use nothing that the oldest browsers lack', () => {
     transform(text, { transforms: ['typescript'] }).code,
   ]);
   const found = [...tooNewInBundle(Object.fromEntries(scripts))];
-  expect(found.flatMap(([file, names]) => unsupported(file, names))).toEqual([]);
+  expect(found.flatMap(([file, names]) => describeUnsupported(file, names))).toEqual([]);
 });
 
 plainTest('the style sheets use nothing that the oldest browsers lack', () => {
   const sheets = files().filter((file) => file.endsWith('.css'));
   expect(sheets).not.toEqual([]);
-  expect(sheets.flatMap((file) => unsupported(file, tooNewInStyles(read(file))))).toEqual([]);
+  expect(sheets.flatMap((file) => describeUnsupported(file, tooNewInStyles(read(file))))).toEqual([]);
 });
 
 test('an older browser shows the text, and says why programs can’t run', async ({ page }) => {

@@ -1,4 +1,4 @@
-/** Opening a call of a plugin or a hook, on a step and on a workbench. */
+/** Tests the panel that shows one call of a plugin or a hook, on a step and on a workbench. */
 import { cell, outputOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { score } from './run-column.ts';
@@ -9,7 +9,9 @@ const RETURN = 'return node.name === favorite ? 100 : 0;';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('a step opens the book’s call, follows an edit, and says an error once', async ({ page }) => {
+test('a step’s call panel shows the arguments, updates after an edit, and shows an error only once', async ({
+  page,
+}) => {
   await page.goto(score);
   await page.keyboard.press('Shift');
   const card = cell(page, 'steps/score.ts');
@@ -38,7 +40,7 @@ test('a step opens the book’s call, follows an edit, and says an error once', 
   await expect(call).toBeHidden();
 });
 
-test('a workbench has each day’s calls, and much output is no error', async ({ page }) => {
+test('a workbench lists the calls of each busy day, and handles very long logs', async ({ page }) => {
   const { card, problems } = await openWorkbench(page, 'score');
   await rewrite(card, (text) =>
     text.replace("'none'", "'node-2'").replace(RETURN, 'console.log(pod, node, state); $&'),
@@ -55,7 +57,7 @@ test('a workbench has each day’s calls, and much output is no error', async ({
   await calls.getByRole('button', { name: 'Show 500 more lines' }).click();
   await expect(calls.locator('pre').first()).toHaveText(/^(?:.*\n){519}.*$/);
 
-  await test.step('a line opens its call, and the goal stays', async () => {
+  await test.step('clicking a log line opens its call, and the goal stays in view', async () => {
     const line = calls.getByRole('button', { name: /^Day 1, / }).nth(2);
     const [, pod, node] = (await line.textContent())?.split(', ') ?? [];
     await line.click();
@@ -66,7 +68,7 @@ test('a workbench has each day’s calls, and much output is no error', async ({
     await expect(page.locator('.close-up-goal')).toBeInViewport({ ratio: 0.99 });
   });
 
-  await test.step('kubectl says that it doesn’t reach the busy days, and its Pods call the plugin too', async () => {
+  await test.step('the terminal says that its cluster is separate from the busy days, and uses the plugin too', async () => {
     await openKubectl(page);
     await expect(page.getByRole('log')).toContainText('The busy days run in their own clusters');
     await page.getByRole('button', { name: 'run nginx --image nginx' }).click();

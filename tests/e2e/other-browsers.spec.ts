@@ -1,6 +1,6 @@
 /**
- * The sandbox in Firefox and WebKitGTK, as Debian has them: it boots, runs, runs again with a change, is killed, gives
- * the trace that Node gives, byte for byte, and stops the same attacks as in Chromium.
+ * Tests the sandbox in Debian's Firefox and WebKitGTK. It must pass runtime-contract.ts, give the same trace
+ * as Node.js byte for byte, and stop the same attacks as in Chromium.
  */
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -19,7 +19,7 @@ import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
 import { expectSameBytes, lastTrace } from './traces.ts';
 
 const root = resolve(import.meta.dirname, '../..');
-/** WebKit loads code in another format if the page is isolated. */
+/** Each browser is tested with and without cross-origin isolation, which changes how WebKit loads code. */
 const browsers = [
   { name: 'Firefox', origin: 'plain' },
   { name: 'Firefox', origin: 'isolated' },
@@ -31,7 +31,7 @@ for (const { name, origin } of browsers) {
   test.describe(`${name}, ${origin}`, soakUnless(name === 'WebKitGTK' && origin === 'isolated'), () => {
     const browser = useBrowser(name);
 
-    test.describe('on the small engine', { tag: '@soak' }, () => {
+    test.describe('with the fake engine', { tag: '@soak' }, () => {
       let site: RuntimeSite;
       let listener: TestServer & { hits: string[] };
       let page: DrivenPage;
@@ -47,21 +47,21 @@ for (const { name, origin } of browsers) {
         await listener?.close();
       });
 
-      for (const { name: sentence, request, check } of contract) {
-        test(sentence, async () => {
+      for (const { name: title, request, check } of contract) {
+        test(title, async () => {
           check(await run(page, request), 'lines');
         });
       }
 
-      for (const { name: attacked } of attacks('http://evil', 'http://site')) {
-        test(`stops ${attacked}`, async () => {
-          const attack = attacks(listener.origin, site[origin]).find((one) => one.name === attacked);
+      for (const { name: attackName } of attacks('http://evil', 'http://site')) {
+        test(`stops ${attackName}`, async () => {
+          const attack = attacks(listener.origin, site[origin]).find((one) => one.name === attackName);
           if (attack) await expectHarmless(page, attack, listener.hits);
         });
       }
     });
 
-    test.describe('on the engine', () => {
+    test.describe('with the real engine', () => {
       let site: RuntimeSite;
       let page: DrivenPage;
       test.beforeAll(async () => {
@@ -77,7 +77,7 @@ for (const { name, origin } of browsers) {
         'prologue/headline.ts',
         'gate/add-team.ts',
       ])) {
-        test(`${file} shows and traces what Node did, byte for byte`, details, async () => {
+        test(`${file} gives the same output and trace as in Node.js, byte for byte`, details, async () => {
           const entry = join(root, 'content/cells', file);
           const built = await runAtBuild(entry, { root });
           const result = await run(page, await readProgramAt(root, entry));

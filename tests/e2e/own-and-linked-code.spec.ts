@@ -1,4 +1,7 @@
-/** The reader's code and someone else's meet in one card. Neither gets lost, and the other person's waits for Run. */
+/**
+ * Tests a card that has both the reader's code and code from someone else's link. Neither may get lost, and
+ * the linked code must not run until the reader presses Run.
+ */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { plainPod } from '../../src/browser/pages/story/examples.ts';
@@ -61,7 +64,7 @@ test('the story’s webhook survives an edited link, “Delete all” removes it
   expect(await trusted()).toBeNull();
 });
 
-test('a slider edits a link’s text, which still waits for Run', async ({ page }) => {
+test('a slider edits code from a link without running it', async ({ page }) => {
   const key = 'steps/score.ts';
   const code = `console.log('theirs' + 1);\n${readCard(key).original}`;
   const moved = code.replace("'TaintToleration', weight: 3", "'TaintToleration', weight: 1");

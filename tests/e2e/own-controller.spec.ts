@@ -1,9 +1,9 @@
-/** What the sandbox says about a reader's controller that throws or never ends. The engine's tests have the details. */
+/** Tests the sandbox's errors for a controller that throws or hangs. The engine's tests have more cases. */
 import { expect, test } from '@playwright/test';
 import { errors, logs } from './runtime-contract.ts';
 import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
 
-// In one worker, the site is only built once.
+// Run all tests in one worker, so that the site is only built once.
 test.describe.configure({ mode: 'default' });
 
 let site: RuntimeSite;
@@ -51,7 +51,9 @@ const spec = { securityContext, containers: [{ name: 'a', image: 'nginx' }] };
 await cluster.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec });`;
 
 for (const kind of ['sandbox', 'webcontainer'] as const)
-  test(`in the ${kind}, Date reads the cluster's clock, and the output has notes`, async ({ page }) => {
+  test(`in the ${kind}, Date reads the cluster’s clock, and a field that isn’t simulated gets a note`, async ({
+    page,
+  }) => {
     await site.open(page, kind === 'sandbox' ? site.plain : site.isolated);
     await page.evaluate((asked) => runtimePage.boot(asked), kind);
     expect(logs(await run(page, { files: { 'cell.ts': withDateAndNote }, timeoutMs: 30_000 }))).toEqual([

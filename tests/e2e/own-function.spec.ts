@@ -1,4 +1,4 @@
-/** A reader's own function in a step's card, edited with Monaco. */
+/** Tests editing step 14's Score plugin with Monaco. */
 import { fileIn } from '../../src/runtime/card-text.ts';
 import { cell, codeOf, editorOf, openEditor, outputOf, rewrite, run, statusOf, use } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
@@ -26,12 +26,12 @@ test('completion, types and errors work across step 14’s tabs, and a screen re
     await expect.poll(textInTree).toBe(fileIn(await codeOf(card), 'plugin.ts'));
   });
 
-  await test.step('an error waits while the list of completions is open', async () => {
+  await test.step('an error is hidden while the list of completions is open', async () => {
     await page.keyboard.press('End');
     await page.keyboard.insertText(' node.');
     const error = outputOf(card).getByText('A name is missing');
     await expect(error).toBeAttached();
-    // The short timeout is how often to ask again while the compiler starts.
+    // Retry every 5 seconds while the compiler starts.
     await expect(async () => {
       await page.keyboard.press('Control+Space');
       await expect(card.locator('.suggest-widget')).toContainText('allocatable', { timeout: 5_000 });
@@ -68,7 +68,7 @@ test('completion, types and errors work across step 14’s tabs, and a screen re
     await expect(card.locator('.peekview-widget')).toBeHidden();
   });
 
-  await test.step('a type error in the other tab leads there, and a missing weight is none', async () => {
+  await test.step('a type error links to its tab, and leaving out `weight` isn’t an error', async () => {
     await rewrite(card, (text) =>
       text.replace('export const weight = 3;', '').replace('const taint', 'display(plugin.nam);\n$&'),
     );
@@ -79,7 +79,7 @@ test('completion, types and errors work across step 14’s tabs, and a screen re
     await expect(card.locator('.squiggly-error')).toHaveCount(1);
   });
 
-  await test.step('a bad score leads back to the rule, and the card says what Kubernetes does', async () => {
+  await test.step('an invalid score links to the plugin’s line, and the card says what Kubernetes does', async () => {
     await rewrite(card, (text) => text.replace(': 0;', ': 2000;'));
     await run(card);
     await expect(statusOf(card)).toContainText('error');

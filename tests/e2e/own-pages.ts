@@ -1,15 +1,15 @@
-/** For tests that open or share their own pages, or decide for themselves which errors count. */
+/** Fixtures for tests that open or share their own pages, or that check for errors themselves. */
 import type { Browser, BrowserContextOptions, Page } from '@playwright/test';
 import { chooseEditor } from './choose-editor.ts';
 import { type SiteFixtures, test as siteTest } from './fixtures.ts';
 import { skipWarmUp } from './skip-warm-up.ts';
 
-/** It doesn't watch the console, because that would open an unused page for each test. */
+/** A `test` without the check for console errors, which would open an unused page for each test. */
 export const test = siteTest.extend({ consoleErrors: [] });
 
 export type PageOptions = BrowserContextOptions & Partial<Pick<SiteFixtures, 'editor'>>;
 
-/** Opens a page in a new context. Like the fixture's page, it has the light editor, no animations and no warm-up. */
+/** Opens a page in a new context, with the usual test defaults: CodeMirror, no animations, no warm-up. */
 export async function openPage(
   browser: Browser,
   { editor = 'codemirror', ...options }: PageOptions = {},

@@ -1,11 +1,11 @@
-/** The page's one WebContainer: how it boots, and what the page says about it. */
+/** Tests how a page's single WebContainer boots, and its status messages. */
 import { expect, type Page, test } from '@playwright/test';
 import type { ContainerOptions } from '../../src/runtime/webcontainer/page-container.ts';
 import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { logs } from './runtime-contract.ts';
 import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
 
-// Each worker would build the small engine.
+// Run all tests in one worker, so that the fake engine is only built once.
 test.describe.configure({ mode: 'default' });
 
 let site: RuntimeSite;
@@ -16,14 +16,14 @@ test.afterAll(() => site?.close());
 
 const node = { files: { 'cell.ts': "import { platform } from 'node:os';\nconsole.log(typeof platform());" } };
 
-/** Boots it for a program, and returns what a reader is told if it doesn't start. */
+/** Boots the WebContainer. Returns the error message if it doesn't start. */
 const boot = (page: Page, options: ContainerOptions = {}) =>
   page.evaluate(
-    (given) => runtimePage.boot('webcontainer', given).catch((error: Error) => error.message),
+    (bootOptions) => runtimePage.boot('webcontainer', bootOptions).catch((error: Error) => error.message),
     options,
   );
 
-test('it boots once per page, and everything that needs it shares it', async ({ page }) => {
+test('a page boots one WebContainer, which all callers share', async ({ page }) => {
   await site.open(page, site.isolated);
   expect(await Promise.all([boot(page), boot(page)])).toEqual([undefined, undefined]);
   await page.evaluate(() => runtimePage.dispose());
@@ -41,7 +41,7 @@ test('it boots once per page, and everything that needs it shares it', async ({ 
   ]);
 });
 
-test('the client sends the site’s key, and a refused one is named with the address that it has to allow', async ({
+test('the site’s API key is sent, and the error for a rejected key names the origin to allow', async ({
   page,
 }) => {
   const strict = await serveStandIn({ key: 'wc_ours' });
@@ -58,7 +58,9 @@ test('the client sends the site’s key, and a refused one is named with the add
   await strict.close();
 });
 
-test('without raw mode, programs take the plain path, and long commands arrive whole', async ({ page }) => {
+test('without raw terminal mode, programs use the fallback runner, and long commands arrive whole', async ({
+  page,
+}) => {
   const standIn = await serveStandIn({ lacks: 'raw mode' });
   await site.open(page, site.isolated, standIn.origin);
   expect(await boot(page)).toBeUndefined();

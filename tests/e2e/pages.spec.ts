@@ -1,4 +1,4 @@
-/** Every page at every width: nothing sticks out, nothing moves, nothing complains; and the ways between them. */
+/** Checks every page for overflow, layout shifts and console errors, and tests the navigation. */
 
 import { site } from '../../src/explain/site.ts';
 import { isSoak, oneThenSoak, soakUnless } from '../soak.ts';
@@ -45,7 +45,7 @@ for (const path of [...pages, ...stepPages])
   );
 
 // a11y.spec.ts checks the smallest width.
-test('where things are looked up, nothing sticks out', { tag: '@soak' }, async ({ page }) => {
+test('the reference pages don’t overflow horizontally', { tag: '@soak' }, async ({ page }) => {
   for (const path of lookups) {
     await page.goto(path);
     for (const viewport of [desktop, phone]) {
@@ -55,9 +55,7 @@ test('where things are looked up, nothing sticks out', { tag: '@soak' }, async (
   }
 });
 
-test('the bar with the steps takes at most a quarter of a phone’s screen, and shows the steps around this one', async ({
-  page,
-}) => {
+test('the header and the terminal take at most a quarter of a phone’s screen', async ({ page }) => {
   for (const viewport of isSoak ? [phone, smallest] : [smallest]) {
     await page.setViewportSize(viewport);
     for (const path of [
@@ -145,13 +143,13 @@ for (const [viewport, details] of oneThenSoak([phone, desktop]))
     await expect(page.getByRole('navigation', { name: 'Chapters and steps' }).locator('li')).toHaveCount(
       stepPages.length,
     );
-    // What's closed on a step's page can be printed and searched here.
+    // Sections that are collapsed on a step's page are open here, for printing and searching.
     await expect(page.getByText('Two nodes already have an image')).toBeVisible();
     await expect(page.getByRole('main').locator('details:not([open])')).toHaveCount(0);
     expect(await cutOff(page.locator('main'))).toEqual([]);
   });
 
-test('the theme is remembered, and there before the first paint', async ({ page }) => {
+test('the chosen theme is applied, and remembered on the next page', async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'light' });
   await page.goto('1-client/');
   const lightness = () =>
@@ -171,7 +169,7 @@ test('the theme is remembered, and there before the first paint', async ({ page 
   await expect(page.locator('html')).not.toHaveAttribute('data-theme');
 });
 
-test('an address that does not exist says so, with the way back', async ({ page, consoleErrors }) => {
+test('an unknown URL shows a 404 page that links to the title page', async ({ page, consoleErrors }) => {
   await page.goto('no/such/page');
   consoleErrors.length = 0;
   await expect(page.getByRole('main')).toContainText('NotFound');

@@ -1,4 +1,7 @@
-/** A link carries a cell as it was: text, seed, runtime and moment; what it brings is a stranger's until it is touched. */
+/**
+ * Tests permalinks, which hold a cell's code, seed, runtime and "moment" (the position on the run's map).
+ * Linked code counts as someone else's, so it isn't run automatically.
+ */
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { decodeLink, encodeLink, type Link } from '../../src/browser/widgets/permalink/link.ts';
@@ -17,25 +20,25 @@ import {
 import { expect, holdBack, test } from './fixtures.ts';
 import { goToEvent, openMap, quietNodes, scrubberOf, wordsOf } from './run-column.ts';
 
-const handoff = pageOf('handoff/scores.ts');
+const stepPath = pageOf('handoff/scores.ts');
 const file = 'handoff/scores.ts';
 const theirs = "console.log('theirs');\n";
 
-/** If the page is open, this is like pasting the link into its address bar. */
+/** Opens a permalink. If the page is already open, only its hash changes. */
 async function openLink(page: Page, link: Link): Promise<void> {
-  await page.goto(handoff + (await encodeLink(link)));
+  await page.goto(stepPath + (await encodeLink(link)));
 }
 
-/** The link that the cell's own button gives. */
+/** Presses the card's “Copy link”, and returns the link. */
 async function linkOf(page: Page): Promise<string> {
   const card = cell(page, file);
   await use(card, 'Copy link');
   return card.getByRole('textbox', { name: 'Link to this program as it is now' }).inputValue();
 }
 
-test('a link brings text, seed and moment to another browser', async ({ page, browser }) => {
+test('a permalink restores the code, seed and moment in another browser', async ({ page, browser }) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
-  await page.goto(handoff);
+  await page.goto(stepPath);
   const card = cell(page, file);
   await rewrite(
     card,
@@ -62,7 +65,7 @@ test('a link brings text, seed and moment to another browser', async ({ page, br
     expect(await trace()).not.toBe(usual);
   });
 
-  await test.step('the other browser waits for Run, and then shows the same moment', async () => {
+  await test.step('the other browser runs nothing until Run is pressed, and then shows the same moment', async () => {
     await openMap(page);
     await goToEvent(page, 'request.authorized');
     const moment = await wordsOf(page).textContent();
@@ -71,9 +74,9 @@ test('a link brings text, seed and moment to another browser', async ({ page, br
     expect(link).toContain('#v1.d.');
 
     const context = await browser.newContext();
-    const there = await context.newPage();
-    await there.goto(link);
-    const shown = cell(there, file);
+    const otherPage = await context.newPage();
+    await otherPage.goto(link);
+    const shown = cell(otherPage, file);
     await expect(shown.locator('.notice')).toContainText('someone else wrote, the seed 7 and a moment');
     await expect.poll(() => codeOf(shown)).toBe(text);
     await expect(shown).toBeInViewport();
@@ -82,26 +85,26 @@ test('a link brings text, seed and moment to another browser', async ({ page, br
     await expect(outputOf(shown)).toBeHidden();
     await run(shown);
     await expect(outputOf(shown)).toContainText('from a link');
-    await expect(wordsOf(there)).toHaveText(moment ?? '');
-    // Another run, such as one with another seed, would have a notice.
-    await expect(there.locator('[data-notice="place"]')).toHaveCount(0);
+    await expect(wordsOf(otherPage)).toHaveText(moment ?? '');
+    // This notice would appear if the run differed from the sender's, for example in its seed.
+    await expect(otherPage.locator('[data-notice="place"]')).toHaveCount(0);
     await shown.getByRole('button', { name: 'Tools', exact: true }).click();
     await expect(shown.getByLabel('Seed')).toHaveValue('7');
     await context.close();
   });
 
-  await test.step('an empty seed is the book’s', async () => {
+  await test.step('an empty seed field means the default seed', async () => {
     await card.getByLabel('Seed').fill('');
     await run(card);
     expect(await trace()).toBe(usual);
   });
 });
 
-test('a link has a moment of a run that’s different today', async ({ page }) => {
+test('a link’s moment still opens if the run has changed since the link was made', async ({ page }) => {
   const binding = { step: 15, kind: 'pod.bound', object: 'default/nginx', ordinal: 1 };
   const anotherRun = { digest: '00000000', engine: '0.0.9' };
 
-  await test.step('the card says so, and the moment opens even if the map loads after the run', async () => {
+  await test.step('the card says that the run differs, and the moment opens even if the map loads after the run', async () => {
     const release = await holdBack(page, /_astro\/show-player\./);
     await openLink(page, { cell: file, place: { ...binding, ...anotherRun } });
     await run(cell(page, file));
@@ -112,7 +115,7 @@ test('a link has a moment of a run that’s different today', async ({ page }) =
     await expect(notice).toContainText('its moment still exists');
   });
 
-  await test.step('the nearest moment stays on the map when the comparison arrives', async () => {
+  await test.step('the map stays at the nearest moment when the comparison with the original run arrives', async () => {
     const card = cell(page, quietNodes);
     const code = wantNode2(await codeOf(card));
     // No event is like this one, so the nearest moment is the last.
@@ -125,12 +128,12 @@ test('a link has a moment of a run that’s different today', async ({ page }) =
   });
 });
 
-test('a link has a stranger’s text', async ({ page }) => {
-  await page.goto(handoff);
+test('code from a link is kept apart from the reader’s own', async ({ page }) => {
+  await page.goto(stepPath);
   const card = cell(page, file);
   await rewrite(card, () => "console.log('mine');\n");
 
-  await test.step('the reader’s own text is kept, and one press away', async () => {
+  await test.step('“Show my own program” restores the reader’s code', async () => {
     await page.goto('about:blank');
     await openLink(page, { cell: file, code: theirs });
     await expect(card.locator('.foreign')).toBeVisible();
@@ -141,7 +144,7 @@ test('a link has a stranger’s text', async ({ page }) => {
     await expect(page).not.toHaveURL(/#v1/);
   });
 
-  await test.step('an edit saves the text beside what the reader had, but doesn’t run it', async () => {
+  await test.step('editing linked code saves it next to the reader’s version, but doesn’t run it', async () => {
     await openLink(page, { cell: file, code: theirs });
     await expect(card.locator('.notice')).toContainText('someone else wrote');
     await write(card, `${theirs}// and me\n`);
@@ -168,9 +171,9 @@ test('a link has a stranger’s text', async ({ page }) => {
   });
 });
 
-test('an address has no code', async ({ page }) => {
-  await test.step('a program’s name opens the section that it’s in', async () => {
-    await page.goto(`${handoff}#handoff/tie.ts`);
+test('links without code open their program, or explain what’s wrong', async ({ page }) => {
+  await test.step('a program’s name in the hash opens the section that it’s in', async () => {
+    await page.goto(`${stepPath}#handoff/tie.ts`);
     await expect(cell(page, 'handoff/tie.ts')).toBeInViewport();
     await expect(cell(page, 'handoff/own-unit.ts')).toBeHidden();
     await page.evaluate(() => {
@@ -179,16 +182,16 @@ test('an address has no code', async ({ page }) => {
     await expect(cell(page, 'handoff/own-unit.ts')).toBeInViewport();
   });
 
-  for (const [what, hash, words] of [
+  for (const [what, hash, message] of [
     ['is cut off', '#v1.d.eNqr', 'is missing or has changed'],
     ['is about a cell that is not here', '#v1.p.eyJjZWxsIjoiYS50cyJ9', 'no longer has the program a.ts'],
   ] as const)
     await test.step(`the page says if a link ${what}`, async () => {
-      await page.goto(handoff + hash);
-      await expect(page.locator('main .link-error[role="alert"]')).toContainText(words);
+      await page.goto(stepPath + hash);
+      await expect(page.locator('main .link-error[role="alert"]')).toContainText(message);
     });
 
-  await test.step('a link that asks for a WebContainer offers it, and chooses nothing by itself', async () => {
+  await test.step('a link that asks for a WebContainer offers one, but doesn’t start it', async () => {
     await openLink(page, { cell: file, runtime: 'webcontainer' });
     const card = cell(page, file);
     await expect(card.locator('.notice').getByRole('button', { name: 'Use a WebContainer' })).toBeVisible();

@@ -1,4 +1,4 @@
-/** The Playground's tabs and saved work. tests/browser/pages/playground.test.ts has what its buttons do. */
+/** Tests the Playground's tabs and saved work. tests/browser/pages/playground.test.ts covers its buttons. */
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { oneThenSoak } from '../soak.ts';
@@ -7,7 +7,7 @@ import { desktop, expect, phone, test, violations } from './fixtures.ts';
 import { kubectl, playerOf, podsOf, scrubberOf } from './run-column.ts';
 import { replaceText } from './terminal.ts';
 
-const own = 'playground/own.ts';
+const programFile = 'playground/own.ts';
 const editorOf = (page: Page): Locator => page.getByRole('textbox', { name: 'playground.yaml' });
 const pod =
   'apiVersion: v1\nkind: Pod\nmetadata: { name: mine }\nspec: { containers: [{ name: a, image: nginx }] }\n';
@@ -37,29 +37,29 @@ for (const [size, details] of oneThenSoak([phone, desktop]))
 
 test('a saved program and a link open the TypeScript tab', async ({ page }) => {
   await page.goto('playground/');
-  await expect(cell(page, own)).toBeHidden();
+  await expect(cell(page, programFile)).toBeHidden();
   await page.getByRole('tab', { name: 'YAML' }).press('ArrowRight');
-  await write(cell(page, own), "console.log('mine');\n");
-  await run(cell(page, own));
+  await write(cell(page, programFile), "console.log('mine');\n");
+  await run(cell(page, programFile));
   await page.goto('about:blank');
   await page.goto('playground/');
-  await expect(cell(page, own)).toBeVisible();
-  await expect.poll(() => codeOf(cell(page, own))).toContain('mine');
+  await expect(cell(page, programFile)).toBeVisible();
+  await expect.poll(() => codeOf(cell(page, programFile))).toContain('mine');
 
   await page.getByRole('tab', { name: 'YAML' }).click();
   await page.reload();
   await expect(editorOf(page)).toBeVisible();
-  await page.goto(`playground/${await encodeLink({ cell: own, code: "console.log('theirs');\n" })}`);
-  await expect(cell(page, own).locator('[data-notice="link"]')).toBeInViewport();
+  await page.goto(`playground/${await encodeLink({ cell: programFile, code: "console.log('theirs');\n" })}`);
+  await expect(cell(page, programFile).locator('[data-notice="link"]')).toBeInViewport();
 });
 
-// tests/browser/widgets/player/playback.test.ts has the same with one Pod.
-test('200 Pods on 50 nodes play, although the page only gets the first events by itself', {
+// tests/browser/widgets/player/playback.test.ts tests this with one Pod.
+test('the map plays 200 Pods on 50 nodes, loading later events on demand', {
   tag: '@soak',
 }, async ({ page }) => {
   test.slow();
   await page.goto('playground/');
-  // On a busy machine, one second of this cluster can take longer than the 5 s that an edited program has.
+  // Use a long timeout. On a busy machine, this cluster can exceed an edited program's 5 s limit.
   await page.evaluate(async () => {
     const files = { 'a.ts': "import { Cluster } from '#engine';\nnew Cluster({ nodes: 50 });\n" };
     const program = { entry: 'a.ts', files };
@@ -71,7 +71,7 @@ test('200 Pods on 50 nodes play, although the page only gets the first events by
   });
   await expect(async () => {
     await scrubberOf(page).press('End');
-    // More events may arrive after the key press, so it's soon pressed again.
+    // More events may arrive after the key press, so time out soon and press End again.
     await expect(playerOf(page)).toContainText('200 ready, wants 200', { timeout: 4_000 });
   }).toPass();
 });

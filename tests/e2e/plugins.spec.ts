@@ -1,7 +1,6 @@
 /**
- * The file of a default plugin opens in a cell on its source page. One line is changed there, and what the scheduler
- * decides changes with it. Every plugin is tried in Node.js, with ten nodes and with a thousand
- * (tests/engine/scheduler/swapped-plugins.test.ts).
+ * Checks that editing a built-in plugin on its source page changes the scheduler's decision.
+ * tests/engine/scheduler/swapped-plugins.test.ts covers every plugin in Node.js.
  */
 import { outputOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';

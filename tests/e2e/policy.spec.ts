@@ -1,15 +1,15 @@
-/** The Content-Security-Policy that the pages carry, and what a stricter one of the server does. */
+/** Tests the pages' own Content Security Policy, and the error shown if the server sends a stricter one. */
 import type { Page } from '@playwright/test';
 import { pageOf } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 
-const handoff = pageOf('steps/score.ts');
+const stepPath = pageOf('steps/score.ts');
 
 const scores = (page: Page) => page.locator('one-pod-cell[data-file="steps/score.ts"]');
 
-/** Serves the chapter with a header of the server's own. */
-async function withHeader(page: Page, policy: string): Promise<void> {
-  await page.route(`**/${handoff}`, async (route) => {
+/** Serves the step's page with `policy` in a Content-Security-Policy header. */
+async function serveWithPolicy(page: Page, policy: string): Promise<void> {
+  await page.route(`**/${stepPath}`, async (route) => {
     const response = await route.fetch();
     await route.fulfill({
       response,
@@ -19,7 +19,7 @@ async function withHeader(page: Page, policy: string): Promise<void> {
 }
 
 test('the page’s own policy refuses other scripts', async ({ page, consoleErrors }) => {
-  await page.goto(handoff);
+  await page.goto(stepPath);
   expect(consoleErrors).toEqual([]);
 
   const refused = await page.evaluate(
@@ -43,19 +43,19 @@ for (const [policy, directive] of [
   ["worker-src 'none'", "worker-src 'none'"],
   ["connect-src 'none'", "connect-src 'none'"],
 ] as const) {
-  test(`where the server sends ${policy}, a cell says which directive is in the way`, async ({
+  test(`if the server sends ${policy}, a cell names the directive that blocks it`, async ({
     page,
     consoleErrors,
   }) => {
-    await withHeader(page, policy);
-    await page.goto(handoff);
+    await serveWithPolicy(page, policy);
+    await page.goto(stepPath);
     const card = scores(page);
     await card.getByRole('button', { name: 'Run', exact: true }).click();
     const output = card.locator('[data-part="output"]');
     await expect(output).toContainText("Programs can't run here. The server sends a Content-Security-Policy");
     await expect(output).toContainText(directive);
     await page.unrouteAll({ behavior: 'ignoreErrors' });
-    // Once it's idle, the page loads more, and the policy may refuse that too.
+    // Close the page first. Once idle, it loads more files, which the policy may block too.
     await page.close();
     consoleErrors.length = 0;
   });

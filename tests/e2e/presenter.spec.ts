@@ -1,4 +1,7 @@
-/** An instructor teaches the default agenda from the pack, with one participant on a phone. copies.spec.ts has it without a class. */
+/**
+ * An instructor presents the default agenda from the workshop pack, with one participant on a phone.
+ * copies.spec.ts tests the projector without a class.
+ */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { CONTEST_CELL } from '../../src/workshop/participant/contest.ts';
@@ -39,7 +42,7 @@ const column = (): Locator => presenter.getByRole('region', { name: 'The room' }
 const next = (): Locator => presenter.getByRole('button', { name: /^Next/ });
 const press = (name: string | RegExp): Promise<void> => ada.getByRole('button', { name }).first().click();
 
-/** Presses Page Down until it has gone to the slide that this label leads to. */
+/** Presses Page Down until the Next button shows `label`, and then once more. */
 async function pageDownTo(label: string): Promise<void> {
   for (let hasArrived = false; !hasArrived; ) {
     hasArrived = (await next().textContent())?.includes(label) ?? false;
@@ -72,7 +75,7 @@ test('Page Down takes the room through the default agenda, from joining to the e
     await expect(slide()).toContainText('1 has joined');
   });
 
-  await test.step('the agenda’s own poll', async () => {
+  await test.step('a participant’s vote in a poll appears on the slide', async () => {
     await pageDownTo('What happens next?');
     await press(/^C The scheduler/);
     await expect(ada.getByRole('dialog')).toContainText('Your vote for C has arrived');
@@ -80,7 +83,7 @@ test('Page Down takes the room through the default agenda, from joining to the e
     await expect(slide().locator('.slide-choices li > b:last-child')).toHaveText(['0', '0', '1', '0']);
   });
 
-  await test.step('a task, in which she asks for help', async () => {
+  await test.step('during a task, the presenter sees errors and requests for help, and can send a hint', async () => {
     await pageDownTo('Write a webhook');
     await expect(column()).toContainText('1 hasn’t started');
     expect(new URL(ada.url()).pathname).toBe('/');
@@ -104,7 +107,7 @@ test('Page Down takes the room through the default agenda, from joining to the e
     await expect(column()).toContainText('Ada (outdated)');
   });
 
-  await test.step('a vote, which she changes', async () => {
+  await test.step('a participant can change their vote, and sees the answer', async () => {
     await pageDownTo('Why does kubectl still say');
     await press(/^A kubectl prints/);
     await press(/^B The Pod is stored/);
@@ -130,7 +133,7 @@ test('Page Down takes the room through the default agenda, from joining to the e
     await expect(slide().getByRole('row', { name: /Ada/ })).toContainText('$59.00');
   });
 
-  await test.step('the finale, and the end', async () => {
+  await test.step('the finale reveals the winner, and the participant saves their work', async () => {
     await pageDownTo('Run the finale');
     await expect(slide().getByRole('rowheader', { name: 'Not revealed yet' })).toBeVisible();
     await pageDownTo('Reveal 1st place');

@@ -1,14 +1,17 @@
-/** Reads a step from top to bottom, presses every what-if, and reports where the picture doesn't belong to the text. */
+/** Checks that a step's picture follows its text. */
 
-/** It runs in the page, in any browser, so everything that it uses is inside it. */
+/**
+ * Scrolls through a step, presses every what-if button, and returns each mismatch between picture and text.
+ * It's passed to `page.evaluate`, so it can't use anything from outside the function.
+ */
 export async function readStep(bookRun = 'Your nginx'): Promise<string[]> {
   const faults: string[] = [];
   const earlierRun = document.store?.latest.peek()?.id;
-  const one = (selector: string): HTMLElement => document.querySelector(selector) as HTMLElement;
-  const textOf = (selector: string): string => one(selector).textContent.trim();
+  const query = (selector: string): HTMLElement => document.querySelector(selector) as HTMLElement;
+  const textOf = (selector: string): string => query(selector).textContent.trim();
   const frame = (): Promise<unknown> => new Promise(requestAnimationFrame);
   const expect = async (what: string, actual: () => unknown, wanted: unknown): Promise<void> => {
-    // Counting frames gives a busy machine more time. A move between two stops takes up to 120.
+    // Count frames, not time, to allow for a busy machine. Animating between two stops takes up to 120.
     for (let frames = 0; actual() !== wanted && frames < 600; frames++) await frame();
     if (actual() !== wanted) faults.push(`${what}: ${actual()}, instead of ${wanted}`);
   };
@@ -17,23 +20,25 @@ export async function readStep(bookRun = 'Your nginx'): Promise<string[]> {
     return bottom > top && owner.contains(document.elementFromPoint((left + right) / 2, (top + bottom) / 2));
   };
   const isPictureInView = (): boolean => {
-    const { top, bottom } = one('#picture .close-up-stage').getBoundingClientRect();
+    const { top, bottom } = query('#picture .close-up-stage').getBoundingClientRect();
     return (
-      top > -1 && bottom <= innerHeight && isInView(one('#picture .close-up-stage'), one('one-pod-close-up'))
+      top > -1 &&
+      bottom <= innerHeight &&
+      isInView(query('#picture .close-up-stage'), query('one-pod-close-up'))
     );
   };
-  /** Puts an element in the middle of what the picture leaves of the screen. */
-  const read = async (element: Element): Promise<void> => {
-    const { right, height } = one('one-pod-close-up').getBoundingClientRect();
+  /** Scrolls an element to the middle of the part of the screen that the picture doesn't cover. */
+  const scrollToRead = async (element: Element): Promise<void> => {
+    const { right, height } = query('one-pod-close-up').getBoundingClientRect();
     const box = element.getBoundingClientRect();
-    const isAbove = one('one-pod-close-up').getBoundingClientRect().left < box.left + 1 && right > box.left;
+    const isAbove = query('one-pod-close-up').getBoundingClientRect().left < box.left + 1 && right > box.left;
     const middle = (innerHeight + (isAbove ? height : 0)) / 2;
     scrollTo({ top: Math.max(10, scrollY + (box.top + box.bottom) / 2 - middle), behavior: 'instant' });
     await frame();
     await frame();
   };
   const runName = (): string | false =>
-    isInView(one('.close-up-name p'), one('one-pod-close-up')) && textOf('.close-up-name p');
+    isInView(query('.close-up-name p'), query('one-pod-close-up')) && textOf('.close-up-name p');
 
   for (const part of document.querySelectorAll<HTMLElement>(
     '.lesson :is([data-cue], .ask button, .step-ending)',
@@ -42,8 +47,8 @@ export async function readStep(bookRun = 'Your nginx'): Promise<string[]> {
     const element = part.dataset['cue'] ? (part.nextElementSibling as Element) : part;
     const what = `“${element.textContent.trim().slice(0, 40)}”`;
     part.closest('details')?.setAttribute('open', '');
-    await read(element);
-    // Near the top of the page, the reading line is above the middle.
+    await scrollToRead(element);
+    // Near the top of the page, a paragraph only triggers its stop above the middle, so scroll further.
     while (part.matches('[data-cue]:not([data-reached])') && element.getBoundingClientRect().top > 0) {
       scrollBy({ top: 30, behavior: 'instant' });
       await frame();
@@ -54,7 +59,7 @@ export async function readStep(bookRun = 'Your nginx'): Promise<string[]> {
     if (part.dataset['cue'])
       await expect(
         `${what} has the stop`,
-        () => one('#picture .clock-bar').ariaValueText,
+        () => query('#picture .clock-bar').ariaValueText,
         part.dataset['cue'],
       );
   }

@@ -18,7 +18,7 @@ const TRANSPARENT = 'rgba(0, 0, 0, 0)';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('a control in the text changes a copy, and “Edit the code” only brings along what the reader moved', async ({
+test('controls used while reading leave the card alone, and “Edit the code” copies only the reader’s changes', async ({
   page,
 }) => {
   await page.goto(pageOf(FILTER));
@@ -47,7 +47,7 @@ test('a control in the text changes a copy, and “Edit the code” only brings 
   expect(await codeOf(card)).not.toContain('cordon node-1');
   await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
 
-  await test.step('the ending has the book’s run until a control is used', async () => {
+  await test.step('at the step’s ending, the picture shows the original run until a control is used', async () => {
     await scrollToMiddle(page.locator('.step-ending'));
     await expect(closeUp).toContainText('3 of 4 nodes pass');
     await setControl(closeUp, 'isCordoned', true, 'mouse');
@@ -57,7 +57,7 @@ test('a control in the text changes a copy, and “Edit the code” only brings 
   });
 });
 
-test('the picture beside the text', async ({ page }) => {
+test('the picture beside the text responds to reading, clicks and zooming', async ({ page }) => {
   await page.goto(pageOf(FILTER));
   const closeUp = await liveCloseUp(page);
   const controls = closeUp.locator('[data-setting]:visible');
@@ -73,7 +73,7 @@ test('the picture beside the text', async ({ page }) => {
     expect(await clockOf(closeUp).boundingBox()).toEqual(place);
   });
 
-  await test.step('a paragraph’s mark moves the picture without scrolling, and its text doesn’t', async () => {
+  await test.step('a paragraph’s marker moves the picture to its stop without scrolling, and its text doesn’t', async () => {
     await page.goto(pageOf('steps/score.ts'));
     const clock = clockOf(await liveCloseUp(page));
     await page.locator('[data-cue="Taint"] + p').click({ position: { x: 10, y: 10 } });
@@ -149,7 +149,7 @@ test('a what-if’s answer is covered until the reader gets to it, and then stay
   });
 });
 
-test('choosing a task leaves the code alone, a goal names what’s in its way, and ticks survive a reload', async ({
+test('switching tasks keeps the code, a goal warns of conflicting changes, and progress survives a reload', async ({
   page,
 }) => {
   await page.goto(pageOf(FILTER));
@@ -184,7 +184,7 @@ test('choosing a task leaves the code alone, a goal names what’s in its way, a
   await expect(tasks).toContainText('2 of 2 tasks done');
 });
 
-test('the terminal gets a what-if’s cluster, and one that it has changed survives any scrolling', async ({
+test('the terminal uses a what-if’s cluster, but keeps a cluster that a command changed when scrolling', async ({
   page,
 }) => {
   await page.goto(pageOf(FILTER));
@@ -203,11 +203,13 @@ test('the terminal gets a what-if’s cluster, and one that it has changed survi
 });
 
 for (const path of [pageOf(FILTER), 'embed/filter/v2/'])
-  test(`/${path}: Play and a control count before the picture’s code has loaded`, async ({ page }) => {
+  test(`/${path}: Play and a control take effect even if used before the picture’s code has loaded`, async ({
+    page,
+  }) => {
     const release = await holdBack(page, /_astro\/filter\..*\.js/);
     await page.goto(path, { waitUntil: 'load' });
     if (path === pageOf(FILTER))
-      await test.step('a step prints its last stop', async () => {
+      await test.step('printing a step shows the picture’s last stop', async () => {
         await page.emulateMedia({ media: 'print' });
         await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
         await expect(page.locator('one-pod-close-up figure:visible')).toContainText('3 of 4 nodes pass');
@@ -253,7 +255,7 @@ test.describe('on a phone', () => {
     await page.goto(pageOf(FILTER));
     const closeUp = await liveCloseUp(page);
 
-    await test.step('it opens large, folds away and leaves, and the text stays where it is', async () => {
+    await test.step('the picture can be enlarged, folded and scrolled away without moving the text', async () => {
       const [paragraph, drawing] = [
         page.locator('[data-cue="Room"] + *'),
         closeUp.locator('.close-up-stage'),
@@ -266,7 +268,7 @@ test.describe('on a phone', () => {
       await expect(clockOf(closeUp)).toBeInViewport({ ratio: 1 });
       await expect(drawing.locator('> svg')).toHaveAttribute('viewBox', '0 0 360 340');
       expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
-      // On iOS, the text can scroll behind it.
+      // On iOS, the text can scroll behind the enlarged picture, which must not change its stop.
       const stop = await clockOf(closeUp).getAttribute('aria-valuetext');
       await scrollToMiddle(cell(page, FILTER));
       await expect(clockOf(closeUp)).toHaveAttribute('aria-valuetext', stop ?? '');
@@ -285,7 +287,7 @@ test.describe('on a phone', () => {
       await expect(drawing).not.toBeInViewport();
     });
 
-    await test.step('it never covers the focus', async () => {
+    await test.step('the picture never covers the focused element', async () => {
       await closeUpOf(page);
       await cell(page, FILTER).locator('[data-action="run"]').focus();
       for (let presses = 0; presses < 20; presses++) {

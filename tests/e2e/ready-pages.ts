@@ -4,7 +4,7 @@ import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
 
 declare global {
   interface Window {
-    /** The page is about to be replaced, or hasn't been told about its new hash yet. */
+    /** Whether the page is about to be replaced, or is still waiting for its `hashchange` event. */
     isNavigating?: boolean;
   }
 }
@@ -19,7 +19,10 @@ export async function whenReady(page: Page): Promise<void> {
   );
 }
 
-/** Sets the time limit of the open document's edited programs. By default, they get as long as the book's own. */
+/**
+ * Sets the time limit for edited programs, in milliseconds. The default is the long limit of the book's own
+ * programs, and 'readers' restores the limit that real readers get.
+ */
 export const setRunLimit = (page: Page, limit: number | 'readers' = BOOK_RUN_TIMEOUT_MS): Promise<void> =>
   page.evaluate(assignRunLimit, limit);
 
@@ -27,7 +30,7 @@ function assignRunLimit(limit: number | 'readers'): void {
   document.runLimitMs = limit === 'readers' ? undefined : limit;
 }
 
-/** Prepares every context that this browser opens from now on, including that of `browser.newPage()`. */
+/** Patches a browser so that all new pages wait until ready after navigating, and get the long run limit. */
 export function steady(browser: Browser): Browser {
   const newContext = browser.newContext.bind(browser);
   browser.newContext = async (options) => prepare(await newContext(options));
@@ -47,7 +50,7 @@ function noteNavigations(): void {
   for (const type of ['hashchange', 'pagehide']) addEventListener(type, () => (window.isNavigating = false));
 }
 
-/** A test that passes `waitUntil` wants to see the page while it opens. */
+/** Makes each navigation wait for `whenReady`, unless the test passes `waitUntil` to watch the page load. */
 function waitAfterNavigations(page: Page): void {
   for (const name of ['goto', 'reload', 'goBack', 'goForward', 'waitForURL'] as const) {
     const navigate = page[name];

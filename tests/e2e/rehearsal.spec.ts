@@ -18,10 +18,12 @@ test('the first example shows its stuck rollout, and a removed API gets a messag
   await expect(page.getByText(/apply the Ingress/)).toBeVisible();
 });
 
-test('on a phone, an overlay is built, and its fix brings the verdict into view', async ({ page }, info) => {
+test('on a phone, a Kustomize overlay is rehearsed, and applying a fix scrolls to the result', async ({
+  page,
+}, info) => {
   for (const [name, text] of Object.entries(overlays)) {
     mkdirSync(dirname(info.outputPath('shop', name)), { recursive: true });
-    // A budget only gets a fix if it covers more than one Pod.
+    // A fix is only suggested for a PodDisruptionBudget that covers more than one Pod.
     writeFileSync(info.outputPath('shop', name), text.replace(/(replicas|minAvailable): 1/, '$1: 2'));
   }
   await page.setViewportSize({ width: 390, height: 664 });

@@ -1,4 +1,4 @@
-/** The result of the last program: what the reader's change did, whose result it is, and that it's in view. */
+/** Tests a card's result: what it says about the reader's change, when it's stale, and that it's in view. */
 import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { oneThenSoak } from '../soak.ts';
@@ -7,7 +7,7 @@ import { liveCloseUp, setControl, sideOf } from './close-up-controls.ts';
 import { desktop, expect, phone, stepPages, test } from './fixtures.ts';
 import { answerOf, resultOf, runWithNode3, score, wantNode3 } from './run-column.ts';
 
-const isWhole = (part: Locator): Promise<boolean> =>
+const isFullyVisible = (part: Locator): Promise<boolean> =>
   part.evaluate(async (element) => {
     for (const _ of ['scroll', 'dock']) await new Promise(requestAnimationFrame);
     const { x, width, top, bottom } = element.getBoundingClientRect();
@@ -21,88 +21,96 @@ const sizes = [
 ] as const;
 
 for (const [[name, size], details] of oneThenSoak(sizes))
-  test(`${name}: the result of a changed plugin`, details, async ({ page }) => {
-    await page.setViewportSize(size);
-    await page.goto(score);
-    const card = await runWithNode3(page);
+  test(
+    `${name}: a changed plugin’s result is shown, saved, and marked when stale`,
+    details,
+    async ({ page }) => {
+      await page.setViewportSize(size);
+      await page.goto(score);
+      const card = await runWithNode3(page);
 
-    await test.step('what the change did and the scores are in view', async () => {
-      await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
-      await expect(resultOf(page).getByRole('row').nth(1)).toContainText('node-3 ✓');
-      await expect(resultOf(page).getByRole('row').nth(1)).toBeInViewport();
-      const hidden = await resultOf(page).evaluate(
-        (element) =>
-          [...element.querySelectorAll<HTMLElement>('.sentence, th, td')].filter(
-            ({ scrollWidth, clientWidth }) => scrollWidth > clientWidth + 1,
-          ).length,
-      );
-      expect(hidden, 'cells that are cut off').toBe(0);
-    });
-
-    await test.step('it’s back after a reload', async () => {
-      await expect(resultOf(page).locator('.sides')).toBeAttached();
-      // The card shows the result before it's saved.
-      const savedRun = () =>
-        card.evaluate(async ({ cell }: CellElement) =>
-          (await cell.loadSavedDraft())?.lastRun(cell.source.key),
+      await test.step('what the change did and the scores are in view', async () => {
+        await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
+        await expect(resultOf(page).getByRole('row').nth(1)).toContainText('node-3 ✓');
+        await expect(resultOf(page).getByRole('row').nth(1)).toBeInViewport();
+        const hidden = await resultOf(page).evaluate(
+          (element) =>
+            [...element.querySelectorAll<HTMLElement>('.sentence, th, td')].filter(
+              ({ scrollWidth, clientWidth }) => scrollWidth > clientWidth + 1,
+            ).length,
         );
-      await expect.poll(savedRun).toBeDefined();
-      await page.reload();
-      await expect(resultOf(page)).toContainText(
-        'From your last visit. Run it again to see it in the picture.',
-      );
-      await expect(resultOf(page).getByRole('row').nth(1)).toContainText('node-3 ✓');
-    });
+        expect(hidden, 'cells that are cut off').toBe(0);
+      });
 
-    await test.step('after an edit, it’s gray until the next run', async () => {
-      await rewrite(card, (source) => `// A note.\n${wantNode3(source)}`);
-      await expect(resultOf(page)).toHaveClass(/\bold\b/);
-      await run(card);
-      await expect(resultOf(page)).not.toHaveClass(/\bold\b/);
-      await expect(resultOf(page)).not.toContainText('From your last visit');
-      await expect(answerOf(page)).toContainText('node-3 instead of node-1');
-    });
+      await test.step('the result is restored after a reload', async () => {
+        await expect(resultOf(page).locator('.sides')).toBeAttached();
+        // The card shows the result before it's saved.
+        const savedRun = () =>
+          card.evaluate(async ({ cell }: CellElement) =>
+            (await cell.loadSavedDraft())?.lastRun(cell.source.key),
+          );
+        await expect.poll(savedRun).toBeDefined();
+        await page.reload();
+        await expect(resultOf(page)).toContainText(
+          'From your last visit. Run it again to see it in the picture.',
+        );
+        await expect(resultOf(page).getByRole('row').nth(1)).toContainText('node-3 ✓');
+      });
 
-    await test.step('it doesn’t pull the page back once the reader has scrolled away', async () => {
-      await page.setViewportSize(desktop);
-      const without = card.getByRole('button', { name: 'Original' });
-      await without.click();
-      const heading = page.getByRole('heading', { level: 1 });
-      await heading.scrollIntoViewIfNeeded();
-      const closeUp = await liveCloseUp(page);
-      await setControl(closeUp, 'taintWeight', 1, 'mouse');
-      await expect(without).toBeHidden();
-      await expect(heading).toBeInViewport();
-    });
-  });
+      await test.step('after an edit, the result is gray until the next run', async () => {
+        await rewrite(card, (source) => `// A note.\n${wantNode3(source)}`);
+        await expect(resultOf(page)).toHaveClass(/\bold\b/);
+        await run(card);
+        await expect(resultOf(page)).not.toHaveClass(/\bold\b/);
+        await expect(resultOf(page)).not.toContainText('From your last visit');
+        await expect(answerOf(page)).toContainText('node-3 instead of node-1');
+      });
+
+      await test.step('a new result doesn’t scroll the page back once the reader has scrolled away', async () => {
+        await page.setViewportSize(desktop);
+        const originalButton = card.getByRole('button', { name: 'Original' });
+        await originalButton.click();
+        const heading = page.getByRole('heading', { level: 1 });
+        await heading.scrollIntoViewIfNeeded();
+        const closeUp = await liveCloseUp(page);
+        await setControl(closeUp, 'taintWeight', 1, 'mouse');
+        await expect(originalButton).toBeHidden();
+        await expect(heading).toBeInViewport();
+      });
+    },
+  );
 
 for (const [[name, size], details] of oneThenSoak(sizes, 1))
-  test(`${name}: an exercise: solved, what that took, and the next one`, details, async ({ page }) => {
-    await page.setViewportSize(size);
-    await page.goto(score);
-    await solve(cell(page, 'handoff/gather.ts'));
-    await expect(answerOf(page)).toHaveText('Solved: all four Pods go to node-1.');
-    await expect(resultOf(page).getByRole('button', { name: 'Original' })).toBeVisible();
-    // The exercise is done, so the next one is a click away.
-    const next = page.locator('#gather').getByRole('link', { name: /^Next exercise: / });
-    const place = (await next.getAttribute('href')) ?? '';
-    await next.click();
-    await expect(page.locator(`${place} > div > p`).first(), 'the task').toBeInViewport({ ratio: 1 });
-    await page
-      .locator('#gather')
-      .getByRole('link', { name: /^Continue with step 15/ })
-      .click();
-    await page.waitForURL(/\/bind\//);
-    await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
-    await page.goto('');
-    await expect(page.locator('main .progress')).toContainText(
-      `Read: 1 of ${stepPages.length} steps. Solved: 1 of`,
-    );
-    await expect(page.getByRole('link', { name: 'Continue with step 15' })).toBeInViewport();
-    await page.goto('#contents');
-    const solved = page.getByRole('main').getByRole('link', { name: /1 exercise solved/ });
-    await expect(solved).toHaveAttribute('href', /\bscore\/$/);
-  });
+  test(
+    `${name}: a solved exercise links to the next one, and counts toward progress`,
+    details,
+    async ({ page }) => {
+      await page.setViewportSize(size);
+      await page.goto(score);
+      await solve(cell(page, 'handoff/gather.ts'));
+      await expect(answerOf(page)).toHaveText('Solved: all four Pods go to node-1.');
+      await expect(resultOf(page).getByRole('button', { name: 'Original' })).toBeVisible();
+      // The exercise is done, so the next one is a click away.
+      const next = page.locator('#gather').getByRole('link', { name: /^Next exercise: / });
+      const place = (await next.getAttribute('href')) ?? '';
+      await next.click();
+      await expect(page.locator(`${place} > div > p`).first(), 'the task').toBeInViewport({ ratio: 1 });
+      await page
+        .locator('#gather')
+        .getByRole('link', { name: /^Continue with step 15/ })
+        .click();
+      await page.waitForURL(/\/bind\//);
+      await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
+      await page.goto('');
+      await expect(page.locator('main .progress')).toContainText(
+        `Read: 1 of ${stepPages.length} steps. Solved: 1 of`,
+      );
+      await expect(page.getByRole('link', { name: 'Continue with step 15' })).toBeInViewport();
+      await page.goto('#contents');
+      const solved = page.getByRole('main').getByRole('link', { name: /1 exercise solved/ });
+      await expect(solved).toHaveAttribute('href', /\bscore\/$/);
+    },
+  );
 
 test('on a step, the answer and the changed lines are in view while typing, and stay after Run', async ({
   page,
@@ -111,7 +119,7 @@ test('on a step, the answer and the changed lines are in view while typing, and 
   await liveCloseUp(page);
   const card = cell(page, 'steps/deleting.ts');
   const code = card.locator('.text');
-  // The result's own place is below the window.
+  // Scroll so that the result's normal position is below the window.
   await code.evaluate((element) => element.scrollIntoView({ block: 'end', behavior: 'instant' }));
   await card.locator('.line', { hasText: 'Seconds: 30' }).click();
   await expect(card.locator('.cm-content')).toBeFocused();
@@ -122,13 +130,13 @@ test('on a step, the answer and the changed lines are in view while typing, and 
   await expect(card.locator('del')).toHaveText('That took 31 s.');
   await expect(card.locator('del')).toBeInViewport({ ratio: 1 });
   expect(await code.boundingBox()).toEqual(place);
-  // With less and less room below the cursor, the output goes, and Run stays whole.
+  // As the space below the cursor shrinks, the output is hidden, but Run stays fully visible.
   for (const room of [150, 90, 30]) {
     await card.locator('.cm-line', { hasText: 'Seconds: 3' }).evaluate((line, below) => {
       const edge = document.getElementById('terminal')?.getBoundingClientRect().top ?? 0;
       scrollBy({ top: line.getBoundingClientRect().bottom + below - edge, behavior: 'instant' });
     }, room);
-    await expect.poll(() => isWhole(card.locator('.run'))).toBe(true);
+    await expect.poll(() => isFullyVisible(card.locator('.run'))).toBe(true);
   }
   await page.keyboard.insertText('0\n  hostname: mine');
   await expect(answerOf(page)).toHaveText(
@@ -140,9 +148,9 @@ test('on a step, the answer and the changed lines are in view while typing, and 
   );
   await expect(answerOf(page)).toContainText('The handler wasn’t done');
   await run(card);
-  const without = sideOf(page, 'Original');
-  await expect(without).toBeVisible();
+  const originalButton = sideOf(page, 'Original');
+  await expect(originalButton).toBeVisible();
   await expect(answerOf(page)).toContainText('The handler wasn’t done');
-  await without.click();
+  await originalButton.click();
   await expect(answerOf(page)).toContainText('PID 1 has no SIGTERM handler');
 });

@@ -1,4 +1,4 @@
-/** Step 27 in a page: the close-up's clock, and the map of several Pods. */
+/** Tests the rollout step's page: its picture's time slider, and the map with several Pods. */
 import { pageOf } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
 import { desktop, expect, test, violations } from './fixtures.ts';
@@ -20,7 +20,7 @@ test('a rollout can be played in the close-up, and stepped through on the map', 
   await expect(drawing).not.toContainText(/new\s*(starting|listens)/);
   expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
 
-  await test.step('a command leaves the close-up its picture and controls', async () => {
+  await test.step('a read-only command doesn’t change the close-up’s picture or controls', async () => {
     await kubectl(page, 'get pods');
     await expect(page.locator('.answer[data-exit-code]')).toContainText('Running');
     await expect(closeUp.locator('.close-up-name')).toHaveText('Your nginx');

@@ -1,6 +1,6 @@
 /**
- * A room without the internet: a network namespace with one address and no way out, in which a server and browsers run.
- * Where the system gives no namespace, the browser's own resolver knows the room's name and no other.
+ * Simulates a classroom without internet: the server and browsers run in a network namespace with one address
+ * and no default route. If namespaces aren't available, only the browser's DNS is restricted.
  */
 import { type ChildProcess, type SpawnOptions, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -12,14 +12,16 @@ import { findOrInstallChromium } from '../../scripts/chromium.ts';
 import { openPage, type PageOptions } from './own-pages.ts';
 import { steady } from './ready-pages.ts';
 
-/** Neither localhost nor https: a browser calls pages of it insecure. */
+/**
+ * The class server's host name. It isn't localhost and has no HTTPS, so its pages are an insecure context.
+ */
 export const ROOM_HOST = 'workshop.test';
 const ADDRESS = '192.168.77.1';
 
 const network = [
   'ip link set lo up',
   'ip link add room type veth peer name wall',
-  // An address that comes by itself a second later is a changed network, for which Chromium drops its requests.
+  // Disable automatic IPv6 addresses. They appear a second later, and Chromium then drops its requests.
   'ip link set room addrgenmode none',
   'ip link set wall addrgenmode none',
   `ip addr add ${ADDRESS}/24 dev room`,
@@ -32,7 +34,7 @@ const network = [
 export class Room {
   readonly #namespace: ChildProcess | undefined;
   readonly #folder = mkdtempSync(join(tmpdir(), 'one-pod-room-'));
-  readonly #ends: (() => unknown)[] = [];
+  readonly #cleanups: (() => unknown)[] = [];
   #lastStarted: ChildProcess | undefined;
   #browser: Promise<Browser> | undefined;
 
@@ -57,39 +59,39 @@ export class Room {
     return this.#namespace && ADDRESS;
   }
 
-  /** The routes that lead out of the room: none, if it has a namespace. */
+  /** The default routes, as `ip route` prints them. Empty if the room has a namespace. */
   get waysOut(): string {
     const routes = ['-4', '-6'].map((family) => {
-      const [command = '', ...words] = this.#inside(['ip', family, 'route', 'show', 'default']);
-      return spawnSync(command, words, { encoding: 'utf8' }).stdout;
+      const [command = '', ...argv] = this.#inNamespace(['ip', family, 'route', 'show', 'default']);
+      return spawnSync(command, argv, { encoding: 'utf8' }).stdout;
     });
     return routes.join('');
   }
 
-  /** Starts a program in the room; resolves when it has printed what `until` finds. */
-  async start(words: readonly string[], until: RegExp, options: SpawnOptions = {}): Promise<string> {
-    const [command = '', ...rest] = this.#inside(words);
+  /** Starts a program in the room, and returns its output as soon as that matches `until`. */
+  async start(argv: readonly string[], until: RegExp, options: SpawnOptions = {}): Promise<string> {
+    const [command = '', ...rest] = this.#inNamespace(argv);
     const child = spawn(command, rest, { ...options, stdio: ['ignore', 'pipe', 'pipe'] });
-    this.#ends.push(() => child.kill());
+    this.#cleanups.push(() => child.kill());
     this.#lastStarted = child;
     return new Promise((resolve, reject) => {
-      let said = '';
-      const listen = (part: Buffer): void => {
-        said += part;
-        if (until.test(said)) resolve(said);
+      let output = '';
+      const onData = (part: Buffer): void => {
+        output += part;
+        if (until.test(output)) resolve(output);
       };
-      child.stdout?.on('data', listen);
-      child.stderr?.on('data', listen);
+      child.stdout?.on('data', onData);
+      child.stderr?.on('data', onData);
       child.on('error', reject);
-      child.on('exit', (code) => reject(new Error(`${words.join(' ')} ended with ${code}: ${said}`)));
+      child.on('exit', (code) => reject(new Error(`${argv.join(' ')} ended with ${code}: ${output}`)));
     });
   }
 
   /** Starts the class server of an unpacked workshop, and returns the address of its class view. */
   async startClass(folder: string, port = '0'): Promise<URL> {
-    const words = [process.execPath, 'serve.mjs', '--port', port, '--class'];
-    const said = await this.start(words, /#key=[\w-]+\n/, { cwd: folder });
-    return new URL(/http\S+#key=[\w-]+/.exec(said)?.[0] ?? '');
+    const argv = [process.execPath, 'serve.mjs', '--port', port, '--class'];
+    const output = await this.start(argv, /#key=[\w-]+\n/, { cwd: folder });
+    return new URL(/http\S+#key=[\w-]+/.exec(output)?.[0] ?? '');
   }
 
   /** Ends the program that was started last, as `kill -9` does. */
@@ -97,13 +99,13 @@ export class Room {
     if (this.#lastStarted?.kill('SIGKILL')) await once(this.#lastStarted, 'exit');
   }
 
-  /** Opens the page of another person in the room. */
+  /** Opens a page in a new browser context, as another person in the room. */
   async page(options?: PageOptions): Promise<Page> {
     return openPage(await (this.#browser ??= this.#launch()), options);
   }
 
   async #launch(): Promise<Browser> {
-    // Playwright speaks to a browser through pipes, which a namespace of networks lets through.
+    // Playwright talks to the browser through pipes, which work across network namespaces.
     const wrapper = join(this.#folder, 'chromium');
     const words = this.#inside([findOrInstallChromium()]).map((word) => `'${word}'`);
     writeFileSync(wrapper, `#!/bin/sh\nexec ${words.join(' ')} "$@"\n`, { mode: 0o755 });
@@ -115,18 +117,18 @@ export class Room {
         ...(process.getuid?.() === 0 ? ['--no-sandbox'] : []),
       ],
     });
-    this.#ends.push(() => browser.close());
+    this.#cleanups.push(() => browser.close());
     return steady(browser);
   }
 
   async close(): Promise<void> {
-    for (const end of this.#ends.reverse()) await end();
+    for (const end of this.#cleanups.reverse()) await end();
     this.#namespace?.kill();
     rmSync(this.#folder, { recursive: true, force: true });
   }
 
-  #inside(words: readonly string[]): readonly string[] {
+  #inNamespace(argv: readonly string[]): readonly string[] {
     const pid = this.#namespace?.pid;
-    return pid === undefined ? words : ['nsenter', `--net=/proc/${pid}/ns/net`, ...words];
+    return pid === undefined ? argv : ['nsenter', `--net=/proc/${pid}/ns/net`, ...argv];
   }
 }

@@ -1,11 +1,11 @@
-/** The parts of the column beside the text, and what a reader does there. */
+/** Locators and actions for a step's result, and for the map (the "player") that replays its run. */
 import type { Locator, Page } from '@playwright/test';
 import { cell, rewrite, run } from './cell-card.ts';
 import { liveCloseUp, useMenu } from './close-up-controls.ts';
 import { expect } from './fixtures.ts';
 
 export const score = '3-handoff/score/';
-/** A scoring plugin of the reader's, on that page. */
+/** A program with an editable Score plugin, on the `score` page. */
 export const quietNodes = 'handoff/prefer-quiet-nodes.ts';
 
 export const playerOf = (page: Page): Locator => page.locator('one-pod-column .player');
@@ -17,14 +17,14 @@ export const answerOf = (page: Page): Locator => resultOf(page).locator('.senten
 export const button = (page: Page, name: string): Locator =>
   playerOf(page).getByRole('button', { name, exact: true });
 
-/** The scoring plugin gives node-3 all the points. */
+/** Edits the `quietNodes` program so that its plugin gives 100 to node-3, and 0 to other nodes. */
 export const wantNode3 = (source: string): string =>
   source.replace(
     /score: \(pod, node\) =>[^,]*,[^\n]*/,
     "score: (pod, node) => (node.name === 'node-3' ? 100 : 0),",
   );
 
-/** Changes the scoring plugin and runs it. */
+/** Makes the `quietNodes` plugin prefer node-3, runs it, and returns its card. */
 export async function runWithNode3(page: Page): Promise<Locator> {
   const card = cell(page, quietNodes);
   await rewrite(card, wantNode3);
@@ -42,7 +42,7 @@ export async function openMap(page: Page): Promise<void> {
   await expect(scrubberOf(page)).toBeVisible();
 }
 
-/** The Pods in the world, on all nodes or on one. */
+/** The Pods drawn on the map, on all nodes or on one. */
 export const podsOf = (page: Page, node?: string): Locator =>
   playerOf(page).locator(node ? `[data-node="${node}"] [data-pod]` : '[data-pod]');
 export const eventOf = (page: Page): Locator => playerOf(page).getByRole('region', { name: 'Event' });

@@ -1,6 +1,6 @@
 /**
- * The book's programs on the real engine in a browser: what they show and trace is the same, byte for byte, as in
- * Node.js, where tests/content runs all of them. Here, the first program of each folder stands for its folder.
+ * Checks that the book's programs give the same output and trace in a browser as in Node.js, byte for byte.
+ * This runs the first program of each folder, and tests/content runs all of them in Node.js.
  */
 import { readFileSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
@@ -23,15 +23,15 @@ const cells = (await readdir(folder, { recursive: true }))
         file,
       ),
   )
-  // Their servers all want the same ports; node-programs.spec.ts runs them.
+  // Skip programs that need Node.js, whose servers share ports. node-programs.spec.ts runs them.
   .filter((file) => !needsNode({ [file]: readFileSync(join(folder, file), 'utf8') }))
-  // These files are one program, and small.spec.ts runs it in both places.
+  // The files in small/ form one program, which small.spec.ts covers.
   .filter((file) => !/^small[\\/]/.test(file))
   .sort();
 
 const samples = cells.filter((file, index) => dirname(file) !== dirname(cells[index - 1] ?? ''));
 
-// The programs share a page, which each worker would have to start.
+// Run all tests in one worker, so that they can share a page.
 test.describe.configure({ mode: 'default' });
 
 let site: RuntimeSite;

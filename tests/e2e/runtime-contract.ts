@@ -1,6 +1,6 @@
 /**
- * What every CellRuntime does with a program, whatever it is made of: one list, run against each implementation on the
- * small engine of tests/runtime/fake-engine.ts. Texts are compared in full, so that their wording is reviewed.
+ * Test cases that every CellRuntime must pass. They run on the fake engine in tests/runtime/fake-engine.ts.
+ * Messages are compared in full, so that changes to their wording get reviewed.
  */
 import { expect } from '@playwright/test';
 import type { CellError, RunMessage } from '../../src/runtime/protocol.ts';
@@ -9,16 +9,16 @@ import type { RunRequest, RunResult } from './runtime-page.ts';
 export interface ContractCase {
   name: string;
   request: RunRequest;
-  /** A WebContainer has real timers and a network. */
+  /** Whether to skip the case in a WebContainer, which has real timers and a network. */
   isSandboxOnly?: true;
-  /** It depends on how a runtime passes messages or stops a program, which each of them does in its own way. */
+  /** Whether the case depends on how a runtime passes messages or stops a program, which differs for each. */
   isAboutTransport?: true;
-  check(result: RunResult, places?: Places): void;
+  check(result: RunResult, precision?: Places): void;
 }
 
 /**
- * How exactly errors are placed. V8 gives line and column of an expression's beginning; the other engines give the
- * line, and a column of their own; what only a browser's parser sees, Firefox does not place.
+ * How precisely to compare the positions of errors. V8 gives the line and column where an expression starts.
+ * Other engines choose different columns, and Firefox gives no position for its parser's errors.
  */
 export type Places = 'columns' | 'lines';
 
@@ -44,27 +44,30 @@ const cell = (...lines: string[]): { files: Record<string, string> } => ({
   files: { 'cell.ts': lines.join('\n') },
 });
 
-/** A case of which all that matters is the one error that the reader sees. */
-function failing(name: string, request: RunRequest, error: CellError, exit = 1): ContractCase {
+/** Creates a case that only expects one error and an exit code. */
+function errorCase(name: string, request: RunRequest, error: CellError, exit = 1): ContractCase {
   return {
     name,
     request,
-    check(result, places) {
-      expect(placed(errors(result), places)).toEqual(placed([error], places));
+    check(result, precision) {
+      expect(withPrecision(errors(result), precision)).toEqual(withPrecision([error], precision));
       expect(result.exit).toBe(exit);
     },
   };
 }
 
-function placed(all: readonly CellError[], places: Places = 'columns'): CellError[] {
+function withPrecision(all: readonly CellError[], precision: Places = 'columns'): CellError[] {
   return all.map(({ column, ...error }) => ({
     ...error,
-    ...(places === 'columns' && column !== undefined && { column }),
+    ...(precision === 'columns' && column !== undefined && { column }),
   }));
 }
 
-/** As on the page, the limit starts over while the cluster's clock moves. Only a clock that's silent for 1.5 s means a loop. */
-const untilTheClockIsSilent = { timeoutMs: 2_000, patienceMs: 60_000 };
+/**
+ * Time limits that restart while the cluster's clock advances, as on a real page. A program only counts as
+ * looping if that clock stands still for 1.5 s.
+ */
+const limitsWhileClockStalls = { timeoutMs: 2_000, patienceMs: 60_000 };
 
 export const contract: ContractCase[] = [
   {
@@ -102,7 +105,7 @@ export const contract: ContractCase[] = [
     },
   },
   {
-    name: 'answers the prompt after the program has ended, in order, and posts what it caused',
+    name: 'runs kubectl commands in order after the program has ended, and posts their events',
     isAboutTransport: true,
     request: {
       ...cell("import { Cluster } from '#engine';", 'const cluster = new Cluster();'),
@@ -118,7 +121,7 @@ export const contract: ContractCase[] = [
     },
   },
   {
-    name: 'answers the prompt of a program without a Cluster in words',
+    name: 'explains that kubectl can’t run if the program has no Cluster',
     request: { ...cell('console.log(1)'), kubectl: ['get pods'] },
     check(result) {
       expect(result.commands).toEqual([
@@ -147,7 +150,7 @@ export const contract: ContractCase[] = [
       expect(logs(result)[1]).toBe('loaded on demand, shared by engine and chunk');
     },
   },
-  failing('a syntax error', cell('const a = 1;', 'const b: = 2;'), {
+  errorCase('a syntax error', cell('const a = 1;', 'const b: = 2;'), {
     name: 'SyntaxError',
     message: 'Unexpected token.',
     file: 'cell.ts',
@@ -157,21 +160,21 @@ export const contract: ContractCase[] = [
   {
     name: 'a syntax error that only the browser or Node sees',
     request: cell('const first: number = 1;', 'export const second = 2;', 'const first: string = "";'),
-    check(result, places = 'columns') {
-      const place = places === 'columns' ? { file: 'cell.ts', line: 3, column: 7 } : {};
+    check(result, precision = 'columns') {
+      const place = precision === 'columns' ? { file: 'cell.ts', line: 3, column: 7 } : {};
       expect(errors(result)).toMatchObject([{ name: 'SyntaxError', ...place }]);
       expect(errors(result)[0]?.message).toContain('first');
       expect(result.exit).toBe(1);
     },
   },
-  failing('an unknown import', cell("import { Cluster } from '#engine';", "import lodash from 'lodash';"), {
+  errorCase('an unknown import', cell("import { Cluster } from '#engine';", "import lodash from 'lodash';"), {
     name: 'ImportError',
     message: "'lodash' isn't available here. You can import '#engine' and the files next to this one.",
     file: 'cell.ts',
     line: 2,
     column: 21,
   }),
-  failing(
+  errorCase(
     'a type imported without `type`',
     cell('import {', '  Cluster,', '  ScorePlugin,', "} from '#engine';"),
     {
@@ -183,7 +186,7 @@ export const contract: ContractCase[] = [
       hint: "Write `import { type ScorePlugin } from '#engine'`.",
     },
   ),
-  failing('a name that the engine does not have', cell("import { cluster } from '#engine';"), {
+  errorCase('a name that the engine does not have', cell("import { cluster } from '#engine';"), {
     name: 'ImportError',
     message: "'#engine' doesn't export `cluster`.",
     file: 'cell.ts',
@@ -191,7 +194,7 @@ export const contract: ContractCase[] = [
     column: 10,
     hint: 'Did you mean `Cluster`?',
   }),
-  failing(
+  errorCase(
     'a thrown error, at the place in what the reader wrote',
     cell(
       'interface Pod { name: string }',
@@ -202,11 +205,11 @@ export const contract: ContractCase[] = [
     ),
     { name: 'RangeError', message: 'no score for nginx', file: 'cell.ts', line: 3, column: 40 },
   ),
-  failing('a thrown value that is no Error', cell('throw "nonsense";'), {
+  errorCase('a thrown value that is no Error', cell('throw "nonsense";'), {
     name: 'Thrown',
     message: 'Your program threw a value that isn\'t an Error: "nonsense"',
   }),
-  failing(
+  errorCase(
     'an error of the engine, with its hint, at the call',
     cell(
       "import { Cluster } from '#engine';",
@@ -224,7 +227,7 @@ export const contract: ContractCase[] = [
       hint: 'Scores are whole numbers.',
     },
   ),
-  failing(
+  errorCase(
     'what a plugin throws, once, at its line; the program goes on',
     cell(
       "import { Cluster, type ScorePlugin } from '#engine';",
@@ -245,14 +248,14 @@ export const contract: ContractCase[] = [
       "import { Cluster } from '#engine';",
       'await new Cluster().kubectl("get pods");',
     ),
-    check(result, places) {
+    check(result, precision) {
       const error = { name: 'Error', message: 'late', file: 'cell.ts', line: 1, column: 44 };
-      expect(placed(errors(result), places)).toEqual(placed([error], places));
+      expect(withPrecision(errors(result), precision)).toEqual(withPrecision([error], precision));
       expect(result.exit).toBe(1);
     },
   },
   ...[
-    failing(
+    errorCase(
       'setTimeout',
       cell('const wait = (ms: number) => {', '  setTimeout(() => {}, ms);', '};', 'wait(5);'),
       {
@@ -264,7 +267,7 @@ export const contract: ContractCase[] = [
         hint: "Use `await cluster.sleep('2s')`.",
       },
     ),
-    failing('fetch', cell("await fetch('data:,hello');"), {
+    errorCase('fetch', cell("await fetch('data:,hello');"), {
       name: 'NotAvailable',
       message: "fetch doesn't work here, because programs have no network.",
       file: 'cell.ts',
@@ -281,7 +284,7 @@ export const contract: ContractCase[] = [
       expect(result.exit).toBe(1);
     },
   },
-  failing(
+  errorCase(
     'a forgotten await',
     cell(
       "import { Cluster } from '#engine';",
@@ -297,7 +300,7 @@ export const contract: ContractCase[] = [
       hint: "Write `await cluster.kubectl('run nginx')`.",
     },
   ),
-  failing(
+  errorCase(
     'an endless loop',
     { ...cell('console.log("on");', 'for (;;) {}'), timeoutMs: 500 },
     {
@@ -308,7 +311,7 @@ export const contract: ContractCase[] = [
     },
     124,
   ),
-  failing(
+  errorCase(
     'an endless loop of promises',
     { ...cell('for (;;) await null;'), timeoutMs: 500 },
     {
@@ -319,7 +322,7 @@ export const contract: ContractCase[] = [
     },
     124,
   ),
-  failing(
+  errorCase(
     'an endless loop in a plugin',
     {
       ...cell(
@@ -327,7 +330,7 @@ export const contract: ContractCase[] = [
         'const Loops: ScorePlugin = { name: "Loops", score() { for (;;) {} } };',
         "await new Cluster(Loops).kubectl('run nginx');",
       ),
-      ...untilTheClockIsSilent,
+      ...limitsWhileClockStalls,
     },
     {
       name: 'TimedOut',
@@ -340,7 +343,7 @@ export const contract: ContractCase[] = [
     },
     124,
   ),
-  failing(
+  errorCase(
     'a promise that never settles',
     { ...cell('await new Promise(() => {});'), timeoutMs: 500 },
     {
@@ -351,7 +354,7 @@ export const contract: ContractCase[] = [
     },
     124,
   ),
-  failing(
+  errorCase(
     'a simulation that never comes to what the cell waits for',
     { ...cell("import { Cluster } from '#engine';", 'await new Cluster().simulate();'), timeoutMs: 500 },
     {
@@ -372,7 +375,7 @@ export const contract: ContractCase[] = [
         'const plugin = { name: "Late", score() { if (calls++) for (;;) {} return 1; } };',
         "await new Cluster(plugin).kubectl('run first');",
       ),
-      ...untilTheClockIsSilent,
+      ...limitsWhileClockStalls,
       kubectl: ['run second', 'get pods'],
     },
     check(result) {
@@ -431,7 +434,7 @@ export const contract: ContractCase[] = [
     },
   },
   {
-    name: 'a hundred thousand outputs are cut with a sentence',
+    name: 'a hundred thousand outputs are truncated with a notice',
     request: cell("import { display } from '#engine';\nfor (let i = 0; i < 1e5; i++) display(i);"),
     check(result) {
       expect(outputs(result)).toHaveLength(1_001);

@@ -1,7 +1,10 @@
-/** A card's "Runs in" menu, and the stand-in that a page finds in place of StackBlitz. */
+/** Helpers for a card's "Runs in" menu, and for the local stand-in for StackBlitz's WebContainer service. */
 import type { Locator, Page } from '@playwright/test';
 
-/** The page also needs `bypassCSP`, because its policy only knows the real address. */
+/**
+ * Makes the page load WebContainers from `origin`. The test also needs `bypassCSP`, because the page's
+ * Content Security Policy only allows StackBlitz.
+ */
 export const containersAt = (page: Page, origin: string) =>
   page.addInitScript((url) => Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url }), origin);
 
@@ -12,7 +15,10 @@ export async function choose(card: Locator, runtime: 'Sandbox' | 'WebContainer')
   await card.getByRole('group', { name: 'Where programs run' }).getByText(runtime, { exact: true }).click();
 }
 
-/** After a run, a page gets the next process ready. It has to close first, or that would fail with an error. */
+/**
+ * Closes the page and then the servers. After a run, the page prepares its next process, which would log an
+ * error if the servers closed first.
+ */
 export async function closeAfterPage(
   page: Page,
   ...servers: readonly { close(): Promise<void> }[]

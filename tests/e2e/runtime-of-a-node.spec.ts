@@ -1,6 +1,6 @@
 /**
- * Readers change what a container may do, its memory and its network, and see what the kernel makes of it.
- * The engine's tests cover the same in Node.js, so only a soak repeats it in a browser.
+ * Tests how the simulated kernel reacts to edits of a container's permissions, memory and network. The
+ * engine's tests cover this in Node.js, so these only run in a soak.
  */
 import type { Locator, Page } from '@playwright/test';
 import { cell, outputOf, pageOf, rewrite, run } from './cell-card.ts';
@@ -10,7 +10,7 @@ import { kubectl } from './terminal.ts';
 test.use({ viewport: desktop });
 
 /** Runs a program with one change, and returns its output. */
-async function changed(page: Page, file: string, before: string, after: string): Promise<Locator> {
+async function runWithChange(page: Page, file: string, before: string, after: string): Promise<Locator> {
   await page.goto(`${pageOf(file)}#${file}`);
   const card = cell(page, file);
   await rewrite(card, (source) => source.replace(before, after));
@@ -32,7 +32,7 @@ test("a security context gets the kernel's errors, and a user namespace changes 
     readOnlyRootFilesystem: true,
     seccompProfile: { type: 'RuntimeDefault' },
   };
-  const output = await changed(
+  const output = await runWithChange(
     page,
     'first-breath/what-root-can-do.ts',
     '= {}',
@@ -42,7 +42,7 @@ test("a security context gets the kernel's errors, and a user namespace changes 
   await expect(output).toContainText('ping: permission denied');
   await expect(output).toContainText('unshare(0x10000000): Operation not permitted');
   await expect(await answerTo(page, 'exec box -- id')).toContainText('uid=1000');
-  const processes = await changed(
+  const processes = await runWithChange(
     page,
     'first-breath/user-namespace.ts',
     'hostUsers: true',
@@ -54,14 +54,14 @@ test("a security context gets the kernel's errors, and a user namespace changes 
 test('a container that exceeds its memory limit is killed, and the cgroup files say so', {
   tag: '@soak',
 }, async ({ page }) => {
-  const output = await changed(page, 'first-breath/out-of-memory.ts', '40m', '100m');
+  const output = await runWithChange(page, 'first-breath/out-of-memory.ts', '40m', '100m');
   await expect(output).toContainText('OOMKilled, exit code 137');
   await expect(output).toContainText(/oom_kill [1-9]/);
   await expect(await answerTo(page, 'exec web -- cat /sys/fs/cgroup/memory.max')).toContainText('67108864');
 });
 
-test('curl only gets a reply while the cable is plugged in', { tag: '@soak' }, async ({ page }) => {
-  const output = await changed(page, 'node/cut-the-cable.ts', '} up`', '} down`');
+test('curl only gets a reply while the Pod’s veth link is up', { tag: '@soak' }, async ({ page }) => {
+  const output = await runWithChange(page, 'node/cut-the-cable.ts', '} up`', '} down`');
   await expect(output).toContainText('curl: (7) Failed to connect');
   const [, cable] = /(veth\w+)@if2 +DOWN/.exec((await output.textContent()) ?? '') ?? [];
   await expect(await answerTo(page, `ssh node-1 'ip link set ${cable} up; ip route'`)).toContainText(
@@ -71,7 +71,7 @@ test('curl only gets a reply while the cable is plugged in', { tag: '@soak' }, a
 });
 
 test("a deleted file is still in the image's layer", { tag: '@soak' }, async ({ page }) => {
-  const output = await changed(page, 'node/layers.ts', 'touch /hello', 'rm /docker-entrypoint.sh');
+  const output = await runWithChange(page, 'node/layers.ts', 'touch /hello', 'rm /docker-entrypoint.sh');
   await expect(output).toContainText('/docker-entrypoint.sh (deleted)');
   await expect(output).toContainText(/3 +\/docker-entrypoint\.sh/);
 });

@@ -1,4 +1,4 @@
-/** The page of the runtimes' tests: the smallest caller of a CellRuntime, driven from outside. */
+/** The script of a minimal page for testing a CellRuntime. Tests control it through `runtimePage`. */
 
 import { h, render } from 'preact';
 import { describeEvent } from '../../src/browser/base/words/describe-event.ts';
@@ -23,19 +23,19 @@ import { createWebContainer, type WebContainerRuntime } from '../../src/runtime/
 export interface RunRequest {
   files: Record<string, string>;
   entry?: string;
-  /** Where the types of the files are, as the pages of the book say it. */
+  /** The ranges of each file's type annotations, from `findTypeRanges`. With them, no parser is needed. */
   types?: Record<string, string>;
   timeoutMs?: number;
   patienceMs?: number;
-  /** Lines for the prompt, one after the other, as soon as the run is started. */
+  /** kubectl commands to queue as soon as the run has started. */
   kubectl?: string[];
   /** Ends the run this long after its first output. */
   killAfterOutputMs?: number;
   /** Ends the run before it has begun. */
   killAtOnce?: boolean;
-  /** Leaves the run alive, to be killed by the next one. */
+  /** Leaves the run alive until the next one starts. */
   keep?: boolean;
-  /** Puts what the run shows into the page, as a cell does. */
+  /** Renders the run's output in the page, as a cell does. */
   draw?: boolean;
 }
 
@@ -47,13 +47,13 @@ export interface RunResult {
 }
 
 export interface RuntimePage {
-  /** Rejects if the runtime doesn't start. */
+  /** Starts a runtime, and rejects if that fails. */
   boot(kind: CellRuntime['kind'], options?: ContainerOptions): Promise<void>;
   run(request: RunRequest): Promise<RunResult>;
-  /** Why the WebContainer's programs take the plain path, if they do. */
+  /** Returns why the WebContainer fell back to one process per program, or undefined if it didn't. */
   whyPlain(): string | undefined;
   dispose(): void;
-  /** What the page was told of its WebContainer, in order. */
+  /** All states that the WebContainer has reported, in order. */
   readonly containerStates: readonly ContainerState[];
 }
 
@@ -61,11 +61,11 @@ declare global {
   var runtimePage: RuntimePage;
 }
 
-const shown = document.body.appendChild(document.createElement('main'));
+const outputElement = document.body.appendChild(document.createElement('main'));
 
 let runtime: CellRuntime | undefined;
 const typesByText = new Map<string, string>();
-let kept: RunningProgram | undefined;
+let liveRun: RunningProgram | undefined;
 
 const containerStates: ContainerState[] = [];
 followContainer((state) => containerStates.push(state));
@@ -95,8 +95,8 @@ globalThis.runtimePage = {
     draw,
   }) {
     if (!runtime) throw new Error('boot first');
-    kept?.kill();
-    for (const [file, known] of Object.entries(types)) typesByText.set(files[file] ?? '', known);
+    liveRun?.kill();
+    for (const [file, typeRanges] of Object.entries(types)) typesByText.set(files[file] ?? '', typeRanges);
     const messages: RunMessage[] = [];
     const startedAt = performance.now();
     let firstOutputMs: number | undefined;
@@ -119,9 +119,12 @@ globalThis.runtimePage = {
     const results = await Promise.all(commands);
     if (draw) {
       const outputs = messages.flatMap((message) => (message.type === 'output' ? [message.output] : []));
-      render(h(EventDescriberContext.Provider, { value: describeEvent }, h(Output, { outputs })), shown);
+      render(
+        h(EventDescriberContext.Provider, { value: describeEvent }, h(Output, { outputs })),
+        outputElement,
+      );
     }
-    if (keep) kept = run;
+    if (keep) liveRun = run;
     else run.kill();
     return { exit, messages, commands: results, firstOutputMs };
   },

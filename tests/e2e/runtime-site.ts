@@ -1,4 +1,4 @@
-/** The servers and built files that tests of the runtimes need; each test file starts and closes its own servers. */
+/** Builds and serves the page for the runtime tests. Each test file starts and closes its own servers. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -9,15 +9,15 @@ import type { DrivenPage } from './browsers/driven-page.ts';
 import type { RunRequest, RunResult } from './runtime-page.ts';
 
 export interface RuntimeSite {
-  /** Origins of one page, without any headers and cross-origin isolated. */
+  /** The origin that serves the page without cross-origin isolation. `isolated` serves it with isolation. */
   plain: string;
   isolated: string;
   close(): Promise<void>;
-  /** Opens the page; `containers` is where it looks for WebContainers, the stand-in by default. */
+  /** Opens the page. `containers` is the WebContainer service's origin, by default a local stand-in. */
   open(page: Page, origin: string, containers?: string): Promise<void>;
 }
 
-/** What runs in the book's cells, or the small engine that also shows what the host does without one. */
+/** The engine to run on: the book's real one, or the small fake in tests/runtime/fake-engine.ts. */
 export type TestedEngine = 'book' | 'small';
 
 const folders: Record<TestedEngine, () => string | Promise<string>> = {
@@ -28,7 +28,7 @@ const folders: Record<TestedEngine, () => string | Promise<string>> = {
   },
 };
 
-/** Built once per worker of Playwright. */
+/** The folder with the fake engine's build, cached per Playwright worker. */
 let smallEngine: Promise<string> | undefined;
 
 async function buildSmallEngine(): Promise<string> {

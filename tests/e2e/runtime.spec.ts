@@ -7,7 +7,7 @@ import { contract, errors, logs } from './runtime-contract.ts';
 import type { RunRequest } from './runtime-page.ts';
 import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
 
-// The cases of one runtime share a page, and so one thread.
+// Run all tests in one worker, because each runtime's cases share a page.
 test.describe.configure({ mode: 'default' });
 
 let site: RuntimeSite;
@@ -18,9 +18,14 @@ test.afterAll(() => site?.close());
 
 const alive: RunRequest = { files: { 'cell.ts': "console.log('alive');" } };
 
-/** As in a real WebContainer, a thread in an endless loop keeps a core busy until the stand-in closes. */
-const loops = ({ files }: RunRequest): boolean => Object.values(files).join().includes('for (;;)');
-const loopsLast = contract.toSorted((a, b) => Number(loops(a.request)) - Number(loops(b.request)));
+/**
+ * Whether a program has an endless loop. Those run last, because in the WebContainer stand-in (as in a real
+ * one) a looping thread keeps a core busy until it closes.
+ */
+const hasEndlessLoop = ({ files }: RunRequest): boolean => Object.values(files).join().includes('for (;;)');
+const loopsLast = contract.toSorted(
+  (a, b) => Number(hasEndlessLoop(a.request)) - Number(hasEndlessLoop(b.request)),
+);
 
 for (const [place, kind, lacks] of [
   ['the sandbox', 'sandbox'],
@@ -47,8 +52,8 @@ for (const [place, kind, lacks] of [
 
     for (const { name, request, check, isSandboxOnly, isAboutTransport } of loopsLast) {
       if (isSandboxOnly && kind !== 'sandbox') continue;
-      // A program has the same host with and without threads.
-      const isAlwaysRun = kind === 'sandbox' || isAboutTransport || (!lacks && !loops(request));
+      // Some cases only run in a soak, because programs use the same host code with and without threads.
+      const isAlwaysRun = kind === 'sandbox' || isAboutTransport || (!lacks && !hasEndlessLoop(request));
       test(name, soakUnless(isAlwaysRun), async () => {
         check(await run(page, request));
         if (request.timeoutMs) expect(logs(await run(page, alive)), 'after a stop').toEqual(['alive']);
@@ -70,7 +75,9 @@ console.log(await (await fetch('http://localhost:${port}')).text());`;
 }
 
 test.describe('sandbox', () => {
-  test('a flood that gets around the host is stopped, and the next run works', async ({ page }) => {
+  test('a flood of messages that bypasses the output limits is stopped, and the next run works', async ({
+    page,
+  }) => {
     await site.open(page, site.plain);
     await page.evaluate(() => runtimePage.boot('sandbox'));
     const flood =
@@ -83,9 +90,7 @@ test.describe('sandbox', () => {
     }
   });
 
-  test('a program whose reading takes so long that the one before cannot be ended still runs', async ({
-    page,
-  }) => {
+  test('a program still runs if its slow parsing delays the end of the previous one', async ({ page }) => {
     await site.open(page, site.plain);
     await page.evaluate(() => runtimePage.boot('sandbox'));
     await run(page, { ...alive, keep: true });
@@ -95,20 +100,20 @@ test.describe('sandbox', () => {
     expect(logs(result)).toEqual(['at last']);
   });
 
-  test('a program that is ended before it has begun never begins', async ({ page }) => {
+  test('a program that’s killed before it starts never runs', async ({ page }) => {
     await site.open(page, site.plain);
     await page.evaluate(() => runtimePage.boot('sandbox'));
-    // Right after another one, so that it has to wait for its thread.
+    // Start it right after another program, so that it has to wait for a worker.
     await page.evaluate(async (first) => {
       await runtimePage.run(first);
       await runtimePage.run({ files: { 'cell.ts': 'for (;;);' }, killAtOnce: true });
     }, alive);
     expect(logs(await run(page, { ...alive, keep: true }))).toEqual(['alive']);
-    // A thread that loops would never answer.
+    // A worker that was running the endless loop would never respond to this.
     await Promise.all(page.workers().map((worker) => worker.evaluate(() => 'free')));
   });
 
-  test('a program of the book runs without a parser, even if the network is gone; an edited one loads it', async ({
+  test('an unedited program runs offline without the parser, and an edited one loads the parser', async ({
     page,
     context,
   }) => {
@@ -144,7 +149,7 @@ test.describe('sandbox', () => {
     expect(parsers).toHaveLength(2);
   });
 
-  test('what a slow network takes to bring a chunk is not the time of the cell', async ({ page }) => {
+  test('a slow download of an engine chunk doesn’t count toward the time limit', async ({ page }) => {
     await site.open(page, site.plain);
     await page.evaluate(() => runtimePage.boot('sandbox'));
     await page.route('**/engine-*.js', async (route) => {
@@ -157,7 +162,7 @@ test.describe('sandbox', () => {
     expect(logs(result)).toEqual(['loaded on demand, shared by engine and chunk']);
   });
 
-  test('says what could not be loaded, and works when it can be', async ({ page }) => {
+  test('a failed boot names the file that didn’t load, and can be retried', async ({ page }) => {
     await site.open(page, site.plain);
     await page.route('**/first-run.json', (route) => route.abort());
     const failed = await page.evaluate(() =>

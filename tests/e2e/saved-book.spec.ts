@@ -28,7 +28,7 @@ test.beforeAll(async ({ browser }) => {
 });
 test.afterAll(() => page.context().close());
 
-test('it’s at most 10.5 MB, compressed', () => {
+test('the offline copy is at most 10.5 MB, compressed', () => {
   const [, bytes] = /^const bytes = (\d+);$/m.exec(readFileSync('dist/service-worker.js', 'utf8')) ?? [];
   expect(Number(bytes)).toBeLessThanOrEqual(BYTES_MAX);
 });
@@ -57,11 +57,11 @@ test('the title page tells the story of another command', async () => {
 
 test.describe(() => {
   test.beforeAll(() => chooseEditor(page, 'codemirror'));
-  const stops = journey(
+  const checks = journey(
     () => ({ page, root: server.url }),
     ['an exercise', 'a workbench', 'the course', 'a mystery', 'the rehearsal', 'the search'],
   );
-  for (const stop of stops) test(...stop);
+  for (const check of checks) test(...check);
 });
 
 test('a page that isn’t saved says so', async () => {
@@ -69,9 +69,9 @@ test('a page that isn’t saved says so', async () => {
   await expect(page.getByText('this page isn’t saved')).toBeVisible();
 });
 
-test('the reader can remove it', async () => {
+test('the reader can remove the offline copy', async () => {
   await page.goto(`${server.url}offline/`);
-  // The page's footer may just be asking for it to be saved.
+  // Send 'save' just before the click, as the page's footer might. The removal must win that race.
   await page.getByRole('button', { name: 'Remove the saved book' }).evaluate(async (button: HTMLElement) => {
     navigator.serviceWorker.controller?.postMessage('save');
     button.click();

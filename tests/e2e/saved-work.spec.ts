@@ -1,4 +1,4 @@
-/** Work from a released edition opens whole, from the browser's storage and from a file. `saved-work.json` is such a file. */
+/** Checks that work saved by a released version (`saved-work.json`) still opens completely. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
@@ -10,7 +10,7 @@ import { resultOf } from './run-column.ts';
 const file = join(import.meta.dirname, 'saved-work.json');
 const work = JSON.parse(readFileSync(file, 'utf8'));
 
-/** The program with its history, the solved exercise, and the step that was read. */
+/** Expects the saved program with its history, the solved exercise, and the step that was read. */
 async function expectWork(page: Page): Promise<void> {
   await page.goto(pageOf('handoff/scores.ts'));
   const card = cell(page, 'handoff/scores.ts');
@@ -25,9 +25,9 @@ async function expectWork(page: Page): Promise<void> {
   await expect(steps.getByRole('link', { name: 'Step 14: Score, read, 1 exercise solved' })).toBeVisible();
 }
 
-test('from the browser’s storage', async ({ page }) => {
+test('work from the first release opens from the browser’s storage', async ({ page }) => {
   await page.goto('licenses/');
-  // As the first release did it: a database of version 3, and a marker that pages read before they open it.
+  // Store it as the first release did: in IndexedDB version 3, with a summary in localStorage.
   await page.evaluate(
     ({ revisions, solved, read }) =>
       new Promise<void>((resolve, reject) => {
@@ -56,7 +56,7 @@ test('from the browser’s storage', async ({ page }) => {
   await expectWork(page);
 });
 
-test('from a file', async ({ page }) => {
+test('work from the first release opens from a file', async ({ page }) => {
   await page.goto('your-work/');
   await page.getByLabel('Open a file').setInputFiles(file);
   await expect(page.locator('one-pod-work')).toContainText(

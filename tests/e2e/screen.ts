@@ -1,4 +1,4 @@
-/** Looks at the window as a reader does: at what's really drawn at each place, whatever the DOM calls visible. */
+/** Checks whether text is really readable on the screen, by hit testing instead of CSS visibility. */
 import type { Locator, Page } from '@playwright/test';
 import { isSoak } from '../soak.ts';
 import { expect, test } from './fixtures.ts';
@@ -8,26 +8,28 @@ export interface Sight {
   readonly overlaps: readonly string[];
   /** Words that continue on the next line. */
   readonly broken: readonly string[];
-  /** The lines of the part whose words are all in the window, whole and uncovered. A row of a table is a line. */
+  /** The inspected element's lines (or table rows) that are fully in the window and not covered. */
   readonly readable: readonly string[];
-  /** Its other lines. */
+  /** The inspected element's lines that aren't fully readable. */
   readonly hidden: readonly string[];
 }
 
-/** @param part whose lines to read; overlaps and broken words are those of the whole window */
+/** Finds overlapping and split words in the whole window, and the readable and hidden lines of `part`. */
 export async function look(page: Page, part: Locator = page.locator('body')): Promise<Sight> {
   await page.evaluate(async () => {
     await document.fonts.ready;
     await new Promise(requestAnimationFrame);
   });
-  return part.evaluate(lookInPage);
+  return part.evaluate(inspectInPage);
 }
 
-/** Fails if the window has text that can't be read. Returns the lines of the part that can. */
+/** Returns the readable lines of `part`. Fails if any words in the window overlap or are split. */
 export async function readLines(page: Page, part?: Locator): Promise<readonly string[]> {
-  let sight: Sight | undefined;
-  await expect.poll(async () => (sight = await look(page, part))).toMatchObject({ overlaps: [], broken: [] });
-  return sight?.readable ?? [];
+  let report: Sight | undefined;
+  await expect
+    .poll(async () => (report = await look(page, part)))
+    .toMatchObject({ overlaps: [], broken: [] });
+  return report?.readable ?? [];
 }
 
 export const laptop = { width: 1280, height: 720 };
@@ -37,7 +39,7 @@ const moreWindows = [
   { width: 1440, height: 900 },
 ];
 
-/** Makes a check on a phone, and then on a laptop. A soak first tries two more widths. */
+/** Runs a check at a phone's size and then at a laptop's. A soak run first tries two more sizes. */
 export async function atEachWidth(page: Page, check: () => Promise<unknown>): Promise<void> {
   for (const size of isSoak ? [...moreWindows, ...windows] : windows)
     await test.step(`${size.width} px`, async () => {
@@ -46,16 +48,19 @@ export async function atEachWidth(page: Page, check: () => Promise<unknown>): Pr
     });
 }
 
-/** It runs in the page, so everything that it uses is inside it. */
-function lookInPage(part: Element): Sight {
-  /** A digest or a token is longer than a phone's line. */
+/** Does the work of `inspectScreen` in the browser, so it can't use anything from outside the function. */
+function inspectInPage(part: Element): Sight {
+  /** Words of this length, such as digests and tokens, may wrap, because they don't fit a phone's line. */
   const WORD_CHARS_MAX = 30;
   interface Word {
     readonly text: string;
     readonly element: Element;
     readonly boxes: readonly DOMRect[];
   }
-  /** Every pair of words is compared, and plain numbers are much quicker to read than a DOMRect's. */
+  /**
+   * The area that a word's letters cover. It's a plain object, because reading a DOMRect is too slow for
+   * comparing every pair of words.
+   */
   type Ink = Pick<DOMRect, 'left' | 'top' | 'right' | 'bottom'>;
   type InkedWord = Word & { readonly inks: readonly Ink[] };
 
@@ -84,7 +89,7 @@ function lookInPage(part: Element): Sight {
     return words;
   }
 
-  /** A program's line numbers aren't in the DOM. Each is in the corner of its line. */
+  /** Returns the boxes of the code's line numbers, which are `::before` elements instead of text nodes. */
   const lineNumbers = (): Word[] =>
     [...document.querySelectorAll('.code .line')].filter(isShown).map((element) => {
       const { x, y } = element.getBoundingClientRect();
@@ -102,7 +107,7 @@ function lookInPage(part: Element): Sight {
     return false;
   }
 
-  /** Letters don't fill the height of their box, so this is its middle half. */
+  /** Returns the middle half of a word's box, because letters don't fill its height. */
   const inkOf = ({ x, y, width, height }: DOMRect): Ink =>
     new DOMRect(x + 1, y + height / 4, Math.max(0, width - 2), height / 2).toJSON();
 
@@ -123,7 +128,7 @@ function lookInPage(part: Element): Sight {
     );
   }
 
-  // What ignores the pointer can still cover something.
+  // Enable pointer events everywhere, or `elementsFromPoint` would miss some covering elements.
   const solid = new CSSStyleSheet();
   solid.replaceSync(':not(svg *), text, tspan { pointer-events: auto !important }');
   document.adoptedStyleSheets.push(solid);

@@ -1,4 +1,7 @@
-/** The page that checks StackBlitz's service, driven as `npm run smoke:webcontainer` does it, on the stand-in. */
+/**
+ * Tests the page that checks StackBlitz's WebContainer service. It's driven as in `npm run
+ * smoke:webcontainer`, but against a local stand-in.
+ */
 import { resolve } from 'node:path';
 import { smokeTest } from '../../scripts/smoke-webcontainer.ts';
 import { serve } from '../../src/cli/site/site-server.ts';
@@ -8,7 +11,7 @@ import { closeAfterPage, containersAt } from './runtime-menu.ts';
 
 test.use({ bypassCSP: true, permissions: ['clipboard-read', 'clipboard-write'] });
 
-test('every check passes on the plain path, and the result says why it was taken', async ({
+test('without worker threads, every check passes, and the report explains the fallback', async ({
   page,
   baseURL,
 }) => {
@@ -21,7 +24,7 @@ test('every check passes on the plain path, and the result says why it was taken
   await closeAfterPage(page, standIn);
 });
 
-test('a failure says what to do, and the other checks go on, on the fast path', { tag: '@soak' }, async ({
+test('a failed check suggests a fix, and the other checks still run', { tag: '@soak' }, async ({
   page,
   baseURL,
 }) => {
@@ -37,7 +40,9 @@ test('a failure says what to do, and the other checks go on, on the fast path', 
   await closeAfterPage(page, standIn);
 });
 
-test('without the headers, the rest is skipped, and the result can be copied', async ({ page }) => {
+test('without the isolation headers, the other checks are skipped, and the report can be copied', async ({
+  page,
+}) => {
   const folder = resolve(import.meta.dirname, '../../dist');
   const bare = await serve({
     folder,

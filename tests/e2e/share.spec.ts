@@ -1,4 +1,4 @@
-/** A close-up outside the book: embedded in another site's page, and as an image. */
+/** Tests sharing a close-up (a step's picture) as an image, and embedding it in another site. */
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -83,7 +83,7 @@ test('a close-up is saved as an image, and works without storage in a page from 
   }
 });
 
-test('a version 1 embed has the program, the controls and the goal that it had', async ({ page }) => {
+test('a version 1 embed keeps its original program, controls and goal', async ({ page }) => {
   await page.goto('embed/score/#v=1&settings=%7B%22favoriteWeight%22%3A2%7D');
   const closeUp = page.locator('figure[data-ready]');
   await expect(closeUp.locator('[data-node="node-3"]')).toContainText('296');

@@ -6,8 +6,11 @@ import { promisify } from 'node:util';
 import { app } from '../extras/rehearsal/core/manifests.ts';
 import { expect, test } from './fixtures.ts';
 
-test('the page’s npx line runs the command from this site', async ({ page, baseURL }) => {
-  // The line doesn't have to wait for the page's own rehearsal.
+test('the npx command on the rehearsal page installs the CLI from this site and runs it', async ({
+  page,
+  baseURL,
+}) => {
+  // The command is shown at once, so don't wait for the page's example to finish.
   await page.goto('rehearsal/', { waitUntil: 'load' });
   const line = page.locator('#terminal pre');
   await expect(line).toContainText(`${new URL('one-pod.tgz', baseURL)} rehearse`);

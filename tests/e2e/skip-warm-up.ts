@@ -2,8 +2,8 @@ import type { BrowserContext } from '@playwright/test';
 import type { FrameToWorker } from '../../src/runtime/sandbox/messages.ts';
 
 /**
- * A spare worker of the sandbox runs two simulations while it waits, so that a reader's next run is quick. This tells
- * each new worker that a run already wants it, as a quick press on Run does.
+ * Keeps the sandbox's spare workers from warming up, which they do by running two simulations while idle. It
+ * sends each new worker the `wanted` message, as if a run were already waiting for it.
  */
 export const skipWarmUp = (context: BrowserContext): Promise<unknown> =>
   context.addInitScript(() => {

@@ -1,4 +1,7 @@
-/** The projector's page: its pictures' controls, the frame with the code, and the sandbox's guards under its own policy. */
+/**
+ * Tests the projector's slides: their pictures' controls, the code frame, and the sandbox's isolation under
+ * this page's looser Content Security Policy.
+ */
 import type { Page } from '@playwright/test';
 import { buildPolicy } from '../../src/build/book/content-security-policy.ts';
 import { FIRST_RUN } from '../../src/runtime/assets.ts';
@@ -15,7 +18,7 @@ const SCORE = 'steps/score.ts';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
-async function goOnTo(page: Page, title: string): Promise<void> {
+async function advanceToSlide(page: Page, title: string): Promise<void> {
   await expect(page.locator('.slide')).toBeVisible();
   const heading = page.getByRole('heading', { name: title });
   for (let count = 0; count < 100 && !(await heading.isVisible()); count++)
@@ -30,10 +33,10 @@ test('a step’s slide has controls and code, and neither touches the instructor
   await write(cell(page, SCORE), "console.log('my own');\n");
   await run(cell(page, SCORE));
   await page.goto('projector/');
-  await goOnTo(page, 'Why node-1?');
+  await advanceToSlide(page, 'Why node-1?');
   const caption = page.locator('.slide-caption');
 
-  await test.step('the pointer brings the controls, and the next slide has the book’s run again', async () => {
+  await test.step('moving the pointer reveals the controls, and the next slide has the original run again', async () => {
     const control = page.getByRole('slider', { name: 'Taint' });
     await expect(control).toBeAttached();
     await expect(control).not.toBeInViewport();
@@ -42,11 +45,11 @@ test('a step’s slide has controls and code, and neither touches the instructor
     await setControl(page.locator('.slide .close-up'), 'favorite', 'node-2', 'mouse');
     await expect(caption).toContainText('node-2');
     await expect(page.getByRole('button', { name: 'Reset' })).toBeVisible();
-    await goOnTo(page, 'What if');
+    await advanceToSlide(page, 'What if');
     await expect(caption).toContainText('Before: node-1 wins');
   });
 
-  await test.step('the code runs in a frame, which passes the clicker’s keys on', async () => {
+  await test.step('the code runs in a frame, which forwards the navigation keys to the slides', async () => {
     await page.keyboard.press('c');
     const card = page.frameLocator('.slide-code').locator('one-pod-cell[data-projected]');
     await expect(card).toContainText('Not run yet');
@@ -82,18 +85,18 @@ test('only the projector and the presenter may frame the book, and the sandbox s
   const [site, listener] = await Promise.all([startRuntimeSite('small'), serveListener()]);
   try {
     const { origin } = new URL(baseURL ?? '');
-    // The small engine's frame has another hash. The rest of the page's policy stays as it's built.
+    // Allow the hash of the fake engine's frame script. The rest of the page's policy is unchanged.
     const { 'frame.js': frame } = await (await request.get(`${site.plain}/${FIRST_RUN}`)).json();
     const [hash] = /'sha256-.*?'/.exec(buildPolicy([inlineScript(frame)])) ?? [];
     await page.route('**/projector/', async (route) => {
       const response = await route.fetch();
       await route.fulfill({ response, body: (await response.text()).replace('script-src ', `$&${hash} `) });
     });
-    // The guards also time the page's answers, so it shows a slide without a picture to draw.
+    // Go to a slide without a picture, because `expectHarmless` also measures the page's response time.
     await page.goto('projector/#90-minutes');
     await page.keyboard.press('PageDown');
     await expect(page.locator('.slide')).toContainText('What happens next?');
-    // The tests' driver and their small engine, which the book doesn't have.
+    // Serve the test page's script and the fake engine, which aren't part of the built book.
     await page.route(
       (url) => url.origin === origin && /^\/[^/]+\.js(?:on)?$/.test(url.pathname),
       async (route) =>

@@ -1,4 +1,4 @@
-/** "Build your own Kubernetes": its cards in both runtimes, its exercises, "Your cluster", and its download. */
+/** Tests the course "Build your own Kubernetes": its cards, exercises, "Your cluster" page and download. */
 
 import { readFileSync } from 'node:fs';
 import { DatabaseSync } from 'node:sqlite';
@@ -31,23 +31,23 @@ const challengeSolution = (id: string): string =>
     .replaceAll('../../', './')
     .trimEnd();
 
-/** The downloaded files that differ from the book's. */
-async function ownFilesIn(page: Page): Promise<Record<string, string>> {
+/** Downloads the course's zip, and returns the files that differ from the book's. */
+async function downloadChangedFiles(page: Page): Promise<Record<string, string>> {
   const downloading = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Download control-plane.zip' }).click();
   const zip = unzipSync(readFileSync(await (await downloading).path()));
   const textOf = (name: string): string =>
     strFromU8(zip[`control-plane/${name}`] ?? new Uint8Array()).trimEnd();
-  const own = Object.entries(smallFiles()).filter(([name, text]) => textOf(name) !== text);
-  return Object.fromEntries(own.map(([name]) => [name, textOf(name)]));
+  const changedFiles = Object.entries(smallFiles()).filter(([name, text]) => textOf(name) !== text);
+  return Object.fromEntries(changedFiles.map(([name]) => [name, textOf(name)]));
 }
 
 const press = (page: Page, name: string): Promise<void> => page.getByRole('button', { name }).click();
 
-async function kubectl(page: Page, words: string): Promise<void> {
-  await page.getByLabel('kubectl command').fill(`kubectl ${words}`);
+async function kubectl(page: Page, command: string): Promise<void> {
+  await page.getByLabel('kubectl command').fill(`kubectl ${command}`);
   await page.keyboard.press('Enter');
-  await expect(page.locator('.own-run .command').last()).toContainText(words);
+  await expect(page.locator('.own-run .command').last()).toContainText(command);
 }
 
 async function edit(page: Page, tab: string, text: string): Promise<void> {
@@ -83,7 +83,9 @@ async function breakTheKubelet(page: Page): Promise<void> {
   await expect(statusOf(card)).toHaveText('Took too long');
 }
 
-test('answers reach the download, without experiments or a later mistake', async ({ page }) => {
+test('the download has the reader’s passing answers, but not their experiments or a later wrong answer', async ({
+  page,
+}) => {
   await page.goto(SCHEDULER);
   await makeSuggestedChanges(page);
   await solve(page, 'small/schedule.ts');
@@ -99,7 +101,7 @@ test('answers reach the download, without experiments or a later mistake', async
 
   await page.goto(MACHINE);
   await expect(page.locator('.small-download [data-own]')).toHaveText([/answer/, /answer/]);
-  expect(await ownFilesIn(page)).toEqual({
+  expect(await downloadChangedFiles(page)).toEqual({
     'schedule.ts': answer('small/schedule.ts'),
     'reconcile.ts': answer(key),
   });
@@ -159,17 +161,17 @@ async function editAnAnswer(page: Page): Promise<void> {
 
 async function openALinkOnAPhone(page: Page): Promise<void> {
   const code = withTabs(await codeOf(cell(page, CLUSTER)), { 'custom.ts': challengeSolution('lost-node') });
-  const own = { 'schedule.ts': ONLY_NODE_2 };
+  const changedFiles = { 'schedule.ts': ONLY_NODE_2 };
   await page.setViewportSize(phone);
   await page.goto(YOUR_CLUSTER.path + (await encodeLink({ cell: CLUSTER, code })));
   await expect(page.getByRole('tab', { name: 'custom.ts from the link' })).toBeVisible();
   await press(page, 'Download');
-  expect(await ownFilesIn(page)).toEqual(own);
+  expect(await downloadChangedFiles(page)).toEqual(changedFiles);
   await page.keyboard.press('Escape');
-  // An edit saves the link's text, which still hasn't run.
+  // An edit saves the linked code, but it stays out of the download until it has run.
   await edit(page, 'web.yaml', '# Empty.');
   await page.goto(MACHINE);
-  expect(await ownFilesIn(page)).toEqual(own);
+  expect(await downloadChangedFiles(page)).toEqual(changedFiles);
   await page.goto(YOUR_CLUSTER.path);
   await expect(page.locator('.own-run h2')).toHaveText('Read this code, and then run it.');
   await run(cell(page, CLUSTER));
@@ -180,7 +182,7 @@ async function openALinkOnAPhone(page: Page): Promise<void> {
 
 async function takeANewerAnswer(page: Page): Promise<void> {
   const [key, newer] = ['small/schedule.ts', `// Newer.\n${SCHEDULE}`];
-  // A link to the first page finds its card.
+  // A permalink to the course's first page redirects to the page that has the card.
   await page.goto(`8-small/${await encodeLink({ cell: key, code: '// Linked.' })}`);
   await expect(cell(page, key).getByText('a program that someone else wrote')).toBeVisible();
   await rewrite(cell(page, key), () => newer);
@@ -195,7 +197,7 @@ async function takeANewerAnswer(page: Page): Promise<void> {
   await press(page, 'Use my latest answer');
   // Until the answer is saved, the button still downloads the old files.
   await expect(page.locator('.small-download li', { hasText: 'schedule.ts' })).toContainText('Your answer');
-  expect(await ownFilesIn(page)).toEqual({
+  expect(await downloadChangedFiles(page)).toEqual({
     'schedule.ts': newer,
     'custom.ts': challengeSolution('lost-node'),
   });
@@ -208,10 +210,12 @@ test('the download has the cluster’s edits, a link’s code once it has run, a
     await test.step(step.name, () => step(page));
 });
 
-test('the third solved challenge gets an ending, and a failed check keeps its tick', async ({ page }) => {
+test('solving the third challenge shows a summary, and a later failed check keeps a challenge solved', async ({
+  page,
+}) => {
   const solved = { [challengeKey('lost-node')]: 0, [challengeKey('new-image')]: 0 };
   await page.addInitScript(
-    (kept) => window === top && localStorage.setItem('one-pod.kept', kept),
+    (progress) => window === top && localStorage.setItem('one-pod.kept', progress),
     JSON.stringify({ solved }),
   );
   await page.goto(YOUR_CLUSTER.path);
@@ -223,14 +227,19 @@ test('the third solved challenge gets an ending, and a failed check keeps its ti
   await expect(page.locator('.challenges .task p')).toHaveText(/^The deleted node.*You passed earlier/);
 });
 
-test('a class hands out a cluster, checks a challenge, and projects what’s sent in', async ({
+test('an instructor hands out a cluster, sees a solved challenge, and projects the submissions', async ({
   page,
   browser,
 }) => {
   test.slow();
   const contents = JSON.parse(readFileSync('dist/class/contents.json', 'utf8'));
   const store = new ClassStore(new DatabaseSync(':memory:'));
-  const beside = new ClassRequests({ store, key: 'key', contents, mysteries: { all: [], problems: [] } });
+  const classRequests = new ClassRequests({
+    store,
+    key: 'key',
+    contents,
+    mysteries: { all: [], problems: [] },
+  });
   const server = await serve({
     folder: 'dist',
     port: 0,
@@ -238,7 +247,7 @@ test('a class hands out a cluster, checks a challenge, and projects what’s sen
     base: '/',
     isolation: false,
     strictPort: true,
-    middleware: beside,
+    middleware: classRequests,
   });
   const ana = await browser.newPage({ serviceWorkers: 'block' });
   try {
@@ -283,7 +292,7 @@ test('a class hands out a cluster, checks a challenge, and projects what’s sen
       await expect(sheet).toContainText('creates nginx');
       expect((await sheet.boundingBox())?.width).toBeGreaterThan(400);
     }
-    // The page keeps asking the class server, and would log an error once it's gone.
+    // Close the page first. It polls the class server, and would log an error once that's gone.
     await page.close();
   } finally {
     await ana.close();
@@ -303,7 +312,7 @@ test.describe('in Firefox, from a file', () => {
     await expect.poll(textOf('.exercise .run:enabled')).toContain('Run');
     await page.evaluate((run) => document.querySelector<HTMLElement>(run)?.click(), '.exercise .run');
     await expect.poll(textOf('.exercise .sentence')).toContain("Not solved yet. nginx isn't on node-1");
-    // The tests' Firefox shares its storage between files, so this comes before anything is saved.
+    // Check this before anything is saved, because the tests' Firefox shares storage between file:// pages.
     await open(MACHINE);
     await expect.poll(textOf('.small-download [role="status"]')).toContain('Opened from a file, Firefox');
     await open(YOUR_CLUSTER.path);

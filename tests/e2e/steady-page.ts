@@ -1,4 +1,4 @@
-/** Opens a page and scrolls through it: nothing may stick out, be cut off or move, and no other host may be asked. */
+/** Scrolls through a page, and checks for overflow, clipped text, layout shifts and external requests. */
 import type { Page, ViewportSize } from '@playwright/test';
 import {
   cutOff,
@@ -16,7 +16,7 @@ import {
 const zoomedIn = { width: desktop.width / 2, height: desktop.height / 2 };
 const tablet = { width: 820, height: 1180 };
 
-/** The list grows as the page makes them. */
+/** Returns an array that collects the URLs of the page's requests to other hosts from now on. */
 export function requestsToOtherHosts(page: Page): string[] {
   const { baseURL = '' } = test.info().project.use;
   const foreign: string[] = [];

@@ -9,7 +9,7 @@ const saved = (page: Page, name: string) =>
   page.evaluate((key) => localStorage.getItem(key), `one-pod.file.${name}`);
 
 /** Types into whatever has the focus. `⎋` is Escape. */
-async function keys(page: Page, text: string): Promise<void> {
+async function typeKeys(page: Page, text: string): Promise<void> {
   await expect(fileOf(page)).toBeFocused();
   for (const key of text) await (key === '⎋' ? page.keyboard.press('Escape') : page.keyboard.type(key));
 }
@@ -17,27 +17,27 @@ async function keys(page: Page, text: string): Promise<void> {
 test('vi changes a file', async ({ page }) => {
   await page.goto('3-handoff/score/');
 
-  await test.step('vi has its keys: only :q! discards a change, and Escape never does', async () => {
+  await test.step('vi’s commands work: only :q! discards a change, and Escape never does', async () => {
     await kubectl(page, 'cat > f.yaml <<EOF\nname: a\nDB_HOST: b\nEOF');
     await kubectl(page, 'vi f.yaml');
-    await keys(page, '/DB_');
-    // The match is marked after a short delay, and its contrast is checked below.
+    await typeKeys(page, '/DB_');
+    // Wait for the match to be highlighted, because axe checks its contrast below.
     await expect(fileOf(page).locator('.cm-searchMatch')).toHaveText('DB_');
     await page.keyboard.press('Enter');
-    await keys(page, 'iMY_⎋⎋⎋:q\n');
+    await typeKeys(page, 'iMY_⎋⎋⎋:q\n');
     await expect(terminalOf(page)).toContainText('No write since last change.');
     await expect(fileOf(page)).toContainText('MY_DB_HOST: b');
     expect(await violations(page, { part: '#terminal' })).toEqual([]);
-    await keys(page, ':q!\n');
+    await typeKeys(page, ':q!\n');
     await expect(lineOf(page)).toBeFocused();
     await expect(lineOf(page)).toHaveValue('');
     expect(await saved(page, 'f.yaml')).toBe('name: a\nDB_HOST: b\n');
     await kubectl(page, 'vi f.yaml');
-    await keys(page, 'dd:w\nx:q!\n');
+    await typeKeys(page, 'dd:w\nx:q!\n');
     await expect(lineOf(page)).toBeFocused();
     expect(await saved(page, 'f.yaml')).toBe('DB_HOST: b\n');
     await kubectl(page, 'vi f.yaml');
-    await keys(page, 'A2⎋ZZ');
+    await typeKeys(page, 'A2⎋ZZ');
     await kubectl(page, 'cat f.yaml');
     await expect(lastAnswer(page)).toHaveText('DB_HOST: b2');
   });
@@ -46,11 +46,11 @@ test('vi changes a file', async ({ page }) => {
     await kubectl(page, 'cat > f.yaml <<EOF\napiVersion: v1\nkind: pod\nEOF');
     await kubectl(page, 'vi f.yaml');
     await expect(fileOf(page)).toContainText('Did you mean “Pod”?');
-    await keys(page, 'ggjfprPometa');
+    await typeKeys(page, 'ggjfprPometa');
     await expect(terminalOf(page).getByRole('option', { name: /^metadata/ })).toBeVisible();
-    await keys(page, '⎋');
+    await typeKeys(page, '⎋');
     await expect(terminalOf(page).getByRole('option')).toHaveCount(0);
-    await keys(page, ':wq\n');
+    await typeKeys(page, ':wq\n');
     await expect(lineOf(page)).toBeFocused();
     expect(await saved(page, 'f.yaml')).toBe('apiVersion: v1\nkind: Pod\nmeta\n');
   });
@@ -61,7 +61,7 @@ test('vi changes a file', async ({ page }) => {
   ])
     await test.step(`in ${editor}, a new line keeps the indentation`, async () => {
       await kubectl(page, `${editor} ${editor}.yaml`);
-      await keys(page, `${start}x:\n  y:\n- z: 1\nq:\n- a:b\n- c⎋`);
+      await typeKeys(page, `${start}x:\n  y:\n- z: 1\nq:\n- a:b\n- c⎋`);
       await expect
         .poll(() => saved(page, `${editor}.yaml`))
         .toBe('x:\n  y:\n  - z: 1\n    q:\n    - a:b\n    - c');
@@ -70,7 +70,7 @@ test('vi changes a file', async ({ page }) => {
 
   await test.step('vi on a node writes the file there', async () => {
     await kubectl(page, 'ssh node-1\nsudo vi notes.txt');
-    await keys(page, 'ihello⎋:wq\n');
+    await typeKeys(page, 'ihello⎋:wq\n');
     await kubectl(page, 'cat /root/notes.txt');
     await expect(lastAnswer(page)).toHaveText('hello');
     await expect(page.locator('#terminal .sign')).toHaveText('root@node-1:~#');
@@ -103,7 +103,7 @@ test('the editor changes the cluster’s objects', async ({ page }) => {
   await test.step('someone who doesn’t know vi clicks, types and presses Save', async () => {
     await kubectl(page, 'edit configmap shop');
     await fileOf(page).locator('.cm-line', { hasText: 'color: red' }).click();
-    await keys(page, 'dish');
+    await typeKeys(page, 'dish');
     await button(page, 'Save').click();
     await kubectl(page, 'get configmap shop -o jsonpath={.data.color}');
     await expect(lastAnswer(page)).toHaveText('reddish');
@@ -112,14 +112,14 @@ test('the editor changes the cluster’s objects', async ({ page }) => {
   await test.step('kubectl edit opens again when the change is rejected, and asks before it discards one', async () => {
     await kubectl(page, 'create deployment web --image nginx');
     await kubectl(page, 'edit deployment web');
-    await keys(page, '/^  replicas\n$i-⎋:wq\n');
+    await typeKeys(page, '/^  replicas\n$i-⎋:wq\n');
     await expect(fileOf(page)).toContainText('# * spec.replicas: Invalid value: -1');
-    await keys(page, '/^  replicas\n$Xr2:x\n');
+    await typeKeys(page, '/^  replicas\n$Xr2:x\n');
     await expect(lastAnswer(page)).toContainText('deployment.apps/web edited');
     await expect(lineOf(page)).toBeFocused();
 
     await kubectl(page, 'edit deployment web');
-    await keys(page, 'Gdd⎋');
+    await typeKeys(page, 'Gdd⎋');
     await button(page, 'Cancel').press('Enter');
     await expect(button(page, 'Keep editing')).toBeFocused();
     await button(page, 'Discard').click();

@@ -1,12 +1,12 @@
-/** What a run's messages say of its trace. */
+/** Helpers that extract a run's trace from its messages, and compare traces. */
 import { expect } from '@playwright/test';
 import type { TraceEvent } from '#engine';
 import { outputLimits } from '../../src/runtime/host/limited-output.ts';
 import type { RunResult } from './runtime-page.ts';
 
 /**
- * Shows the first event that differs, of the hundreds that a run has. Of a very long run the realm has kept the later
- * ones: then those that came are compared.
+ * Expects two traces to have the same JSON, and reports the first event that differs. If `events` was
+ * truncated at the runtime's limit, only that many are compared.
  */
 export function expectSameBytes(events: readonly TraceEvent[], all: readonly TraceEvent[]): void {
   const expected = events.length === outputLimits.events ? all.slice(0, events.length) : all;

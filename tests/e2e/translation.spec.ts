@@ -1,10 +1,10 @@
-/** Pages under a translator that works as Chrome's does: it swaps each text node for `<font>` elements. */
+/** Tests pages under a fake translator that, like Chrome's, replaces text nodes with `<font>` elements. */
 import type { Locator, Page } from '@playwright/test';
 import { cell, outputOf, pageOf, rewrite, run, statusOf } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { kubectl } from './terminal.ts';
 
-/** It translates into capital letters, and goes on with whatever text appears. Returns "Show original". */
+/** "Translates" the page to uppercase, including text added later. Returns a function that undoes it. */
 async function translate(page: Page): Promise<() => Promise<void>> {
   const translator = await page.evaluateHandle(() => {
     const originals = new Map<Element, string>();

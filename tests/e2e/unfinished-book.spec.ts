@@ -1,4 +1,4 @@
-/** A page that `npm start` is still building opens by itself, with and without scripts. */
+/** Checks that a page that `npm start` is still building opens once it's ready, even without JavaScript. */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -21,7 +21,7 @@ test('a page that is not ready says so, and opens when it is', async ({ page, co
     writeFileSync(join(folder, 'index.html'), '<!doctype html><h1>One Pod</h1>');
     book.handleBuildMessage({ type: 'ready', file: 'index.html' });
     await expect(heading).toHaveText('One Pod');
-    consoleErrors.length = 0; // The browser mentions the status of the first answer, 503.
+    consoleErrors.length = 0; // The browser logs the first response's 503 as an error.
   } finally {
     await server.close();
     rmSync(folder, { recursive: true });

@@ -1,4 +1,4 @@
-/** The workshop's zip of the built book, unpacked in an empty folder as an instructor does it. */
+/** Unpacks the built workshop zip into a temporary folder, as an instructor would. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -6,12 +6,12 @@ import { unzipSync } from 'fflate';
 import { readPackInfo } from '../../src/build/workshop-pack/pack.ts';
 
 export interface UnpackedWorkshop {
-  /** Where the servers and the folder `book` are. */
+  /** The folder that has the server scripts and the `book` folder. */
   readonly folder: string;
   remove(): void;
 }
 
-/** Most of the pack's files are for the search, and for opening the book from a file. This leaves those out. */
+/** Unpacks the zip without the files for the search and for file:// use, which are most of its files. */
 export const unpackForServer = (zip?: string): UnpackedWorkshop =>
   unpackWorkshop(zip, /^one-pod\/book\/(?:from-file|pagefind)\//);
 

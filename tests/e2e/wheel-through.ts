@@ -1,6 +1,10 @@
-/** Scrolls through a step's text one notch of a mouse wheel at a time, and reports the cued stops that the picture misses. */
+/** Checks that a reader with a mouse wheel sees every stop of a step's picture. */
 
-/** It runs in the page, with reduced motion. It sends its own scroll events, because waiting for frames would take seconds. */
+/**
+ * Scrolls through a step one wheel notch at a time, and reports each paragraph whose stop the picture skips.
+ * Run it in the page, with reduced motion. It dispatches scroll events itself, because waiting for frames
+ * would take seconds.
+ */
 export async function wheelThrough(): Promise<string[]> {
   const NOTCH = 100;
   const clock = (): Element | null => document.querySelector('#picture .clock-bar');

@@ -95,7 +95,7 @@ test('the example shows three reasons at once, and works with a keyboard on a ph
   await expect(answerOf(page)).toContainText('batch-17 is running.');
 });
 
-test('pasted text can be corrected, completed with a file, and forgotten', async ({ page }) => {
+test('pasted text can be corrected, completed with a file, and cleared', async ({ page }) => {
   await open(page);
   await paste(page, 'web   0/1   Pending');
   await expect(page.getByRole('alert')).toContainText('Couldn’t read the pasted text.');

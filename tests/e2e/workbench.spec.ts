@@ -1,4 +1,4 @@
-/** The workbench's page: what stays in view, and what it says about a mistake. */
+/** Tests the workbench's layout, and how it explains mistakes in the reader's code. */
 import { workbenches } from '../../src/explain/workbenches.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { soakUnless } from '../soak.ts';
@@ -34,11 +34,11 @@ for (const { name } of workbenches)
     },
   );
 
-test('at 1024 px, the result follows a new figure, and explains a plugin’s mistakes', async ({ page }) => {
+test('at 1024 px, the result shows a custom metric, and explains a plugin’s mistakes', async ({ page }) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   const { card, closeUp, headline, problems } = await openWorkbench(page, 'score');
 
-  await test.step('a new figure leads', async () => {
+  await test.step('a custom metric comes first, and is used in the headline', async () => {
     await chooseStarter(page, 'Pack tightly');
     await expect(headline).toContainText('25 of 30 days');
     await closeUp.getByRole('button', { name: 'All metrics' }).click();
@@ -56,7 +56,7 @@ test('at 1024 px, the result follows a new figure, and explains a plugin’s mis
     await expect(closeUp).toContainText('Bars: busy nodes');
   });
 
-  await test.step('state gets a caveat, and the extender’s command has the weight that the plugin lacks', async () => {
+  await test.step('a stateful plugin gets a caveat, and the extender command has the default weight', async () => {
     await rewrite(card, (text) => withFile(withFewDays(text), 'plugin.ts', COUNTING));
     await run(card);
     await expect(closeUp.locator('.caveat')).toContainText('We ran day 1 twice');
@@ -67,7 +67,7 @@ test('at 1024 px, the result follows a new figure, and explains a plugin’s mis
     await page.keyboard.press('Escape');
   });
 
-  await test.step('a wrong field leads to milliCpu and doesn’t move the code', async () => {
+  await test.step('the error for a wrong field suggests milliCpu, and doesn’t move the code', async () => {
     await card.getByRole('tab', { name: 'plugin.ts' }).click();
     await openEditor(card);
     const before = await editorOf(card).boundingBox();
@@ -82,7 +82,7 @@ test('at 1024 px, the result follows a new figure, and explains a plugin’s mis
     expect((await editorOf(card).boundingBox())?.y).toBe(before?.y);
   });
 
-  await test.step('a plugin that fails is told which label and date it read', async () => {
+  await test.step('a failing plugin’s error names the missing label and the date that it read', async () => {
     await rewrite(card, (text) => withFile(text, 'plugin.ts', BY_AGE));
     await run(card);
     await expect(card.getByText(/label born, which no node has.*November 23, 2026/)).toBeVisible();
@@ -92,7 +92,7 @@ test('at 1024 px, the result follows a new figure, and explains a plugin’s mis
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('it has the build’s result', async ({ page }) => {
+  test('the workbench shows its prerendered result', async ({ page }) => {
     await page.goto('workbench/validate/');
     await expect(page.getByRole('heading', { name: 'denies 3 of 12' })).toBeVisible();
     await expect(page.getByText('No privileged containers.').last()).toBeVisible();

@@ -1,4 +1,4 @@
-/** What the tests of the workbenches have in common. */
+/** Helpers for testing the workbenches. */
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
 import type { Workbench } from '../../src/explain/workbenches.ts';
@@ -21,7 +21,7 @@ export async function openWorkbench(page: Page, name: Workbench['name']): Promis
   };
 }
 
-/** Presses the button in "Use it on your cluster", and resolves to the text of each of these files. */
+/** Presses the download button in "Use it on your cluster", and returns the text of each named file. */
 export async function download(page: Page, ...names: readonly string[]): Promise<string[]> {
   await page.locator('#use-it-on-your-cluster summary').click();
   const downloads = names.map((name) =>
@@ -33,7 +33,7 @@ export async function download(page: Page, ...names: readonly string[]): Promise
   return texts;
 }
 
-/** Opens the three dots, which have the controls. */
+/** Opens the result's three-dot menu, which has its controls. */
 export async function openOptions(page: Page): Promise<void> {
   if (await page.locator('.result-options:not([open])').count())
     await page.locator('.result-options > summary').click();

@@ -1,6 +1,6 @@
 /**
- * The workshop's zip: unpacked in an empty folder, served with each server, and reached by others over plain http in a
- * room that has no internet.
+ * Tests the workshop zip: unpacked, served with Node.js or Python, and used over plain HTTP on a network
+ * without internet (a `Room`).
  */
 
 import { spawnSync } from 'node:child_process';
@@ -16,7 +16,7 @@ import { resultOf } from './run-column.ts';
 import { menuOf } from './runtime-menu.ts';
 import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
 
-// One zip, one room and one browser for all of them.
+// Run all tests in one worker, so that they share the zip, the network and the browser.
 test.describe.configure({ mode: 'default', timeout: 300_000 });
 
 /** One step of each phase. */
@@ -39,7 +39,7 @@ test.afterAll(async () => {
   workshop?.remove();
 });
 
-/** A reader's page at an address of the room, which must not complain. */
+/** Opens a participant's page for the server at `port`, and collects its errors in `errors`. */
 async function open(port: string, options?: PageOptions): Promise<Page> {
   const page = await room.page({ baseURL: `http://${ROOM_HOST}:${port}/`, ...options });
   errors = errorsOf(page);
@@ -47,10 +47,10 @@ async function open(port: string, options?: PageOptions): Promise<Page> {
 }
 
 async function start(
-  words: readonly string[],
+  argv: readonly string[],
   until = /guest networks|connected to a network/,
 ): Promise<{ port: string; said: string }> {
-  const said = await room.start(words, until, { cwd: workshop.folder });
+  const said = await room.start(argv, until, { cwd: workshop.folder });
   if (room.address) expect(said).toContain(`http://${room.address}:`);
   return { port: /localhost:(\d+)/.exec(said)?.[1] ?? '', said };
 }
@@ -63,12 +63,12 @@ const servers = Object.entries({
   Python: python === undefined ? undefined : [python, '-B', 'serve.py'],
 });
 
-for (const [name, words] of servers) {
-  test(`served with ${name}, each kind of page opens, and a program of each phase runs, is edited, and is kept`, {
+for (const [name, argv] of servers) {
+  test(`served with ${name}, each kind of page opens, and a program of each phase can be run, edited and saved`, {
     tag: '@soak',
   }, async () => {
-    test.skip(!words, `${name} is not installed here`);
-    const { port } = await start([...(words ?? []), '--port', '0']);
+    test.skip(!argv, `${name} is not installed here`);
+    const { port } = await start([...(argv ?? []), '--port', '0']);
     const page = await open(port);
     for (const path of onePageOfEachKind) {
       expect((await page.goto(path))?.status(), path).toBe(200);
@@ -93,7 +93,7 @@ for (const [name, words] of servers) {
   });
 }
 
-test('over plain http nothing is offered that cannot be had, and links, files and search have their way', async () => {
+test('over plain HTTP, WebContainers are disabled, but editing, links and saving a file work', async () => {
   const { port } = await start([process.execPath, 'serve.mjs', '--port', '0']);
   const page = await open(port, { editor: 'device' });
   await page.goto(pageOf('steps/score.ts'));
@@ -125,7 +125,7 @@ test('over plain http nothing is offered that cannot be had, and links, files an
   await page.context().close();
 });
 
-test('a class: who takes part shows what they solve, who does not is left alone', async () => {
+test('the instructor sees what a participant solves, until that participant leaves the class', async () => {
   const { port, said } = await start(
     [process.execPath, 'serve.mjs', '--port', '0', '--class'],
     /#key=[\w-]+/,
@@ -150,7 +150,7 @@ test('a class: who takes part shows what they solve, who does not is left alone'
   await solve(cell(reader, 'handoff/gather.ts'));
   await expect(table.getByTitle(/^<img src=x onerror=alert\(1\)>: Keep them together/)).toHaveText('✓');
 
-  await test.step('a member from an earlier release is asked again, and keeps their results', async () => {
+  await test.step('a participant from an earlier release is asked to join again, and keeps their results', async () => {
     await reader.evaluate(() => {
       const { followsRoom: _, ...earlier } = JSON.parse(localStorage.getItem('one-pod.class') ?? '');
       localStorage.setItem('one-pod.class', JSON.stringify(earlier));

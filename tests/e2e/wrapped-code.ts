@@ -2,7 +2,7 @@
 import type { Locator, Page } from '@playwright/test';
 import { expect } from './fixtures.ts';
 
-/** The words and flags that are on two lines. Only one that's longer than a line has to be, such as a digest. */
+/** Returns the words and flags that are split across lines. Ignores very long ones, such as digests. */
 export const brokenWords = (code: Locator): Promise<string[]> =>
   code.evaluateAll((elements) =>
     elements.flatMap((element) => {
@@ -24,8 +24,8 @@ export const brokenWords = (code: Locator): Promise<string[]> =>
   );
 
 /**
- * The lines that wrap, and continue to the left of their own start. Indents count up to 16 spaces, and only if a phone has
- * room for the line's longest word after them.
+ * Returns the lines that wrap to the left of their own indentation. Only the first 16 spaces count, and a
+ * line is ignored if its longest word wouldn't fit on a phone after the indentation.
  */
 export const linesThatLoseTheirIndent = (blocks: Locator): Promise<string[]> =>
   blocks.evaluateAll((elements) =>
@@ -55,7 +55,7 @@ export const linesThatLoseTheirIndent = (blocks: Locator): Promise<string[]> =>
     }),
   );
 
-/** The lines of a table in the text that take more than one row. */
+/** Returns the rows of plain-text tables that wrap. */
 const wrappedRows = (blocks: Locator): Promise<string[]> =>
   blocks.evaluateAll((elements) =>
     elements
@@ -65,7 +65,7 @@ const wrappedRows = (blocks: Locator): Promise<string[]> =>
       .filter((text) => /\S {2,}\S/.test(text)),
   );
 
-/** With the whole page unfolded, no word of its code may break, no line may lose its indent, and no table may wrap. */
+/** Opens all <details>, and expects no split words or lost indentation in code, and no wrapped tables. */
 export async function expectTidyWrapping(page: Page): Promise<void> {
   const closed = await page.evaluateHandle(() => [...document.querySelectorAll('main details:not([open])')]);
   const toggle = () => closed.evaluate((folds) => folds.map((fold) => fold.toggleAttribute('open')));

@@ -1,4 +1,4 @@
-/** Long lines on a phone: code wraps between its words, and a wrapped line stays apart from its neighbors. */
+/** Checks that long lines of code wrap between words on a phone, and keep their indentation. */
 import { readCard } from '../../src/build/book/card-files.ts';
 import { isSoak, oneThenSoak } from '../soak.ts';
 import { cell, editorOf, openEditor, rewrite } from './cell-card.ts';
@@ -7,7 +7,7 @@ import { brokenWords, expectTidyWrapping, linesThatLoseTheirIndent } from './wra
 
 test.use({ viewport: phone });
 
-// each-step.spec.ts does the same for the steps.
+// each-step.spec.ts checks the wrapping on the steps' pages.
 test('the Playground’s code wraps between its words', async ({ page }) => {
   await page.goto('playground/#typescript');
   await expectTidyWrapping(page);

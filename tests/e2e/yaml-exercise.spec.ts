@@ -1,4 +1,4 @@
-/** An exercise in YAML, in the page: its editor, and work that was saved as TypeScript. */
+/** Tests a YAML exercise: its editor, and TypeScript answers that an earlier release saved. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
@@ -14,7 +14,7 @@ test('the editor helps with YAML', async ({ page }) => {
   await expect(card.locator('[data-part="code"]')).toContainText('command: [nginx-debug]');
   await expect(card).not.toContainText('#engine');
 
-  await test.step('it marks a mistake on its line, completes a field, and keeps the text on Escape', async () => {
+  await test.step('the editor marks a mistake on its line, completes a field, and keeps the text on Escape', async () => {
     const start = 'apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - name: web\n    imag: nginx\n    ';
     await write(card, start);
     await expect(card.locator('.cm-line.wrong')).toHaveText('imag: nginx');
@@ -47,9 +47,7 @@ test('the editor helps with YAML', async ({ page }) => {
   });
 });
 
-test('a program from a work file keeps its text and its check mark, and leads to the YAML', async ({
-  page,
-}) => {
+test('an old TypeScript answer still opens as solved, and offers to switch to YAML', async ({ page }) => {
   await page.goto('your-work/');
   await page.getByLabel('Open a file').setInputFiles(workFile);
   await expect(page.locator('one-pod-work')).toContainText('13 solved exercises');

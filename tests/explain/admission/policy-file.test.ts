@@ -9,7 +9,7 @@ const inVersion = (version: string, object: object): object => ({
   apiVersion: `admissionregistration.k8s.io/${version}`,
 });
 
-test('each policy keeps its version, which an added binding gets too, and a binding without a policy is left out', async () => {
+test('buildPolicyFile keeps each policy’s API version, uses it for an added binding, and drops stray bindings', async () => {
   const stray = { ...binding({ policyName: 'gone' }), metadata: { name: 'stray' } };
   const policies = [
     inVersion('v1beta1', labelingPolicy()),

@@ -1,4 +1,6 @@
-/** A change to a Pod's labels only counts if something selected the Pod before, and no longer does. */
+/**
+ * Tests `findSelectorLosses`, which finds selectors that stop matching a Pod when a hook edits its labels.
+ */
 import { expect, test } from 'vitest';
 import { type MutatingHook, patched } from '#engine';
 import { findSelectorLosses, servicesIn } from '../../../src/explain/admission/selector-losses.ts';
@@ -26,7 +28,10 @@ const hookFor = (
 const relabeling = (change: (labels: Labels) => Labels): MutatingHook =>
   hookFor(['pods'], ({ metadata }) => (metadata.labels = change(metadata.labels ?? {})));
 
-/** Such as `Deployment: ReplicaSet app`. */
+/**
+ * Creates the objects with the hook, and lists the broken selectors. `Deployment: ReplicaSet app` means that
+ * a Deployment's Pod no longer matches its ReplicaSet, because of the label `app`.
+ */
 async function losses(hook: MutatingHook, ...objects: object[]): Promise<string[]> {
   const { admissions } = await runTrial([], objects, { cluster: { admission: { mutating: [hook] } } });
   return admissions.flatMap((each) =>
@@ -46,7 +51,7 @@ const workloads = [
 ];
 const renaming = relabeling((labels) => ({ ...labels, app: `corp-${labels['app']}` }));
 
-test('a new label takes nothing away', async () => {
+test('adding a label breaks no equality selector', async () => {
   const web = service('web', { selector: { app: 'deployment' } });
   expect(
     await losses(
@@ -57,7 +62,7 @@ test('a new label takes nothing away', async () => {
   ).toEqual([]);
 });
 
-test('a renamed label takes a Pod from the controllers that select by it', async () => {
+test('changing a label’s value breaks the selectors of the controllers that use it', async () => {
   expect(await losses(renaming, ...workloads)).toEqual([
     'Deployment: ReplicaSet app',
     'ReplicaSet: ReplicaSet app',
@@ -67,7 +72,7 @@ test('a renamed label takes a Pod from the controllers that select by it', async
   ]);
 });
 
-test('the labels that Kubernetes adds count, too', async () => {
+test('removing the labels that Kubernetes adds is reported too', async () => {
   expect(
     await losses(
       relabeling(({ app = '' }) => ({ app })),

@@ -1,4 +1,7 @@
-/** The check only raises an alarm for what a mutating rule caused, and never for a gap in the simulation. */
+/**
+ * Tests `checkStartup`, which checks whether a Pod still starts after a mutating hook or policy changed it.
+ * It must only report failures that the change caused, and never a gap in the simulation.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
@@ -46,8 +49,8 @@ const NON_ROOT = { securityContext: { runAsNonRoot: true } };
 const readOnly = inContainer({ securityContext: { readOnlyRootFilesystem: true } });
 const init = (fields: object): MutatingHook =>
   inSpec({ initContainers: [{ name: 'first', image: 'busybox', ...fields }] });
-const fails = (words: string): object => ({ kind: 'fails', message: expect.stringContaining(words) });
-const needs = (words: string): object => ({ kind: 'needs', needs: [expect.stringContaining(words)] });
+const fails = (text: string): object => ({ kind: 'fails', message: expect.stringContaining(text) });
+const needs = (text: string): object => ({ kind: 'needs', needs: [expect.stringContaining(text)] });
 
 test.for<[string, string, MutatingHook, object]>([
   ['runAsNonRoot', 'nginx', inSpec(NON_ROOT), fails('image will run as root')],
@@ -76,9 +79,9 @@ test.for<[string, string, MutatingHook, object]>([
     needs('64 free CPUs'),
   ],
   ['the starter’s sidecar', 'nginx', sidecar, { kind: 'quiet' }],
-])('%s for %s', async ([, image, hook, startup]) => {
-  const own = pod('a', { containers: [{ name: 'app', image }] }, { labels: { app: 'web' } });
-  expect(await check(hook, own)).toMatchObject([startup]);
+])('checkStartup predicts the effect of %s on %s', async ([, image, hook, startup]) => {
+  const appPod = pod('a', { containers: [{ name: 'app', image }] }, { labels: { app: 'web' } });
+  expect(await check(hook, appPod)).toMatchObject([startup]);
 });
 
 const CLOSED = { tcpSocket: { port: 8080 } };
@@ -87,7 +90,7 @@ const exec = (line: string): object => ({ exec: { command: line.split(' ') } });
 const probe = (kind: string, action: object, fields: object = {}): MutatingHook =>
   inContainer({ [`${kind}Probe`]: { ...action, ...fields } });
 const sleeper = (time: string): object => ({ image: 'busybox', command: ['sleep', time] });
-const beside = (fields: object): MutatingHook =>
+const addingSidecar = (fields: object): MutatingHook =>
   editing(({ containers }) => containers.push({ name: 'extra', ...fields }));
 const memory = (limit: string): object => ({ resources: { limits: { memory: limit } } });
 const ran = (minutes: number): object => ({ kind: 'quiet', minutes });
@@ -142,21 +145,21 @@ test.for<[string, MutatingHook, object, object?]>([
     init({ ...sleeper('infinity'), restartPolicy: 'Always', startupProbe: OPEN }),
     shows('restarts'),
   ],
-  ['a sidecar that sleeps for a while', beside(sleeper('300')), shows('restarts', { exitCode: 0 })],
+  ['a sidecar that sleeps for a while', addingSidecar(sleeper('300')), shows('restarts', { exitCode: 0 })],
   [
     'a sidecar that sleeps in a shell',
-    beside({ image: 'alpine', command: ['sh', '-c', 'sleep 30'] }),
+    addingSidecar({ image: 'alpine', command: ['sh', '-c', 'sleep 30'] }),
     shows('restarts'),
   ],
-  ['a sidecar that outlasts us', beside(sleeper('3600')), { why: 'slow' }],
-  ['a sidecar in a Job', beside(sleeper('infinity')), shows('unfinished'), job(sleeper('150'))],
+  ['a sidecar that outlasts us', addingSidecar(sleeper('3600')), { why: 'slow' }],
+  ['a sidecar in a Job', addingSidecar(sleeper('infinity')), shows('unfinished'), job(sleeper('150'))],
   [
     'a native sidecar in a Job',
     init({ ...sleeper('infinity'), restartPolicy: 'Always' }),
     ran(2),
     job(sleeper('5')),
   ],
-  ['a helper that finishes', beside({ image: 'busybox' }), ran(2), job({ image: 'nginx' })],
+  ['a helper that finishes', addingSidecar({ image: 'busybox' }), ran(2), job({ image: 'nginx' })],
   [
     'a slow postStart hook',
     inContainer({ lifecycle: { postStart: { sleep: { seconds: 150 } } } }),
@@ -172,7 +175,7 @@ test.for<[string, MutatingHook, object, object?]>([
   ['a deadline', inSpec({ activeDeadlineSeconds: 200 }), shows('stopped', { reason: 'DeadlineExceeded' })],
   ['millibytes', inContainer(memory('128m')), { kind: 'fails', limit: '128m' }],
   ['millibytes for any image', inContainer(memory('128m')), { limit: '128m' }, job({ image: 'a.io/app' })],
-  ['bytes for a sidecar', beside({ image: 'a.io/log', ...memory('64') }), { limit: '64' }],
+  ['bytes for a sidecar', addingSidecar({ image: 'a.io/log', ...memory('64') }), { limit: '64' }],
   ['bytes for the whole Pod', inSpec(memory('512')), { limit: '512' }],
   ['a small limit', inContainer(memory('64Mi')), { why: 'memory' }, job({ image: 'mongo' })],
   ['a usual limit', inContainer(memory('128Mi')), ran(2)],
@@ -188,11 +191,11 @@ test.for<[string, MutatingHook, object, object?]>([
     { why: 'broken' },
     { containers: [{ name: 'app', image: 'nginx', readinessProbe: CLOSED }] },
   ],
-])('the watch judges %s', async ([, hook, startup, spec]) => {
+])('checkStartup predicts the effect of %s', async ([, hook, startup, spec]) => {
   expect(await check(hook, pod('a', spec))).toMatchObject([startup]);
 });
 
-test('the reader’s own Secret counts, if it has the key and is in the Pod’s namespace', async () => {
+test('a provided Secret satisfies a reference only if it has the key and is in the Pod’s namespace', async () => {
   const hook = inContainer({ env: [{ name: 'A', valueFrom: { secretKeyRef: { name: 'db', key: 'a' } } }] });
   const pods = ['a', 'b', 'c'].map((namespace) => pod('p', {}, { namespace }));
   const secrets = ['a', 'b'].map((key) =>
@@ -202,7 +205,7 @@ test('the reader’s own Secret counts, if it has the key and is in the Pod’s 
   expect(await check(hook, ...pods, ...secrets)).toMatchObject([{ why: 'data' }, missing, missing]);
 });
 
-test('a workload counts once, whether a hook changes its Pods or its template', async () => {
+test('a workload is checked once, whether a hook changes its Pods or its template', async () => {
   const deployment = workload('Deployment', 'd', { replicas: 3 });
   const others = [workload('DaemonSet', 'd'), cronJob('c'), pod('exported', { nodeName: 'elsewhere' })];
   expect(await check(inSpec(NON_ROOT), deployment, ...others)).toMatchObject(Array(4).fill(fails('as root')));
@@ -238,16 +241,16 @@ test.for<[string, MutatingHook, object]>([
   ['a server', adding('nginx:1.30'), shows('unfinished', { container: 'extra' })],
   [
     'an endless loop',
-    beside({ image: 'a.io/log', command: ['sh', '-c', 'while true; do date; sleep 5; done'] }),
+    addingSidecar({ image: 'a.io/log', command: ['sh', '-c', 'while true; do date; sleep 5; done'] }),
     shows('unfinished'),
   ],
   [
     'a loop with an exit',
-    beside({ image: 'busybox', command: ['sh', '-c', 'while true; do test -f /end && exit; done'] }),
+    addingSidecar({ image: 'busybox', command: ['sh', '-c', 'while true; do test -f /end && exit; done'] }),
     { why: 'image' },
   ],
   ['a native sidecar', init({ image: 'nginx', restartPolicy: 'Always' }), { why: 'image' }],
-])('the check judges %s in a Job with an unknown image', async ([, hook, startup]) => {
+])('checkStartup predicts the effect of %s in a Job with an unknown image', async ([, hook, startup]) => {
   const report = object('Job batch/v1', 'report', {
     spec: { template: { spec: job({ image: 'a.io/report' }) } },
   });
@@ -266,13 +269,16 @@ test.for<[string, string, object, object]>([
   ['/usr/local/bin', 'nginx', { emptyDir: {} }, ran(2)],
   ['/opt/tools', 'redis', { emptyDir: {} }, ran(2)],
   ['/usr/local/bin', 'redis', { hostPath: { path: '/opt' } }, { why: 'data' }],
-])('the check judges a mount at %s in %s, of %j', async ([mountPath, image, source, startup]) => {
-  const hook = editing(({ volumes, containers }) => {
-    volumes?.push({ name: 'extra', ...source });
-    containers[0]?.volumeMounts?.push({ name: 'extra', mountPath });
-  });
-  expect(await check(hook, pod('a', { containers: [{ name: 'app', image }] }))).toMatchObject([startup]);
-});
+])(
+  'checkStartup predicts the effect of a mount at %s in %s, of %j',
+  async ([mountPath, image, source, startup]) => {
+    const hook = editing(({ volumes, containers }) => {
+      volumes?.push({ name: 'extra', ...source });
+      containers[0]?.volumeMounts?.push({ name: 'extra', mountPath });
+    });
+    expect(await check(hook, pod('a', { containers: [{ name: 'app', image }] }))).toMatchObject([startup]);
+  },
+);
 
 test('the kubelet agrees that a mount over /usr/local/bin keeps redis from starting', async () => {
   const containers = [

@@ -1,4 +1,7 @@
-/** Reading pasted text, fitting a cluster to it, and finding its mismatches. None of this runs a cluster. */
+/**
+ * Tests parsing a pasted manifest, choosing a cluster that fits it, and finding mismatches such as a
+ * misspelled reference. None of this runs a cluster.
+ */
 import { expect, test } from 'vitest';
 import { fitCluster } from '../../../src/explain/manifest/fit.ts';
 import { lineOf, parseFieldPath } from '../../../src/explain/manifest/lines.ts';
@@ -14,7 +17,7 @@ const nginxWith = (fields: string, spec = ''): string =>
 const object = (kind: string, metadata: string, rest = ''): string =>
   `{apiVersion: v1, kind: ${kind}, metadata: {${metadata}}, ${rest}}`;
 
-test('a field has its line in the pasted text', () => {
+test('lineOf finds a field’s line in pasted text with Markdown around it', () => {
   const manifest = readManifest(`Try this:\n\n\`\`\`yaml\n${POD}\n\`\`\``);
   expect(lineOf(manifest, { document: 0, path: parseFieldPath('spec.containers[0].image') })).toBe(11);
 });
@@ -56,7 +59,7 @@ test.for<[string, string[], string]>([
     [nginxWith('ports: [{containerPort: 80}]'), service('app: web', 'port: 8080')],
     'to `80`',
   ],
-])('a mistake in %s is named, and nothing is assumed', ([, documents, fix]) => {
+])('a mistake in %s gets a suggested fix, and the cluster isn’t adapted to it', ([, documents, fix]) => {
   const objects = objectsIn(...documents);
   expect(findMismatches(objects)).toMatchObject([{ fixes: [expect.stringContaining(fix)] }]);
   expect(fitCluster(objects).assumptions).toEqual([]);
@@ -67,7 +70,7 @@ test.for<[string, string, string, RegExp]>([
   ['may only read Pods', 'app: web, role: leader', 'get', /select `app=web`/],
   ['has no label of the selector', 'role: leader', 'patch', /select `app=web`/],
   ['has nearly that label', 'app: web, apps: web', 'patch', /select `app=web`/],
-])('a Service that selects nothing, for an app that %s', ([, selector, verb, fix]) => {
+])('a Service that selects nothing gets the right advice if the app %s', ([, selector, verb, fix]) => {
   const objects = objectsIn(nginxWith(''), service(selector, 'port: 80'), ...rightsOnPods(verb));
   expect(findMismatches(objects)).toMatchObject([{ fixes: [expect.stringMatching(fix)] }]);
 });
@@ -81,7 +84,7 @@ test('a headless Service can list a port that no container declares', () => {
   expect(findMismatches(objectsIn(nginxWith('ports: [{containerPort: 80}]'), headless))).toEqual([]);
 });
 
-test('a stand-in has the keys that are used, even next to a sibling', () => {
+test('a missing Secret gets a stand-in with the keys in use, even if another has a similar name', () => {
   const reading = (name: string): string => `{name: A, valueFrom: {secretKeyRef: {name: ${name}, key: a}}}`;
   const objects = objectsIn(
     nginxWith(`env: [${reading('db-1')}, ${reading('db-2')}]`),
@@ -93,7 +96,7 @@ test('a stand-in has the keys that are used, even next to a sibling', () => {
   ]);
 });
 
-test('pools get different nodes, and the numbers of workers and zones are parameters', () => {
+test('fitCluster spreads node pools over the given numbers of workers and zones', () => {
   const pools = ['a', 'b'].map((pool) => pod(`nodeSelector: {pool: ${pool}}, containers: [${NGINX}]`));
   const { nodes } = fitCluster(objectsIn(...pools), { workers: 4, zones: 2 }).options;
   const workers = typeof nodes === 'object' ? nodes.slice(1) : [];

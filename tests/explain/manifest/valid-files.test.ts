@@ -1,6 +1,9 @@
 // @module-tag slow
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are a shell's variables
-/** A file that works in a team's pipeline never fails here, and one that kubectl rejects always does. */
+/**
+ * Checks that the rehearsal and the story accept manifests that work in a team's deployment pipeline, even
+ * with placeholders, and reject those that kubectl rejects.
+ */
 import { expect, test } from 'vitest';
 import { adaptManifest } from '../../../src/explain/manifest/adapt.ts';
 import { readManifest } from '../../../src/explain/manifest/read.ts';
@@ -60,7 +63,7 @@ test.for('${X} $X $(X) ${{X}} "{{X}}" __X__ <X> <%=X%> %X% %%X%% @X@ #{X}# ((X))
     ),
 );
 
-test('a default is used, a script keeps its variables, and other files are applied as they are', () => {
+test('adaptManifest uses a placeholder’s default, and leaves shell variables and plain files alone', () => {
   const script = {
     command: ['sh', '-c', 'echo ${HOME} $(date)'],
     env: [{ name: 'HOST_NAME', value: '$(A)' }],
@@ -79,14 +82,16 @@ test.for([
   'nginx:TAG',
   'example.com/shop:fix-typo',
   'example.com/shop@sha256:0000',
-])('the image %s is assumed', (image) => expectToRun(single({ container: { image } }), 'registry'));
+])('the image %s is assumed to exist', (image) => expectToRun(single({ container: { image } }), 'registry'));
 
 test.for([
   { ipFamilyPolicy: 'RequireDualStack' },
   { ipFamilyPolicy: 'PreferDualStack', ipFamilies: ['IPv6', 'IPv4'] },
   { ipFamilies: ['IPv6'] },
   { clusterIP: '172.20.0.10' },
-])('a Service with %j is assumed to fit', (service) => expectToRun(single({ service }), 'addresses'));
+])('a Service with %j is assumed to fit the cluster’s network', (service) =>
+  expectToRun(single({ service }), 'addresses'),
+);
 
 test.for([
   ['{{ .Values.image }}', 'helm template'],
@@ -97,7 +102,7 @@ test.for([
   ['a\n<% if debug %>', 'Render it'],
   ['a\n${MORE_FIELDS}', 'Render it'],
   ['"{{ a }}"\n b: c', "isn't valid YAML"],
-] as const)('the advice for %j', ([image, advice]) => {
+] as const)('the error for the unparsable template %j has the right advice', ([image, advice]) => {
   expect(() => readManifest(app().replace('registry.example.com/web:1', image))).toThrow(advice);
 });
 
@@ -133,7 +138,7 @@ test.for(
   expect(workload?.findings[0]?.rank).toBe('depends');
 });
 
-test('we know where nginx listens, and which ports a Service has', async () => {
+test('a Service or an Ingress with a wrong port is reported as unreachable', async () => {
   const nginx = (port: number): string =>
     single({ container: { image: 'nginx' }, service: { ports: [{ port }] } });
   expect(buildPlan(nginx(80), defaultSetup).mismatches).toEqual([]);
@@ -155,7 +160,7 @@ test.for<[string, string]>([
     'Namespace `shop`',
     object('v1', 'Namespace', { a: 'b' }, 'shop') + single().replace(/^metadata:/gm, '$&\n  namespace: shop'),
   ],
-])('the %s gets the blame for a rejection (%#)', async ([subject, manifest]) => {
+])('the error for a rejected manifest names the %s (%#)', async ([subject, manifest]) => {
   await expect(quick(manifest)).rejects.toThrow(`kubectl can't apply the ${subject}.`);
   const [first, ...others] = (await tellStory({ command: '', manifest })).summary?.results ?? [];
   expect(first).toMatchObject({ subject, isWell: false });
@@ -168,7 +173,7 @@ test('another registry’s pause image starts', async () => {
   ).toBe('ok');
 });
 
-test('a patch is called one', async () => {
+test('the error for a partial Deployment says that it may be a Kustomize patch', async () => {
   await expect(quick(object('apps/v1', 'Deployment', { replicas: 2 }))).rejects.toThrow(
     'a patch for Kustomize',
   );
@@ -179,7 +184,7 @@ test('a custom resource is skipped, and named', async () => {
   expect(assumptions).toContainEqual(expect.stringContaining('We skipped the HTTPRoute `web`'));
 });
 
-test('a fix never has a made-up name', async () => {
+test('no fix is suggested if it would need a name that’s only a placeholder', async () => {
   const readinessProbe = { httpGet: { port: 8080 }, initialDelaySeconds: 30 };
   const { workloads } = await rehearse(
     app({ name: '$APP', spec: { replicas: 2 }, container: { readinessProbe } }),

@@ -1,4 +1,4 @@
-/** What a card lists next to a reader's function. */
+/** Tests `readCalls`, which lists the calls of a reader's plugin, hook, policy or controller in a run. */
 import { expect, test } from 'vitest';
 import { readCalls } from '../../../src/explain/questions/calls.ts';
 import { ofKind } from '../../../src/explain/questions/run.ts';
@@ -31,7 +31,7 @@ test.each([
     'patch',
     /^add \/spec\/hostname\n {2}x$/,
   ],
-])('a webhook %s answers %s', async (review, result, detail) => {
+])('a call of the webhook %s is listed as %s', async (review, result, detail) => {
   const [call, ...others] = readCalls(await runWith(hook(review)));
   expect([call?.input, call?.result, others]).toEqual(['nginx', result, []]);
   expect(call?.detail).toEqual(detail && expect.stringMatching(detail));
@@ -49,14 +49,14 @@ test('a webhook’s patch is listed as it was returned, without the defaults tha
   expect(JSON.stringify(changes)).not.toContain('imagePullPolicy');
 });
 
-test('a policy answers for each Pod', async () => {
+test('a policy has one call for each Pod', async () => {
   expect(linesOf(await runCell('gate/gates.ts'))).toEqual([
     'policy nginx → allowed',
     'policy risky → allowed',
   ]);
 });
 
-test('a reconcile answers with its writes', async () => {
+test('a reconcile call is listed with its writes', async () => {
   const lines = linesOf(await runCell('life/greeter.ts'));
   expect(new Set(lines)).toEqual(new Set(['reconcile hello → create', 'reconcile hello → no writes']));
 });

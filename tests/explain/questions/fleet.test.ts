@@ -1,4 +1,4 @@
-/** What the Playground's picture says about a cluster's nodes. */
+/** Tests the captions that explain why a node is empty in the Playground's picture. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { nodeReason } from '../../../src/browser/pictures/fleet/reasons.ts';
@@ -6,7 +6,7 @@ import { fleetsAt } from '../../../src/explain/questions/fleet.ts';
 
 const tainted = { name: 'c', taints: [{ key: 'gpu', effect: 'NoSchedule' as const }] };
 
-/** The words above each node, in alphabetical order. */
+/** Runs a kubectl command, and returns the nodes' captions in alphabetical order. */
 async function reasonsAfter(cluster: Cluster, line: string): Promise<string[]> {
   await cluster.kubectl(line);
   await cluster.sleep('5s');
@@ -15,7 +15,7 @@ async function reasonsAfter(cluster: Cluster, line: string): Promise<string[]> {
     .sort();
 }
 
-test('an empty node says what the scheduler made of it', async () => {
+test('an empty node’s caption says whether it lost a tie, was filtered out, or lost its Pods', async () => {
   const cluster = new Cluster({ nodes: [{ name: 'a' }, { name: 'b' }, tainted] });
   expect(await reasonsAfter(cluster, 'run one --image nginx')).toEqual([
     'Empty: it tied, and lost the draw',

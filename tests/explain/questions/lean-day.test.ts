@@ -1,4 +1,7 @@
-/** Both sides of each thing that step 14's goal asks of a day. */
+/**
+ * Tests `isLeanDay`, the scheduling goal for a busy day: all Pods fit, two nodes stay empty, and each app
+ * with replicas is in two zones.
+ */
 import { expect, test } from 'vitest';
 import { computeFigures } from '../../../src/engine/workbench/comparison/figures.ts';
 import { isLeanDay } from '../../../src/explain/questions/comparison.ts';

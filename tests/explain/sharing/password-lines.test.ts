@@ -4,14 +4,14 @@ import { buildClusterYaml } from '../../../src/engine/workbench/comparison/from-
 import { findPasswordLines, linesIn } from '../../../src/explain/sharing/password-lines.ts';
 import { cloudExport } from '../../engine/workbench/comparison/clusters.ts';
 
-/** Short and in lowercase, so that only its place can give it away. */
+/** The test password. It's short and in lowercase, so that it can only be detected by its context. */
 const MARK = 'hunter2';
 
 const flagged = (text: string): number[] => findPasswordLines(text).map(({ number }) => number);
 const marked = (text: string): number[] =>
   text.split('\n').flatMap((line, index) => (line.includes(MARK) ? index + 1 : []));
 
-/** Each @@ is a password. No other line may be flagged. */
+/** Test inputs by category. Each @@ stands for a password, and only lines with one may be flagged. */
 const withPasswords: Record<string, string[]> = {
   'variables and flags with such a name': [
     'env:\n- name: DB_PASSWORD\n  value: @@\n- name: B\n  valueFrom:\n    secretKeyRef:\n      key: b\n      name: db\n- name: C\n  value: c',
@@ -152,7 +152,7 @@ test.each([
   'labels:\n  env: a[1]\n  secrets.example.com/used: b\nsecret: {}, a: b',
   'token: {}, a: b',
   '- - key: a\n    value: b',
-])('has none: %j', (text) => {
+])('no password is found in %j', (text) => {
   expect(findPasswordLines(text)).toEqual([]);
 });
 
@@ -169,14 +169,14 @@ test.each([
   expect(findPasswordLines(save(text))).toEqual(findPasswordLines(text));
 });
 
-test('only the lines that the reader added count, wherever they moved the others', () => {
+test('lines of the original text aren’t flagged, even if the reader moved them', () => {
   const known = linesIn(['env:\n- name: TOKEN\n  value: fast']);
   expect(findPasswordLines(`  env:\n  - value: fast\n  - name: TOKEN\n    value: ${MARK}  `, known)).toEqual([
     { number: 4, text: `value: ${MARK}` },
   ]);
 });
 
-test('a long line is shown in pieces, one around each suspect place', () => {
+test('a long line is shortened to an excerpt around each possible password', () => {
   const filler = '"a":"b",'.repeat(200);
   const shown = (text: string): string | undefined => findPasswordLines(text)[0]?.text;
   expect(shown(`{${filler}"url":"db://a:b@c",${filler}"token":"${MARK}",${filler}}`)).toMatch(
@@ -193,15 +193,15 @@ test('a line of up to 200 characters is shown whole', () => {
   expect(findPasswordLines(`      ${line}`)).toEqual([{ number: 1, text: line }]);
 });
 
-test('a string’s lines don’t end the block that it’s in', () => {
+test('an escaped line break in a string doesn’t end the surrounding YAML block', () => {
   expect(flagged(`  tokens:\n  - "a\\nb: c"\n  - ${MARK}`)).toEqual([2, 3]);
 });
 
-test('in a long line, a toleration is still a toleration', () => {
+test('a toleration’s key and value aren’t flagged in a long line', () => {
   expect(flagged(`{${'"a":"b",'.repeat(200)}"tolerations":[{"key":"a","value":"b"}]}`)).toEqual([]);
 });
 
-test('in a long line, a Secret’s kind can be far away', () => {
+test('a Secret’s data is flagged in a long line, even far from its kind', () => {
   const filler = '"a":"b",'.repeat(200);
   expect(flagged(`kind: ConfigMap\nb: {"kind":"Secret",${filler}"data":{"a":"${MARK}"}}`)).toEqual([2]);
 });

@@ -1,4 +1,4 @@
-/** A verdict depends on clues, and on no sentence. */
+/** Checks that the story's verdict on a failed Pod depends on facts from the run, and not on wording. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { StoryInput } from '../../../src/explain/story/input.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
@@ -18,7 +18,7 @@ test.for([
     ...pasted(pod('containers: [{name: web, image: nginx, envFrom: [{secretRef: {name: tls}}]}]')),
     without: ['Secret'],
   },
-])('other sentences leave verdict %# as it is', async (input) => {
+])('rewording the descriptions doesn’t change the rest of verdict %#', async (input) => {
   const sentence = 'It is still running, exited with code 1, and secret "tls" not found.';
   const verdict = await verdictOf(input);
   vi.spyOn(words, 'describeStage').mockReturnValue([sentence, sentence, sentence]);
@@ -36,7 +36,7 @@ test("a word in a container's log doesn't change the verdict", async () => {
     expect({ ...(await verdictOf(printing(message))), at: plain?.at }).toEqual({ ...plain, quote: message });
 });
 
-test("a tool's message in the log leads to a guess", async () => {
+test('wget’s error in the log leads to the guess that the container needs a server', async () => {
   const verdict = await verdictOf(pasted(pod(`restartPolicy: Never, containers: [${box('wget db')}]`)));
   expect(verdict?.clues).toMatchObject([{ kind: 'needs a server', isGuess: true }]);
   expect(verdict?.text).toContain('It may need');

@@ -1,4 +1,7 @@
-/** What a reader does in the picture is a real run, and the picture and the words follow it. */
+/**
+ * Tests the story's interventions, such as stopping the scheduler. Each one causes a real run, which the
+ * picture and the text must match.
+ */
 // @module-tag slow
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
@@ -32,7 +35,7 @@ const inputs: Readonly<Record<string, StoryInput>> = {
 
 const sceneOf = ({ scenes }: Story, id: string): StoryScene =>
   scenes.find((each) => each.id === id) as StoryScene;
-const wordsIn = (story: Story, id: string): string =>
+const sceneText = (story: Story, id: string): string =>
   Object.values(describeInterventionResult(story, sceneOf(story, id)))
     .filter(Boolean)
     .join(' ');
@@ -81,23 +84,26 @@ test.for<[string, Intervention[], string | undefined, string, RegExp]>([
     '`Running` for 6 minutes, and only then `Terminating`',
     /Terminating/,
   ],
-])('in %s: %j', async ([scene, interventions, stuck, words, printed]) => {
-  const story = await tellStory(nginx, { interventions });
-  expect(stuckIn(story)).toBe(stuck);
-  expect(story.verdict?.isIntended).toBe(stuck && true);
-  expect(wordsIn(story, scene)).toContain(words);
-  expect(await printedBy(story)).toMatch(printed);
-  expect(story.program).toContain('new Cluster({\n  etcd: { members: 3 },\n});');
+])(
+  'in the scene %s, the text, picture and program agree after %j',
+  async ([scene, interventions, stuck, expectedText, printed]) => {
+    const story = await tellStory(nginx, { interventions });
+    expect(stuckIn(story)).toBe(stuck);
+    expect(story.verdict?.isIntended).toBe(stuck && true);
+    expect(sceneText(story, scene)).toContain(expectedText);
+    expect(await printedBy(story)).toMatch(printed);
+    expect(story.program).toContain('new Cluster({\n  etcd: { members: 3 },\n});');
 
-  const frame = buildFrame(buildScript(story), scene);
-  const { at, status } = readTimeAndStatus(story, frame.moment);
-  expect(at, 'the clock is within its bar').toBeLessThanOrEqual(timelineLengthOf(story));
-  const named = wordsIn(story, scene).match(/Pending|ContainerCreating|Running|Terminating/g);
-  if (named) expect(status, 'the words end where the picture does').toBe(named.at(-1));
-});
+    const frame = buildFrame(buildScript(story), scene);
+    const { at, status } = readTimeAndStatus(story, frame.moment);
+    expect(at, 'the clock is within its bar').toBeLessThanOrEqual(timelineLengthOf(story));
+    const named = sceneText(story, scene).match(/Pending|ContainerCreating|Running|Terminating/g);
+    if (named) expect(status, 'the words end where the picture does').toBe(named.at(-1));
+  },
+);
 
 describe.each(Object.entries(inputs))('for %s', (_, input) => {
-  test('each scene’s first handle leads to a run that can be drawn, told and run as code', async () => {
+  test('each scene’s first intervention gives a run that can be drawn, described and run as code', async () => {
     const script = buildScript(await tellStory(input));
     const touchable = script.story.scenes.filter((scene) => handlesOf(script, scene).length > 0);
     expect(touchable).toHaveLength(10);
@@ -111,9 +117,9 @@ describe.each(Object.entries(inputs))('for %s', (_, input) => {
         handlesOf(changed, sceneOf(story, scene.id)).some(({ isOn }) => isOn),
         scene.id,
       ).toBe(true);
-      const words = wordsIn(story, scene.id);
+      const description = sceneText(story, scene.id);
       const picture = renderToString(h(World, { script: changed, scene: scene.id, width: 900, height: 700 }));
-      expect(words + picture, scene.id).not.toMatch(/NaN|undefined|``/);
+      expect(description + picture, scene.id).not.toMatch(/NaN|undefined|``/);
       expect(await printedBy(story), scene.id).toContain(story.printed.text.split('\n').at(-1));
     }
   });
@@ -131,7 +137,7 @@ test.for(Object.entries(inputs))(
       ['Pending', 'Your new Pod waits.'],
       ['an older Pod', 'answers 3 of 3 requests'],
     ]);
-    expect(wordsIn(story, 'watch')).toContain('keeps serving');
+    expect(sceneText(story, 'watch')).toContain('keeps serving');
     expect((await printedBy(story)).match(/200 OK/g)).toHaveLength(3);
   },
 );
@@ -165,7 +171,7 @@ test.for<[string, Intervention[]]>([
   },
 );
 
-test('the story ends with the page that nginx serves, but not with a stand-in’s', async () => {
+test('the story ends with the page that nginx serves, but has no page for an unknown image', async () => {
   expect((await tellStory(nginx)).page).toBe('Welcome to nginx!');
   expect((await tellStory({ command: 'run shop --image example.com/shop' })).page).toBeUndefined();
 });
@@ -175,7 +181,7 @@ test.for([
   ['node-2', false],
 ] as const)('a Pod that names %s is said to bypass the cordon on node-1: %s', async ([node, bypasses]) => {
   const story = await tellStory(nginx, { interventions: ['cordon node-1', `assign ${node}`] });
-  expect(wordsIn(story, 'bind').includes('bypasses your cordon')).toBe(bypasses);
+  expect(sceneText(story, 'bind').includes('bypasses your cordon')).toBe(bypasses);
   expect(buildFrame(buildScript(story), 'image').labels.some(({ text }) => text === 'your cordon')).toBe(
     bypasses,
   );
