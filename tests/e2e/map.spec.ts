@@ -34,8 +34,8 @@ for (const [size, details] of oneThenSoak([desktop, phone]))
     async ({ page }) => {
       await page.setViewportSize(size);
       await page.goto(score);
-      const mapButton = page.getByRole('button', { name: 'Full map In the cluster: the scheduler' });
-      await mapButton.click();
+      const fullMapButton = page.getByRole('button', { name: 'Full map In the cluster: the scheduler' });
+      await fullMapButton.click();
       await expect(wordsOf(page)).toHaveText('The scheduler places a Pod');
       await scrubberOf(page).press('End');
       await expect(wordsOf(page)).toHaveText('The kubelet reports a Pod as ready');
@@ -55,7 +55,7 @@ for (const [size, details] of oneThenSoak([desktop, phone]))
       expect((await layoutShift(page)) - opened).toBeLessThan(0.01);
       await button(page, 'Close').click();
       await expect(playerOf(page)).toHaveCount(0);
-      await expect(mapButton).toBeFocused();
+      await expect(fullMapButton).toBeFocused();
     },
   );
 
