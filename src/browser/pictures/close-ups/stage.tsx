@@ -1,4 +1,4 @@
-/** A close-up's drawing and its caption, at the clock's time. */
+/** Renders a close-up's drawing and caption for the current time of its animation. */
 
 import type { ComponentChildren } from 'preact';
 import { useErrorBoundary, useLayoutEffect, useMemo, useRef } from 'preact/hooks';
@@ -59,13 +59,13 @@ interface Props extends StageProps {
 export function Stage({ closeUp, scene, clock, pick, isInColumn, children }: Props): ComponentChildren {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
-  // The build can't measure, so it draws several sizes, and frame.css shows one.
+  // At build time there's no box to measure, so draw several sizes and let frame.css show one.
   const sizes = size
     ? [sizeFor(size, closeUp)]
     : [...(closeUp.canBeTall && isInColumn ? [tall] : []), wide, narrow];
   const panel = scene.facts === undefined || children ? undefined : closeUp.panel?.(scene.facts);
-  // Whether one Pod of a busy day is open, which needs a Back button. A table expands its rows in place
-  // instead.
+  // Whether the reader opened one Pod from the overview of all Pods (`BUSY_DAY`), which needs a Back button.
+  // A table expands its rows in place instead.
   const isOpened = !panel && scene.subject !== BUSY_DAY && scene.subjects.includes(BUSY_DAY);
   // Opening or closing a Pod removes the focused element. So focus the Back button after opening, and the Pod
   // after closing.
@@ -119,7 +119,7 @@ export function Stage({ closeUp, scene, clock, pick, isInColumn, children }: Pro
 export const formatSubject = (subject: string): string =>
   subject.startsWith('default/') ? `Pod ${nameOf(subject)}` : subject;
 
-/** Says why there's nothing to draw, or asks which subject to draw. */
+/** Explains why there's nothing to draw, or asks which subject (such as a Pod) to draw. */
 export function NoDrawing({ scene, pick }: Pick<Props, 'scene' | 'pick'>): ComponentChildren {
   if (scene.subject !== undefined) return <p>{scene.stopped ?? CANNOT_DRAW}</p>;
   return (
@@ -170,7 +170,7 @@ export function Drawing({ closeUp, scene, clock, width, height }: StageProps & S
   );
 }
 
-/** Shows the current stop's caption, from the moment that the clock starts moving to that stop. */
+/** Shows the caption of the current stop (keyframe), as soon as the animation starts moving to it. */
 export function Caption({ closeUp, scene, clock }: StageProps): ComponentChildren {
   const stops = useMemo(() => stopsOf(closeUp, scene), [scene]);
   if (scene.subject === undefined) return 'This run has several candidates. Pick the one to draw.';

@@ -1,4 +1,4 @@
-/** The top row of a step's close-up. It names the run that the picture shows, and leads to the controls and the code. */
+/** The top row of a step's close-up: the displayed run's name, and buttons for the controls and code. */
 
 import type { ComponentChildren } from 'preact';
 import { SideSwitch, type SideSwitchProps } from '../../base/dom/side-switch.tsx';
@@ -23,7 +23,7 @@ interface Props {
   readonly toggleControls?: () => void;
   readonly items?: readonly MenuItem[];
   readonly pick?: ((subject: string) => void) | undefined;
-  /** On the projector, the lines that a what-if has changed. */
+  /** The lines of code that a what-if (a predefined experiment) changed. Only shown on the projector. */
   readonly changes?: string | undefined;
 }
 
@@ -39,7 +39,7 @@ export const StepTop = ({
   <>
     <div class="close-up-top">
       <div class="close-up-name" data-run={name.of} data-pagefind-ignore>
-        {/* A screen reader hears when an experiment starts and ends. The card announces the results of edits. */}
+        {/* Only announce predefined runs to screen readers. The card announces the results of edits. */}
         <p aria-live={name.of ? 'polite' : 'off'} data-stale={name.isStale || undefined}>
           {name.text}
         </p>

@@ -1,4 +1,7 @@
-/** Step 26: a control loop. A change comes down the watch, the controller compares, and its write goes back up. */
+/**
+ * The picture of a control loop (step 26): a controller sees a change through its watch, compares the actual
+ * state with the desired state, and writes to the API server.
+ */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './coming-back/drawing.tsx';

@@ -1,4 +1,7 @@
-/** Step 25: the grace period is a fuse. SIGTERM asks PID 1 to stop, and when the fuse has burned down, SIGKILL falls. */
+/**
+ * The picture of a Pod's deletion (step 25). PID 1 gets SIGTERM, and then SIGKILL once the grace period is
+ * over. The grace period is drawn as a burning fuse.
+ */
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type ControlOption, Slider } from '../kit/controls.tsx';
 import { Drawing } from './deleting/drawing.tsx';

@@ -15,20 +15,20 @@ export interface AnswerGroup {
   readonly result: AdmissionResult;
   readonly rows: readonly ObjectRow[];
   /**
-   * The rules' answers that explain the result. Mutations are listed separately, so they're only included if
-   * they depend on a guess.
+   * The admission rules' answers that explain the result. Mutations are listed separately, so they're only
+   * included if they depend on a value that the simulation guessed.
    */
   readonly answers: readonly RowAnswer[];
   /** The problems found by starting each row's mutated Pod. All entries have the same `kind`. */
   readonly startups: readonly StartupResult[];
-  /** How long the startup check ran these Pods. Only set if it found no problem. */
+  /** How long the mutated Pods were run to check that they still work. Only set if they did. */
   readonly minutes: number | undefined;
   /** The Services and controllers whose selectors no longer match these Pods. */
   readonly losses: readonly SelectorLoss[];
   readonly lostSettings: readonly string[];
-  /** The reader's rule got these objects rejected, or breaks their Pods. */
+  /** Whether the reader's webhook or policy got these objects rejected, or breaks their Pods. */
   readonly isHarm: boolean;
-  /** Whether the startup check has results for other Pods, but not for these. */
+  /** Whether other mutated Pods have been test-started, but this group's haven't yet. */
   readonly isUnchecked: boolean;
   /** Whether `answers` only holds the first row's messages, because the others mention different names. */
   readonly isExample?: boolean;

@@ -1,4 +1,4 @@
-/** Components for showing an admission result, shared by the table and its expanded rows. */
+/** Components that show an admission result, used by the results table and its expanded rows. */
 import type { ComponentChildren } from 'preact';
 import type { AdmissionResult } from '../../../../../explain/questions/rule-verdicts.ts';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -18,7 +18,7 @@ export const toneOfResult: Readonly<Record<AdmissionResult, Tone>> = {
   'not matched': 'quiet',
 };
 
-/** Shows where a result came from, such as "by no-privileged", and any guesses that it depends on. */
+/** Shows where a result came from, such as "by no-privileged", and any guessed values it depends on. */
 export const Source = (answer: RowAnswer): ComponentChildren => (
   <>
     {describeSource(answer)}

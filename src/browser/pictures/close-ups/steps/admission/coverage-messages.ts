@@ -1,6 +1,6 @@
 /**
- * Describes which kinds of requests a trial sent, and warns about rules that also match requests from the
- * cluster's components.
+ * Describes which kinds of requests an admission webhook or policy was tested with, and warns if it also
+ * matches requests from the cluster's components.
  */
 import type { TrialCoverage } from '../../../../../explain/admission/coverage.ts';
 import { formatList } from '../../../../../explain/words.ts';

@@ -1,4 +1,4 @@
-/** An object as lines of YAML, with marks on the fields that a policy read and on the lines that a hook changed. */
+/** Formats an object as YAML lines, marking the fields that a policy read or a webhook changed. */
 import { toYaml } from '../../../../../engine/api/encoding/yaml.ts';
 import { deepEqual } from '../../../../../engine/api/object.ts';
 import { type Admission, mutationsOf } from '../../../../../explain/questions/admission.ts';
@@ -15,16 +15,16 @@ export interface MarkedLine {
 
 type Path = readonly (string | number)[];
 
-/** A value, and what happened to it. */
+/** A field's value, with the changes and reads that happened during admission. */
 interface Field {
   readonly value: unknown;
-  /** Its value before and after each call that changed the object. */
+  /** The field's value before and after each webhook or policy call that changed it. */
   readonly changes: readonly (readonly [unknown, unknown])[];
-  /** The paths below it that were read. */
+  /** The paths that a policy read, relative to this field. */
   readonly reads: readonly Path[];
 }
 
-/** Returns the variable that holds the request's object in a rule's expressions. */
+/** Returns the name of the CEL variable that holds the request's object. */
 export const rootOf = ({ operation }: Admission): string => (operation === 'delete' ? 'oldObject' : 'object');
 
 export function buildMarkedLines(admission: Admission): MarkedLine[] {

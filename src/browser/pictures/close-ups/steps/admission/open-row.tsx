@@ -1,6 +1,6 @@
 /**
- * An expanded row of the admission table: each rule's answer, the fields that it read or changed, and what we
- * assumed.
+ * Draws an expanded row of the admission table: each webhook's or policy's answer, the fields that it read or
+ * changed, and the values that the simulation assumed.
  */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';

@@ -1,4 +1,4 @@
-/** Summarizes the results of an admission trial, for the workbench's headline and the table's captions. */
+/** Summarizes the test of an admission rule (a webhook or policy), for headlines and captions. */
 import type { TrialTally } from '../../../../../explain/admission/outcome.ts';
 import type { AdmissionResult } from '../../../../../explain/questions/rule-verdicts.ts';
 import { count, formatList } from '../../../../../explain/words.ts';
@@ -21,7 +21,7 @@ const passVerbs: Partial<Record<AdmissionResult, string>> = { allowed: 'allows',
 export const formatResult = (result: AdmissionResult): string =>
   result === 'ignored' ? 'failed (ignored)' : result;
 
-/** Formats the ", unless …" clause for a result that depends on guesses. Backticks mark code. */
+/** Formats the ", unless …" clause for a result that depends on guessed values. Backticks mark code. */
 export const formatUnlessClause = (unless: readonly string[] = []): string =>
   unless.length > 0 ? `, unless ${unless.join(', or ')}` : '';
 

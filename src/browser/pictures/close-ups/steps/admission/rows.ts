@@ -1,5 +1,6 @@
 /**
- * Builds the data for the admission table in steps 7 and 9, with one row for each of the reader's requests.
+ * Builds the table of admission results, with one row for each of the reader's requests. A "rule" is a
+ * webhook or policy. The simulation guesses values that only the reader's real cluster would know.
  */
 import type { EventData, TraceEvent } from '#engine';
 import { adviceFor, clusterUseWarning } from '../../../../../explain/admission/advice.ts';
@@ -72,7 +73,7 @@ export interface TrialRow {
 /** A top-level row, for a request that the reader sent. */
 export interface ObjectRow extends TrialRow {
   readonly kind: string;
-  /** The index of the dependent that got the row's result, such as a Deployment's Pods. It's -1 for the object itself. */
+  /** The index in `dependents` of the request that decided the result, or -1 for the row's own request. */
   readonly decidedBy: number;
   /** What got the result, such as `Pod` or `Pods of Deployment`. */
   readonly subject: string;
@@ -80,7 +81,7 @@ export interface ObjectRow extends TrialRow {
   readonly name: string;
   /** The object's name, and its containers' names and images, which a message may quote. */
   readonly names: readonly string[];
-  /** The mutated Pod, for the startup check. Only set if a rule changed its `spec`. */
+  /** The mutated Pod, for checking that it still starts. Only set if a rule changed its `spec`. */
   readonly pod?: ChangedPod | undefined;
   /** The Pod's own settings that a rule removed, such as "the variable `MODE`". */
   readonly lostSettings?: readonly string[] | undefined;
@@ -110,7 +111,7 @@ export interface TrialTable {
   readonly provided: readonly ProvidedObject[];
   /** Notes about inputs that may explain the outcome, such as a rule reading the clock or an absent field. */
   readonly reads: readonly string[];
-  /** All objects are the book's samples. */
+  /** Whether all objects are the book's unedited samples. */
   readonly hasOnlySamples: boolean;
   /** The results' totals, for the headline and the captions. */
   readonly outcome: TrialTally;
@@ -118,7 +119,7 @@ export interface TrialTable {
   readonly notes: readonly string[];
   /** Minor notes, shown under "How your cluster may differ". */
   readonly asides: readonly string[];
-  /** The values that a hook got, and that the reader didn't supply. */
+  /** The values that the simulation filled in for a webhook, because the reader didn't supply them. */
   readonly filled: readonly string[];
   /** The reader's rules, if the program sent a file of objects. */
   readonly rules: EventData['trial.started']['rules'];
@@ -139,7 +140,7 @@ export interface TrialTable {
   readonly details?: readonly RequestDetail[] | undefined;
 }
 
-/** The requests by their titles, which are made unique. */
+/** Indexes the requests by a unique title, such as `Pod web` or `Pod web, request 2`. */
 export function indexByTitle(admissions: readonly Admission[]): Map<string, Admission> {
   const counts = new Map<string, number>();
   return new Map(

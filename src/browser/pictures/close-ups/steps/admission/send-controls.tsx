@@ -1,4 +1,4 @@
-/** Controls for how a trial sends its objects: the kind of request, and the user if a rule reads the user. */
+/** Controls for the requests that test a webhook or policy: their kind, and the user if it matters. */
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { Choice, type ControlOption, ControlsContext } from '../../kit/controls.tsx';

@@ -1,6 +1,6 @@
 /**
- * Lists each distinct mutation by the reader's rules once, as a diff, with the objects that it was applied
- * to. A diff only has the changes that reach the stored object.
+ * Lists each distinct mutation by the reader's rules (webhooks and policies) once, as a diff, with the
+ * objects that it was applied to. A diff only has the changes that reach the stored object.
  */
 import { toYaml } from '../../../../../engine/api/encoding/yaml.ts';
 import { deepEqual, isJsonObject } from '../../../../../engine/api/object.ts';
@@ -16,7 +16,7 @@ export interface SharedChange {
   readonly by: string;
   /** Which containers were changed, if the change is inside containers. */
   readonly containers?: 'all' | 'no init' | 'some' | undefined;
-  /** The value differs between the objects, and `lines` has the first one. */
+  /** Whether the new value differs between the objects, so that `lines` only shows the first. */
   readonly isExample: boolean;
   readonly lines: readonly MarkedLine[];
 }

@@ -1,6 +1,6 @@
 /**
- * The state and labels of the startup check, which tests whether Pods still run after a rule has mutated
- * them.
+ * The state and labels of the startup check, which tests whether Pods still run after a webhook or policy has
+ * mutated them.
  */
 import { createContext } from 'preact';
 import type { StartupResult } from '../../../../../explain/admission/startup/check.ts';

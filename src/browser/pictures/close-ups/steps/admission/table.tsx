@@ -37,8 +37,8 @@ export function TablePanel({ table, time }: Props & { time: number }): Component
   const kindOf = ({ result, startups, losses, lostSettings }: AnswerGroup): string =>
     losses.length + lostSettings.length > 0 ? 'fails' : (startups[0]?.kind ?? result);
   return (
-    // Hide the answers until the clock starts, unless a row is expanded. Expanding one creates a new scene,
-    // which rewinds the clock.
+    // Hide the answers until the animation starts, unless a row is expanded, because expanding a row rewinds
+    // the animation.
     <div class="close-up-panel requests" data-waits={(time === 0 && !open) || undefined}>
       {failure && <Note text={failure.words} tone="bad" />}
       <SendControls rules={rules} />
@@ -59,7 +59,7 @@ export function TablePanel({ table, time }: Props & { time: number }): Component
   );
 }
 
-/** The groups that have the same result for different reasons. */
+/** Draws the groups of rows that got the same result for different reasons. */
 function Groups({ groups, table }: Props & { groups: readonly AnswerGroup[] }): ComponentChildren {
   const { shown, button } = useFold(groups, REASONS_IN_VIEW, 'reasons');
   return (

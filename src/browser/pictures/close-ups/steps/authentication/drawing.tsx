@@ -1,4 +1,4 @@
-/** Step 5's drawing: the request at the API server's first gate, its credentials, and the name that they give it. */
+/** Draws authentication (step 5): the request, its credentials, and the resulting username and groups. */
 import type { ComponentChildren } from 'preact';
 import { eased } from '../../../clock/motion.ts';
 import { Document, Envelope } from '../../../shapes/document.tsx';

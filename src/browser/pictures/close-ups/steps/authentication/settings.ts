@@ -1,4 +1,4 @@
-/** Where step 5's controls write their values. */
+/** Locates the values in the lesson's files that the authentication picture's controls change. */
 import { between } from '../../places/command.ts';
 import { field } from '../../places/field.ts';
 import type { Places } from '../../places/place.ts';

@@ -1,4 +1,4 @@
-/** Step 5's stops: the checks in the API server's order, and then the name that they lead to. */
+/** The authentication picture's stops (keyframes): each credential check, and then the resulting user. */
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';

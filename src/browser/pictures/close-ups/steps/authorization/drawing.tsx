@@ -1,6 +1,6 @@
 /**
- * Step 6's drawing: the API server at the back, a wall with one door per authorizer, and the senders in
- * front.
+ * Draws authorization (step 6): the API server at the back, a wall with one door per authorizer, and the
+ * requests' senders in front.
  */
 
 import type { ComponentChildren } from 'preact';
@@ -192,7 +192,7 @@ function Reply({ trip, door, width }: { trip: Trip; door: number; width: number 
   );
 }
 
-/** The line that a request leaves behind, until the next one starts. It turns red once the request is refused. */
+/** Draws a request's path so far, until the next request starts. It turns red on a refusal. */
 function Trail({ trip }: { trip: Trip }): ComponentChildren {
   const { question, toDoors, alongDoors, inside, shares, judged, faded } = trip;
   const tone = !question.isAllowed && judged === 1 ? 'bad' : toneOf(question);

@@ -1,4 +1,4 @@
-/** The shapes in step 6's drawing. Each has its base at the origin. */
+/** The shapes in the authorization picture (step 6). Each has its base at the origin. */
 import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';

@@ -1,5 +1,6 @@
 /**
- * Computes the layout of step 6's drawing, and each request's progress. Each authorizer is a door in a wall.
+ * Computes the layout of the authorization picture (step 6), and each request's progress. Each authorizer is
+ * drawn as a door in a wall.
  */
 import { between, ease, eased } from '../../../clock/motion.ts';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
@@ -35,7 +36,9 @@ export interface Trip {
 
 export interface AuthorizationLayout {
   readonly doors: readonly number[];
-  /** The left edge of the sheets that show the binding and the role. The senders stand next to them. */
+  /**
+   * The left edge of the panels that show the RoleBinding and the Role. The senders are drawn beside them.
+   */
   readonly sheets: number;
   readonly trips: readonly Trip[];
 }

@@ -1,4 +1,4 @@
-/** Draws a moving request in step 6: labels for its user, verb and resource, next to a Pod or an envelope. */
+/** Draws a request on its way through authorization: its user, verb and resource, next to an icon. */
 import type { ComponentChildren } from 'preact';
 import { between, clamp, mix } from '../../../clock/motion.ts';
 import { Document, Envelope } from '../../../shapes/document.tsx';

@@ -1,4 +1,4 @@
-/** Where step 6's controls write their values. */
+/** Locates the values in the lesson's files that the authorization picture's controls change. */
 import { flag } from '../../places/command.ts';
 import { block } from '../../places/field.ts';
 import { literal } from '../../places/literal.ts';

@@ -1,4 +1,4 @@
-/** Step 6's stops: the requests in the order of the run. The one that the picture is about comes last. */
+/** The authorization picture's stops (keyframes): the run's requests in order, ending with the main one. */
 import type { ComponentChildren } from 'preact';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';

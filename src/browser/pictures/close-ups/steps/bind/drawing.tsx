@@ -1,6 +1,6 @@
 /**
- * Step 15's drawing: the scheduler below its cache, the API server below etcd, a road for Bindings, and the
- * node.
+ * Draws how a Pod is bound to a node (step 15): the scheduler below its cache, the API server below etcd, a
+ * road between them on which Bindings travel, and the node.
  */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop, track } from '../../../clock/motion.ts';

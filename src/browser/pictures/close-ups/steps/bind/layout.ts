@@ -1,4 +1,4 @@
-/** Layout constants and helpers shared by the parts of step 15's drawing. */
+/** Layout constants and helpers for the picture of the scheduler binding a Pod (step 15). */
 import { arrival } from '../../../clock/motion.ts';
 import type { Spot } from '../../kit/place.tsx';
 import type { Attempt, Facts, Milestone } from './facts.ts';
@@ -18,8 +18,8 @@ export interface Layout {
 }
 
 /**
- * Returns the animation's progress for one of an attempt's milestones, from 0 to 1. It's 0 if that never
- * happens.
+ * Returns the animation's progress, from 0 to 1, for an event in a scheduling attempt, such as `Assume`. It's
+ * 0 if that event never happens.
  */
 export function milestoneProgress(
   { moments, time }: Pick<Layout, 'moments' | 'time'>,

@@ -28,7 +28,7 @@ function formatRequests(attempts: readonly Attempt[], width: number): string {
   return widthOf(text) <= width ? text : text.replace(/\sCPUs?/g, '');
 }
 
-/** Returns the earlier attempts that still held a reservation on `node` when this attempt started. */
+/** Returns the earlier scheduling attempts that still reserved CPU on `node` when `attempt` started. */
 const listedBefore = (attempt: Attempt, node: string, { attempts }: Facts): Attempt[] =>
   attempts
     .slice(0, attempts.indexOf(attempt))
@@ -105,7 +105,7 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
       {blocks.map(({ attempt, start, width, landed, gone }, index) => {
         const destination: Spot = [left + start + width / 2, y];
         const isOut = !attempt.node && landed === 1;
-        // The part that sticks out over the node's end.
+        // The width by which the block overflows the node's bar.
         const excess = clamp(start + width - length, 0, width);
         return (
           <At

@@ -1,4 +1,4 @@
-/** The node in step 15. A watch leads to it from the API server, and nothing leads to it from the scheduler. */
+/** Draws the node that a Pod is bound to. It has a watch on the API server, but no link to the scheduler. */
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { Block } from '../../../shapes/block.tsx';
@@ -17,14 +17,14 @@ interface Props {
   readonly scheduler: Spot;
   readonly server: Spot;
   readonly spot: Spot;
-  /** How far the move to the stop "Node" has come. */
+  /** The progress of the Pod's animation from the API server to the node, from 0 to 1. */
   readonly arrived: number;
 }
 
 export function ChosenNode({ layout, scheduler, server, spot, arrived }: Props): ComponentChildren {
   const { facts } = layout;
   const [x, y] = spot;
-  // A reader's binder can name another node than the one that the scheduler chose.
+  // The reader's Bind plugin may bind the Pod to a different node than the scheduler chose.
   const bound = facts.attempts.find((attempt) => milestoneProgress(layout, attempt, 'Store') > 0.5);
   const name = bound?.storedNode ?? facts.node;
   const pipe: Spot[] = [server, [x - 26, y - 22]];

@@ -1,6 +1,6 @@
 /**
- * Locates step 15's settings in an older version of its program, which links and saved work may still
- * contain.
+ * Locates the controls' values in an older version of the binding lesson's program (step 15), which shared
+ * links and saved work may still contain.
  */
 import { between } from '../../places/command.ts';
 import { lines } from '../../places/lines.ts';

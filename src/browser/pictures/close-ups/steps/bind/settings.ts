@@ -1,4 +1,4 @@
-/** Where step 15's controls write their values. */
+/** Locates the values in the lesson's files that the binding picture's controls change. */
 import { field } from '../../places/field.ts';
 import { lines, oneOf } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';

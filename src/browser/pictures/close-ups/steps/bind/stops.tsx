@@ -1,4 +1,7 @@
-/** Step 15's stops: each decision of the scheduler, and each binding that arrives or fails, and the Pod's way to its node. */
+/**
+ * The binding picture's stops (keyframes): each scheduling decision, each Binding that's stored or fails, and
+ * the Pod's delivery to its node.
+ */
 
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';

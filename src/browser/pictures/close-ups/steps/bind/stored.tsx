@@ -1,4 +1,4 @@
-/** The Pods in etcd. Each has a blank for its nodeName, until its binding has arrived. */
+/** Draws the Pods in etcd. Each Pod's `nodeName` is blank until its Binding has been stored. */
 
 import type { ComponentChildren } from 'preact';
 import { eased, pop, track } from '../../../clock/motion.ts';

@@ -21,7 +21,7 @@ const AT_THE_POD: Point = [226, 254, 0];
 
 interface PluginProps extends Pick<DrawingProps<Facts>, 'facts' | 'progress'> {
   readonly camera: NodeCamera;
-  /** How much of the cable is there, from 0 to 1. */
+  /** The fraction of the cable that has been laid, from 0 to 1. */
   readonly laid: number;
 }
 

@@ -1,4 +1,4 @@
-/** Where step 18's controls write their values. */
+/** Locates the values in the lesson's files that the CNI picture's controls change. */
 import { between, flag } from '../../places/command.ts';
 import { oneOf } from '../../places/lines.ts';
 import type { Places } from '../../places/place.ts';

@@ -1,4 +1,7 @@
-/** Step 18's stops: a plugin connects the network and exits, processes move in, and a packet may go there and back. */
+/**
+ * The CNI picture's stops (keyframes): the plugin sets up the Pod's network and exits, the containers start,
+ * and the node may send the Pod a packet.
+ */
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import type { Facts, Packet } from './facts.ts';

@@ -1,4 +1,4 @@
-/** A packet's trip from the node to the Pod's address, and back. */
+/** Animates a packet from the node to the Pod and back, along a cable that represents the veth pair. */
 import type { ComponentChildren } from 'preact';
 import { between, eased, pop } from '../../../clock/motion.ts';
 import { Envelope } from '../../../shapes/document.tsx';
@@ -10,7 +10,7 @@ import { CABLE, type NodeCamera, onTray, toScreen } from '../node/floor-plan.ts'
 import { Label } from '../node/labels.tsx';
 import type { Packet } from './facts.ts';
 
-/** Where the node's own processes stand: first the plugin, and later curl or ping. */
+/** The position of the node's own processes: first the CNI plugin, and later curl or ping. */
 export const ON_NODE: Point = [24, 212, 0];
 
 interface TripProps {

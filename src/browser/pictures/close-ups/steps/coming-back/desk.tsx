@@ -1,6 +1,6 @@
 /**
- * Draws the objects that the controller has read, as slots in the middle of the loop. A red slot marks a
- * missing or surplus object.
+ * Draws the objects that a controller has read, as a row of slots. A red slot marks a missing or surplus
+ * object.
  */
 import type { ComponentChildren } from 'preact';
 import { eased } from '../../../clock/motion.ts';

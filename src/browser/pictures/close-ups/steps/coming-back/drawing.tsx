@@ -1,4 +1,4 @@
-/** Step 26's drawing: the API server's objects on top, the controller at the bottom, and the loop through both. */
+/** Draws a control loop (step 26) between the API server's objects, on top, and a controller below. */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Document, Slip } from '../../../shapes/document.tsx';

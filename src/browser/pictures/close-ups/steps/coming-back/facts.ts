@@ -28,7 +28,7 @@ export interface TurnObject {
 export interface Facts extends Omit<Finding, 'changes'> {
   readonly controller: string;
   readonly isOwn: boolean;
-  /** The controller wasn't running during the changes. */
+  /** Whether the controller was stopped while the changes happened. */
   readonly wasStopped: boolean;
   /** The object that's reconciled. */
   readonly subject: TurnObject;
@@ -92,7 +92,7 @@ export function read(run: Run, title: string): Facts | undefined {
 
 const keyOf = ({ kind, name }: TurnObject): string => `${kind} ${name}`;
 
-/** The Pods that these turns created once the ReplicaSet had lost one. */
+/** Returns the Pods that `turns` created after the ReplicaSet first lost a Pod. */
 function replacementsIn(run: Run, set: ReplicaSet, turns: readonly Turn[]): TurnObject[] {
   const first = turns.find(({ start }) =>
     readPodHistory(run, set, start.id).some(({ what }) => isLoss(what)),

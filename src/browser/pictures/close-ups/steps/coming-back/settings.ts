@@ -1,4 +1,7 @@
-/** Step 26's controls write the command for each Pod, and the faults that stop the controllers. */
+/**
+ * Locates what the control loop picture's controls change in the lesson's program: the kubectl command for
+ * each Pod, and the injected faults that stop the controllers.
+ */
 
 import { combineSwitches } from '../../places/combine-switches.ts';
 import { inString } from '../../places/command.ts';

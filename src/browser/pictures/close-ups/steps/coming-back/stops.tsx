@@ -1,4 +1,4 @@
-/** Step 26's stops: one pass of the control loop, and the start of the next pass that its writes trigger. */
+/** The control loop picture's stops (keyframes): one reconcile, and the next one that its writes trigger. */
 import type { ComponentChildren } from 'preact';
 import type { ReaderCall } from '../../../../../explain/questions/calls.ts';
 import { formatCount } from '../../../../base/words/format-count.ts';

@@ -1,4 +1,4 @@
-/** One turn of a control loop: what woke the controller, what it found, and what it wrote. */
+/** Types for one reconcile (a "turn"): what triggered the controller, what it read, and what it wrote. */
 import type { EventData, KubeObject, TraceEvent } from '#engine';
 import { ofKind, ofRequest, type Run } from '../../../../../explain/questions/run.ts';
 
@@ -31,7 +31,7 @@ export interface Turn {
   readonly isOwn: boolean;
   /** The kind and the name of what's reconciled, such as `ReplicaSet web`. */
   readonly title: string;
-  /** The controller wasn't running during the changes. */
+  /** Whether the controller was stopped while the changes happened. */
   readonly wasStopped: boolean;
   readonly start: TraceEvent;
   readonly writes: TraceEvent<'request.sent'>[];
@@ -41,7 +41,7 @@ export interface Turn {
    */
   subject(): KubeObject | undefined;
   finding(): Finding;
-  /** What the controller found when its own writes woke it, if they did. */
+  /** Returns what the controller saw in the next turn, if this turn's writes triggered one. */
   next(): Finding | undefined;
 }
 

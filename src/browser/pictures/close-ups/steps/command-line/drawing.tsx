@@ -1,6 +1,6 @@
 /**
- * Step 1's drawing: the command, the Pod's template below it, and a wire from each argument to the lines that
- * it fills.
+ * Draws how `kubectl run` builds a Pod (step 1): the command, the Pod's template below it, and a wire from
+ * each argument to the lines that it fills.
  */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix } from '../../../clock/motion.ts';
@@ -144,7 +144,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   );
 }
 
-/** Outlines each word of a line of code that starts at the origin. */
+/** Draws a placeholder outline for each word of a line of code. The line starts at the origin. */
 const UpcomingWords = ({ line }: { line: string }): ComponentChildren =>
   Array.from(line.matchAll(/\S+/g), ({ 0: word, index }) => (
     <At key={index} spot={[(index + word.length / 2) * LETTER, 0]}>

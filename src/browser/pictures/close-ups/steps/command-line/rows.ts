@@ -1,4 +1,4 @@
-/** Lays out step 1's text: the command in the terminal, and the Pod's lines with their blanks. */
+/** Lays out a `kubectl run` command, and the Pod's YAML with blanks that the arguments fill in. */
 import type { Facts, Word } from './facts.ts';
 
 export const PROMPT = '$ kubectl run';
@@ -30,9 +30,9 @@ export function layOutCommand(words: readonly Word[], columns: number): TypedWor
 }
 
 export interface TemplateRow {
-  /** The part that comes from the template. */
+  /** The part of the line that comes from kubectl's Pod template. */
   readonly printed: string;
-  /** The part that a word fills in. */
+  /** The part of the line that the argument `word` fills in. */
   readonly filled: string;
   readonly word: Word | undefined;
 }

@@ -1,4 +1,4 @@
-/** Where step 1's controls write their values. */
+/** Locates the parts of the lesson's `kubectl run` command that the picture's controls change. */
 import { between, flag } from '../../places/command.ts';
 import { runFlags } from '../../places/lists.ts';
 import type { Places } from '../../places/place.ts';

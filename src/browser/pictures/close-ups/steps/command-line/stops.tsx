@@ -1,4 +1,4 @@
-/** Step 1's stops: the template, and then the words that fill it in. */
+/** The `kubectl run` picture's stops (keyframes): the Pod template, then the arguments that fill it in. */
 import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';

@@ -1,4 +1,4 @@
-/** The words of a command line, as chips that lie in rows. */
+/** Draws each word of a command line as a chip: a small, rounded label. */
 import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -16,14 +16,14 @@ const face = { isCode: true };
 export interface PlacedChip {
   readonly word: string;
   readonly width: number;
-  /** The chip's position, relative to the center of its slot. */
+  /** The chip's position, relative to the center of the rows. */
   readonly offset: Spot;
 }
 
 const lengthOf = (row: Words): number =>
   row.reduce((sum, word) => sum + widthOf(word, face) + PADDING + GAP, -GAP);
 
-/** Lays words out in a slot. What doesn't fit is cut off with "…". */
+/** Wraps words into centered rows of chips, at most `room` wide. Truncates any overflow with "…". */
 export function layOutChips(words: Words, room: number): PlacedChip[] {
   const rows: string[][] = [[]];
   for (const [index, whole] of words.entries()) {

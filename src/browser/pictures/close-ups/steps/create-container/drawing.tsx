@@ -1,6 +1,6 @@
 /**
- * Step 20's drawing. Each word of the command line is a chip. The image's chips drop into two slots, and the
- * Pod's chips knock them out.
+ * Draws how a container's command line is built (step 20). Each word is a small label, or "chip". The image's
+ * ENTRYPOINT and CMD drop into two slots, and the Pod's `command` and `args` replace them.
  */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop } from '../../../clock/motion.ts';
@@ -28,7 +28,7 @@ interface Column {
   readonly imageField: string;
   readonly fromPod: Words;
   readonly fromImage: Words;
-  /** The image's words aren't in the result. */
+  /** Whether the image's words are left out of the final command line. */
   readonly isReplaced: boolean;
 }
 

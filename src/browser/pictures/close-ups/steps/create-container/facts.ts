@@ -1,4 +1,7 @@
-/** What the trace says about a Pod's newest container: what the Pod and the image asked for, and what containerd wrote. */
+/**
+ * Reads from the trace how a Pod's newest container got its command line: the image's defaults, the Pod's
+ * overrides, and what containerd wrote to config.json.
+ */
 import type { CriRequest } from '../../../../../engine/api/types/cri-v1.ts';
 import { containersOf } from '../../../../../explain/questions/containers.ts';
 import { waitingMessage } from '../../../../../explain/questions/pod-state.ts';

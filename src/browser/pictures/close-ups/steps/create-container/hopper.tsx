@@ -16,7 +16,7 @@ const SLOT_DEPTH = 64;
 const BOTTOM = 276;
 export const SLOT_MIDDLE: number = TOP + SLOT_DEPTH / 2;
 const SHEET_HEIGHT = 57;
-/** How far the hopper's bottom is from each side of the drawing. */
+/** The distance from each side of the drawing to the funnel's bottom edge. */
 const INSET = 40;
 
 interface HopperProps {

@@ -1,4 +1,4 @@
-/** Where step 20's controls write their values. */
+/** Locates the fields in the lesson's pod.yaml that the CreateContainer picture's controls change. */
 import { field } from '../../places/field.ts';
 import type { Places } from '../../places/place.ts';
 

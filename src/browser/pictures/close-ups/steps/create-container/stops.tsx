@@ -1,5 +1,6 @@
 /**
- * Step 20's stops: the image's default command, the Pod's overrides, and the result that containerd writes.
+ * The CreateContainer picture's stops (keyframes): the image's default command, the Pod's overrides, and the
+ * result that containerd writes.
  */
 import type { Stop } from '../../close-up.ts';
 import type { Facts } from './facts.ts';

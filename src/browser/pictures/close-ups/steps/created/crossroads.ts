@@ -1,12 +1,12 @@
 /**
- * The layout of step 11's drawing. The API server is in the middle, and all roads (writes) and pipes
+ * The layout of step 11's cluster map. The API server is in the middle, and all roads (writes) and pipes
  * (watches) connect to it.
  */
 import type { Point } from '../../../shapes/projection.ts';
 import { type Way, wayThrough } from '../../../world/way.ts';
 
 const PIPE_HEIGHT = 40;
-/** A pipe and a road run side by side, this far from the middle. */
+/** The offset, in map units, of a component's pipe and road from the center line between them. */
 const LANE = 24;
 const WALL = 36;
 

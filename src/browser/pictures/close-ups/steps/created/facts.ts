@@ -46,9 +46,9 @@ export interface Facts {
    */
   readonly exitCode?: number | undefined;
   readonly foundNoNode: boolean;
-  /** The run ends before a scheduler could have picked a node. */
+  /** Whether the run ended before a scheduler could have picked a node. */
   readonly endsEarly: boolean;
-  /** The Pod names a node that the cluster doesn't have. */
+  /** Whether the Pod names a node that the cluster doesn't have. */
   readonly isNodeUnknown: boolean;
   readonly isDeleted: boolean;
   readonly isSchedulerStopped: boolean;

@@ -1,4 +1,4 @@
-/** Where step 11's controls write their values. */
+/** Locates the values in the lesson's files that the "201 Created" picture's controls change. */
 import { field } from '../../places/field.ts';
 import { stoppedBefore } from '../../places/lists.ts';
 import type { Places } from '../../places/place.ts';

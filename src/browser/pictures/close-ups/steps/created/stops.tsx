@@ -1,5 +1,6 @@
 /**
- * Step 11's stops: the Pod is stored, kubectl gets its answer, and then the scheduler and the kubelet react.
+ * The "201 Created" picture's stops (keyframes): the Pod is stored, kubectl gets its answer, and then the
+ * scheduler and the kubelet react.
  */
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';

@@ -1,6 +1,6 @@
 /**
- * Draws step 8: the Pod's spec as YAML, and the Pod at the validation gate. If the Pod requests resources,
- * its node replaces the gate at the end.
+ * Draws defaulting and validation (step 8): the Pod's spec as YAML, next to a gate that represents
+ * validation. If the Pod requests resources, its node replaces the gate at the end.
  */
 
 import type { ComponentChildren } from 'preact';
@@ -19,7 +19,7 @@ import { NodeWithSockets } from './hardware.tsx';
 import { SHEET_PADDING, SpecSheet, selectVisibleLines } from './spec-sheet.tsx';
 
 const MARGIN = 8;
-/** In the narrow drawing, the gate is below the sheet, and needs this much height. */
+/** The height reserved for the gate in the narrow drawing, where it's below the YAML. */
 const GATE_ROOM = 88;
 
 const toneOf = (amount: ResourceAmount | undefined): Tone =>

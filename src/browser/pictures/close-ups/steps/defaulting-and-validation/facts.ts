@@ -1,4 +1,4 @@
-/** What the trace says about a new Pod's defaults, its requests and limits, and the mistakes that validation found. */
+/** Reads a new Pod's defaults, resource requests and limits, and validation errors from the trace. */
 import type { Node, Pod, TraceEvent } from '#engine';
 import { qosClass } from '../../../../../engine/api/qos-class.ts';
 import { isQuantity, quantityMillis } from '../../../../../engine/api/quantities.ts';

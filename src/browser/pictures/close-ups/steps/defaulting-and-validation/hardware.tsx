@@ -1,4 +1,4 @@
-/** A node, with a chip for each CPU that the Pod has reserved. */
+/** Draws a node, with a chip for each CPU that the Pod has reserved. */
 import type { ComponentChildren } from 'preact';
 import { clamp, pop } from '../../../clock/motion.ts';
 import { Block, Line, repeatPath, Shadow } from '../../../shapes/block.tsx';
@@ -36,14 +36,14 @@ const MAX_SOCKETS = 16;
 
 interface NodeProps {
   readonly cpus: number;
-  /** The shares of the node's CPUs and memory that are reserved. */
+  /** The fractions of the node's CPUs and memory that are reserved. */
   readonly reserved: Readonly<Record<Resource, number>>;
   readonly tones: Readonly<Record<Resource, Tone>>;
-  /** How far the reserved chips have settled, from 0 to 1. */
+  /** The progress of the animation that shows the reservation, from 0 to 1. */
   readonly landed: number;
 }
 
-/** A node with a socket for each CPU, and a gauge for its memory. The middle of its lid is the origin. */
+/** Draws a node with a socket per CPU and a memory gauge. The origin is the center of its top face. */
 export const NodeWithSockets = memo<NodeProps>(({ cpus, reserved, tones, landed }) => {
   const sockets = clamp(Math.round(cpus), 1, MAX_SOCKETS);
   const columns = Math.max(2, Math.ceil(Math.sqrt(sockets)));

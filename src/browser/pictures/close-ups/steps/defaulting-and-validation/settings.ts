@@ -1,4 +1,4 @@
-/** Where step 8's controls write their values. */
+/** Locates the fields in the lesson's pod.yaml that the validation picture's controls change. */
 import { field } from '../../places/field.ts';
 import type { Places } from '../../places/place.ts';
 

@@ -1,4 +1,7 @@
-/** Step 8's stops: the blanks are filled, the Pod is checked, and its requests are reserved. */
+/**
+ * The validation picture's stops (keyframes): the Pod gets its defaults, is validated, and has its requested
+ * resources reserved on a node.
+ */
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Stop } from '../../close-up.ts';

@@ -1,4 +1,4 @@
-/** Step 25's drawing: the stored Pod and its kubelet are on the left, and the container is on the right. */
+/** Draws a Pod's deletion: the stored Pod and its kubelet on the left, and the container on the right. */
 import type { ComponentChildren } from 'preact';
 import { between, eased, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
@@ -58,7 +58,7 @@ interface RuntimeProps extends Pick<DrawingProps<Facts>, 'progress'> {
   readonly kubelet: number;
 }
 
-/** containerd and the kubelet's call to it. Its gear turns when it sends a signal. */
+/** Draws containerd and the kubelet's call to it. containerd's gear icon turns when it sends a signal. */
 function Runtime({ progress, spot, kubelet }: RuntimeProps): ComponentChildren {
   const called = eased(progress('Hook'), 0.6, 1);
   const way: Spot[] = [

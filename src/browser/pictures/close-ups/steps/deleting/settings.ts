@@ -1,4 +1,4 @@
-/** Step 25's controls write fields of the Pod. */
+/** Locates the fields in the lesson's pod.yaml that the Pod deletion picture's controls change. */
 import { field } from '../../places/field.ts';
 import { mapPlace, type Places } from '../../places/place.ts';
 

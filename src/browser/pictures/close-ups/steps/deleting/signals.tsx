@@ -1,4 +1,7 @@
-/** The container's processes, and the two signals. The stop signal bounces off a PID 1 that has no handler. */
+/**
+ * Draws a container's processes as balls, and animates the stop signal (usually SIGTERM) and SIGKILL. If PID
+ * 1 has no handler, the stop signal bounces off it.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
@@ -21,7 +24,7 @@ const WEIGHT_HEIGHT = 50;
 /** The point in the signal's animation, from 0 to 1, at which it reaches the process. */
 const HIT = 0.4;
 
-/** `x` is the middle of the first process. */
+/** The props of this file's components. `x` is the horizontal center of the first process. */
 type Props = Pick<DrawingProps<Facts>, 'facts' | 'progress'> & { readonly x: number };
 
 export function Processes({ facts: { stop, exit }, progress, x }: Props): ComponentChildren {
@@ -62,7 +65,7 @@ export function Processes({ facts: { stop, exit }, progress, x }: Props): Compon
   );
 }
 
-/** Draws SIGKILL as a weight that hangs from the end of the fuse, and falls when the grace period is over. */
+/** Draws SIGKILL as a hanging weight, which falls on the process when the grace period is over. */
 export function Weight({ progress, x }: Props): ComponentChildren {
   const hung = eased(progress('Delete'), 0.3, 0.7);
   const fallen = between(progress('Kill'), 0.1, 0.7) ** 2;

@@ -1,4 +1,4 @@
-/** Step 25's stops: from the deadline, through the signals, to the Pod's removal. */
+/** The deletion picture's stops (keyframes): setting the deadline, the signals, and the Pod's removal. */
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';

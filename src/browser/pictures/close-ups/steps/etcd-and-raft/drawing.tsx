@@ -1,4 +1,6 @@
-/** Step 10's drawing: the API server, each member's disks, and the Pod's way from one to the next. */
+/**
+ * Draws a write to etcd (step 10): the Pod goes from the API server to the leader, then to the other members.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
@@ -125,7 +127,7 @@ function Entry({ holder, facts, progress, isCopy }: EntryProps): ComponentChildr
   );
 }
 
-/** A copy flies from the leader to another member, and leaves a dotted arc. If it isn't saved, it falls. */
+/** Animates a copy of the Pod from the leader to another member. It falls if that member doesn't save it. */
 function FlyingCopy({
   member,
   from,

@@ -1,4 +1,6 @@
-/** What the trace says about a Pod's first write: which disks got it, when, and what the API server answered. */
+/**
+ * Reads a Pod's first write from the trace: which etcd members saved it, when, and the API server's answer.
+ */
 import type { TraceEvent } from '#engine';
 import { majorityOf } from '../../../../../engine/raft/quorum.ts';
 import {
@@ -30,7 +32,7 @@ export interface EtcdMemberFacts {
   readonly hasLostIt: boolean;
 }
 
-/** A leader has stepped down, or a member has won an election. */
+/** A change of leader: either the leader stepped down, or a member won an election. */
 interface LeaderChange {
   readonly at: number;
   /** Undefined while etcd has no leader. */
@@ -41,7 +43,7 @@ export interface Facts {
   readonly pod: string;
   readonly members: readonly EtcdMemberFacts[];
   readonly majority: number;
-  /** The member that put the Pod into the log. */
+  /** The member that appended the Pod to the Raft log. */
   readonly leader?: string;
   /** Each change of leader after the Pod was put into the log. */
   readonly leaderChanges: readonly LeaderChange[];

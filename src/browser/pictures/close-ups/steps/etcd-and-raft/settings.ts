@@ -1,4 +1,4 @@
-/** Where step 10's controls write their values. */
+/** Locates the values in the lesson's program that the etcd picture's controls change. */
 import { formatLiteral } from '../../places/constants.ts';
 import { lines } from '../../places/lines.ts';
 import { stoppedBefore } from '../../places/lists.ts';
@@ -9,7 +9,7 @@ const scope = { below: 'const answer', above: 'display(await answer)' };
 const wait = literal('await cluster.sleep(', { ...scope, followedBy: '); await cluster.start(' });
 const started = literal('await cluster.start(', scope);
 
-/** After how many seconds the program restarts a member. With 0, it never does. */
+/** The setting for the seconds until the program restarts an etcd member. 0 means never. */
 const backAfter: Place = {
   find(text) {
     const seconds = /^([\d.]+)s$/.exec(`${wait.find(text)?.value}`)?.[1] ?? 0;

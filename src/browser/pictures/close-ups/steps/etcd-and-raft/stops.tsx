@@ -1,6 +1,6 @@
 /**
- * Step 10's stops. The later ones are sorted by time, because the request can fail before a majority has the
- * Pod.
+ * The etcd picture's stops (keyframes). The later ones are sorted by time, because the request can fail
+ * before a majority of the members have saved the Pod.
  */
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../../../base/words/format-count.ts';

@@ -1,6 +1,4 @@
-/**
- * Draws a count of the disks that have the Pod, next to a timer that shows how long the request has waited.
- */
+/** Draws how many etcd members have the Pod on disk, next to a timer for the request's waiting time. */
 import type { ComponentChildren } from 'preact';
 import { formatClusterTime } from '../../../../../runtime/format-time.ts';
 import { formatCount } from '../../../../base/words/format-count.ts';
@@ -14,9 +12,7 @@ import { Text } from '../../kit/text.tsx';
 import { type Facts, votersWithCopy } from './facts.ts';
 import { savingStopOf, stops } from './stops.tsx';
 
-/**
- * The fraction of each stop's animation during which the timer advances. The stop's event plays afterward.
- */
+/** The fraction of each animation step during which the timer advances. The step's event plays afterward. */
 export const WAIT_FRACTION = 0.45;
 const RADIUS = 24;
 /** Possible durations of one turn of the timer. The shortest one that covers the whole run is used. */

@@ -25,12 +25,13 @@ export function applyMemberState(
 ): TrackedEtcdCall {
   const entry = call.entry ?? tail.find((each) => each.call === call.call);
   if (!entry) return call;
-  // The trace only has the end of the log. A later entry of the same term proves that this one is there, too.
+  // The trace only has the log's tail. A later entry of the same term proves that the member has `entry`.
   const nearest = tail.find(({ index }) => index >= entry.index);
-  const has = nearest?.term === entry.term || (nearest?.index !== entry.index && call.disks.includes(name));
+  const hasEntry =
+    nearest?.term === entry.term || (nearest?.index !== entry.index && call.disks.includes(name));
   const disks = [
     ...call.disks.filter((other) => other !== name),
-    ...(has && synced >= entry.index ? [name] : []),
+    ...(hasEntry && synced >= entry.index ? [name] : []),
   ];
   return { ...call, entry, disks };
 }

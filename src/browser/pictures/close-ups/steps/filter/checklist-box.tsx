@@ -1,4 +1,4 @@
-/** One box of the checklist: what a plugin sees on a node, and whether the node passes. */
+/** Draws one box in the grid of Filter plugins and nodes: what the plugin saw, and if the node passed. */
 
 import type { ComponentChildren } from 'preact';
 import { insufficientResources } from '../../../../../explain/why/messages/refusals.ts';

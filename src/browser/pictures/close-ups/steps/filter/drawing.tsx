@@ -1,4 +1,4 @@
-/** Step 13's drawing is the scheduler's checklist. It has a column for each node, and a row for each plugin. */
+/** Draws the scheduler's Filter phase as a checklist, with a column per node and a row per plugin. */
 
 import type { ComponentChildren } from 'preact';
 import { arrival, between, eased, mix } from '../../../clock/motion.ts';
@@ -129,9 +129,7 @@ function Candidate({ ruledOut, ...column }: ChecklistColumn & { ruledOut: number
   );
 }
 
-/**
- * Draws a node that passed all filters sliding out below its column, to its position in step 14's drawing.
- */
+/** Draws a node that passed all filters sliding below its column, to where the Score picture shows it. */
 function Survivor({ shown, ...column }: ChecklistColumn & { shown: number }): ComponentChildren {
   const moved = eased(shown, 0, 0.8);
   return (
@@ -156,7 +154,7 @@ interface QuestionProps {
   readonly failed: number;
 }
 
-/** A plugin's name, and what it asks about each node. */
+/** Draws a row's heading: the plugin's name, and what it checks on each node. */
 function Question({ plugin, facts, width, isBusy, failed }: QuestionProps): ComponentChildren {
   const height = rowHeightOf(facts) - 3;
   const question = height > 30 && questionsOf(plugin, facts)[width > 100 ? 0 : 1];
