@@ -1,6 +1,6 @@
 /**
- * Draws a fleet: Pods on their nodes, the requests to them, and whatever blocks them. `time` is measured in
- * stops, so 1.5 is halfway from stop 1 to stop 2.
+ * Animates a series of cluster snapshots (fleets): Pods on their nodes, requests, and what blocks a Pod.
+ * `time` is measured in stops (keyframes), so 1.5 is halfway from stop 1 to stop 2.
  */
 import '../shapes/tones.css';
 import type { ComponentChildren } from 'preact';

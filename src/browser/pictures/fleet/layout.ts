@@ -13,9 +13,14 @@ export interface Area {
 }
 
 export interface FleetLayout {
-  /** The box around each node. Its name goes below, and a reason goes above. */
+  /**
+   * Each node's bounding box, by name. The name is drawn below it, and a note such as "NotReady" above it.
+   */
   readonly floors: ReadonlyMap<string, Area>;
-  /** `budget`, `service` and `waiting` are the areas below the nodes, from left to right. */
+  /**
+   * The three areas below the nodes, from left to right: for a PodDisruptionBudget or failed requests, for
+   * the Service, and for Pods without a node.
+   */
   readonly budget: Area;
   readonly service: Area;
   readonly waiting: Area;
@@ -38,7 +43,7 @@ export interface FleetLayout {
 
 export const NODE_NAME_HEIGHT = 22;
 const REASON_HEIGHT = 40;
-/** A node's size on the screen, as multiples of its side. */
+/** A node's size on the screen, as multiples of `FleetLayout.side`. */
 const NODE = { width: 1.4, height: 1.18, aboveCorner: 0.56 };
 const WAITING_MAX = 4;
 

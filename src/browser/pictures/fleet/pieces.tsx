@@ -51,7 +51,7 @@ export function Note({
 const SIDE = 200;
 const KUBELET_SQUARE = 100;
 
-/** A node as the story shows it: an open machine, with the kubelet in its left corner. */
+/** Draws a node as an open box, with the kubelet in its left corner. */
 export const NodeFloor = memo<{ node: FleetNode; floor: Area; layout: FleetLayout }>(
   ({ node, floor, layout }) => {
     const { x, y, width, height } = floor;
@@ -91,7 +91,7 @@ const marks: Readonly<Record<FleetPod['state'], Mark>> = {
 /** The smallest radius at which a Pod's ball has room for a name. */
 const NAMED_RADIUS_MIN = 16;
 
-/** A Pod is a ball in a tray. From one version to the next, the ball's hue and the tray's shape change. */
+/** Draws a Pod as a ball in a tray. The color and the tray's shape alternate with its workload's version. */
 export const PodInTray = memo<{
   version: number;
   state: FleetPod['state'];
@@ -131,7 +131,7 @@ export const PodInTray = memo<{
   );
 });
 
-/** Lists a node's Pods by name. If a workload has several versions, each Pod shows its own. */
+/** Lists a node's Pods by name, with a suffix such as "v2" if their workload has been updated. */
 export function PodList({
   pods,
   all,

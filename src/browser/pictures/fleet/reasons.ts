@@ -66,7 +66,10 @@ const emptyLabels = {
   unseen: 'Empty: no Pod asked for it',
 } as const;
 
-/** Explains why a node is empty while others have Pods. Only a fleet of the whole cluster has `lastTime`. */
+/**
+ * Explains why a node is empty while others have Pods. It needs `lastTime`, the node's latest scheduling
+ * result, which is only set if the picture shows the whole cluster.
+ */
 function describeEmptyNode({ name, lastTime }: FleetNode, { pods }: Fleet): string | undefined {
   if (!lastTime || !pods.some(({ node }) => node) || pods.some(({ node }) => node === name)) return undefined;
   // The scheduler has picked this node for a Pod that hasn't arrived yet.

@@ -1,6 +1,6 @@
 /**
- * What admission did with an object: first the reader's own webhooks and policies, then the built-in plugins, and then
- * the whole object.
+ * Shows what admission did to an object: the results of the reader's webhooks and policies, those of the
+ * built-in plugins, and a diff of the whole object.
  */
 import type { VNode } from 'preact';
 import type { ChainLink, View } from '#engine';
@@ -11,7 +11,7 @@ import { ObjectDiff } from './object-diff.tsx';
 
 type Operation = NonNullable<ChainLink['patch']>[number];
 
-/** Built-in plugins are named like `ServiceAccount`; webhooks and policies have names such as `team.example.com`. */
+/** Whether this is a built-in plugin. Its name is like `ServiceAccount`, rather than `team.example.com`. */
 const isBuiltIn = ({ name }: ChainLink): boolean => /^[A-Z][A-Za-z]*$/.test(name);
 
 /** The longest patch value that's shown inline. Longer ones are collapsed. */

@@ -5,7 +5,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { type IndentedLine, Lines } from '../../base/code/lines.tsx';
 
-/** Lines or rows that are always shown. */
+/** How many lines or rows stay visible when a list is folded. */
 export const LINES_SHOWN = 20;
 /** The fewest lines that are worth folding away. */
 const HIDDEN_MIN = 4;

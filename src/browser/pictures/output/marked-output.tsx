@@ -10,7 +10,7 @@ import { Sideways } from './sideways.tsx';
 
 interface Props {
   readonly lines: readonly MarkedLine[];
-  /** Folds the unchanged lines away, so that the marked ones come first. */
+  /** Whether to hide the unchanged lines behind a "Show more" button. */
   readonly isBrief: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Two versions of an object as YAML: the lines that differ, below the keys that they belong to. */
+/** Shows a YAML diff of two versions of an object: the changed lines, with their parent keys. */
 import type { VNode } from 'preact';
 import { lineDiff, toYaml } from '../../../explain/object-text.ts';
 import type { IndentedLine } from '../../base/code/lines.tsx';
@@ -9,7 +9,7 @@ type DiffLine = ReturnType<typeof lineDiff>[number];
 interface ObjectDiffProps {
   readonly before: unknown;
   readonly after: unknown;
-  /** Also shows the lines that didn't change. */
+  /** Whether to show the unchanged lines too. */
   readonly isWhole?: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Draws a run of the "Build your own" control plane: the store's log, with a column for each writer, and the
- * nodes below.
+ * Draws a run of the small control plane on the "Build your own" pages: a log of the writes to its object
+ * store, with a column for each component that writes, and the nodes below.
  */
 import { createContext, type VNode } from 'preact';
 import { useContext, useState } from 'preact/hooks';
@@ -73,7 +73,7 @@ export function LogSheet(props: SheetProps): VNode {
         </details>
       )}
       {drawn.slice(folded)}
-      {/* If there's a bug, the verdict above the log already reports it. */}
+      {/* If `bug` is set, the summary above the log already reports the problem. */}
       {problem && !bug && <p class="problem">{problem}</p>}
     </div>
   );

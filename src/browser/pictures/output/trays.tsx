@@ -22,7 +22,7 @@ interface Props {
   readonly log: StoreLog;
   /** The log from before the reader's edit, used to mark the Pods that moved. */
   readonly before?: StoreLog | undefined;
-  /** Names a Pod's image if that isn't nginx, and its phase only if that isn't Running. */
+  /** Whether to omit the phase of a Running Pod, and to name any image other than nginx. */
   readonly isBrief?: boolean;
 }
 

@@ -10,7 +10,7 @@ import { type Point, rounded, shifted } from './projection.ts';
 export type Material = 'body' | 'base' | 'land';
 
 interface BlockProps {
-  /** The corner with the lowest `u`, `v` and `z`. */
+  /** The corner with the lowest coordinates. `u` and `v` run along the ground, and `z` points up. */
   readonly at: Point;
   readonly size: readonly [width: number, depth: number, height: number];
   readonly radius?: number;

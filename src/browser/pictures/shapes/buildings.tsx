@@ -8,7 +8,9 @@ export const SERVER_RADIUS = 64;
 export const SERVER_HEIGHT = 133;
 export const DISKS_HEIGHT = 50;
 
-/** An arch in the tower's wall. Its middle and its half width are angles, in degrees. */
+/**
+ * Returns the path of a door or window. `middle` and `half` (its half width) are degrees around the tower.
+ */
 function arch(middle: number, half: number, z: number, height: number): string {
   const onWall = (degrees: number, above: number): Point => {
     const angle = (degrees * Math.PI) / 180;
@@ -32,7 +34,7 @@ export const ServerTower = memo<{ sill?: number; tone?: Tone }>(({ sill = 0, ton
   </g>
 ));
 
-/** One member of etcd. It's 64 wide. */
+/** Draws an etcd member as a stack of disks, 64 SVG units wide. */
 export const Disks = memo<{ tone?: Tone }>(({ tone = 'server' }) => (
   <g data-tone={tone}>
     <Shadow at={[-32, -32, 0]} of={[64, 61, 32]} length={12} />

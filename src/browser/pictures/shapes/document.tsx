@@ -12,8 +12,8 @@ export const SHEET = 'M-19-52H9L19-42V0H-19Z';
 const BAR_LENGTHS = [12, 19, 15, 22, 16, 20, 13, 21, 17, 22, 15];
 
 /**
- * Draws an API object as a sheet. Each bar stands for a few lines, in their author's color. A copy has a
- * dashed edge.
+ * Draws an API object as a sheet. Each bar stands for a few YAML lines, in the color of the component that
+ * wrote them. A copy has a dashed edge.
  */
 export const Document = memo<{ bars: readonly Tone[]; isCopy?: boolean }>(({ bars, isCopy }) => {
   const pitch = Math.min(5.6, 39 / bars.length);
@@ -57,7 +57,7 @@ export const Slip = memo<{ tone: Tone }>(({ tone }) => (
   </g>
 ));
 
-/** Draws an envelope, which stands for a request to an app. */
+/** Draws an envelope, which stands for a request. */
 export const Envelope = memo<{ tone: Tone }>(({ tone }) => (
   <g data-tone={tone}>
     <rect x="-17" y="-24" width="34" height="23" rx="3" fill="var(--pen)" stroke="#fff" stroke-width="1.5" />

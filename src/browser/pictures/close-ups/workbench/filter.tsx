@@ -1,4 +1,7 @@
-/** The Filter workbench: step 13's picture, with a goal that's checked over 30 busy days. */
+/**
+ * The close-up for testing the reader's Filter plugin: step 13's picture, with a goal that's checked over 30
+ * rounds ("days") of scheduling.
+ */
 import { isSafeDay } from '../../../../explain/questions/comparison.ts';
 import { closeUp as lesson } from '../steps/filter.tsx';
 import { createDayGoal } from '../steps/scheduling/day/goal.ts';

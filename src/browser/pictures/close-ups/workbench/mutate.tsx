@@ -1,4 +1,4 @@
-/** The Mutate workbench: step 7's table of requests, with its own controls and goal. */
+/** The close-up for testing the reader's mutating webhook: step 7's, with its own controls and goal. */
 import { Switch } from '../kit/controls.tsx';
 import { oneOf } from '../places/lines.ts';
 import { AmbiguousSettingError, mapPlace, type Place, type Places } from '../places/place.ts';
@@ -27,7 +27,7 @@ const places: Places = { ...sendEachSettings, ...webhookSettings, reinvokes, has
 export const closeUp: typeof lesson = {
   ...lesson,
   program: 'workbench/mutate.ts',
-  // Settings in the main program only set up the trial, so changing one keeps the reader's current tab open.
+  // The main program is only test setup, so don't switch to its editor tab when a control changes it.
   settings: Object.fromEntries(
     Object.entries(places).map(([name, place]) => [name, { ...place, keepsTab: !place.file }]),
   ),

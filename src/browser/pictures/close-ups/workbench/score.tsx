@@ -1,4 +1,7 @@
-/** The Score workbench: step 14's picture, with goals that are checked over 30 busy days. */
+/**
+ * The close-up for testing the reader's Score plugin: step 14's picture, with goals that are checked over 30
+ * rounds ("days") of scheduling.
+ */
 import { isLeanDay } from '../../../../explain/questions/comparison.ts';
 import { Slider } from '../kit/controls.tsx';
 import { createDayGoal } from '../steps/scheduling/day/goal.ts';

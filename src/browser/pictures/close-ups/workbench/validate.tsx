@@ -1,4 +1,4 @@
-/** The Validate workbench: step 9's table of requests, with its own controls and goal. */
+/** The close-up for testing the reader's validating policy: step 9's, with its own controls and goal. */
 import { Choice, Switch } from '../kit/controls.tsx';
 import { scanCode } from '../places/code.ts';
 import { formatLiteral } from '../places/constants.ts';
@@ -8,7 +8,7 @@ import { sendEachSettings } from '../steps/admission/send-line.ts';
 import { ruleSettings } from '../steps/validating-admission/settings.ts';
 import { closeUp as lesson, levels } from '../steps/validating-admission.tsx';
 
-/** Adds the `podSecurity` option to a program that lacks it, such as one carried over from the lesson. */
+/** Adds the `podSecurity` option to a program that lacks it, such as one copied from step 9. */
 const newLevel: Place = {
   find(text) {
     const code = scanCode(text);
@@ -22,10 +22,7 @@ const newLevel: Place = {
   },
 };
 
-/**
- * The PodSecurity level. It's a cluster option, but saved work may set it with a namespace label, as the
- * lesson does.
- */
+/** The PodSecurity level. It's a cluster option, but saved work may use a namespace label, as step 9 does. */
 const level: Place = {
   find: (text) =>
     literal('podSecurity: ').find(text) ?? ruleSettings['level']?.find(text) ?? newLevel.find(text),

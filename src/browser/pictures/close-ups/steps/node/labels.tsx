@@ -54,7 +54,7 @@ interface LabelProps {
   /** Fills the label with its color. Only one label at a time should be filled. */
   readonly isMain?: boolean;
   readonly opacity?: number;
-  /** The name by which the step's text can highlight this label. See `Part`. */
+  /** Names the label, so that it can be outlined when the reader's edit changes it. See `Part`. */
   readonly part?: string;
 }
 

@@ -1,4 +1,4 @@
-/** How a container differs from one whose Pod sets nothing but an image. */
+/** Describes how a container differs from the default, whose Pod sets nothing but an image. */
 import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Facts } from './facts.ts';
 

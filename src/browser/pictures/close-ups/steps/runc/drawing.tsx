@@ -238,7 +238,7 @@ interface CommandProps {
   readonly isGood: boolean;
 }
 
-/** One of runc's two commands, with a mark that says whether it's still to come, at work, or done. */
+/** Draws `runc create` or `runc start`, with a mark that shows whether it's pending, running or done. */
 const Command = memo<CommandProps>(({ name, x, hasBegun, ended, isGood }) => (
   <At spot={[x, EDGE]}>
     <Plate width={108} height={28} />

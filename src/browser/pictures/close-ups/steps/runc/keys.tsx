@@ -1,4 +1,4 @@
-/** Root's capabilities, drawn as keys. */
+/** Draws a process's Linux capabilities as keys. */
 
 import { Line, repeatPath } from '../../../shapes/block.tsx';
 import { memo } from '../../../shapes/memo.tsx';

@@ -1,4 +1,4 @@
-/** Step 21's stops: one for each thing that runc does to the process. */
+/** Step 21's stops: one for each stage in which runc turns an ordinary process into a container. */
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Stop } from '../../close-up.ts';

@@ -19,7 +19,10 @@ export const podsBefore = (run: Run, event: number): Map<string, Pod> =>
     objectsOf<Pod>(run, 'Pod', event).map((pod) => [`${pod.metadata.namespace}/${pod.metadata.name}`, pod]),
   );
 
-/** Sums the CPU requests on each node before an event, including Pods that are assumed but not yet bound. */
+/**
+ * Sums the CPU requests on each node before an event. Includes assumed Pods, for which the scheduler has
+ * picked a node that isn't stored yet.
+ */
 export function sumCpuRequestsBefore(run: Run, event: number): Map<string | undefined, number> {
   const assumed = new Map<string, string | undefined>();
   for (const { id, data } of ofKind(run.events, 'pod.assumed', 'queue.moved', 'cycle.failed'))

@@ -4,10 +4,11 @@ import { filtersPassed, type SchedulingCycle } from '../../../../../explain/ques
 export type ScoreEffect =
   | { readonly kind: 'equal'; readonly points: number }
   /**
-   * Without the reader's points, `rival` would have beaten or tied the winner. It's now `lead` points behind.
+   * Without the scores from the reader's plugins, the node `rival` would have beaten or tied the winner. With
+   * them, it's `lead` points behind.
    */
   | { readonly kind: 'decided' | 'broke a tie'; readonly rival: string; readonly lead: number }
-  /** The winner would also have won without the reader's points. */
+  /** The same node would have won without the reader's plugins. */
   | { readonly kind: 'agreed' }
   | { readonly kind: 'outweighed'; readonly favorite: string };
 

@@ -17,7 +17,7 @@ interface MachineProps {
   readonly children?: ComponentChildren;
 }
 
-/** A node, seen from the front. It's centered on the origin. */
+/** Draws a node as the front of a server, centered on the origin. */
 export function Machine({ name, width, tone = 'quiet', children }: MachineProps): ComponentChildren {
   const hasLight = width > widthOf(name) + 34;
   return (

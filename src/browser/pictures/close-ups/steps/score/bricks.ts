@@ -30,7 +30,7 @@ export function buildBricks(
 ): Brick[] {
   const place = nodes.indexOf(node);
   const bricks = plugins.flatMap(({ weight, isReaders }, plugin) => {
-    // The reader's plugin is called for one node after the other.
+    // Animate the bricks of the reader's plugin node by node, as the plugin is called.
     const turn = arrival(time, plugin + 1);
     const share = isReaders ? between(turn * nodes.length, place, place + 1) : turn;
     const each = node.points[plugin] ?? 0;

@@ -1,4 +1,4 @@
-/** Step 14's drawing: the scheduler with its plugins and the Pod, and a stack of bricks on each node. */
+/** Step 14's drawing: the scheduler's Score plugins stack their points on each node, as bricks. */
 
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../../../base/words/format-count.ts';
@@ -40,7 +40,10 @@ function formatBrickLabel(points: string, reason: string, width: number, height:
   return widthOf(height > 2 * LINE_HEIGHT ? reason : both) < width - 4 ? both : points;
 }
 
-/** Returns the note on a node: its soft taint or its CPU count, and with `showsFree`, the CPU left free. */
+/**
+ * Returns a node's note: "soft taint" (PreferNoSchedule), or its CPUs and, with `showsFree`, how much is
+ * free.
+ */
 function formatNodeNote({ isTainted, cpu, free }: ScoredNode, showsFree: boolean, width: number): string {
   if (isTainted) return 'soft taint';
   const size = `${cpu} ${cpu === '1' ? 'CPU' : 'CPUs'}`;

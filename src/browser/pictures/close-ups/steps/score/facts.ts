@@ -1,4 +1,4 @@
-/** What the trace says about scoring: each node's points from each plugin, and who won. */
+/** Reads the scheduler's scoring from a trace: each node's points from each plugin, and the winner. */
 import type { Node, Pod } from '#engine';
 import { nameOf, type Run } from '../../../../../explain/questions/run.ts';
 import { decidingCycleOf } from '../../../../../explain/questions/scheduling.ts';
@@ -19,7 +19,7 @@ export interface ScoredNode {
   readonly points: readonly number[];
   readonly total: number;
   readonly cpu: string;
-  /** The percentage of its CPU that would stay free, as NodeResourcesFit counts it. */
+  /** The percentage of the node's CPU that would stay free with the Pod, as NodeResourcesFit counts it. */
   readonly free: number;
   readonly isTainted: boolean;
 }

@@ -33,7 +33,7 @@ const favorite: Place = {
   file: 'plugin.ts',
   isSample: true,
   legacyPlace: { ...literal('node.name === '), isSample: true },
-  // Ignore the constant if nothing uses it, as happens when the reader replaces the sample rule.
+  // Ignore `const favorite` if it's unused, as it is when the reader has rewritten the sample plugin.
   find: (text) =>
     scanCode(text).matches('favorite').length > 1 ? literal('const favorite = ').find(text) : undefined,
 };

@@ -1,4 +1,4 @@
-/** Step 14's stops: one for each plugin that gives points, and one for the winner. */
+/** Step 14's stops: one for each Score plugin that gives points, and one for the winning node. */
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -56,8 +56,8 @@ function describePluginScores(
   { nodes, moreNodes, day }: Facts,
   at: number,
 ): string {
-  // Skip the stock description under a custom configuration, which can invert a plugin, as MostAllocated
-  // does.
+  // Don't use `builtInPlugins` with a custom scheduler configuration, which can reverse what a plugin
+  // rewards. For example, MostAllocated makes NodeResourcesFit prefer full nodes.
   const rewards = isReaders || day?.isConfigured ? undefined : builtInPlugins[name]?.[1];
   if (rewards) return `rewards ${rewards}`;
   const most = Math.max(...nodes.map(({ points }) => points[at] ?? 0));

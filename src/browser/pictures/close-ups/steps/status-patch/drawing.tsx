@@ -1,4 +1,4 @@
-/** Step 23's drawing: the way back from nginx to your laptop, with the stored status and kubectl's output above it. */
+/** Step 23's drawing: a Pod's status travels from the kubelet to etcd, and from there to kubectl. */
 
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop } from '../../../clock/motion.ts';

@@ -23,7 +23,7 @@ export interface PodStatusVersion {
   readonly conditions: Readonly<Record<string, boolean>>;
   /** The conditions that this version added or changed. */
   readonly changed: readonly string[];
-  /** The main thing that this version added, in two words. */
+  /** A short label for what this version changed, such as "sandbox ready" or "on node-1". */
   readonly news: string;
   readonly phase: string;
   readonly podIP: string | undefined;
@@ -39,7 +39,7 @@ export interface Visit extends Attempt {
 
 export interface Facts {
   readonly pod: string;
-  /** The condition of a readiness gate, which Ready waits for. */
+  /** The condition type of one of the Pod's `readinessGates`, preferring one that isn't met. */
   readonly gate: string | undefined;
   readonly versions: readonly PodStatusVersion[];
   readonly hasProbe: boolean;
@@ -52,7 +52,7 @@ export interface Facts {
   readonly answers: readonly Attempt[];
   readonly probes: readonly Attempt[];
   readonly visits: readonly Visit[];
-  /** The Pod is gone from etcd at the end of the run. */
+  /** Whether the Pod is gone from etcd at the end of the run. */
   readonly isDeleted: boolean;
   readonly end: number;
 }
@@ -142,6 +142,6 @@ const thinOut = (all: readonly Attempt[]): readonly Attempt[] =>
 export const failedWhileReady = ({ visits }: Facts): Visit[] =>
   visits.filter(({ works, wasReady }) => wasReady && !works);
 
-/** Requests that would have worked although the Pod wasn't ready. */
+/** Requests that the Pod answered although it wasn't ready. */
 export const answeredWhileNotReady = ({ visits }: Facts): Visit[] =>
   visits.filter(({ works, wasReady }) => works && !wasReady);

@@ -1,6 +1,6 @@
 /**
- * Step 23's stops: the status travels from the node to etcd and on to kubectl, and requests show whether it's
- * accurate.
+ * Step 23's stops: a Pod's status travels from its node to etcd and on to kubectl, and test requests show
+ * whether it's accurate.
  */
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../../../base/words/format-count.ts';
@@ -45,7 +45,10 @@ function buildBeats({ versions, startedAt, readyAt, answers, probes, visits, end
 
 const ready = <Name tone="good">Ready</Name>;
 
-/** Returns the stops of the status report. If the Pod started normally, adds a stop for each author. */
+/**
+ * Returns `reportStops` and, if the Pod started normally, a stop for each of its writers: the user, the
+ * scheduler and the kubelet.
+ */
 export const stops = (facts: Facts): Stop[] => [
   ...reportStops(facts),
   ...groupVersionsByAuthor(facts).map((turn) => ({

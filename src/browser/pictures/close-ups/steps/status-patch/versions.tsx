@@ -1,4 +1,7 @@
-/** Step 23's last scene: each stored version of the Pod, and the way that it took from its author through the API server. */
+/**
+ * Step 23's last scene: each stored version of the Pod travels from its author (the user, the scheduler or
+ * the kubelet) through the API server to etcd.
+ */
 import type { ComponentChildren } from 'preact';
 import { formatClusterTime } from '../../../../../runtime/format-time.ts';
 import { between, eased, pop } from '../../../clock/motion.ts';

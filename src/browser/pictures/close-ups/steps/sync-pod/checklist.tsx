@@ -1,4 +1,6 @@
-/** The kubelet's list: each thing that the Pod needs, the call that makes it, and how long that takes. */
+/**
+ * Draws a checklist of what a Pod needs to start, with the kubelet's call and a duration bar for each item.
+ */
 import type { ComponentChildren } from 'preact';
 import { memo } from '../../../shapes/memo.tsx';
 import { rounded } from '../../../shapes/projection.ts';

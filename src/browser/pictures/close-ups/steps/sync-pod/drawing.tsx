@@ -1,4 +1,4 @@
-/** Step 16's drawing: the kubelet works through a list, and each row has an outline on the node. */
+/** Step 16's drawing: a checklist of what a Pod needs to start, next to a node on which each item appears. */
 import type { ComponentChildren } from 'preact';
 import { between } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, NARROW, TALL, WIDE } from '../../close-up.ts';

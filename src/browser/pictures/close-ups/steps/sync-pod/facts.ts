@@ -14,7 +14,7 @@ import { phaseNames, readPhases, type StartupPhase } from './phases.ts';
 /** A volume or a container. */
 export interface PodPart {
   readonly name: string;
-  /** `unused` is a volume that no container mounts, and `done` is a container that has done its job. */
+  /** `unused` is a volume that no container mounts, and `done` is a container that has completed. */
   readonly state: 'there' | 'missing' | 'failed' | 'unused' | 'done';
 }
 
@@ -44,7 +44,7 @@ export interface Facts {
   /** A volume with a PersistentVolumeClaim that no container mounts. */
   readonly unusedClaim?: string | undefined;
   readonly phases: readonly StartupPhase[];
-  /** The node had to download one of the Pod's images. */
+  /** Whether the node had to download one of the Pod's images. */
   readonly hasDownloaded: boolean;
 }
 
@@ -104,7 +104,7 @@ export const isToken = ({ name }: PodPart): boolean => isTokenVolume(name);
 
 export const isLacking = ({ state }: PodPart): boolean => state === 'missing' || state === 'failed';
 
-/** The first thing that the Pod still lacks, in the order in which the kubelet works. */
+/** Returns the first startup phase that isn't complete, such as `volumes`, or undefined if all are. */
 export function firstIncompletePhase(facts: Facts): StartupPhase['name'] | undefined {
   const { volumes, hasSandbox, initContainers, containers, phases, status } = facts;
   if (volumes.some(isLacking)) return 'volumes';

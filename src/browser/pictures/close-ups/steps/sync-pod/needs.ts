@@ -1,11 +1,13 @@
-/** The things that the Pod needs, and how far the kubelet has come with each one at a moment of the animation. */
+/**
+ * Computes the rows of step 16's checklist: what a Pod needs to start, and the kubelet's progress on each.
+ */
 
 import { between } from '../../../clock/motion.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { type Facts, firstIncompletePhase, isLacking, isStuck, millisIn, type PodPart } from './facts.ts';
 import type { StartupPhase } from './phases.ts';
 
-/** The fraction of a stop's animation that shows the call. In the rest, the result appears on the node. */
+/** The fraction of a row's animation that shows the kubelet's call. The rest shows its result. */
 const CALL_FRACTION = 0.7;
 
 export interface Need {

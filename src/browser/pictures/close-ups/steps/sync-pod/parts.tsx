@@ -31,11 +31,11 @@ interface PartsProps {
   readonly camera: NodeCamera;
   readonly bounds: Bounds | undefined;
   readonly needs: readonly Need[];
-  /** How far the Pod's copy has come on its way to the kubelet, from 0 to 1. */
+  /** The progress of the Pod's flight to the kubelet, from 0 to 1. */
   readonly arrived: number;
 }
 
-/** Picks up to `count` parts to draw, starting with those that hold up the Pod. */
+/** Picks up to `count` volumes or containers to draw, starting with the missing or failed ones. */
 const pickVisibleParts = (parts: readonly PodPart[], count: number): PodPart[] =>
   parts.toSorted((a, b) => Number(isLacking(b)) - Number(isLacking(a))).slice(0, count);
 

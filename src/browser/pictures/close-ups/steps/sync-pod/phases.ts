@@ -12,7 +12,7 @@ export const phaseNames = ['volumes', 'sandbox', 'init', 'image', 'container', '
 export interface StartupPhase {
   readonly name: (typeof phaseNames)[number];
   readonly millis: number;
-  /** The run ended during this phase. */
+  /** Whether the run ended during this phase. */
   readonly isOpen: boolean;
 }
 
@@ -64,7 +64,7 @@ export function readPhases(run: Run, { metadata, spec }: Pod, received: TraceEve
   }));
 }
 
-/** The id of the event after which no init container holds up the others. A sidecar only has to run. */
+/** Returns the ID of the event at which the last init container succeeded or, if it's a sidecar, started. */
 function initializedAt(spec: Pod['spec'], states: readonly TraceEvent<'container.state'>[]): number {
   const last = spec.initContainers?.at(-1);
   if (!last) return 0;

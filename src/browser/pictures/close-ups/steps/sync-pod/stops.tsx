@@ -1,4 +1,7 @@
-/** Step 16's stops: the Pod arrives, gets its volumes, and is left to containerd. If that goes wrong, each request has a stop. */
+/**
+ * Step 16's stops: the kubelet receives the Pod, mounts its volumes, and calls containerd. The calls share
+ * one stop, unless one of them fails or is unfinished.
+ */
 import type { ComponentChildren } from 'preact';
 import { formatClusterTime } from '../../../../../runtime/format-time.ts';
 import type { Stop } from '../../close-up.ts';
@@ -35,7 +38,7 @@ export function stops(facts: Facts): Stop[] {
     : `There’s no ${node}, so no kubelet gets ${pod}.`;
   const needStops = needs.map((name, index) => ({
     name: stopNames[name],
-    caption: name === gap ? gapCaption(facts, gap) : phaseCaption(facts, name),
+    caption: name === gap ? describeIncompletePhase(facts, gap) : phaseCaption(facts, name),
     shows: [name, millisIn(facts, name), name === gap],
     isMissed: !isHeard || (gap !== undefined && index > needs.indexOf(gap)),
     seconds: name === 'volumes' ? 2.4 : 1.5,
@@ -119,7 +122,7 @@ export function describeLongestPhase(facts: Facts): string[] | undefined {
   return [`The longest part, ${formatMillis(longest?.millis ?? 0)}, is ${part}.`];
 }
 
-function gapCaption(facts: Facts, gap: StartupPhase['name']): ComponentChildren {
+function describeIncompletePhase(facts: Facts, gap: StartupPhase['name']): ComponentChildren {
   const { mountError, initContainers, containers, status } = facts;
   if (mountError)
     return (

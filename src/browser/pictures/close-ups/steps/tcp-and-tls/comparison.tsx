@@ -1,4 +1,7 @@
-/** What kubectl knows, next to what the certificate says. For each check, a copy slides from one to the other. */
+/**
+ * Draws kubectl's checks of a TLS certificate: one panel with the expected values, and one with the
+ * certificate's. For each check, the expected value slides across.
+ */
 import type { ComponentChildren } from 'preact';
 import { eased, mix, pulse } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
@@ -10,7 +13,7 @@ import { type CertificateCheck, certificateHosts, checks, type Facts } from './f
 import { stopNames } from './stops.tsx';
 
 const CARD = { width: 160, height: 130 };
-/** How far the middle of each card is from the origin, which is between them. */
+/** The distance from the origin, which is between the two panels, to the middle of each. */
 const SIDE = 95;
 const ROWS = { title: -47, dates: -24, address: 0, signature: 35 };
 

@@ -1,4 +1,4 @@
-/** Step 3's drawing: the connection on top, and below it the checks of the certificate. */
+/** Step 3's drawing: kubectl's connection to the API server, above its checks of the TLS certificate. */
 import type { ComponentChildren } from 'preact';
 import { eased, mix } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
@@ -29,7 +29,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const relayed = eased(progress('Relay'), 0, 0.7);
   const unlocked = peer === 'server' ? 0 : eased(progress('Send'), 0.8, 1);
   const door = server - 50;
-  // For the real server, only draw the encrypted connection. Step 4 shows the Pod being sent.
+  // If there's no impostor, draw the encrypted connection but don't move the Pod. Step 4 shows it being sent.
   const isPrivate = peer === 'server' && !isPlain;
   const tube = isPrivate ? (server - laptop) * sent : 0;
   const cargoEnd = peer === 'server' ? door : other - 46;

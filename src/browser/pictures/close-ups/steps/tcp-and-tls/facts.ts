@@ -1,4 +1,4 @@
-/** What the trace says about step 3: who answered a command, and what kubectl made of the certificate. */
+/** Reads kubectl's TLS handshake from a trace: who answered, and whether kubectl accepted the certificate. */
 import { rfc3339 } from '../../../../../engine/sim/time.ts';
 import {
   pastValidity,
@@ -36,7 +36,7 @@ export interface Facts {
   readonly status: number | undefined;
 }
 
-/** The names and addresses in the API server's certificate. An impostor's has the same ones. */
+/** The names and addresses in the API server's certificate. A forged one lists the same ones. */
 export const certificateHosts: readonly string[] = [...serverNames, ...serverAddresses];
 
 const dayOf = (time: string): string => time.slice(0, time.indexOf('T'));

@@ -26,7 +26,7 @@ function commentOutProxy(text: string): string {
   return replaceRange(text, range, text.slice(...range).replace(/^/gm, '// ') + lineBreak);
 }
 
-/** The impostor's certificate. With '', the program has no impostor. */
+/** The setting for the certificate of a proxy that poses as the API server. '' removes the proxy. */
 const impostor: Place = {
   find(text) {
     const existing = certificate.find(text);

@@ -1,4 +1,4 @@
-/** Step 3's stops: the certificate, one stop for each check, and the request. */
+/** Step 3's stops: kubectl receives a TLS certificate, runs each check on it, and sends its request. */
 import type { Stop } from '../../close-up.ts';
 import type { ConnectionFailure } from './connection-failure.ts';
 import { type CertificateCheck, checks, type Facts } from './facts.ts';

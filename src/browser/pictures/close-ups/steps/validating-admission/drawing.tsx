@@ -1,4 +1,7 @@
-/** Step 9's drawing: a road through the gates toward etcd, the Pods on it, and what each gate reads. */
+/**
+ * Step 9's drawing: Pods travel along a road to etcd. Each validating admission check is a gate on the road,
+ * with lines to the Pod's fields that it reads.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix } from '../../../clock/motion.ts';
 import { Block, Line } from '../../../shapes/block.tsx';
@@ -16,7 +19,7 @@ import { Arch, FarPost, GATE_HEIGHT, HALF_WIDTH } from './gate.tsx';
 import { PART_HEIGHT, PodParts, SHEET, topOf } from './pod-parts.tsx';
 import { stopOf, toneOf } from './stops.tsx';
 
-/** Positions along the road, as `u` coordinates. */
+/** Positions along the road. In the isometric view, that axis is called `u`. */
 const [FIRST_GATE, LAST_GATE, ROAD_END, ETCD] = [112, 230, 342, 378];
 /** A Pod waits this far in front of a gate. */
 const GAP = 34;

@@ -1,4 +1,4 @@
-/** What the trace says about validating admission: each check as a gate, and which parts of the Pod it reads. */
+/** Reads validating admission from a trace: the result of each check ("gate"), and the Pod fields it read. */
 
 import type { Container, KubeObject, Pod, TraceEvent } from '#engine';
 import {
@@ -37,9 +37,9 @@ export interface Gate {
     | 'not reached';
   /** The fields that the check read, most recent first. Unknown for a webhook. */
   readonly reads?: readonly PodField[];
-  /** The names of the parts that a closed gate objects to. */
+  /** The names of the fields to highlight if the check rejects the Pod. */
   readonly blames: readonly string[];
-  /** PodSecurity's level. */
+  /** The enforced level, `baseline`, `restricted` or `off`. Only set for the PodSecurity plugin. */
   readonly level?: string;
 }
 
@@ -78,7 +78,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   const key = pods[pods.indexOf(pod) - 1];
   const before = facts && key !== undefined ? readPod(run, key) : undefined;
   if (!facts || !before) return facts;
-  // The two Pods only share a picture if they met the same gates.
+  // Only draw the earlier Pod too if the same checks apply to both.
   const namesOf = ({ gates }: Facts): string => gates.map(({ name }) => name).join();
   const stoppedBy = before.gates.find(isClosed)?.name;
   if (namesOf(before) !== namesOf(facts) || (!stoppedBy && !before.isStored)) return facts;
@@ -118,7 +118,7 @@ function readPod(run: Run, pod: string): Facts | undefined {
     .map(({ data }) => data)
     .sort((a, b) => RESULTS.indexOf(a.result) - RESULTS.indexOf(b.result));
 
-  // The checks that the cluster has, whether or not this Pod met them. Other plugins only count if they stop it.
+  // List the configured checks, even those that the Pod didn't reach, plus any other plugin that rejected it.
   const checks: Check[] = [
     { plugin: 'PodSecurity' },
     ...(hasQuota ? [{ plugin: 'ResourceQuota' }] : []),
@@ -144,7 +144,8 @@ function readPod(run: Run, pod: string): Facts | undefined {
           : evaluation && groupReadsByField(evaluation.reads);
       const isBeyond =
         kind === 'own plugin' ? rankOf(check.plugin) >= stoppedAt : rankOf(check.plugin) > stoppedAt;
-      // PodSecurity's message quotes the containers' names. In a policy, the last field that was read decided.
+      // Find the offending fields. PodSecurity's message names the containers. For a policy, use its last
+      // read.
       const reasons = checkResults.find(isRejection)?.data.message?.split('violates PodSecurity')[1];
       const blamed = reasons
         ? lists.filter((list) => checked?.spec[list.name]?.some((each) => reasons.includes(`"${each.name}"`)))

@@ -1,4 +1,7 @@
-/** A gate across the road, with bars that rise. It's in two parts, so that a Pod can pass between them. */
+/**
+ * Draws one of the API server's checks as a gate with rising bars. It's split into `FarPost` and `Arch`, so
+ * that a passing Pod can be drawn between them.
+ */
 import { Block, Line, repeatPath } from '../../../shapes/block.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { pathThrough } from '../../../shapes/projection.ts';

@@ -1,4 +1,4 @@
-/** Step 9's stops. Gates of one kind are all asked together, so they share a stop. */
+/** Step 9's stops. Admission checks (gates) of one kind, such as all webhooks, share a stop. */
 import type { ComponentChildren } from 'preact';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';

@@ -1,4 +1,7 @@
-/** Step 12's drawing: the API server, a pipe with a filter for each watch, and the messages that get through. */
+/**
+ * Step 12's drawing: watch events (messages) leave the API server through one pipe per watcher. A filter on
+ * each pipe stands for the watch's selectors.
+ */
 
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop, pulse } from '../../../clock/motion.ts';

@@ -42,7 +42,7 @@ export const readerWatchOf = ({ watchers }: Facts): Watcher | undefined =>
 /** The most writes to show. If a Pod has more, those in the middle are dropped. */
 const MAX_WRITES = 24;
 const MAX_WATCHERS = 4;
-/** With more watches than this, the trace leaves out what the reader's watches get. */
+/** The number of watches above which the trace omits the events sent to the reader's watches. */
 const MAX_TRACED_WATCHES = 100;
 
 type Sent = TraceEvent<'watch.sent'>;

@@ -1,5 +1,6 @@
 /**
- * Draws the events that a watcher has received. Consecutive ones of a type share a label, as in "MODIFIED×3".
+ * Draws the watch events that a watcher has received, as small cards. Consecutive events of one type share a
+ * card, as in "MODIFIED×3".
  */
 import type { ComponentChildren } from 'preact';
 import { between, pop } from '../../../clock/motion.ts';
@@ -10,22 +11,22 @@ import type { Delivery } from './facts.ts';
 
 export interface InboxCard {
   readonly type: string;
-  /** Whether the messages arrived late, because the watch was closed. */
+  /** Whether the events arrived late, because the watch was closed. */
   readonly isLate: boolean;
-  /** The indexes of the writes that the messages report. */
+  /** The indexes in `Facts.writes` of the changes that the events report. */
   readonly rows: readonly number[];
   readonly spot: Spot;
   readonly width: number;
 }
 
 const CARD_HEIGHT = 19;
-/** The fraction of a message's animation after which it turns into a card. */
+/** The fraction of an event's animation after which it turns into a card. */
 export const ARRIVED = 0.88;
 
 const formatCardLabel = (type: string, count: number, isLate: boolean): string =>
   `${type}${count > 1 ? `×${count}` : ''}${isLate ? ' late' : ''}`;
 
-/** Groups messages into cards, and lines those up on the pipe from the right, wrapping upward. */
+/** Groups events into cards, and lays those out from right to left, wrapping upward. */
 export function layOutCards(deliveries: readonly Delivery[], left: number, [right, y]: Spot): InboxCard[] {
   const groups: { type: string; isLate: boolean; rows: number[] }[] = [];
   for (const [row, { type, wasAway }] of deliveries.entries()) {
@@ -43,7 +44,7 @@ export function layOutCards(deliveries: readonly Delivery[], left: number, [righ
   });
 }
 
-/** Draws the cards whose messages have arrived. `shares` is each write's progress, from 0 to 1. */
+/** Draws the cards whose events have arrived. `shares` is each write's progress, from 0 to 1. */
 export function Inbox({
   cards,
   shares,

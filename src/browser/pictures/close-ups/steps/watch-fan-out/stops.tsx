@@ -1,4 +1,4 @@
-/** Step 12's stops: one for each kind of change to the Pod, and one for a watch that comes back. */
+/** Step 12's stops: one for each kind of change to the Pod, and one for a watch that reconnects. */
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';

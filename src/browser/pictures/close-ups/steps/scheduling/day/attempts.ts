@@ -1,4 +1,7 @@
-/** Converts one day of a scheduler comparison into a `Run`, so that the single-Pod close-ups can draw it. */
+/**
+ * Converts one day (round) of a scheduler comparison into a `Run`, which the Filter and Score close-ups can
+ * draw.
+ */
 import type { Comparison, TraceEvent, UntracedWrite } from '#engine';
 import type { AttemptEvent } from '../../../../../../engine/workbench/comparison/trace-events.ts';
 import { nameOf, ofKind, PODS, type Run } from '../../../../../../explain/questions/run.ts';

@@ -1,4 +1,7 @@
-/** One half of a busy day's drawing. A node is as high as its capacity, and Pods fall into it as blocks. */
+/**
+ * Draws one scheduler's result on a busy day (one round of a comparison of two schedulers). Each node is a
+ * column as tall as its capacity, and Pods fall into it as blocks.
+ */
 import type { ComponentChildren } from 'preact';
 import type { Side } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { between, mix } from '../../../../clock/motion.ts';
@@ -12,7 +15,7 @@ import { Tiles } from './tiles.tsx';
 
 const TOP = 28;
 const PADDING = 3;
-/** The share of the Pods that's in the air at once. */
+/** The fraction of the animation that one Pod's fall takes. */
 const FALLING = 0.2;
 /** The apps' colors. They differ in lightness, and avoid amber, red and green, which have other meanings. */
 const APP_COLORS = ['#a98af0', '#1fa99c', '#86b4fb', '#f6a8d5', '#c9a88f', '#8fdde8', '#5f86d8', '#c673b4'];
@@ -38,7 +41,7 @@ interface Props {
   readonly width: number;
   readonly top: number;
   readonly bottom: number;
-  /** How much of the day has passed, from 0 to 1. */
+  /** The progress of the Pods' arrival, from 0 to 1. */
   readonly arrived: number;
 }
 
@@ -46,7 +49,7 @@ interface Layout {
   readonly pitch: number;
   readonly ceiling: number;
   readonly floor: number;
-  /** The height of one unit of the resource. */
+  /** The drawn height of one unit of the charted resource, such as a millicore or a byte. */
   readonly scale: number;
   readonly zones: readonly string[];
   /** The height of the nodes' names if they have to be rotated to fit, and otherwise 0. */

@@ -1,7 +1,4 @@
-/**
- * Prepares the columns of a busy day's chart: one per node, with a short name and its capacity for one
- * resource.
- */
+/** Prepares the columns of a scheduler comparison's chart: one per node, with its name and capacity. */
 import type { Comparison } from '#engine';
 import { quantityMillis, quantityValue } from '../../../../../../engine/api/quantities.ts';
 import { priceOf, ZONE_LABEL, zoneOf } from '../../../../../../engine/workbench/comparison/figures.ts';
@@ -56,9 +53,7 @@ export const formatResourceName = (resource: string): string =>
 
 const LABELS_MAX = 2;
 
-/**
- * Picks the node labels to show: those that the plugin reads, or else `disk`. The zone is shown separately.
- */
+/** Picks the node labels to show: those that the reader's plugin reads, except the zone, or else `disk`. */
 export function chartLabelsOf(comparison: Comparison): string[] {
   const read = labelsOf(comparison).filter((label) => label !== ZONE_LABEL);
   if (read.length > 0) return read.slice(0, LABELS_MAX);

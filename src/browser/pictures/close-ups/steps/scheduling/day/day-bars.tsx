@@ -1,4 +1,7 @@
-/** Draws one metric for one side of a scheduler comparison, with a bar per day. Both sides share a scale. */
+/**
+ * Draws one scheduler's values for a metric, with a bar for each day (round) of the comparison. Both
+ * schedulers' charts use the same scale.
+ */
 import type { VNode } from 'preact';
 import type { Side } from '../../../../../../engine/workbench/comparison/figures.ts';
 import type { MetricRow } from '../../../../../../engine/workbench/comparison/result.ts';

@@ -1,4 +1,7 @@
-/** Draws a busy day: the cluster without and with the reader's rule, above the metrics of all days. */
+/**
+ * Draws a busy day (one round of a scheduler comparison): the cluster without and with the reader's plugin or
+ * configuration, above the metrics of all days.
+ */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { shortName } from '../../../../../../engine/workbench/comparison/short-name.ts';
@@ -42,7 +45,7 @@ export function DayDrawing({ facts: day, progress, width }: DrawingProps<DayFact
   );
 }
 
-/** The apps' colors, and the buttons that pick the resource and the day. */
+/** Draws the legend of the apps' colors, and the buttons that pick the resource and the day. */
 function Header({ day, width }: { readonly day: DayFacts; readonly width: number }): ComponentChildren {
   const { number, resource, resources } = day;
   const days = day.figures.with.length;

@@ -1,5 +1,6 @@
 /**
- * The data for a busy day's picture: where each scheduler put one day's Pods, and the metrics of all days.
+ * Builds the data for the picture of a scheduler comparison. In each round, or "day", the same Pods are
+ * scheduled on two "sides": without and with the reader's plugin or configuration.
  */
 import type { ComparedDay, Comparison, DayFigures } from '#engine';
 import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
@@ -22,7 +23,7 @@ import { countPodsByLabel, type LabelCounts } from './labels.ts';
 
 /** A block in the chart: one Pod or, if there are too many, all of an app's Pods in one column. */
 export interface ChartBlock {
-  /** The Pod's key, if the block can be opened. */
+  /** The Pod's `namespace/name`, if the reader can click the block to see how the Pod was scheduled. */
   readonly pod?: string;
   readonly title: string;
   /** An index into `apps`, or -1 for any other app. */
@@ -45,7 +46,7 @@ export interface DayFacts extends Pick<Comparison, 'digest' | 'plannedDays' | 'i
   readonly resource: string;
   readonly resources: readonly string[];
   readonly columns: readonly NodeColumn[];
-  /** The labels whose values are on top of the columns. */
+  /** The keys of the node labels whose values are shown above the columns. */
   readonly chartLabels: readonly string[];
   /** This day's Pod counts, grouped by the node labels that the plugin reads. */
   readonly labels: readonly LabelCounts[];

@@ -1,7 +1,4 @@
-/**
- * Lays out the table of metrics under a busy day's drawing, and picks the rows that fit with their full
- * names.
- */
+/** Lays out a scheduler comparison's table of metrics, and picks the rows that fit. */
 import {
   isCustomMetric,
   isSearched,
@@ -33,7 +30,7 @@ export interface PlacedRow {
 
 export interface FigureLayout {
   readonly rows: readonly PlacedRow[];
-  /** The widths of the name column (`label`) and of each side's average (`mean`). */
+  /** The widths of the name column (`label`) and of each scheduler's average (`mean`). */
   readonly label: number;
   readonly mean: number;
   readonly height: number;

@@ -1,6 +1,6 @@
 /**
- * A panel that breaks one metric down by Pod, app or node, or lists all metrics. It's HTML instead of SVG, so
- * that text wraps and rows scroll.
+ * A panel that lists a scheduler comparison's metrics, or breaks one down by Pod, app or node. It's HTML
+ * instead of SVG, so that text wraps and rows scroll.
  */
 import type { ComponentChildren, RenderableProps } from 'preact';
 import { useContext, useLayoutEffect, useRef } from 'preact/hooks';

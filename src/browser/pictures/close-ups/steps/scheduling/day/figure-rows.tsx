@@ -1,6 +1,6 @@
 /**
- * Draws the metrics under a busy day's chart. Each row has both sides' averages, and plots the daily values
- * as dots if they vary.
+ * Draws a scheduler comparison's metrics. Each row has both schedulers' averages and, if the values vary, a
+ * dot for each day (round of the comparison).
  */
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';

@@ -1,6 +1,4 @@
-/**
- * Goals for a scheduler comparison. They must hold on most of the book's 30 days, so luck can't meet them.
- */
+/** Goals for a scheduler comparison. They must hold on most of its 30 days (rounds), to rule out luck. */
 import type { DayFigures } from '#engine';
 import { formatCount } from '../../../../../base/words/format-count.ts';
 import type { Goal } from '../../../close-up.ts';

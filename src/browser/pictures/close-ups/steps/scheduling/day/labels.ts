@@ -1,4 +1,6 @@
-/** The node labels that the reader's plugin reads, and how many of each app's Pods went to each of their values. */
+/**
+ * Counts a scheduler comparison's Pods by app and node label, for the labels that the reader's plugin reads.
+ */
 import type { ComparedDay, Comparison } from '#engine';
 import type { Side } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { shortName } from '../../../../../../engine/workbench/comparison/short-name.ts';
@@ -34,7 +36,8 @@ export const formatLabelValue = (value: string | undefined): string =>
   value === '' ? 'set' : (value ?? 'no label');
 
 /**
- * Counts each app's Pods per node label value, averaged over `days`. Skips DaemonSet Pods and static Pods.
+ * Counts each app's Pods per node label value, averaged over `days` (rounds of the comparison). Skips
+ * DaemonSet Pods and static Pods.
  */
 export function countPodsByLabel(comparison: Comparison, days: readonly ComparedDay[]): LabelCounts[] {
   const { nodes, pods } = comparison;

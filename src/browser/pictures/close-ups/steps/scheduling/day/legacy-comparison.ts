@@ -1,6 +1,6 @@
 /**
- * Supports a legacy kind of program in saved work and links, which runs a busy day on two full clusters.
- * Converts its run into a one-day comparison.
+ * Supports an older kind of program in saved work and links, which compares schedulers by running two full
+ * clusters. Converts its run into a `Comparison` with a single day (round).
  */
 import type { Comparison, DayOutcome, Node, Pod } from '#engine';
 import { podRequests } from '../../../../../../engine/plugin-api/scheduling/pod-requests.ts';
@@ -12,8 +12,8 @@ import { podsBefore } from '../cpu.ts';
 import { readScoreEffect, ruledOutByReader } from '../effect.ts';
 
 /**
- * Returns the node that a Pod got without the plugin, from an annotation. Skips a controller's Pods, because
- * they all share their template's annotation.
+ * Returns the node that a Pod got without the reader's plugin, from an annotation. Skips a controller's Pods,
+ * because they all share their template's annotation.
  */
 const baselineNodeOf = ({ metadata }: Pod): string | undefined =>
   metadata.ownerReferences ? undefined : metadata.annotations?.['without-your-plugin'];

@@ -1,4 +1,7 @@
-/** A busy day's stops, which end with what the reader's rule changed, or why it changed nothing. */
+/**
+ * The stops (keyframes) of a scheduler comparison. The last one says what the reader's plugin or
+ * configuration changed, or why it changed nothing.
+ */
 import { nameOf } from '../../../../../../explain/questions/run.ts';
 import { formatCount } from '../../../../../base/words/format-count.ts';
 import type { Stop } from '../../../close-up.ts';
@@ -39,7 +42,7 @@ function describeResult(day: DayFacts, point: ExtensionPoint): string {
   return day.outcome === 'unmoved' ? explainNoMoves(day, point).join(' ') : day.sentence;
 }
 
-/** Explains, in one or two sentences, why the reader's rule didn't move any Pod. */
+/** Explains, in one or two sentences, why both schedulers placed all Pods identically. */
 export function explainNoMoves(day: DayFacts, point: ExtensionPoint): string[] {
   if (day.isConfigured)
     return day.unusedProfiles.length > 0

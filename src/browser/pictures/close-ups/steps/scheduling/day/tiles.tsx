@@ -1,4 +1,4 @@
-/** The nodes of a larger cluster, as a tile each, zone by zone. A tile fills up with what its Pods request. */
+/** Draws a large cluster's nodes as tiles, grouped by zone. Each tile fills up with its Pods' requests. */
 import type { ComponentChildren } from 'preact';
 import { type Side, ZONE_LABEL } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { formatCount } from '../../../../../base/words/format-count.ts';
@@ -14,7 +14,7 @@ interface Props {
   readonly width: number;
   readonly top: number;
   readonly bottom: number;
-  /** How much of the day has passed, from 0 to 1. */
+  /** The progress of the Pods' arrival, from 0 to 1. */
   readonly arrived: number;
 }
 
@@ -25,9 +25,7 @@ const PITCH_MAX = 40;
 /** The most groups of tiles that can be shown before their names overlap. */
 const ZONES_MAX = 6;
 
-/**
- * Finds a node label to group the tiles by instead of the zone: one that the plugin reads, with few values.
- */
+/** Finds a node label to group by instead of the zone: one with few values that the reader's plugin reads. */
 export const findGroupingLabel = ({ labels }: Pick<DayFacts, 'labels'>): LabelCounts | undefined =>
   labels.find(({ label, values }) => label !== ZONE_LABEL && values.length > 1 && values.length <= ZONES_MAX);
 

@@ -1,4 +1,7 @@
-/** Adds the busy day to a close-up of one Pod's scheduling. That close-up then draws the Pod that the reader opens. */
+/**
+ * Extends a close-up of one Pod's scheduling to show a busy day (one round of a scheduler comparison). The
+ * original close-up draws any Pod that the reader clicks.
+ */
 import type { Comparison } from '#engine';
 import { readCalls } from '../../../../../../explain/questions/calls.ts';
 import { readComparison } from '../../../../../../explain/questions/comparison.ts';
@@ -36,8 +39,8 @@ const canOpenPods = (run: Run, days: Comparison, view: string | undefined): bool
   !readComparison(run) || attemptsOf(run, dayNumberOf(days, view)) !== undefined;
 
 /**
- * Whether the plugin may have been called at `point`. A large cluster's attempts aren't recorded, so that
- * counts as yes.
+ * Whether the reader's plugin may have been called at `point`. Always true for a large cluster, whose
+ * scheduling attempts aren't recorded.
  */
 const mayHaveCalled = (run: Run, comparison: Comparison, point: ExtensionPoint): boolean =>
   comparison.days.some((_, index) => {
