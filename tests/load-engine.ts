@@ -1,13 +1,14 @@
 /**
- * Runs before each Vitest file. Node.js loads the engine itself (see vitest.config.ts), so a hook does what the bundler
- * does for a page: it has each event say which file emitted it.
+ * Runs before each Vitest file, and registers a module hook that makes each trace event name the engine file
+ * that emitted it. The bundler does this for pages, but in tests Node.js loads the engine directly (see
+ * vitest.config.ts).
  */
 import { registerHooks } from 'node:module';
 import { withNamedEmitCalls } from '../src/build/bundles/emit-calls.ts';
 
 const engine = new URL('../src/engine/', import.meta.url).href;
 
-/** Test files share a worker, which needs the hook only once. */
+/** The global key that marks the hook as registered, because several test files share a worker. */
 const HOOKS = Symbol.for('one-pod.engine-hooks');
 (globalThis as { [HOOKS]?: unknown })[HOOKS] ??= registerHooks({
   load(url, context, nextLoad) {

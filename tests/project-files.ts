@@ -1,10 +1,13 @@
-/** The files that Git would track. Tests that read the whole project use this, so that a build can't change their result. */
+/** Lists the files that Git would track, so that build output can't affect tests that scan the project. */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 
-/** Paths from the root, with slashes. An empty repository does the listing, so this also works in a download without `.git`. */
+/**
+ * Returns paths relative to `root`, with forward slashes. Uses a temporary empty repository, so that it also
+ * works in a download without `.git`.
+ */
 export function projectFiles(root: string = resolve(import.meta.dirname, '..')): string[] {
   const empty = mkdtempSync(join(tmpdir(), 'one-pod-git-'));
   const git = (...args: string[]): string =>

@@ -1,4 +1,7 @@
-/** Runs before each Vitest file. What the build reads is kept, until a test that changes files counts that. */
+/**
+ * Runs before each Vitest file, and turns on the build's cache of the book's files. A test that changes those
+ * files has to call `countFileChange` to invalidate it.
+ */
 import { countFileChange } from '../src/build/prerender/file-changes.ts';
 
 countFileChange();

@@ -1,19 +1,19 @@
 /**
- * Runs before each Vitest file. Test files share a worker, and with it the engine's host and the globals. Which files
- * share one differs from run to run, so this undoes what the file before has changed.
+ * Runs before each Vitest file, and resets the globals and the engine's `host` object. Test files share a
+ * worker, in combinations that vary between runs, so one file's changes would leak into the next.
  */
 import { vi } from 'vitest';
 import { host } from '../src/engine/sim/host.ts';
 
-interface Untouched {
+interface Originals {
   readonly host: typeof host;
-  /** A cluster with a reader's hooks replaces it. */
+  /** The real `Date`. A cluster that runs a reader's hooks replaces the global one. */
   readonly Date: DateConstructor;
 }
 
-const UNTOUCHED = Symbol.for('one-pod.untouched-host');
-const untouched = ((globalThis as { [UNTOUCHED]?: Untouched })[UNTOUCHED] ??= { host: { ...host }, Date });
+const ORIGINALS = Symbol.for('one-pod.untouched-host');
+const originals = ((globalThis as { [ORIGINALS]?: Originals })[ORIGINALS] ??= { host: { ...host }, Date });
 
 vi.useRealTimers().unstubAllGlobals().unstubAllEnvs();
-Object.assign(host, untouched.host);
-globalThis.Date = untouched.Date;
+Object.assign(host, originals.host);
+globalThis.Date = originals.Date;

@@ -1,4 +1,4 @@
-/** Runs before each Vitest file, so that a random test without a seed of its own tries the same cases on every run. */
+/** Runs before each Vitest file, and sets fast-check's default seed, so that random tests are repeatable. */
 import fc from 'fast-check';
 
 fc.configureGlobal({ seed: 36 });

@@ -1,7 +1,7 @@
 /**
- * What `npm run soak` adds to the other two test commands. SOAK is how many times longer the random tests get, and `npm run soak` sets it
- * to 5 unless it's set. Tests with the tag "soak" only run if SOAK is set: `{ tag: '@soak' }` in Playwright, and
- * `{ tags: ['soak'] }` in Vitest.
+ * Helpers that divide test cases between `npm test`, `npm run test:slow` and the long `npm run soak`.
+ * The environment variable SOAK multiplies the number of random cases, and defaults to 5 in `npm run soak`.
+ * Tests tagged "soak" only run if it's set: `{ tag: '@soak' }` in Playwright, `{ tags: ['soak'] }` in Vitest.
  */
 const scale = Number(process.env['SOAK'] || 0);
 if (!Number.isInteger(scale) || scale < 0)
@@ -9,19 +9,19 @@ if (!Number.isInteger(scale) || scale < 0)
 
 export const isSoak: boolean = scale > 0;
 
-/** How many cases a random test tries, given its number outside a soak. */
+/** Returns how many cases a random test should try: `usual`, multiplied by SOAK if that's set. */
 export const cases = (usual: number): number => usual * Math.max(1, scale);
 
-/** Repetitions of one check, such as its seeds. Only a soak tries more than the first few. */
+/** Returns all cases in a soak run, and otherwise only the first `few`. */
 export const fewUnlessSoak = <Case>(all: readonly Case[], few: number): readonly Case[] =>
   isSoak ? all : all.slice(0, few);
 
-/** Vitest's options for a test that's left for `npm run test:slow`, unless the condition holds. */
+/** Returns Vitest options that leave a test to `npm run test:slow`, unless `isQuick` is true. */
 export const slowUnless = (isQuick: boolean): { tags: string[] } => ({ tags: isQuick ? [] : ['slow'] });
 
 /**
- * Splits a sweep into the few cases that `npm test` runs and the slow rest, each with Vitest's options.
- * @param few how many of the first cases are quick, or which ones
+ * Splits cases into the few that `npm test` runs and the slow rest, each group with its Vitest options.
+ * @param few how many of the first cases are quick, or a predicate that selects them
  */
 export function fewThenSlow<Case>(
   all: readonly Case[],
@@ -34,16 +34,22 @@ export function fewThenSlow<Case>(
   ]);
 }
 
-/** The steps that `npm test` keeps of a sweep. The sweeps agree on them, so that they can share their runs. */
+/**
+ * Whether `npm test` includes this step in tests that loop over the book's steps. All such tests use the same
+ * three, so that they can share cached runs.
+ */
 export const isQuickStep = (name: string): boolean => ['command-line', 'score', 'image-pull'].includes(name);
 
 interface Details {
   readonly tag?: '@soak';
 }
 
-/** Playwright's details for a test that's left for a soak, unless the condition holds. */
+/** Returns Playwright test details that leave a test to `npm run soak`, unless `isAlwaysRun` is true. */
 export const soakUnless = (isAlwaysRun: boolean): Details => (isAlwaysRun ? {} : { tag: '@soak' });
 
-/** Pairs each way to make a check, such as each width, with Playwright's details. Only a soak tries the other ways. */
-export const oneThenSoak = <Way>(ways: readonly Way[], chosen = 0): [Way, Details][] =>
-  ways.map((way, index) => [way, soakUnless(index === chosen % ways.length)]);
+/**
+ * Pairs each variant of a test, such as each screen width, with Playwright test details. The variant at index
+ * `chosen` always runs, and the others only in a soak run.
+ */
+export const oneThenSoak = <Variant>(variants: readonly Variant[], chosen = 0): [Variant, Details][] =>
+  variants.map((variant, index) => [variant, soakUnless(index === chosen % variants.length)]);

@@ -1,4 +1,7 @@
-/** What c78be430 saved for the title page, the Lab, a reader's own mystery, the terminals and a picture's controls. */
+/**
+ * Checks that browser data saved by release c78be430 still loads: the title page's code, the Lab's, a
+ * reader's own mystery, the terminals' files, and the setting for a picture's controls.
+ */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Draft } from '../../src/browser/state/saved-work/draft.ts';
 import { labKey, MYSTERY_KEY, storyKey } from '../../src/browser/state/saved-work/mirrors.ts';
@@ -14,8 +17,8 @@ const recorded: { workFile: string; localStorage: object } = JSON.parse(textOf('
 const revisions: Revision[] = JSON.parse(recorded.workFile).revisions;
 const savedTexts = Object.fromEntries(revisions.map(({ cell, text }) => [cell, text]));
 
-/** By their keys in a work file. */
-async function openedTexts(): Promise<object> {
+/** Loads each saved text as its page would. Returns the texts by their keys in an exported work file. */
+async function loadSavedTexts(): Promise<object> {
   const work = await openTab();
   const inMystery = new PageFiles(localStorage, filesPrefix(progressKey('forbidden'), 2, newAttempt));
   const texts: Record<string, string | undefined> = {
@@ -36,13 +39,13 @@ afterEach(async () => {
   vi.unstubAllGlobals();
 });
 
-test('each text opens from the work file', async () => {
+test('every saved text loads from an exported work file', async () => {
   expect(await openFile(recorded.workFile)).toEqual([]);
-  expect(await openedTexts()).toEqual(savedTexts);
+  expect(await loadSavedTexts()).toEqual(savedTexts);
 });
 
-test('each text opens from localStorage, and pictures show all their controls', async () => {
+test('every saved text loads from localStorage, as does the setting to show all controls', async () => {
   Object.assign(localStorage, recorded.localStorage);
-  expect(await openedTexts()).toEqual(savedTexts);
+  expect(await loadSavedTexts()).toEqual(savedTexts);
   expect(wantsAllControls()).toBe(true);
 });

@@ -1,6 +1,7 @@
 /**
- * An embed runs today's program, and has to show the situation that it showed in its release. Today's close-up
- * also draws the released program, so rewording a caption doesn't break the comparison.
+ * Checks that the URL of an embed (a close-up on another site) from an earlier release still shows the same
+ * situation. The current close-up draws both the old and the current program, so rewording a caption doesn't
+ * break the comparison.
  */
 import { expect } from 'vitest';
 import { readSettings, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
@@ -19,8 +20,9 @@ import {
 import { runOnce } from './run-once.ts';
 
 /**
- * Leaves out what differs on purpose. Today's programs may run for longer, step 13 calls the reader's filter last, and
- * step 9's policy has another name and a rule for each list.
+ * Returns a picture's stops and caption, without the intended differences: current programs may run for
+ * longer, step 13 calls the reader's filter last, and step 9's policy has another name and a rule for each
+ * list of containers.
  */
 const situationOf = ({ stops, caption }: Drawn<unknown>): object => ({
   stops: stops.filter((name) => name !== 'Yours'),
@@ -30,7 +32,7 @@ const situationOf = ({ stops, caption }: Drawn<unknown>): object => ({
     .replace('“containers” and ', ''),
 });
 
-/** A busy day doesn't depend on the first ones, and one Pod doesn't depend on the others. */
+/** The settings that only apply to a run with one Pod. `BUSY_DAY_SETTINGS` only apply to a busy day. */
 const ONE_POD_SETTINGS = [
   'taintWeight',
   'roomWeight',
@@ -46,20 +48,20 @@ export async function checkEmbed(embed: RecordedEmbed, release: Release): Promis
   const { step, fragment, settings, printed, programIn = release.name } = embed;
   const { embedVersion } = release;
   const { closeUp, program: original } = await loadEmbedContent(step);
-  // Version 2's programs had their settings in constants, and some had other names.
+  // Programs of embed version 2 have their settings in constants, some under other names.
   const [places, former] = embedVersion === 2 ? [undefined, version2[step]] : [closeUp.settings];
   const program = buildEmbedProgram(fragment, original, embedVersion, closeUp.settings, former);
-  const elsewhere = settings['busyDay'] ? ONE_POD_SETTINGS : BUSY_DAY_SETTINGS;
-  const here = Object.entries(settings).filter(
-    ([name]) => !('busyDay' in settings && elsewhere.includes(name)),
+  const irrelevantNames = settings['busyDay'] ? ONE_POD_SETTINGS : BUSY_DAY_SETTINGS;
+  const relevantSettings = Object.entries(settings).filter(
+    ([name]) => !('busyDay' in settings && irrelevantNames.includes(name)),
   );
-  if (!former) expect(readSettings(program, places)).toMatchObject(Object.fromEntries(here));
+  if (!former) expect(readSettings(program, places)).toMatchObject(Object.fromEntries(relevantSettings));
   if (!printed) return;
-  // A release's own busy day is in the text that it saved for the workbench.
+  // For a busy day, the released program is the one that was saved for the workbench.
   const workbench = !former && settings['busyDay'] && workbenchAfter(closeUp.program);
   const source = allReleases.find(({ name }) => name === programIn);
   const released = recordedProgram(workbench ? workbenchKey(workbench) : closeUp.program, source);
-  // A lesson's text already runs one Pod, and the switch would replace it with today's program.
+  // A step's program already runs one Pod, and setting `busyDay` would replace it with the current program.
   const { busyDay, ...onePod } = settings;
   const wanted = former || busyDay ? settings : onePod;
   const replayed = await runOnce(withSettings(released, wanted, places));
@@ -67,7 +69,7 @@ export async function checkEmbed(embed: RecordedEmbed, release: Release): Promis
   const run = await runOnce(program);
   expect(run.error).toBeUndefined();
   const [before, today] = [draw(closeUp, replayed), draw(closeUp, run, { program })];
-  // Version 2's busy days had other Pods.
+  // Version 2's busy days have different Pods, so only the subject can be compared.
   if (former && settings['busyDay'])
     expect(today.scene).toMatchObject({ subject: before.scene.subject, facts: {} });
   else expect(situationOf(today)).toEqual(situationOf(before));

@@ -1,6 +1,7 @@
 /**
- * A class.sqlite from c78be430, and what that release's server answered for it. The class has had a practice and a
- * finale, after which Ada sent another plugin. One member has left, and the first handout was taken back.
+ * Checks that the server still reads a class.sqlite from release c78be430, and responds as that release did.
+ * The class has had a practice round and a finale, after which the participant Ada sent another plugin. One
+ * member has left, and the first handout was withdrawn.
  */
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -17,7 +18,7 @@ import { textOf } from './recordings.ts';
 
 interface RecordedClass {
   readonly members: readonly { readonly token: string; readonly number: number; readonly name: string }[];
-  /** The answer to each GET request, by its path. The plan has a part of the book's contents. */
+  /** The response to each GET request, by role and path. `plan` includes part of `class/contents.json`. */
   readonly answers: {
     readonly anybody: { readonly 'mysteries/shop': string };
     readonly instructor: { readonly plan: ClassPlan };
@@ -29,9 +30,9 @@ interface RecordedClass {
 const { members, answers, addresses }: RecordedClass = JSON.parse(textOf('c78be430/class.json'));
 
 /** Sends a request, by default as the instructor. */
-type Ask = (method: string, path: string, token?: string, body?: object) => Promise<Response>;
+type SendRequest = (method: string, path: string, token?: string, body?: object) => Promise<Response>;
 
-async function startRecordedClass(): Promise<Ask> {
+async function startRecordedClass(): Promise<SendRequest> {
   const { choice: _, own: __, problems: ___, ...recorded } = answers.instructor.plan;
   const book = filesIn(
     newFolder({ ...smallBook, 'class/contents.json': JSON.stringify({ ...contents, ...recorded }) }),
@@ -51,37 +52,40 @@ async function startRecordedClass(): Promise<Ask> {
     });
 }
 
-test.each(['anybody', 'instructor'] as const)('the routes give what they gave to: %s', async (who) => {
-  const ask = await startRecordedClass();
-  for (const [path, recorded] of Object.entries<string | object>(answers[who])) {
-    const response = await ask('GET', path, who === 'anybody' ? '' : undefined);
-    // `response.text()` would drop the CSV's byte order mark.
-    const text = Buffer.from(await response.arrayBuffer()).toString();
-    if (typeof recorded === 'string') expect(text, path).toBe(recorded);
-    else expect(JSON.parse(text), path).toMatchObject(recorded);
-  }
-});
+test.each(['anybody', 'instructor'] as const)(
+  'every GET route returns the recorded response for: %s',
+  async (who) => {
+    const send = await startRecordedClass();
+    for (const [path, recorded] of Object.entries<string | object>(answers[who])) {
+      const response = await send('GET', path, who === 'anybody' ? '' : undefined);
+      // `response.text()` would drop the CSV's byte order mark.
+      const text = Buffer.from(await response.arrayBuffer()).toString();
+      if (typeof recorded === 'string') expect(text, path).toBe(recorded);
+      else expect(JSON.parse(text), path).toMatchObject(recorded);
+    }
+  },
+);
 
-test('each member’s token still sends results and code, and leaves the class', async () => {
-  const ask = await startRecordedClass();
-  const get = async (path: string): Promise<unknown[]> => (await ask('GET', path)).json();
+test('each member’s token can still send results and code, and leave the class', async () => {
+  const send = await startRecordedClass();
+  const get = async (path: string): Promise<unknown[]> => (await send('GET', path)).json();
   for (const { token, number, name } of members) {
-    await ask('PUT', 'solved', token, { cells: ['goals/bind/1'], usedSolutions: [] });
-    await ask('POST', 'submissions', token, { cell: 'steps/score.ts', text: '// Mine.' });
+    await send('PUT', 'solved', token, { cells: ['goals/bind/1'], usedSolutions: [] });
+    await send('POST', 'submissions', token, { cell: 'steps/score.ts', text: '// Mine.' });
     const solved = expect.arrayContaining([expect.objectContaining({ cell: 'goals/bind/1' })]);
     expect((await get('participants'))[0]).toMatchObject({ number, name, solved });
     expect((await get('submissions')).at(-1)).toMatchObject({ participant: number, cell: 'steps/score.ts' });
-    await ask('DELETE', 'me', token);
+    await send('DELETE', 'me', token);
   }
   expect([await get('participants'), await get('submissions')]).toEqual([[], []]);
 });
 
-test('each #submission address names a submission, and the page with its card', async () => {
-  const ask = await startRecordedClass();
+test('each #submission URL points to an existing submission, on the page that has its card', async () => {
+  const send = await startRecordedClass();
   const pages: Record<string, string> = await GET().json();
   for (const address of addresses) {
     const [, page, id] = /^(.*)#submission\/(\d+)/.exec(address) ?? [];
-    const { cell, text } = await (await ask('GET', `submissions/${id}`)).json();
+    const { cell, text } = await (await send('GET', `submissions/${id}`)).json();
     expect([owningCardOf(cell, text), pages[cell]], address).toEqual([cell, page]);
   }
 });

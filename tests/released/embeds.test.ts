@@ -1,5 +1,8 @@
 // @module-tag slow
-/** A released embed's address gives the settings that it gave. programs.test.ts has the embeds that were also run. */
+/**
+ * Checks that embed URLs from earlier releases still give the same settings. Embeds with recorded output are
+ * tested in programs.test.ts.
+ */
 import { describe, test } from 'vitest';
 import { checkEmbed } from './check-embed.ts';
 import { allReleases } from './recordings.ts';
@@ -10,5 +13,6 @@ const releases = allReleases.filter(
 
 describe.each(releases)('release $name', (release) => {
   for (const embed of release.embeds.filter(({ printed }) => !printed))
-    test(`${embed.step} with ${JSON.stringify(embed.settings)}`, () => checkEmbed(embed, release));
+    test(`an embed of ${embed.step} still has the settings ${JSON.stringify(embed.settings)}`, () =>
+      checkEmbed(embed, release));
 });

@@ -1,4 +1,4 @@
-/** Released saved work and permalinks open whole. programs.test.ts runs their programs. */
+/** Checks that saved work and permalinks from earlier releases still load. programs.test.ts runs them. */
 import { describe, expect, test } from 'vitest';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { shownTabs } from '../../src/browser/widgets/cell/source.ts';
@@ -13,7 +13,7 @@ import { allReleases, recordedProgram, releases, textOf } from './recordings.ts'
 describe.each(allReleases)('release $name', ({ workFile, links }) => {
   const { revisions } = readWorkFile(workFile);
 
-  test('the file of saved work and the permalinks open whole', async () => {
+  test('the file of saved work and the permalinks load without losing anything', async () => {
     const { format: _, version: __, ...contents } = JSON.parse(workFile);
     expect(readWorkFile(workFile)).toEqual(contents);
     expect(await Promise.all(links.map(({ hash }) => decodeLink(hash)))).toEqual(
@@ -22,7 +22,7 @@ describe.each(allReleases)('release $name', ({ workFile, links }) => {
   });
 });
 
-test('the book has every goal and question that a reader solved in c78be430', {
+test('the book still has every goal and question that was solved in release c78be430', {
   tags: ['slow'],
 }, async () => {
   const goals = await Promise.all(bookSteps().map(({ name }) => goalsOf(name)));
@@ -37,7 +37,7 @@ test.each([
   ['steps/validating-admission.ts', ['validating-admission.ts', 'policy.yaml', 'risky.yaml']],
   ['workbench/filter.ts', ['filter.ts', 'cluster.yaml', 'scheduler.yaml']],
   ['workbench/validate.ts', ['validate.ts', 'objects.yaml', 'policy.yaml']],
-])('%s from 5c7b100b has the tabs that it had', (key, tabs) => {
+])('%s from release 5c7b100b opens with the same tabs', (key, tabs) => {
   expect(shownTabs(readCard(key), recordedProgram(key, releases[3]))).toEqual(tabs);
 });
 
@@ -46,6 +46,6 @@ test.each([
   ['steps/mutating-admission.ts', ['webhook.ts', 'mutating-admission.ts']],
   ['workbench/filter.ts', ['plugin.ts', 'figures.ts', 'cluster.yaml', 'scheduler.yaml', 'filter.ts']],
   ['workbench/validate.ts', ['webhook.ts', 'objects.yaml', 'policy.yaml', 'validate.ts']],
-])('%s from f580c93a has the tabs that it had', (key, tabs) => {
+])('%s from release f580c93a opens with the same tabs', (key, tabs) => {
   expect(shownTabs(readCard(key), recordedProgram(key, releases[5]))).toEqual(tabs);
 });

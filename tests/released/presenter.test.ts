@@ -1,4 +1,4 @@
-/** What the presenter of 3dcb6a8f saved in the middle of a class, during a task of an edited agenda. */
+/** Checks that the presenter resumes from what release 3dcb6a8f saved during a task of an edited agenda. */
 import { signal } from '@preact/signals';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { agendaKey, SHOW_ITEM } from '../../src/browser/state/saved-work/agendas.ts';
@@ -55,7 +55,7 @@ afterEach(async () => {
   vi.unstubAllGlobals();
 });
 
-test('the edited agenda’s text opens from the work file and from one-pod.show', async () => {
+test('the edited agenda’s text loads from the work file and from localStorage', async () => {
   expect(await openFile(recorded.workFile)).toEqual([]);
   const draft = new Draft({ key: agendaKey('hands-on'), original: '' });
   await draft.open(await openTab());

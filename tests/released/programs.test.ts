@@ -1,7 +1,7 @@
 // @module-tag slow
 /**
- * Released programs print what they printed, and get a picture. A step's saved work, embeds and class code are tested
- * together, because they share many runs.
+ * Checks that programs from earlier releases still print the same output, and can be drawn. A step's saved
+ * work, embeds and code shared in a class are tested together, because they share many cached runs.
  */
 import { basename } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
@@ -29,7 +29,7 @@ async function checkSaved(cell: string, text: string, printed?: readonly string[
 
 const CODE_TABS = /^\/\/# file=.*\.ts$/gm;
 
-async function checkSent(cell: string, text: string, printed: readonly string[]): Promise<void> {
+async function checkClassCode(cell: string, text: string, printed: readonly string[]): Promise<void> {
   expect(owningCardOf(cell, text)).toBe(cell);
   const whole = addMissingYamlFiles(text, readCardText(cell));
   expect(whole.match(CODE_TABS)).toEqual(text.match(CODE_TABS));
@@ -49,7 +49,7 @@ const cases: readonly Case[] = [
   ...allReleases.flatMap(({ name, workFile, links }) =>
     readWorkFile(workFile).revisions.map(({ cell, text }, index) => ({
       step: stepOf(cell),
-      title: `saved text ${index + 1} from ${name} prints what it printed`,
+      title: `saved text ${index + 1} from ${name} still prints the same output`,
       check: () => checkSaved(cell, text, links[index]?.printed),
     })),
   ),
@@ -58,14 +58,14 @@ const cases: readonly Case[] = [
       .filter(({ printed }) => printed)
       .map((embed) => ({
         step: embed.step,
-        title: `an embed from ${release.name} with ${JSON.stringify(embed.settings)}`,
+        title: `an embed from ${release.name} with ${JSON.stringify(embed.settings)} is unchanged`,
         check: () => checkEmbed(embed, release),
       })),
   ),
   ...classCode.map(({ kind, cell, text, printed }, index) => ({
     step: stepOf(cell),
     title: `a ${kind} for ${cell} runs with today’s files (${index})`,
-    check: () => checkSent(cell, text, printed),
+    check: () => checkClassCode(cell, text, printed),
   })),
 ];
 

@@ -1,4 +1,4 @@
-/** The projector's addresses in c78be430: those of the steps and workbenches, and those that `/workshop/` links to. */
+/** Checks the projector URLs of release c78be430: for steps, workbenches, and the links on `/workshop/`. */
 import { expect, test } from 'vitest';
 import { GET } from '../../src/build/pages/cells.json.ts';
 import { textOf } from './recordings.ts';

@@ -1,4 +1,7 @@
-/** What readers could keep from a release, as that release wrote and ran it. Never edit the recordings. */
+/**
+ * Loads the fixtures that earlier releases produced: saved work, permalinks, and the URLs of embeds
+ * (close-ups on other sites). Each release is named by its commit hash. Never edit the fixtures.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
@@ -15,26 +18,31 @@ interface RecordedLink {
 export interface RecordedEmbed {
   readonly step: string;
   readonly fragment: string;
-  /** The controls that were moved, or since version 3 all of them. */
+  /** The values of the controls. Embed version 2 only has the changed ones, and version 3 has all. */
   readonly settings: Settings;
-  /** Since version 3, only the defaults and the first goal were run, and since 5c7b100b the busy days. */
+  /**
+   * The program's output, if it was run. From version 3, only the defaults and the first goal were run, plus
+   * the busy days from release 5c7b100b on.
+   */
   readonly printed?: readonly string[];
-  /** The earlier release whose saved work has the same program. */
+  /** The name of an earlier release whose saved work has this embed's program. */
   readonly programIn?: string;
 }
 
 export interface Release {
   readonly name: string;
   /**
-   * Each step's program with a comment added, with its last what-if's settings if the release had those, and with its
-   * last goal solved. In b203642b, a step with a busy day also has its first starter, and its first goal with an edit
-   * in the busy day's YAML. Since 5c7b100b, each workbench has such texts under its own key. The last text is an exercise in YAML.
+   * The JSON of an exported work file. It has up to three versions of each step's program: with a comment
+   * added, with its last what-if's settings, and with its last goal solved. The last entry is a YAML
+   * exercise.
+   * In b203642b, a step with a busy day also has its first starter program, and its first goal with edited
+   * YAML. From 5c7b100b on, those are saved under the workbench's key.
    */
   readonly workFile: string;
-  /** A permalink for each of those texts, in the same order. Links to unchanged programs come after them. */
+  /** A permalink for each program in `workFile`, in the same order, and then links to unchanged programs. */
   readonly links: readonly RecordedLink[];
   readonly embedVersion: EmbedVersion;
-  /** Each step's defaults, each value of each control, and the settings of its goals and what-ifs. */
+  /** An embed for each step's defaults, each value of each control, and each goal and what-if. */
   readonly embeds: readonly RecordedEmbed[];
 }
 
@@ -54,7 +62,7 @@ const readRelease = (name: string, embedVersion: EmbedVersion): Release => ({
 });
 
 const first = readRelease('43a60b4a', 2);
-/** The releases that have their own text for each of steps 7, 9, 13 and 14. */
+/** The releases whose fixtures include programs for all of steps 7, 9, 13 and 14. */
 export const releases: readonly Release[] = [
   first,
   readRelease('01fe6871', 3),
@@ -62,7 +70,8 @@ export const releases: readonly Release[] = [
   readRelease('5c7b100b', 3),
   // Only steps 7, 9, 13 and 14 and the workbenches. The other programs and embeds are those of 5c7b100b.
   readRelease('8f469b73', 3),
-  // The same cards, with each rule in a file of its own, and coming-back.ts. Only the embeds that changed.
+  // The same cards as 8f469b73, with each plugin or webhook in its own file, plus coming-back.ts. Has only
+  // the embeds that changed.
   readRelease('f580c93a', 3),
   // Steps 4, 7 to 9, 13, 14, 16 to 22 and 29, and the workbenches.
   readRelease('990543a0', 3),
@@ -72,7 +81,8 @@ export const allReleases: readonly Release[] = [
   ...releases,
   // Only the texts, links and embeds that no earlier release has. Every step's goals and every question are solved.
   readRelease('c78be430', 3),
-  // Steps 7, 14, 17 and 19 and the new programs, and then edited rules for steps 7 and 14 and their workbenches.
+  // Steps 7, 14, 17 and 19 and the new programs, and then edited webhooks and plugins for steps 7 and 14 and
+  // their workbenches.
   readRelease('3dcb6a8f', 3),
 ];
 
@@ -81,7 +91,7 @@ interface RecordedStory {
   /** The two programs before the edits. */
   readonly originals: Readonly<Record<'webhook' | 'plugin', string>>;
   readonly localStorage: Readonly<Record<'one-pod.story.webhook' | 'one-pod.story.plugin', string>>;
-  /** The nginx Pod with both edited programs switched on. */
+  /** The nginx Pod's node and containers when both edited programs are enabled. */
   readonly pod: { readonly node: string; readonly containers: readonly string[] };
   readonly links: readonly { readonly fragment: string; readonly link: object }[];
 }
@@ -97,17 +107,20 @@ interface RecordedCode {
 }
 
 export const classCode = [
-  // The last one was practiced on another of the contest's clusters, which a submission leaves behind.
+  // Skip the last row. Its output comes from a contest cluster that isn't sent with a submission.
   ...rowsOf<RecordedCode>('5c7b100b/class.jsonl').slice(0, -1),
   ...rowsOf<RecordedCode>('8f469b73/class.jsonl'),
   ...rowsOf<RecordedCode>('f580c93a/class.jsonl'),
 ];
 
-/** The first saved text of a program, which has that release's default settings. */
+/** Returns the first saved version of a cell's program, which has that release's default settings. */
 export const recordedProgram = (cell: string, { workFile }: Release = first): string =>
   JSON.parse(workFile).revisions.find((revision: { cell: string }) => revision.cell === cell).text;
 
-/** A comparison of schedulers keeps its table, but the sentences above and below that table can be reworded. */
+/**
+ * Extracts the table from a printed comparison of schedulers, because the sentences around it may be
+ * reworded. Returns other output unchanged.
+ */
 export const withoutSummary = (printed: string): string =>
   /^mean \(range\).*(?:\n.* {2}.*)+/m.exec(printed)?.[0] ?? printed;
 

@@ -1,4 +1,7 @@
-/** Nothing that a release had may disappear. No command or snapshot update removes an entry from these lists. */
+/**
+ * Checks that every export, page and program of an earlier release still exists. No command or snapshot
+ * update removes an entry from a release's list.
+ */
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { currentEntries, releasedEntries, releasedLists } from '../../scripts/released.ts';
@@ -19,7 +22,7 @@ test.each([
   ).toEqual([]);
 });
 
-test('no list was edited or deleted', () => {
+test('no release’s list of exports, pages and programs was edited or deleted', () => {
   const digests = Object.entries(releasedLists()).map(([name, text]) => [
     name,
     createHash('sha256').update(text.replaceAll('\r\n', '\n')).digest('hex').slice(0, 16),

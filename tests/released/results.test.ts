@@ -1,7 +1,8 @@
 // @module-tag slow
 /**
- * `compareSchedulers` and `sendEach` keep their printed text and their events' fields. Both samples read the clock and a
- * missing label, and the plugin also reads the other nodes and the Pod's requests.
+ * Checks that `compareSchedulers` and `sendEach` still print the same text and emit the same event fields. To
+ * cover more fields, both recorded programs read the clock and a missing label, and the plugin also reads the
+ * other nodes and the Pod's requests.
  */
 import { expect, test } from 'vitest';
 import { runAsBuilt } from '../content/run-cell.ts';
@@ -15,7 +16,7 @@ interface RecordedResult {
 }
 
 test.each(rowsOf<RecordedResult>('c78be430/results.jsonl'))(
-  '$cell from c78be430 has the result that it had',
+  '$cell from release c78be430 still gives the same output and events',
   async ({ cell, text, printed, events }) => {
     const run = await runAsBuilt(`content/cells/${cell}`, text);
     expect([run.error, run.shown]).toEqual([undefined, printed]);

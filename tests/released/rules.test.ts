@@ -1,4 +1,7 @@
-/** Each line of rules.list has a name that teams may have in an annotation, and the id of a finding that it accepts. */
+/**
+ * Teams suppress a rehearsal's findings by naming rules in an annotation, so the names must stay valid. Each
+ * line of rules.list has a rule's name and the ID of a finding that it suppresses.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { accepts, rules } from '../../src/extras/rehearsal/core/rules.ts';

@@ -6,14 +6,14 @@ import { type CellRun, runText } from '../content/run-cell.ts';
 
 type SharedRun = Pick<CellRun, 'shown' | 'error' | 'events' | 'untraced'>;
 
-const runs = new Map<string, SharedRun>();
-/** The default scheduler's days, by digest. As on a workbench, a later comparison only runs the reader's side. */
+const runCache = new Map<string, SharedRun>();
+/** Caches the default scheduler's busy days by digest, so later comparisons only run the reader's plugin. */
 const knownDays: Record<string, unknown> = {};
 
-/** The comment that makes a sample differ from the book's program. */
+/** Matches the trailing comment that the fixtures add to the book's programs. The cache key ignores it. */
 const NOTE = /\n\/\/ (?:My note|Mine)\.?\s*$/;
 
-function keyOf(text: string): string {
+function cacheKeyOf(text: string): string {
   const { first, others } = splitFiles(text);
   const files = Object.entries({ ...others, 'program.ts': first });
   return JSON.stringify(
@@ -30,16 +30,16 @@ function withKnownDays(text: string): string {
 }
 
 export async function runOnce(text: string): Promise<SharedRun> {
-  const key = keyOf(text);
-  const known = runs.get(key);
-  if (known) return known;
+  const key = cacheKeyOf(text);
+  const cached = runCache.get(key);
+  if (cached) return cached;
   const { shown, error, events, untraced } = await runText(withKnownDays(text));
   const run = { shown, error, events, untraced };
-  runs.set(key, run);
+  runCache.set(key, run);
   const comparison = readComparison(run);
   if (comparison) Object.assign(knownDays, JSON.parse(serializeKnownDays(comparison)));
   return run;
 }
 
-/** Frees the memory that the traces take. */
-export const forgetRuns = (): void => runs.clear();
+/** Clears the cache, to free the memory of its traces. */
+export const forgetRuns = (): void => runCache.clear();

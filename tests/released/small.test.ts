@@ -1,4 +1,7 @@
-/** The small control plane's released cards and answers still run next to today's other parts. */
+/**
+ * Checks that earlier releases' versions of the small control plane (content/cells/small), and readers'
+ * answers to its exercises, still run with the current versions of its other files.
+ */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { check } from '../../content/cells/small/driver/check.ts';
@@ -25,7 +28,7 @@ const printed: Readonly<Record<string, RegExp>> = {
 };
 
 test.each(cards.filter(({ key }) => key in printed))(
-  '$key from $release, with its commands.yaml',
+  '$key from $release runs its commands.yaml and prints the expected output',
   { tags: ['slow'] },
   async ({ key, text, path }) => {
     const { shown, error } = await runAsBuilt(path, text);
@@ -43,7 +46,7 @@ test.each(cards.filter(({ key }) => !(key in printed)))(
   },
 );
 
-test('the loop from 990543a0 opens whole from its work file and its permalink', async () => {
+test('small/loop.ts from release 990543a0 loads from its work file and its permalink', async () => {
   const { workFile, hash } = JSON.parse(readFileSync('tests/released/990543a0/loop.json', 'utf8'));
   const cell = 'small/loop.ts';
   const text = cards.find(({ key }) => key === cell)?.text;

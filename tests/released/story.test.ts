@@ -1,4 +1,4 @@
-/** The title page's released links open whole, and its two saved programs still do what they did. */
+/** Checks that the title page's links, saved webhook and saved plugin from release 990543a0 still work. */
 import { expect, test } from 'vitest';
 import { decodeStoryLink } from '../../src/browser/pages/story/link.ts';
 import { joinFiles } from '../../src/runtime/card-text.ts';
@@ -7,9 +7,12 @@ import { recordedStory } from './recordings.ts';
 
 const { originals, localStorage, links, pod } = recordedStory;
 
-test.each(links)('a story link from 990543a0 opens whole (%#)', async ({ fragment, link }) => {
-  expect(await decodeStoryLink(fragment, originals)).toEqual(link);
-});
+test.each(links)(
+  'a story link from release 990543a0 decodes to the same contents (%#)',
+  async ({ fragment, link }) => {
+    expect(await decodeStoryLink(fragment, originals)).toEqual(link);
+  },
+);
 
 test('the saved webhook adds its container, and the saved plugin picks its node', async () => {
   const first = `import { tellStory } from '../../src/explain/story/tell.ts';

@@ -1,6 +1,6 @@
 /**
- * A class.sqlite of version 7 from 3dcb6a8f, with its members' localStorage. The class has voted on two questions, and
- * is now at a task, which Ada has solved.
+ * Checks that a class.sqlite (schema version 7) and its members' localStorage from release 3dcb6a8f still
+ * load. The class has voted on two questions, and is now at a task, which the member Ada has solved.
  */
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ import { textOf } from './recordings.ts';
 
 interface RecordedClass {
   readonly members: readonly { readonly localStorage: object }[];
-  /** The answer to each GET request, by its path. */
+  /** The response to each GET request, by role and path. */
   readonly answers: Readonly<Record<'anybody' | 'instructor', Readonly<Record<string, object>>>>;
 }
 
@@ -37,7 +37,7 @@ async function startRecordedClass(): ReturnType<typeof startClass> {
 
 afterEach(() => void vi.unstubAllGlobals());
 
-test('each saved member still follows the room', () => {
+test('each saved member loads, and is still set to follow the presenter', () => {
   expect(loadMembers()).toMatchObject([
     { number: 1, name: 'Ada', followsRoom: true },
     { number: 2, name: 'Sam', followsRoom: true },
@@ -47,7 +47,8 @@ test('each saved member still follows the room', () => {
 
 test('the class opens with its lesson, its results and its submission', { tags: ['slow'] }, async () => {
   const { get } = await startRecordedClass();
-  // The file doesn't store the current row. The presenter sends it again after a restart.
+  // Skip `moment`: the database doesn't store the current agenda row, which the presenter resends after a
+  // restart.
   for (const [who, byPath] of Object.entries(answers))
     for (const [path, recorded] of Object.entries(byPath))
       if (path !== 'moment')

@@ -1,6 +1,7 @@
 /**
- * "Your cluster" as f580c93a saved it. Its reader has passed the three exercises, edited a tab and typed commands. Then
- * they opened a link that solves the challenges, and edited it without running it.
+ * Checks that work on the "Your cluster" page from release f580c93a still loads. Its reader passed the three
+ * exercises, edited a tab and typed commands. Then they opened a link that solves the challenges, and edited
+ * its code without running it.
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -22,9 +23,9 @@ interface RecordedRun {
 }
 
 interface RecordedCluster {
-  /** As the browser's database has them. A file of saved work leaves out `isFromOutside`. */
+  /** The revisions as stored in the browser's database. An exported work file would omit `isFromOutside`. */
   readonly revisions: readonly Revision[];
-  /** The note on each tab of the reader's own text. */
+  /** For each editor tab of `own`, the label that says whose code it has, such as "the book’s". */
   readonly owners: Readonly<Record<string, string>>;
   readonly own: RecordedRun;
   readonly link: RecordedRun & { readonly hash: string };
@@ -35,12 +36,12 @@ const { revisions, owners, own, link }: RecordedCluster = JSON.parse(
 );
 const history = async (key: string): Promise<Revision[]> => revisions.filter(({ cell }) => cell === key);
 
-test('the notes give the reader’s own text, and the answers that its tabs got', async () => {
+test('loading restores the reader’s trusted code, and which tabs hold their exercise answers', async () => {
   const work = new ClusterWork({ tab: 'today', history, saveRevision: async () => {} }, bookCluster);
   await work.load();
   expect(work.trustedText).toBe(own.text);
   expect(work.notes.taken).toEqual(work.sources.passed);
-  // The book's tabs may have changed since.
+  // Skip tabs with the book's code, which may have changed since the release.
   for (const [tab, owner] of Object.entries(owners))
     if (owner !== 'the book’s')
       expect(tabOriginLabels[tabOriginOf(own.text, tab, work.sources)], tab).toBe(owner);
@@ -51,18 +52,22 @@ test('`isFromOutside` alone marks the edited link as someone else’s code', asy
   expect(typed.map((revision) => savedOrigins([revision], bookCluster)[0]?.kind)).toEqual(['own', 'outside']);
 });
 
-test('the link opens whole', async () => {
+test('the permalink decodes to the same code', async () => {
   expect(await decodeLink(link.hash)).toEqual({ cell: YOUR_CLUSTER.key, code: link.text });
 });
 
 test.each([
   ['the reader’s cluster', own],
   ['the link’s cluster', link],
-])('%s has its tabs, and prints what it printed', { tags: ['slow'] }, async (_, { text, commands }) => {
-  const { source } = await prerenderCluster();
-  expect(shownTabs(source, text)).toEqual(Object.keys(owners));
-  const program = buildCardProgram(source, text);
-  const { log, error } = readLogOrError((await runAtBuild(program.entry, { program })).outputs);
-  expect([error, log?.bug]).toEqual([undefined, undefined]);
-  expect(log?.commands).toMatchObject(commands);
-});
+])(
+  '%s still has the same tabs and prints the same output',
+  { tags: ['slow'] },
+  async (_, { text, commands }) => {
+    const { source } = await prerenderCluster();
+    expect(shownTabs(source, text)).toEqual(Object.keys(owners));
+    const program = buildCardProgram(source, text);
+    const { log, error } = readLogOrError((await runAtBuild(program.entry, { program })).outputs);
+    expect([error, log?.bug]).toEqual([undefined, undefined]);
+    expect(log?.commands).toMatchObject(commands);
+  },
+);

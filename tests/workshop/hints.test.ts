@@ -1,4 +1,6 @@
-/** The code in the workshop's hints works when it's pasted. finale.test.ts checks the contest's bills. */
+/**
+ * Checks that the code in the workshop's hints works when pasted. finale.test.ts runs the contest's hints.
+ */
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import { loadCloseUpOf } from '../../src/browser/pictures/close-ups/load-close-up.ts';

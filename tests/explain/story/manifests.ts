@@ -18,13 +18,16 @@ export const workload = (
 export const service = (selector: string, port: string, metadata = ''): string =>
   `{apiVersion: v1, kind: Service, metadata: {name: web, ${metadata}}, spec: {selector: {${selector}}, ports: [{${port}}]}}`;
 
-/** Lets the default ServiceAccount do this to Pods. */
+/** Returns a Role and a RoleBinding that let the default ServiceAccount use `verb` on Pods. */
 export const rightsOnPods = (verb: string): string[] => [
   `{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: pods}, rules: [{apiGroups: [""], resources: [pods], verbs: [${verb}]}]}`,
   '{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: pods}, roleRef: {kind: Role, name: pods}, subjects: [{kind: ServiceAccount, name: default}]}',
 ];
 
-/** A file that starts with a brace would be read as JSON. */
+/**
+ * Joins YAML documents into a story's input. Each starts with `---`, because a file that starts with a brace
+ * would be parsed as JSON.
+ */
 export const pasted = (...documents: string[]): StoryInput => ({
   command: '',
   manifest: documents.map((document) => `---\n${document}\n`).join(''),

@@ -7,6 +7,7 @@ const nginxWith = (container: string, spec = ''): string =>
 const busybox = (script: string): string => `{name: box, image: busybox, command: [sh, -c, "${script}"]}`;
 const gp3 =
   'volumeClaimTemplates: [{metadata: {name: data}, spec: {storageClassName: gp3, accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]';
+/** Returns a Pod with an unknown image, for which the simulator runs a generic program (a stand-in). */
 const standInWith = (container: string): string =>
   pod(`containers: [{name: a, image: example.com/a, ${container}}]`);
 const needsTls = nginxWith('envFrom: [{secretRef: {name: tls}}]');
@@ -15,7 +16,10 @@ const job = (args: string): string =>
 const sleeper = (probe: string): string =>
   pod(`containers: [{name: box, image: busybox, command: [sleep, 1d], livenessProbe: {${probe}}}]`);
 
-/** The input, and then the scene, the blame, and a part of the message or the reason. */
+/**
+ * Inputs whose story gets stuck. Each has the input, the ID of the scene where it stops, the verdict's
+ * `blame`, and a piece of the verdict's message or fix.
+ */
 export const cases: Record<string, readonly [StoryInput, string, string, string]> = {
   'a removed API': [
     pasted(workload('Deployment', '').replace('apps/v1', 'extensions/v1beta1')),
@@ -302,7 +306,10 @@ export const cases: Record<string, readonly [StoryInput, string, string, string]
   ],
 };
 
-/** These cases only get stuck once the reader takes an assumption away. */
+/**
+ * The cases that the story gets past by making an assumption, such as that a missing Secret exists. Each only
+ * gets stuck if the assumption with this ID is turned off.
+ */
 export const assumed: Record<string, AssumptionId> = {
   'no ServiceAccount': 'ServiceAccount',
   'an unknown class': 'StorageClass',

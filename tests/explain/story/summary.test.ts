@@ -1,4 +1,7 @@
-/** What the story says about a whole manifest: its results, its warnings and its assumptions. */
+/**
+ * Tests the story's summary of a manifest: its results, its warnings, and its assumptions about the cluster.
+ * A stand-in is the generic program that the simulator runs for an unknown image.
+ */
 // @module-tag slow
 import { expect, test } from 'vitest';
 import { describeScene, takeaway } from '../../../src/browser/pages/story/words/describe-run.ts';
@@ -13,7 +16,7 @@ const job = (container: string): string =>
   `{apiVersion: batch/v1, kind: Job, metadata: {name: web}, spec: {backoffLimit: 0, template: {spec: {restartPolicy: Never, containers: [${container}]}}}}`;
 const policy = (spec: string): string =>
   `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: guard}, spec: {podSelector: {}, ${spec}}}`;
-const lastWords = (story: Story): string =>
+const lastSceneText = (story: Story): string =>
   story.scenes.map((scene) => describeScene(story, scene)).at(-1) ?? '';
 
 test.for<[string, string]>([
@@ -54,7 +57,7 @@ test('a stand-in finishes in a Job, unless its script is meant to fail', async (
   );
 });
 
-test('a stand-in can start a program that an init container was to copy', async () => {
+test('a stand-in can start a binary that a stand-in init container should have copied', async () => {
   const mount = 'volumeMounts: [{name: v, mountPath: /shared}]';
   const copy = `{name: copy, image: example.com/tools, command: [cp, /bin/tool, /shared], ${mount}}`;
   const spec = `volumes: [{name: v, emptyDir: {}}], initContainers: [${copy}], containers: [${app(`command: [/shared/tool], ${mount}`)}]`;
@@ -75,7 +78,7 @@ test('the story waits for a slow postStart hook', async () => {
   expect((await tellStory(pasted(pod(`containers: [${app(hook)}]`)))).verdict).toBeUndefined();
 });
 
-test('each workload has its result, and a likely typo stays a mistake', async () => {
+test('each workload gets its own result, and a misspelled Secret is reported instead of assumed to exist', async () => {
   const { verdict, summary } = await tellStory(
     pasted(
       deployment(`containers: [${NGINX}]`),
@@ -92,7 +95,7 @@ test('each workload has its result, and a likely typo stays a mistake', async ()
   expect(summary?.assumptions.map(({ id }) => id)).not.toContain('Secret');
 });
 
-test('a removed API is a result, and a custom kind next to a workload is only a note', async () => {
+test('a removed API version is listed as a result, and a custom kind next to a workload as a warning', async () => {
   const others = ['extensions/v1beta1, kind: Ingress', 'example.com/v1, kind: Widget'];
   const documents = others.map((each) => `{apiVersion: ${each}, metadata: {name: a}}`);
   const { summary } = await tellStory(pasted(pod(`containers: [${NGINX}]`), ...documents));
@@ -100,7 +103,7 @@ test('a removed API is a result, and a custom kind next to a workload is only a 
   expect(summary?.warnings).toMatchObject([{ text: expect.stringContaining('the Widget `a`'), line: 6 }]);
 });
 
-test('a warning has its document’s line, however much kubectl prints', async () => {
+test('a warning has the line number of its document, even after several other documents', async () => {
   const twice = deployment('containers: [{name: web, image: nginx, env: [{name: A}, {name: A}]}]');
   const maps = [1, 2, 3, 4].map((index) => `{apiVersion: v1, kind: ConfigMap, metadata: {name: c${index}}}`);
   const { summary } = await tellStory(pasted(...maps, twice));
@@ -109,14 +112,14 @@ test('a warning has its document’s line, however much kubectl prints', async (
   ]);
 });
 
-test('a Service waits for an app that starts slowly', async () => {
+test('the request to a Service waits for a slow app, and the story suggests a readiness probe', async () => {
   const slow = app('command: [sh, -c, "sleep 5; shop"], ports: [{containerPort: 8080}]');
   const story = await tellStory(pasted(pod(`containers: [${slow}]`), service('app: web', 'port: 8080')));
   expect(story.verdict).toBeUndefined();
-  expect(lastWords(story)).toContain('A readiness probe would prevent that.');
+  expect(lastSceneText(story)).toContain('A readiness probe would prevent that.');
 });
 
-test('a stand-in listens on its Service’s port, unless the reader takes that away', async () => {
+test('a stand-in listens on its Service’s port, unless that assumption is turned off', async () => {
   const declared = pod(`containers: [${app('ports: [{containerPort: 8080}]')}]`);
   const input = pasted(declared, service('app: web', 'port: 80'));
   expect((await tellStory(input)).summary).toMatchObject({
@@ -127,7 +130,7 @@ test('a stand-in listens on its Service’s port, unless the reader takes that a
   expect(verdict?.fixes[0]).toContain('Set `targetPort` to `8080`');
 });
 
-test('a Service gets no request if the app may still add the label that it selects', async () => {
+test('a Service whose selector matches nothing isn’t a failure if the app may patch Pod labels', async () => {
   const leader = service('app: web, role: leader', 'port: 80');
   const { verdict, summary } = await tellStory(
     pasted(pod(`containers: [${app()}]`), leader, ...rightsOnPods('patch')),
@@ -136,18 +139,18 @@ test('a Service gets no request if the app may still add the label that it selec
   expect(summary).toMatchObject({ results: [{ isWell: true }], mismatches: [{ line: 4 }] });
 });
 
-test('a policy that denies everything stops the request, and one that admits some Pods is named', async () => {
+test('a deny-all NetworkPolicy blocks the request, and one that admits some Pods is only mentioned', async () => {
   const served = [deployment(`containers: [${NGINX}]`, 'replicas: 3'), service('app: web', 'port: 80')];
   const denied = await tellStory(pasted(...served, policy('policyTypes: [Ingress]')));
   expect(denied.verdict?.text).toContain('The NetworkPolicy `guard` covers the Pod');
   const limited = await tellStory(pasted(...served, policy('ingress: [{from: [{podSelector: {}}]}]')));
   expect(limited.verdict).toBeUndefined();
-  expect(lastWords(limited)).toContain(
+  expect(lastSceneText(limited)).toContain(
     "`guard` restricts who may connect, but it doesn't apply to the Pod's own node",
   );
 });
 
-test('an exported Pod gets the answer about its status', async () => {
+test('a Pod exported from a real cluster is diagnosed from its status', async () => {
   const exit =
     'state: {waiting: {reason: CrashLoopBackOff}}, lastState: {terminated: {reason: OOMKilled, exitCode: 137}}';
   const exported = pod(`nodeName: worker-17, containers: [${app()}]`).replace(
@@ -168,7 +171,7 @@ test('a dry run can be piped into apply', async () => {
   expect([verdict, pods[0]?.namespace]).toEqual([undefined, 'shop']);
 });
 
-test('a Pod’s own memory limit counts, and so does an owner that adopts it', async () => {
+test('the story recognizes a Pod-level memory limit, and a ReplicaSet that adopts the Pod', async () => {
   const limited = pod(`resources: {limits: {memory: 64Mi}}, containers: [${NGINX}]`);
   const story = await tellStory(pasted(limited, workload('ReplicaSet', 'replicas: 1')));
   expect(story.pods[0]?.containers[0]?.hasMemoryLimit).toBe(true);

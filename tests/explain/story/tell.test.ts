@@ -1,4 +1,4 @@
-/** What the story says about runs that get all the way, and about input that has no story. */
+/** Tests `tellStory` with runs that succeed, and with input that it rejects. */
 import { expect, test } from 'vitest';
 import { type PluginFactory, Status } from '#engine';
 import { plugin } from '../../../content/story/plugin.ts';
@@ -11,9 +11,10 @@ import { NGINX, pasted, pod, service, workload } from './manifests.ts';
 
 const run = { command: 'kubectl run nginx --image nginx' };
 const ids = ({ scenes }: Story): string[] => scenes.map(({ id }) => id);
-const wordsOf = (story: Story): string => story.scenes.map((scene) => describeScene(story, scene)).join('\n');
+const storyText = (story: Story): string =>
+  story.scenes.map((scene) => describeScene(story, scene)).join('\n');
 
-test('the plain Pod: ten scenes, five writes, three etcd members, and each line’s author', async () => {
+test('the default Pod’s story has ten scenes, five writes, three etcd members, and each line’s author', async () => {
   const story = await tellStory(run);
   expect(ids(story).join(' ')).toBe('send check store watch schedule bind sandbox image process report');
   expect(story.writes.map(({ by, says }) => `${by} ${says}`)).toEqual([
@@ -52,13 +53,13 @@ test('the plain Pod: ten scenes, five writes, three etcd members, and each line�
   expect(JSON.parse(JSON.stringify(story))).toEqual(story);
 });
 
-test('the two switches change the later scenes', async () => {
-  const words = wordsOf(await tellStory(run, { webhook, plugin }));
-  expect(words).toContain('Your webhook added the container `log`.');
-  expect(words).toContain(
+test('the scenes describe what the reader’s webhook and plugin changed', async () => {
+  const text = storyText(await tellStory(run, { webhook, plugin }));
+  expect(text).toContain('Your webhook added the container `log`.');
+  expect(text).toContain(
     "node-3 beat node-1 by 199 points, because your plugin's 100 points count five times.",
   );
-  expect(words).toContain("Your webhook's `log` followed");
+  expect(text).toContain("Your webhook's `log` followed");
 });
 
 test('a workbench’s plugin may be a factory, filter nodes, and have its own weight', async () => {
@@ -74,10 +75,10 @@ test('a workbench’s plugin may be a factory, filter nodes, and have its own we
     plugin: 'Yours',
     reason: 'no',
   });
-  expect(wordsOf(story)).toMatch(/node-3 beat node-2 .* your plugin's 80 points count seven times/);
+  expect(storyText(story)).toMatch(/node-3 beat node-2 .* your plugin's 80 points count seven times/);
 });
 
-test('objects in a namespace that’s missing, with a Service and an unknown kind', async () => {
+test('a missing namespace is assumed to exist, and an unknown kind doesn’t stop the other objects', async () => {
   const story = await tellStory(
     pasted(
       '{apiVersion: example.com/v1, kind: Widget, metadata: {name: w}}',
@@ -93,7 +94,9 @@ test('objects in a namespace that’s missing, with a Service and an unknown kin
   expect(story.verdict).toBeUndefined();
 });
 
-test('a StatefulSet’s Pods come one by one with the default class', { tags: ['slow'] }, async () => {
+test('a StatefulSet’s Pods start one by one, using the default StorageClass', {
+  tags: ['slow'],
+}, async () => {
   const claims =
     'volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]';
   const { pods, verdict } = await tellStory(pasted(workload('StatefulSet', `replicas: 2, ${claims}`)));
@@ -104,19 +107,19 @@ test('a StatefulSet’s Pods come one by one with the default class', { tags: ['
 test.for([
   ['* * * * *', 'when it was due'],
   ['0 0 1 1 *', 'we skipped ahead'],
-])('a CronJob for %s completes', { tags: ['slow'] }, async ([schedule, words]) => {
+])('a CronJob for %s completes', { tags: ['slow'] }, async ([schedule, text]) => {
   const story = await tellStory({
     command: `create cronjob hi --image busybox --schedule '${schedule}' -- echo hi`,
   });
   expect(story.verdict).toBeUndefined();
   expect(story.table).toContain('Completed');
-  expect(wordsOf(story)).toContain(words);
+  expect(storyText(story)).toContain(text);
 });
 
-test('a private image is a stand-in without a size', async () => {
-  const words = wordsOf(await tellStory({ command: 'run shop --image registry.example.com/shop:2' }));
-  expect(words).toContain("doesn't show that your app works");
-  expect(words).not.toMatch(/MB|layers/);
+test('for a private image, the story warns that the real app didn’t run, and gives no image size', async () => {
+  const text = storyText(await tellStory({ command: 'run shop --image registry.example.com/shop:2' }));
+  expect(text).toContain("doesn't show that your app works");
+  expect(text).not.toMatch(/MB|layers/);
 });
 
 test('a byte order mark, CRLF, empty documents and a List give the same story', async () => {
@@ -137,7 +140,7 @@ test.for<[string, string, RegExp]>([
   ['only comments', '# nothing\n---\n', /no object/],
   ['values', 'replicaCount: 2\n', /no `kind`/],
   ['too much', 'x'.repeat(MANIFEST_CHARS_MAX + 1), /more than 10 MB/],
-])('%s has no story', async ([, manifest, message]) => {
+])('a manifest is rejected with an explanation: %s', async ([, manifest, message]) => {
   await expect(tellStory({ command: '', manifest })).rejects.toThrow(message);
 });
 
@@ -147,7 +150,7 @@ test.for<[string, RegExp]>([
   ['kubectl create deployment a --image nginx --replicas 5000', /more than 200 Pods/],
   ['kubectl run a --image nginx --dry-run=server', /Nothing was stored/],
   ['kubectl run nginx', /didn't send anything/],
-])('%s has no story', async ([command, message]) => {
+])('a command is rejected with an explanation: %s', async ([command, message]) => {
   await expect(tellStory({ command })).rejects.toThrow(message);
 });
 
@@ -176,7 +179,7 @@ test.for<[string, string[], string[]]>([
   ['namespaces, the other way around', [badPod('namespace: kube-public'), good], ['rejected', 'created']],
   ['versions', [deployment.replace('apps/v1', 'apps/v1beta2'), deployment], ['unknown', 'created']],
   ['specs', [badPod(), good], ['rejected', 'created']],
-])('objects of one name each have their own outcome: different %s', async ([, documents, outcomes]) => {
+])('objects with the same name each get their own outcome: different %s', async ([, documents, outcomes]) => {
   const story = await tellStory(pasted(...documents));
   expect(story.documents.map(({ outcome }) => outcome)).toEqual(outcomes);
 });

@@ -1,4 +1,4 @@
-/** Where a stuck story stops, and whose problem it is. */
+/** Tests the scene at which a stuck story stops, and what its verdict blames. */
 // @module-tag slow
 import { expect, test } from 'vitest';
 import { webhook } from '../../../content/story/webhook.ts';
@@ -6,21 +6,27 @@ import { tellStory } from '../../../src/explain/story/tell.ts';
 import { pasted, workload } from './manifests.ts';
 import { assumed, cases } from './stuck-manifests.ts';
 
-test.for(Object.entries(cases))('%s', async ([name, [input, scene, blame, words]]) => {
-  const { scenes, verdict } = await tellStory({ ...input, without: [assumed[name] ?? ''] });
-  const stuck = scenes.findIndex(({ state }) => state === 'stuck');
-  expect([scenes[stuck]?.id, verdict?.blame]).toEqual([scene, blame]);
-  expect(`${verdict?.quote} ${verdict?.text} ${verdict?.fixes[0]}`).toContain(words);
-  expect(scenes.slice(stuck + 1).every(({ state }) => state === 'unreached')).toBe(true);
-});
+test.for(Object.entries(cases))(
+  'the story stops at the right scene and explains %s',
+  async ([name, [input, scene, blame, expectedText]]) => {
+    const { scenes, verdict } = await tellStory({ ...input, without: [assumed[name] ?? ''] });
+    const stuck = scenes.findIndex(({ state }) => state === 'stuck');
+    expect([scenes[stuck]?.id, verdict?.blame]).toEqual([scene, blame]);
+    expect(`${verdict?.quote} ${verdict?.text} ${verdict?.fixes[0]}`).toContain(expectedText);
+    expect(scenes.slice(stuck + 1).every(({ state }) => state === 'unreached')).toBe(true);
+  },
+);
 
-test.for(Object.keys(assumed))('with its assumption, a story gets past %s', async (name) => {
-  const { verdict, table } = await tellStory(cases[name]?.[0] ?? { command: '' });
-  expect(verdict).toBeUndefined();
-  expect(table).toContain('Running');
-});
+test.for(Object.keys(assumed))(
+  'with its default assumptions about the cluster, the story gets past %s',
+  async (name) => {
+    const { verdict, table } = await tellStory(cases[name]?.[0] ?? { command: '' });
+    expect(verdict).toBeUndefined();
+    expect(table).toContain('Running');
+  },
+);
 
-test('a webhook that says no stops the Pod at the third gate, and nothing is stored', async () => {
+test('a webhook that denies the Pod stops it at mutating admission, and nothing is stored', async () => {
   const refusing = { ...webhook, review: () => ({ allowed: false }) };
   const { passage, writes, verdict } = await tellStory(
     { command: 'run nginx --image nginx' },

@@ -9,9 +9,10 @@ import { preferring } from '../../engine/scheduler/preferring.ts';
 import { explain, node, pod, read, reported, yamlOf } from './objects.ts';
 import { configurationOf } from './recorded-cases.ts';
 
-const helps = async (...objects: object[]) =>
+const suggestionsFor = async (...objects: object[]) =>
   (await explain(objects)).suggestions?.map(({ text }) => toPlainText(text));
-const textOf = async (...objects: object[]) => formatAnswer(await explain(objects), '/').replace(/\s+/g, ' ');
+const answerTextFor = async (...objects: object[]) =>
+  formatAnswer(await explain(objects), '/').replace(/\s+/g, ' ');
 const ownedBy = (kind: string) => ({
   ownerReferences: [{ apiVersion: 'apps/v1', kind, name: 'web-7d9c', uid: '1', controller: true }],
 });
@@ -19,7 +20,7 @@ const tainted = (name: string, key: string) => node(name, {}, { taints: [{ key, 
 const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
 const NO_CPU = '0/1 nodes are available: 1 Insufficient cpu.';
 
-test('the example gets the same answer each time, even if two are asked for at once', async () => {
+test('the example cluster gets the same answer from two concurrent calls', async () => {
   const analysis = new Analysis(exampleCluster());
   const ask = () => analysis.explain({ namespace: 'shop', name: 'checkout-7d9c' });
   const [first, second] = await Promise.all([ask(), ask()]);
@@ -44,41 +45,46 @@ Step 13 explains how the scheduler rules out nodes: /3-handoff/filter/`);
 });
 
 describe('suggestions', () => {
-  test('a typo in the selector comes first', async () => {
-    expect(await helps(node('a', { disk: 'ssd' }), pod('web', { nodeSelector: { disk: 'sdd' } }))).toEqual([
-      'Change disk=sdd to disk=ssd in the node selector',
-      'Drop the node selector',
-    ]);
+  test('correcting a typo in the node selector is suggested first', async () => {
+    expect(
+      await suggestionsFor(node('a', { disk: 'ssd' }), pod('web', { nodeSelector: { disk: 'sdd' } })),
+    ).toEqual(['Change disk=sdd to disk=ssd in the node selector', 'Drop the node selector']);
   });
 
   test('fixes are combined if one is not enough', async () => {
-    expect(await helps(node('a', {}, { unschedulable: true }), pod('web', {}, '5'))).toEqual([
+    expect(await suggestionsFor(node('a', {}, { unschedulable: true }), pod('web', {}, '5'))).toEqual([
       'Uncordon a, and ask for 4 CPUs instead of 5',
     ]);
   });
 
-  test('if nothing small helps, it describes a node', async () => {
-    expect(await helps(node('a'), pod('web', { nodeSelector: { tier: 'big' } }, '64'))).toEqual([
+  test('a new node is suggested if no small change helps', async () => {
+    expect(await suggestionsFor(node('a'), pod('web', { nodeSelector: { tier: 'big' } }, '64'))).toEqual([
       'Add a node with the label tier=big, and with room for 64 CPUs',
     ]);
   });
 
-  test("a DaemonSet's Pod or another replica is never moved", async () => {
-    for (const [other, own] of [
+  test("moving a DaemonSet's Pod or another replica is never suggested", async () => {
+    for (const [otherMetadata, webMetadata] of [
       [ownedBy('DaemonSet'), {}],
       [ownedBy('ReplicaSet'), ownedBy('ReplicaSet')],
     ])
       expect(
-        await helps(node('a'), pod('other', { nodeName: 'a' }, '4', other), pod('web', {}, '1', own)),
+        await suggestionsFor(
+          node('a'),
+          pod('other', { nodeName: 'a' }, '4', otherMetadata),
+          pod('web', {}, '1', webMetadata),
+        ),
       ).toEqual(['Add a node with room for 1 CPU']);
   });
 
-  test("a Deployment's Pod is changed in the Deployment", async () => {
+  test("for a Deployment's Pod, the answer says to edit the Deployment", async () => {
     const metadata = { ...ownedBy('ReplicaSet'), labels: { 'pod-template-hash': '7d9c' } };
-    expect(await textOf(node('a'), pod('web', {}, '5', metadata))).toContain('edit the Deployment web.');
+    expect(await answerTextFor(node('a'), pod('web', {}, '5', metadata))).toContain(
+      'edit the Deployment web.',
+    );
   });
 
-  test('a move says what it would cost', async () => {
+  test('a suggestion to move another Pod lists its drawbacks', async () => {
     const budget = { kind: 'PodDisruptionBudget', metadata: { name: 'all' }, spec: { selector: {} } };
     const { suggestions } = await explain([node('a'), pod('db', { nodeName: 'a' }, '4'), pod('web'), budget]);
     expect(suggestions?.[0]?.caveat).toBe(
@@ -86,17 +92,17 @@ describe('suggestions', () => {
     );
   });
 
-  test("a broken node's taint isn't something to tolerate", async () => {
-    expect(await helps(tainted('a', 'node.kubernetes.io/disk-pressure'), pod('web'))).toEqual([
+  test('for a disk-pressure taint, the suggestion is to fix the node instead of tolerating the taint', async () => {
+    expect(await suggestionsFor(tainted('a', 'node.kubernetes.io/disk-pressure'), pod('web'))).toEqual([
       'Fix a, which is low on disk space',
     ]);
   });
 
-  test('gates and unknown schedulers are dealt with first', async () => {
-    expect(await helps(node('a'), pod('web', { schedulingGates: [{ name: 'quota' }] }, '5'))).toEqual([
-      'Remove the scheduling gate quota, and ask for 4 CPUs instead of 5',
-    ]);
-    expect(await helps(node('a'), pod('web', { schedulerName: 'batch' }))).toEqual([
+  test('removing a scheduling gate or an unknown scheduler comes before other fixes', async () => {
+    expect(
+      await suggestionsFor(node('a'), pod('web', { schedulingGates: [{ name: 'quota' }] }, '5')),
+    ).toEqual(['Remove the scheduling gate quota, and ask for 4 CPUs instead of 5']);
+    expect(await suggestionsFor(node('a'), pod('web', { schedulerName: 'batch' }))).toEqual([
       'Use the default scheduler',
     ]);
   });
@@ -104,10 +110,12 @@ describe('suggestions', () => {
 
 test("finished Pods don't take up room", async () => {
   const done = { ...pod('job', { nodeName: 'a' }, '4'), status: { phase: 'Succeeded' } };
-  expect(await textOf(node('a'), done, pod('web'))).toContain("web fits on a, but hasn't been scheduled.");
+  expect(await answerTextFor(node('a'), done, pod('web'))).toContain(
+    "web fits on a, but hasn't been scheduled.",
+  );
 });
 
-test('many different taints share a row, and replicas share an entry', async () => {
+test('nodes with many different taints are grouped in one row, and waiting replicas are listed once', async () => {
   const names = [...'abcdefgh'];
   const objects = names.flatMap((name) => [tainted(name, name), pod(name, {}, '1', ownedBy('ReplicaSet'))]);
   expect((await explain(objects)).rows).toMatchObject([{ count: 8 }]);
@@ -120,7 +128,7 @@ describe('partial exports', () => {
   test("a single Pod is explained from its scheduler's message, even an older one", async () => {
     const message =
       '0/3 nodes are available: 1 node(s) had untolerated taint {example.com/gpu: yes}, 2 Insufficient memory. preemption: 0/3 nodes are available: 3 No victims.';
-    const text = await textOf(reported(pod('web'), message));
+    const text = await answerTextFor(reported(pod('web'), message));
     expect(text).toContain(
       "1 node has the taint example.com/gpu=yes, which the Pod doesn't tolerate 2 nodes don't have enough memory",
     );
@@ -130,15 +138,17 @@ describe('partial exports', () => {
     ).toMatchObject([{ count: 1 }, { count: 2 }]);
   });
 
-  test("a claim that was left out isn't blamed", async () => {
-    const text = await textOf(node('a'), reported(pod('web', { volumes }, '5'), NO_CPU));
+  test("a PersistentVolumeClaim that's missing from the export isn't blamed", async () => {
+    const text = await answerTextFor(node('a'), reported(pod('web', { volumes }, '5'), NO_CPU));
     expect(text).toContain('a: 4 free, 5 needed');
     expect(text).toContain('kubectl get pvc,pv,');
-    expect(await textOf(node('a'), reported(pod('web', { volumes }), ''))).toContain("doesn't show why");
+    expect(await answerTextFor(node('a'), reported(pod('web', { volumes }), ''))).toContain(
+      "doesn't show why",
+    );
   });
 
-  test("nodes without their Pods don't count as empty", async () => {
-    const text = await textOf(node('a'), reported(pod('web'), NO_CPU));
+  test("nodes that were exported without their Pods aren't treated as empty", async () => {
+    const text = await answerTextFor(node('a'), reported(pod('web'), NO_CPU));
     expect(text).toContain("1 node doesn't have enough CPU");
     expect(text).toContain('kubectl get pods -A');
   });
@@ -155,19 +165,19 @@ describe('partial exports', () => {
 });
 
 describe('limits', () => {
-  test('a different message from the cluster and an autoscaler are mentioned', async () => {
+  test("the answer mentions that the real scheduler's message disagrees, and that an autoscaler is adding a node", async () => {
     const event = {
       kind: 'Event',
       metadata: { name: 'e' },
       involvedObject: { kind: 'Pod', name: 'web' },
       reason: 'TriggeredScaleUp',
     };
-    const text = await textOf(tainted('a', 'gpu'), reported(pod('web'), NO_CPU), event);
+    const text = await answerTextFor(tainted('a', 'gpu'), reported(pod('web'), NO_CPU), event);
     expect(text).toContain('last message says something else');
     expect(text).toContain('An autoscaler is adding a node');
   });
 
-  test("a configuration's profile is used, without its extenders and unknown plugins", async () => {
+  test("a scheduler configuration's profile is used, without its extenders and unknown plugins", async () => {
     const plugins = {
       filter: { disabled: [{ name: 'TaintToleration' }], enabled: [{ name: 'Coscheduling' }] },
     };
@@ -175,12 +185,16 @@ describe('limits', () => {
       ...configurationOf({ schedulerName: 'batch', plugins }),
       extenders: [{ urlPrefix: 'http://extender.invalid', filterVerb: 'filter' }],
     };
-    const text = await textOf(tainted('a', 'gpu'), pod('web', { schedulerName: 'batch' }), configuration);
+    const text = await answerTextFor(
+      tainted('a', 'gpu'),
+      pod('web', { schedulerName: 'batch' }),
+      configuration,
+    );
     expect(text).toMatch(/web fits on a.*asks an extender.*leaves out the plugin Coscheduling/);
   });
 });
 
-test('text from the file stays text', async () => {
+test("names from the file can't inject HTML, terminal escapes or shell commands", async () => {
   const name = '<img src=x>$(reboot)\u001b[2J';
   const answer = await explain([tainted(name, name), reported(pod(name), name)]);
   expect(renderHtml(AnswerView, { answer, book: '/' })).not.toContain('<img');

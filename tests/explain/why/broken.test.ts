@@ -1,18 +1,18 @@
-/** Pasted descriptions that show a cause, or that hide the rule behind it. */
+/** Tests the answers for `kubectl describe` output, which shows some causes but omits affinity rules. */
 import { expect, test } from 'vitest';
 import { Analysis } from '../../../src/explain/why/analysis.ts';
 import { formatAnswer } from '../../../src/explain/why/answer-text.ts';
 import { ClusterExport } from '../../../src/explain/why/cluster-export.ts';
 import { DescribeOutputParser } from '../../../src/explain/why/described/described-objects.ts';
 
-interface Parts {
+interface DescriptionParts {
   readonly head: string;
   readonly container?: string;
   readonly conditions?: string;
   readonly event?: string;
 }
 
-const described = ({ head, container = '', conditions, event }: Parts): string => `Name:  web
+const podDescription = ({ head, container = '', conditions, event }: DescriptionParts): string => `Name:  web
 Namespace:  shop
 ${head}
 Containers:
@@ -35,7 +35,7 @@ Allocatable:
 Non-terminated Pods:  (0 in total)
 `;
 
-/** The answer for the one Pod that's listed without being asked for by name. */
+/** Parses `kubectl describe` output, and returns the answer for its only stuck Pod as one line of text. */
 async function answerFor(...texts: string[]): Promise<string> {
   const cluster = new ClusterExport();
   const reader = new DescribeOutputParser(cluster);
@@ -50,7 +50,7 @@ async function answerFor(...texts: string[]): Promise<string> {
 const state = (lines: string, ready: string, restarts: number): string =>
   `    ${lines.replaceAll('\n', '\n    ')}\n    Ready:  ${ready}\n    Restart Count:  ${restarts}`;
 
-test.for<[string, Parts, string]>([
+test.for<[string, DescriptionParts, string]>([
   [
     'evicted',
     { head: 'Node:  a\nStatus:  Failed\nReason:  Evicted\nMessage:  The node was low on resource: memory.' },
@@ -87,20 +87,23 @@ test.for<[string, Parts, string]>([
     'the condition example.com/lb',
   ],
   ['unseen', { head: 'Node:  <none>\nStatus:  Pending' }, 'No scheduler seems to have looked at web'],
-])('a Pod that is %s', async ([, parts, words]) => {
-  expect(await answerFor(described(parts))).toContain(words);
+])('the answer explains a Pod that is %s', async ([, parts, expectedText]) => {
+  expect(await answerFor(podDescription(parts))).toContain(expectedText);
 });
 
 test.for([
   ['DaemonSet/agent', "1 Insufficient cpu, 1 node(s) didn't satisfy plugin(s) [NodeAffinity]"],
   ['ReplicaSet/web', "1 Insufficient cpu, 1 node(s) didn't match pod anti-affinity rules"],
-])('a Pod of %s gets no advice that ignores a hidden rule', async ([owner, reasons]) => {
-  const pod = described({
-    head: `Node:  <none>\nStatus:  Pending\nControlled By:  ${owner}`,
-    conditions: 'PodScheduled  False',
-    event: `FailedScheduling  2m  default-scheduler  0/2 nodes are available: ${reasons}.`,
-  });
-  const answer = await answerFor(pod, node('a', '1'), node('b', '1400m'));
-  expect(answer).toContain("1 node doesn't have enough CPU");
-  expect(answer).not.toContain('runs on');
-});
+])(
+  'a Pod of %s gets no suggested node if `kubectl describe` omits one of its rules',
+  async ([owner, reasons]) => {
+    const pod = podDescription({
+      head: `Node:  <none>\nStatus:  Pending\nControlled By:  ${owner}`,
+      conditions: 'PodScheduled  False',
+      event: `FailedScheduling  2m  default-scheduler  0/2 nodes are available: ${reasons}.`,
+    });
+    const answer = await answerFor(pod, node('a', '1'), node('b', '1400m'));
+    expect(answer).toContain("1 node doesn't have enough CPU");
+    expect(answer).not.toContain('runs on');
+  },
+);

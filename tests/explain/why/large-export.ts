@@ -1,4 +1,7 @@
-/** The export of a large, full cluster. Its Pods are as long as real ones, and have a secret in their environment. */
+/**
+ * Generates `kubectl get` output for a large, full cluster. Its Pods are realistic in size, and have a secret
+ * in their environment.
+ */
 
 import { toYaml } from '../../../src/engine/api/encoding/yaml.ts';
 import type { Pod, PodSpec } from '../../../src/engine/api/generated/core-v1.ts';
@@ -9,7 +12,7 @@ export const SECRET = 'hunter2-do-not-share';
 const ZONE = 'topology.kubernetes.io/zone';
 const HOSTNAME = 'kubernetes.io/hostname';
 
-/** A recorded Pod, with `zzNAME` wherever each copy has a value of its own. */
+/** Returns a template made from a recorded Pod. `largeExport` fills in the placeholders, such as `zzNODE`. */
 function runningPod(cpu: string): Pod {
   const [recorded] = recordedPod('delete-grace', '"Running"');
   const env = Array.from({ length: 10 }, (_, index) => ({ name: `PASSWORD_${index}`, value: SECRET }));
@@ -22,7 +25,7 @@ function runningPod(cpu: string): Pod {
   return { ...recorded, metadata, spec: { ...recorded.spec, containers, nodeName: 'zzNODE' } };
 }
 
-/** Several rules at once, none of which preemption can solve. This makes the search as long as it gets. */
+/** A Pod spec with several rules that preemption can't satisfy: the worst case for the search for fixes. */
 const demanding: Partial<PodSpec> = {
   priority: 100,
   affinity: {
@@ -44,7 +47,10 @@ const demanding: Partial<PodSpec> = {
   ],
 };
 
-/** Each node has 1.2 CPUs free, and every fourth one is premium. `checkout-7d9c` and `demanding` are pending in `shop`. */
+/**
+ * Yields the export in chunks. Each node has 1.2 CPUs free, and every fourth has `tier=premium`. The Pods
+ * `checkout-7d9c` and `demanding` are pending in the namespace `shop`.
+ */
 export function* largeExport(format: 'yaml' | 'json', nodes: number, podsPerNode: number): Iterable<string> {
   const isJson = format === 'json';
   const item = (object: object): string =>

@@ -1,4 +1,4 @@
-/** Small clusters for tests, and the way from objects or text to an answer. */
+/** Test helpers that build nodes and Pods, and ask `why` to explain a stuck Pod. */
 
 import { toYaml } from '../../../src/engine/api/encoding/yaml.ts';
 import type { Node, NodeSpec, Pod, PodSpec } from '../../../src/engine/api/generated/core-v1.ts';
@@ -27,7 +27,7 @@ export const pod = (
   status: { phase: spec.nodeName ? 'Running' : 'Pending' },
 });
 
-/** The Pod, after its scheduler has failed with this message. */
+/** Returns a copy of the Pod that's marked Unschedulable, with this message from the scheduler. */
 export const reported = (pending: Pod, message: string): Pod => ({
   ...pending,
   status: {
@@ -42,7 +42,7 @@ export const yamlOf = (items: readonly object[]): string => toYaml(listOf(items)
 
 export const read = (text: string | Uint8Array) => readClusterFile('cluster.yaml', [Buffer.from(text)]);
 
-/** The answer for this Pod, or for the first one that's waiting. */
+/** Reads text or objects as a cluster export, and explains the Pod `which`, or else the first waiting Pod. */
 export async function explain(input: string | readonly object[], which?: Pod): Promise<PodAnswer> {
   const analysis = new Analysis(
     await read(typeof input === 'string' ? input : JSON.stringify(listOf(input))),

@@ -40,12 +40,12 @@ test("events of an earlier Pod with the same name don't count", async () => {
   expect(answer).toMatchObject({ step: 16, doubts: [{ command: 'kubectl describe pod web -n default' }] });
 });
 
-test("a node that has stopped responding matters more than the Pod's status", async () => {
+test("an unresponsive node is reported as the cause, whatever the Pod's status says", async () => {
   const silent = { ...node('a'), status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } };
   expect((await explain([silent, creating])).title).toBe('Waiting for its node');
 });
 
-test('times come from events, or else from conditions', async () => {
+test('the duration of each step comes from events, or else from conditions', async () => {
   const conditions = Object.entries({ PodScheduled: 2, Ready: 60 }).map(([type, seconds]) => ({
     type,
     status: 'True',
@@ -96,12 +96,15 @@ test.for([
   [warning('FailedAttachVolume', 1, `Waiting for detach ${inUse}`), timeout, 'attached elsewhere'],
   [warning('FailedMount', 1, 'secret "tls" not found'), timeout, 'no object'],
   [warning('FailedCreatePodSandBox', 1, 'no runtime for "kata" is configured'), late, 'no runtime'],
-] as const)("a later, vaguer event doesn't hide clue %#", async ([first, second, kind]) => {
-  expect(await kindsIn([creating, first, second])).toEqual([kind]);
-  expect(await kindsIn([first, second])).toEqual([kind]);
-});
+] as const)(
+  "a later, vaguer event doesn't hide a specific cause (case %#)",
+  async ([first, second, kind]) => {
+    expect(await kindsIn([creating, first, second])).toEqual([kind]);
+    expect(await kindsIn([first, second])).toEqual([kind]);
+  },
+);
 
-test('a volume that has been attached since then is no cause', async () => {
+test('a failure to attach a volume is ignored once the volume is attached', async () => {
   const attached = { ...event('SuccessfulAttachVolume', 5, 'succeeded for volume "disk"'), type: 'Normal' };
   const failed = warning('FailedAttachVolume', 1, `Multi-Attach error ${inUse}`);
   expect(await kindsIn([creating, failed, attached, timeout])).toEqual([]);
@@ -112,7 +115,7 @@ const nodeThatIs = (status: string) => ({
   status: { conditions: [{ type: 'Ready', status }] },
 });
 
-test("a Pod that isn't ready because its node isn't says so", async () => {
+test('the answer blames the node if a Pod is only unready because its node is', async () => {
   const marked = withState({ running: {} }, [{ type: 'Ready', status: 'False' }], true);
   for (const objects of [
     [marked],
@@ -122,7 +125,7 @@ test("a Pod that isn't ready because its node isn't says so", async () => {
     expect((await explain(objects, web)).title).toBe("Not ready, because its node isn't");
 });
 
-test("a Pod that's being deleted says what holds it", async () => {
+test('the answer for a terminating Pod says what delays its deletion', async () => {
   const deleted = (deletionGracePeriodSeconds: number, finalizers: string[] = []) => ({
     ...web,
     metadata: { ...web.metadata, deletionTimestamp: at(600), deletionGracePeriodSeconds, finalizers },

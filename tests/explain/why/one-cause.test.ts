@@ -1,5 +1,8 @@
 // @module-tag slow
-/** The story, the rehearsal and `why` give the same cause for the same stuck Pod. */
+/**
+ * Checks that three features give the same cause for a stuck Pod: the story, the rehearsal (which tests a
+ * manifest against disruptions) and `why` (which reads a cluster export).
+ */
 import { expect, test } from 'vitest';
 import { tellStory } from '../../../src/explain/story/tell.ts';
 import type { Cause } from '../../../src/explain/why/causes/cause.ts';
@@ -22,7 +25,7 @@ const claim = object(
 );
 const withDisk = app({ pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }] } });
 const secret = '---\n{apiVersion: v1, kind: Secret, metadata: {name: login}, stringData: {user: a}}\n';
-const reading = (name: string, key: string): string =>
+const appReadingSecret = (name: string, key: string): string =>
   app({ container: { env: [{ name: 'A', valueFrom: { secretKeyRef: { name, key } } }] } }) + secret;
 const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: labels } };
 const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: [term] } };
@@ -30,8 +33,8 @@ const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecu
 const byKind: Partial<Record<Cause['kind'], string>> = {
   claim: withDisk + claim.replace('name: data', 'name: data\n  namespace: other'),
   claimInUse: withDisk + claim,
-  'no object': reading('logn', 'user'),
-  'no key': reading('login', 'users'),
+  'no object': appReadingSecret('logn', 'user'),
+  'no key': appReadingSecret('login', 'users'),
   antiAffinity: app({ pod: { affinity }, spec: { replicas: 4 } }),
   ports: app({ container: { ports: [{ containerPort: 8080, hostPort: 80 }] }, spec: { replicas: 4 } }),
   labels: app({ pod: { nodeSelector: { 'kubernetes.io/os': 'Linux' } } }),
@@ -40,7 +43,7 @@ const byKind: Partial<Record<Cause['kind'], string>> = {
   'other scheduler': app({ pod: { schedulerName: 'batch' } }),
 };
 
-/** A rehearsal needs a stored workload that keeps running. */
+/** Whether a manifest can be rehearsed: the API server accepts it, and it has a long-running workload. */
 const hasWorkload = (text: string, scene: string): boolean =>
   text !== '' &&
   !['send', 'check'].includes(scene) &&
@@ -55,7 +58,7 @@ const manifests: (readonly [name: string, text: string])[] = [
   ),
 ];
 
-test.for(manifests)('%s', async ([name, manifest]) => {
+test.for(manifests)('the story, the rehearsal and `why` agree on the cause: %s', async ([name, manifest]) => {
   const { verdict } = await tellStory({ command: '', manifest });
   if (name in byKind) expect(verdict?.kind).toBe(name);
   const stage = new RehearsalStage(buildPlan(manifest, defaultSetup));

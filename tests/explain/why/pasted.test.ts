@@ -1,4 +1,7 @@
-/** Text as people paste it. The messages are worded as the scheduler, the kubelet and Karpenter word them. */
+/**
+ * Tests that `why` reads kubectl output that was mangled by copying and pasting. The messages use the real
+ * wording of the scheduler, the kubelet and Karpenter.
+ */
 import { describe, expect, test } from 'vitest';
 import { Analysis } from '../../../src/explain/why/analysis.ts';
 import { formatAnswer } from '../../../src/explain/why/answer-text.ts';
@@ -71,9 +74,11 @@ describe.each([
       'with tabs': text.replace(/ {2,}/g, '\t'),
       'in a frame': text.replace(/^.+$/gm, '│ $& │'),
     }),
-  )('%s', async (_how, pasted) => expect(await rowsFor(pasted)).toEqual(ROWS));
+  )('gives the same rows when pasted %s', async (_how, pasted) =>
+    expect(await rowsFor(pasted)).toEqual(ROWS),
+  );
 
-  test('wrapped at any column, or between words', async () => {
+  test('gives the same rows when wrapped at any column, or between words', async () => {
     for (let width = 72; width < 180; width++) {
       const hard = hardWrap(text, width);
       const soft = text.replace(new RegExp(`^(?=.{${width + 1}}).*`, 'gm'), (line) =>
@@ -97,7 +102,7 @@ test.each([
     failed("0/2 nodes are available: 2 node(s) didn't match pod affinity/anti-affinity."),
     ['2 are ruled out by Pod affinity or anti-affinity'],
   ],
-])('%s', async (text, rows) => expect(await rowsFor(text)).toEqual(rows));
+])('the reasons are read from: %s', async (text, rows) => expect(await rowsFor(text)).toEqual(rows));
 
 const scheduled = 'Normal   Scheduled  27s  default-scheduler  Successfully assigned shop/db to node-1';
 test.each([
@@ -127,13 +132,13 @@ test.each([
     'None of your 3 nodes can run your Pod.',
     'Insufficient',
   ],
-])('events alone %#', async (rows, headline, quote) => {
+])('a table of events is enough for a headline and a quote (case %#)', async (rows, headline, quote) => {
   const answer = await answerFor(table(...rows));
   expect(answer.headline).toBe(headline);
   expect(answer.notes?.at(-1)?.quote).toContain(quote);
 });
 
-test('an export of events alone', async () => {
+test("an export with only events gives the scheduler's reasons", async () => {
   const event = {
     kind: 'Event',
     metadata: { name: 'a', namespace: 'shop' },
@@ -144,7 +149,7 @@ test('an export of events alone', async () => {
   expect(await rowsFor(yamlOf([event]))).toEqual(ROWS);
 });
 
-test("Karpenter's event isn't the scheduler's", async () => {
+test("Karpenter's FailedScheduling event is quoted separately from the scheduler's", async () => {
   const quote = 'Failed to schedule pod, incompatible requirements, label "team" does not have known values';
   const text = POD + table(failed(MESSAGE), `Warning  FailedScheduling  41s   karpenter          ${quote}`);
   expect(await rowsFor(text)).toEqual(ROWS);
@@ -154,7 +159,7 @@ test("Karpenter's event isn't the scheduler's", async () => {
   });
 });
 
-test("a node's description promises no eviction, wrapped or not", async () => {
+test('`kubectl describe node` gives the free CPU but no prediction of preemption, even if wrapped', async () => {
   const text = `${POD}${table(failed('0/1 nodes are available: 1 Insufficient cpu.'))}\n${NODE}`;
   for (const pasted of [text, hardWrap(text, 80)]) {
     const { rows, notes } = await answerFor(pasted);
@@ -163,7 +168,7 @@ test("a node's description promises no eviction, wrapped or not", async () => {
   }
 });
 
-test('the link to the book is a full address, or left out', async () => {
+test("the link to the book is an absolute URL, or is omitted if the book's URL is unknown", async () => {
   const answer = await answerFor(MESSAGE);
   expect(formatAnswer(answer, undefined)).toMatch(
     /Step 13 of the book explains how the scheduler rules out nodes\.$/,

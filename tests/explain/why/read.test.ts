@@ -46,13 +46,13 @@ describe.each([
     expect(contents(await read(text))).toMatchObject(objects.toReversed());
   });
 
-  test('that was cut off says so', async () => {
+  test('is marked as cut off if its end is missing', async () => {
     expect((await read(yaml)).isCutOff).toBe(false);
     expect((await read(yaml.replace('kind: List', ''))).isCutOff).toBe(true);
   });
 });
 
-test("it doesn't matter where the chunks end", async () => {
+test('a file that arrives one byte at a time gives the same objects', async () => {
   for (const [head, text] of [
     ['{"a":1}', JSON.stringify(listOf(objects))],
     ['kind: List\n---', yamlOf(objects).replaceAll('\n', '\r\n')],
@@ -64,7 +64,7 @@ test("it doesn't matter where the chunks end", async () => {
   }
 });
 
-describe("the shortcut for kubectl's YAML", () => {
+describe("the fast parser for kubectl's YAML", () => {
   const expectSame = (object: { kind: string }) => {
     const fields = exportKinds.get(object.kind)?.fields ?? {};
     expect(pickFields(readKubectlYaml(toYaml(object).split('\n').slice(0, -1)), fields)).toEqual(
@@ -72,7 +72,7 @@ describe("the shortcut for kubectl's YAML", () => {
     );
   };
 
-  test('takes a dash for an item only before a space or at the end of a line', () => {
+  test('treats a dash as a list item only before a space or at the end of a line', () => {
     expect(['-', '- a', '-a', '--', '-1.5'].filter((line) => isDash(line, 0))).toEqual(['-', '- a']);
   });
 
@@ -81,7 +81,7 @@ describe("the shortcut for kubectl's YAML", () => {
       for (const object of [recorded.pod, ...recorded.objects]) expectSame(object);
   });
 
-  test('reads any text', () => {
+  test('round-trips random strings', () => {
     const unit = fc.constantFrom(
       ...' \n\t#:-\'"\\é{1|',
       'yes',
@@ -94,7 +94,7 @@ describe("the shortcut for kubectl's YAML", () => {
   });
 });
 
-test('secrets are never kept', async () => {
+test('secret values are dropped when a file is read', async () => {
   const container = {
     name: 'app',
     image: 'nginx',

@@ -16,11 +16,14 @@ import { exportKinds } from '../../../src/engine/workbench/export/fields.ts';
 import { conditionOf } from '../../../src/explain/questions/pod-state.ts';
 import type { RunningApiServer } from '../../interop/real-api-server.ts';
 
-/** These would change the objects, or wait for controllers that aren't running. */
+/**
+ * The kube-apiserver flag that disables admission plugins which would change the objects, or wait for
+ * controllers that aren't running.
+ */
 export const WITHOUT_ADMISSION =
   '--disable-admission-plugins=Priority,ServiceAccount,TaintNodesByCondition,RuntimeClass,StorageObjectInUseProtection,DefaultStorageClass,NamespaceLifecycle,PodSecurity';
 
-/** The scheduler has one watch for each kind, and they all have to catch up before the Pod arrives. */
+/** How long to wait before creating the Pod, so that all of the scheduler's watches can catch up. */
 const SETTLE_MILLIS = 200;
 
 const collectionOf = ({ apiVersion, kind, metadata: { namespace } }: KubeObject): string =>
@@ -48,11 +51,11 @@ export class RealCluster {
     this.#agent = agent;
   }
 
-  /** Makes these the only objects. If two have the same name, the later one counts. */
+  /** Replaces the cluster's objects with these. If two have the same API path, the later one wins. */
   async become(objects: readonly KubeObject[]): Promise<void> {
     const wanted = new Map(objects.map((object) => [pathOf(object), object]));
     for (const [path, object] of [...this.#present].reverse()) {
-      // The scheduler writes to claims and volumes, so they always start fresh.
+      // The scheduler modifies PersistentVolumes and their claims, so always recreate them.
       if (wanted.get(path) === object && !object.kind.startsWith('PersistentVolume')) continue;
       if (object.kind !== 'Namespace') await this.#send('DELETE', `${path}?gracePeriodSeconds=0`);
       this.#present.delete(path);
@@ -61,7 +64,7 @@ export class RealCluster {
     await sleep(SETTLE_MILLIS);
   }
 
-  /** The Pod's node, or the scheduler's message. */
+  /** Creates the Pod, and waits for its node or for the scheduler's failure message. */
   async schedule(pod: Pod): Promise<{ node?: string; message?: string }> {
     await this.#create({ ...pod, status: undefined });
     for (;;) {
@@ -89,7 +92,10 @@ export class RealCluster {
     if (deletionTimestamp) await this.#send('DELETE', `${path}?gracePeriodSeconds=600`);
   }
 
-  /** Does the part of the volume controller and the provisioner, once the scheduler has chosen a volume or a node. */
+  /**
+   * Binds each PersistentVolumeClaim for which the scheduler has chosen a volume or a node. This replaces the
+   * volume controller and the provisioner, which aren't running.
+   */
   async #bindClaims(): Promise<void> {
     const volumes = await this.#send<KubeList<PersistentVolume>>('GET', '/api/v1/persistentvolumes');
     const claims = await this.#send<KubeList<PersistentVolumeClaim>>('GET', '/api/v1/persistentvolumeclaims');

@@ -1,4 +1,4 @@
-/** The scheduler's recordings in which a Pod doesn't fit, as the objects that a reader would export. */
+/** Loads the real scheduler's recordings in which a Pod fits no node, and turns them into cluster exports. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Pod } from '../../../src/engine/api/generated/core-v1.ts';
@@ -7,14 +7,14 @@ import type { KubeObject } from '../../../src/engine/api/object.ts';
 export interface UnfitCase {
   readonly name: string;
   readonly pod: Pod;
-  /** Everything else in the cluster. */
+  /** All objects in the cluster except `pod`. */
   readonly objects: readonly KubeObject[];
   readonly pluginConfig: readonly object[] | undefined;
   /** The FailedScheduling message. */
   readonly message: string;
   /** The nodes that preemption could pick. */
   readonly picks: readonly string[];
-  /** The reasons against each node that was checked. */
+  /** Why each checked node was rejected, by node name. */
   readonly filter: Readonly<Record<string, { readonly reasons: readonly string[] }>>;
 }
 

@@ -1,10 +1,10 @@
-/** What an export would have contained during one of the recorded scenarios. */
+/** Rebuilds a Pod and its events from a recording of a real cluster. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Pod } from '../../../src/engine/api/generated/core-v1.ts';
 import type { Recording } from '../../golden/adapters/story/recording.ts';
 
-/** The Pod and its events, at the first moment when its status contains this text. */
+/** Returns the Pod and its events at the first moment when the JSON of its status contains `status`. */
 export function recordedPod(scenario: string, status: string): [Pod, ...object[]] {
   const file = join(import.meta.dirname, `../../golden/recordings/story/scenarios/${scenario}.json`);
   const { timeline } = JSON.parse(readFileSync(file, 'utf8')) as Recording;

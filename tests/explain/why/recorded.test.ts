@@ -1,4 +1,4 @@
-/** The answers, compared with recordings of the real scheduler and the real kubelet. */
+/** Compares the answers of `why` with recordings of the real scheduler and the real kubelet. */
 import { expect, test } from 'vitest';
 import { formatAnswer } from '../../../src/explain/why/answer-text.ts';
 import { explain, reported } from './objects.ts';
@@ -36,7 +36,7 @@ test.each([
   ['oom-kill', 'OOMKilled', 22, 'ran out of memory'],
   ['exit0-never', 'Succeeded', 22, 'have finished'],
   ['two-containers', '"Running"', 23, 'all 23 steps'],
-])('%s with %s is at step %i', async (scenario, status, step, text) => {
+])('in the recording %s, a Pod whose status has %s is at step %i', async (scenario, status, step, text) => {
   const objects = recordedPod(scenario, status);
   const answer = await explain(objects, objects[0]);
   expect(answer.step).toBe(step);

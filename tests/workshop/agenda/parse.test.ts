@@ -5,13 +5,13 @@ import { SMALL_AGENDA } from './small-catalog.ts';
 
 const rowsOf = (input: string | Uint8Array) => parseValid(input).agenda.rows;
 
-/** Returns the slides of these rows, without those for joining and for the end. */
+/** Returns the slides of these rows, without the "join" and "end" slides that every agenda gets. */
 const slidesOf = (...rows: string[]) => buildSlides(parseValid(withRows(...rows)).agenda).slice(1, -1);
 
 const questionsOf = (...rows: string[]) =>
   rowsOf(withRows(...rows)).flatMap((row) => (row.kind === 'question' ? row.question : []));
 
-test('rows get their starts, titles and notes, between joining and the end', () => {
+test('rows get start times, titles and notes, and “join” and “end” rows are added', () => {
   const rows = rowsOf(
     withRows(
       '{ show: 14, minutes: 5 }',
@@ -80,7 +80,7 @@ test.each([
     '{ show: join, minutes: 5 }',
     'Only rows with “slide” can come before “join”. To show how to join again, press J.',
   ],
-])('%s gets its line and a suggestion', (row, message) => {
+])('the invalid row %s is reported with its line number and a helpful message', (row, message) => {
   expect(problemsOf(withRows('{ say: Hello, minutes: 1 }', row))).toEqual([`5: ${message}`]);
 });
 
@@ -145,7 +145,7 @@ test('rowAtLine finds the row that a line belongs to', () => {
   expect([1, 4, 5, 6, 7].map(rowAtLine)).toEqual([0, 1, 1, 2, 2]);
 });
 
-test('a text that a # cuts short keeps its value, and gets a warning', () => {
+test('text that a # cuts short as a YAML comment is accepted with a warning', () => {
   const { agenda, warnings } = parseValid(
     withRows(
       'say: What is the #1 cause?\nminutes: 1 # or two',
@@ -164,7 +164,7 @@ test('an image gets a warning, unless it’s inside code', () => {
   expect(warnings).toMatchObject([{ line: 4, message: expect.stringContaining('can’t show images') }]);
 });
 
-test('an agenda has up to 200 rows and 100 kB', () => {
+test('an agenda is limited to 200 rows and 100 kB', () => {
   const many = (count: number): string =>
     withRows(...Array(count).fill('{ show: score, minutes: 1, title: A, notes: B, optional: true }'));
   expect(rowsOf(many(200))).toHaveLength(202);
@@ -174,7 +174,7 @@ test('an agenda has up to 200 rows and 100 kB', () => {
   ]);
 });
 
-test('a BOM, Windows line endings, UTF-16 and empty documents change nothing', () => {
+test('a BOM, CRLF, UTF-16 and empty documents are accepted, but an empty or Latin-1 file isn’t', () => {
   const windows = `\uFEFF${SMALL_AGENDA.replaceAll('\n', '\r\n')}`;
   for (const input of [windows, Buffer.from(windows, 'utf16le'), `---\n---\n${SMALL_AGENDA}---\n`])
     expect(rowsOf(input)).toEqual(rowsOf(SMALL_AGENDA));

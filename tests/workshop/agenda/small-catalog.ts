@@ -1,4 +1,4 @@
-/** A catalog with one of everything, so that tests of agendas needn't run the book. */
+/** A minimal catalog of what an agenda can refer to, so that tests needn't run the book's programs. */
 import type { Catalog, CatalogTask } from '../../../src/workshop/agenda/catalog.ts';
 
 const task = (id: string, title: string): CatalogTask => ({

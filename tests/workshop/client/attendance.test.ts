@@ -1,4 +1,4 @@
-/** A member's connection to the room, with a real server behind a network that can fail. */
+/** Tests `Attendance`, a participant's connection to the class, against a real server that can go down. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Attendance } from '../../../src/workshop/client/attendance.ts';
 import { readSeatStream } from '../../../src/workshop/client/seat-stream.ts';
@@ -36,7 +36,7 @@ async function attend(folder = newFolder()) {
   return { ...server, attendance, onRemoved };
 }
 
-test('after quick changes, the last choice is the vote', async () => {
+test('the last of several quick votes counts', async () => {
   const { attendance, get } = await attend();
   await Promise.all([0, 1, 2].map((choice) => attendance.vote('typo', choice)));
   expect((await get('room')).votes).toEqual([0, 0, 1]);
@@ -44,7 +44,7 @@ test('after quick changes, the last choice is the vote', async () => {
   await until(() => attendance.seat.value?.vote === 2);
 });
 
-test('a vote waits while the server is away, and arrives when it’s back', async () => {
+test('a vote stays pending while the server is down, and is delivered when it’s back', async () => {
   const folder = newFolder();
   const { attendance, stop } = await attend(folder);
   await stop();
@@ -69,7 +69,7 @@ test('a late vote is dropped, and “Delete all” removes the member', async ()
   await until(() => onRemoved.mock.calls.length === 1);
 });
 
-test('a stream can be cut anywhere, even inside a letter', async () => {
+test('the event stream is parsed even if a chunk ends inside a multi-byte character', async () => {
   const seat = { moment: { kind: 'story' }, link: { title: 'It’s nginx', path: '' } };
   const bytes = new TextEncoder().encode(`data: ${JSON.stringify(seat)}\n\n:\n\n`);
   const body = new ReadableStream({

@@ -1,11 +1,11 @@
-/** The board's way from the class view to the projector's window. */
+/** Tests how the contest's leaderboard is broadcast from the instructor's class view to the projector. */
 import { signal } from '@preact/signals';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { type Board, broadcastBoard, receiveBoard } from '../../../src/workshop/instructor/board.ts';
 
 beforeEach(() => {
   const open: { onmessage?: (event: { data: unknown }) => void }[] = [];
-  // This one delivers at once, so a test can tell that nothing was sent.
+  // This fake BroadcastChannel delivers synchronously, so a test can tell that nothing was sent.
   class Channel {
     constructor() {
       open.push(this as object);
@@ -26,14 +26,14 @@ const boardWith = (rest: number): Board => ({
   rest: `${rest}`,
 });
 
-/** Returns what it has shown so far. */
+/** Starts a receiver, and returns an array that collects every board that it gets. */
 function openProjector(): (Board | undefined)[] {
   const shown: (Board | undefined)[] = [];
   receiveBoard((board) => void shown.push(board));
   return shown;
 }
 
-test('the projector follows the ranking, and is cleared when that starts over', () => {
+test('the projector gets each new board, and is cleared when the ranking is reset', () => {
   const board = signal<Board | undefined>(undefined);
   const shown = openProjector();
   broadcastBoard(() => board.value);
@@ -41,7 +41,7 @@ test('the projector follows the ranking, and is cleared when that starts over', 
   expect(shown).toEqual([boardWith(1), undefined, boardWith(3)]);
 });
 
-test('a window that opens later gets the board, and a class view that has ranked nothing leaves it alone', () => {
+test('a projector that opens later gets the board, and a class view without a ranking doesn’t clear it', () => {
   broadcastBoard(() => boardWith(1));
   const first = openProjector();
   broadcastBoard(() => undefined);
@@ -50,7 +50,7 @@ test('a window that opens later gets the board, and a class view that has ranked
   expect(first).toEqual([boardWith(1), boardWith(1)]);
 });
 
-test('two class views don’t answer each other', () => {
+test('two class views don’t respond to each other’s broadcasts', () => {
   const shown = openProjector();
   broadcastBoard(() => boardWith(1));
   broadcastBoard(() => boardWith(3));

@@ -18,11 +18,11 @@ test.each([
     'with another name and other numbers',
     readsPrices.replaceAll('points', 'sum').replace('170', '165').replace('+= 80', '+= 70'),
   ],
-])('the book’s solution is marked: %s', (_, program) => {
+])('a copy of the book’s solution is detected: %s', (_, program) => {
   expect(isMarked(program)).toBe(true);
 });
 
-test('a participant’s own plugin isn’t, even if it follows every hint, or has the solution in a comment', () => {
+test('a participant’s own plugin isn’t taken for a copy, even if it follows every hint or quotes the solution', () => {
   const own = [original, listsNames, ...followHints, `${original}\n/*\n${contestAnswer}\n*/`];
   expect(own.filter(isMarked)).toEqual([]);
 });

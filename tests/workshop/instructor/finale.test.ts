@@ -1,5 +1,8 @@
 // @module-tag slow
-/** The agenda's finale, with real runs of the starters and the answers. tests/e2e/contest.spec.ts has the sandbox. */
+/**
+ * Tests the ranking of the workshop's scheduler contest with real runs. A plugin's bill is the cost of its
+ * nodes plus fines, and the lowest wins. tests/e2e/contest.spec.ts tests the browser's sandbox.
+ */
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test } from 'vitest';
 import { host } from '#engine';
@@ -16,7 +19,10 @@ import { booksAnswer, followHints, listsNames, namesNodes, original, readsPrices
 
 afterEach(() => void (host.seed = 1));
 
-async function rowsOf(texts: Readonly<Record<string, string>>, isFinale: boolean): Promise<RankingRow[]> {
+async function rankPlugins(
+  texts: Readonly<Record<string, string>>,
+  isFinale: boolean,
+): Promise<RankingRow[]> {
   const submissions = Object.keys(texts).map((name, id) => {
     return { id, name, participant: id, cell: '', at: 0, task: '', verdict: '' };
   });
@@ -40,13 +46,13 @@ async function rowsOf(texts: Readonly<Record<string, string>>, isFinale: boolean
   return ranking.buildRows(submissions);
 }
 
-const inShort = ({ submission, bills, error }: RankingRow) => [
+const summarizeRow = ({ submission, bills, error }: RankingRow) => [
   submission?.name ?? 'default',
   ...(bills?.map(totalOf) ?? [error]),
 ];
 
-const ranked = async (texts: Readonly<Record<string, string>>, isFinale: boolean) =>
-  (await rowsOf(texts, isFinale)).map(inShort);
+const rankAndSummarize = async (texts: Readonly<Record<string, string>>, isFinale: boolean) =>
+  (await rankPlugins(texts, isFinale)).map(summarizeRow);
 
 const starters = startersOf(CONTEST_CELL).map((each) => [
   each.title,
@@ -60,20 +66,20 @@ const texts: Readonly<Record<string, string>> = {
   listsNames,
 };
 
-/** These show nothing that the other plugins don't, so only a soak ranks them. */
-const repetitions = ['MostAllocated', 'Save SSDs for db', 'booksAnswer', 'namesNodes'];
+/** Plugins that add no coverage, so they're only ranked in `npm run soak`. */
+const soakOnlyPlugins = ['MostAllocated', 'Save SSDs for db', 'booksAnswer', 'namesNodes'];
 
 async function expectRanking(round: 'practice' | 'finale', all: [string, ...number[]][]): Promise<void> {
-  const isTried = ([name]: [string, ...unknown[]]): boolean => isSoak || !repetitions.includes(name);
+  const isTried = ([name]: [string, ...unknown[]]): boolean => isSoak || !soakOnlyPlugins.includes(name);
   const tried = Object.fromEntries(Object.entries(texts).filter(isTried));
-  const rows = await rowsOf(tried, round === 'finale');
-  expect(rows.map(inShort)).toEqual(all.filter(isTried));
+  const rows = await rankPlugins(tried, round === 'finale');
+  expect(rows.map(summarizeRow)).toEqual(all.filter(isTried));
   const solution = rows.find(({ submission }) => submission?.name === 'readsPrices')?.bill;
   expect(solution && totalOf(solution)).toBe(BOOK_SOLUTION_TOTALS[round]);
 }
 
-test('practice ranks the plugins by their bills on all three clusters', async () => {
-  // The agenda quotes some of the sums.
+test('the practice round ranks the plugins by their bills on all three clusters', async () => {
+  // The agenda quotes some of these totals, so update it if they change.
   await expectRanking('practice', [
     ['MostAllocated', 30.15, 21.67, 19.6],
     ['Pack tightly', 23.58, 26.03, 27.63],
@@ -88,7 +94,7 @@ test('practice ranks the plugins by their bills on all three clusters', async ()
   ]);
 });
 
-test('a clearly lower bill in practice wins the finale, unless it comes from the nodes’ names', async () => {
+test('plugins that do well in practice also do well in the finale, unless they hard-code node names', async () => {
   await expectRanking('finale', [
     ['MostAllocated', 28.53, 21.73, 19.05],
     ['Pack tightly', 22.65, 27.07, 24.32],
@@ -103,7 +109,7 @@ test('a clearly lower bill in practice wins the finale, unless it comes from the
 });
 
 test('each of the agenda’s hints lowers the bill, to the amount that it names', async () => {
-  const rows = await ranked(Object.fromEntries(followHints.entries()), false);
+  const rows = await rankAndSummarize(Object.fromEntries(followHints.entries()), false);
   const sums = rows.map(([name, ...bills]) => [
     name,
     Math.round(bills.reduce((sum: number, bill) => sum + Number(bill), 0)),
@@ -119,7 +125,7 @@ test('each of the agenda’s hints lowers the bill, to the amount that it names'
   expect([...hints].map(([, bill]) => Number(bill))).toEqual([59, 54, 51, 48]);
 });
 
-test('a plugin pays for the Pods that it refuses, and another seed doesn’t count', async () => {
+test('a plugin is fined for the Pods that it rejects, and isn’t ranked if it changes the seed', async () => {
   const refusesMl = booksAnswer
     .replace('import type { AnyPlugin }', 'import { type AnyPlugin, Status }')
     .replace(
@@ -127,10 +133,10 @@ test('a plugin pays for the Pods that it refuses, and another seed doesn’t cou
       "$&, filter: (pod) => pod.metadata.labels?.['app'] === 'ml' ? Status.unschedulable('no') : undefined",
     );
   const seeded = booksAnswer.replace('compareSchedulers({', '$& seed: 9,');
-  const rows = await ranked({ refusesMl, seeded }, false);
+  const rows = await rankAndSummarize({ refusesMl, seeded }, false);
   expect(rows.map((row) => row.slice(0, 2))).toEqual([
     ['default', 42.4],
-    // It needs one node fewer, but pays 18 for each of the two ml Pods.
+    // This plugin needs one node fewer, but pays a fine of 18 for each of the two `ml` Pods.
     ['refusesMl', 11 + 2 * 18],
     ['seeded', 'It changes the cluster or the days, so it can’t be compared.'],
   ]);

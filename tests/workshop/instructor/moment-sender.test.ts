@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { MomentSender } from '../../../src/workshop/instructor/moment-sender.ts';
 
-function sender() {
+function createSender() {
   const requests: { kind: string; isMove: boolean; answer(isOk: boolean): Promise<void> }[] = [];
   const moments = new MomentSender(({ kind, source: { isMove } }) => {
     const response = new Promise<Response | undefined>((resolve) => {
@@ -16,8 +16,8 @@ function sender() {
   return { moments, requests, kinds: () => requests.map(({ kind }) => kind) };
 }
 
-test('quick Nexts are sent one at a time, and a lost one is sent again', async () => {
-  const { moments, requests, kinds } = sender();
+test('of several quick slide changes only the first and the latest are sent, and a failed request is retried', async () => {
+  const { moments, requests, kinds } = createSender();
   for (const kind of ['story', 'finale', 'end'] as const)
     moments.send({ moment: { kind }, browserId: 'a', movedAt: 1 });
   await requests[0]?.answer(true);
@@ -28,8 +28,8 @@ test('quick Nexts are sent one at a time, and a lost one is sent again', async (
   expect(kinds()).toEqual(['story', 'end', 'end']);
 });
 
-test('only a change of slide is sent as a move, and opening the page or an edit isn’t', async () => {
-  const { moments, requests } = sender();
+test('`isMove` is set for a change of slide, but not for opening the page or for an edit', async () => {
+  const { moments, requests } = createSender();
   for (const movedAt of [1, 2, 2]) {
     moments.send({ moment: { kind: 'story' }, browserId: 'a', movedAt });
     await requests.at(-1)?.answer(true);

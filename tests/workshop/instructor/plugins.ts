@@ -1,4 +1,4 @@
-/** The contest's card, as participants might send it. */
+/** Sample submissions for the workshop's scheduler contest. Each is the whole text of the contest's card. */
 
 import { readCardText } from '../../../src/build/book/card-files.ts';
 import { contestAnswer, scoreAnswers } from '../../../src/build/book/scheduler-answers.ts';
@@ -9,7 +9,10 @@ import { pasteHint } from '../paste-hint.ts';
 
 export const original = readCardText(CONTEST_CELL);
 
-/** The first two meet step 14's goal on every day, with the same nodes. */
+/**
+ * The book's answers. `booksAnswer` and `namesNodes` meet step 14's goal on every busy day, using the same
+ * nodes. `readsPrices` is the contest's solution.
+ */
 export const [booksAnswer = '', namesNodes = '', readsPrices = ''] = [...scoreAnswers, contestAnswer].map(
   (answer) => withFile(original, 'plugin.ts', answer),
 );
@@ -17,7 +20,7 @@ export const [booksAnswer = '', namesNodes = '', readsPrices = ''] = [...scoreAn
 export const scoring = (body: string): string =>
   original.replace('return node.name === favorite ? 100 : 0;', body);
 
-/** It tells the three clusters apart, and has a list of good nodes for each. */
+/** A plugin that recognizes each contest cluster by its size, and hard-codes good nodes for it. */
 export const listsNames =
   scoring(`const lists: Record<number, number[]> = { 6: [1, 3, 4, 5], 7: [1, 2, 6, 7], 8: [2, 3, 7, 8] };
   const list = lists[state.handle.nodes().length];
@@ -27,14 +30,14 @@ const pasteHints = (count: number): string =>
   readWorkshopHints('contest')
     .slice(0, count)
     .reduce((text, hint) => pasteHint(text, 'plugin.ts', hint), original);
-const outvoting = (text: string): string => text.replace('weight = 3;', 'weight = 100;');
+const withHighWeight = (text: string): string => text.replace('weight = 3;', 'weight = 100;');
 
 /** The plugin after each of the agenda's hints. */
 export const followHints = [
   pasteHints(1),
   pasteHints(2),
-  outvoting(pasteHints(2)),
-  outvoting(
+  withHighWeight(pasteHints(2)),
+  withHighWeight(
     scoring(`const price = Number(node.labels['price'] ?? 1);
   const cpus = node.allocatable.milliCpu / 1000;
   let points = node.pods.length > 0 ? 70 : Math.max(0, Math.round(50 - 20 * price / cpus));

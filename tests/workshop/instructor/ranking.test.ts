@@ -1,4 +1,7 @@
-/** The contest's ranking, with runs that the test makes up. finale.test.ts has real ones. */
+/**
+ * Tests the ranking of the workshop's scheduler contest with fake runs (finale.test.ts has real ones). A
+ * plugin's bill is the cost of its nodes plus fines, and the lowest wins.
+ */
 import { effect } from '@preact/signals';
 import { expect, test, vi } from 'vitest';
 import type { Comparison } from '#engine';
@@ -10,13 +13,18 @@ import { BOOK_SOLUTION_TOTALS } from '../../../src/workshop/participant/contest.
 import { totalOf } from '../../../src/workshop/protocol/bill.ts';
 import { NO_RANKINGS } from '../../../src/workshop/protocol/saved-ranking.ts';
 
-/** A cluster is its nodes' prices, and has one Pod. The default scheduler puts that on node 1. */
+/**
+ * A fake cluster.yaml lists its nodes' prices. The default scheduler puts the only Pod on the second node.
+ */
 const original = withFile('[1, 1, 1]', 'cluster.yaml', '2 5 9\nname: node-1');
 const others = ['0 0 0\nname: node-2', '0 0 0\nname: node-3'];
 const priced = ['8 3 1', '7 4 1'];
 
-/** A plugin lists the Pod's place on each cluster, or what's wrong with that run. */
-function runOf(text: string, at: number, seed: number): Comparison | { error: string } {
+/**
+ * Fakes a run on the cluster at index `at`. A fake plugin is a JSON array with one item for each cluster: the
+ * index of the Pod's node, or an object that describes a failure or overrides the result.
+ */
+function fakeRun(text: string, at: number, seed: number): Comparison | { error: string } {
   const [cluster = '', step] = [fileIn(text, 'cluster.yaml'), JSON.parse(fileIn(text) ?? '')[at] ?? 0];
   if (cluster === 'broken') return { error: 'Bad YAML.' };
   if (step.error) return step;
@@ -33,16 +41,16 @@ function runOf(text: string, at: number, seed: number): Comparison | { error: st
   };
 }
 
-function contest(
+function createContest(
   plugins: Readonly<Record<string, readonly unknown[] | undefined>>,
-  given: Partial<RankingOptions> = {},
+  overrides: Partial<RankingOptions> = {},
 ) {
   const submissions = Object.keys(plugins).map((name, id) => {
     return { id, name, participant: id, cell: '', at: 0, task: '', verdict: '' };
   });
   const loadEditedText = vi.fn(async (): Promise<string | undefined> => undefined);
   const run = vi.fn<RankingOptions['run']>(async (texts, { seed }) =>
-    texts.map((text, at) => runOf(text, at, seed)),
+    texts.map((text, at) => fakeRun(text, at, seed)),
   );
   const save = vi.fn<RankingOptions['save']>(async () => undefined);
   const fetchText = async (id: number) => {
@@ -67,7 +75,7 @@ function contest(
     save,
     parallelism: 1,
   };
-  const ranking = new Ranking({ ...options, ...given });
+  const ranking = new Ranking({ ...options, ...overrides });
   const rows = () =>
     ranking.buildRows(submissions).map(({ submission, place = '', bill, error = '', isRunning }) => {
       const result = bill ? totalOf(bill) : isRunning ? 'running' : error;
@@ -87,7 +95,13 @@ function contest(
 }
 
 test('the lowest bill wins, and equal bills share a place', async () => {
-  const { ranking, start, rows, run } = contest({ drops: ['pending'], big: [2], same: [1], a: [0], b: [0] });
+  const { ranking, start, rows, run } = createContest({
+    drops: ['pending'],
+    big: [2],
+    same: [1],
+    a: [0],
+    b: [0],
+  });
   expect(rows()).toEqual(['default', 'drops', 'big', 'same', 'a', 'b']);
   expect([run.mock.calls, ranking.error.value]).toEqual([[], '']);
   await start();
@@ -99,16 +113,19 @@ test('the lowest bill wins, and equal bills share a place', async () => {
   ]);
 });
 
-test.each([false, true])('the sum of three clusters counts, with isFinale = %s', async (isFinale) => {
-  const plugins = { names: [0, 0, 0], reads: [1, 2, 2], late: [0, { error: 'No.' }, 0] };
-  const { ranking, start, rows } = contest(plugins, { otherClusters: priced });
-  await start(isFinale);
-  expect(rows()).toEqual(['1 reads 7', 'default 12', '2 names 17', 'late On memory-runs-out.yaml: No.']);
-  expect(ranking.buildRows([])[0]?.bills?.map(totalOf)).toEqual([5, 3, 4]);
-});
+test.each([false, true])(
+  'plugins are ranked by their total on three clusters (isFinale = %s)',
+  async (isFinale) => {
+    const plugins = { names: [0, 0, 0], reads: [1, 2, 2], late: [0, { error: 'No.' }, 0] };
+    const { ranking, start, rows } = createContest(plugins, { otherClusters: priced });
+    await start(isFinale);
+    expect(rows()).toEqual(['1 reads 7', 'default 12', '2 names 17', 'late On memory-runs-out.yaml: No.']);
+    expect(ranking.buildRows([])[0]?.bills?.map(totalOf)).toEqual([5, 3, 4]);
+  },
+);
 
-test('the finale has other days and other names, but the instructor’s own cluster keeps its names', async () => {
-  const { start, run, loadEditedText } = contest({ a: [0] });
+test('the finale uses another seed and renames the nodes, except in the instructor’s own cluster', async () => {
+  const { start, run, loadEditedText } = createContest({ a: [0] });
   const lastRun = (): unknown[] => {
     const [texts = [], options] = run.mock.lastCall ?? [];
     return [options?.seed, ...texts.map((text) => fileIn(text, 'cluster.yaml')?.split('name: ')[1])];
@@ -124,7 +141,7 @@ test('the finale has other days and other names, but the instructor’s own clus
 });
 
 test('the instructor’s own cluster replaces the first, and a broken one leaves the ranking as it was', async () => {
-  const { ranking, start, rows, loadEditedText } = contest({ first: [0], last: [2] });
+  const { ranking, start, rows, loadEditedText } = createContest({ first: [0], last: [2] });
   await start();
   loadEditedText.mockResolvedValue(withFile('', 'cluster.yaml', '2.004 2.02 2.001'));
   await start();
@@ -142,16 +159,16 @@ test('the instructor’s own cluster replaces the first, and a broken one leaves
 
 test('a plugin runs with the scheduler.yaml that it was sent with', async () => {
   const text = withFile('[0]', 'scheduler.yaml', 'weights');
-  const { start, run } = contest({ a: [0] }, { fetchText: async () => ({ text }) });
+  const { start, run } = createContest({ a: [0] }, { fetchText: async () => ({ text }) });
   await start();
   const [texts = []] = run.mock.lastCall ?? [];
   expect(texts.map((each) => fileIn(each, 'scheduler.yaml'))).toEqual(['weights', 'weights', 'weights']);
 });
 
-test('a saved ranking comes back in a new page, which only runs what has no bill', async () => {
-  const before = contest({ a: [0], b: [{ error: 'No.' }] });
+test('a saved ranking is restored after a reload, and only plugins without a bill run again', async () => {
+  const before = createContest({ a: [0], b: [{ error: 'No.' }] });
   await before.start();
-  const { ranking, start, rows, run, save } = contest({ a: [2], b: [2] });
+  const { ranking, start, rows, run, save } = createContest({ a: [2], b: [2] });
   ranking.restore({ ...NO_RANKINGS, practice: JSON.parse(JSON.stringify(before.save.mock.lastCall?.[0])) });
   expect(rows()).toEqual(['1 a 2', 'default 5', 'b No.']);
   save.mockResolvedValue('The disk is full.');
@@ -162,7 +179,7 @@ test('a saved ranking comes back in a new page, which only runs what has no bill
 });
 
 test('a practice run leaves the finale as it was, and a new page opens on the finale', async () => {
-  const { ranking, start, rows, save, loadEditedText } = contest({ a: [0], b: [2] });
+  const { ranking, start, rows, save, loadEditedText } = createContest({ a: [0], b: [2] });
   await start(true);
   const finale = save.mock.lastCall?.[0] ?? NO_RANKINGS.finale;
   save.mockClear();
@@ -173,22 +190,22 @@ test('a practice run leaves the finale as it was, and a new page opens on the fi
   ranking.shown.value = 'finale';
   expect(rows()).toEqual(['1 a 2', 'default 5', '2 b 9']);
 
-  const reloaded = contest({ a: [0], b: [2] });
+  const reloaded = createContest({ a: [0], b: [2] });
   reloaded.ranking.restore({ finale, practice: save.mock.lastCall?.[0] ?? finale });
   expect(reloaded.rows()).toEqual(rows());
-  // The winner has left.
+  // The winner has left the class, and the runner-up stays in second place.
   expect(reloaded.ranking.buildRows(reloaded.submissions.slice(1)).map(({ place }) => place)).toEqual([
     undefined,
     2,
   ]);
 });
 
-test('a finale that a reload has cut short is finished, and never started again', async () => {
-  const first = contest({ a: [0], b: [2] });
+test('a finale that a reload interrupted is resumed instead of restarted', async () => {
+  const first = createContest({ a: [0], b: [2] });
   await first.start(true);
   const { round, results } = first.save.mock.lastCall?.[0] ?? NO_RANKINGS.finale;
   const startFinale = vi.fn<RankingOptions['startFinale']>();
-  const { ranking, submissions, rows, run } = contest({ a: [0], b: [2] }, { startFinale });
+  const { ranking, submissions, rows, run } = createContest({ a: [0], b: [2] }, { startFinale });
   ranking.refresh({
     ...NO_RANKINGS,
     finale: { round, entries: submissions, results: { 0: results[0] ?? {} } },
@@ -196,7 +213,7 @@ test('a finale that a reload has cut short is finished, and never started again'
   await ranking.finishFinale();
   await ranking.finishFinale();
   expect(rows()).toEqual(first.rows());
-  // The default scheduler, and b.
+  // One run for the default scheduler, and one for plugin b.
   expect(run).toHaveBeenCalledTimes(2);
   expect(startFinale).not.toHaveBeenCalled();
 });
@@ -204,7 +221,7 @@ test('a finale that a reload has cut short is finished, and never started again'
 test('the finale runs the plugins that the server has, and only those without a bill', async () => {
   const bills = [1, 0, 0].map((nodes) => ({ nodes, pods: 0, zones: 0 }));
   const startFinale = vi.fn<RankingOptions['startFinale']>(async () => ({ error: 'The disk is full.' }));
-  const { ranking, submissions, rows, run } = contest({ known: [2], late: [0] }, { startFinale });
+  const { ranking, submissions, rows, run } = createContest({ known: [2], late: [0] }, { startFinale });
   await ranking.run([], true);
   expect([ranking.error.value, ranking.hasFinale]).toEqual([
     'Couldn’t start the finale. The disk is full.',
@@ -220,10 +237,10 @@ test('the finale runs the plugins that the server has, and only those without a 
   expect(run).toHaveBeenCalledTimes(2);
 });
 
-test('the book’s solution is marked, and so is a plugin whose first day doesn’t repeat on one cluster', async () => {
+test('the board flags a copy of the book’s solution, and a plugin whose result isn’t repeatable', async () => {
   const day = { with: { places: [0] } };
   const remembers = [0, { claims: { repeats: false, days: [day, day] } }, 0];
-  const { start, board, save } = contest(
+  const { start, board, save } = createContest(
     { own: [0, 1, 2], copied: [2, 2, 2], remembers },
     { solutions: ['2, 2, 2'] },
   );
@@ -238,8 +255,8 @@ test('the book’s solution is marked, and so is a plugin whose first day doesn�
   });
 });
 
-test('a copy is listed last without a place, and equal bills share a place on the podium', async () => {
-  const { start, board } = contest(
+test('a copy of the solution is listed last without a place, and equal bills share a place on the podium', async () => {
+  const { start, board } = createContest(
     { copied: [0, 0, 0], Ada: [1, 1, 1], Kim: [1, 1, 1], Sam: [2, 2, 2] },
     { solutions: ['0, 0, 0'] },
   );
@@ -253,9 +270,9 @@ test('a copy is listed last without a place, and equal bills share a place on th
   ]);
 });
 
-test('a plugin that fails or changes the rules only loses its own row', async () => {
+test('a plugin that fails or tampers with the comparison doesn’t affect the other rows', async () => {
   const day = { with: { places: [0] } };
-  const { start, rows } = contest({
+  const { start, rows } = createContest({
     long: [{ error: 'x'.repeat(300) }],
     fails: [{ fails: 'no idea' }],
     first: [{ claims: { days: [{ with: { error: 'at once' } }] } }],
@@ -282,8 +299,8 @@ test('a plugin that fails or changes the rules only loses its own row', async ()
   ]);
 });
 
-test('rows appear as they finish, Stop keeps them, and Run goes on', async () => {
-  const { ranking, start, rows, run } = contest({ a: [0], b: [2], c: [2] });
+test('rows appear as they finish, Stop keeps them, and Run resumes with the rest', async () => {
+  const { ranking, start, rows, run } = createContest({ a: [0], b: [2], c: [2] });
   const stop = effect(() => void (rows().includes('b running') && ranking.running.peek()?.abort()));
   await start();
   stop();
@@ -294,15 +311,15 @@ test('rows appear as they finish, Stop keeps them, and Run goes on', async () =>
   expect(run).toHaveBeenCalledTimes(5);
 });
 
-test('Stop during the default scheduler’s run is no error', async () => {
-  const { ranking, start, run } = contest({ a: [0] });
+test('stopping during the default scheduler’s run doesn’t show an error', async () => {
+  const { ranking, start, run } = createContest({ a: [0] });
   run.mockImplementation(async () => ranking.running.peek()?.abort() ?? [{ error: 'Stopped.' }]);
   await start();
   expect([ranking.error.value, ranking.round]).toEqual(['', undefined]);
 });
 
 test('several plugins run at once', async () => {
-  const { start, rows } = contest({ a: [0], b: [0], c: [0] }, { parallelism: 2 });
+  const { start, rows } = createContest({ a: [0], b: [0], c: [0] }, { parallelism: 2 });
   let most = 0;
   const stop = effect(
     () => void (most = Math.max(most, rows().filter((row) => row.endsWith('running')).length)),
@@ -315,7 +332,7 @@ test('several plugins run at once', async () => {
 test('the board has the ten best and the default scheduler, and names no one whose plugin failed', async () => {
   const billOf = (nodes: number) => ({ nodes, pods: 0, zones: 0 });
   const good = Object.fromEntries(Array.from({ length: 11 }, (_, at) => [`pair ${at}`, [0, 2, 2]]));
-  const { start, board } = contest(
+  const { start, board } = createContest(
     { Sam: [{ error: 'Oops.' }], big: [2, 0, 0], ...good },
     { otherClusters: priced },
   );
@@ -333,7 +350,7 @@ test('the board has the ten best and the default scheduler, and names no one who
     ],
     rest: '2 more plugins, and 1 plugin without a bill',
   });
-  const small = contest({ a: [0] });
+  const small = createContest({ a: [0] });
   await small.start();
   expect(small.board()).toMatchObject({ isFinale: false, rest: '' });
 });

@@ -3,7 +3,7 @@ import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
 import { ResultsTable } from '../../../src/workshop/instructor/results-table.tsx';
 
-test('a wrong answer isn’t counted or marked as using the solution', () => {
+test('a wrong answer to a question is shown separately from using a solution', () => {
   const cells = ['client/robot.ts', 'questions/1-client/typo', 'questions/2-gate/created'];
   const solved = [{ cell: 'questions/2-gate/created', at: 2 }];
   const html = renderToString(

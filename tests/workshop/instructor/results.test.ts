@@ -1,4 +1,4 @@
-/** The columns and the summary of the class view. */
+/** Tests the columns and the summary of the instructor's table of results. */
 import { expect, test } from 'vitest';
 import {
   buildColumnGroups,
@@ -32,7 +32,7 @@ test('without results, only the mysteries that the instructor hands out have a c
   expect(titles([])).toEqual([['Your mysteries', 'shop']]);
 });
 
-test('every result has a column, also if its step is hidden or its file is gone', () => {
+test('every result has a column, even if its step is hidden or its file was deleted', () => {
   expect(titles([ada])).toEqual([
     ['Step 2', 'A robot'],
     ['Mysteries', 'Forbidden', 'No answer'],
@@ -42,7 +42,7 @@ test('every result has a column, also if its step is hidden or its file is gone'
   expect(describeResults(plan, [ada])).toBe('1 participant, 1 exercise and 2 mysteries solved');
 });
 
-test('the tasks that the room works on come first, even without a result', () => {
+test('assigned tasks come first, even without a result', () => {
   const people = [{ ...ada, solved: [], usedSolutions: ['goals/kubeconfig/1'] }];
   expect(titles(people, ['client/robot.ts', ''])).toEqual([
     ['Step 2', 'A robot'],
@@ -52,7 +52,7 @@ test('the tasks that the room works on come first, even without a result', () =>
   expect(titles([ada], ['client/robot.ts'])).toEqual(titles([ada]));
 });
 
-test('equal verdicts are one group, and the largest one that’s stuck comes first', () => {
+test('submissions are grouped by verdict, with the largest unsolved group first', () => {
   const sent = ['Solved.', 'Solved.', 'Solved.', 'Typo', 'No limit', 'No limit'].map((verdict, id) => {
     return { id, participant: id, name: `${id}`, cell: '', at: 0, task: 'client/robot.ts', verdict };
   });

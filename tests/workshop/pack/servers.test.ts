@@ -1,4 +1,4 @@
-/** The project's server and the one in Python answer alike, with the files of their folder and no others. */
+/** Checks that site-server.ts and serve.py respond alike, and only serve files inside the book's folder. */
 import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type IncomingHttpHeaders, request } from 'node:http';
@@ -82,7 +82,7 @@ for (const [name, start] of Object.entries(servers)) {
       expect(await ask(path)).toMatchObject({ status, body });
     });
 
-    test('a folder is sent on to its page, with the query, and never to another host', async () => {
+    test('a folder’s URL redirects to add the trailing slash, keeping the query and the host', async () => {
       expect(await ask('/2-gate?seed=7')).toMatchObject({
         status: 308,
         headers: { location: '/2-gate/?seed=7' },
@@ -94,7 +94,7 @@ for (const [name, start] of Object.entries(servers)) {
       expect(await ask('/', {}, method)).toMatchObject({ status: 405, headers: { allow: 'GET, HEAD' } });
     });
 
-    test('pages are isolated where a browser heeds it: at localhost and behind https', async () => {
+    test('cross-origin isolation headers are only sent on localhost and behind HTTPS', async () => {
       const isolated = {
         'cross-origin-opener-policy': 'same-origin',
         'cross-origin-embedder-policy': 'require-corp',
@@ -105,7 +105,7 @@ for (const [name, start] of Object.entries(servers)) {
       expect((await ask('/', { ...headers, 'x-forwarded-proto': 'https' })).headers).toMatchObject(isolated);
     });
 
-    test('text is compressed for who takes it, and every type is the same', async () => {
+    test('each file gets its content type, and text is gzipped if the client accepts it', async () => {
       for (const [extension, type] of Object.entries(contentTypes)) {
         const path = `/type${extension}`;
         const plain = await ask(path);
@@ -120,7 +120,7 @@ for (const [name, start] of Object.entries(servers)) {
       }
     });
 
-    test('what a reader has is not sent again', async () => {
+    test('pages are revalidated with an ETag, and hashed assets are immutable', async () => {
       const { headers } = await ask('/');
       expect(headers['cache-control']).toBe('no-cache');
       expect(await ask('/', { 'if-none-match': headers.etag })).toMatchObject({ status: 304, body: '' });
@@ -130,7 +130,7 @@ for (const [name, start] of Object.entries(servers)) {
   });
 }
 
-test('a book below a path is answered there, and nowhere else', async () => {
+test('with a base path, the book is only served under that path', async () => {
   const server = await serve({ ...options, base: '/book' });
   expect(server.url).toBe(`http://localhost:${server.port}/book/`);
   expect(await get(server.port, '/book/2-gate/')).toMatchObject({ status: 200, body: 'the gate' });
@@ -139,7 +139,7 @@ test('a book below a path is answered there, and nowhere else', async () => {
   await server.close();
 });
 
-test('a taken port leads to the next free one', async () => {
+test('if the port is in use, the server picks a higher one, unless `strictPort` is set', async () => {
   const first = await serve(options);
   const second = await serve({ ...options, port: first.port, strictPort: false });
   expect(second.port).toBeGreaterThan(first.port);
@@ -166,7 +166,7 @@ test.skipIf(process.platform === 'darwin')(
   },
 );
 
-test('what public hosts read gives the same headers', () => {
+test('the configurations for static hosts set the same isolation headers', () => {
   for (const file of ['public/_headers', 'public/.htaccess', 'docs/deploy.md']) {
     const text = readFileSync(resolve(import.meta.dirname, '../../..', file), 'utf8').replaceAll('"', '');
     for (const [name, value] of Object.entries(isolationHeaders))
@@ -175,13 +175,13 @@ test('what public hosts read gives the same headers', () => {
   }
 });
 
-describe('what the terminal shows', () => {
+describe('the startup message', () => {
   const address = (ip: string, family: 'IPv4' | 'IPv6' = 'IPv4') =>
     ({ address: ip, family, internal: ip.startsWith('127.') }) as never;
 
   const everywhere = (others: string[]) => ({ only: undefined, others });
 
-  test('the addresses of the network, those of virtual ones last', () => {
+  test('lists the LAN addresses, with virtual interfaces last', () => {
     expect(
       lanAddresses({
         lo: [address('127.0.0.1')],
@@ -192,11 +192,11 @@ describe('what the terminal shows', () => {
     ).toEqual(['192.168.1.17', '172.17.0.1']);
   });
 
-  test('who is in no network is told so', () => {
+  test('says so if the computer isn’t on a network', () => {
     expect(formatGreeting(4321, everywhere([]))).toContain('connected to a network');
   });
 
-  test('where the server listens, and only addresses that work', () => {
+  test('says where the server listens, and only lists URLs that work', () => {
     expect(formatGreeting(4321, everywhere([]))).toContain(
       'It listens on every address of this computer, port 4321',
     );
@@ -209,44 +209,44 @@ describe('what the terminal shows', () => {
     );
   });
 
-  const codeIn = (said: string): string =>
-    said
+  const qrCodeIn = (output: string): string =>
+    output
       .split('\n')
       .filter((line) => line.startsWith('\u001b'))
       .map(stripVTControlCharacters)
       .join('\n');
 
-  test('the QR code has the first address in the network, which a phone can open', () => {
-    for (const reach of [everywhere(['192.168.1.17', '10.0.0.2']), serverAddressesOf('192.168.1.17')])
-      expect(codeIn(formatGreeting(5000, reach))).toBe(
+  test('has a QR code for the first LAN address, if there is one', () => {
+    for (const addresses of [everywhere(['192.168.1.17', '10.0.0.2']), serverAddressesOf('192.168.1.17')])
+      expect(qrCodeIn(formatGreeting(5000, addresses))).toBe(
         renderUnicodeCompact('http://192.168.1.17:5000/', { border: 2 }),
       );
-    for (const reach of [everywhere([]), serverAddressesOf('127.0.0.1')])
-      expect(codeIn(formatGreeting(5000, reach))).toBe('');
+    for (const addresses of [everywhere([]), serverAddressesOf('127.0.0.1')])
+      expect(qrCodeIn(formatGreeting(5000, addresses))).toBe('');
   });
 
-  test.skipIf(!python)('so does the QR code of the server in Python', () => {
+  test.skipIf(!python)('of serve.py has a QR code for the first LAN address', () => {
     const program = `import json, serve
 said = serve.greeting(5000, None, ["192.168.1.17", "10.0.0.2"])
 print(json.dumps([said, serve.drawn(serve.qr_code("http://192.168.1.17:5000/"))]))`;
     const { stdout } = spawnSync(python ?? '', ['-B', '-c', program], { cwd: folder, encoding: 'utf8' });
-    const [said, code] = JSON.parse(stdout) as [string, string];
-    expect(codeIn(said)).toBe(stripVTControlCharacters(code));
+    const [output, code] = JSON.parse(stdout) as [string, string];
+    expect(qrCodeIn(output)).toBe(stripVTControlCharacters(code));
   });
 
-  test.skipIf(!python)('both say the same with --host', () => {
+  test.skipIf(!python)('is the same for both servers with --host', () => {
     const hosts = ['127.0.0.1', '127.0.0.2', '::1', '192.168.1.17', 'fd00::7'];
     const program = `import json, serve
 print(json.dumps([serve.greeting(4321, *serve.reach_of(host)) for host in ${JSON.stringify(hosts)}]))`;
     const { stdout } = spawnSync(python ?? '', ['-B', '-c', program], { cwd: folder, encoding: 'utf8' });
-    const words = (said: string) => said.split('\n').filter((line) => !line.startsWith('\u001b'));
-    expect(JSON.parse(stdout).map(words)).toEqual(
-      hosts.map((host) => words(formatGreeting(4321, serverAddressesOf(host)))),
+    const textLines = (output: string) => output.split('\n').filter((line) => !line.startsWith('\u001b'));
+    expect(JSON.parse(stdout).map(textLines)).toEqual(
+      hosts.map((host) => textLines(formatGreeting(4321, serverAddressesOf(host)))),
     );
   });
 
   test.skipIf(!python)(
-    'both say the same, and the QR codes drawn in Python are those of uqr, at every size',
+    'is the same for both servers, and serve.py’s QR codes match the uqr library’s at every size',
     () => {
       const addresses = ['192.168.1.17', '10.0.0.2'];
       const texts = [8, 17, 18, 32, 33, 53, 54, 78, 79, 106].map((length) =>
@@ -262,12 +262,14 @@ print(json.dumps([serve.greeting(4321, *serve.reach_of(host)) for host in ${JSON
         encoding: 'utf8',
       });
       expect(stderr).toBe('');
-      const [said, codes] = JSON.parse(stdout) as [string, boolean[][][]];
+      const [output, codes] = JSON.parse(stdout) as [string, boolean[][][]];
       const isCode = (line: string) => line.startsWith('\u001b');
       const ours = formatGreeting(4321, everywhere(addresses)).split('\n');
-      expect(said.split('\n').filter((line) => !isCode(line))).toEqual(ours.filter((line) => !isCode(line)));
+      expect(output.split('\n').filter((line) => !isCode(line))).toEqual(
+        ours.filter((line) => !isCode(line)),
+      );
       expect(ours).toContain('                    http://10.0.0.2:4321/');
-      expect(said.split('\n').filter(isCode)).toHaveLength(ours.filter(isCode).length);
+      expect(output.split('\n').filter(isCode)).toHaveLength(ours.filter(isCode).length);
       const theirs = texts.map(
         (text) => encode(text, { ecc: 'L', boostEcc: false, maskPattern: 0, border: 0 }).data,
       );
@@ -282,24 +284,24 @@ async function startPython(command: string): Promise<TestedServer> {
     stdio: ['ignore', 'pipe', 'inherit'],
     env: { ...process.env, PYTHONIOENCODING: 'utf-8' },
   });
-  let said = '';
+  let output = '';
   for await (const part of child.stdout.iterator({ destroyOnReturn: false })) {
-    said += part;
-    const port = /localhost:(\d+)/.exec(said)?.[1];
+    output += part;
+    const port = /localhost:(\d+)/.exec(output)?.[1];
     if (port) return { port: Number(port), close: () => child.kill() };
   }
-  throw new Error(`serve.py has ended: ${said}`);
+  throw new Error(`serve.py has ended: ${output}`);
 }
 
-interface Answer {
+interface RawResponse {
   readonly status: number | undefined;
   readonly headers: IncomingHttpHeaders;
   readonly raw: Buffer;
   readonly body: string;
 }
 
-/** fetch would resolve the dots of a path itself. */
-function get(port: number, path: string, headers = {}, method = 'GET'): Promise<Answer> {
+/** Sends a request with the path exactly as given. `fetch` would normalize `..` segments. */
+function get(port: number, path: string, headers = {}, method = 'GET'): Promise<RawResponse> {
   return new Promise((resolve, reject) => {
     request({ host: 'localhost', port, path, headers, method }, (response) => {
       const parts: Buffer[] = [];

@@ -1,4 +1,7 @@
-/** A participant's three bills, and looking at each cluster, with runs that the test makes up. */
+/**
+ * Tests `Practice`, which shows a participant their plugin's bill (node costs plus fines) on each of the
+ * contest's three clusters. The runs are fake.
+ */
 import { expect, test, vi } from 'vitest';
 import type { Comparison } from '#engine';
 import { fileIn, withFile } from '../../../src/runtime/card-text.ts';
@@ -13,12 +16,14 @@ import { Practice } from '../../../src/workshop/participant/practice.ts';
 import { selectFilesToSend } from '../../../src/workshop/participant/sent-files.ts';
 import { totalOf } from '../../../src/workshop/protocol/bill.ts';
 
-/** A cluster is its nodes' prices, and a plugin is the place of the only Pod. */
+/**
+ * Builds a fake card. Its cluster is a list of node prices, and its plugin is the index of the Pod's node.
+ */
 const cardOf = (place: number | string, cluster = '1 2'): string =>
   withFile(`${place} readFile('cluster.yaml')`, 'cluster.yaml', cluster);
 const others = ['10 20', '100 200'];
 
-function runOf(text: string, claims = {}): Comparison {
+function fakeRun(text: string, overrides = {}): Comparison {
   const [place = '', file] = fileIn(text)?.split(/ readFile\('|'\)/) ?? [];
   const day = { without: { places: [1] }, with: { places: [Number(place)] } };
   const nodes = fileIn(text, file)
@@ -29,12 +34,12 @@ function runOf(text: string, claims = {}): Comparison {
     pods: [{ app: 'web' }],
     seed: 1,
     days: Array(30).fill(day),
-    ...claims,
+    ...overrides,
   } as unknown as Comparison;
 }
 
-function practicing() {
-  const run = vi.fn(async (text: string): Promise<Comparison | { error: string }> => runOf(text));
+function createPractice() {
+  const run = vi.fn(async (text: string): Promise<Comparison | { error: string }> => fakeRun(text));
   const practice = new Practice({ original: cardOf(1), otherClusters: others, run });
   const amounts = () =>
     practice.bills.value.map(
@@ -43,11 +48,11 @@ function practicing() {
   return { practice, run, amounts };
 }
 
-test('the card’s own run gives its bill at once, and the others follow', async () => {
-  const { practice, run, amounts } = practicing();
+test('the bill from the card’s run appears at once, and the other clusters’ bills follow', async () => {
+  const { practice, run, amounts } = createPractice();
   await practice.update(cardOf(1));
   expect(amounts()).toEqual([2, 20, 200]);
-  const updating = practice.update(cardOf(0), runOf(cardOf(0)));
+  const updating = practice.update(cardOf(0), fakeRun(cardOf(0)));
   expect(amounts()).toEqual([1, 20, 200]);
   await updating;
   expect([amounts(), run.mock.calls.length]).toEqual([[1, 10, 100], 5]);
@@ -55,39 +60,39 @@ test('the card’s own run gives its bill at once, and the others follow', async
   expect(await practice.describeVerdict(cardOf(1))).toBeUndefined();
 });
 
-test('looking at another cluster keeps cluster.yaml and the bills, and isn’t sent', async () => {
-  const { practice, run, amounts } = practicing();
+test('viewing another cluster doesn’t change cluster.yaml, the bills, or what’s submitted', async () => {
+  const { practice, run, amounts } = createPractice();
   const own = cardOf(0, '3 4');
-  await practice.update(own, runOf(own));
+  await practice.update(own, fakeRun(own));
   const third = withClusterInView(withClusterInView(own, 1, others[0]), 2, others[1]);
-  await practice.update(third, runOf(third));
+  await practice.update(third, fakeRun(third));
   expect([clusterInView(third), amounts(), run.mock.calls.length]).toEqual([2, [3, 10, 100], 2]);
   expect(withClusterInView(third, 0)).toBe(own);
   expect(selectFilesToSend(CONTEST_CELL, third).text).toBe(fileIn(own));
 });
 
 test('an edited copy of a cluster, or a run with another seed, doesn’t change a bill', async () => {
-  const { practice, amounts } = practicing();
+  const { practice, amounts } = createPractice();
   const edited = withClusterInView(cardOf(0), 1, '0 0');
-  await practice.update(edited, runOf(edited));
+  await practice.update(edited, fakeRun(edited));
   expect(amounts()).toEqual([1, 10, 100]);
-  await practice.update(cardOf(1), runOf(cardOf(0), { seed: 7 }));
+  await practice.update(cardOf(1), fakeRun(cardOf(0), { seed: 7 }));
   expect(amounts()).toEqual([2, 20, 200]);
 });
 
-test('a run for an older text is dropped', async () => {
-  const { practice, amounts } = practicing();
+test('the result of a run for outdated code is discarded', async () => {
+  const { practice, amounts } = createPractice();
   await Promise.all([practice.update(cardOf(1)), practice.update(cardOf('p'))]);
   expect(amounts()).toEqual([4, 40, 400]);
   expect(await practice.describeVerdict(cardOf('p'))).toBe('Its largest fine is for Pods without a node.');
 });
 
-test('a failure has no bill, and after the card’s own, nothing else runs', async () => {
-  const { practice, run, amounts } = practicing();
+test('a failed run gets no bill, and if the card’s run fails, the other clusters are skipped', async () => {
+  const { practice, run, amounts } = createPractice();
   await practice.update(cardOf(0), { error: 'Oops.' });
   expect([amounts(), run.mock.calls]).toEqual([['Oops.'], []]);
-  run.mockResolvedValueOnce({ error: 'No.' }).mockResolvedValueOnce(runOf(cardOf(1), { days: [] }));
-  await practice.update(cardOf(1), runOf(cardOf(1)));
+  run.mockResolvedValueOnce({ error: 'No.' }).mockResolvedValueOnce(fakeRun(cardOf(1), { days: [] }));
+  await practice.update(cardOf(1), fakeRun(cardOf(1)));
   expect(amounts()).toEqual([2, 'No.', 'It changes the days, so it can’t be ranked.']);
   expect(await practice.describeVerdict(cardOf(1))).toBe('It gets no bill on memory-runs-out.yaml.');
 });

@@ -1,4 +1,4 @@
-/** The files that a participant sends, and those that the instructor adds. */
+/** Tests which of a card's files a participant submits, and which ones the instructor's page fills in. */
 import { expect, test } from 'vitest';
 import { type Files, joinFiles } from '../../../src/runtime/card-text.ts';
 import { CONTEST_CELL } from '../../../src/workshop/participant/contest.ts';
@@ -7,7 +7,7 @@ import { addMissingYamlFiles, selectFilesToSend } from '../../../src/workshop/pa
 const card = (others: Files, first = 'code'): string => joinFiles({ first, others });
 const kB = (count: number): string => 'x'.repeat(1_000 * count);
 
-test('the contest’s cluster never leaves a participant’s computer', () => {
+test('cluster.yaml is omitted from a contest submission, but not from other submissions', () => {
   const text = card({ 'cluster.yaml': 'mine', 'scheduler.yaml': 'weights' });
   expect(selectFilesToSend(CONTEST_CELL, text)).toEqual({
     text: card({ 'scheduler.yaml': 'weights' }),
@@ -16,7 +16,7 @@ test('the contest’s cluster never leaves a participant’s computer', () => {
   expect(selectFilesToSend('steps/filter.ts', text)).toEqual({ text, tooLarge: [] });
 });
 
-test('the largest YAML files stay behind until the rest fits', () => {
+test('the largest YAML files are omitted until the submission fits the size limit', () => {
   const others = { 'a.yaml': kB(30), 'cluster.yaml': kB(900), 'b.yaml': kB(40), 'policy.yaml': 'rule' };
   expect(selectFilesToSend('steps/filter.ts', card(others))).toEqual({
     text: card({ 'a.yaml': kB(30), 'policy.yaml': 'rule' }),
@@ -24,7 +24,7 @@ test('the largest YAML files stay behind until the rest fits', () => {
   });
 });
 
-test('the instructor’s files only fill the gaps', () => {
+test('the instructor’s YAML files are only added where the submission lacks them', () => {
   const own = card({ 'cluster.yaml': 'handed out', 'scheduler.yaml': 'theirs' }, 'their code');
   expect(addMissingYamlFiles(card({ 'scheduler.yaml': 'sent' }), own)).toBe(
     card({ 'cluster.yaml': 'handed out', 'scheduler.yaml': 'sent' }),

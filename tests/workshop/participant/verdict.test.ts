@@ -1,4 +1,4 @@
-/** The verdict that a submission carries. */
+/** Tests the verdict that's sent with a participant's code: a one-line result, such as "Reached goal 2." */
 import { signal } from '@preact/signals';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { CloseUp } from '../../../src/browser/pictures/close-ups/close-up.ts';
@@ -31,7 +31,7 @@ async function verdictOn(text: string, outputs: PageRun['outputs'] = []) {
   );
 }
 
-test('a webhook that misses init containers differs from one that never started', {
+test('a correct, an incomplete, an unchanged and a broken webhook each get their own verdict', {
   tags: ['slow'],
 }, async () => {
   expect(await verdictOn(solved)).toEqual({ task, verdict: 'Reached goal 2.' });
@@ -49,7 +49,7 @@ test('a webhook that misses init containers differs from one that never started'
 
 test('plugins with the same problem get the same verdict', { tags: ['slow'] }, async () => {
   const verdicts = [];
-  // The first has no good day, and the second has three.
+  // The first rule meets the goal on no busy day, and the second on three.
   for (const rule of ["node.name <= 'node-4'", 'node.allocatable.milliCpu >= 6000']) {
     const text = scoring(`return ${rule} ? 100 : 0;`);
     const run = { ...(await runText(text)), outputs: [] } as unknown as PageRun;
@@ -64,7 +64,7 @@ test.for([
   [15, true, ['The program was still running when it was sent.', 'Solved.']],
   [15, false, ['The program was still running when it was sent.']],
 ] as const)(
-  'an answer is sent %i s before its run ends (newest: %s)',
+  'code sent %i s before its run ends gets the final verdict only if it’s the newest (newest: %s)',
   async ([seconds, isNewest, wanted]) => {
     vi.useFakeTimers();
     onTestFinished(() => void vi.useRealTimers());

@@ -16,7 +16,7 @@ import { contents } from '../server/small-book.ts';
 
 const shop = { id: 'shop', title: 'The shop', difficulty: 'easy', version: '1', text: '' } as const;
 
-/** A class with one participant, and the instructor's mystery `shop`. */
+/** A class server with one participant, and one troubleshooting exercise (mystery) called `shop`. */
 export class FakeServer {
   /** Every update that the participant's device has received. */
   readonly seats: Seat[] = [];

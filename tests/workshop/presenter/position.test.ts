@@ -1,4 +1,7 @@
-/** Tries seeded sequences of moves, edits, reloads and server restarts, in two of the instructor's browsers. */
+/**
+ * Property test of the presenter's position in its agenda. It runs random slide changes, agenda edits,
+ * reloads and server restarts, in two of the instructor's browsers.
+ */
 import fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Slideshow } from '../../../src/workshop/presenter/show.ts';
@@ -43,7 +46,7 @@ const actionArbitrary = fc.record({
 
 type Action = typeof actionArbitrary extends fc.Arbitrary<infer Value> ? Value : never;
 
-/** Each row gets a different number of minutes, by which the test recognizes it. */
+/** Formats an agenda row. Each row gets a unique number of minutes, which the test uses as its ID. */
 const formatRow = (row: string | undefined, minutes: number): string => `  - { ${row}, minutes: ${minutes} }`;
 
 const setRows = (show: Slideshow, rows: readonly string[]): void =>
@@ -103,7 +106,7 @@ const voteOf = ({ row }: Slideshow): string => (row.kind === 'question' ? row.qu
 
 const nameOf = (moment: RoomMoment): string => `${moment.kind} ${'id' in moment ? moment.id : ''}`;
 
-/** What a participant's device should show while the room follows this presentation. */
+/** Returns what a participant's device should show for this slideshow's current slide. */
 const expectedSeatOf = ({ agenda, slide }: Slideshow) => ({
   row: nameOf(momentOf(agenda, slide)),
   hasAnswer: slide.kind === 'answer',
@@ -150,7 +153,7 @@ async function checkSequence(actions: readonly Action[]): Promise<void> {
 
     if (isMove && browser.key === server.key && browser.show.state.movedAt > movedAt) leader = browser;
     if (leader.key === server.key) expectedSeat = expectedSeatOf(leader.show);
-    // Check every new update, so that the room can't even pass through another row.
+    // Check every new update, so that participants can't see a wrong row even briefly.
     for (const { moment, question } of server.seats.slice(Math.min(seatCount, server.seats.length - 1)))
       expect({ row: nameOf(moment), hasAnswer: question?.answer !== undefined }).toEqual(expectedSeat);
     for (const each of browsers)
@@ -164,7 +167,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-test('the room only moves when the instructor moves it, and never sees an answer early', async () => {
+test('participants only change rows when the instructor does, and never see an answer early', async () => {
   const sequences = fc.array(actionArbitrary, { maxLength: 50, size: 'max' });
   await fc.assert(fc.asyncProperty(sequences, checkSequence), { numRuns: cases(25) });
 });

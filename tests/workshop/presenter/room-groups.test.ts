@@ -4,7 +4,7 @@ import type { Participant } from '../../../src/workshop/protocol/participant.ts'
 import type { ParticipantActivity } from '../../../src/workshop/protocol/room.ts';
 import type { Submission } from '../../../src/workshop/protocol/shared-code.ts';
 
-test('those who asked for help come first, by their mistake, and everyone is in one group', () => {
+test('participants who asked for help come first, grouped by verdict, and the rest are grouped by activity', () => {
   const activities: ParticipantActivity[] = [
     'done',
     'trying',

@@ -60,7 +60,7 @@ test('Next closes an overlay before it moves', () => {
   expect(show.state).toMatchObject({ row: 'step score', slide: 'stop 0', overlay: undefined });
 });
 
-test('A does nothing in the contest until the finale has revealed its winner', () => {
+test('the contest’s answer can’t be shown until the finale has revealed the winner', () => {
   show.goTo({ row: 4, part: 0 });
   for (const kind of ['ranking', 'last-call', 'ranking', 'podium', 'podium', 'podium']) {
     show.toggleOverlay('answer');
@@ -79,14 +79,14 @@ test('Next turns the pages of a long answer, and then closes it', () => {
   expect(show.state).toMatchObject({ row: 'task workbench/mutate', slide: 'task', overlay: undefined });
 });
 
-test('the code of a what-if’s slide names that what-if', () => {
+test('on a what-if’s slide, the code overlay opens that what-if’s program', () => {
   show.goTo({ row: 1, part: 3 });
   expect(show.overlayOf('code')).toMatchObject({
     path: '3-handoff/score/#projector/steps/score.ts/outcome/0',
   });
 });
 
-test('Back after a jump goes to a question, and only to its answer if the room was left there', () => {
+test('Back only returns to a question’s answer if that answer was the last slide shown in its row', () => {
   show.goTo({ row: 3, part: 0 });
   expect(show.move(-1)?.kind).toBe('question');
   while (show.row.kind === 'question') show.move(1);
@@ -98,7 +98,7 @@ test('Next ends a blank screen before it moves', () => {
   expect([show.move(1), show.state.isBlank]).toEqual([undefined, false]);
 });
 
-test('the clock starts on time with the first Next, can be paused, and moves no slide', () => {
+test('the clock starts on schedule with the first Next, can be paused, and never changes the slide', () => {
   wait(30);
   show.move(1);
   expect(elapsedMs(show.state, Date.now())).toBe(4 * 60_000);
@@ -134,7 +134,7 @@ test('an edit that removes an earlier row keeps the slide', () => {
   expect(show.slide).toMatchObject({ kind: 'votes', row: 1 });
 });
 
-test('an edit that removes the current row shows that row until Next, and survives starting over', () => {
+test('a deleted row stays on screen until Next leaves it, and the edit survives restarting the slideshow', () => {
   show.goTo({ row: 5, part: 1 });
   show.setAgendaText(show.file, SMALL_AGENDA.split('\n').slice(0, 5).join('\n'));
   expect(show.slide.kind).toBe('ranking');
@@ -146,7 +146,7 @@ test('an edit that removes the current row shows that row until Next, and surviv
   expect(show.state.edited).toEqual({});
 });
 
-test('a row that’s cut and pasted elsewhere keeps its place and its hints', () => {
+test('the current row stays current, with its hints, when it’s cut and pasted elsewhere', () => {
   const [line = ''] = /.*workbench.*\n/.exec(SMALL_AGENDA) ?? [];
   show.goTo({ row: 3, part: 0 });
   show.revealHint();
@@ -178,7 +178,7 @@ test('entering a long row late delays the end, and cutting its minutes makes up 
   expect(minutesLeft()).toBe(2);
 });
 
-test('a late class is offered only as many optional rows as it needs, which Next and Back then skip', () => {
+test('a late class is advised to skip just enough optional rows, and Next and Back then skip them', () => {
   edit(SMALL_AGENDA.replace(/created|contest/g, '$&, optional: true'));
   show.goTo({ row: 1, part: 3 });
   expect(forecast().rowsToSkip).toEqual([]);

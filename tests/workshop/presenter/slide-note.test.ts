@@ -11,7 +11,7 @@ function notesOf(row: string): string[] {
     .map((slide) => collectNotes(agenda.rows[slide.row] as AgendaRow, slide));
 }
 
-test('a row’s notes stay on all of its slides, and each of its slideNotes on one', () => {
+test('a row’s `notes` appear on all of its slides, and each item of `slideNotes` on one slide', () => {
   expect(notesOf('{ show: story, notes: Row., slideNotes: ["", Second.], minutes: 1 }')).toEqual([
     'Row.\n\nkubectl sends it.',
     'Second.\n\nThe kubelet reports it.\n\nRow.',

@@ -1,11 +1,14 @@
-/** The bill of a busy day, which ranks the workshop's plugins. */
+/** Tests the bill that ranks plugins in the workshop's contest: the price of the nodes in use, plus fines. */
 import { expect, test } from 'vitest';
 import type { Comparison, DayOutcome } from '#engine';
 import { computeBill, computeMeanBill, sumOfBills, totalOf } from '../../../src/workshop/protocol/bill.ts';
 
 type Places = DayOutcome['places'];
 
-/** A node is its zone and its price, such as `a 5`. A Pod is its app, and `daemon` stays on its node. */
+/**
+ * Builds a cluster. Each node is written as its zone and price, such as `a 5`, and each Pod as its app's
+ * name. The app `daemon` stands for a DaemonSet.
+ */
 function clusterOf(nodes: readonly string[], apps: readonly string[]): Pick<Comparison, 'nodes' | 'pods'> {
   return {
     nodes: nodes.map((node) => {
@@ -22,18 +25,18 @@ const cluster = clusterOf(['a 2', 'a 3', 'b 10'], ['web', 'web', 'web', 'db']);
 test.for<[string, Places, number, number, number]>([
   ['each node in use is paid once', [0, 0, 2, 0], 12, 0, 0],
   ['an app in one zone costs half of the most expensive node', [0, 1, 1, 2], 15, 0, 5],
-  ['a pending Pod costs twice that node', [0, 0, 2, 'pending'], 12, 20, 0],
-  ['so does a Pod that is held back', [0, 'waiting', 2, 'waiting'], 12, 40, 0],
+  ['a pending Pod costs twice the most expensive node', [0, 0, 2, 'pending'], 12, 20, 0],
+  ['a waiting Pod costs as much as a pending one', [0, 'waiting', 2, 'waiting'], 12, 40, 0],
   ['two placed Pods are enough for the zone fine', [0, 0, 'pending', 0], 2, 20, 5],
-  ['one placed Pod isn’t', [0, 'pending', 'pending', 0], 2, 40, 0],
-  ['a Pod on a node that doesn’t exist has no node', [0, 2, 7], 12, 40, 0],
+  ['an app with one placed Pod pays no zone fine', [0, 'pending', 'pending', 0], 2, 40, 0],
+  ['a Pod on a node that doesn’t exist is fined as pending', [0, 2, 7], 12, 40, 0],
 ])('%s', ([, places, nodes, pods, zones]) => {
   expect(computeBill(cluster, places)).toEqual({ nodes, pods, zones });
 });
 
 test.for<[string, string[], number, number, number]>([
   ['without prices, a node costs 1', ['a', 'a', 'b'], 2, 2, 1],
-  ['a price that isn’t a number is no price', ['a cheap', 'a 4', 'b 2'], 5, 8, 4],
+  ['a price that isn’t a number is ignored', ['a cheap', 'a 4', 'b 2'], 5, 8, 4],
   ['free nodes don’t make the fines free', ['a 0', 'a -3', 'b 0'], 0, 2, 1],
   ['with one zone, there’s no zone fine', ['a 2', 'a 3', 'a 4'], 5, 8, 0],
   ['a node without a zone isn’t a second zone', ['a 2', 'a 3', ' 4'], 5, 8, 0],
@@ -47,7 +50,7 @@ test('a DaemonSet’s Pods cost nothing', () => {
   expect(computeBill(withDaemon, [0, 1, 0])).toEqual({ nodes: 2, pods: 0, zones: 0 });
 });
 
-test('refusing a Pod raises the bill, wherever the Pods are', () => {
+test('leaving a Pod unscheduled always raises the bill', () => {
   const choices = [0, 1, 2, 'pending'] as const;
   const days = cluster.pods.reduce<Places[]>(
     (all) => all.flatMap((places) => choices.map((place) => [...places, place])),
@@ -60,11 +63,11 @@ test('refusing a Pod raises the bill, wherever the Pods are', () => {
         : totalOf(computeBill(cluster, places.with(pod, 'pending'))) - totalOf(computeBill(cluster, places)),
     ),
   );
-  // At best, it empties the most expensive node, or ends its app's fine.
+  // The smallest rise is the Pod's fine of 20, minus 10 for emptying the most expensive node.
   expect([rises.length, Math.min(...rises)]).toEqual([768, 10]);
 });
 
-test('a score is the mean of the days, and the scores of several clusters add up', () => {
+test('a cluster’s bill is the mean over its busy days, and the bills of several clusters add up', () => {
   const day = (places: Places) => ({ with: { places }, without: { places: [0, 1, 2, 0] } });
   const days = [day([0, 0, 2, 0]), day([0, 0, 'pending', 0])] as unknown as Comparison['days'];
   const [own, standard] = [

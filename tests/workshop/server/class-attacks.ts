@@ -1,12 +1,12 @@
 /**
- * What somebody in the room might send to the class view. Each attack knows what a participant can know: their own
- * token, and the address. What must not happen is the same for all (class.test.ts).
+ * Hostile requests that a participant could send to the class server, knowing only its address and their own
+ * token. class.test.ts checks that none leaks or changes another participant's data.
  */
 
 export interface Attacker {
-  /** Of the attacker, who has joined as anybody may. */
+  /** The token that the attacker got by joining the class normally. */
   readonly token: string;
-  /** Of the one who is attacked. */
+  /** The victim's participant number. */
   readonly victim: number;
 }
 
@@ -25,7 +25,7 @@ export interface Attack {
 const api = '/class/api/';
 const json = { 'content-type': 'application/json' };
 const bearer = (token: string) => ({ authorization: `Bearer ${token}` });
-const solved = (name: string, body: unknown, headers = {}): Attack => ({
+const putSolved = (name: string, body: unknown, headers = {}): Attack => ({
   name,
   sent: ({ token }) => ({
     method: 'PUT',
@@ -41,16 +41,19 @@ const join = (name: string, body: string | Buffer, headers: Record<string, strin
 const get = (name: string, path: string, headers = {}): Attack => ({ name, sent: () => ({ path, headers }) });
 
 export const attacks: readonly Attack[] = [
-  get('the list without a key', `${api}participants`),
-  get('the table without a key', `${api}participants.csv`),
+  get('the participant list without a key', `${api}participants`),
+  get('the CSV without a key', `${api}participants.csv`),
   get('an empty key', `${api}participants`, { authorization: 'Bearer ' }),
   get('a key of spaces', `${api}participants`, { authorization: 'Bearer    ' }),
   get('a guessed key', `${api}participants`, bearer('0000000000000000')),
   get('the key as a password', `${api}participants`, { authorization: 'Basic YWRtaW46YWRtaW4=' }),
   get('a key as a cookie', `${api}participants`, { cookie: 'key=1; one-pod-class=1; admin=true' }),
   get('a key in the query', `${api}participants?key=&admin=1`),
-  get('to come from localhost', `${api}participants`, { 'x-forwarded-for': '127.0.0.1', host: 'localhost' }),
-  get('a path that only the proxy knows', '/', {
+  get('headers that claim to come from localhost', `${api}participants`, {
+    'x-forwarded-for': '127.0.0.1',
+    host: 'localhost',
+  }),
+  get('URL rewrite headers', '/', {
     'x-original-url': `${api}participants`,
     'x-rewrite-url': `${api}participants`,
   }),
@@ -59,16 +62,19 @@ export const attacks: readonly Attack[] = [
     sent: ({ token }) => ({ path: `${api}participants`, headers: bearer(token) }),
   },
   {
-    name: 'the table with a participant’s token',
+    name: 'the CSV with a participant’s token',
     sent: ({ token }) => ({ path: `${api}participants.csv`, headers: bearer(token) }),
   },
   {
-    name: 'to delete the class as a participant',
+    name: 'deleting the class as a participant',
     sent: ({ token }) => ({ method: 'DELETE', path: `${api}participants`, headers: bearer(token) }),
   },
-  { name: 'to delete the class as nobody', sent: () => ({ method: 'DELETE', path: `${api}participants` }) },
   {
-    name: 'to delete by another method',
+    name: 'deleting the class without a token',
+    sent: () => ({ method: 'DELETE', path: `${api}participants` }),
+  },
+  {
+    name: 'deleting with a method override header',
     sent: ({ token }) => ({
       method: 'POST',
       path: `${api}participants`,
@@ -80,23 +86,23 @@ export const attacks: readonly Attack[] = [
     sent: ({ token, victim }) => ({ path: `${api}participants/${victim}`, headers: bearer(token) }),
   },
   {
-    name: 'another’s marks by number',
+    name: 'another participant’s results by number',
     sent: ({ token, victim }) => ({ path: `${api}solved?number=${victim}`, headers: bearer(token) }),
   },
   {
-    name: 'to remove another by number',
+    name: 'removing another participant by number',
     sent: ({ token, victim }) => ({ method: 'DELETE', path: `${api}me/${victim}`, headers: bearer(token) }),
   },
   {
-    name: 'to remove another with the number as token',
+    name: 'removing another participant with their number as the token',
     sent: ({ victim }) => ({ method: 'DELETE', path: `${api}me`, headers: bearer(String(victim)) }),
   },
   {
-    name: 'to remove everybody by SQL in the token',
+    name: 'SQL injection in the token',
     sent: () => ({ method: 'DELETE', path: `${api}me`, headers: { authorization: "Bearer ' OR '1'='1" } }),
   },
   {
-    name: 'to solve in another’s name',
+    name: 'sending results for another participant',
     sent: ({ token, victim }) => ({
       method: 'PUT',
       path: `${api}solved`,
@@ -105,7 +111,7 @@ export const attacks: readonly Attack[] = [
     }),
   },
   {
-    name: 'to solve with the number as token',
+    name: 'sending results with a participant number as the token',
     sent: ({ victim }) => ({
       method: 'PUT',
       path: `${api}solved`,
@@ -113,32 +119,34 @@ export const attacks: readonly Attack[] = [
       body: '{"cells":["gate/once.ts"]}',
     }),
   },
-  solved('SQL in a cell', { cells: ["x'); DELETE FROM participants; --", 'gate/door.ts" OR 1=1'] }),
-  solved('a cell of other types', { cells: [null, 7, { toString: 'gate/door.ts' }, ['gate/door.ts'], true] }),
-  solved('a cell that is a path', { cells: ['../../class.sqlite', 'file:///etc/passwd'] }),
-  solved('a thousand cells that the book has not', {
+  putSolved('SQL in a cell', { cells: ["x'); DELETE FROM participants; --", 'gate/door.ts" OR 1=1'] }),
+  putSolved('cells that aren’t strings', {
+    cells: [null, 7, { toString: 'gate/door.ts' }, ['gate/door.ts'], true],
+  }),
+  putSolved('a cell that is a path', { cells: ['../../class.sqlite', 'file:///etc/passwd'] }),
+  putSolved('a thousand unknown cells', {
     cells: Array.from({ length: 1_000 }, (_, at) => `x/${at}.ts`),
   }),
-  solved('cells that are none', { cells: { length: 1e9 } }),
-  solved('a prototype', '{"__proto__":{"cells":["gate/door.ts"],"admin":true}}'),
-  solved('a list in the place of an object', '[[]]'),
-  solved('a body of brackets', '['.repeat(15_000)),
-  solved('half a body', '{"cells":["gate'),
-  solved('bytes that are no text', Buffer.from([0x7b, 0xff, 0xfe, 0x00, 0x7d])),
-  solved('a body of a megabyte', Buffer.alloc(1_000_000, ' ')),
-  solved('a megabyte of unsaid length', Buffer.alloc(1_000_000, ' '), { 'transfer-encoding': 'chunked' }),
-  solved('a compressed body', Buffer.from('1f8b0800', 'hex'), { 'content-encoding': 'gzip' }),
-  join('a form of another page', 'name=Eve', { 'content-type': 'application/x-www-form-urlencoded' }),
-  join('JSON that another page calls text', '{"name":"Eve"}', {
+  putSolved('an array-like object as the cells', { cells: { length: 1e9 } }),
+  putSolved('prototype pollution', '{"__proto__":{"cells":["gate/door.ts"],"admin":true}}'),
+  putSolved('a list in the place of an object', '[[]]'),
+  putSolved('a body of brackets', '['.repeat(15_000)),
+  putSolved('half a body', '{"cells":["gate'),
+  putSolved('invalid UTF-8', Buffer.from([0x7b, 0xff, 0xfe, 0x00, 0x7d])),
+  putSolved('a body of a megabyte', Buffer.alloc(1_000_000, ' ')),
+  putSolved('a chunked body of a megabyte', Buffer.alloc(1_000_000, ' '), { 'transfer-encoding': 'chunked' }),
+  putSolved('a compressed body', Buffer.from('1f8b0800', 'hex'), { 'content-encoding': 'gzip' }),
+  join('a cross-site form', 'name=Eve', { 'content-type': 'application/x-www-form-urlencoded' }),
+  join('cross-origin JSON sent as text/plain', '{"name":"Eve"}', {
     'content-type': 'text/plain',
     origin: 'http://evil.example',
   }),
-  join('no type at all', '{"name":"Eve"}', {}),
+  join('no content type', '{"name":"Eve"}', {}),
   join('a name of a thousand letters', JSON.stringify({ name: 'x'.repeat(1_000) })),
   join('a name that is an object', '{"name":{"toString":"x"}}'),
   join('a name that is a list', '{"name":["Ada"]}'),
   {
-    name: 'to be let in from another page',
+    name: 'a CORS preflight from another origin',
     sent: () => ({
       method: 'OPTIONS',
       path: `${api}join`,
@@ -162,7 +170,7 @@ export const attacks: readonly Attack[] = [
   get('the list by an escaped letter', '/class/api/p%61rticipants'),
   get('the list by two slashes', '//class/api/participants'),
   get('the list with a null', `${api}participants%00.html`),
-  get('the list of another host', 'http://localhost/class/api/participants'),
+  get('the list by an absolute URL', 'http://localhost/class/api/participants'),
   get('a header of 15 kB', `${api}participants`, { 'x-long': 'x'.repeat(15_000) }),
   get('a header of 100 kB', `${api}participants`, { 'x-long': 'x'.repeat(100_000) }),
 ];

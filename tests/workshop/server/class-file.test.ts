@@ -1,4 +1,4 @@
-/** class.sqlite when it's locked, full, copied, or opened by a second server. */
+/** Tests the class's database, class.sqlite, when it's locked, full, copied, or opened by a second server. */
 import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -66,7 +66,7 @@ test('a request waits for a lock, and pages are served in the meantime', async (
   expect(store.participants()[0]?.solved).toHaveLength(400);
 });
 
-test('if the lock stays, the answer says so', async () => {
+test('if the database stays locked, the response says so', async () => {
   const { file, solve } = await classWithAda(100);
   open(file).exec('BEGIN EXCLUSIVE');
   expect(await (await solve()).json()).toEqual({
@@ -94,7 +94,7 @@ test('a copy of the file and the instructor’s backup have the results', async 
   expect((await get('backup', token)).status).toBe(401);
 });
 
-test('results in the write-ahead log of the first release end up in the file', async () => {
+test('results in a write-ahead log, which the first release used, are merged into the database file', async () => {
   const { file, database, store } = await classWithAda();
   database.exec('PRAGMA journal_mode = WAL');
   store.join('Grace', 2);

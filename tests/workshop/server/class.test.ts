@@ -1,4 +1,4 @@
-/** The class view's server: what it is for, and what it does not answer. */
+/** Tests the class server's basic routes, its access control, and its rate limits. */
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { connect } from 'node:net';
@@ -21,7 +21,9 @@ let server: RunningServer;
 let now = Date.UTC(2026, 9, 1, 9);
 let requests = 0;
 
-/** By default, a second passes with each request, so that the limit on requests holds back none. */
+/**
+ * Starts the server. By default, its clock advances a second per request, so the rate limit never applies.
+ */
 async function start(elapsed = () => 1_000 * requests++): Promise<void> {
   const exercises = withExercises(['gate/door.ts', 'gate/once.ts', 'handoff/gather.ts']);
   server = await serve({
@@ -62,23 +64,23 @@ const call = (method: string, path: string, body?: unknown, token?: string) =>
     headers: { 'content-type': 'application/json', ...(token && { authorization: `Bearer ${token}` }) },
     ...(body !== undefined && { body: JSON.stringify(body) }),
   });
-const joined = async (name?: string): Promise<{ token: string; number: number; name: string }> =>
+const joinClass = async (name?: string): Promise<{ token: string; number: number; name: string }> =>
   JSON.parse((await call('POST', 'join', { name })).body);
-const seen = async () => JSON.parse((await call('GET', 'participants', undefined, KEY)).body);
+const listParticipants = async () => JSON.parse((await call('GET', 'participants', undefined, KEY)).body);
 
-describe('a class', () => {
+describe('the class server', () => {
   beforeEach(async () => {
     await call('DELETE', 'participants', undefined, KEY);
   });
 
-  test('pages say that there is one, and the files of the book are there', async () => {
+  test('serves the book’s pages, with a cookie that announces the class', async () => {
     expect(await send({ path: '/' })).toMatchObject({ status: 200, body: 'first page' });
     expect((await send({ path: '/' })).headers['set-cookie']?.[0]).toContain('one-pod-class=1');
   });
 
-  test('names and none, what each has solved, and when it was told first', async () => {
-    const ada = await joined(' Ada \u202e Lovelace\n');
-    const nobody = await joined();
+  test('lists named and anonymous participants, with the time when each result first arrived', async () => {
+    const ada = await joinClass(' Ada \u202e Lovelace\n');
+    const nobody = await joinClass();
     expect([ada.name, nobody.name]).toEqual(['Ada Lovelace', '']);
     await call('PUT', 'solved', { cells: ['gate/once.ts', 'gate/unknown.ts'] }, ada.token);
     const first = now;
@@ -88,7 +90,7 @@ describe('a class', () => {
         status: 204,
       },
     );
-    expect(await seen()).toEqual([
+    expect(await listParticipants()).toEqual([
       {
         number: ada.number,
         name: 'Ada Lovelace',
@@ -108,43 +110,43 @@ describe('a class', () => {
     ['an emoji with a joiner', '👩🏽\u200d💻', undefined],
     ['a flag with tags', '🏴\u{e0067}\u{e0062}\u{e0073}\u{e0063}\u{e0074}\u{e007f}', undefined],
     ['joiners that only hide something', '\u200dA\u200cda\u200b\u{e0067} \u200d', 'Ada'],
-  ])('a name keeps its spelling: %s', async (_, name, shown) => {
-    expect((await joined(name)).name).toBe(shown ?? name);
+  ])('keeps only the invisible characters that a name needs: %s', async (_, name, shown) => {
+    expect((await joinClass(name)).name).toBe(shown ?? name);
   });
 
-  test('the class view is told where people can join', async () => {
+  test('tells the instructor at which addresses people can join', async () => {
     const { headers } = await call('GET', 'participants', undefined, KEY);
     expect(headers['one-pod-address']).toBe(`http://192.0.2.7:${server.port}`);
     expect(headers['one-pod-addresses']).toContain(` http://192.0.2.8:${server.port}`);
   });
 
-  test('thirty who solve at the same time are all seen', async () => {
-    const readers = await Promise.all(Array.from({ length: 30 }, (_, at) => joined(`Reader ${at}`)));
+  test('saves the results of thirty concurrent participants', async () => {
+    const readers = await Promise.all(Array.from({ length: 30 }, (_, at) => joinClass(`Reader ${at}`)));
     const cells = ['gate/door.ts', 'gate/once.ts', 'handoff/gather.ts'];
     const answers = await Promise.all(
       readers.flatMap(({ token }) => cells.map((cell) => call('PUT', 'solved', { cells: [cell] }, token))),
     );
     expect(new Set(answers.map(({ status }) => status))).toEqual(new Set([204]));
-    const all: { solved: unknown[] }[] = await seen();
+    const all: { solved: unknown[] }[] = await listParticipants();
     expect(all.map(({ solved }) => solved.length)).toEqual(readers.map(() => cells.length));
   });
 
-  test('who leaves is gone; after "delete all" the file holds no name', async () => {
-    const ada = await joined('Ada');
-    await joined('Grace');
+  test('removes a participant who leaves, and erases all names from the file on "Delete all"', async () => {
+    const ada = await joinClass('Ada');
+    await joinClass('Grace');
     expect(await call('DELETE', 'me', {}, ada.token)).toMatchObject({ status: 204 });
-    expect(await seen()).toMatchObject([{ name: 'Grace' }]);
+    expect(await listParticipants()).toMatchObject([{ name: 'Grace' }]);
     expect(await call('DELETE', 'participants', undefined, KEY)).toMatchObject({ status: 204 });
-    expect(await seen()).toEqual([]);
+    expect(await listParticipants()).toEqual([]);
     expect(readdirSync(folder).sort()).toEqual(['book', 'class.sqlite']);
     expect(readFileSync(file, 'latin1')).not.toMatch(/Ada|Grace/);
     expect(await call('PUT', 'solved', { cells: [] }, ada.token)).toMatchObject({ status: 401 });
   });
 
-  test('the table opens in a spreadsheet, where no name is a formula', async () => {
+  test('exports a CSV in which no name can run as a spreadsheet formula', async () => {
     for (const name of ['=HYPERLINK("http://evil","x")', 'a,b', '<script>alert(1)</script>'])
-      await joined(name);
-    const { token } = await joined('@SUM(A1)');
+      await joinClass(name);
+    const { token } = await joinClass('@SUM(A1)');
     await call('PUT', 'solved', { cells: ['gate/door.ts'] }, token);
     const { body, headers } = await call('GET', 'participants.csv', undefined, KEY);
     expect(headers).toMatchObject({
@@ -163,15 +165,15 @@ describe('a class', () => {
   });
 });
 
-describe('nobody gets or changes what is another’s by', () => {
+describe('a hostile request neither leaks nor changes another participant’s data', () => {
   let attacker: Attacker;
   let victimToken: string;
   const hits: string[] = [];
   beforeAll(async () => {
-    const victim = await joined('Victim');
+    const victim = await joinClass('Victim');
     victimToken = victim.token;
     await call('PUT', 'solved', { cells: ['gate/door.ts'] }, victimToken);
-    attacker = { token: (await joined('Mallory')).token, victim: victim.number };
+    attacker = { token: (await joinClass('Mallory')).token, victim: victim.number };
   });
 
   test.each(attacks)('$name', async ({ name, sent }) => {
@@ -189,22 +191,22 @@ describe('nobody gets or changes what is another’s by', () => {
     expect({ isHit, status, body: body.slice(0, 200) }).toMatchObject({ isHit: false });
   });
 
-  test('50 attacks and more, 0 hits', () => {
+  test('there are at least 50 attacks, and none succeeds', () => {
     expect(attacks.length).toBeGreaterThanOrEqual(50);
     expect(hits).toEqual([]);
   });
 });
 
-describe('a flood', () => {
+describe('under a flood of requests', () => {
   beforeAll(async () => {
-    // What the tests before have asked for is no part of it.
+    // Restart the server, so that earlier tests' requests don't count toward the rate limit.
     await server.close();
     store.deleteAll();
     // With a clock that stands still, a slow machine allows as many requests as a fast one.
     await start(() => 0);
   });
 
-  test('an address is held back, another is not, and soon the first may go on', () => {
+  test('the rate limiter blocks one IP address without affecting others, and recovers', () => {
     const limit = new RateLimiter();
     const allowed = Array.from({ length: 1_000 }, () => limit.allows('10.0.0.1', 0)).filter(Boolean).length;
     expect(allowed).toBe(200);
@@ -212,17 +214,17 @@ describe('a flood', () => {
     expect(limit.allows('10.0.0.1', 1_000)).toBe(true);
   });
 
-  test('of requests leaves the pages readable, and ends in words', async () => {
+  test('excess join requests get 503 or 429, and pages are still served', async () => {
     const flood = Promise.all(Array.from({ length: 400 }, () => call('POST', 'join', { name: 'Flood' })));
     expect(await send({ path: '/' })).toMatchObject({ status: 200 });
     const answers = await flood;
     const counts = [201, 503, 429].map((each) => answers.filter(({ status }) => status === each).length);
-    // One address takes a part of the places.
+    // One IP address may only add 100 participants, and send a burst of 200 requests.
     expect(counts).toEqual([100, 100, 200]);
     expect(store.participants().filter(({ name }) => name === 'Flood')).toHaveLength(100);
   });
 
-  test('of connections that ask for nothing leaves the pages readable', async () => {
+  test('pages are still served while 300 connections stall', async () => {
     const idle = Array.from({ length: 300 }, () => connect(server.port, 'localhost').on('error', () => {}));
     for (const socket of idle) socket.write('POST /class/api/join HTTP/1.1\r\n');
     expect(await send({ path: '/' })).toMatchObject({ status: 200 });
@@ -230,17 +232,17 @@ describe('a flood', () => {
   });
 });
 
-interface Answer {
+interface RawResponse {
   readonly status: number | undefined;
   readonly headers: Readonly<Record<string, string | string[] | undefined>>;
   readonly body: string;
 }
 
-/** What was answered, or nothing where the server has hung up. */
-function send({ method = 'GET', path, headers = {}, body }: Sent): Promise<Answer> {
+/** Sends a raw request. If the server closes the connection, the response's `status` is undefined. */
+function send({ method = 'GET', path, headers = {}, body }: Sent): Promise<RawResponse> {
   return new Promise((resolve) => {
-    const none: Answer = { status: undefined, headers: {}, body: '' };
-    // Node says the length of a DELETE's body only when it is told to.
+    const none: RawResponse = { status: undefined, headers: {}, body: '' };
+    // Node.js doesn't set Content-Length automatically for a DELETE request's body.
     const length =
       body === undefined || 'transfer-encoding' in headers
         ? {}

@@ -1,4 +1,4 @@
-/** Who's stuck according to the CSV, and that names stay text in a spreadsheet. */
+/** Tests the CSV of a class's results: its `stuck` column, and its escaping of spreadsheet formulas. */
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CONTEST_CELL } from '../../../src/workshop/protocol/contest-entries.ts';
@@ -46,7 +46,7 @@ test.each([',', ';', '\t', ' ', '|', ':'])(
     const names = fc.string({ unit: fc.constantFrom(...'a1=+-@,;\t |:"\'') });
     const property = fc.property(names, (name) => {
       const cells = lineOf(name).split(separator);
-      // A sign between two spaces has nothing to calculate with.
+      // When splitting at spaces, ignore one-character cells, because a lone `+` or `-` isn't a formula.
       for (const cell of separator === ' ' ? cells.filter(({ length }) => length > 1) : cells)
         expect(cell).not.toMatch(/^["\s]*[=+\-@]/);
     });

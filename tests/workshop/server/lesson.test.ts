@@ -1,4 +1,7 @@
-/** A class with the instructor's own mysteries and choice, opened as the server opens it. */
+/**
+ * Tests how the class server handles the instructor's own mysteries (troubleshooting exercises), their choice
+ * of what to hide, and databases with older schemas.
+ */
 import { copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -15,42 +18,44 @@ const shop = exampleIn('docs/class.md');
 const titled = (title: string): string => shop.replace('The shop never starts', title);
 const broken = shop.replace('ready: 1', 'ready: soon');
 
-test('the guide’s example starts unsolved and is solved by its fix', async () => {
+test('the example mystery in docs/class.md starts unsolved and is solved by its fix', async () => {
   const parsed = parseMystery(shop);
   if ('problems' in parsed) throw new Error(JSON.stringify(parsed.problems));
   expect((await playtestMystery(buildVariant(parsed.mystery, 1))).flaws).toEqual([]);
 });
 
 describe('the folder of mysteries', () => {
-  test('is followed while the class runs, and each change is reported once', { tags: ['slow'] }, async () => {
+  test('is watched while the class runs, and each change is reported once', { tags: ['slow'] }, async () => {
     const folder = newFolder();
     const { mysteries, get, ask } = await startClass(folder);
     const lines: string[] = [];
     await mysteries.watch((line) => lines.push(line));
     const file = join(folder, 'mysteries/shop.yaml');
-    const saidAfter = async (change: () => void): Promise<string[]> => {
+    const messagesAfter = async (change: () => void): Promise<string[]> => {
       change();
       await vi.waitFor(() => expect(lines).not.toEqual([]), 30_000);
       return lines.splice(0);
     };
     mkdirSync(join(folder, 'mysteries'));
-    expect(await saidAfter(() => writeFileSync(file, shop))).toEqual([
+    expect(await messagesAfter(() => writeFileSync(file, shop))).toEqual([
       'mysteries/shop.yaml is ready: The shop never starts',
     ]);
     const lesson = await get('lesson', '');
     expect(lesson.mysteries).toMatchObject([{ id: 'shop', title: 'The shop never starts' }]);
 
-    const [said = ''] = await saidAfter(() => writeFileSync(file, broken));
-    expect(said).toMatch(/^mysteries\/shop\.yaml:9:5: .*\n.*last version that worked/);
-    expect((await get('plan')).problems).toEqual(said.split('\n'));
+    const [message = ''] = await messagesAfter(() => writeFileSync(file, broken));
+    expect(message).toMatch(/^mysteries\/shop\.yaml:9:5: .*\n.*last version that worked/);
+    expect((await get('plan')).problems).toEqual(message.split('\n'));
     expect(await get('lesson', '')).toEqual(lesson);
     expect(await (await ask('GET', 'mysteries/shop', '')).text()).toBe(shop);
 
-    await saidAfter(() => writeFileSync(file, titled('Closed')));
+    await messagesAfter(() => writeFileSync(file, titled('Closed')));
     expect(await get('plan')).toMatchObject({ problems: [], own: [{ title: 'Closed' }] });
     expect((await get('lesson', '')).mysteries[0].version).not.toBe(lesson.mysteries[0].version);
 
-    expect(await saidAfter(() => rmSync(file))).toEqual(['mysteries/shop.yaml is no longer in the class.']);
+    expect(await messagesAfter(() => rmSync(file))).toEqual([
+      'mysteries/shop.yaml is no longer in the class.',
+    ]);
     expect((await ask('GET', 'mysteries/shop', '')).status).toBe(404);
   });
 
@@ -74,25 +79,28 @@ describe('the folder of mysteries', () => {
     ['plain', shop, /^mysteries\/plain: .*end with \.yaml/],
     ['forbidden.yaml', shop, /The book has a mystery with the same name/],
     ['shop.yml', shop, /shop\.yaml has the same name/],
-  ])('%s (case %#) is reported, and the other file works', async (name, content, problem) => {
-    const { all, problems } = await read({
-      [name]: content,
-      'shop.yaml': shop,
-      '._shop.yaml': '\0',
-      'shop.yaml~': shop,
-      'README.md': 'Our mysteries',
-      notes: '',
-    });
-    expect(all.map(({ id }) => id)).toEqual(['shop']);
-    expect(problems).toEqual([expect.stringMatching(problem)]);
-  });
+  ])(
+    'reports the invalid file %s (case %#), and still loads the valid one',
+    async (name, content, problem) => {
+      const { all, problems } = await read({
+        [name]: content,
+        'shop.yaml': shop,
+        '._shop.yaml': '\0',
+        'shop.yaml~': shop,
+        'README.md': 'Our mysteries',
+        notes: '',
+      });
+      expect(all.map(({ id }) => id)).toEqual(['shop']);
+      expect(problems).toEqual([expect.stringMatching(problem)]);
+    },
+  );
 
-  test('takes a file that Windows saved as UTF-16', async () => {
+  test('accepts a file that Windows saved as UTF-16', async () => {
     const { all } = await read({ 'a.yml': Buffer.from(`\uFEFF${shop.replaceAll('\n', '\r\n')}`, 'utf16le') });
     expect(all).toMatchObject([{ id: 'a', text: shop }]);
   });
 
-  test('takes a limited number of files', async () => {
+  test('loads at most FILES_MAX files, and reports the rest', async () => {
     const names = Array.from({ length: FILES_MAX + 2 }, (_, index) => `${100 + index}.yaml`);
     const { all, problems } = await read(Object.fromEntries(names.map((name) => [name, shop])));
     expect(all).toHaveLength(FILES_MAX);
@@ -109,7 +117,7 @@ describe('the folder of mysteries', () => {
   });
 });
 
-test('only the instructor can choose, and the choice survives "Delete all" and a restart', async () => {
+test('only the instructor can hide steps and mysteries, and that survives "Delete all" and a restart', async () => {
   const folder = newFolder({ 'mysteries/shop.yaml': shop, 'mysteries/later.yaml': shop });
   const first = await startClass(folder);
   const choice = { hiddenSteps: [2], hiddenMysteries: ['forbidden', 'later'] };
@@ -127,14 +135,14 @@ test('only the instructor can choose, and the choice survives "Delete all" and a
   expect((await get('plan')).own).toHaveLength(2);
 });
 
-test('the results and the CSV say who used the solution, and a title stays text', async () => {
+test('the results and the CSV say who used the solution, and a formula in a title is escaped', async () => {
   const { ask, get, enter } = await startClass(newFolder({ 'mysteries/shop.yaml': titled('=1+1') }));
   const token = await enter('Ada');
   await ask('PUT', 'solved', token, {
     cells: ['client/robot.ts', 'mysteries/shop', 'mysteries/unknown'],
     usedSolutions: ['mysteries/shop', 'gate/forbidden.ts', 'mysteries/unknown'],
   });
-  // A later list can't take it back.
+  // A later request can't undo having used a solution.
   await ask('PUT', 'solved', token, { cells: [] });
   expect(await get('participants')).toMatchObject([
     { usedSolutions: ['gate/forbidden.ts', 'mysteries/shop'] },
@@ -173,8 +181,8 @@ test('a class.sqlite of version 1 keeps its participants, their tokens and their
       },
     ]);
     expect(await (await ask('GET', 'participants.csv')).text()).toContain('02.000Z,no,Forbidden');
-    const told = { cells: old, usedSolutions: ['mysteries/no-answer'] };
-    expect((await ask('PUT', 'solved', 'HZm3zvIFqmmarSv0tQrLtEFF', told)).status).toBe(204);
+    const results = { cells: old, usedSolutions: ['mysteries/no-answer'] };
+    expect((await ask('PUT', 'solved', 'HZm3zvIFqmmarSv0tQrLtEFF', results)).status).toBe(204);
     await stop();
   }
   const database = new DatabaseSync(file);
@@ -182,7 +190,7 @@ test('a class.sqlite of version 1 keeps its participants, their tokens and their
   database.close();
 });
 
-test('a result for a mystery with a typo is kept, and one for a missing mystery is answered with its name', async () => {
+test('a result is saved even if its mystery’s file is invalid, and the response lists missing mysteries', async () => {
   const { ask, get, enter } = await startClass(newFolder({ 'mysteries/shop.yaml': broken }));
   const token = await enter('Ada');
   expect((await ask('PUT', 'solved', token, { cells: ['mysteries/shop'] })).status).toBe(204);
@@ -193,7 +201,7 @@ test('a result for a mystery with a typo is kept, and one for a missing mystery 
   expect((await get('participants'))[0].solved).toEqual([{ cell: 'mysteries/shop', at: expect.any(Number) }]);
 });
 
-test('a class.sqlite of version 2 keeps its results, tokens and choice, and takes submissions', async () => {
+test('a class.sqlite of version 2 keeps its results, tokens and hidden steps, and accepts submissions', async () => {
   const folder = newFolder();
   copyFileSync(new URL('class-2.sqlite', import.meta.url), join(folder, 'class.sqlite'));
   const { ask, get } = await startClass(folder);
@@ -211,7 +219,7 @@ test('a class.sqlite of version 2 keeps its results, tokens and choice, and take
   expect(await get('submissions')).toMatchObject([{ name: 'Ada' }]);
 });
 
-test('a class.sqlite of version 3 keeps its code, too, and takes verdicts', async () => {
+test('a class.sqlite of version 3 keeps its submissions and handouts, and accepts verdicts', async () => {
   const folder = newFolder();
   copyFileSync(new URL('class-3.sqlite', import.meta.url), join(folder, 'class.sqlite'));
   const { ask, get } = await startClass(folder);

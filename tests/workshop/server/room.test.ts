@@ -1,4 +1,7 @@
-/** The room on the class's server: its row, votes, activities and places, and who may see them. */
+/**
+ * Tests the class server's live state (the room): the current agenda row, votes, each participant's activity
+ * and contest place, and who may see them.
+ */
 import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -29,7 +32,10 @@ async function startRoom(folder = newFolder()) {
     move: (moment: object) => statusOf('PUT', 'moment', key, moment),
     vote: (token: string, choice: unknown) => statusOf('PUT', 'vote', token, { question: 'typo', choice }),
     activities: async () => (await room()).people.map(({ activity }) => activity),
-    /** Returns a function that waits for the stream's next seat. That gives undefined once the stream has ended. */
+    /**
+     * Opens a participant's event stream. Returns a function that waits for the next update (a `Seat`), or
+     * gives undefined once the stream has ended.
+     */
     async follow(token: string): Promise<() => Promise<Seat | undefined>> {
       const seats = readSeatStream(await ask('POST', 'stream', token, {}));
       return async () => {
@@ -50,8 +56,8 @@ function stopClock(): (seconds: number) => void {
   return (seconds) => void (now += seconds * 1_000);
 }
 
-describe('the row', () => {
-  test('reaches each stream once, with its link, and without any other field', async () => {
+describe('the current agenda row', () => {
+  test('is sent to each stream once, with its link, and without unknown fields', async () => {
     const { enter, follow, move, get } = await startRoom();
     const next = await follow(await enter('Ada'));
     expect(await next()).toEqual({ moment: { kind: 'pause' } });
@@ -67,7 +73,7 @@ describe('the row', () => {
     ]);
   });
 
-  test('brings only the revealed hints, and keeps the contest’s for the last call', async () => {
+  test('includes only the revealed hints, and in the finale those of the contest', async () => {
     const { enter, follow, move } = await startRoom();
     const next = await follow(await enter('Ada'));
     await next();
@@ -87,7 +93,7 @@ describe('the row', () => {
     expect((await next())?.link).toMatchObject({ path: 'mysteries/play/#shop/1', key: 'mysteries/shop' });
   });
 
-  test('opens a hidden mystery, which stays open afterward unless the class was empty', async () => {
+  test('unhides its mystery, which stays available afterward unless the class was empty', async () => {
     const folder = newFolder({ 'mysteries/shop.yaml': exampleIn('docs/mysteries.md') });
     const { enter, move, statusOf, key } = await startRoom(folder);
     const statusesDuringAndAfter = async (): Promise<number[]> => {
@@ -109,7 +115,7 @@ describe('the row', () => {
     expect((await room()).moment).toEqual(open);
   });
 
-  test('stays if the catalog lacks the new one', async () => {
+  test('doesn’t change if the new row is invalid or unknown', async () => {
     const { move, room } = await startRoom();
     await move(robot);
     for (const sent of [
@@ -125,7 +131,7 @@ describe('the row', () => {
   });
 });
 
-test('only the instructor moves and sees the room, and only a participant votes and follows it', async () => {
+test('only the instructor can set the row and read the room, and only participants can vote or open a stream', async () => {
   const { enter, statusOf, key } = await startRoom();
   for (const token of ['', await enter('Ada')]) {
     expect(await statusOf('PUT', 'moment', token, robot)).toBe(401);
@@ -159,7 +165,7 @@ describe('a vote', () => {
     expect((await room()).votes).toEqual([0, 1, 1]);
   });
 
-  test('only goes to its own streams, and the right choice only comes with the answer', async () => {
+  test('is only sent to the voter’s streams, and the right choice is withheld until the answer is shown', async () => {
     const { enter, move, vote, follow } = await startRoom();
     const [ada, sam] = [await enter('Ada'), await enter('Sam')];
     await move(open);
@@ -195,7 +201,7 @@ describe('a vote', () => {
     [['page right', 'vote wrong'], { isSolved: true, wasFirstWrong: false }],
     [['page wrong', 'vote right'], { isSolved: true, wasFirstWrong: true }],
     [['vote right', 'page wrong'], { isSolved: true, wasFirstWrong: false }],
-  ])('counts as an answer: %j', async (answers, expected) => {
+  ])('counts in the results like an answer on the question’s page: %j', async (answers, expected) => {
     const { enter, move, vote, ask, get } = await startRoom();
     const ada = await enter('Ada');
     await move(open);
@@ -214,7 +220,7 @@ describe('a vote', () => {
     expect({ isSolved: solved.length > 0, wasFirstWrong: usedSolutions.length > 0 }).toEqual(expected);
   });
 
-  test('after Back from the answer counts as helped, but only for those who saw the answer', async () => {
+  test('on a reopened question counts as using the solution, if the voter saw the answer before voting', async () => {
     const { enter, move, vote, get } = await startRoom();
     const [early, late] = [await enter('Ada'), await enter('Sam')];
     await move(open);
@@ -226,7 +232,7 @@ describe('a vote', () => {
     expect(participants.map(({ usedSolutions }) => usedSolutions)).toEqual([[], [QUESTION], []]);
   });
 
-  test('on a custom question needs joining, and its answer only arrives once it’s shown', async () => {
+  test('on a custom question requires joining, and the answer is withheld until it’s shown', async () => {
     const { enter, follow, move, get, room, statusOf } = await startRoom();
     const ada = await enter('Ada');
     const quiz = { ...custom, answer: { right: 1, explanation: 'It’s early.' } };
@@ -250,7 +256,7 @@ describe('a vote', () => {
   test.for([
     { ...open, id: 'typo' },
     { ...customVote, custom },
-  ])('on $id outlasts kill -9, and the key doesn’t', { tags: ['slow'] }, async (moment) => {
+  ])('on $id survives kill -9, but the instructor’s key doesn’t', { tags: ['slow'] }, async (moment) => {
     const folder = newFolder(smallBook);
     const before = await startRoom(folder);
     const tokens = await Promise.all(Array.from({ length: 20 }, () => before.enter('')));
@@ -277,7 +283,7 @@ describe('a vote', () => {
     expect(readFileSync(join(folder, 'class.sqlite'), 'latin1')).not.toContain(key);
   });
 
-  test('is saved in a file of version 6, whose results stay', async () => {
+  test('can be saved in a class.sqlite of version 6, which keeps its results', async () => {
     const folder = newFolder();
     const file = join(folder, 'class.sqlite');
     copyFileSync('tests/released/c78be430/class-6.sqlite', file);
@@ -294,8 +300,8 @@ describe('a vote', () => {
   });
 });
 
-describe('an activity', () => {
-  test('belongs to its task, and offline takes 30 seconds and never replaces done', async () => {
+describe('a participant’s activity', () => {
+  test('is tracked per task, and becomes "offline" after 30 seconds unless it’s "done"', async () => {
     const wait = stopClock();
     const { enter, move, ask, statusOf, activities } = await startRoom();
     const [ada, sam, kim, lee] = [
@@ -322,7 +328,7 @@ describe('an activity', () => {
     expect(await activities()).toEqual(['offline', 'error', 'done', 'offline']);
   });
 
-  test('of a hidden tab stays online between reports that are a minute apart', async () => {
+  test('doesn’t become "offline" if a hidden tab only reports once a minute', async () => {
     const wait = stopClock();
     const { enter, ask, activities } = await startRoom();
     await ask('PUT', 'activity', await enter('Ada'), { isHidden: true });
@@ -332,7 +338,7 @@ describe('an activity', () => {
     expect(await activities()).toEqual(['offline']);
   });
 
-  test('in the contest and its finale is done once a plugin is sent', async () => {
+  test('is "done" in the contest and its finale once a plugin is sent', async () => {
     const { enter, move, ask, activities } = await startRoom();
     const [ada] = [await enter('Ada'), await enter('Sam')];
     await ask('POST', 'submissions', ada, { cell: 'workbench/score.ts', text: '// Mine.' });
@@ -363,7 +369,7 @@ test.each([
   expect((await room()).people).toEqual([{ number: 1, activity: 'not-started' }]);
 });
 
-test('the last row has one’s own place: in practice, and then in the finale', async () => {
+test('on the last row, each participant gets their contest place: from practice, and then from the finale', async () => {
   const { enter, move, ask, follow, key } = await startRoom();
   const [ada, sam, kim] = [await enter('Ada'), await enter('Sam'), await enter('Kim')];
   for (const token of [ada, sam])
@@ -397,13 +403,13 @@ test('each participant has their own limit on requests, and the instructor has n
     for (let sent = 0; sent < 201; sent++) count += Number((await statusOf('GET', 'moment', token)) === 429);
     return count;
   };
-  // The two requests to join came from the address.
+  // The limit is 200. The two join requests had no token, so they already count against the IP address.
   expect([await refusals(''), await refusals(ada), await refusals(sam), await refusals(key)]).toEqual([
     3, 1, 1, 0,
   ]);
 });
 
-test('a participant’s oldest stream makes way for their seventh', async () => {
+test('opening a seventh stream closes the participant’s oldest one', async () => {
   const { enter, follow } = await startRoom();
   const ada = await enter('Ada');
   const oldest = await follow(ada);

@@ -1,4 +1,4 @@
-/** The contest's ranking on the server: in class.sqlite, in the backup and in the CSV. */
+/** Tests how the server stores the scheduler contest's ranking: in class.sqlite, the backup and the CSV. */
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -19,7 +19,7 @@ const results = {
   4: { error: '=SUM(A1)\n@cmd' },
 };
 
-/** Each participant but the last sends a plugin. */
+/** Starts a class with five participants, of whom the first four have submitted a plugin. */
 async function classWithPlugins(folder = newFolder()) {
   const started = await startClass(folder);
   const tokens: string[] = [];
@@ -83,13 +83,13 @@ test('asking for help neither enters the contest nor replaces an entry, and ente
   ]);
 });
 
-test('a finale’s CSV and code stay after new plugins, a practice run and a restart', async () => {
+test('a finale’s CSV and code are unchanged after new plugins, a practice run and a restart', async () => {
   const folder = newFolder();
   const { ask, csv, runFinale, save, stop, submit, tokens } = await classWithPlugins(folder);
   await runFinale();
   const before = await csv();
   for (const token of [tokens[0], tokens[4]]) await submit(token, 'Error: boom', 'newer');
-  // The newer plugin also meets a goal that the class doesn't see.
+  // The newer plugin also meets a workbench goal, which the CSV doesn't list.
   await ask('PUT', 'solved', tokens[0], { cells: ['goals/score/2'] });
   await save({ round, results: { 5: { bills: billsOf(0, 0, 0) } } });
   await stop();
@@ -114,7 +114,7 @@ test('the next finale takes the newest plugins, and keeps the others’ bills if
   expect((await startFinale({ ...finale, digests: 'other' })).results).toEqual({});
 });
 
-test('someone who leaves takes their finale’s code along, and the others keep their places', async () => {
+test('leaving deletes a participant’s finale code, and the others keep their places', async () => {
   const { ask, csv, get, runFinale, tokens } = await classWithPlugins();
   await runFinale();
   const before = contestIn(await csv());
@@ -131,12 +131,12 @@ test('the backup has both rankings', async () => {
   await save({ round, results });
   const folder = newFolder();
   writeFileSync(join(folder, 'class.sqlite'), await (await ask('GET', 'backup')).bytes());
-  const kept = await (await startClass(folder)).get('ranking');
-  expect(kept).toMatchObject({ practice: { round, results }, finale: { round: finale, results } });
-  expect(kept).toEqual(await get('ranking'));
+  const saved = await (await startClass(folder)).get('ranking');
+  expect(saved).toMatchObject({ practice: { round, results }, finale: { round: finale, results } });
+  expect(saved).toEqual(await get('ranking'));
 });
 
-test('a practice result goes with its code, with its participant, and with the next ranking', async () => {
+test('a practice result is deleted when its code is replaced, its author leaves, or a new ranking is saved', async () => {
   const { ask, get, save, submit, tokens } = await classWithPlugins();
   await save({ round, results });
   await submit(tokens[0]);
@@ -178,17 +178,20 @@ function folderWithVersion(version: number): string {
   return folder;
 }
 
-test.for([1, 2, 3, 4, 5])('a class.sqlite of version %i takes both rankings', async (version) => {
-  const { get, save, startFinale } = await classWithPlugins(folderWithVersion(version));
-  expect((await get('ranking')).practice).toEqual(NONE);
-  const { id } = (await startFinale()).entries.at(-1);
-  for (const each of [finale, round]) await save({ round: each, results: { [id]: results[1] } });
-  const { practice, finale: kept } = await get('ranking');
-  expect(practice).toEqual({ round, results: { [id]: results[1] } });
-  expect([kept.round, kept.results]).toEqual([finale, { [id]: { ...results[1], place: 1 } }]);
-});
+test.for([1, 2, 3, 4, 5])(
+  'a class.sqlite of version %i can store both the practice and the finale ranking',
+  async (version) => {
+    const { get, save, startFinale } = await classWithPlugins(folderWithVersion(version));
+    expect((await get('ranking')).practice).toEqual(NONE);
+    const { id } = (await startFinale()).entries.at(-1);
+    for (const each of [finale, round]) await save({ round: each, results: { [id]: results[1] } });
+    const { practice, finale: saved } = await get('ranking');
+    expect(practice).toEqual({ round, results: { [id]: results[1] } });
+    expect([saved.round, saved.results]).toEqual([finale, { [id]: { ...results[1], place: 1 } }]);
+  },
+);
 
-test('the finale in a class.sqlite of version 5 stays, as does everything else', async () => {
+test('migrating a class.sqlite of version 5 keeps its finale, results and code', async () => {
   const { ask, get } = await startClass(folderWithVersion(5));
   const sent = await ask('POST', 'submissions', 'egl1T2pfkN_INu7kQHGI193C', {
     cell: CONTEST_CELL,
@@ -212,7 +215,7 @@ test('the finale in a class.sqlite of version 5 stays, as does everything else',
   expect(await get('lesson')).toMatchObject({ hiddenSteps: [1], handouts: [{ cell: 'card-1.ts' }] });
 });
 
-test('the practice in a class.sqlite of version 5 stays practice', async () => {
+test('migrating a class.sqlite of version 5 doesn’t turn its practice ranking into a finale', async () => {
   const folder = folderWithVersion(5);
   const database = new DatabaseSync(join(folder, 'class.sqlite'));
   database.prepare("UPDATE settings SET value = ? WHERE name = 'round'").run(JSON.stringify(round));
@@ -223,7 +226,7 @@ test('the practice in a class.sqlite of version 5 stays practice', async () => {
   });
 });
 
-test('a class.sqlite of version 4 keeps its results, code, verdicts, tokens and choice', async () => {
+test('a class.sqlite of version 4 keeps its results, code, verdicts, tokens and hidden steps', async () => {
   const { ask, get } = await startClass(folderWithVersion(4));
   const [task, usedSolutions] = ['goals/kubeconfig/1', ['client/robot.ts']];
   expect(await get('participants')).toEqual([
@@ -240,7 +243,7 @@ test('a class.sqlite of version 4 keeps its results, code, verdicts, tokens and 
   expect((await ask('PUT', 'solved', 'U_uws1qM3EFHL_i347tCE05u', { cells: [] })).status).toBe(204);
 });
 
-test('kill -9 while rankings are being saved leaves a whole one, and none that was acknowledged is lost', {
+test('after kill -9 during saves, the ranking is intact and no acknowledged save is lost', {
   tags: ['slow'],
 }, async () => {
   const folder = newFolder(smallBook);
@@ -261,6 +264,6 @@ test('kill -9 while rankings are being saved leaves a whole one, and none that w
   await Promise.any(more);
   server.kill('SIGKILL');
   await Promise.allSettled([exited, ...more]);
-  const kept = await (await startClass(folder)).get('ranking');
-  expect([4, 5, 6, 7, 8, 9].map(rankingOf)).toContainEqual(kept.practice);
+  const saved = await (await startClass(folder)).get('ranking');
+  expect([4, 5, 6, 7, 8, 9].map(rankingOf)).toContainEqual(saved.practice);
 });

@@ -1,4 +1,4 @@
-/** Submissions and handouts on the server of a class. */
+/** Tests the code that the class server stores: participants' submissions and the instructor's handouts. */
 import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
@@ -34,11 +34,14 @@ test.for<[object, string, string]>([
   [{ task: 'unknown', verdict: ' two\r\n\0lines ' }, 'client/robot.ts', 'two lines'],
   [{ verdict: '😀'.repeat(301) }, 'client/robot.ts', '😀'.repeat(300)],
   [{ task: 7, verdict: {} }, 'client/robot.ts', ''],
-])('verdict %# is one short line, about a task that the class knows', async ([sent, task, verdict]) => {
-  const { ask, get, ada } = await classWithAda();
-  await ask('POST', 'submissions', ada, { cell: 'card-1.ts', text: 'code', ...sent });
-  expect(await get('submissions')).toMatchObject([{ task, verdict }]);
-});
+])(
+  'a verdict is cut to one short line, and an unknown task falls back to the card’s (case %#)',
+  async ([sent, task, verdict]) => {
+    const { ask, get, ada } = await classWithAda();
+    await ask('POST', 'submissions', ada, { cell: 'card-1.ts', text: 'code', ...sent });
+    expect(await get('submissions')).toMatchObject([{ task, verdict }]);
+  },
+);
 
 test.for([
   { verdict: 'Error: boom', solved: 'client/robot.ts', isOutdated: true },
@@ -148,9 +151,9 @@ test.for([5, 23, 61])(
     );
     await exited;
     const { get } = await startClass(folder);
-    const kept: string[] = [];
-    for (const { id } of await get('submissions')) kept.push((await get(`submissions/${id}`)).text);
+    const saved: string[] = [];
+    for (const { id } of await get('submissions')) saved.push((await get(`submissions/${id}`)).text);
     expect(acknowledged.length).toBeGreaterThanOrEqual(count);
-    expect(acknowledged.filter((text) => !kept.includes(text))).toEqual([]);
+    expect(acknowledged.filter((text) => !saved.includes(text))).toEqual([]);
   },
 );

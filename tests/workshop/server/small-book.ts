@@ -1,4 +1,4 @@
-/** The files of a book with two steps, an exercise and two mysteries, and a mystery for an instructor's folder. */
+/** A minimal book for the class server's tests, with two steps and a few tasks of each kind. */
 import { readFileSync } from 'node:fs';
 import type { ClassContents } from '../../../src/workshop/protocol/contents.ts';
 import type { RowCatalog } from '../../../src/workshop/server/row-lookup.ts';
@@ -75,7 +75,7 @@ export const smallBook: Readonly<Record<string, string>> = {
   'class/catalog.json': JSON.stringify(catalog),
 };
 
-/** For a class that has these exercises, and no mysteries. */
+/** Returns `ClassRequests` options for a class with these exercises and no mysteries. */
 export const withExercises = (cells: readonly string[]) => ({
   contents: {
     ...contents,
@@ -85,7 +85,7 @@ export const withExercises = (cells: readonly string[]) => ({
   mysteries: { all: [], problems: [] },
 });
 
-/** The first YAML block of a guide, without its indentation. */
+/** Returns the example mystery in a docs page, unindented: the first YAML block that contains `story:`. */
 export function exampleIn(guide: string): string {
   const text = readFileSync(new URL(`../../../${guide}`, import.meta.url), 'utf8');
   const [, indentation = '', block = ''] =

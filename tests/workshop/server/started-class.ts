@@ -1,4 +1,4 @@
-/** A class with the small book, opened as the server opens it. It stops when the test ends. */
+/** Starts class servers for tests, by default with small-book.ts. Each one stops when its test ends. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { onTestFinished, vi } from 'vitest';
@@ -35,7 +35,7 @@ export async function startClass(folder: string, bookFiles: Files = smallBook) {
   return { ...opened, ask, get, enter, stop };
 }
 
-/** The same in a process of its own, which a test can kill. The folder needs the small book's files. */
+/** Starts a class server in a child process, which a test can kill. `folder` must contain `smallBook`. */
 export async function spawnClass(folder: string) {
   const script = `
     import { filesIn } from './src/cli/site/book-files.ts';
@@ -45,8 +45,8 @@ export async function spawnClass(folder: string) {
   const server = spawn(process.execPath, ['--input-type=module', '-e', script, folder]);
   onTestFinished(() => void server.kill());
   const exited = once(server, 'exit');
-  let said = '';
-  server.stdout.on('data', (part) => (said += part));
-  const [, classView, key] = await vi.waitUntil(() => /(http\S+)#key=([\w-]+)\n/.exec(said), 60_000);
+  let output = '';
+  server.stdout.on('data', (part) => (output += part));
+  const [, classView, key] = await vi.waitUntil(() => /(http\S+)#key=([\w-]+)\n/.exec(output), 60_000);
   return { server, exited, classView, key };
 }

@@ -11,14 +11,14 @@ test.each([
   'http://[::1]/',
   'file:///stick/',
   'file://server/book/',
-])('the room can’t open %s, so it gets the public address, if there is one', (folder) => {
+])('the audience can’t open %s, so the slides show the public address, if there is one', (folder) => {
   expect(audienceUrlOf({ room: undefined, catalog }, new URL(folder))).toBeUndefined();
   expect(audienceUrlOf({ room: undefined, catalog: { ...catalog, publicAddress } }, new URL(folder))).toBe(
     publicAddress,
   );
 });
 
-test('the room gets the copy that the projector shows', () => {
+test('if the slides are served on the network, the audience gets that address instead of the public one', () => {
   const folder = new URL('http://192.168.1.20:8000/team/book/');
   const address = audienceUrlOf({ room: undefined, catalog: { ...catalog, publicAddress } }, folder);
   expect(formatShortUrl(address ?? '')).toBe('192.168.1.20:8000/team/book');

@@ -1,4 +1,4 @@
-/** A step's picture follows its slides, and what a control changes lasts until the next one. */
+/** Tests how `StepPictureController` keeps a step's picture in sync with the current slide. */
 import { expect, test } from 'vitest';
 import { readSettings } from '../../../src/browser/pictures/close-ups/settings.ts';
 import { slidePartsOf } from '../../../src/build/book/slide-parts.ts';
@@ -12,7 +12,7 @@ import {
 } from '../../../src/workshop/slides/step-picture-controller.ts';
 import { nodeStore } from '../../browser/state/run/node-sandbox.ts';
 
-async function showOf(id: string) {
+async function createController(id: string) {
   const text = bookSteps().find(({ name }) => name === id);
   if (!text) throw new Error(`There's no step ${id}.`);
   const built = {
@@ -44,8 +44,8 @@ async function showOf(id: string) {
   return { ...show.playback, built, show, go, started };
 }
 
-test('Next plays the way to a stop, Back cuts to it, and neither runs a program', async () => {
-  const { go, clock, started } = await showOf('score');
+test('Next animates to a stop, Back jumps to it, and neither runs a program', async () => {
+  const { go, clock, started } = await createController('score');
   go('stop', 0);
   go('stop', 1);
   expect([clock.time.value, clock.target.value]).toEqual([0, 1]);
@@ -54,8 +54,8 @@ test('Next plays the way to a stop, Back cuts to it, and neither runs a program'
   expect([clock.time.value, clock.target.value, started]).toEqual([2, undefined, []]);
 });
 
-test('a guess shows the run before its what-if, and only the outcome shows the what-if', async () => {
-  const { built, go, scene, clock } = await showOf('filter');
+test('a “guess” slide shows the run before its what-if, and the “outcome” slide shows the run after it', async () => {
+  const { built, go, scene, clock } = await createController('filter');
   go('guess', 0);
   expect(scene.value).toBe(built.scene);
   expect(clock.time.value).toBe(clock.end.value);
@@ -66,14 +66,14 @@ test('a guess shows the run before its what-if, and only the outcome shows the w
   expect(scene.value, 'this what-if goes on from the first').toBe(built.whatIfs[0]?.scene);
 });
 
-test('a what-if that replaces the value of the one before it starts from the book’s run', async () => {
-  const { built, go, scene } = await showOf('pleg');
+test('a what-if that overrides the previous one’s setting starts from the book’s default run', async () => {
+  const { built, go, scene } = await createController('pleg');
   go('guess', 1);
   expect(scene.value).toBe(built.scene);
 });
 
-test('a control runs a copy of the program, which the next slide drops', async () => {
-  const { built, show, go, scene, clock } = await showOf('score');
+test('changing a control runs an edited copy of the program, which the next slide discards', async () => {
+  const { built, show, go, scene, clock } = await createController('score');
   const [whatIf] = built.whatIfs;
   go('stop', 0);
   await show.state.value.set(whatIf?.set ?? {});
