@@ -107,7 +107,7 @@ export class Room {
   async #launch(): Promise<Browser> {
     // Playwright talks to the browser through pipes, which work across network namespaces.
     const wrapper = join(this.#folder, 'chromium');
-    const words = this.#inside([findOrInstallChromium()]).map((word) => `'${word}'`);
+    const words = this.#inNamespace([findOrInstallChromium()]).map((word) => `'${word}'`);
     writeFileSync(wrapper, `#!/bin/sh\nexec ${words.join(' ')} "$@"\n`, { mode: 0o755 });
     const target = this.address ?? '127.0.0.1';
     const browser = await chromium.launch({

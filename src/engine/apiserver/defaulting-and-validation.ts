@@ -136,7 +136,7 @@ export async function createObject(
   );
   if (!dryRun && (resourceVersion || '0') !== '0')
     throw (await server.sim.load(() => import('./endpoints/versions.ts'))).versionOnCreateError();
-  const finalObject = context.codec.finalize(resource.asRead?.(object) ?? object, resource);
+  const finalObject = context.codec.finished(resource.asRead?.(object) ?? object, resource);
   checkObjectCount(context, resource, finalObject);
   if (!dryRun) await checkStoredSize(context, finalObject);
   const stored = resource.storedAs ? resource.storedAs.toStorage(finalObject) : finalObject;

@@ -219,7 +219,7 @@ function buildReview(
   const { resource, name, namespace, operation, user, object, oldObject, dryRun } = attributes;
   const target = targetOf(attributes, object?.kind ?? resource.kind);
   const shown = (each: ReviewedObject): DeepReadonly<KubeObject> | null =>
-    each ? (context.codec?.finalize(each as KubeObject, target.kind) ?? each) : null;
+    each ? (context.codec?.finished(each as KubeObject, target.kind) ?? each) : null;
   return deepFreeze({
     uid: context.server.random.uuid(),
     ...target,
@@ -252,7 +252,7 @@ async function applyPatch(
     await sim.load(() => import('../../api/go-types/other-tables.ts'));
   const kind = { ...resource, kind: before.kind };
   const { draft, changes } = await sim.complete(() => {
-    const base = goCodec.finalize(before as KubeObject, kind);
+    const base = goCodec.finished(before as KubeObject, kind);
     const operations = patch as readonly PatchOperation[];
     const result = operations.reduce<unknown>(
       (object, operation) => applyOperation(object, operation, hook, context),

@@ -51,7 +51,7 @@ export interface Codec {
   /** Copies an object, so that the server can fill in fields such as the uid. */
   draft(object: unknown, kind: ExpectedKind): KubeObject;
   /** Converts a draft to the form in which it's stored and sent to clients. */
-  finalize(draft: KubeObject, kind: ExpectedKind): KubeObject;
+  finished(draft: KubeObject, kind: ExpectedKind): KubeObject;
 }
 
 /** Decodes patches. Its methods throw a StatusError if their input is invalid. */
@@ -78,7 +78,7 @@ export const typedCodec: Codec = {
   decode: ({ body }, _expected, readOptions) => ({ draft: copyAsDraft(body), options: readOptions() }),
   deleteOptions: ({ body }) => body as RawDeleteOptions | undefined,
   draft: copyAsDraft,
-  finalize: (draft, kind) => kind.printAlways?.(draft) ?? draft,
+  finished: (draft, kind) => kind.printAlways?.(draft) ?? draft,
 };
 
 export const typedPatchCodec: PatchCodec = { patchBody: ({ body }) => body, decodePatched: copyAsDraft };

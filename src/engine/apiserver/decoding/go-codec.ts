@@ -18,7 +18,7 @@ export const goCodec: Codec = {
   decode: decodeBody,
   deleteOptions: deleteOptionsOf,
   draft: draftOf,
-  finalize: finalizeDraft,
+  finished: finalizeDraft,
 };
 
 /** Decodes the DeleteOptions in a request's body. Returns undefined if there's no body. */

@@ -36,5 +36,5 @@ export async function review(
   // The real server's message has no kind here either.
   if (causes.length > 0) throw invalid({ group: resource.group, kind: '' }, '', causes);
   await context.server.admission.validate({ ...admissionAttributes, object }, context);
-  return { status: 201, body: context.codec.finalize(await answer(context, object), resource) };
+  return { status: 201, body: context.codec.finished(await answer(context, object), resource) };
 }

@@ -109,7 +109,7 @@ export async function updateObject(
         context.warnings.push(...(await server.sim.complete(() => warnings(object, old))));
       strategy.checkValid?.(context, object, old);
       await server.admission.validate({ ...admissionAttributes, object }, context);
-      const finalObject = context.codec.finalize(object, resource);
+      const finalObject = context.codec.finished(object, resource);
       if (!dryRun) await checkStoredSize(context, finalObject);
       const result = resource.storedAs ? resource.storedAs.toStorage(finalObject) : finalObject;
       storage.setOwnership(result, ownership);

@@ -87,7 +87,7 @@ export interface AdmissionContext {
   readonly auditAnnotations: Record<string, string>;
   /** Converts an editable object (a draft) to the form that the API server stores and sends to clients. */
   readonly codec?: {
-    finalize(draft: KubeObject, kind: Pick<AdmissionResource, 'group' | 'version' | 'kind'>): KubeObject;
+    finished(draft: KubeObject, kind: Pick<AdmissionResource, 'group' | 'version' | 'kind'>): KubeObject;
   };
   /** When the request times out, on the cluster's clock. */
   readonly deadline?: number | undefined;

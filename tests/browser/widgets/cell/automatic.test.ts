@@ -40,7 +40,7 @@ test.each([false, true])(
 );
 
 test('after the reader’s endless loop, the container is replaced, and isn’t blamed', async () => {
-  const { client, runtimes, outcome, tryContainer } = await tryingPage();
+  const { client, runtimes, outcome, tryContainer } = await openPageWithBootingContainer();
   await client.finishBoot();
   runtimes.node?.onStuck?.();
   expect(await outcome()).toEqual({ state: 'untried', isTornDown: true, isBlamed: false });

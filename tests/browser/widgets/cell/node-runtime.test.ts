@@ -34,9 +34,9 @@ test('a container that starts too late is offered for another run', async () => 
   const started = start('node:http');
   await vi.advanceTimersByTimeAsync(60_000);
   expect(await started).toBe(false);
-  expect(wordsOf()).toMatch(/server is simulated.* The WebContainer didn’t start within 60 s\./);
+  expect(noticeText()).toMatch(/server is simulated.* The WebContainer didn’t start within 60 s\./);
   await client.finishBoot();
-  expect(wordsOf()).toBe('The WebContainer has started after all.');
+  expect(noticeText()).toBe('The WebContainer has started after all.');
   notice()?.actions?.[0]?.press();
   expect(runs).toBe(1);
 });

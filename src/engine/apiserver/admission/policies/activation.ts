@@ -53,7 +53,7 @@ function toCelObject(
 ): CelValue {
   if (!object) return null;
   const { group, version } = resource;
-  return fromJson(goCodec.finalize(object as KubeObject, { group, version, kind: object.kind }));
+  return fromJson(goCodec.finished(object as KubeObject, { group, version, kind: object.kind }));
 }
 
 function request(attributes: AdmissionAttributes): unknown {

@@ -163,7 +163,7 @@ function mutateAndDefault(
   const before = attributes.object as KubeObject;
   const { group, version } = attributes.resource;
   const kind = { group, version, kind: before.kind };
-  const changed = applyMutation(mutation, goCodec.finalize(before, kind), kind, evaluator);
+  const changed = applyMutation(mutation, goCodec.finished(before, kind), kind, evaluator);
   const draft = goCodec.draft(changed, kind);
   attributes.resource.defaults?.(draft);
   return deepFreeze(deepCopy<KubeObject>(draft));

@@ -51,7 +51,7 @@ export async function bind(context: RequestContext, body: KubeObject, pods: Reso
         },
       };
       delete draft.status.nominatedNodeName;
-      return context.codec.finalize(draft, pods);
+      return context.codec.finished(draft, pods);
     },
     { dryRun: request.query?.dryRun === 'All' },
   );

@@ -116,7 +116,7 @@ async function decrement(
       const status = (draft.status ??= {});
       status.disruptionsAllowed = disruptionsAllowed - 1;
       status.disruptedPods = { ...status.disruptedPods, [info.name]: rfc3339(server.sim.now) };
-      return codec.finalize(draft, podDisruptionBudgets);
+      return codec.finished(draft, podDisruptionBudgets);
     },
     { dryRun },
   );
@@ -156,6 +156,6 @@ async function addDisruptionCondition(
         message: 'Eviction API: evicting',
       },
     ];
-    return codec.finalize(draft, pods);
+    return codec.finished(draft, pods);
   });
 }
