@@ -4,13 +4,10 @@ import { webhook } from './mutating-admission/webhook.ts';
 const cluster = new Cluster({
   admission: { mutating: [webhook], disabled: [] },
 });
-const reply = await cluster.kubectl('run nginx --image nginx');
-display(reply);
-// The webhook may have renamed the Pod.
-const name = reply.stdout.match(/pod\/(\S+)/)?.[1] ?? 'nginx';
-await cluster.until({ pod: name, settled: true });
+display(await cluster.kubectl('run nginx --image nginx'));
+await cluster.until({ pod: 'nginx', settled: true });
 
-const pod = cluster.pod(name);
+const pod = cluster.pod('nginx');
 if (pod) {
   const { containers } = pod.spec;
   display({ labels: pod.metadata.labels ?? {}, containers });

@@ -10,6 +10,7 @@ import {
 } from '../../state/change/output-changes.ts';
 import { readOutputLines } from '../../state/change/output-lines.ts';
 import { outputText } from '../../state/change/output-text.ts';
+import { describeRenamedPod } from '../../state/change/renamed-pod.ts';
 import type { SentencePart } from '../../state/change/sentence.ts';
 import { describeSuggestedChange } from '../../state/change/written-sentence.ts';
 import type { PageRun } from '../../state/run/run.ts';
@@ -42,6 +43,10 @@ export function markOutput(
   if (outputText(run.outputs).length > MARKED_CHARS_MAX) return {};
   const outputLines = readOutputLines(run);
   const lines = diffLines(source.bookLines, outputLines);
+  // The lines about a renamed Pod are missing, but crossing them out would suggest that its fields were removed.
+  const renamed = describeRenamedPod(run.events);
+  if (renamed)
+    return { lines: lines.filter(({ change }) => change !== 'gone'), comparison: { sentence: renamed } };
   const isSame = !lines.some(({ change }) => change);
   return {
     lines,
