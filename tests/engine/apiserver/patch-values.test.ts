@@ -1,6 +1,6 @@
 /** Tests the values that a MutatingAdmissionPolicy's JSONPatch can add: typed objects and unknown fields. */
 import { expect, test } from 'vitest';
-import { createClusterWith } from '../controllers/helpers.ts';
+import { createClusterWith } from '../controllers/test-cluster.ts';
 
 async function runWith(path: string, value: string, failurePolicy = 'Fail'): Promise<string> {
   const head = 'apiVersion: admissionregistration.k8s.io/v1, metadata: {name: add}';

@@ -1,7 +1,7 @@
 /** Tests the controllers for aggregated ClusterRoles and for service account token Secrets. */
 import { expect, test } from 'vitest';
 import { Cluster, type Secret } from '#engine';
-import { apply, controllerWrites, get } from './helpers.ts';
+import { apply, controllerWrites, get } from './test-cluster.ts';
 
 const role = (name: string, rest: string): string => `
 apiVersion: rbac.authorization.k8s.io/v1

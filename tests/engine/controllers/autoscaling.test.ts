@@ -5,7 +5,7 @@ import type { HorizontalPodAutoscaler } from '../../../src/engine/api/generated/
 import { needsMetricsServer } from '../../../src/engine/cluster/metrics-on-demand.ts';
 import type { PromptAnswer } from '../../../src/engine/cluster/prompt.ts';
 import { replayCommand } from '../../../src/runtime/replay/rewind.ts';
-import { apply, eventsAbout, get } from './helpers.ts';
+import { apply, eventsAbout, get } from './test-cluster.ts';
 
 /** Returns the YAML of a Deployment in which each Pod keeps `cpu` cores busy. */
 const deployment = ({ cpu = 1, requests = 'requests: {cpu: 500m}', replicas = 1 } = {}): string => `

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import type { CertificateSigningRequest } from '../../../src/engine/api/generated/certificates-v1.ts';
 import { parseCertificate } from '../../../src/engine/kubectl/clientcmd/certificate-text.ts';
-import { apply, controllerWrites, get } from './helpers.ts';
+import { apply, controllerWrites, get } from './test-cluster.ts';
 
 /** CSRs in base64 DER, by subject. Generated with `openssl req -new` and an Ed25519 key. */
 const requests = {

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Cluster, Pod } from '#engine';
 import type { DaemonSet } from '../../../src/engine/api/types/daemonsets-v1.ts';
-import { apply, createClusterWith, get, list } from './helpers.ts';
+import { apply, createClusterWith, get, list } from './test-cluster.ts';
 
 const daemonSet = ({ image = 'nginx', pod = '', spec = '' } = {}): string => `
 apiVersion: apps/v1

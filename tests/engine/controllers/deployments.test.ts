@@ -1,7 +1,7 @@
 /** Tests the controllers for Deployments, ReplicaSets and ReplicationControllers. */
 import { expect, test } from 'vitest';
 import { Cluster, type Deployment, type Pod, type ReplicaSet } from '#engine';
-import { apply, controllerWrites, createClusterWith, eventsAbout, get, list } from './helpers.ts';
+import { apply, controllerWrites, createClusterWith, eventsAbout, get, list } from './test-cluster.ts';
 
 const deployment = ({ image = 'nginx', replicas = 3, spec = '', container = '' } = {}): string => `
 apiVersion: apps/v1

@@ -1,7 +1,7 @@
 /** Tests attaching and detaching disks, their zones, and the disks and quota that a dead node's Pod holds. */
 import { expect, test } from 'vitest';
 import { Cluster, type Pod } from '#engine';
-import { apply, eventsAbout, list } from './helpers.ts';
+import { apply, eventsAbout, list } from './test-cluster.ts';
 
 interface Settings {
   readonly provisioner?: string;

@@ -1,7 +1,7 @@
 /** Tests PodDisruptionBudgets, which limit how many Pods may be evicted at a time. */
 import { expect, test } from 'vitest';
 import { Cluster, type PodDisruptionBudget } from '#engine';
-import { apply, eventsAbout, get } from './helpers.ts';
+import { apply, eventsAbout, get } from './test-cluster.ts';
 
 const budget = (spec: string): string => `
 apiVersion: policy/v1

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Cluster } from '#engine';
 import type { EndpointSlice } from '../../../src/engine/api/generated/discovery-v1.ts';
 import type { Endpoints } from '../../../src/engine/api/generated/endpoints-v1.ts';
-import { apply, controllerWrites, createClusterWith, get, list } from './helpers.ts';
+import { apply, controllerWrites, createClusterWith, get, list } from './test-cluster.ts';
 
 const service = (spec = ''): string => `
 apiVersion: v1

@@ -1,7 +1,7 @@
 /** Tests the controller that creates PersistentVolumeClaims for generic ephemeral volumes. */
 import { expect, test } from 'vitest';
 import type { PersistentVolumeClaim } from '#engine';
-import { apply, createClusterWith, eventsAbout, list } from './helpers.ts';
+import { apply, createClusterWith, eventsAbout, list } from './test-cluster.ts';
 
 const pod = `
 apiVersion: v1

@@ -1,7 +1,7 @@
 /** Tests the garbage collector, which handles objects whose owner is deleted. */
 import { expect, test } from 'vitest';
 import { Cluster, type ConfigMap, type KubeObject } from '#engine';
-import { controllerWrites, createClusterWith, get } from './helpers.ts';
+import { controllerWrites, createClusterWith, get } from './test-cluster.ts';
 
 const deployment = `
 apiVersion: apps/v1

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { Cluster, Pod } from '#engine';
 import type { CronJob, Job } from '../../../src/engine/api/generated/batch-v1.ts';
 import { formatIndexes, parseIndexes } from '../../../src/engine/controllers/job/job-indexes.ts';
-import { controllerWrites, createClusterWith, eventsAbout, get, list, patch } from './helpers.ts';
+import { controllerWrites, createClusterWith, eventsAbout, get, list, patch } from './test-cluster.ts';
 
 /** Returns a Job's YAML. `spec` has extra lines for the Job's spec, indented by two spaces. */
 const job = (command: string, spec = '', restartPolicy = 'Never'): string => `

@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { Cluster, type ConfigMap, type Namespace } from '#engine';
 import { Simulation } from '../../../src/engine/sim/simulation.ts';
-import { get, patch } from './helpers.ts';
+import { get, patch } from './test-cluster.ts';
 
 test('a new namespace gets a service account and the root certificate, each by its own controller', async () => {
   const cluster = new Cluster();

@@ -4,7 +4,7 @@
  */
 import { expect, test } from 'vitest';
 import { Cluster, type Node } from '#engine';
-import { apply, controllerWrites, eventsAbout } from './helpers.ts';
+import { apply, controllerWrites, eventsAbout } from './test-cluster.ts';
 
 const pod = (name: string, spec = ''): string => `
 apiVersion: v1

@@ -3,7 +3,7 @@
  */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
-import { apply } from './helpers.ts';
+import { apply } from './test-cluster.ts';
 
 const podCount = async (cluster: Cluster): Promise<number> =>
   (await cluster.kubectl('get pods -o name')).stdout.split('\n').length - 1;

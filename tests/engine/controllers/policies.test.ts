@@ -1,7 +1,7 @@
 /** Tests the type-checking warnings in a ValidatingAdmissionPolicy's status. */
 import { expect, test } from 'vitest';
 import { Cluster, type KubeObject } from '#engine';
-import { apply, controllerWrites, get } from './helpers.ts';
+import { apply, controllerWrites, get } from './test-cluster.ts';
 
 const policy = (spec: string): string => `
 apiVersion: admissionregistration.k8s.io/v1

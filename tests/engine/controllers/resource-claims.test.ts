@@ -1,7 +1,7 @@
 /** Tests Pods that request devices with ResourceClaims. The cluster has no devices, so they stay Pending. */
 import { expect, test } from 'vitest';
 import { Cluster, type Pod } from '#engine';
-import { apply, controllerWrites, eventsAbout, get } from './helpers.ts';
+import { apply, controllerWrites, eventsAbout, get } from './test-cluster.ts';
 
 const request = '{devices: {requests: [{name: gpu, exactly: {deviceClassName: gpu.example.com}}]}}';
 

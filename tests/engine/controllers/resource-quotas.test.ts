@@ -1,7 +1,7 @@
 /** Tests how the ResourceQuota controller counts usage, and frees it when objects are deleted. */
 import { expect, test } from 'vitest';
 import type { Cluster, ResourceQuota } from '#engine';
-import { apply, controllerWrites, createClusterWith, get } from './helpers.ts';
+import { apply, controllerWrites, createClusterWith, get } from './test-cluster.ts';
 
 const quota = (hard: string, spec = ''): string => `
 apiVersion: v1

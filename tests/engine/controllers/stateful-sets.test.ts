@@ -1,7 +1,7 @@
 /** Tests the order in which a StatefulSet creates, replaces and deletes Pods and PersistentVolumeClaims. */
 import { expect, test } from 'vitest';
 import type { Cluster, PersistentVolumeClaim, Pod, StatefulSet } from '#engine';
-import { apply, createClusterWith, eventsAbout, get, list } from './helpers.ts';
+import { apply, createClusterWith, eventsAbout, get, list } from './test-cluster.ts';
 
 const statefulSet = ({ image = 'nginx', replicas = 3, spec = '' } = {}): string => `
 apiVersion: apps/v1

@@ -1,7 +1,7 @@
 /** Tests how PersistentVolumes are provisioned, bound to PersistentVolumeClaims, and reclaimed. */
 import { expect, test } from 'vitest';
 import type { Cluster, PersistentVolume, PersistentVolumeClaim } from '#engine';
-import { apply, controllerWrites, createClusterWith, eventsAbout, get, patch } from './helpers.ts';
+import { apply, controllerWrites, createClusterWith, eventsAbout, get, patch } from './test-cluster.ts';
 
 const volume = (name: string, { size = '1Gi', modes = 'ReadWriteOnce', spec = '' } = {}): string => `
 apiVersion: v1

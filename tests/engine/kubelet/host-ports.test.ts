@@ -1,6 +1,6 @@
 /** Tests the kubelet's check for hostPort conflicts, with Pods that bypass the scheduler. */
 import { expect, test } from 'vitest';
-import { apply, createClusterWith } from '../controllers/helpers.ts';
+import { apply, createClusterWith } from '../controllers/test-cluster.ts';
 
 const main = { name: 'main', image: 'busybox', command: ['sleep', '1000'] };
 const withPort = { ...main, name: 'port', ports: [{ containerPort: 80, hostPort: 7000 }] };

@@ -1,7 +1,7 @@
 /** A Pod that asks for something that the node doesn't have doesn't run, and an Event says why. */
 import { expect, test } from 'vitest';
 import type { Cluster } from '#engine';
-import { createClusterWith, eventsAbout } from '../controllers/helpers.ts';
+import { createClusterWith, eventsAbout } from '../controllers/test-cluster.ts';
 
 const pod = (spec: string, container = ''): string =>
   `{apiVersion: v1, kind: Pod, metadata: {name: web}, spec: {${spec}, containers: [{name: web, image: nginx, ${container}}]}}`;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Cluster } from '#engine';
 import { quantityValue } from '../../../src/engine/api/quantities.ts';
-import { createClusterWith, eventsAbout } from '../controllers/helpers.ts';
+import { createClusterWith, eventsAbout } from '../controllers/test-cluster.ts';
 
 const limited = (memory?: string) => memory && { resources: { limits: { memory } } };
 const container = (name: string, memory?: string, seconds = '1000') => ({

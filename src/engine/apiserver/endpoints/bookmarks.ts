@@ -14,12 +14,12 @@ export async function bookmarkPrinter(
   { server: { sim }, request }: RequestContext,
   resource: Resource,
 ): Promise<(object: KubeObject) => KubeObject> {
-  const { finalize } = await codecFor(undefined, sim);
+  const { finished } = await codecFor(undefined, sim);
   const form = await negotiate(request, resource, sim);
   const apiVersion = groupVersion(resource);
   const isTable = request.headers?.accept?.includes('as=Table');
   return (object) => {
-    const bookmark = finalize({ ...object, kind: resource.kind, apiVersion }, resource);
+    const bookmark = finished({ ...object, kind: resource.kind, apiVersion }, resource);
     return convertToFormat(isTable ? { ...bookmark, items: [] } : bookmark, form, sim.now) as KubeObject;
   };
 }
