@@ -5,7 +5,7 @@ import type { AnswerNote, NodeReasonRow, PodAnswer, Suggestion } from './answer.
 import { stepPaths, stepRange, stepTopics } from './steps.ts';
 
 const WIDTH = 100;
-/** How many nodes a row names. */
+/** How many nodes are listed by name under each reason that the Pod doesn't fit. */
 export const NODES_SHOWN = 3;
 
 /**
@@ -45,7 +45,7 @@ export function formatAnswer(answer: PodAnswer, book: string | undefined): strin
   );
 }
 
-/** The lines that name a row's first nodes. */
+/** Formats the first `most` nodes that share a reason: as one line, or one line each if they have details. */
 export function nodeLines({ nodes }: NodeReasonRow, most = NODES_SHOWN): string[] {
   if (nodes.length === 0) return [];
   if (nodes.every(({ detail }) => !detail))

@@ -1,4 +1,4 @@
-/** The answer for one Pod, which the page and the terminal both show. In its sentences, backquotes mark code. */
+/** The answer to "Why is my Pod pending?", for the page and the terminal. Backticks in its text mark code. */
 import type { DeepReadonly, KubeObject } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import type { Cause } from './causes/cause.ts';
@@ -12,7 +12,7 @@ export interface PodAnswer extends Cause {
   readonly isWell?: boolean;
   readonly notes?: readonly AnswerNote[];
   readonly rows?: readonly NodeReasonRow[];
-  /** The first sentence of the FailedScheduling event that our scheduler would write. */
+  /** The first sentence of the FailedScheduling event that the simulated scheduler would write. */
   readonly message?: string;
   /** The changes that would let the Pod be scheduled, smallest first. */
   readonly suggestions?: readonly Suggestion[];

@@ -1,4 +1,4 @@
-/** The answer for a Pod that's being deleted: what keeps it from going away. */
+/** Explains why a Pod that's being deleted hasn't gone away yet. */
 import { objectKey } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { code } from '../words.ts';

@@ -49,7 +49,7 @@ export function nodeRequirementsOf({ volume, storageClass }: PodClaim): Requirem
   return [...(volume.spec?.nodeAffinity?.required?.nodeSelectorTerms?.[0]?.matchExpressions ?? zones)];
 }
 
-/** Returns a remark if the Pod has two volumes that no single node can reach, as in different zones. */
+/** Returns a note for the diagnosis if no node can reach two of the Pod's volumes, as in different zones. */
 export function findDistantVolumes(pod: ReadonlyPod, cluster: ClusterExport): Remark | undefined {
   const places = claimsOf(pod, cluster)
     .flatMap((claim) =>
@@ -65,7 +65,7 @@ export function findDistantVolumes(pod: ReadonlyPod, cluster: ClusterExport): Re
   return undefined;
 }
 
-/** Returns a remark for each claim that keeps the Pod off every node. */
+/** Returns a note for the diagnosis about each claim that keeps the Pod off every node. */
 export const claimRemarks = (pod: ReadonlyPod, cluster: ClusterExport): Remark[] =>
   claimsOf(pod, cluster).flatMap((podClaim) => {
     const { name, claim } = podClaim;

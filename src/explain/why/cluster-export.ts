@@ -1,4 +1,7 @@
-/** What's known about a reader's cluster: the objects from their files, cut down to the fields in `readKinds`. */
+/**
+ * A reader's cluster as exported with kubectl, for diagnosing stuck Pods. Its objects are cut down to the
+ * fields in `readKinds`.
+ */
 
 import type {
   Event,
@@ -46,7 +49,7 @@ export class ClusterExport {
     return !this.configuration && [...this.#stores.values()].every(({ size }) => size === 0);
   }
 
-  /** Adds an object or a list of them. Kinds that no answer needs are dropped. */
+  /** Adds an object or a list of them. Kinds that aren't in `readKinds` are dropped. */
   add(value: unknown, itemKind?: string): void {
     if (Array.isArray(value)) for (const item of value) if (isJsonObject(item)) this.add(item, itemKind);
     if (!isJsonObject(value)) return;

@@ -1,4 +1,4 @@
-/** Reads a KubeSchedulerConfiguration, without the parts that only the reader's own scheduler can run. */
+/** Reads a KubeSchedulerConfiguration, without custom plugins and extenders, which can't be simulated. */
 
 import { loadConfiguration } from '../../engine/scheduler/configuration/configuration.ts';
 import type {

@@ -83,7 +83,7 @@ export class DryRun {
     return copy;
   }
 
-  /** The Pod's profile in the reader's configuration. */
+  /** Returns the profile for the Pod's `schedulerName` in the reader's KubeSchedulerConfiguration, if any. */
   profileOf(pod: ReadonlyPod): CompleteProfile | undefined {
     return this.cluster.configuration?.profiles.find(
       ({ schedulerName }) => schedulerName === schedulerNameOf(pod),
@@ -109,7 +109,8 @@ export class DryRun {
       const statuses = Object.assign(new NodeToStatus(), { absent: result.error });
       return { feasible: [], statuses, message: result.error.message, isRejected: true };
     }
-    // A single node isn't scored, and the Pod's profile may not score by node affinity.
+    // Run scoring to see whether an invalid preferred affinity really fails. It may not, because a single
+    // node isn't scored, and the Pod's profile may not score by node affinity.
     const mayFail = result.feasible.length > 1 && preferredNodeAffinityError(pod);
     const scores = mayFail && (await prioritizeNodes(context, state, pod, result.feasible));
     return {

@@ -54,7 +54,7 @@ export const conjugateForCount = (nodes: number, phrase: string): string =>
 export const formatTaint = ({ key, value, effect }: DeepReadonly<Taint>): string =>
   `${key}${value ? `=${value}` : ''}:${effect}`;
 
-/** A requirement as you'd write it after `kubectl get -l`. */
+/** Formats a requirement as a label selector, such as `disk=ssd` or `zone in (a, b)`. */
 export function formatRequirement({
   key,
   operator,

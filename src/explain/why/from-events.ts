@@ -1,4 +1,4 @@
-/** The answer for a Pod that has a node, if its events are all that we know. */
+/** Diagnoses a scheduled Pod when the reader has only pasted its events. */
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { code } from '../words.ts';
 import type { PodAnswer } from './answer.ts';

@@ -87,7 +87,9 @@ function* objectGaps(cluster: ClusterExport, pod: ReadonlyPod): Iterable<AnswerN
     };
 }
 
-/** Whether the scheduler would need a kind of storage object that may have been left out. */
+/**
+ * Whether the export may have omitted PersistentVolumeClaims, volumes or StorageClasses that the Pod needs.
+ */
 export const lacksVolumes = (cluster: ClusterExport, pod: ReadonlyPod): boolean =>
   claimsOf(pod, cluster).some(({ claim, storageClass }) => {
     if (!claim) return cluster.lacks('persistentvolumeclaims');

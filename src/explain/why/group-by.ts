@@ -1,4 +1,4 @@
-/** `Map.groupBy`, which Node 20 and Safari 16 don't have. */
+/** Groups items by key, like `Map.groupBy`, which Node 20 and Safari 16 don't have. */
 export function groupBy<T>(items: Iterable<T>, keyOf: (item: T) => string): Map<string, [T, ...T[]]> {
   const groups = new Map<string, [T, ...T[]]>();
   for (const item of items) {

@@ -1,4 +1,4 @@
-/** The answer for a Pod that has a node. */
+/** Builds the answer of `one-pod why` for a Pod that's already scheduled to a node. */
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { code } from '../words.ts';
 import type { PodAnswer } from './answer.ts';

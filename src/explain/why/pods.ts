@@ -1,4 +1,4 @@
-/** Facts about a Pod that several answers need. */
+/** Constants and small accessors for Pods and nodes, shared by the code of `one-pod why`. */
 import type { Node, NodeSelectorRequirement } from '../../engine/api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';

@@ -35,12 +35,14 @@ import {
 import { hardSpreadConstraints, podAffinityTerms } from './pods.ts';
 import { missingShare, shortagesOf } from './resources.ts';
 
-/** One reason gets at most this many rows, such as one for each taint. If there are more, they share a row. */
+/**
+ * The most rows for one scheduler reason, such as one per taint. Above that, its nodes share a single row.
+ */
 const VARIANTS_MAX = 4;
 
 type ByRefusal<Found> = Partial<Record<RefusalKind, (obstacle: Obstacle) => Found | undefined>>;
 
-/** For each kind of refusal, a function that builds an objection with the specific label, taint or rule. */
+/** For each kind of scheduler refusal, a function that finds the specific label, taint or rule behind it. */
 const specifics: ByRefusal<NodeObjection> = {
   taint(obstacle) {
     const taints = untoleratedTaints(obstacle);
@@ -111,7 +113,7 @@ const details: ByRefusal<NodeDetail> = {
   avoided: (obstacle) => ({ kind: 'runs', pods: repellingPods(obstacle, [obstacle.node]) }),
 };
 
-/** Builds a general objection from a plugin's reasons alone, without looking at the node. */
+/** Classifies why a node is ruled out from a Filter plugin's reasons alone, without looking at the node. */
 function objectionIn(reasons: readonly string[]): NodeObjection {
   const [refusal, resources] = [refusalOf(reasons[0]), insufficientResources(reasons)];
   const taint = taintIn(reasons[0]);
@@ -124,7 +126,10 @@ function objectionIn(reasons: readonly string[]): NodeObjection {
 const objectionTo = (obstacle: Obstacle): NodeObjection =>
   specifics[refusalOf(obstacle.reasons[0])]?.(obstacle) ?? objectionIn(obstacle.reasons);
 
-/** The problem that the scheduler would report next. A cordoned node's taint isn't a second problem. */
+/**
+ * Returns the problem that the scheduler would report once the node's first one is fixed. A cordoned node's
+ * taint doesn't count as a second problem.
+ */
 function nextProblem(obstacle: Obstacle, all: readonly string[]): NodeObjection | undefined {
   if (refusalOf(obstacle.reasons[0]) === 'excluded') return undefined;
   const hasTaint = untoleratedTaints(obstacle).some(({ key }) => key !== CORDON_TAINT);
@@ -190,7 +195,7 @@ export function buildReasonRows(
 
 export const rowSentence = (row: NodeReasonRow): string => `${count(row.count, 'node')} ${row.text}.`;
 
-/** A row for a count in the scheduler's message, which names no nodes. */
+/** Builds a row without node names from part of the scheduler's message, such as "2 Insufficient cpu". */
 export const reportedRow = ({ count, reasons }: CountedReason): NodeReasonRow => ({
   count,
   text: conjugateForCount(count, describeObjection(objectionIn(reasons))),

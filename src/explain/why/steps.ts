@@ -1,4 +1,4 @@
-/** The steps that explain a cause, and their pages in the book. */
+/** The steps of the book that a stuck Pod's diagnosis can link to, with their paths and topics. */
 export const stepPaths = {
   1: '1-client/command-line/',
   8: '2-gate/defaulting-and-validation/',

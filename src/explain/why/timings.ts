@@ -1,4 +1,7 @@
-/** How long a Pod's steps took. Kubernetes rounds these times to seconds, and most events expire after an hour. */
+/**
+ * Computes how long each part of a Pod's startup took, from its events and conditions. Kubernetes rounds
+ * these times to seconds, and most events expire after an hour.
+ */
 import { humanDuration } from '../../engine/api/tables.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { conditionOf } from '../questions/pod-state.ts';

@@ -1,4 +1,4 @@
-/** The answer for a Pod that doesn't have a node yet. */
+/** Builds the answer of `one-pod why` for a Pod that hasn't been scheduled yet. */
 import { objectKey } from '../../engine/api/object.ts';
 import { selectedNode } from '../../engine/plugin-api/scheduling/persistent-volumes.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
@@ -38,7 +38,7 @@ interface SchedulingDiagnosis extends Pick<PodAnswer, 'step' | 'message' | 'rows
   readonly needsPodEdit?: boolean;
 }
 
-/** Maps the event reasons of Cluster Autoscaler and Karpenter to kinds of remark. */
+/** Maps the event reasons of Cluster Autoscaler and Karpenter to the notes that the answer shows. */
 const autoscalerEvents: ReadonlyMap<string, Scaling> = new Map([
   ['TriggeredScaleUp', 'scaling up'],
   ['Nominated', 'node picked'],
@@ -178,7 +178,7 @@ const unseen: SchedulingDiagnosis = {
  * The refusals that depend on rules that `kubectl describe` omits. Advice that ignored those rules would name
  * nodes that can't run the Pod.
  */
-const hidden: readonly RefusalKind[] = [
+const hiddenRuleRefusals: readonly RefusalKind[] = [
   'excluded',
   'labels',
   'spread',
@@ -191,7 +191,8 @@ const hidden: readonly RefusalKind[] = [
 ];
 
 const hasHiddenRules = (message: string): boolean =>
-  parseMessage(message)?.rows.some(({ reasons }) => hidden.includes(refusalOf(reasons[0]))) ?? false;
+  parseMessage(message)?.rows.some(({ reasons }) => hiddenRuleRefusals.includes(refusalOf(reasons[0]))) ??
+  false;
 
 /**
  * Diagnoses a DaemonSet's Pod from the scheduler's message alone, because `kubectl describe` omits the

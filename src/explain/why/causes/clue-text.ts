@@ -1,6 +1,6 @@
 /**
- * The sentences that describe stages and clues. They're only for display, so no code depends on their
- * wording.
+ * The sentences that describe a stuck Pod's stage (how far it got) and its clues (facts such as a missing
+ * Secret). They're only for display, so no code depends on their wording.
  */
 import { KUBERNETES_RELEASE } from '../../../engine/api/kubernetes-version.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
@@ -145,7 +145,7 @@ export function describeClue(clue: Clue): readonly [text: string, fix: string | 
     'not stopped': "Its grace period is over, but the kubelet hasn't finished stopping it.",
     unconfirmed: `Only the kubelet can confirm that its containers have stopped, and the node ${name} ${raw ? 'has stopped responding' : "isn't in the export"}.`,
     finalizers: `It's held by ${formatNamed('finalizer', raw?.split(',') ?? [])}. A Pod stays until it has none.`,
-    // Empty, because scheduler-text.ts describes the claim.
+    // Empty, because scheduler-text.ts describes problems with PersistentVolumeClaims.
     'unusable claim': '',
     'invalid document': "kubectl found a mistake in the document, and didn't send it.",
     'wrong version': `Kubernetes ${KUBERNETES_RELEASE} has no ${name} in ${value}.`,

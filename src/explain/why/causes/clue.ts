@@ -9,7 +9,10 @@
  */
 export type Blame = 'mistake' | 'missing' | 'not simulated';
 
-/** Each kind's blame and field. A field is the container's, unless it starts with `spec` or `metadata`. */
+/**
+ * For each kind of clue, its `Blame` and the manifest field at fault. A field's path is relative to the
+ * container, unless it starts with `spec` or `metadata`.
+ */
 const kinds = {
   'no object': ['missing'],
   'no key': ['mistake'],

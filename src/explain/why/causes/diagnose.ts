@@ -1,4 +1,4 @@
-/** Finds the stage of a Pod that has a node, and what keeps it there, going by its status and its events. */
+/** Finds how far a scheduled Pod has got on its node (its stage) and why, from its status and events. */
 import type { ContainerStatus } from '../../../engine/api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
@@ -165,8 +165,8 @@ const startupStages: readonly (PodStage | undefined)[] = [
 ];
 
 /**
- * Finds the stage of a Pod that's still starting from its events, because the status is `ContainerCreating`
- * for all of steps 16 to 22.
+ * Finds the stage of a Pod that's still starting from its events, because its status stays
+ * `ContainerCreating` from mounting the volumes until the container has started.
  */
 function diagnoseStarting(pod: ReadonlyPod, events: Events): Diagnosis {
   const hasSandbox = conditionOf(pod, 'PodReadyToStartContainers')?.status === 'True';

@@ -1,4 +1,4 @@
-/** The sentences about a Pod that doesn't have a node, and about its claims. */
+/** The sentences about an unscheduled Pod and its PersistentVolumeClaims. */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { code, count, formatList, formatNamed } from '../../words.ts';
 import type { AnswerNote } from '../answer.ts';
@@ -9,7 +9,7 @@ import type { ClaimProblem, Remark, SchedulingWait } from './unscheduled.ts';
 
 /**
  * Returns the headline and title for an unscheduled Pod. `isPartial` means that the Pod is only known from
- * messages, which may not name it.
+ * pasted events or scheduler messages, which may not name it.
  */
 export function describeWait(
   wait: SchedulingWait,
@@ -171,14 +171,14 @@ function describeRemark(
 
 /** Describes a claim's problem, as a phrase that follows the claim's name. */
 function describeClaimProblem(problem: ClaimProblem): string {
-  const isMissing = 'isLeftOut' in problem && problem.isLeftOut ? "isn't in the export" : "doesn't exist";
+  const missingPhrase = 'isLeftOut' in problem && problem.isLeftOut ? "isn't in the export" : "doesn't exist";
   switch (problem.kind) {
     case 'missing':
-      return isMissing;
+      return missingPhrase;
     case 'being deleted':
       return 'is being deleted';
     case 'missing volume':
-      return `uses the volume ${code(problem.volume)}, which ${isMissing}`;
+      return `uses the volume ${code(problem.volume)}, which ${missingPhrase}`;
     case 'not bound':
       return `isn't bound to the volume ${code(problem.volume)} yet`;
     case 'no class':
@@ -189,7 +189,7 @@ function describeClaimProblem(problem: ClaimProblem): string {
       return `is waiting for ${code(problem.provisioner)} to create a volume`;
     case 'missing class': {
       const others = formatList(problem.others.map(code));
-      return `asks for the StorageClass ${code(problem.storageClass)}, which ${isMissing}${others && `. The cluster has ${others}`}`;
+      return `asks for the StorageClass ${code(problem.storageClass)}, which ${missingPhrase}${others && `. The cluster has ${others}`}`;
     }
   }
 }

@@ -6,7 +6,7 @@ import type { Requirement } from '../pods.ts';
 import type { Shortage } from '../resources.ts';
 import type { Clue } from './clue.ts';
 
-/** What the Pod is waiting for. `reasons` are the scheduler's, for the nodes that came closest. */
+/** What the Pod is waiting for. `reasons` says why the scheduler rejected the nodes closest to fitting. */
 export type SchedulingWait =
   | { kind: 'unseen' | 'no nodes exported' | 'no message' | 'unexplained' | 'new volume' }
   | { kind: 'gated' | 'other scheduler' | 'invalid preference' }
@@ -17,7 +17,7 @@ export type SchedulingWait =
 
 export type Scaling = 'scaling up' | 'node picked' | 'no scale-up' | 'scale-up failed' | 'karpenter failed';
 
-/** Something that an answer points out, with the cluster's message if there is one. */
+/** An extra note in a Pod's diagnosis. `quote` is the cluster's own message, if there is one. */
 export type Remark = { quote?: string | undefined; clue?: Clue } & (
   | { kind: Scaling }
   | { kind: 'no condition' | 'scheduler name' | 'scheduler down' | 'unknown scheduler' | 'gates' }
@@ -34,8 +34,8 @@ export type Remark = { quote?: string | undefined; clue?: Clue } & (
 type Claim = ExportedObject<'persistentvolumeclaims'>;
 
 /**
- * Why a claim is unusable. `isLeftOut` means that the export has no objects of the missing kind, so the
- * object may exist after all.
+ * Why a PersistentVolumeClaim is unusable. `isLeftOut` means that the reader's kubectl output has no objects
+ * of the missing kind, so the object may exist after all.
  */
 export type ClaimProblem =
   | { kind: 'being deleted' | 'no class' }

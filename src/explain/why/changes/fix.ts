@@ -8,10 +8,7 @@ import { deepCopy } from '../../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import type { ClusterChange } from '../answer.ts';
 
-/**
- * How disruptive each kind of fix is, for ranking. Correcting a number is smaller than moving Pods or
- * dropping a rule.
- */
+/** Each kind of fix's "size": a score for how disruptive it is. The smallest fixes are suggested first. */
 export const fixSizes = {
   wait: 1,
   gates: 1,
@@ -37,9 +34,9 @@ export const LARGE_FIX_SIZE = 45;
 export interface SchedulingFix extends Partial<ClusterChange> {
   /** The kind of fix. An answer has at most one suggestion of each kind. */
   readonly kind: keyof typeof fixSizes;
-  /** A penalty that's added to the kind's base size. */
+  /** A penalty that's added to the kind's score in `fixSizes`. */
   readonly extra?: number;
-  /** An instruction that starts in lowercase. */
+  /** The instruction for the reader, starting in lowercase, such as "drop the node selector". */
   readonly text: string;
   readonly caveat?: string | undefined;
 }

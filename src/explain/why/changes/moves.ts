@@ -75,8 +75,10 @@ const isReplicaOf = (pod: ReadonlyPod, other: ReadonlyPod): boolean =>
  */
 export async function makeRoom(obstacle: Obstacle): Promise<SchedulingFix[]> {
   const { run, pod, node, reasons } = obstacle;
-  const clues = [refusalOf(reasons[0]), 'podCount', 'resources'];
-  const isEnough = await run.createRemovalTest(pod, node.name, (reason) => clues.includes(refusalOf(reason)));
+  const blockingRefusals = [refusalOf(reasons[0]), 'podCount', 'resources'];
+  const isEnough = await run.createRemovalTest(pod, node.name, (reason) =>
+    blockingRefusals.includes(refusalOf(reason)),
+  );
   const movable = node.pods.filter((other) => canMove(run, other) && !isReplicaOf(pod, other));
   if (!(await isEnough(movable))) return [];
   const shortages = shortagesOf(pod, node, reasons);
@@ -87,7 +89,7 @@ export async function makeRoom(obstacle: Obstacle): Promise<SchedulingFix[]> {
         (sum, { resource, needed }) => sum + (podRequests(other).get(resource) ?? 0) / needed,
         0,
       ),
-      care: isLeaving(other)
+      keepPriority: isLeaving(other)
         ? -1
         : Number(priorityOf(other) > priorityOf(pod) || violatedBudget(run, [other]) !== undefined),
     }))
@@ -95,7 +97,7 @@ export async function makeRoom(obstacle: Obstacle): Promise<SchedulingFix[]> {
   const fixes: SchedulingFix[] = [];
   for (const { other } of smallFirst)
     if (await isEnough([other])) fixes.push(...buildRemovalFix(obstacle, [other]));
-  for (const order of [smallFirst.toSorted((a, b) => b.care - a.care), smallFirst]) {
+  for (const order of [smallFirst.toSorted((a, b) => b.keepPriority - a.keepPriority), smallFirst]) {
     let gone = movable;
     for (const { other } of order) {
       const fewer = gone.filter((each) => each !== other);

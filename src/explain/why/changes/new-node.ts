@@ -26,7 +26,7 @@ import { formatAmount, formatResourceQuantity } from '../resources.ts';
 
 /** The placeholder name for the new node, and for a zone that doesn't exist yet. */
 const NEW = 'one-pod-new';
-/** How many existing zones, or other domains, are tried. */
+/** The maximum number of existing topology domains (such as zones), and of node affinity terms, to try. */
 const PLACES_MAX = 6;
 const podRules: readonly RefusalKind[] = ['spreadLabel', 'spread', 'affinity', 'antiAffinity', 'avoided'];
 

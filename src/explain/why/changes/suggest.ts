@@ -20,12 +20,15 @@ import { lowerRequests } from './requests.ts';
 import { provideVolume } from './volumes.ts';
 
 const SUGGESTIONS_MAX = 4;
-/** The next three limits bound the search, so that its time doesn't grow with the number of similar nodes. */
+/**
+ * Limits on the search: fixes per suggestion, nodes with the same problems, and plans per round. They keep
+ * its time from growing with the number of similar nodes.
+ */
 const FIXES_MAX = 3;
 const ALIKE_NODES_MAX = 4;
 const PLANS_MAX = 24;
-/** The size penalty for moving a Pod that then has no node to go to. */
-const STRANDED = 20;
+/** The penalty for moving a Pod that then fits no node, on the scale of `fixSizes`. */
+const STRANDED_PENALTY = 20;
 
 const fixers: Partial<
   Record<RefusalKind, readonly ((obstacle: Obstacle) => SchedulingFix[] | Promise<SchedulingFix[]>)[]>
@@ -172,7 +175,7 @@ async function testPlan(
   if (stranded.length > 0) caveats.add(`That would leave ${podNames(stranded, change.pod)} without a node.`);
   return {
     fixes,
-    size: sizeOf(fixes) + (stranded.length > 0 ? STRANDED : 0),
+    size: sizeOf(fixes) + (stranded.length > 0 ? STRANDED_PENALTY : 0),
     suggestion: {
       text: textOf(fixes),
       outcome: `runs on ${someNode(nodes)}`,

@@ -1,4 +1,4 @@
-/** Fixes for claims that don't have a volume. */
+/** Suggests fixes for a pending Pod's PersistentVolumeClaims that don't have a volume. */
 
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../engine/api/generated/core-v1.ts';
 import { deepCopy } from '../../../engine/api/object.ts';

@@ -201,7 +201,7 @@ function statusOf(container: Description): object[] {
   const stateOf = (state: Description) => ({
     [state.value.toLowerCase()]: {
       reason: state.text('Reason'),
-      // `cluster.add` drops this message for a terminated container, because the user's program wrote it.
+      // `cluster.add` drops a terminated container's message, which is program output and may be private.
       message: state.text('Message'),
       exitCode: Number(state.text('Exit Code') ?? 0),
     },

@@ -1,6 +1,6 @@
 /**
- * Extracts clues from Kubernetes' messages, and guesses them from a container's log. A pattern's named groups
- * become the clue's fields.
+ * Extracts clues (facts about a stuck Pod, such as a missing Secret) from Kubernetes' error messages, and
+ * guesses them from a container's log. A pattern's named groups become the clue's fields.
  */
 import { describeUnsimulated } from '../../../engine/userland/unsimulated.ts';
 import { type Clue, type ClueKind, clue } from '../causes/clue.ts';

@@ -1,4 +1,4 @@
-/** What a Pod's events say about its stage. */
+/** Infers from a Pod's events which stage of starting it has reached, such as pulling its image. */
 import { type PodStage, stepOf } from '../causes/stages.ts';
 
 export interface EventText {
@@ -43,8 +43,8 @@ const vague = [
 const isVague = ({ message = '' }: EventText): boolean => vague.some((pattern) => pattern.test(message));
 
 /**
- * Returns the last event that's neither vague nor about a later step than the final event. Falls back to the
- * final event.
+ * Returns the last event that's neither vague nor about a later stage of startup than the final event. Falls
+ * back to the final event.
  */
 export function findMostInformative<E extends EventText>(events: readonly E[]): E | undefined {
   const last = events.at(-1);

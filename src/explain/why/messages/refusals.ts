@@ -49,7 +49,7 @@ export const insufficientResources = (reasons: readonly string[]): string[] =>
 export const taintIn = (reason = ''): string | undefined =>
   /taint \{(.*?): (.*?)\}/.exec(reason)?.slice(1).filter(Boolean).join('=');
 
-/** How far a node got through the Filter plugins. */
+/** Returns a sort key for how far a node got through the Filter plugins. A higher number is further. */
 export const progressOf = (reasons: readonly string[]): number => order.indexOf(refusalOf(reasons[0]));
 
 /** Taints that Kubernetes puts on a node with a problem. Tolerating them wouldn't solve it. */
