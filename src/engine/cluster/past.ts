@@ -83,7 +83,7 @@ export async function kubectlInThePast(
       usedNetwork = true;
       throw new ConnectionError('unreachable');
     });
-    const [result, notes] = await notesOf(sim).atPrompt(() => kubectl(line, environment));
+    const [result, notes] = await notesOf(sim).runAtPrompt(() => kubectl(line, environment));
     return withNotes(result, notes);
   };
   // Some programs, such as ssh, don't expect a cluster without a network, and throw.
