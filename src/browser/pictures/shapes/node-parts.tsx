@@ -1,4 +1,4 @@
-/** The parts of a node that both the story and the steps draw. */
+/** Shapes for the parts of a node, shared by the title page's animation and the steps' pictures. */
 import type { ComponentChildren } from 'preact';
 import { Block, Drum, Line, repeatPath, Shadow } from './block.tsx';
 import { memo } from './memo.tsx';
@@ -9,7 +9,8 @@ export const KEY_SIGN =
 const FOLDER_SIGN = 'M-6-5h5l2 2h5v8H-6Z';
 
 /**
- * Draws containerd as a box with a turning gear. Unlike a `Watcher`, it has no eye, since it watches nothing.
+ * Draws containerd as a box with a turning gear. Unlike a `Watcher`, it has no eye, because it doesn't watch
+ * the API server.
  */
 export const RuntimeBox = memo<{ at: Point; turns: number }>(({ at, turns }) => (
   <>
@@ -33,7 +34,7 @@ export const RuntimeBox = memo<{ at: Point; turns: number }>(({ at, turns }) => 
   </>
 ));
 
-/** Draws a volume as a drum at the origin, with a key icon for a token, or else a folder icon. */
+/** Draws a volume as a drum at the origin, with a key icon for a ServiceAccount token, or else a folder. */
 export const VolumeDrum = ({ isToken }: { isToken: boolean | undefined }): ComponentChildren => (
   <>
     <Drum at={[0, 0, 0]} radius={11} height={9} />

@@ -51,6 +51,6 @@ export const lidOf = (footprint: Footprint, z: number): string => `${rimOf(footp
 export const wallOf = (footprint: Footprint, height: number, from = RIGHT, to = LEFT): string =>
   `${rimOf(footprint, height, from, to)}L${edgePath(footprint, 0, to, from)}Z`;
 
-/** The outline of a whole block, as the reader sees it. */
+/** Returns the SVG path around a whole block's silhouette on screen. */
 export const silhouetteOf = (footprint: Footprint, height: number): string =>
   `${rimOf(footprint, 0)}L${edgePath(footprint, height, LEFT, RIGHT + 4)}Z`;

@@ -1,4 +1,4 @@
-/** Makes a drawing stand alone, for an image file: it replaces each `var(--name)` with the light scheme's color. */
+/** Prepares an SVG for saving as a file, by replacing each `var(--name)` with the light theme's color. */
 
 /** The custom properties of each selector. */
 type Rules = ReadonlyMap<string, Readonly<Record<string, string>>>;

@@ -2,7 +2,8 @@
 import { mix } from '../clock/motion.ts';
 
 /**
- * A 3D point. `u` runs from the laptop toward etcd, `v` from the scheduler toward the nodes, and `z` is up.
+ * A 3D point. On the ground, `u` runs right and up the screen (from the laptop toward etcd), and `v` right
+ * and down (from the scheduler toward the nodes). `z` is the height.
  */
 export type Point = readonly [u: number, v: number, z: number];
 
@@ -10,7 +11,7 @@ export type ScreenPoint = readonly [x: number, y: number];
 
 /** The angle between the `u` axis and the screen's horizontal, in radians. */
 export const TURN = 0.64;
-/** How much the ground and the heights are foreshortened. */
+/** The foreshortening factors: `TILT` for depth on the ground, and `RISE` for heights. */
 export const TILT = 0.7;
 export const RISE = 0.82;
 const COS = Math.cos(TURN);

@@ -32,7 +32,7 @@ export function shareGroups(markup: readonly string[]): { definitions: string; p
     for (const [, , number] of text.matchAll(reference))
       counts[Number(number)] = (counts[Number(number)] ?? 0) + 1;
 
-  // Then the groups that are short, or only used once, are written out again. So are a picture's outermost groups,
+  // Then inline the groups that are short or only used once. Also inline each picture's outermost groups,
   // because a browser builds a copy of everything that a definition refers to.
   const definitions = new Map<number, string>();
   const write = (text: string, isOutermost = false): string =>

@@ -4,9 +4,7 @@ import { onFront } from './projection.ts';
 
 export const MACHINE_HEIGHT = 14;
 
-/**
- * Draws a node as a small closed box, 38 wide and deep. The origin is its corner with the lowest `u` and `v`.
- */
+/** Draws a node as a small closed box, 38 units wide and deep, with its left corner at the origin. */
 export const SmallNode = (): ComponentChildren => (
   <>
     <Shadow at={[0, 0, 0]} of={[38, 38, 6]} length={7} />

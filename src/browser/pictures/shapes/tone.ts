@@ -16,6 +16,6 @@ export type Tone =
   | 'bad'
   | 'quiet';
 
-/** The color of the lines that an author wrote. */
+/** Returns the color for the YAML lines that a component, such as the scheduler, added to an object. */
 export const toneOfRole = (role: AuthorRole): Tone =>
   role === 'controller' ? 'scheduler' : role === 'defaults' ? 'quiet' : role;

@@ -13,7 +13,7 @@ export const WATCHER_SIZE = [60, 56, 84] as const;
 interface WatcherProps {
   readonly at: Point;
   readonly tone: Tone;
-  /** Where the eye looks: from 0, down at the watch's pipe, to 1, up at the object on the roof. */
+  /** Where the eye looks: from 0 (down, while idle) to 1 (up, at an object that has arrived on the roof). */
   readonly awake: number;
   /** Draws the tower gray, with its eye closed. */
   readonly isStopped?: boolean | undefined;

@@ -45,7 +45,7 @@ export function onScreen({ x, y, zoom }: Camera, point: Point): ScreenPoint {
 export const blockCorners = (at: Point, width: number, depth: number, height = 0): Point[] =>
   [0, width].flatMap((u) => [0, depth].flatMap((v) => [shifted(at, u, v), shifted(at, u, v, height)]));
 
-/** Returns the shot of the cluster alone, without the laptop and the registry. */
+/** Returns the points that frame the cluster alone, without the reader's laptop and the image registry. */
 export const clusterShot = ({ plots }: WorldLayout): Point[] => [
   [-30, -400, 0],
   [660, -320, 175],

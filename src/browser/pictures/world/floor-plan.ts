@@ -1,4 +1,7 @@
-/** Where things stand inside a node. Points are relative to the corner of its floor. */
+/**
+ * Lays out the inside of a node in the 3D cluster picture. Points are relative to the corner of its plot,
+ * which is the ground for one node or a group of nodes.
+ */
 import { clamp } from '../clock/motion.ts';
 import { type Point, shifted } from '../shapes/projection.ts';
 import { NODE_SIZE, type Plot } from './layout.ts';
@@ -13,7 +16,7 @@ export interface FloorArea {
 
 export const CONTAINERD: Point = [108, 22, 0];
 
-/** Returns an image's position. Index 0 is the story's main image, which gets the large spot by the wall. */
+/** Returns where a container image is drawn. Index 0 is the main image, which gets the large spot. */
 export const imageAt = (index: number): Point => (index === 0 ? [208, 44, 0] : [122 + index * 27, 87, 0]);
 
 export const volumeAt = (index: number): Point => [118 - index * 27, 88, 0];
@@ -69,7 +72,7 @@ const podsArea = ({ sandbox }: NodeState): FloorArea =>
 
 const LARGEST_CELL = 76;
 
-/** One of `count` equal squares that fill an area, row by row from the front. */
+/** Divides an area into `count` equal squares, row by row from the front, and returns square `index`. */
 export function cellOf({ at, width, depth }: FloorArea, index: number, count: number): FloorArea {
   const sideWith = (columns: number): number => Math.min(width / columns, depth / Math.ceil(count / columns));
   let columns = clamp(Math.floor(width / LARGEST_CELL), 1, Math.max(1, count));
@@ -84,7 +87,7 @@ export function cellOf({ at, width, depth }: FloorArea, index: number, count: nu
   };
 }
 
-/** The floor that one node has: its whole plot, or a tile of it in a group. */
+/** Returns a node's floor: the whole plot, or one tile if several nodes share the plot. */
 export function floorOf(plot: Plot, node: string): FloorArea {
   if (plot.nodes.length === 1) return { at: [0, 0, 0], width: plot.width, depth: plot.depth };
   const tiles: FloorArea = { at: [6, 84, 0], width: plot.width - 12, depth: plot.depth - 90 };
@@ -96,7 +99,7 @@ export function floorOf(plot: Plot, node: string): FloorArea {
   };
 }
 
-/** The square that a small Pod stands in. */
+/** Returns the square for a Pod that's drawn without detail. `place` is its slot number on the node. */
 export const placeOf = (plot: Plot, node: string, state: NodeState, place: number): FloorArea =>
   cellOf(plot.nodes.length > 1 ? floorOf(plot, node) : podsArea(state), place, state.places);
 

@@ -43,7 +43,8 @@ const REFERENCE_SIZE = 790;
 export const noteSizeOf = (fontSize: number): number => Math.max(13, fontSize - 2);
 
 /**
- * The displacements to try when a label overlaps something, smallest first, and away from its anchor first.
+ * The offsets, in px, to try when a label overlaps something: the smallest first, and at each distance, away
+ * from the label's anchor first.
  */
 const nudges: readonly ScreenPoint[] = Array.from({ length: 30 }, (_, step) => step * 5).flatMap(
   (far): ScreenPoint[] => [
@@ -109,9 +110,7 @@ function sizeOf({ text, note, look, isCode }: Label, fontSize: number): ScreenPo
   return [Math.round(width), Math.round(fontSize * 1.55 + (note ? noteSize * 1.15 : 0))];
 }
 
-/**
- * Estimates a text's width in Source Sans, in em. It can't be measured, because the build draws labels too.
- */
+/** Estimates a text's width in Source Sans, in em. Measuring would need a DOM, which the build lacks. */
 export function estimateEmWidth(text: string): number {
   let width = 0;
   for (const letter of text)

@@ -1,18 +1,18 @@
 /**
- * Lays out the 3D picture of the cluster. The API server stands between the scheduler and controllers on one
- * side, and the nodes on the other. All roads (writes) and pipes (watches) end at it, and the two sides'
- * never touch.
+ * Lays out the 3D picture of the cluster, in `[u, v, z]` coordinates (see projection.ts). The scheduler and
+ * controllers are on one side of the API server, and the nodes on the other. Writes are drawn as roads and
+ * watches as pipes, all of which end at the API server.
  */
 import { type Point, shifted, sideways } from '../shapes/projection.ts';
 import type { Tone } from '../shapes/tone.ts';
 import { arcBetween, type Way, wayThrough } from './way.ts';
 
-/** The heights of the API server's floor, of the pipes, and of the bases and the nodes' floors. */
+/** Heights above the ground: the API server's floor, the pipes, and the other components' floors. */
 export const DECK = 14;
 export const PIPE = 24;
 export const FLOOR = 10;
 
-/** Places on the `u` axis: the gates in the API server's hall, its tower, and etcd. */
+/** Positions on the `u` axis: the API server's five checks (gates), its tower for watches, and etcd. */
 export const GATES = [72, 134, 196, 258, 320] as const;
 export const TOWER = 490;
 export const TOWER_RADIUS = 64;
@@ -21,8 +21,8 @@ export const DISK: Point = [ETCD, 0, 78];
 export const LAPTOP: Point = [-300, -46, 0];
 
 /**
- * Returns the position of a node's score stack. The stacks line up on screen, so their heights can be
- * compared.
+ * Returns the position of the stack that shows a node's scheduler score. The stacks line up on screen, so
+ * that their heights can be compared.
  */
 export const scoreAt = (index: number): Point => sideways([30, -407, FLOOR], index * 56);
 
@@ -63,7 +63,7 @@ export interface WorldLayout {
   readonly controllers: readonly [Station, Station];
   readonly plots: readonly Plot[];
   readonly registry: Point;
-  /** The land's largest `u` and `v`. */
+  /** The largest `u` and `v` of the ground under the cluster. */
   readonly end: readonly [u: number, v: number];
 }
 
@@ -152,10 +152,7 @@ function buildWriter(id: string, tone: Tone, corners: readonly Point[]): Writer 
   return { id, tone, road: wayThrough(corners, 28), write: wayThrough([...corners, ...inside], 28) };
 }
 
-/**
- * Builds a watching program's paths. Its pipe leaves the API server at `u = outlet`, and runs along `v =
- * lane`.
- */
+/** Builds a station's paths. Its pipe leaves the API server at `u = outlet`, and runs along `v = lane`. */
 function buildStation(id: string, tone: Tone, at: Point, outlet: number, lane: number): Station {
   const [u, v] = at;
   const isBehind = v < 0;

@@ -14,7 +14,7 @@ interface SceneryProps {
   readonly layout: WorldLayout;
   readonly state: WorldState;
   readonly camera: Camera;
-  /** The parts that keep their color. By default, all do. */
+  /** The parts that keep their color while the others fade, such as `etcd`. By default, nothing fades. */
   readonly focus?: readonly string[] | undefined;
 }
 

@@ -25,8 +25,9 @@ export interface Piece {
   /** The layer that the piece is in. Each layer can be repainted separately. */
   readonly sheet: (typeof sheets)[number];
   /**
-   * What it's part of: `kubectl`, `server`, `etcd`, `registry`, `roads`, `controllers`, a station's id, or `pipe ID`.
-   * A scene lists the parts that it's about, and the others fade. A piece without a part never fades.
+   * The part of the cluster that the piece belongs to: `kubectl`, `server`, `etcd`, `registry`, `roads`,
+   * `controllers`, a `Station` id such as `scheduler`, or `pipe scheduler`. A scene lists the parts that it's
+   * about, and the others fade. A piece without a part never fades.
    */
   readonly part: string | undefined;
   readonly drawing: VNode;
@@ -48,7 +49,7 @@ export function buildPieces(layout: WorldLayout, state: WorldState, zoom: number
   const toneOf = ({ id, tone }: Pick<Station, 'id' | 'tone'>) => (state.readers.has(id) ? 'reader' : tone);
   const addPipe = (station: Station): void => {
     const { id, pipe } = station;
-    // A program that has stopped has no watch.
+    // A pipe stands for a watch, so a stopped component only gets a dotted line.
     const drawing = state.stopped.has(id) ? (
       <DottedTrail way={pipe} share={1} tone="quiet" />
     ) : (

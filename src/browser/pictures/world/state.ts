@@ -10,20 +10,23 @@ import type { Way } from './way.ts';
 export interface WorldState {
   /** The lines on the laptop's screen. */
   screen: readonly ScreenLine[];
-  /** By station id: how much of its road (writes) and pipe (watch) is lit, and how far its eye looks up. */
+  /**
+   * Progress by station id. `roads` and `pipes` highlight the paths of its writes and its watch, and `awake`
+   * makes the eye on its tower look up.
+   */
   readonly roads: Record<string, number>;
   readonly pipes: Record<string, number>;
   readonly awake: Record<string, number>;
-  /** What has stopped: a station's id, `server`, `registry`, or `disk 0`. */
+  /** The parts that are down: a station's id, `server`, `registry`, or an etcd member such as `disk 0`. */
   readonly stopped: Set<string>;
   /** The ids of the stations that run the reader's code. */
   readonly readers: Set<string>;
-  /** How far a write has come through the API server, on the `u` axis. */
+  /** How far a write has come through the API server's checks, as the `u` coordinate of a `Point`. */
   checkedTo: number;
   rejectingGate: number | undefined;
   hasWebhook: boolean;
   hasRegistry: boolean;
-  /** For each member of etcd, how far its tick has appeared. */
+  /** For each etcd member, the progress of the check mark that shows that it has saved the write. */
   disks: readonly number[];
   scores: readonly ScoreStack[];
   readonly nodes: Record<string, NodeState>;
@@ -36,7 +39,7 @@ export interface ScreenLine {
   readonly tone?: 'good' | 'bad';
 }
 
-/** A node in the scheduler's list, with its points as bricks. */
+/** A node's scheduler score, drawn as a stack of bricks. */
 export interface ScoreStack {
   readonly isRefused: boolean;
   readonly isCordoned: boolean;
@@ -44,12 +47,12 @@ export interface ScoreStack {
 }
 
 export interface NodeState {
-  /** How far its case has lifted off. */
+  /** The progress of lifting the node's cover, which reveals its inside. */
   readonly open: number;
   readonly isCordoned?: boolean;
   readonly isDown?: boolean;
   readonly isRuntimeDown?: boolean;
-  /** How many turns containerd's gear has made. */
+  /** The rotation of the gear that shows containerd working. */
   readonly turns?: number;
   readonly images?: readonly { readonly layers: number; readonly tone: Tone }[];
   readonly volumes?: readonly {
@@ -77,7 +80,7 @@ export interface ContainerState {
   readonly isMain: boolean;
   readonly files: number;
   readonly cgroup: number;
-  /** How far the walls for its Linux namespaces have risen. */
+  /** The progress of raising the walls that stand for its Linux namespaces. */
   readonly walls: number;
   /** The size of its process, where 1 is normal. */
   readonly size: number;
@@ -113,12 +116,13 @@ export type Cargo =
   | { readonly shape: 'slip' | 'envelope' | 'layer' | 'watcher' | 'runc' | 'barrier'; readonly tone: Tone }
   | { readonly shape: 'badge'; readonly tone: Tone; readonly mark: Mark };
 
+/** An object that moves through the picture, such as a write or a watch event. */
 export interface Mover {
   readonly key: string;
   readonly at: Point;
   readonly cargo: Cargo;
   readonly size: number;
-  /** The id of the part that this object rests on. They fade together. */
+  /** The id of the part of the picture that this object rests on, such as `etcd`. They fade together. */
   readonly on?: string | undefined;
 }
 

@@ -17,13 +17,13 @@ interface Trip {
 }
 
 interface WriteTrip extends Trip {
-  /** How the write looks after the API server's third gate (defaulting and mutating admission). */
+  /** How the write looks after the API server's third check (defaulting and mutating admission). */
   readonly filled?: Cargo;
-  /** The index of the gate that rejects the write. */
+  /** The index of the API server check that rejects the write. Each check is drawn as a gate. */
   readonly rejectedBy?: number | undefined;
 }
 
-/** How far in front of a gate a rejected write stops. */
+/** How far in front of a gate a rejected write stops, in the picture's 3D units. */
 export const STOPPING_DISTANCE = 26;
 
 /** Draws a write on its way along its road, through the API server's gates, and into etcd. */

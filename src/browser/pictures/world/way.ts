@@ -46,7 +46,7 @@ export const arcBetween = (from: Point, to: Point, height: number): Way =>
 
 export const pathAlong = (way: Way, share = 1): string => pathThrough(way.upTo(share));
 
-/** Arrowheads that lie flat along a way, `gap` apart. */
+/** Returns SVG path data for flat arrowheads along a way, `gap` apart, up to the fraction `share`. */
 export function arrowsAlong(way: Way, gap: number, share = 1, size = 4.5): string {
   let path = '';
   for (let along = gap * 0.6; along < way.length * share - size; along += gap) {

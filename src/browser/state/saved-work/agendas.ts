@@ -1,7 +1,7 @@
-/** Where an instructor's agendas are saved. */
+/** The storage keys for an instructor's workshop agendas. */
 
-/** The key of the draft in which they edit one of the book's agendas. */
+/** Returns the key under which an instructor's edits to one of the book's agendas are saved. */
 export const agendaKey = (id: string): string => `Agenda: ${id}`;
 
-/** The item in localStorage that has the presenter's slide, and the last text of each agenda that worked. */
+/** The localStorage key for the presenter's current slide, and each agenda's last valid text. */
 export const SHOW_ITEM = 'one-pod.show';

@@ -20,8 +20,8 @@ export async function exportWork(work: PageWork): Promise<WorkContents> {
 }
 
 /**
- * Imports a work file. Its code won't run until the reader presses Run. Returns messages about files that
- * were renamed or couldn't be saved.
+ * Imports exported work. Its code is untrusted, so it won't run until the reader presses Run. Returns
+ * messages about files that were renamed or couldn't be saved.
  */
 export async function importWork(work: PageWork, contents: WorkContents): Promise<string[]> {
   await syncMirrors(work);
@@ -59,12 +59,12 @@ export async function deleteWork(work: PageWork): Promise<void> {
   await work.deleteAll();
 }
 
-/** Whether this text belongs to the terminal, the Lab, or the editor for mysteries. */
+/** Whether a key's text is edited outside a card: in the terminal, the Lab page, or the mystery editor. */
 export const hasNoCard = (key: string): boolean => isTerminalFile(key) || mirrorOf(key)?.isTrusted === false;
 
 /**
- * Makes `text` the current text for `key`. It counts as someone else's unless the history shows that the
- * reader wrote it. Returns a message if it was renamed or couldn't be saved.
+ * Makes `text` the current text for `key`. It's untrusted unless the history shows that the reader wrote it.
+ * Returns a message if the file was renamed or couldn't be saved.
  */
 export async function restoreText(work: PageWork, key: string, text: string): Promise<string | undefined> {
   if (isTerminalFile(key)) return addTerminalFile(key, text);

@@ -1,5 +1,6 @@
 /**
- * Metadata for the "Your cluster" card: where the text of each tab came from. It's never included in a link.
+ * Metadata ("notes") for the "Your cluster" card, about where each editor tab's code came from. It's never
+ * included in a shared link.
  */
 import { YOUR_CLUSTER } from '../../../explain/course.ts';
 import type { Files } from '../../../runtime/card-text.ts';
@@ -14,8 +15,8 @@ export interface ClusterNotes {
    */
   readonly taken: Files;
   /**
-   * A backup of the reader's text, from before they edited a link's text without running it. Only earlier
-   * releases write this.
+   * A backup of the reader's code, from before they edited a shared link's code without running it. Only
+   * earlier releases write this.
    */
   readonly beforeLink?: string | undefined;
 }

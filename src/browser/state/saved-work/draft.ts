@@ -1,6 +1,8 @@
 /**
- * A text that the reader can edit, with its history, its origin, and what the reader has allowed it to do. Each change
- * is saved, and the text that it replaces stays in the history. If two tabs edit a draft, the later edit shows.
+ * A draft is a text that the reader can edit, such as a card's program. Each change is saved, and earlier
+ * versions stay in its history. If two browser tabs edit a draft, the later edit wins.
+ * A draft also tracks its origin: whether it contains someone else's code, such as from a shared link. That
+ * code needs the reader's consent to run or to use the network.
  */
 import { batch, type ReadonlySignal, signal } from '@preact/signals';
 import { FileOrigins, marksOf, mirroredOrigin, savedOrigins, strictestOrigin } from './file-origins.ts';
@@ -96,7 +98,7 @@ export class Draft {
     return this.#work.value !== undefined;
   }
 
-  /** The reader's saved text, or undefined if they have the book's. */
+  /** The reader's saved text, or undefined if they haven't changed the original or have reset it. */
   get savedText(): string | undefined {
     return this.isOpen ? savedTextOf(this.#history.value.at(-1)) : this.#mirror?.read();
   }
@@ -112,8 +114,8 @@ export class Draft {
   }
 
   /**
-   * The text that Undo restores. After several solutions or starters in a row, it's the text from before the
-   * first.
+   * The text that Undo restores. If the reader loaded several solutions or starter programs in a row, it's
+   * the text from before the first.
    */
   get replacedText(): string {
     const earlier = this.#history.value.slice(0, -1);
@@ -159,8 +161,8 @@ export class Draft {
   }
 
   /**
-   * Shows a text and saves it. An edit of a participant's submission is only shown.
-   * @param from where the text's new parts came from
+   * Shows a text and saves it. Edits to a workshop participant's submission are shown but not saved.
+   * @param from the origin of the text's new parts
    */
   write(text: string, reason: RevisionReason, from: Origin = OWN): void {
     const before = this.#origin.peek();
@@ -190,12 +192,14 @@ export class Draft {
     this.#origin.value = afterRun(this.#origin.peek());
   }
 
-  /** Lets the current text run in a WebContainer. This permission is never saved. */
+  /**
+   * Lets the current text run in a WebContainer, which has network access. This permission is never saved.
+   */
   allowNetwork(): void {
     this.#origin.value = { ...this.#origin.peek(), mayUseNetwork: true };
   }
 
-  /** Treats the current text as someone else's, which waits for Run. */
+  /** Treats the current text as someone else's, so that it won't run until the reader presses Run. */
   distrust(): void {
     this.#origin.value = FROM_OUTSIDE;
   }
@@ -229,8 +233,8 @@ export class Draft {
     const work = this.#work.peek();
     if (!work) {
       this.#pendingChanges.push(change);
-      // Only mirror the reader's own typing. Other changes would overwrite a text that the history may not
-      // have yet.
+      // Only copy the reader's own typing to localStorage. Other changes would overwrite a text that the
+      // history may not have yet.
       if (change.reason === 'typed' && !change.isFromOutside) this.#mirror?.write(change.text);
       return;
     }

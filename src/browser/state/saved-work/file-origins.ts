@@ -1,6 +1,7 @@
 /**
- * Remembers the origin of each file that a card has held, so that a restored file, as after Reset and Ctrl+Z,
- * regains its origin. A text only gets the permissions that all of its files have.
+ * Remembers the origin of each file that a card has held: whether it's the reader's code or someone else's,
+ * and what it may do. So a restored file, as after Reset and Ctrl+Z, is trusted as much as before. A card's
+ * text holds all of its files, and only gets the permissions that they all have.
  */
 import { isYaml, splitFiles } from '../../../runtime/card-text.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
@@ -11,7 +12,7 @@ import type { OriginMarks, Revision } from './revision.ts';
 export const marksOf = ({ kind, waitsForRun }: Origin): OriginMarks =>
   kind === 'own' ? { waitsForRun } : { isFromOutside: true, waitsForRun };
 
-/** Returns the origin of each revision. Someone else's text waits for Run unless it's known to have run. */
+/** Returns each revision's origin. Someone else's code only runs automatically if it's known to have run. */
 export const savedOrigins = (history: readonly Revision[], original?: string): Origin[] =>
   inferOutsideFlags(history, original).map((isOutside, index) =>
     isOutside ? { kind: 'outside', waitsForRun: history[index]?.waitsForRun ?? true } : OWN,

@@ -1,7 +1,7 @@
 /**
- * A write-ahead log for revisions. Closing a page aborts its IndexedDB transactions, which would lose the
- * last keystrokes. So each revision first goes to `localStorage`, and the next page copies any leftovers to
- * the database.
+ * A write-ahead log for revisions of the reader's code. Closing a page aborts its IndexedDB transactions,
+ * which would lose the last keystrokes. So each revision first goes to `localStorage`, and the next page
+ * copies any leftovers to the database.
  */
 import { type Revision, revisionKeyOf } from './revision.ts';
 

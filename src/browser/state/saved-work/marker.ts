@@ -1,6 +1,6 @@
 /**
- * A summary of the reader's work that a page can read without opening the database (work.ts): which programs are
- * edited, which exercises are solved, and which steps were read.
+ * The "marker" is a summary of the reader's work in localStorage, which a page can read without opening the
+ * database (work.ts): which programs are edited, which exercises are solved, and which steps were read.
  */
 import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
 
@@ -8,16 +8,20 @@ const KEY = 'one-pod.kept';
 
 export interface ProgressMarker {
   /**
-   * The keys of the cards that may have a saved text. A lesson's key implies its workbench's (see home.ts).
+   * The keys of the cards that may have saved code. A step's key implies its workbench's (owning-card.ts).
    */
   readonly texts: readonly string[];
-  /** The step of each solved exercise and reached goal. Mysteries and chapter questions have 0. */
+  /**
+   * Maps each solved task's key to its step number, or to 0 if it's not in a step, as for a chapter question.
+   */
   readonly solved: Readonly<Record<string, number>>;
   /** Step numbers, in the order in which they were read. */
   readonly read: readonly number[];
   /** The step that the reader last worked on, or went on to. */
   readonly latest?: number | undefined;
-  /** The steps whose warm-up is done. This isn't in the database, because only the step's card shows it. */
+  /**
+   * The steps whose warm-up task is done. This isn't in the database, because only the step's card shows it.
+   */
   readonly warmUps?: readonly number[] | undefined;
 }
 

@@ -1,6 +1,7 @@
 /**
- * A mirror is a draft's current text in localStorage. The story's programs, the Lab's programs and the reader's own
- * mystery have one, because older copies of the book read and write those texts there. Only `Draft` saves to a mirror.
+ * A mirror is a copy in localStorage of a text that the reader edits (a `Draft`). Only texts that older
+ * releases read and write there have one: the title page's programs, the Lab page's programs, and the
+ * reader's own troubleshooting exercise (mystery). Only `Draft` writes to a mirror.
  */
 import { joinFiles, splitFiles } from '../../../runtime/card-text.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
@@ -8,9 +9,9 @@ import { browserStorage } from '../../base/dom/browser-storage.ts';
 export interface Mirror {
   /** Whether the mirror may only hold the reader's own code, because older releases run it without asking. */
   readonly isTrusted: boolean;
-  /** Returns the saved text, or undefined if the reader has the book's text. */
+  /** Returns the saved text, or undefined if there's none. */
   read(): string | undefined;
-  /** Returns whether the browser has saved the text. */
+  /** Saves the text, or deletes it if it's undefined. Returns whether that succeeded. */
   write(text: string | undefined): boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * Saves what a reader has done in each variant of a mystery. The cluster is restored by replaying the
- * commands.
+ * Saves a reader's attempts at mysteries (troubleshooting exercises). Each random seed gives a different
+ * variant of a mystery, with its own attempt. The cluster is restored by replaying the commands.
  */
 import type { CommandResult } from '../../../runtime/protocol.ts';
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
@@ -17,7 +17,7 @@ export interface MysteryAttempt {
   readonly round: number;
   /** How many hints are open. */
   readonly hints: number;
-  /** How the solution came to be shown. Solving it after giving up makes it `solved`. */
+  /** How the attempt ended. Solving the mystery after giving up changes this to `solved`. */
   readonly ending?: 'solved' | 'gave up';
   /**
    * Whether the commands ran on a cluster with an empty kube-system. A replay needs the same, or names and
@@ -40,11 +40,11 @@ const ATTEMPTS_MAX = 100;
 
 export const newAttempt: MysteryAttempt = { line: '', round: 0, hints: 0 };
 
-/** Loads a saved attempt, or returns a new one. `key` is the mystery's progress key. */
+/** Loads a saved attempt, or returns a new one. `key` identifies the mystery, such as `gate/forbidden.ts`. */
 export const loadAttempt = (key: string, seed: number): MysteryAttempt =>
   read(`${PREFIX}${key}/${seed}`) ?? newAttempt;
 
-/** The variant that an attempt's commands were typed on. */
+/** Adjusts a variant to match the cluster that the attempt's commands ran on (see `withoutKubeSystem`). */
 export const variantFor = <Variant extends { readonly kubeSystem?: boolean | undefined }>(
   { withoutKubeSystem }: MysteryAttempt,
   variant: Variant,
@@ -79,7 +79,7 @@ export function saveAttempt(key: string, seed: number, attempt: MysteryAttempt):
   }
 }
 
-/** For each mystery whose latest attempt has been started and isn't over, the seed of that attempt. */
+/** Returns the seed of each mystery's latest attempt, by the mystery's key, if it's still in progress. */
 export function unfinishedSeeds(): ReadonlyMap<string, number> {
   const seeds = new Map<string, number>();
   for (const [name, { commands, ending }] of newestFirst().reverse()) {

@@ -1,4 +1,4 @@
-/** Where a card's text came from, and what the reader has allowed it to do. */
+/** Where a card's code came from, which decides whether it may run automatically or use the network. */
 export interface Origin {
   /**
    * - `own`: the book's text, or the reader's.
@@ -10,8 +10,8 @@ export interface Origin {
   /** Whether the text is blocked from running until the reader presses Run. */
   readonly waitsForRun: boolean;
   /**
-   * Whether the text may run in a WebContainer. Someone else's code needs the reader's consent, which lasts
-   * until a reload.
+   * Whether the code may run in a WebContainer, which has network access. Someone else's code needs the
+   * reader's consent, which lasts until a reload.
    */
   readonly mayUseNetwork?: boolean;
 }

@@ -1,6 +1,6 @@
 /**
- * Browsers save work separately for each port, so it seems to be gone if a workshop's server takes another one. Cookies
- * are the same for all ports of a host, so one of them can say where the work is.
+ * Browser storage is separate for each port, so the reader's work seems lost if a workshop's server changes
+ * ports. Cookies are shared by all ports of a host, so a cookie records which port has the work.
  */
 const COOKIE = 'one-pod-port';
 const MONTH_SECONDS = 30 * 24 * 3600;

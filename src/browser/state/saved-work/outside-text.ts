@@ -1,13 +1,13 @@
 /**
- * Infers from a draft's history which texts are someone else's, because earlier releases didn't always save
- * that.
+ * Infers which saved versions of a card's code are untrusted, because they came from a link, a handout or a
+ * file. Earlier releases didn't always record that.
  */
 import type { Revision } from './revision.ts';
 
 /**
- * Returns, for each revision, whether it may contain someone else's code. A revision without a saved origin
- * does if such code has been in the card since the last reset, or comes back, as by an undo. A `restored`
- * text that's new to the history is a handout or a dropped file, so it counts too.
+ * Returns, for each revision, whether it may contain someone else's code. If a revision doesn't say, the
+ * answer is yes when such code has been in the card since the last reset, or an undo brings it back. A
+ * `restored` text that's new to the history is a handout or a dropped file, so it counts too.
  */
 export function inferOutsideFlags(history: readonly Revision[], original?: string): boolean[] {
   const wasOutside = new Map([[original, false]]);

@@ -1,7 +1,7 @@
 /**
- * Decides which card opens a saved or shared text. A text from an earlier release can have a lesson's key but
- * use Busy day, and then it opens on the workbench. Its stored key isn't changed, because older releases may
- * share the database.
+ * Decides which card opens a saved or shared program. In earlier releases, a lesson's card had a "Busy day"
+ * mode with many Pods. A program saved in that mode opens on the lesson's workbench. Its stored key isn't
+ * changed, because older releases may share the database.
  */
 import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
 import { fileIn, splitFiles, withFile } from '../../../runtime/card-text.ts';
@@ -28,17 +28,13 @@ export const switchToBusyDay = (text: string): string =>
       .replace(/^(const busyDay = )false/m, '$1true'),
   );
 
-/**
- * Whether a workbench program is from an earlier release. Those all declare `busyDay`, whatever else was
- * added.
- */
+/** Whether a workbench program is from an earlier release, all of which declare a `busyDay` constant. */
 export const isOlderWorkbenchProgram = (constants: object): boolean => 'busyDay' in constants;
 
 const STRING_OR_COMMENT = /(['"`])(?:\\.|[^\\\n])*?\1|\/\/.*|\/\*[\s\S]*?\*\//g;
 
 /**
- * Whether a program runs Busy day. The oldest ones set a constant. Later ones call `busyDay`, or send
- * objects.yaml.
+ * Whether a program is in Busy day mode: it sets `busyDay = true`, calls `busyDay()`, or sends objects.yaml.
  */
 function hasBusyDayOn(program: string): boolean {
   const code = program.replace(STRING_OR_COMMENT, (whole, quote) => (quote ? whole : ''));

@@ -1,6 +1,6 @@
 /**
- * Saves the last text that passed each exercise of "Build your own", for the course's download. It has a
- * separate key, because further typing overwrites the exercise's newest revision.
+ * Saves the last code that passed each exercise in the "Build your own" course, so that the reader can
+ * download it. It has its own key, because further typing overwrites the exercise's newest revision.
  */
 
 import { Draft } from './draft.ts';

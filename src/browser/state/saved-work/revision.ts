@@ -3,14 +3,14 @@
  * Any other change starts a new one, so that the replaced text stays in the history.
  */
 
-/** Why the text changed. `solution` is an exercise's solution or a starter. */
+/** Why the text changed. `solution` means that the reader loaded a solution or a starter program. */
 export type RevisionReason = 'typed' | 'reset' | 'solution' | 'undone' | 'restored' | 'link';
 
-/** What's saved of a text's origin (origin.ts). */
+/** The saved fields that say whether a text is trusted (see origin.ts). */
 export interface OriginMarks {
   /** Set if the text came from a link, a handout or a file, or is an edit of such a text. */
   readonly isFromOutside?: true;
-  /** Whether the text is blocked until the reader presses Run. Missing in revisions from earlier releases. */
+  /** Whether the code won't run until the reader presses Run. Missing in revisions from earlier releases. */
   readonly waitsForRun?: boolean;
 }
 
@@ -20,7 +20,7 @@ export interface Revision extends OriginMarks {
   /** When the revision was created (`began`) and last changed (`at`), in milliseconds since 1970. */
   readonly began: number;
   readonly at: number;
-  /** The tab that wrote it; only that one may still change it. */
+  /** The ID of the browser tab that wrote the revision. Only that tab may update it. */
   readonly tab: string;
   readonly reason: RevisionReason;
   readonly text: string;
@@ -41,7 +41,7 @@ export function compareRevisions(a: Revision, b: Revision): number {
 /** Returns a revision's unique key. */
 export const revisionKeyOf = ({ cell, began, tab }: Revision): string => `${cell}\n${began}\n${tab}`;
 
-/** The reader's text in a revision, or undefined if they have the book's. */
+/** Returns a revision's text, or undefined if there's no revision or it's a reset to the book's text. */
 export const savedTextOf = (revision: Pick<Revision, 'reason' | 'text'> | undefined): string | undefined =>
   revision?.reason === 'reset' ? undefined : revision?.text;
 

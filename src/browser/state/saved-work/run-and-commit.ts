@@ -6,8 +6,9 @@ interface Transaction {
 }
 
 /**
- * Makes the requests, commits at once, and resolves to their result. Otherwise the browser waits for the page to handle
- * the result. WebKit freezes a page that the reader leaves, so that page's lock would block every later one.
+ * Makes the requests, commits at once, and resolves to their result. An automatic commit would wait for the
+ * page to handle the result. WebKit freezes a page that the reader leaves, so its open transaction would
+ * block every later page.
  */
 export async function runAndCommit<T extends Transaction, Result>(
   transaction: T,

@@ -54,8 +54,9 @@ type Migration = (
 ) => void;
 
 /**
- * Versions of the book on one host share the database, so a migration may only add to it. The first release can't open
- * any version above 3, and version 4 is taken. If you can, put new things into a database of their own.
+ * The migrations, in order. Releases on one host share the database, so a migration may only add to it. The
+ * first release can't open a version above 3, and another release has already used version 4. So prefer a
+ * separate database for new data.
  */
 const migrations: readonly Migration[] = [
   (database) => database.createObjectStore('revisions', { keyPath: ['cell', 'began', 'tab'] }),

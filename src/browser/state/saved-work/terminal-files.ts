@@ -1,6 +1,7 @@
 /**
- * The terminal's files, as part of a work file. They have no history, so only their current texts are exported. A file's
- * key is `Prompt: NAME`, or `Prompt in MYSTERY/SEED: NAME` for a mystery's terminal.
+ * Exports and imports the terminal's files with the reader's other work. They have no history, so only their
+ * current texts are exported. A file's key is `Prompt: web.yaml`, or in a troubleshooting exercise, `Prompt
+ * in gate/forbidden.ts/2: web.yaml`, where 2 is the random seed.
  */
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { loadTerminalFiles, PageFiles } from '../terminal/page-files.ts';
@@ -12,8 +13,8 @@ const KEY = /^Prompt(?: in (.+?\/\d+))?: (.*)$/s;
 export const isTerminalFile = (key: string): boolean => KEY.test(key);
 
 /**
- * A revision for each file that was written, changed or removed.
- * @param stored the database's revisions, oldest first. Older copies of the book put the terminal's files there.
+ * Returns a revision for each terminal file that's new, changed or removed, compared with `stored`.
+ * @param stored the database's revisions, oldest first. Older releases saved the terminal's files there.
  */
 export function terminalRevisions(stored: readonly Revision[], tab: string): Revision[] {
   const texts = new Map([undefined, ...variantsWithFiles()].flatMap(textsIn));

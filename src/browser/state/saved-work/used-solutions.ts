@@ -2,7 +2,7 @@
 import { pageProgress, saveUsedSolutions } from './progress.ts';
 
 /**
- * Records that the reader opened the solution for the progress key `cell`, unless they'd already solved it.
+ * Records that the reader opened the solution of the task with the key `cell`, unless it's already solved.
  */
 export function noteUsedSolution(cell: string): void {
   const { marker, usedSolutions: used } = pageProgress();

@@ -11,7 +11,7 @@ const FORMAT = 'one-pod work';
 const VERSION = 2;
 
 export function writeWorkFile({ revisions: all, solved, read }: WorkContents): string {
-  // Leave out the origins, because an import treats every text as someone else's anyway.
+  // Omit the fields about trust, because all imported code is untrusted anyway.
   const revisions = all.map(({ isFromOutside, waitsForRun, ...revision }) => revision);
   return `${JSON.stringify({ format: FORMAT, version: VERSION, revisions, solved, read }, null, 1)}\n`;
 }

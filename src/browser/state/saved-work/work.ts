@@ -69,8 +69,7 @@ export class Work {
   }
 
   /**
-   * Returns the revisions that open in this cell, oldest first. Some may be stored under another key (see
-   * home.ts).
+   * Returns this cell's revisions, oldest first. Some may be stored under another key (see owning-card.ts).
    */
   async history(cell: string): Promise<Revision[]> {
     const workbench = workbenchOf(cell);
@@ -79,7 +78,9 @@ export class Work {
     return mergeHistories([], stored.flat().map(withOwningCard)).filter((revision) => revision.cell === cell);
   }
 
-  /** Whether the newest text that was saved in this cell now opens in another one. */
+  /**
+   * Whether the newest text saved under this step's key opens on its workbench instead (see owning-card.ts).
+   */
   async hasMoved(cell: string): Promise<boolean> {
     return owningCardOf(cell, (await this.#loadRevisions(cell)).at(-1)?.text) !== cell;
   }

@@ -2,10 +2,13 @@ import { memo } from '../../shapes/memo.tsx';
 import { Process } from '../../shapes/process.tsx';
 import type { BoardRow } from './census.ts';
 
-/** The board's dimensions, in px. Keep them in sync with world.css. */
+/** The dimensions of the `Board` overlay, in px. Keep them in sync with world.css. */
 export const BOARD = { width: 290, row: 21, padding: 24 };
 
-/** An overlay that lists workloads, budgets and Services. Each workload has the same letter as its Pods. */
+/**
+ * Lists workloads, PodDisruptionBudgets and Services over the cluster picture. A workload's letter also marks
+ * its Pods in the picture.
+ */
 export const Board = memo<{
   rows: readonly BoardRow[];
   letters: readonly (string | undefined)[];

@@ -223,7 +223,7 @@ const controllerNames: Readonly<Record<string, string>> = {
   'generic-garbage-collector': 'garbage collector',
 };
 
-/** Formats `Change.by` as a sentence's subject, such as "The ReplicaSet controller". */
+/** Formats `ClusterChange.by` as a sentence's subject, such as "The ReplicaSet controller". */
 export function formatActor(by: string): string {
   if (by === 'kubectl' || by === '') return by;
   if (by.startsWith('kubelet/')) return 'The kubelet';

@@ -1,6 +1,6 @@
 /**
- * Condenses a run into a short animation, a "film". Each stop has the changes that lead up to it, and the
- * cluster's state after them.
+ * Condenses a run into a short animation, a "film". Each stop (keyframe) has the changes that lead up to it,
+ * and the cluster's state after them.
  */
 
 import type { KubeObject } from '#engine';
@@ -19,26 +19,24 @@ export interface FilmStop extends Stop {
   readonly caption: string;
   readonly changes: readonly ClusterChange[];
   readonly census: Census;
-  /** Where each Pod stands on its node. It keeps its place until it's gone. */
+  /** Each Pod's slot number on its node, by `namespace/name`. A Pod keeps its slot until it's deleted. */
   readonly places: ReadonlyMap<string, number>;
 }
 
 export interface Film {
   readonly stops: readonly FilmStop[];
   readonly layout: WorldLayout;
-  /** How many Pods each node has room for. */
+  /** The number of Pod slots to draw on each node. */
   readonly room: number;
   readonly etcdMembers: number;
   /** The run's command lines, each with the trace position at which it started. */
   readonly commands: readonly { readonly position: number; readonly line: string }[];
-  /** A letter for each owner, by uid. It's empty if all Pods have the same owner. */
+  /** The letter that marks each workload's Pods, by the workload's uid. Empty if all Pods have one owner. */
   readonly letters: ReadonlyMap<string, string>;
 }
 
 const MAX_STOPS = 32;
-/**
- * Each action gets its own stop unless that makes more stops than this. Then actions on a kind are merged.
- */
+/** Above this many stops, different actions on the same kind of object may share a stop. */
 const MAX_FINE_STOPS = 28;
 /** Changes that are further apart than this get stops of their own. */
 const APART_MICROS = 700_000;
@@ -49,7 +47,7 @@ const STOP_SECONDS = 2.4;
 /** Builds a run's film. `from` is the trace position to start at, such as where the last command began. */
 export function buildFilm(run: Run, from = 0): Film {
   const changes: ClusterChange[] = [];
-  walk(run, (position, before) => {
+  replayTrace(run, (position, before) => {
     const change = position > from && readChange(run, position, before);
     if (change) changes.push(change);
   });
@@ -59,7 +57,7 @@ export function buildFilm(run: Run, from = 0): Film {
   // The last stop also has what happened after its changes, such as more requests.
   if (batches.length > 1) positions[batches.length - 1] = run.events.length;
   const censuses: Census[] = [];
-  walk(run, (position, _, stored) => {
+  replayTrace(run, (position, _, stored) => {
     if (position === positions[censuses.length])
       censuses.push(buildCensus({ ...stored, faults: new Set(stored.faults) }));
   });
@@ -115,7 +113,7 @@ export function buildFilm(run: Run, from = 0): Film {
   };
 }
 
-/** Converts a trace position to the playback time, in stops. */
+/** Converts a trace position to a playback time, where 1.5 is halfway from stop 1 to stop 2. */
 export function timeAt({ stops }: Film, position: number): number {
   const next = stops.findIndex((stop) => stop.position > position);
   const [before, after] = [stops[next - 1], stops[next]];
@@ -134,7 +132,7 @@ export function positionAt({ stops }: Film, time: number): number {
  * Replays the trace. Calls `visit` at the start and after each event, with the replaced object and the new
  * state.
  */
-function walk(
+function replayTrace(
   { events, untraced }: Run,
   visit: (position: number, before: KubeObject | undefined, stored: ClusterSnapshot) => void,
 ): void {

@@ -1,6 +1,6 @@
 /**
- * Computes one frame of a run's animation. Between two stops, writes reach the API server, the cluster
- * changes, and watch events go out.
+ * Computes one frame of a run's animation. Between two stops (keyframes), writes reach the API server, the
+ * cluster changes, and watch events go out.
  */
 
 import type { PodState } from '../../../../explain/questions/pod-state.ts';
@@ -95,8 +95,8 @@ function drawNodes(state: WorldState, film: Film, before: FilmStop, after: FilmS
   const pods = new Map<string | undefined, SmallPod[]>();
   for (const [key, pod] of new Map([...earlier, ...later])) {
     const [was, is] = [earlier.get(key), later.get(key)];
-    // Switch a Pod's look early if the kubelet reports it, but late for stopping, which the kubelet must
-    // learn of.
+    // Most states begin on the node, so show them before the write leaves. Show "not ready" once it's stored,
+    // and "stopping" once the watch event has reached the kubelet.
     const shown =
       (share >= (is?.state === 'stopping' ? 0.9 : is?.state === 'not ready' ? STORED_AT : 0.05) ? is : was) ??
       pod;

@@ -8,7 +8,10 @@ export const MAX_WAITING = 8;
 export const waitingAt = (place: number, count: number): Point =>
   sideways(shifted(scoreAt(0), 20, 40), place * Math.min(46, 170 / Math.min(count, MAX_WAITING)));
 
-/** Returns a component's tower. Controllers share two towers, and those that create Pods use the second. */
+/**
+ * Returns the tower that stands for a component in the cluster picture. Controllers share two towers, and
+ * those that create Pods use the second.
+ */
 export function stationOf(layout: WorldLayout, by: string): Station | undefined {
   if (by === 'scheduler') return layout.scheduler;
   if (by.startsWith('kubelet/')) return plotOf(layout, by.slice('kubelet/'.length))?.kubelet;
@@ -16,7 +19,7 @@ export function stationOf(layout: WorldLayout, by: string): Station | undefined 
   return layout.controllers[/^(?:replicaset|statefulset|daemon-set|job)-/.test(by) ? 1 : 0];
 }
 
-/** The watcher that has work to do after a change. */
+/** Returns the tower of the component that reacts to a change, such as the scheduler for a new Pod. */
 export function watcherOf(layout: WorldLayout, { kind, node, name, by }: ClusterChange): Station | undefined {
   if (kind === 'Pod' && !node) return name === 'Pod' ? layout.scheduler : undefined;
   if (kind === 'Pod')

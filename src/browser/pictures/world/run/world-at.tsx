@@ -29,14 +29,14 @@ const MAX_ROWS = 6;
 /** Draws one frame. Pods have the attribute `data-pod="namespace/name"`, and nodes have `data-node`. */
 export function WorldAt({ film, time = film.stops.length, width, height }: WorldAtProps): ComponentChildren {
   const { state, labels, census, now } = frameAt(film, time);
-  // If all Pods have one owner (so there are no letters), hide child rows, which would repeat their parent's.
+  // If all Pods have one owner, hide child rows such as the ReplicaSet's, which would repeat their parent's.
   const rowsOf = ({ rows }: Census): BoardRow[] =>
     rows.filter(({ isChild }) => !isChild || film.letters.size > 0);
   const rows = rowsOf(census);
   const isSmall = width < 560 || height < 400;
   const most = isSmall ? MAX_ROWS - 2 : MAX_ROWS;
   const heightOf = (rows: number): number => (rows ? Math.min(rows, most) * BOARD.row + BOARD.padding : 0);
-  // The board sits in the empty top corner. Move the cluster down if the board at its tallest wouldn't fit.
+  // `Board` sits in the empty top corner. Move the cluster down if the board at its tallest wouldn't fit.
   const board = heightOf(Math.max(...film.stops.map((stop) => rowsOf(stop.census).length)));
   const top = Math.max(20, board - Math.max(0, (width * 0.56 - BOARD.width) * 0.5));
   const { plots, end } = film.layout;
@@ -45,7 +45,7 @@ export function WorldAt({ film, time = film.stops.length, width, height }: World
     [-310, -50, 0] as const,
     ...plots.map(({ at, depth }) => shifted(at, 60, depth + 50, -20)),
   ];
-  // A small map has no room for the edges of the land.
+  // Only include the edges of the ground if the picture is large enough.
   if (!isSmall) shot.push([-326, -78, 0], [end[0] - 24, end[1] - 24, 0], [-20, end[1] - 23, -24]);
   const camera = fitCamera(shot, {
     left: 4,

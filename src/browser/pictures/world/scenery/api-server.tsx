@@ -132,7 +132,7 @@ export const TowerAndGates = memo<object>(() => (
   </g>
 ));
 
-/** Each gate's sign turns green once a write has passed it. The gate that rejects one turns red, and closes. */
+/** Draws each gate's sign, which turns green once a write has passed. A rejecting gate is red and barred. */
 export const GateSigns = memo<{ passed: number; rejecting: number | undefined }>(({ passed, rejecting }) =>
   GATES.map((u, gate): ComponentChildren => {
     const tone = gate === rejecting ? 'bad' : gate < passed ? 'good' : 'server';

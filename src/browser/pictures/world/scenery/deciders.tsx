@@ -1,4 +1,6 @@
-/** The bases that the scheduler and the controllers stand on, and the scheduler's list of nodes with their points. */
+/**
+ * Draws the platforms under the scheduler and the controllers, and each node's score as a stack of bricks.
+ */
 import { ease } from '../../clock/motion.ts';
 import { Block, Fade, Shadow } from '../../shapes/block.tsx';
 import { Cordon } from '../../shapes/cordon.tsx';

@@ -11,7 +11,7 @@ import { DECK, ETCD, TOWER, TOWER_RADIUS } from '../layout.ts';
 const pitchOf = (members: number): number => Math.min(76, 228 / members);
 const memberAt = (member: number, members: number): number => (member - (members - 1) / 2) * pitchOf(members);
 
-/** The middle of a member's front, where its tick goes. */
+/** Returns the position of a member's check mark, in the middle of its front. */
 export const diskAt = (member: number, members: number): Point => [
   ETCD - 20,
   memberAt(member, members) + 26,
@@ -46,7 +46,7 @@ export const Etcd = memo<{ isOff: readonly boolean[] }>(({ isOff }) => {
   );
 });
 
-/** A tick on each member that has the object on its disk. */
+/** Draws a check mark on each member that has saved the write. `disks` has each mark's progress, 0 to 1. */
 export const DiskTicks = memo<{ disks: readonly number[] }>(({ disks }) =>
   disks.map(
     (share, member) =>

@@ -1,4 +1,4 @@
-/** The land that the cluster stands on, and the veil that fades what a scene isn't about. */
+/** Draws the ground under the cluster, and the overlay (veil) that fades the parts that aren't in focus. */
 import { Block } from '../../shapes/block.tsx';
 import { memo } from '../../shapes/memo.tsx';
 import { type Footprint, LEFT, lidOf, silhouetteOf, wallOf } from '../../shapes/outline.ts';

@@ -1,4 +1,4 @@
-/** The two islands outside the cluster: the reader's laptop, and the registry. */
+/** Draws the reader's laptop and the image registry, each on an island outside the cluster. */
 import { Block, Line, repeatPath, Shadow } from '../../shapes/block.tsx';
 import { Layers } from '../../shapes/layer.tsx';
 import { memo } from '../../shapes/memo.tsx';

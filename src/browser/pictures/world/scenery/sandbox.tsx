@@ -99,7 +99,7 @@ const Container = memo<{ spot: ProcessSpot; state: ContainerState }>(({ spot: { 
   );
 });
 
-/** The outline of something that couldn't be made. */
+/** Draws a dashed red outline for a sandbox, container or volume that couldn't be created. */
 export function Missing({ d, transform }: { d: string; transform: string }): ComponentChildren {
   return (
     <g data-tone="bad">

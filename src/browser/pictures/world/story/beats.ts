@@ -31,8 +31,8 @@ export function buildStoryTimeline(cast: Cast): Timeline {
 }
 
 /**
- * Returns the beats after a scene's main ones: the reader's `kill` or `cut`, or the final return to the
- * laptop.
+ * Returns the beats after a scene's main ones: the effects of the reader killing the process (`kill`) or
+ * disconnecting the node (`cut`), or the final `kubectl get pods`.
  */
 function epilogueOf(
   { story: { aftermath, interventions, page } }: Cast,
@@ -68,11 +68,11 @@ export function creationOf(cast: Cast, level: number): StoryWrite | undefined {
     : writesTo(cast, cast.pod).find(({ creates }) => creates);
 }
 
-/** The scheduler's write for the followed Pod: a node's name, or the reason why there's none. */
+/** Returns the scheduler's last write to the story's Pod: its binding, or why it's unschedulable. */
 export const decisionOf = (cast: Cast): StoryWrite | undefined =>
   writesTo(cast, cast.pod).findLast(({ author }) => author === 'scheduler');
 
-/** The kubelet's writes for the followed Pod during a scene. */
+/** Returns the kubelet's status updates for the story's Pod during a scene. */
 export const reportsIn = (cast: Cast, { from, to }: Pick<StoryScene, 'from' | 'to'>): StoryWrite[] =>
   writesTo(cast, cast.pod).filter(
     ({ author, storedAt }) => author === 'kubelet' && storedAt > from && storedAt <= to,

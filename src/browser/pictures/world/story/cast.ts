@@ -18,7 +18,7 @@ import {
 export interface Cast {
   readonly story: Story;
   readonly layout: WorldLayout;
-  /** The Pod that the story follows, and its node's plot. */
+  /** The Pod that the story follows. `plot` is the ground that its node stands on. */
   readonly pod: StoryPod | undefined;
   readonly plot: Plot | undefined;
   /** The Pods whose writes and watch events are animated. The others only appear on their nodes. */
@@ -63,9 +63,7 @@ export function buildCast(story: Story): Cast {
   };
 }
 
-/**
- * Returns the tower of the controller for `story.owners[owner]`. Controllers alternate between two towers.
- */
+/** Returns the tower that stands for the controller of `story.owners[owner]`. Two towers take turns. */
 export const controllerOf = ({ layout }: Cast, owner: number): Station =>
   layout.controllers[owner % 2 ? 1 : 0];
 
@@ -99,7 +97,7 @@ export function statusOf(
 
 /** Returns the index of the API server check (gate) that rejected a request, if any. */
 export function rejectingGateOf(passage: Passage | undefined): number | undefined {
-  // A timeout comes from etcd, behind the gates.
+  // A timeout comes from etcd, after all checks have passed.
   if (passage?.status === 504) return undefined;
   const gate = passage?.gates.findIndex(({ outcome }) => outcome === 'rejected') ?? -1;
   return gate < 0 ? undefined : gate;

@@ -65,7 +65,8 @@ export function containerStateOf(cast: Cast, moment: Instant, container: StoryCo
       return exitCode || isStuck ? { tone: 'bad', mark: 'cross' } : { tone: 'quiet', mark: 'tick' };
     if (isFirst && started < EXEC_AT) return { tone: 'quiet', mark: undefined };
     if (container.hasReadinessProbe && !probed) return { tone: 'runtime', mark: 'waiting' };
-    // No tick for a stand-in image, because it would suggest that the reader's real program works.
+    // An unknown image runs a generic stand-in, so omit the check mark, which would suggest that the reader's
+    // real program works.
     if (container.isStandIn && !container.isReaders) return { tone: 'runtime', mark: undefined };
     return {
       tone: container.isReaders ? 'reader' : 'good',

@@ -15,13 +15,16 @@ import { creationOf, decisionOf, isPausedAt } from './beats.ts';
 import { type Cast, controllerOf, rejectingGateOf, stationOf, writerOf, writesTo } from './cast.ts';
 import type { Instant } from './timeline.ts';
 
-/** The `u` coordinate where the object waits after passing the API server's checks. */
+/** Where the object waits after the API server's checks, on the `u` axis (from the laptop toward etcd). */
 export const CHECKED_U = 400;
 const MAX_STORED_PODS = 3;
 
 const bars = (count: number, tone: Tone): Tone[] => Array<Tone>(count).fill(tone);
 
-/** Returns the colored bars on an object's sheet: as sent, as filled in by the API server, and as stored. */
+/**
+ * Returns the colors of the lines on an object's icon, which show who wrote them: as sent, as filled in by
+ * the API server, and as stored.
+ */
 function barsAt({ story }: Cast, level: number): { sent: Tone[]; filled: Tone[]; stored: Tone[] } {
   const isPod = level === story.owners.length;
   const sent = bars(3, level === 0 ? 'kubectl' : 'scheduler');
@@ -30,7 +33,7 @@ function barsAt({ story }: Cast, level: number): { sent: Tone[]; filled: Tone[];
   return { sent, filled, stored: webhook?.outcome === 'changed' ? [...filled, 'reader'] : filled };
 }
 
-/** Where the original document is on the `u` axis. */
+/** Returns the submitted object's current position on the `u` axis. */
 export function originalAt({ story }: Cast, { share }: Instant): number {
   const stop = (GATES[rejectingGateOf(story.passage) ?? -1] ?? Number.POSITIVE_INFINITY) - STOPPING_DISTANCE;
   const segmentEnds = { send: -40, enter: GATES[2] + 44, pass: CHECKED_U, carry: ETCD };
@@ -88,8 +91,8 @@ export function drawOriginal(state: WorldState, cast: Cast, moment: Instant): vo
 }
 
 /**
- * Returns a write's progress. Other Pods' writes move with the followed Pod's matching write, if close in
- * time.
+ * Returns a write's progress, from 0 to 1. Other Pods' writes move together with the main Pod's matching
+ * write, if they're close in time.
  */
 function shareOfWrite(cast: Cast, moment: Instant, write: StoryWrite): number {
   const index = write.kind === 'Pod' ? cast.drawnPods.findIndex(({ name }) => name === write.name) : -1;
@@ -248,10 +251,10 @@ export function drawCopies(state: WorldState, cast: Cast, moment: Instant): void
   }
 }
 
-/** Returns a point on a component's road where a write stays visible when zoomed out. */
+/** Returns a point on a component's path to the API server where a write is visible when zoomed out. */
 export const slipOn = ({ road }: Station): Point => road.at(1 - 235 / road.length);
 
-/** Leaves a write's slip of paper on the road after it's stored, so that a still picture shows the write. */
+/** Draws a finished write as a slip of paper at `at`, so that a still picture shows it. */
 export function leaveSlip(state: WorldState, cast: Cast, write: StoryWrite, at: Point): void {
   state.movers.push({
     key: `left ${write.by}`,

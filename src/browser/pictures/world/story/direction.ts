@@ -19,13 +19,13 @@ export interface SceneContext {
 }
 
 export interface Direction {
-  /** The points that the camera has to see. They don't depend on the time. */
+  /** The 3D points that the camera must keep in view. They're the same throughout the scene. */
   readonly shot: readonly Point[];
   /** A tighter alternative to `shot`, for small pictures. */
   readonly crop?: readonly Point[];
   /** A second shot that the camera moves to during the scene, and the move's progress from 0 to 1. */
   readonly move?: { readonly shot: readonly Point[]; readonly share: number };
-  /** The parts of the world that the scene is about. By default, nothing fades. */
+  /** The parts of the cluster that keep their color, such as `etcd`. By default, nothing fades. */
   readonly focus?: readonly string[];
   readonly labels: readonly (Label | false | undefined)[];
   /** Whether the shot shows the whole cluster, and so needs a smaller margin. */

@@ -18,7 +18,7 @@ import { type Instant, instantOf, type Timeline } from './timeline.ts';
 import { watch } from './watch-scene.ts';
 import { bind, owners, schedule } from './watcher-scenes.ts';
 
-/** The cast and timeline, which are computed once per story and shared by all its frames. */
+/** What to draw (`Cast`) and when (`timeline`). It's computed once per story, and shared by all frames. */
 export interface StoryScript extends Cast {
   readonly timeline: Timeline;
 }
@@ -37,8 +37,8 @@ export interface StoryFrame extends Omit<Direction, 'labels'> {
 }
 
 /**
- * Computes a frame at `time`, in stops. `id` is a scene's id, `title` or `poster`. A scene that the run never
- * reached shows the poster (the final summary).
+ * Computes a frame. `id` is a scene's id, `title` or `poster`, and `time` counts the scene's stops
+ * (keyframes). A scene that the run never reached shows the poster, which is the final summary.
  */
 export function buildFrame(script: StoryScript, id: string, time = Number.POSITIVE_INFINITY): StoryFrame {
   const scene = script.story.scenes.find((each) => each.id === id && each.state !== 'unreached');

@@ -1,6 +1,6 @@
 /**
- * The clickable spots ("handles") in each scene of the story. A scene's first handle is the one that its text
- * suggests.
+ * The clickable spots ("handles") in each scene of the story. Each toggles an intervention, such as stopping
+ * the scheduler. A scene's first handle is the one that its text suggests.
  */
 import {
   API_SERVER,
@@ -47,8 +47,8 @@ export function handlesOf(cast: Cast, scene: StoryScene): Handle[] {
   const stop = (component: string, name: string, at: Point, radius = 0): Handle =>
     toggle(`stop ${component}`, [`Stop ${name}`, `Start ${name}`], at, radius);
   /**
-   * Builds a handle that stops a watcher. Restarting one that blocked the run becomes a `pause`, so that the
-   * story shows it catching up.
+   * Builds a handle that stops the scheduler or the controllers. Restarting one that blocked the run becomes
+   * a `pause`, so that the story shows it catching up.
    */
   const watcher = (component: string, name: string, station: Station): Handle => {
     const handle = stop(component, name, eyeOf(station), 20);

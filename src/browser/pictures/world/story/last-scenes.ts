@@ -24,7 +24,7 @@ const LAPTOP_SHOT: readonly Point[] = [
   [-30, 90, 0],
 ];
 
-/** Where the reader can disconnect a node. Every kubelet's road passes this point. */
+/** Where the reader clicks to disconnect a node. Every kubelet's path to the API server passes this point. */
 export const ROAD_CUT: Point = [-42, 74, 0];
 
 /** Draws the ending on the laptop, where `kubectl get pods` and `curl` are typed, and returns its labels. */

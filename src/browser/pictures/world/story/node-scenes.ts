@@ -1,4 +1,4 @@
-/** The camera and the labels of the scenes on the Pod's node. */
+/** The camera and labels for the story's scenes on the Pod's node: sandbox, image pull and process. */
 import type { StoryContainer, StoryWrite } from '../../../../explain/story/story.ts';
 import { between, ease } from '../../clock/motion.ts';
 import { type Point, shifted } from '../../shapes/projection.ts';

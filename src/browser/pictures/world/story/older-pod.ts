@@ -1,4 +1,4 @@
-/** The Pod that was running before the scheduler stopped. Requests reach it without passing the control plane. */
+/** Shows that a Pod which was running before the reader stopped the scheduler still answers requests. */
 import { between, ease } from '../../clock/motion.ts';
 import { shifted } from '../../shapes/projection.ts';
 import { networkBetween } from '../floor-plan.ts';

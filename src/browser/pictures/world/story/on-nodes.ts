@@ -26,7 +26,7 @@ import type { Instant } from './timeline.ts';
 
 const MAX_LAYERS = 8;
 const MAX_SMALL_LAYERS = 2;
-/** The number of layers to draw for a stand-in image, whose real layers are unknown. */
+/** The number of layers to draw for an image that the simulator doesn't know. */
 const STAND_IN_LAYERS = 3;
 const MAX_VOLUMES = 3;
 /** The height of the arc that layers fly along during an image pull. */
@@ -35,14 +35,17 @@ const PULL_ARC = 90;
 const othersOn = ({ story }: Cast, node: string | undefined): StoryPod[] =>
   story.pods.slice(1).filter((pod) => pod.node === node);
 
-/** The node of the one Pod that an intervention adds: the older Pod, or the replacement for an evicted one. */
+/**
+ * Returns the node of the extra Pod that's shown during an outage: one that was already running when the
+ * scheduler stopped, or the replacement for an evicted Pod.
+ */
 const extraPodsNode = ({ story }: Cast): string | undefined =>
   story.olderPod?.node ?? story.aftermath?.replacedOn;
 
 const placesOn = (cast: Cast, node: string | undefined): number =>
   othersOn(cast, node).length + Number(node === extraPodsNode(cast));
 
-/** Draws the Pod that an intervention adds (see `extraPodsNode`), and returns its plot and position. */
+/** Draws the extra Pod (see `extraPodsNode`), and returns its position and its node's area. */
 export function drawExtraPod(
   state: WorldState,
   cast: Cast,
@@ -58,7 +61,7 @@ export function drawExtraPod(
   return { plot, at: inPlot(plot, middleOf(placeOf(plot, name, node, place))) };
 }
 
-/** Returns the positions of the kubelets and running Pods on opened nodes, so that labels can avoid them. */
+/** Returns the positions of the kubelets and running Pods on nodes in use, so that labels can avoid them. */
 export function spotsOnNodes(state: WorldState, cast: Cast): ProcessSpot[] {
   return Object.entries(state.nodes).flatMap(([name, node]) => {
     const plot = plotOf(cast.layout, name);
@@ -74,7 +77,7 @@ export function spotsOnNodes(state: WorldState, cast: Cast): ProcessSpot[] {
   });
 }
 
-/** Returns the world positions of the followed Pod's sandbox and processes. */
+/** Returns the 3D positions of the sandbox and processes of the Pod that the story follows. */
 export function sandboxIn(
   cast: Cast,
   plot: Plot,
@@ -217,7 +220,7 @@ function drawFollowedPod(
   };
 }
 
-/** Flies an image's layers from the registry, and returns the stack of those that have landed. */
+/** Draws an image's layers in flight from the registry. Returns how many have landed, and their color. */
 function drawImagePull(
   state: WorldState,
   plot: Plot,

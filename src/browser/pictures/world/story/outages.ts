@@ -1,4 +1,6 @@
-/** Marks what the reader has stopped or cordoned. */
+/**
+ * Marks the components that the reader has stopped, and the nodes that they've cordoned, in a story frame.
+ */
 import {
   API_SERVER,
   CONTROLLERS,
@@ -41,7 +43,7 @@ export function markNodes(state: WorldState, cast: Cast, moment: Instant): void 
   }
 }
 
-/** Returns a label for the tape around the Pod's node, if the reader cordoned it in an earlier scene. */
+/** Returns a label for the barrier tape around the Pod's node, if the reader has cordoned that node. */
 export function cordonLabel({ story, pod, plot }: Cast): Label | undefined {
   if (!plot || !pod?.node || !targetsOf(story.interventions, 'cordon').includes(pod.node)) return undefined;
   return {

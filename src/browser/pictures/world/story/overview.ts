@@ -1,4 +1,7 @@
-/** The two pictures of the whole story: the title, which names the parts, and the poster, which numbers the scenes. */
+/**
+ * The story's two views of the whole cluster: the title scene, which names the components, and the final
+ * poster, which numbers the scenes.
+ */
 
 import { type SceneKind, type StoryScene, sceneKinds } from '../../../../explain/story/story.ts';
 import { formatClusterTime } from '../../../../runtime/format-time.ts';
@@ -20,7 +23,7 @@ import { kubeletsWithPods } from './watcher-scenes.ts';
 
 type Overview = Omit<SceneContext, 'scene'>;
 
-/** Draws a write on each road that the run used, so that the still poster shows the traffic. */
+/** Draws one write each from kubectl, the scheduler and the kubelet, so that the still poster shows them. */
 function leaveTraces({ cast, state }: Overview): void {
   const { layout, plot, story } = cast;
   const [decision, report] = [decisionOf(cast), reportsIn(cast, { from: 0, to: story.endsAt }).at(-1)];
@@ -159,7 +162,7 @@ export function poster(context: Overview): Direction {
   };
 }
 
-/** Where in the world a scene takes place. */
+/** Returns the 3D point at which a scene takes place, for its number or its failure label. */
 function placeOf(cast: Cast, { kind, owner = 0 }: StoryScene): Point {
   const { layout, plot = layout.plots[0], main } = cast;
   if (kind === 'send') return [-130, 44, 0];

@@ -1,4 +1,4 @@
-/** The poster: the whole story on one sheet, numbered like the scenes. */
+/** Draws the poster: a one-page summary of the story, with the cluster and a numbered line for each scene. */
 
 import type { ComponentChildren } from 'preact';
 import { CREDIT } from '../../../../explain/site.ts';

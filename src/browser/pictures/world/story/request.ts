@@ -1,6 +1,6 @@
 /**
- * Draws a request to a Service. The control plane only sets up a rule on each node, and never sees the
- * request.
+ * Draws a request to a Service. kube-proxy sets up a forwarding rule on each node beforehand, so the control
+ * plane never sees the request.
  */
 import { between, ease, pop } from '../../clock/motion.ts';
 import { mixPoints, type Point, shifted } from '../../shapes/projection.ts';

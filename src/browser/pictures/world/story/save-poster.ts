@@ -1,4 +1,4 @@
-/** Saves the poster as a PNG file. */
+/** Downloads the story's one-page summary (poster.tsx) as a PNG file. */
 import type { Story } from '../../../../explain/story/story.ts';
 import { downloadCanvas, drawSvg } from '../../../base/dom/svg-image.ts';
 import { POSTER_HEIGHT, POSTER_WIDTH } from './poster.tsx';

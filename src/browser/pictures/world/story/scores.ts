@@ -1,4 +1,4 @@
-/** The scheduler's points for the followed Pod, as stacks of bricks. */
+/** Turns the scheduler's score for each node into a stack of bricks, for the story's scheduling scene. */
 import { targetsOf } from '../../../../explain/story/interventions/intervention.ts';
 import type { StoryNode } from '../../../../explain/story/story.ts';
 import { between } from '../../clock/motion.ts';

@@ -1,4 +1,4 @@
-/** The camera and the labels of the first three scenes, from kubectl to etcd. */
+/** The camera and labels for the story's first three scenes, from kubectl to etcd. */
 import { shifted } from '../../shapes/projection.ts';
 import { blockCorners } from '../camera.ts';
 import type { Label } from '../labels.ts';

@@ -4,7 +4,7 @@ import { Labels, Scenery } from '../picture.tsx';
 import { buildFrame, type StoryScript } from './frame.ts';
 import { framingOf, placeFrameLabels, type Size } from './world.tsx';
 
-/** A scene's last frame, as the content of an SVG. */
+/** Draws the last frame of one of the story's scenes. Render it inside an `<svg>`. */
 export function Still({
   script,
   scene,

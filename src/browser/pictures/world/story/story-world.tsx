@@ -59,7 +59,8 @@ export function StoryWorld({
 
   useLayoutEffect(() => {
     const prefersReducedMotion = browserDisplay.prefersReducedMotion();
-    // After an intervention, skip ahead to its effect, because the reader has just seen everything before it.
+    // If the reader restarted a component, killed the process or disconnected the node, skip ahead to that
+    // moment, because they've just seen everything before it.
     const time = stopBefore(script.timeline, scene, ['wake', 'kill', 'cut']);
     const from =
       drawn.current && !prefersReducedMotion

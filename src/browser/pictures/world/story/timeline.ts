@@ -76,9 +76,7 @@ export function buildTimeline(scenes: readonly SceneBeats[]): Timeline {
 const beatsIn = (timeline: Timeline, scene: string): Timeline =>
   timeline.filter((beat) => beat.scene === scene || beat.fastIn.includes(scene));
 
-/**
- * Returns a scene's stops: "Start", and then one per beat. The poster has no beats, and just shows the end.
- */
+/** Returns a scene's stops: "Start", and then one per beat. The final summary (`poster`) has no beats. */
 export function stopsOf(timeline: Timeline, scene: string): Stop[] {
   const beats = beatsIn(timeline, scene);
   const stops = beats.map(({ name, end, fastIn, isUnhurried }, index) => ({
@@ -119,7 +117,7 @@ export interface Instant {
    * in time move in the same beat.
    */
   shareAmong(key: unknown, times: readonly (number | undefined)[], index: number): number;
-  /** Whether a beat belongs to the scene on the screen. All do on the poster. */
+  /** Whether a beat belongs to the scene on the screen. In the final summary, all beats do. */
   isShown(key: unknown): boolean;
 }
 

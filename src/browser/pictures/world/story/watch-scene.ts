@@ -18,7 +18,7 @@ export function watch(context: SceneContext): Direction {
   const actor = actorFor(cast, 0);
   const hasOutage = state.stopped.size > 0 || moment.isShown('wake');
   const olderLabel = drawOlderPod(context);
-  // The scores belong to the next scene.
+  // Hide the scheduler's node scores, which a later scene introduces.
   state.scores = [];
 
   const labelOf = (station: Station, text: string, offset: ScreenPoint): Label | false => {

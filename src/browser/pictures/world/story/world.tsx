@@ -29,7 +29,9 @@ export interface WorldProps extends Size {
   /** A camera move into this scene that's under way: its starting camera, and its progress from 0 to 1. */
   readonly glide?: { readonly from: Camera; readonly share: number } | undefined;
   readonly onOpenDocument?: (() => void) | undefined;
-  /** Called when the reader clicks one of the scene's rings. If unset, no rings are drawn. */
+  /**
+   * Called when the reader clicks a ring, such as the one that stops the scheduler. If unset, there are none.
+   */
   readonly onTouch?: ((handle: Handle) => void) | undefined;
 }
 
@@ -101,7 +103,7 @@ export function placeFrameLabels(
   });
 }
 
-/** Limits the text labels for a small picture, preferring `loud` ones, and then the most recent. */
+/** Limits the text labels for a small picture, preferring highlighted (`loud`) ones, and then later ones. */
 function limitLabels(labels: readonly Label[]): Label[] {
   const textLabels = labels.filter(({ look, isMinor }) => look !== 'number' && !isMinor);
   const selected = textLabels
