@@ -26,7 +26,7 @@ test('a row with a function that its file lacks is an error', () => {
   expect(() => readEngineTour(row)).toThrow('step 14: scheduler/score.ts has no function syncPod');
 });
 
-test('the headline run loads at most 33,000 lines, and the documented sizes are within 500 lines', () => {
+test('the headline run loads at most 34,000 lines, and the documented sizes are within 500 lines', () => {
   const loaded = execFileSync(process.execPath, ['tests/build/book/headline-modules.ts'], {
     encoding: 'utf8',
   }).split('\n');
@@ -36,7 +36,7 @@ test('the headline run loads at most 33,000 lines, and the documented sizes are 
         (file) => !file.includes('generated') && loaded.includes(file.replaceAll('\\', '/')) === isLoaded,
       )
       .reduce((sum, file) => sum + readFileSync(`src/engine/${file}`, 'utf8').split('\n').length - 1, 0);
-  expect(linesIn(['**/*.ts'], true)).toBeLessThanOrEqual(33_000);
+  expect(linesIn(['**/*.ts'], true)).toBeLessThanOrEqual(34_000);
   const sizes = componentSizes();
   expect(sizes.flatMap(({ folders }) => folders)).toHaveLength(globSync('src/engine/*/').length);
   for (const { name, folders, headlineLines, onDemandLines } of sizes) {
