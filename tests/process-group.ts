@@ -1,7 +1,10 @@
-/** Signals a process and all that it has started, as a terminal does. */
+/** Helps tests stop a child process together with its descendants, as Ctrl+C does in a terminal. */
 import { type ChildProcess, spawnSync } from 'node:child_process';
 
-/** `child` must be spawned with `detached`. Windows has no such signals, so the processes are ended there. */
+/**
+ * Sends a signal to the process group of a child, which must have been spawned with `detached`. Windows has
+ * no such signals, so this kills the process tree there.
+ */
 export function signalGroup({ pid, exitCode, signalCode }: ChildProcess, signal: NodeJS.Signals): void {
   if (pid === undefined || exitCode !== null || signalCode !== null) return;
   if (process.platform === 'win32') spawnSync('taskkill', ['/pid', String(pid), '/t', '/f']);

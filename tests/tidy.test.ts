@@ -1,4 +1,4 @@
-/** Runs the rules of scripts/lint on the tree, and each on an example that it must refuse. */
+/** Runs the lint rules in scripts/lint on the repository, and tests them on examples that must fail. */
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -53,7 +53,7 @@ describe('the tree', () => {
   });
 });
 
-test('a file that Git ignores is no part of the tree, even in a copy without .git', () => {
+test('projectFiles skips files that Git ignores, even in a copy without .git', () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-tree-'));
   cpSync(join(root, '.gitignore'), join(folder, '.gitignore'));
   mkdirSync(join(folder, 'docs'));
@@ -69,13 +69,13 @@ test('package-lock.json installs on every platform, without a warning', () => {
 });
 
 describe('the rules', () => {
-  test('unfinished work is found with its line', () => {
+  test('a to-do marker is reported with its line', () => {
     expect(noUnfinishedWork([file('src/a.ts', `a\n// ${'TO'}${'DO'}: b`)])).toEqual([
       `src/a.ts:2: ${'TO'}${'DO'} cannot be merged: do it, or write an issue`,
     ]);
   });
 
-  test('a link or a handout can’t skip the question', () => {
+  test('code that creates a link or a handout must run inside confirmAndShare', () => {
     const start = "import { encodeLink } from '../../widgets/permalink/link.ts';\n";
     const refused = (code: string): number =>
       sharingIsConfirmed([file('src/browser/pages/a/b.ts', start + code)]).length;
@@ -92,19 +92,19 @@ describe('the rules', () => {
       expect(refused(code), code).toBe(1);
   });
 
-  test('a name that says nothing is refused, one that contains it is not', () => {
+  test('a vague file name is rejected, but a name that only contains a vague word is allowed', () => {
     expect(noVagueFileNames([file('src/engine/utils.ts'), file('src/engine/common-names.ts')])).toEqual([
       'src/engine/utils.ts:1: the name says nothing: name the concern (quantities.ts, selectors.ts)',
     ]);
   });
 
-  test('a second meaning for a common word is refused', () => {
+  test('a second type with a generic name, such as Run, is rejected', () => {
     expect(genericNamesAreUnique([file('src/a.ts', 'type RunFacts = 1;\nexport interface Run {}')])).toEqual([
       'src/a.ts:2: Run is defined in src/engine/history/history.ts: import it, or find a more exact name',
     ]);
   });
 
-  test('only the code for old work and embeds knows the flag of the busy day', () => {
+  test('the legacy busyDay flag is only allowed in the code for old saved work and embeds', () => {
     const paths = ['content/cells/steps/score.ts', 'src/browser/state/saved-work/owning-card.ts'];
     expect(
       busyDayIsOnlyForOldWork(paths.map((path) => file(path, 'withBusyDay();\nawait busyDay();'))),
@@ -133,7 +133,7 @@ describe('the rules', () => {
     ]);
   });
 
-  test('a component imports another one only where the real ones meet, and that goes for types too', () => {
+  test('an engine component may only import from its allowed folders, even for types', () => {
     const kubelet = (text: string) => engineImportsAreAllowed([file('src/engine/kubelet/kubelet.ts', text)]);
     expect(kubelet(`import type { Etcd } from '../etcd/etcd.ts';`)).toEqual([
       'src/engine/kubelet/kubelet.ts:1: kubelet imports etcd, but may import sim, api, trace, display, plugin-api, linux (scripts/lint/engine-structure.ts)',
@@ -143,19 +143,19 @@ describe('the rules', () => {
     expect(kubelet(`import { CriError } from '../api/cri-v1.ts';\nimport './events.ts';`)).toEqual([]);
   });
 
-  test('the engine imports nothing from outside, and a new folder needs a place in the table', () => {
+  test('the engine may not import from outside, and a new folder must be in the table of allowed imports', () => {
     const imports = (path: string, specifier: string) =>
       engineImportsAreAllowed([file(path, `import '${specifier}';`)]);
     expect(imports('src/engine/sim/time.ts', '../../player/run.ts')).toHaveLength(1);
     expect(imports('src/engine/cloud-controller/routes.ts', '../api/client.ts')).toHaveLength(1);
   });
 
-  test('no two folders of the engine can import each other, for each comes after what it imports', () => {
+  test('each engine folder is listed after those that it may import, which rules out cycles', () => {
     expect(findOutOfOrderImports()).toEqual([]);
     expect(findOutOfOrderImports({ sim: ['api'], api: ['sim'] })).toEqual(['sim -> api']);
   });
 
-  test('the parts of src import only what the table allows, in every kind of file', () => {
+  test('the allowed imports between folders of src are enforced in .ts, .tsx and .astro files', () => {
     const findings = (path: string, text: string) => sourceImportsAreAllowed([file(path, text)]);
     expect(
       findings('src/runtime/a.ts', "import '#engine';\nimport type { B } from '../browser/b.ts';"),
@@ -185,7 +185,7 @@ describe('the rules', () => {
     },
   );
 
-  test('code that runs in a page may not import the command or the class server', () => {
+  test('code that runs in a page may not import the CLI or the class server', () => {
     const tree = [
       file('src/workshop/slides/a.ts', "import '../protocol/b.ts';\nimport '../server/c.ts';"),
       file('src/workshop/server/c.ts', "import '../../cli/d.ts';"),
@@ -200,14 +200,14 @@ describe('the rules', () => {
     ]);
   });
 
-  test('content imports nothing from the page, not even a type', () => {
+  test('content may not import from src/browser, not even a type', () => {
     const text = "import '../../src/explain/b.ts';\nimport type { C } from '../../src/browser/c.ts';";
     expect(contentDoesNotImportThePage([file('content/cells/a.ts', text)])).toEqual([
       'content/cells/a.ts:2: imports src/browser/c.ts, but src/browser imports content',
     ]);
   });
 
-  test('an import needs the whole name of its file', () => {
+  test('an import must include the file’s real extension', () => {
     const tree = [file('src/a.ts', "import './b';\nimport './b.js';\nimport './b.ts';"), file('src/b.ts')];
     expect(importsHaveExtensions(tree)).toEqual([
       "src/a.ts:1: write the file's whole name, as in src/b.ts",
@@ -215,7 +215,7 @@ describe('the rules', () => {
     ]);
   });
 
-  test('a folder of the browser only imports from those below it, even within its layer', () => {
+  test('a folder of src/browser may only import from lower folders, even within its layer', () => {
     const findings = (path: string, text: string) =>
       browserImportsRunDownward([file(`src/browser/${path}`, text)]);
     expect(findings('widgets/cell/a.ts', "import '../editor/b.ts';\nimport '../../state/run/c.ts';")).toEqual(
@@ -228,7 +228,7 @@ describe('the rules', () => {
     expect(findings('widgets/new/a.ts', '')).toEqual([expect.stringContaining('needs a place in the order')]);
   });
 
-  test('a cycle is found outside the engine, too', () => {
+  test('an import cycle outside the engine is reported', () => {
     const tree = [
       file('src/browser/widgets/cell/a.ts', "import '../../pictures/world/b.tsx';"),
       file('src/browser/pictures/world/b.tsx', "import type { A } from '../../widgets/cell/a.ts';"),
@@ -236,7 +236,7 @@ describe('the rules', () => {
     expect(noImportCycles(tree)).toHaveLength(1);
   });
 
-  test('files that import each other are found, with the way from one to the other', () => {
+  test('an import cycle is reported with its chain of files', () => {
     const tree = [
       file('src/engine/sim/clock.ts', "import type { Timer } from './timer.ts';"),
       file('src/engine/sim/timer.ts', "import './heap.ts'; const load = () => import('./clock.ts');"),
@@ -248,7 +248,7 @@ describe('the rules', () => {
     expect(noImportCycles(tree.slice(1))).toEqual([]);
   });
 
-  test('a file that nobody imports is found; a test alone keeps nothing of src alive', () => {
+  test('a file in src is reported as unused if only a test imports it', () => {
     const tree = [
       file('package.json', '"golden": "node tests/golden/run.ts"'),
       file('src/engine/index.ts', "export { a } from './a.ts';"),
@@ -271,7 +271,7 @@ describe('the rules', () => {
   });
 });
 
-describe("the engine's purity, as the linter holds it", () => {
+describe('the lint rules that keep the engine deterministic', () => {
   const impure = [
     'Date.now()',
     'performance.now()',
@@ -292,14 +292,14 @@ describe("the engine's purity, as the linter holds it", () => {
   ];
   const pure = ['Math.floor(f)', 'Math.imul(f, 3)', 'Math.max(f, 1)', 'f.now()', '{ Date: f }'];
 
-  test('each of these is refused in src/engine, with what to write instead', () => {
+  test('impure expressions are rejected in src/engine, and pure ones are allowed', () => {
     const lines = lintedLines([...impure, ...pure]);
     expect(impure.filter((_code, index) => !lines.has(index + 1))).toEqual([]);
     expect(pure.filter((_code, index) => lines.has(impure.length + index + 1))).toEqual([]);
   });
 });
 
-/** The lines on which Biome finds an error, if these expressions stood one a line in a file of the engine. */
+/** Lints an engine file with one expression per line. Returns the numbers of the lines rejected as impure. */
 function lintedLines(expressions: readonly string[]): Set<number> {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-lint-'));
   try {
@@ -337,7 +337,7 @@ function plugin(text: string): SourceFile {
   return file('src/engine/scheduler/plugins/node-name.ts', text);
 }
 
-/** Everything that people write; what is recorded or made by a machine is left out. */
+/** Reads the project's text files, except for recordings and package-lock.json. */
 function readTree(): SourceFile[] {
   const isWritten = /^(?:src|components|content|scripts|tests|docs)\/|^(?!package-lock\.json)[^/]+$/;
   return projectFiles()

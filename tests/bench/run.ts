@@ -1,10 +1,10 @@
 /**
- * `npm run bench [-- name]`: measures, and prints one JSON object with the figures of each bench under its name.
- * A bench that fails has its error there, and the exit code is 1. The build's own output goes to stderr.
- *
- * `--against FOLDER` also measures another built book, in `busy-day`, `close-up`, `first-edit`, `mutate`,
- * `later-steps`, `step-frames` and `story`. `--book FOLDER` takes the place of this checkout's build. `--steps 14,27` chooses the steps for `close-up`
- * and `step-frames`.
+ * `npm run bench [-- name]` runs the benchmarks, and prints their results as one JSON object, keyed by name.
+ * If one fails, its entry is the error, and the exit code is 1. The build's output goes to stderr.
+ * - `--book FOLDER` measures an already built book instead of building this checkout.
+ * - `--against FOLDER` also measures a second built book, in `busy-day`, `close-up`, `first-edit`, `mutate`,
+ * `later-steps`, `step-frames` and `story`.
+ * - `--steps 14,27` chooses the steps for `close-up` and `step-frames`.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync } from 'node:fs';
@@ -24,16 +24,16 @@ const { positionals: wanted, values: flags } = parseArgs({
 let site: Promise<RunningServer> | undefined;
 let otherSite: Promise<RunningServer> | undefined;
 let browser: Promise<Browser> | undefined;
-const surroundings: Surroundings = {
+const environment: Surroundings = {
   site: () => (site ??= serveBook(flags.book ?? buildBook())),
   async books() {
-    const books: Book[] = [{ name: 'this', url: (await surroundings.site()).url }];
+    const books: Book[] = [{ name: 'this', url: (await environment.site()).url }];
     if (flags.against)
       books.push({ name: 'other', url: (await (otherSite ??= serveBook(flags.against))).url });
     return books;
   },
   steps: flags.steps?.split(',').map(Number),
-  browser: () => (browser ??= launchedBrowser()),
+  browser: () => (browser ??= launchBrowser()),
 };
 
 const results: Record<string, Measures> = {};
@@ -44,7 +44,7 @@ for (const file of readdirSync(import.meta.dirname).filter((name) => name.endsWi
   if (wanted.length > 0 && !wanted.includes(name)) continue;
   try {
     const { bench } = (await import(`./${file}`)) as { bench: Bench };
-    results[name] = await bench.run(surroundings);
+    results[name] = await bench.run(environment);
   } catch (error) {
     results[name] = { error: error instanceof Error ? error.message : String(error) };
     process.exitCode = 1;
@@ -60,8 +60,8 @@ if (unknown.length > 0) {
 const machine = { node: process.version, cpu: cpus()[0]?.model ?? 'unknown', cpus: cpus().length };
 console.log(JSON.stringify({ machine, ...results }, null, 2));
 
-/** Playwright only loads for the benches that use it, so the others don't pay for its heap. */
-async function launchedBrowser(): Promise<Browser> {
+/** Launches Chromium. Imports Playwright lazily, so it doesn't enlarge the heap of other benchmarks. */
+async function launchBrowser(): Promise<Browser> {
   const { chromium } = await import('@playwright/test');
   const { findOrInstallChromium } = await import('../../scripts/chromium.ts');
   return chromium.launch({
@@ -70,7 +70,7 @@ async function launchedBrowser(): Promise<Browser> {
   });
 }
 
-/** Returns the folder. */
+/** Builds the book, and returns the output folder. */
 function buildBook(): string {
   const { status } = spawnSync(process.execPath, ['scripts/astro.ts', 'build'], {
     cwd: root,

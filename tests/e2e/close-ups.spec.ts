@@ -1,4 +1,4 @@
-/** The close-ups in a page. What each one draws is tested in tests/browser/pictures/close-ups. */
+/** Tests the steps' pictures in a browser. tests/browser/pictures/close-ups tests what each one draws. */
 import { solutions } from '../../src/build/book/goal-solutions.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { soakUnless } from '../soak.ts';
@@ -18,7 +18,7 @@ import { terminalOf } from './terminal.ts';
 
 const score = '3-handoff/score/';
 
-// Node.js tests reach the goals of every step, and each-step.spec.ts uses a control on each.
+// Most of these only run in `npm run soak`, because unit tests already solve every step's goals.
 for (const { name, path } of bookSteps().filter(({ name }) => name in solutions))
   test(
     `${name}: the goal is reached by mouse, and by keyboard on a phone`,
@@ -56,7 +56,7 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
     },
   );
 
-test('a control changes a line of the program, its output and its picture, and moves nothing', async ({
+test('a control updates the program, its output and its picture, without shifting the layout', async ({
   page,
 }) => {
   await page.goto(score);
@@ -77,7 +77,7 @@ test('a control changes a line of the program, its output and its picture, and m
   await expect(line).toContainText("'TaintToleration', weight: 1");
   expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
 
-  await test.step('the page has only loaded its own close-up, and prints it in the text', async () => {
+  await test.step('the page loads only its own close-up, which is inline when printed', async () => {
     const loaded = await page.evaluate(() =>
       performance.getEntriesByType('resource').map(({ name }) => name),
     );
@@ -96,7 +96,7 @@ test('a control changes a line of the program, its output and its picture, and m
     await expect((await closeUpOf(page)).locator('[data-node="node-1"]')).toContainText('197');
   });
 
-  await test.step('another program only prints, and one that names a subject has its own drawing', async () => {
+  await test.step('other programs leave the close-up alone, and a retired program draws in its own card', async () => {
     await run(cell(page, 'handoff/prefer-quiet-nodes.ts'));
     await expect(closeUp).not.toBeInViewport();
     await expect(page.locator('.result-picture')).toHaveCount(0);
@@ -130,7 +130,7 @@ test('the picture follows the paragraph at the top of the screen after Page Down
     expect(await clock.getAttribute('aria-valuetext')).toBe(await page.evaluate(stopAtTop));
   }).toPass();
 
-  await test.step('the text stays where it is when the focus moves through the picture', async () => {
+  await test.step('focusing the picture’s controls doesn’t scroll the page', async () => {
     await showControls(await liveCloseUp(page));
     const places = await page
       .locator('.close-up-place :is(a, button, input, [role="slider"]):visible')
@@ -148,12 +148,14 @@ test('the picture follows the paragraph at the top of the screen after Page Down
 test.describe('with motion', () => {
   test.use({ reducedMotion: 'no-preference' });
 
-  test('it waits for Play, and its bar works by keyboard and by dragging', async ({ page }) => {
+  test('the close-up plays after Play, and its timeline works by keyboard and by dragging', async ({
+    page,
+  }) => {
     await page.clock.install();
     await page.goto(score);
     const closeUp = await liveCloseUp(page);
     const clock = clockOf(closeUp);
-    // A scroll's event comes with the next frame, which is after this press.
+    // Press Play before the scroll event, which fires in the next frame and mustn't stop playback.
     await closeUp.getByRole('button', { name: 'Play', exact: true }).evaluate((play: HTMLElement) => {
       scrollBy({ top: 200, behavior: 'instant' });
       play.click();
@@ -181,7 +183,7 @@ test.describe('with motion', () => {
 
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
-  test('it’s a still picture in the text', async ({ page }) => {
+  test('the close-up is a static picture in the text', async ({ page }) => {
     await page.goto(score);
     await expect(page.locator('main .close-up [data-node="node-1"]:visible')).toContainText('397');
   });

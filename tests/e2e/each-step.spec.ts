@@ -1,6 +1,6 @@
 /**
- * What holds on every step's page. Loading a step and its engine takes longer than most checks, so the checks share one
- * visit, and a failure names its check.
+ * Checks that apply to every step's page. Loading a step and its engine takes longer than most checks, so
+ * they share one visit. Each is a `test.step`, so that a failure names its check.
  */
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
@@ -19,17 +19,17 @@ import { kubectl, lastAnswer } from './terminal.ts';
 import { wheelThrough } from './wheel-through.ts';
 import { expectTidyWrapping } from './wrapped-code.ts';
 
-/** These steps have different kinds of card and picture, so they get every check. In a soak, all steps do. */
+/** The steps that get every check, chosen for their varied cards and pictures. `npm run soak` does all. */
 const THOROUGH = ['mutating-admission', 'image-pull', 'deleting'];
 
 for (const step of bookSteps())
-  test(`step ${step.number} (${step.name}) is read, run and changed`, async ({ page }) => {
+  test(`step ${step.number} (${step.name}) can be read, run and edited`, async ({ page }) => {
     const isThorough = isSoak || THOROUGH.includes(step.name);
     await page.addInitScript(countRounds);
     await page.emulateMedia({ reducedMotion: 'no-preference' });
-    await test.step('nothing is cut off, nothing moves, and no other host is asked', () =>
+    await test.step('the page loads without overflow, layout shifts or requests to other hosts', () =>
       expectSteadyOnPhone(page, step.path));
-    // A picture then waits at its start, and cuts to the end of each new run.
+    // With reduced motion, a picture waits at its start, and jumps to the end of each new run.
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await test.step('on a phone, no text overlaps, and the code wraps between its words', async () => {
       await page.setViewportSize(phone);
@@ -37,9 +37,9 @@ for (const step of bookSteps())
       await expectTidyWrapping(page);
     });
     await page.setViewportSize({ width: 1024, height: 640 });
-    await test.step('at most three rounds of requests come before the first run', () =>
+    await test.step('the first run needs at most three network round trips', () =>
       expectFewRounds(page, step));
-    await test.step('the whole picture is in the smallest window with two columns', async () => {
+    await test.step('the whole picture is visible in the smallest two-column window', async () => {
       await scrollToTop(page);
       await expectWhole(await liveCloseUp(page));
     });
@@ -59,7 +59,7 @@ for (const step of bookSteps())
     await test.step('after the suggested change, the controls, the whole picture and the answer are on the screen', () =>
       expectAnswerInView(page, step));
     if (!isThorough) return;
-    await test.step('a command’s answer is on the screen', () => expectCommandInView(page));
+    await test.step('a terminal command’s output is on the screen', () => expectCommandInView(page));
     if (step.name in solutions)
       await test.step('after Reset, a control changes the picture, which fits a desktop and a phone', () =>
         expectControlToWork(page, step));
@@ -73,7 +73,7 @@ async function expectFewControls(page: Page, { number }: BookStep): Promise<void
   await expectWhole(await liveCloseUp(page));
   await readLines(page);
   await expect(page.getByRole('link', { name: 'Edit the code' })).toBeInViewport({ ratio: 1 });
-  // The steps with a reader's plugin or hook also count the links in their sentences.
+  // Links in paragraphs only count as controls on the steps where readers write a plugin or hook.
   const links = [7, 9, 13, 14].includes(number) ? 'a[href]' : 'a[href]:not(p:not(.close-up *) a)';
   const controls = await page.locator(`${links}, button, input, select, summary, textarea`).evaluateAll(
     (all) =>
@@ -86,7 +86,7 @@ async function expectFewControls(page: Page, { number }: BookStep): Promise<void
 }
 
 const expectWheelToMissNothing = (page: Page, size: typeof laptop): Promise<void> =>
-  test.step(`${size.width} px: it opens on its first stop, and a wheel misses no cued stop`, async () => {
+  test.step(`${size.width} px: the picture starts at its first stop, and wheel scrolling skips no paragraph’s stop`, async () => {
     await page.setViewportSize(size);
     expect.soft(await page.evaluate(wheelThrough)).toEqual([]);
   });
@@ -94,7 +94,7 @@ const expectWheelToMissNothing = (page: Page, size: typeof laptop): Promise<void
 const runNameOf = (step: string): string => (step === 'deleting' ? 'Your sleeping Pod' : 'Your nginx');
 
 const expectPicturesFollowText = (page: Page, { name }: BookStep, size: typeof laptop): Promise<void> =>
-  test.step(`${size.width} px: each paragraph, what-if and the ending has its picture`, async () => {
+  test.step(`${size.width} px: the picture matches each paragraph, each what-if and the ending`, async () => {
     await page.setViewportSize(size);
     expect.soft(await page.evaluate(readStep, runNameOf(name))).toEqual([]);
   });
@@ -131,7 +131,7 @@ async function expectAnswerInView(page: Page, { name }: BookStep): Promise<void>
 async function expectCommandInView(page: Page): Promise<void> {
   await kubectl(page, 'get pods -o wide');
   await expect(lastAnswer(page)).toHaveAttribute('data-exit-code');
-  // A wide table scrolls sideways, so it's enough that its start is there.
+  // A wide table scrolls sideways, so only part of the output has to be visible.
   await expect(lastAnswer(page)).toBeInViewport();
   await expectWhole(await liveCloseUp(page));
   await atEachWidth(page, () => readLines(page));
@@ -140,12 +140,12 @@ async function expectCommandInView(page: Page): Promise<void> {
 async function expectFewRounds(page: Page, { name }: BookStep): Promise<void> {
   await runCell(page, `steps/${name}.ts`);
   const requests = await page.evaluate(() => window.engineRequests);
-  // The rest of the engine comes after the run, for reading offline.
+  // Ignore the rest of the engine, which is downloaded after the run for offline use.
   const needed = requests.filter(({ file }) => file !== 'on-demand.js');
   expect.soft(needed[0]?.file).toBe('first-run.json');
   expect.soft(needed.filter(({ round }) => round > 3)).toEqual([]);
   expect.soft(needed.length).toBeLessThanOrEqual(32);
-  // The first output comes before the end of the run.
+  // Wait for the run to end, because `runCell` returns at the first output.
   await page.waitForFunction(
     (file) =>
       !document.querySelector<CellElement>(`one-pod-cell[data-file="${file}"]`)?.cell.runs.running.value,

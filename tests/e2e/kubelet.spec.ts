@@ -1,6 +1,6 @@
 /**
- * What a reader can do to Pods and nodes at the prompt, and what the kubelet makes of it.
- * The engine's tests cover the same in Node.js, so only a soak repeats it in a browser.
+ * Tests how the kubelet reacts when a reader changes Pods and nodes in the terminal. The engine's tests cover
+ * the same in Node.js, so these only run in `npm run soak`.
  */
 import type { Page } from '@playwright/test';
 import { cell, run } from './cell-card.ts';
@@ -8,7 +8,7 @@ import { expect, test } from './fixtures.ts';
 import { kubectl } from './run-column.ts';
 import { jumpToEnd } from './terminal.ts';
 
-/** Types the commands as one line, and waits for its end. Returns what it has printed. */
+/** Runs the commands as one line in the terminal, waits for them to finish, and returns their output. */
 async function type(page: Page, ...commands: string[]): Promise<string> {
   const done = `done ${await page.locator('#terminal .answer').count()}`;
   await kubectl(page, [...commands, `echo ${done}`].join('; '));
@@ -27,7 +27,9 @@ test.beforeEach(async ({ page }) => {
   await jumpToEnd(page);
 });
 
-test('probes decide about READY and restarts', { tag: '@soak' }, async ({ page }) => {
+test('failing liveness and startup probes restart a container, and a failing readiness probe keeps it unready', {
+  tag: '@soak',
+}, async ({ page }) => {
   const probe = { httpGet: { path: '/none', port: 80 }, periodSeconds: 3 };
   const pods = ['liveness', 'readiness', 'startup'].map((kind) => runWith(kind, { [`${kind}Probe`]: probe }));
   expect(await type(page, ...pods, 'sleep 13', 'kubectl get pods')).toMatch(
@@ -56,7 +58,7 @@ test('describe shows a typo in the command, the image or the name of a ConfigMap
 
 test('logs, exec, attach, cp and port-forward reach the container', { tag: '@soak' }, async ({ page }) => {
   const talker = runWith('talker', { command: ['sh', '-c', 'echo early; sleep 5; echo late'] });
-  // Between two lines, the cluster's clock runs on, and the container could end before `attach`.
+  // Send these as one line. Time passes between lines, so the container could exit before `attach`.
   const talk = [
     'kubectl logs -f talker',
     'sleep 2',
@@ -78,9 +80,9 @@ test('logs, exec, attach, cp and port-forward reach the container', { tag: '@soa
   await expect(page.locator('#terminal .command').last()).toHaveText('$ curl -s localhost:8080');
 });
 
-test('init containers and hooks run in order, and a crashing container waits', { tag: '@soak' }, async ({
-  page,
-}) => {
+test('init containers and hooks run in order, and a crashing container restarts with backoff', {
+  tag: '@soak',
+}, async ({ page }) => {
   const initContainers = [
     { name: 'side', image: 'nginx', restartPolicy: 'Always' },
     { name: 'setup', image: 'nginx', command: ['sleep', '3'] },

@@ -1,4 +1,7 @@
-/** Following an edit: the row of later steps, and the notice on those steps. */
+/**
+ * Tests how an edit in one step carries over to later steps. The edited step shows a row of buttons for the
+ * affected steps, and each of those steps shows a notice.
+ */
 
 import type { Locator, Page } from '@playwright/test';
 import { cell, codeOf, pageOf, rewrite, run } from './cell-card.ts';
@@ -21,7 +24,9 @@ async function makeSuggestedChange(page: Page, file: string): Promise<Locator> {
   return closeUp;
 }
 
-test('the row shows an edit in later steps’ pictures, and follows further edits', async ({ page }) => {
+test('the row of affected steps previews an edit in their pictures, and updates after further edits', async ({
+  page,
+}) => {
   await page.goto(pageOf(WEBHOOK));
   const [card, closeUp, row] = [cell(page, WEBHOOK), await closeUpOf(page), rowOf(page)];
   const clockPlace = await clockOf(closeUp).boundingBox();
@@ -36,7 +41,7 @@ test('the row shows an edit in later steps’ pictures, and follows further edit
   await expect(closeUp.locator('[data-outlines]')).toBeVisible();
   expect(await violations(page, { part: '#picture' })).toEqual([]);
 
-  await test.step('the Pod’s status and the terminal show that step’s moment', async () => {
+  await test.step('the Pod’s status and the terminal match the selected step', async () => {
     await expect(page.locator('.pod-status')).toContainText('nginx is Pending');
     await expect(await kubectl(page, 'get pods')).toContainText('Pending');
   });
@@ -82,7 +87,7 @@ test('the affected steps remember an edit until it’s dismissed or reset', asyn
   await expect(page.locator('.pod-status')).toContainText(/node-2|running/);
   await expect(await kubectl(page, 'get pods -o wide')).toContainText('node-2');
 
-  await test.step('after Dismiss, opening the saved edit doesn’t bring it back', async () => {
+  await test.step('after Dismiss, opening the saved edit doesn’t bring the notice back', async () => {
     await noticeOf(page).getByRole('button', { name: 'Dismiss' }).click();
     await expect(sideOf(closeUp, 'Edited')).toBeHidden();
     await page.goto(pageOf(SCORE));
@@ -92,7 +97,7 @@ test('the affected steps remember an edit until it’s dismissed or reset', asyn
     await expect(noticeOf(page)).toBeHidden();
   });
 
-  await test.step('Run brings it back, and a Reset in another tab ends it', async () => {
+  await test.step('Run applies the edit to later steps again, and Reset in another tab hides the notice', async () => {
     await page.goto(pageOf(SCORE));
     await closeUpOf(page);
     await run(cell(page, SCORE));
@@ -109,7 +114,7 @@ test('the affected steps remember an edit until it’s dismissed or reset', asyn
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, colorScheme: 'dark' });
 
-  test('the steps are a list in the card, and the pinned picture shows the selected one', async ({
+  test('the card lists the affected steps, and the pinned picture shows the selected one', async ({
     page,
   }) => {
     const closeUp = await makeSuggestedChange(page, WEBHOOK);

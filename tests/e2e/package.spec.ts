@@ -1,4 +1,7 @@
-/** A new instructor follows docs/class.md with the packed file, in a room without internet. The package gets the book in `dist`. */
+/**
+ * Installs the packed npm package and follows docs/class.md, as an instructor would in a room without
+ * internet. The package is made from the book in `dist`.
+ */
 
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -34,7 +37,8 @@ test.afterAll(async () => {
   removeFolder(folder);
 });
 
-const book = (until: RegExp, ...flags: string[]): Promise<string> =>
+/** Starts the installed `one-pod book`, and returns its output once that matches `until`. */
+const startBookServer = (until: RegExp, ...flags: string[]): Promise<string> =>
   room.start(
     [process.execPath, 'node_modules/one-pod/lib/one-pod.js', 'book', '--port', '0', ...flags],
     until,
@@ -47,9 +51,9 @@ test('the package is small, and serves the book to this computer only, without t
   expect(statSync(join(folder, `one-pod-${manifest.version}.tgz`)).size).toBeLessThan(PACKAGE_BYTES_MAX);
   expect(readFileSync(readPackInfo().file, 'latin1')).not.toMatch(/one-pod\/[\w/.-]*book\.br/);
   const before = readdirSync(folder);
-  const said = await book(/can’t open it/);
-  expect(said).toContain('It listens on 127.0.0.1 only');
-  const url = /http:\S+/.exec(said)?.[0] ?? '';
+  const output = await startBookServer(/can’t open it/);
+  expect(output).toContain('It listens on 127.0.0.1 only');
+  const url = /http:\S+/.exec(output)?.[0] ?? '';
   const page = await room.page({ baseURL: url });
   await page.goto('workshop/');
   await expect(page.getByText('you already have it')).toBeVisible();
@@ -76,8 +80,8 @@ test('a downloaded program runs with the installed package, and finds its YAML',
 });
 
 test('the instructor adds a mystery and chooses steps, and sees who solved what, and how', async () => {
-  const said = await book(/#key=[\w-]+\n/, '--class');
-  const classView = new URL(/http\S+#key=[\w-]+/.exec(said)?.[0] ?? '');
+  const output = await startBookServer(/#key=[\w-]+\n/, '--class');
+  const classView = new URL(/http\S+#key=[\w-]+/.exec(output)?.[0] ?? '');
   const instructor = await room.page();
   await openResults(instructor, classView.href);
   const baseURL = `http://${ROOM_HOST}:${classView.port}/`;

@@ -1,4 +1,7 @@
-/** What a phone needs: fields that don't zoom or autocorrect, room above the keyboard, and copying during the tap. */
+/**
+ * Tests for phones: fields mustn't zoom or autocorrect, the keyboard mustn't cover what's being edited, and
+ * links must be copied during the tap.
+ */
 import type { Locator, Page } from '@playwright/test';
 import { oneThenSoak } from '../soak.ts';
 import { cell, codeOf, editorOf, openEditor, run, runBy, statusOf, use } from './cell-card.ts';
@@ -11,9 +14,10 @@ import { openWorkbench } from './workbench.ts';
 
 test.use({ editor: 'device', viewport: { width: 390, height: 660 }, hasTouch: true, isMobile: true });
 
+/** The height in pixels that stays visible when the on-screen keyboard is open. */
 const ABOVE_KEYBOARD = 330;
 
-/** Chromium has no keyboard to show, so this reports one as iOS does. */
+/** Simulates the on-screen keyboard, which Chromium lacks, by shrinking the visual viewport as iOS does. */
 const openKeyboard = (page: Page): Promise<unknown> =>
   page.evaluate((value) => {
     Object.defineProperty(visualViewport, 'height', { value, configurable: true });
@@ -33,7 +37,8 @@ const isUncovered = (part: Locator, edge = 660): Promise<boolean> =>
   }, edge);
 
 test.beforeEach(async ({ page }) => {
-  // In Safari, this property is a boolean, so JSX with `autocorrect="off"` turns it on. `autoCorrect` sets the attribute.
+  // Imitate Safari, where this property is a boolean, so `autocorrect="off"` in JSX turns it on. Components
+  // must write `autoCorrect`, which sets the attribute.
   await page.addInitScript(() => {
     Object.defineProperty(HTMLElement.prototype, 'autocorrect', {
       set(this: HTMLElement, isOn: unknown) {
@@ -41,7 +46,7 @@ test.beforeEach(async ({ page }) => {
       },
     });
   });
-  // Safari only lets a page copy during a click.
+  // Imitate Safari, which only allows clipboard writes during a click.
   await page.addInitScript(() => {
     navigator.clipboard.write = async ([item]) => {
       if (window.event?.type !== 'click') throw new DOMException('Too late', 'NotAllowedError');
@@ -50,7 +55,9 @@ test.beforeEach(async ({ page }) => {
   });
 });
 
-/** Each field has 16 px, and code isn't autocorrected. */
+/**
+ * Checks that each field's font is at least 16 px, so iOS doesn't zoom, and that code isn't autocorrected.
+ */
 async function expectFieldsForPhones(page: Page): Promise<void> {
   const fields = page.locator('textarea, select, input, .cm-content');
   await expect(fields.first()).toBeAttached();
@@ -68,12 +75,12 @@ async function expectFieldsForPhones(page: Page): Promise<void> {
 const expectCopiedLink = (page: Page): Promise<void> =>
   expect(page.locator('body')).toHaveAttribute('data-copied', /^http.*#./);
 
-test('the fields of the story and the tools suit a phone, and a link is copied during the click', async ({
+test('fields in the story and the tools don’t zoom or autocorrect, and links are copied during the click', async ({
   page,
 }) => {
   for (const path of ['playground/', 'why/', '', 'rehearsal/'])
     await test.step(`/${path}`, async () => {
-      // The fields are there long before a first run has ended.
+      // Don't wait for the first run, because the fields appear long before it ends.
       await page.goto(path, { waitUntil: 'networkidle' });
       await expectFieldsForPhones(page);
       if (path !== '' && path !== 'rehearsal/') return;
@@ -82,12 +89,12 @@ test('the fields of the story and the tools suit a phone, and a link is copied d
     });
 });
 
-test('a step copes with Safari and its keyboard', async ({ page }) => {
+test('a step stays usable with Safari’s on-screen keyboard open', async ({ page }) => {
   await page.goto(score);
   const [card, closeUp] = [cell(page, 'steps/score.ts'), await closeUpOf(page)];
 
   await test.step('the terminal’s prompt stays above the keyboard', async () => {
-    // At the card, its bar leaves with the header, so it covers no code, and comes back with it.
+    // At the card, the terminal's bar hides and reappears with the header, so that it covers no code.
     await page.evaluate(() => scrollBy(0, 100));
     await expect(terminalOf(page)).not.toBeInViewport();
     await page.evaluate(() => scrollBy(0, -100));
@@ -119,11 +126,11 @@ test('a step copes with Safari and its keyboard', async ({ page }) => {
     await expect.poll(async () => (await closeUp.boundingBox())?.y).toBe(200);
   });
 
-  await test.step('its fields suit a phone', () => expectFieldsForPhones(page));
+  await test.step('the step’s fields don’t zoom or autocorrect', () => expectFieldsForPhones(page));
 });
 
 for (const how of ['covers', 'shrinks'])
-  test(`a workbench keeps six lines of code, an error and Run, if the keyboard ${how} the window`, async ({
+  test(`a workbench still shows six lines of code, an error and Run when the keyboard ${how} the window`, async ({
     page,
   }) => {
     const { card, headline, problems } = await openWorkbench(page, 'score');
@@ -191,7 +198,7 @@ for (const [path, details] of oneThenSoak(['2-gate/mutating-admission/', score])
         expect(status?.y).toBeGreaterThanOrEqual(menu?.y ?? Number.NaN);
       });
 
-      await test.step('typing over colored text leaves the rest of its line alone', async () => {
+      await test.step('typing over syntax-highlighted text leaves the rest of its line alone', async () => {
         const { keyboard } = page;
         await openEditor(card, 'tap');
         await keyboard.insertText('for (const c of spec.containers) c.env = [];');

@@ -1,4 +1,4 @@
-/** What readers type, and what they find. These tests search the built index in Node.js, and start no browser. */
+/** Tests the results of typical search queries. Uses the built index in Node.js, without a browser. */
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
@@ -12,8 +12,8 @@ const SCORES_AT_WORK = '/3-handoff/score/#scores-at-work-replicas-that-share-a-n
 const WEBHOOKS_AT_WORK =
   '/2-gate/mutating-admission/#webhooks-at-work-their-order-missing-names-and-failing-patches';
 
-/** The first result. */
-const firsts: Readonly<Record<string, string>> = {
+/** Maps each query to the URL that must be its first result. */
+const expectedFirst: Readonly<Record<string, string>> = {
   'liveness vs readiness': '/5-first-breath/pleg/',
   'What is the difference between readiness and liveness?': '/5-first-breath/pleg/',
   'pod keeps restarting': '/5-first-breath/pleg/',
@@ -61,8 +61,8 @@ const firsts: Readonly<Record<string, string>> = {
   'How do I write a mystery?': '/guides/mysteries/',
 };
 
-/** One of the first three results. */
-const earlies: Readonly<Record<string, string>> = {
+/** Maps each query to a URL that must be among its first three results. */
+const expectedInTopThree: Readonly<Record<string, string>> = {
   Ingress: '/glossary/#ingress',
   Deployments: '/glossary/#deployment',
   PodDisruptionBudget: '/glossary/#pod-disruption-budget',
@@ -90,7 +90,7 @@ test('each step is found by its name', async () => {
     expect.soft((await searchIndex(index, title))[0]?.title).toContain(`Step ${number}, ${title}: `);
 });
 
-test('a question finds more after its answer, each with a whole sentence', async () => {
+test('a query returns its best answer and further results, with whole sentences as excerpts', async () => {
   for (const [question, title] of [
     ['why is my pod pending', 'Why is my Pod pending?'],
     ['FailedScheduling', 'Step 13, '],
@@ -108,7 +108,7 @@ test('a question finds more after its answer, each with a whole sentence', async
   }
 });
 
-test('the names in programs and in the engine are found', async () => {
+test('search finds identifiers from programs and from the engine', async () => {
   expect(await search('PreferQuietNodes')).toContainEqual(expect.stringContaining('/3-handoff/score/'));
   expect(await search('defaultNormalizeScore')).toContain(
     '/reference/nodes-and-pods-in-plugins/#defaultNormalizeScore',
@@ -116,9 +116,9 @@ test('the names in programs and in the engine are found', async () => {
 });
 
 test('each question finds the page that answers it', async () => {
-  for (const [question, address] of Object.entries(firsts))
+  for (const [question, address] of Object.entries(expectedFirst))
     expect.soft((await search(question))[0], question).toBe(address);
-  for (const [question, address] of Object.entries(earlies))
+  for (const [question, address] of Object.entries(expectedInTopThree))
     expect.soft((await search(question)).slice(0, 3), question).toContain(address);
 });
 

@@ -1,4 +1,4 @@
-/** Search by keyboard over a page, and the glossary's notes: what a reader looks up without leaving the text. */
+/** Tests the search dialog, the search page, and the tooltips of glossary terms. */
 
 import { openEditor } from './cell-card.ts';
 import { expect, overflow, phone, test } from './fixtures.ts';
@@ -8,7 +8,7 @@ test('/ opens the search, which finds a step by its name and opens it', async ({
   await page.keyboard.press('/');
   const field = page.getByRole('searchbox', { name: 'Search the book' });
   await expect(field).toBeFocused();
-  await test.step('Ctrl+K opens it, too', async () => {
+  await test.step('Ctrl+K also opens the search', async () => {
     await page.getByRole('dialog', { name: 'Search' }).getByRole('button', { name: 'Close' }).click();
     await expect(field).toBeHidden();
     await page.keyboard.press('Control+k');
@@ -21,7 +21,7 @@ test('/ opens the search, which finds a step by its name and opens it', async ({
   await page.keyboard.press('Enter');
   await page.waitForURL('3-handoff/score/');
 
-  await test.step('/ in an editor is a letter', async () => {
+  await test.step('typing / in an editor doesn’t open the search', async () => {
     const cell = page.locator('one-pod-cell[data-file="steps/score.ts"]');
     await openEditor(cell);
     await expect(cell.getByRole('textbox')).toBeFocused();
@@ -31,7 +31,7 @@ test('/ opens the search, which finds a step by its name and opens it', async ({
 });
 
 // search-results.spec.ts checks what each question finds.
-test('the search page shows what its address asks for, on a phone too, and says when it has nothing', async ({
+test('the search page runs the query in its URL, fits a phone, and says when there are no results', async ({
   page,
 }) => {
   await page.setViewportSize(phone);
@@ -45,7 +45,7 @@ test('the search page shows what its address asks for, on a phone too, and says 
   await expect(page.getByRole('status')).toHaveText('The book doesn’t mention “zyzzyva”.');
   await expect(results).toHaveCount(0);
 
-  await test.step('the reference’s first page leads to an export by its anchor', async () => {
+  await test.step('reference/#name redirects to that export, and Back still works', async () => {
     await page.goto('reference/#defaultNormalizeScore');
     await expect(page.getByRole('heading', { name: 'defaultNormalizeScore' })).toBeInViewport();
     await page.goBack();
@@ -53,7 +53,7 @@ test('the search page shows what its address asks for, on a phone too, and says 
   });
 });
 
-test('a word of the glossary says what it means: pointed at, and by keyboard', async ({ page }) => {
+test('a glossary term shows its definition on hover and on keyboard focus', async ({ page }) => {
   await page.goto('2-gate/etcd-and-raft/');
   const word = page.getByRole('main').getByRole('link', { name: 'etcd', exact: true }).first();
   const note = page.getByRole('tooltip');
@@ -73,7 +73,9 @@ test('a word of the glossary says what it means: pointed at, and by keyboard', a
 test.describe('on a phone', () => {
   test.use({ viewport: phone, hasTouch: true });
 
-  test('the first tap on a word shows its note, the second leads to the glossary', async ({ page }) => {
+  test('the first tap on a term shows its definition, and the second opens the glossary', async ({
+    page,
+  }) => {
     await page.goto('2-gate/etcd-and-raft/');
     const word = page.getByRole('main').getByRole('link', { name: 'etcd', exact: true }).first();
     await word.tap();

@@ -1,21 +1,26 @@
-/** What makes a step quick, as counts that don't depend on the machine. `npm run bench -- close-up` has the times. */
+/**
+ * Tests a step's performance by counting runs and layouts, which don't depend on the machine. For timings,
+ * use `npm run bench -- close-up`.
+ */
 import type { Locator, Page } from '@playwright/test';
 import { closeUpOf, liveCloseUp, setControl } from './close-up-controls.ts';
 import { asReader, everythingFetched, expect, test } from './fixtures.ts';
 import { openMap, playerOf, score } from './run-column.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 
-// A picture then cuts to the end of each new run.
+// With reduced motion, a picture jumps to the end of each new run.
 test.use({ ...asReader, reducedMotion: 'reduce' });
 
 declare global {
   interface Window {
-    /** The page's side of the sandbox's port. While `held` is a list, messages to the page wait there. */
+    /**
+     * A spy on the sandbox's port: the programs sent to it, and its replies, which queue in `held` if set.
+     */
     sandboxPort: { programs: string[]; held: (() => void)[] | undefined };
   }
 }
 
-/** Runs in the sandbox's frame too, and logs when a worker starts a program, or can't be restored after one. */
+/** Logs when a worker starts a program, or can't be reset after one. Also runs in the sandbox's frame. */
 function logWorkers(): void {
   window.Worker = class extends Worker {
     constructor(...values: ConstructorParameters<typeof Worker>) {
@@ -28,9 +33,7 @@ function logWorkers(): void {
   };
 }
 
-test('a program that loads parts of the engine leaves its worker fit for the first move', async ({
-  page,
-}) => {
+test('a worker can be reused after a program that loads parts of the engine on demand', async ({ page }) => {
   const log: string[] = [];
   page.on('console', (message) => message.text().startsWith('worker ') && log.push(message.text()));
   await page.addInitScript(logWorkers);
@@ -58,7 +61,7 @@ function tapSandboxPort(): void {
   });
 }
 
-/** Step 14 after a first move, when everything has loaded. */
+/** Opens step 14, and moves a control once so that everything has loaded. Returns the close-up. */
 async function openScore(page: Page, open = closeUpOf): Promise<Locator> {
   await page.addInitScript(tapSandboxPort);
   await page.goto(score);
@@ -69,7 +72,7 @@ async function openScore(page: Page, open = closeUpOf): Promise<Locator> {
   return closeUp;
 }
 
-/** Moves the slider of the reader's weight, and returns what it says in the next frame. */
+/** Moves the slider for the weight of the reader's plugin, and returns its label in the next frame. */
 const slideTo = (closeUp: Locator, weight: number): Promise<string | null> =>
   closeUp.locator('[data-setting="yourWeight"] input').evaluate(async (slider: HTMLInputElement, value) => {
     slider.valueAsNumber = JSON.parse(slider.dataset['values'] ?? '').indexOf(value);
@@ -99,7 +102,7 @@ test('during a slow run, the control moves in the next frame, and only the newes
   expect(programs.map((text) => /const weight = (\d)/.exec(text)?.[1])).toEqual(['2', '4']);
   await expect(closeUp.locator('.close-up-caption')).toContainText('node-3');
 
-  await test.step('the terminal and the map follow a move', async () => {
+  await test.step('the terminal and the map use the new run after a control moves', async () => {
     await kubectl(page, 'get pods -o wide');
     await expect(lastAnswer(page)).toContainText('node-3');
 
@@ -109,18 +112,20 @@ test('during a slow run, the control moves in the next frame, and only the newes
   });
 });
 
-test('after the control’s own layout, a move in the text takes one', async ({ page }) => {
+test('moving a control while reading causes one layout for the control, and one for the result', async ({
+  page,
+}) => {
   const closeUp = await openScore(page, liveCloseUp);
   await page.clock.install();
   const devtools = await page.context().newCDPSession(page);
   await devtools.send('Performance.enable');
-  /** A screenshot waits for a frame, also while the page's timers stand still. */
+  /** Returns the number of layouts so far. The screenshot forces a frame, even while timers are paused. */
   const layouts = async (): Promise<number> => {
     await devtools.send('Page.captureScreenshot');
     const { metrics } = await devtools.send('Performance.getMetrics');
     return metrics.find(({ name }) => name === 'LayoutCount')?.value ?? Number.NaN;
   };
-  // Otherwise, “Running…” would appear on a busy machine.
+  // Pause the timers, or “Running…” would appear on a busy machine and cause another layout.
   await page.clock.pauseAt(Date.now() + 60_000);
   const favor = (node: number): Promise<void> =>
     closeUp.locator('[data-setting="favorite"] input').evaluate((slider: HTMLInputElement, position) => {

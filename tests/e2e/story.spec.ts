@@ -1,4 +1,4 @@
-/** The story on the title page. tests/explain/story checks what it says, and these tests check the page around it. */
+/** Tests how readers interact with the story on the title page. tests/explain/story tests its content. */
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { recordedStory } from '../released/recordings.ts';
@@ -12,10 +12,10 @@ test.use({ viewport: { width: 1440, height: 900 } });
 const scene = (page: Page, id: string): Locator => page.locator(`#scene-${id}`);
 const button = (within: Page | Locator, name: string): Locator =>
   within.getByRole('button', { name, exact: true });
-const at = (page: Page, id: string): Promise<void> =>
+const expectAtScene = (page: Page, id: string): Promise<void> =>
   expect(page.locator('one-pod-story')).toHaveAttribute('data-at', id);
 
-/** Whether neither the picture nor the ruler covers an element's first or last line. */
+/** Whether an element's first and last lines are clear of the picture and the scene navigation bar. */
 const isUncovered = (part: Locator): Promise<boolean> =>
   part.evaluate((element) => {
     const { left, top, bottom } = element.getBoundingClientRect();
@@ -23,7 +23,7 @@ const isUncovered = (part: Locator): Promise<boolean> =>
   });
 
 /** Resolves when the page hasn't scrolled for 20 frames. */
-const scrollingRests = (page: Page): Promise<void> =>
+const waitForScrollEnd = (page: Page): Promise<void> =>
   page.evaluate(async () => {
     for (let stillFrames = 0; stillFrames < 20; ) {
       const before = scrollY;
@@ -47,34 +47,34 @@ spec:
   containers: [{name: shop, image: nginx}]
 `;
 
-test('a command and a press count before the page’s script has come', async ({ page }) => {
+test('a command that’s submitted before the page’s script has loaded still runs', async ({ page }) => {
   const release = await holdBack(page, /_astro\/.*\.js/);
   await page.goto('', { waitUntil: 'commit' });
   await expect(scene(page, 'poster')).toBeAttached();
   await page.getByRole('textbox').fill('kubectl run early --image nginx');
   await button(page, 'Follow it').click();
   release();
-  await at(page, 'send');
+  await expectAtScene(page, 'send');
   await expect(scene(page, 'store')).toContainText('early');
 });
 
-test('the examples and both switches play without the engine, by keyboard and by scrolling', async ({
+test('the examples and the webhook and plugin switches work without the engine, by keyboard and by scrolling', async ({
   page,
 }) => {
-  // The page asks for the engine in advance, and here it never arrives.
+  // Leave the page's prefetch of the engine pending forever.
   await page.route('**/runtime/**', () => {});
   await page.goto('');
   await page.keyboard.press('Enter');
-  await at(page, 'send');
+  await expectAtScene(page, 'send');
   await expect(button(page, 'Next')).toBeFocused();
   await page.keyboard.press('ArrowRight');
-  await at(page, 'check');
+  await expectAtScene(page, 'check');
   await scene(page, 'check').getByRole('switch').check();
   await expect(scene(page, 'process')).toContainText('Your webhook’s log followed');
   await scene(page, 'schedule').getByRole('switch').check();
   await expect(scene(page, 'bind')).toContainText('The stored Pod names node-3');
   await scene(page, 'sandbox').evaluate((section) => section.scrollIntoView());
-  await at(page, 'sandbox');
+  await expectAtScene(page, 'sandbox');
   await expect(scene(page, 'sandbox')).toContainText('The picture: Inside node-3');
   expect(await violations(page)).toEqual([]);
 
@@ -87,7 +87,7 @@ test('the examples and both switches play without the engine, by keyboard and by
   await expect(scene(page, 'process')).toBeVisible();
 });
 
-test('an edited webhook stops the Pod at the gate, and the edit survives a reload', async ({ page }) => {
+test('an edited webhook can reject the Pod, and the edit survives a reload', async ({ page }) => {
   await page.goto('');
   const check = scene(page, 'check');
   await check.evaluate((section) => section.scrollIntoView());
@@ -106,7 +106,7 @@ test('an edited webhook stops the Pod at the gate, and the edit survives a reloa
   await expect(check.getByRole('switch', { name: 'Add the edited webhook' })).not.toBeChecked();
 });
 
-test('a file in UTF-16 gets stand-ins, and its link runs after a click, without the Secret', async ({
+test('a UTF-16 file runs despite a missing ServiceAccount, and its link omits Secret values and runs after a click', async ({
   page,
   context,
 }) => {
@@ -119,10 +119,10 @@ test('a file in UTF-16 gets stand-ins, and its link runs after a click, without 
   await expect(page.getByRole('dialog')).toContainText('looks like a Helm template');
   const buffer = Buffer.from(`\ufeff${manifest.replaceAll('\n', '\r\n')}`, 'utf16le');
   await page.getByLabel('Choose files').setInputFiles({ name: 'shop.yaml', mimeType: 'text/yaml', buffer });
-  await at(page, 'send');
+  await expectAtScene(page, 'send');
   await expect(scene(page, 'report')).toContainText(/shop +1\/1 +Running/);
   await scene(page, 'bind').evaluate((section) => section.scrollIntoView());
-  await at(page, 'bind');
+  await expectAtScene(page, 'bind');
   await button(page, 'Copy link').click();
   await button(page.getByRole('dialog', { name: 'Put your changes in a link?' }), 'Copy link').click();
   await expect(page.getByText('without the values of Secrets')).toBeVisible();
@@ -133,11 +133,11 @@ test('a file in UTF-16 gets stand-ins, and its link runs after a click, without 
   await expect(friend.locator('.offer')).not.toContainText('hunter2');
   await expect(scene(friend, 'store')).toContainText('pod/nginx created');
   await button(friend, 'Run this story').click();
-  await at(friend, 'bind');
+  await expectAtScene(friend, 'bind');
   await expect(scene(friend, 'store')).toContainText('pod/shop created');
 });
 
-test('the webhook and the plugin that 990543a0 saved still run', async ({ page }) => {
+test('a webhook and a plugin saved by an earlier version (commit 990543a0) still run', async ({ page }) => {
   await page.addInitScript((saved) => {
     if (window === top) Object.assign(localStorage, saved);
   }, recordedStory.localStorage);
@@ -148,7 +148,7 @@ test('the webhook and the plugin that 990543a0 saved still run', async ({ page }
   await expect(scene(page, 'bind')).toContainText(`The stored Pod names ${recordedStory.pod.node}`);
 });
 
-test('a summary leads to the YAML and the Playground, and a Pod gets stuck without an assumption', async ({
+test('the run’s summary links to the YAML and the Playground, and unchecking the assumed node size blocks the Pod', async ({
   page,
 }) => {
   await page.goto('');
@@ -178,7 +178,7 @@ test('a summary leads to the YAML and the Playground, and a Pod gets stuck witho
   await expect(page.locator('one-pod-terminal')).toContainText('pod/app created');
 });
 
-test('stopping the scheduler is a real run, in a link and as code, and Next undoes it', async ({
+test('“Stop the scheduler” leaves the Pod pending, can be shared or shown as code, and is undone by Next', async ({
   page,
   context,
 }) => {
@@ -202,7 +202,7 @@ test('stopping the scheduler is a real run, in a link and as code, and Next undo
   await expect(scene(page, 'schedule')).toContainText('The scheduler picks node-2');
   await expect(scene(page, 'sandbox')).toContainText('The picture: Inside node-2');
 
-  await test.step('a result’s sentence is pale until the picture has got there', async () => {
+  await test.step('a sentence about a result is dimmed until the picture shows that result', async () => {
     const sentence = page.getByText('The scheduler picks node-2.');
     await expect(sentence).toHaveCSS('opacity', '1');
     await page.getByRole('slider', { name: 'Time' }).press('Home');
@@ -222,12 +222,12 @@ test('on a phone, Next pages through a scene’s text before it leaves the scene
   await expect(button(page, 'Follow it')).toBeInViewport({ ratio: 1 });
   await button(page, 'Follow it').click();
   for (const id of ['send', 'check', 'store']) {
-    await at(page, id);
+    await expectAtScene(page, id);
     await scene(page, id).getByRole('heading').click({ trial: true });
     expect(await overflow(page)).toBe(0);
     await button(page, 'More').click();
     await expect(button(page, 'Next')).toBeVisible();
-    await at(page, id);
+    await expectAtScene(page, id);
     const text = await scene(page, id).locator('[data-part="run"]').boundingBox();
     const ruler = await page.getByRole('navigation', { name: 'Scenes' }).boundingBox();
     expect((text?.y ?? 0) + (text?.height ?? Number.NaN)).toBeLessThanOrEqual(ruler?.y ?? 0);
@@ -235,11 +235,11 @@ test('on a phone, Next pages through a scene’s text before it leaves the scene
   }
 });
 
-test('on a phone, a reader changes a scene', async ({ page }) => {
+test('on a phone, changing a scene and undoing the change keep the right text in view', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 760 });
   await page.goto('#scene-send');
 
-  await test.step('scrolling on undoes it, and the next heading stays where it is', async () => {
+  await test.step('scrolling to the next scene undoes the change, and that scene’s heading stays visible', async () => {
     await button(page, 'Stop the API server').click({ scroll: 'none' });
     await expect(scene(page, 'send')).toContainText('was refused');
     await scene(page, 'check').evaluate((section) => section.scrollIntoView());
@@ -247,9 +247,9 @@ test('on a phone, a reader changes a scene', async ({ page }) => {
     await expect.poll(() => isUncovered(scene(page, 'check').getByRole('heading'))).toBe(true);
   });
 
-  await test.step('its result is in view with its heading, and the focus stays in the scene that’s shown', async () => {
+  await test.step('the change’s result and heading are visible, and the focus stays in the current scene', async () => {
     await scene(page, 'watch').evaluate((section) => section.scrollIntoView());
-    await at(page, 'watch');
+    await expectAtScene(page, 'watch');
     const watch = scene(page, 'watch');
     await button(watch, 'Stop the scheduler.').click();
     await expect(watch).toContainText('The older Pod keeps serving');
@@ -258,29 +258,30 @@ test('on a phone, a reader changes a scene', async ({ page }) => {
     await button(watch, 'Undo').press('Enter');
     await expect(button(watch, 'Stop the scheduler.')).toBeFocused();
     await page.keyboard.press('ArrowLeft');
-    await at(page, 'store');
+    await expectAtScene(page, 'store');
     await expect(scene(page, 'store').getByRole('heading')).toBeFocused();
   });
 
-  await test.step('Next undoes it, and still arrives at the next heading', async () => {
+  await test.step('Next undoes the change, and still scrolls to the next heading', async () => {
     for (const id of ['check', 'send']) {
       await page.keyboard.press('ArrowLeft');
-      await at(page, id);
+      await expectAtScene(page, id);
     }
     await page.emulateMedia({ reducedMotion: 'no-preference' });
-    // While the camera glides, Playwright would scroll to it. The picture is sticky, so that only leaves the scene.
+    // While the picture pans, Playwright would try to scroll the button into view. The picture is sticky, so
+    // that would only scroll the page to another scene.
     await button(page, 'Stop the API server').click({ scroll: 'none' });
     await expect(scene(page, 'send')).toContainText('was refused');
     await button(page, 'Next').click();
     await expect(scene(page, 'send')).not.toContainText('was refused');
-    await at(page, 'check');
-    // On its way, the heading is uncovered even if the page then scrolls too far.
-    await scrollingRests(page);
+    await expectAtScene(page, 'check');
+    // Wait for scrolling to end, because the heading is briefly visible even if the page overshoots.
+    await waitForScrollEnd(page);
     expect(await isUncovered(scene(page, 'check').getByRole('heading'))).toBe(true);
   });
 });
 
-test('the page around the story', async ({ page }) => {
+test('the title page offers examples, links into the book, and a poster', async ({ page }) => {
   await page.goto('');
 
   await test.step('the first screen has a command and three links, and the keyboard opens the examples', async () => {
@@ -294,7 +295,7 @@ test('the page around the story', async ({ page }) => {
     await expect(button(page, 'A plain Pod')).toBeFocused();
   });
 
-  await test.step('the course and three questions are at the story’s end and in Contents, and a link shows the steps', async () => {
+  await test.step('the story’s end and Contents link to the course and three questions, and #contents shows the steps', async () => {
     const offers = [
       /Build your own/,
       /rollout loses? requests/,
@@ -354,7 +355,7 @@ test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s pi
   await page.setViewportSize({ width: 683, height: 384 });
   await page.goto('');
   await button(page, 'Follow it').click();
-  await at(page, 'send');
+  await expectAtScene(page, 'send');
   const send = scene(page, 'send');
   for (const part of [send.getByRole('heading'), send.locator('p:has(> .claim)').last()])
     await expect.poll(() => isUncovered(part)).toBe(true);
@@ -362,8 +363,10 @@ test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s pi
   await expect(page.locator('one-pod-story .picture')).toHaveCSS('width', '820px');
 });
 
-// built-pages.spec.ts follows the whole path.
-test('the short path changes a step’s count and links, but only for its readers', async ({ page }) => {
+// The short path is a tour of six steps. built-pages.spec.ts follows it to the end.
+test('a step’s counter and links follow the short path, but only for readers who chose it', async ({
+  page,
+}) => {
   await page.goto('');
   const start = new URL('#short-path', page.url()).href;
   await page.getByRole('link', { name: 'Take the short path' }).click();
@@ -383,10 +386,12 @@ test('the short path changes a step’s count and links, but only for its reader
   await expect(onward).toHaveText([/^Next: .* \(step 23\)/]);
 });
 
-test.describe('without a script', () => {
+test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false });
 
-  test('it’s an article with a picture for each scene, and a link opens a step’s card', async ({ page }) => {
+  test('the story is an article with a picture for each scene, and a link opens a step’s card', async ({
+    page,
+  }) => {
     await page.goto('');
     await expect(page.locator('.scene:visible .world-still')).toHaveCount(10);
     await expect(scene(page, 'schedule')).toContainText('node-1 beat node-2 by 3 points');

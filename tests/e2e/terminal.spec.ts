@@ -1,4 +1,6 @@
-/** The terminal: commands against the cluster of the page's run, in the sandbox. Its editor is in terminal-editor.spec.ts. */
+/**
+ * Tests the terminal, which runs commands on the page's cluster. terminal-editor.spec.ts tests its editor.
+ */
 import { cell, outputOf, run } from './cell-card.ts';
 import { liveCloseUp } from './close-up-controls.ts';
 import { expect, phone, test } from './fixtures.ts';
@@ -15,11 +17,11 @@ import {
   terminalOf,
 } from './terminal.ts';
 
-test('the drawer and its line have a terminal’s keys', async ({ page }) => {
+test('the terminal supports resizing, history, completion and the usual shortcuts', async ({ page }) => {
   await page.goto(score);
   const input = lineOf(page);
 
-  await test.step('the drawer opens over the text, is dragged to full height, and Escape leads back', async () => {
+  await test.step('the terminal opens over the text, can be dragged to full height, and closes with Escape', async () => {
     const box = async () => (await terminalOf(page).boundingBox()) ?? { y: 0, width: 0, height: 0 };
     const link = page.getByRole('main').getByRole('link').first();
     await link.focus();
@@ -103,11 +105,11 @@ test('the drawer and its line have a terminal’s keys', async ({ page }) => {
   });
 });
 
-test('commands belong to the current run', async ({ page }) => {
+test('commands run on the current run’s cluster, and can be turned into a program', async ({ page }) => {
   await page.goto(score);
   await jumpToEnd(page);
 
-  await test.step('what was typed becomes a program that does the same', async () => {
+  await test.step('“Turn this into a program” creates a program with the same output as the typed commands', async () => {
     await kubectl(page, '$ kubectl run web --image nginx\nsleep 9s\nget pods');
     await expect(lastAnswer(page)).toContainText('Running');
     const printed = await lastAnswer(page).textContent();
@@ -120,9 +122,11 @@ test('commands belong to the current run', async ({ page }) => {
       /await cluster\.until\(\{ time: '[\d.]+\w+' \}\);/,
     );
     await run(card);
-    // The program shows the same as a table.
-    const words = (text: string | null): string => (text ?? '').replaceAll(/\s/g, '');
-    await expect.poll(async () => words(await outputOf(card).textContent())).toContain(words(printed));
+    // Ignore whitespace, because the program's output is rendered as a table.
+    const stripWhitespace = (text: string | null): string => (text ?? '').replaceAll(/\s/g, '');
+    await expect
+      .poll(async () => stripWhitespace(await outputOf(card).textContent()))
+      .toContain(stripWhitespace(printed));
   });
 
   await test.step('after another run, commands go to that run’s cluster', async () => {
@@ -134,7 +138,7 @@ test('commands belong to the current run', async ({ page }) => {
   });
 });
 
-test('a command goes on for a long time', async ({ page }) => {
+test('long-running commands stream their output, and can be stopped', async ({ page }) => {
   await page.goto(score);
 
   await test.step('-w streams below the note about metrics-server, and Ctrl+C stops it', async () => {
@@ -145,7 +149,7 @@ test('a command goes on for a long time', async ({ page }) => {
     await expect(statusOf(page)).toContainText('Watching… the cluster is at');
     const before = await statusOf(page).textContent();
     await expect(statusOf(page)).not.toHaveText(before ?? '');
-    // What is typed meanwhile waits for its turn.
+    // A command that's typed during the watch is queued.
     await kubectl(page, 'get nodes');
     await lineOf(page).press('Control+c');
     await expect(lastAnswer(page)).toContainText('control-plane');
@@ -164,7 +168,7 @@ test('a command goes on for a long time', async ({ page }) => {
     await lineOf(page).press('Control+c');
   });
 
-  await test.step('a blocked drain is folded', async () => {
+  await test.step('the repeated lines of a blocked drain are folded', async () => {
     await kubectl(page, 'create pdb web --selector app=web --min-available 1');
     await kubectl(page, 'drain node-1 node-2 node-3 --ignore-daemonsets --timeout 100s');
     await expect(lastAnswer(page)).toHaveAttribute('data-exit-code', '1');
@@ -180,7 +184,7 @@ test('a command goes on for a long time', async ({ page }) => {
   await test.step('a long command shows its progress, and Stop ends it', async () => {
     await kubectl(page, 'sleep 2000h');
     await expect(statusOf(page)).toContainText('Running… the cluster is at');
-    // The page answers meanwhile.
+    // The page stays responsive while the command runs.
     await page.getByRole('link', { name: 'Skip to the text' }).focus();
     await terminalOf(page).getByRole('button', { name: 'Stop' }).click();
     await expect(lastAnswer(page)).toHaveText('^C');
@@ -189,12 +193,12 @@ test('a command goes on for a long time', async ({ page }) => {
   });
 });
 
-test('the picture, the Pod’s status and the terminal share one moment', async ({ page }) => {
+test('the picture, the Pod’s status and the terminal show the same moment of the run', async ({ page }) => {
   await page.goto('3-handoff/bind/');
   const closeUp = await liveCloseUp(page);
   const status = terminalOf(page).locator('.pod-status');
 
-  await test.step('the status follows the text, and opens the document with this step’s lines', async () => {
+  await test.step('the Pod’s status follows the text, and opens the Pod’s YAML with this step’s lines marked', async () => {
     await expect(status).toHaveText('At this moment: nginx is Pending');
     await page.locator('[data-cue="Store"]').first().dispatchEvent('click');
     await expect(status).toContainText('Pending, assigned to node-1');
@@ -205,7 +209,7 @@ test('the picture, the Pod’s status and the terminal share one moment', async 
     await expect(terminalOf(page)).toContainText('creates nginx from nginx.yaml');
   });
 
-  await test.step('commands answer at that moment, and leave the picture alone', async () => {
+  await test.step('commands run at the picture’s moment, and don’t change the picture', async () => {
     await kubectl(page, 'wait --for=condition=Ready pod/nginx');
     await expect(lastAnswer(page)).toContainText('condition met');
     await kubectl(page, 'get pods -o wide');
@@ -213,7 +217,7 @@ test('the picture, the Pod’s status and the terminal share one moment', async 
     await expect(closeUp).toContainText('The binding puts');
   });
 
-  await test.step('a suggested command runs at its own paragraph’s stop', async () => {
+  await test.step('a suggested command runs at the moment that its paragraph describes', async () => {
     await page.locator('.try-command a').press('Enter');
     await expect(status).toHaveText('At this moment: nginx is Pending');
     await expect(lastAnswer(page)).toContainText(/Pending.*(<none>\s*){4}/);
@@ -231,13 +235,13 @@ test('the picture, the Pod’s status and the terminal share one moment', async 
   });
 });
 
-test('the map is at an earlier moment', async ({ page }) => {
+test('when the map is rewound, commands run at that earlier moment', async ({ page }) => {
   await page.goto(score);
   const scrubber = scrubberOf(page);
   const banner = page.locator('#terminal .moment');
   await openMap(page);
 
-  await test.step('a command that reads answers from that moment', async () => {
+  await test.step('a read-only command sees the cluster as it was at the map’s moment', async () => {
     await scrubber.press('Home');
     await expect(banner).toContainText('a new run starts from here');
     await kubectl(page, 'get pods');
@@ -260,7 +264,7 @@ test('the map is at an earlier moment', async ({ page }) => {
     await kubectl(page, 'sleep 60s\nrun late --image nginx');
     await expect(lastAnswer(page)).toHaveText('pod/late created');
 
-    // The film starts with the last command, so at its start, the Pod `late` doesn't exist yet.
+    // The map's timeline starts just before the last command, when the Pod `late` doesn't exist yet.
     await scrubber.press('Home');
     await expect(banner).toContainText('The cluster before your command');
     await kubectl(page, 'run other --image nginx');
@@ -277,10 +281,10 @@ test('the map is at an earlier moment', async ({ page }) => {
 test.describe('on a phone', () => {
   test.use({ viewport: phone, hasTouch: true, isMobile: true });
 
-  test('the terminal works with fingers', async ({ page }) => {
+  test('the terminal works by touch', async ({ page }) => {
     await page.goto(score);
 
-    await test.step('nothing is capitalized, Run and Tab have room for a finger, and wide tables scroll', async () => {
+    await test.step('autocapitalization is off, Run and Tab are easy to tap, and wide tables scroll', async () => {
       const input = lineOf(page);
       await page.getByRole('button', { name: 'kubectl terminal' }).tap();
       await expect(input).toHaveAttribute('autocapitalize', 'off');
@@ -321,7 +325,7 @@ test.describe('on a phone', () => {
       await expect(page.locator('#terminal .answer')).toHaveCount(0);
     });
 
-    await test.step('in vi, keys are text, because there’s no Escape', async () => {
+    await test.step('vi has no command mode, because a phone has no Escape key', async () => {
       await kubectl(page, 'vi a.txt');
       await expect(fileOf(page)).toBeFocused();
       await page.keyboard.type('dd');

@@ -1,4 +1,4 @@
-/** The terminal, and what a reader does there. */
+/** Playwright locators and actions for the page's kubectl terminal. */
 import type { Locator, Page } from '@playwright/test';
 
 export const terminalOf = (page: Page): Locator => page.getByRole('region', { name: 'kubectl terminal' });
@@ -6,27 +6,27 @@ export const lineOf = (page: Page): Locator => terminalOf(page).locator('textare
 export const logOf = (page: Page): Locator => page.getByRole('log', { name: 'Terminal' });
 export const lastAnswer = (page: Page): Locator => page.locator('#terminal .answer').last();
 export const statusOf = (page: Page): Locator => page.locator('#terminal .status [role="status"]');
-/** The text of `vi`, `kubectl edit` or a manifest. */
+/** The text box of the terminal's editor, which opens for `vi`, `kubectl edit` or a manifest. */
 export const fileOf = (page: Page): Locator =>
   terminalOf(page).getByRole('region', { name: 'Editor' }).getByRole('textbox');
 
-/** Opens the drawer if it's closed, and moves the focus to the line. */
+/** Opens the terminal if it's closed, and focuses its command line. */
 export async function openKubectl(page: Page): Promise<void> {
   await terminalOf(page).waitFor();
   const closed = terminalOf(page).getByRole('button', { name: 'kubectl terminal', expanded: false });
-  // On a phone, the bar may have left with the header. The focus brings it back.
+  // Use the keyboard, because on a phone the terminal's bar may be off screen until it gets the focus.
   if (await closed.isVisible()) await closed.press('Enter');
   await lineOf(page).waitFor();
   await lineOf(page).focus();
 }
 
-/** In a lesson, makes commands answer at the end of the run instead of at the picture's moment. */
+/** Makes a lesson's commands run at the end of its program, instead of at the moment in the picture. */
 export async function jumpToEnd(page: Page): Promise<void> {
   await openKubectl(page);
   await terminalOf(page).getByRole('button', { name: 'Jump to the end' }).click();
 }
 
-/** Types a command. Returns the terminal's log. */
+/** Submits a command without waiting for its output, and returns the terminal's log. */
 export async function kubectl(page: Page, line: string): Promise<Locator> {
   await openKubectl(page);
   await lineOf(page).fill(line);

@@ -5,7 +5,7 @@ import { readText } from '../../../src/build/book/read-text.ts';
 const files = ['src/engine/scheduler', 'content/steps/score.mdx', 'src/build/pages/glossary.astro'];
 const mistakes = (text: string) => findBrokenLinks('a.mdx', text, (path) => files.includes(path));
 
-test('text without a mistake has none', () => {
+test('valid links and source paths aren’t reported', () => {
   expect(
     mistakes(
       '<EngineSource path="src/engine/scheduler" />\n[one](/3-handoff/score/) [two](/glossary/#taint)',
@@ -13,7 +13,7 @@ test('text without a mistake has none', () => {
   ).toEqual([]);
 });
 
-test('a source that is not there is told with its line and what to write instead', () => {
+test('an invalid EngineSource path is reported with its line and a suggested fix', () => {
   expect(
     mistakes('\n<EngineSource path="src/engine/scheduler/score.ts" /><EngineSource path="scheduler" />'),
   ).toEqual([
@@ -22,7 +22,7 @@ test('a source that is not there is told with its line and what to write instead
   ]);
 });
 
-test('a link to a page that is not there is told, and so is one that only works from one page', () => {
+test('links to missing pages and relative links are reported', () => {
   expect(mistakes('[one](/3-handoff/scoring/) [two](/nowhere/)\n[three](../3-handoff/score/)')).toEqual([
     "a.mdx:1: there's no page /3-handoff/scoring/",
     "a.mdx:1: there's no page /nowhere/",
@@ -39,7 +39,7 @@ test.for([
     '![](https://acme.example/a.png)',
     'save https://acme.example/a.png in content/chapters, and write ./a.png',
   ],
-] as const)('an image is a file next to its text: %s', ([text, mistake]) => {
+] as const)('an image must be an existing file, relative to its MDX file: %s', ([text, mistake]) => {
   const all = [...files, 'content/chapters/acme.png', 'content/chapters/our logo.png'];
   expect(findBrokenLinks('content/chapters/a.mdx', text, (path) => all.includes(path))).toEqual(
     mistake ? [`content/chapters/a.mdx:1: ${mistake}`] : [],
@@ -53,7 +53,7 @@ test('a link to the engine’s source needs an existing file', () => {
   ]);
 });
 
-test('step 14 links to the line with the formula behind Room', () => {
+test('step 14 links to the line that defines leastAllocated', () => {
   const file = 'scheduler/plugins/node-resources-fit.ts';
   const lines = readText(`src/engine/${file}`).split('\n');
   const line = lines.findIndex((text) => text.startsWith('const leastAllocated')) + 1;

@@ -7,13 +7,14 @@ import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/
 import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { draw, play, runWith } from './play.ts';
 
-/** These runs are all drawn as one Pod. */
+/** The close-up of step 7, typed for runs with one Pod. These tests never draw its table of requests. */
 const closeUp = withTable as CloseUp as CloseUp<Facts>;
 
+/** Lists each plugin or hook with its outcome and the lines it wrote per round: "Priority changed 2,0". */
 const stationsOf = ({ mutators }: Facts): string[] =>
   mutators.map(({ name, outcome, written }) => `${name} ${outcome} ${written}`);
 
-test('a sidecar gets its token in the second round', async () => {
+test('a sidecar gets its token in the second round of admission', async () => {
   const { facts, at } = await play(version1, { hook: 'sidecar' });
   expect(stationsOf(facts)).toEqual([
     'ServiceAccount changed 25,4',
@@ -30,7 +31,7 @@ test('the first stop shows the image, which the lesson is about to swap', async 
   expect((await play(closeUp)).at('Sent').text).toContain('image: nginx');
 });
 
-test('each stop shows the Pod as it was then', async () => {
+test('each stop shows the Pod as it was at that point of admission', async () => {
   const { at, stops, hint } = await play(
     closeUp,
     codeSolution({}, ["'web' };", "'web' }; delete spec.containers[0].volumeMounts;"]),
@@ -50,7 +51,7 @@ test('each stop shows the Pod as it was then', async () => {
   expect(hint).toMatch(/^ServiceAccount ran again and put the token back/);
 });
 
-test('the text has the picture’s numbers of lines', async () => {
+test('the lesson’s text quotes the same line counts as the picture', async () => {
   const { at } = await play(closeUp);
   const linesAt = (stop: string): string | undefined => /Pod nginx, (\d+) lines/.exec(at(stop).text)?.[1];
   expect(readFileSync('content/steps/mutating-admission.mdx', 'utf8')).toContain(
@@ -67,7 +68,7 @@ test.each([
   expect(text).toContain(`your webhook ${change}`);
 });
 
-test('a plugin that’s switched off writes nothing', async () => {
+test('a disabled plugin adds no lines to the Pod', async () => {
   const { facts } = await play(closeUp, { disabled: ['Priority'] });
   expect(stationsOf(facts)).toContain('Priority off 0,0');
   expect(facts.lines.map(({ text }) => text.trim())).not.toContain('priority: 0');
@@ -129,6 +130,7 @@ test('the plugins after one that throws are never reached', async () => {
   ]);
 });
 
+/** Runs and draws the step's program, with `line` added to its webhook. */
 const adding = (line: string) => play(closeUp, codeSolution({}, ["'web' };", `'web' }; ${line}`]));
 
 test.each([
@@ -153,7 +155,7 @@ test('an emptyDir in place of the token’s volume meets the goal', async () => 
   expect(caption).toBe('Your webhook replaced the token’s volume, so the mount has no token.');
 });
 
-test('above a long rejection, the sheet only has the lines that caused it', async () => {
+test('with a long rejection message, the picture only shows the Pod’s lines that caused it', async () => {
   const { text } = await adding("spec.containers.push({ name: 'Side', image: 'busybox' });");
   expect(text).toContain('- name: Side');
   expect(text).not.toMatch(/mountPath|team: web/);

@@ -1,4 +1,4 @@
-/** At every stop of steps 1 to 23, the Pod's status agrees with what kubectl prints at that position. */
+/** Checks that at each stop of the pictures in steps 1 to 23, the Pod's displayed status matches kubectl. */
 
 import { expect, test } from 'vitest';
 import type { Cluster, PromptAnswer } from '#engine';
@@ -64,7 +64,7 @@ test.each([
   expect([moment?.status, moment?.when]).toEqual([status, when]);
 });
 
-test('the document names its file, and gets nodeName from the scheduler once the binding is stored', async () => {
+test('the Pod’s document has its file name, and credits nodeName to the scheduler once the binding is stored', async () => {
   const { run, moments } = await visitStops('bind');
   const [, assumed, stored] = moments.map(({ pod, position }) => readPodDocument(run, pod, position));
   expect(assumed?.file).toBe('nginx.yaml');

@@ -1,4 +1,4 @@
-/** Which lines of an edited program's output are marked. */
+/** Tests the diff that marks which lines of a program's output changed after an edit. */
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
@@ -27,11 +27,11 @@ test.each([
   ['web-https', 'web-smtps', ['added web-smtps', 'gone web-https']],
   ['in 306ms', 'in 307ms', []],
   ['in 306ms', 'in 612ms', ['added in 612ms', 'gone in 306ms']],
-])('%j becomes %j', (before, after, expected) => {
+])('the diff from %j to %j marks only the meaningful changes', (before, after, expected) => {
   expect(marks(linesOf(before), linesOf(after))).toEqual(expected);
 });
 
-test('generated names and their order aren’t marked, but the sentence admits to them', async () => {
+test('generated names and their order aren’t marked as changes, but the summary mentions them', async () => {
   const listed = async (seed: number): Promise<OutputLine[]> => {
     const cluster = new Cluster({ seed });
     await cluster.kubectl('create deployment web --image nginx --replicas 3');
@@ -48,7 +48,7 @@ test('generated names and their order aren’t marked, but the sentence admits t
   expect(describeSameOutput(one, other)).toBe('The output is the same, apart from times or generated names.');
 });
 
-test('an extra Pod is marked, and not the one that sorts last', () => {
+test('the new Pod is marked as added, and not the Pod that sorts last', () => {
   const rows = (...names: string[]): OutputLine[] =>
     names.map((name) => ({ key: 'web-… Running', cells: [name, 'Running'] }));
   const lines = diffLines(rows('web-n87hz', 'web-rpshk'), rows('web-b9mzc', 'web-n87hz', 'web-rpshk'));
@@ -78,7 +78,7 @@ test('a malformed view is compared by its text', () => {
   expect(marks([], lines)).toEqual(['added b']);
 });
 
-test('while typing, only the marked lines and their table’s titles are in view', () => {
+test('the brief view only shows the changed lines and their table’s header', () => {
   const output = (status: string): OutputLine[] =>
     linesOf(`1\n2\n3\nNAME   STATUS\na      Running\nb      ${status}`);
   const lines = diffLines(output('Running'), output('Error'));
@@ -100,7 +100,7 @@ test('a large logged object counts as one line, and is drawn folded', () => {
   );
 });
 
-test('a small logged object and a long text keep their lines', () => {
+test('a small logged object and a long text aren’t folded into one line', () => {
   expect(linesOf('{\n  a: 1\n}')).toHaveLength(3);
   expect(linesOf('a\n'.repeat(30))).toHaveLength(30);
 });

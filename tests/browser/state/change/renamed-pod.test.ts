@@ -5,7 +5,7 @@ import { describeRenamedPod } from '../../../../src/browser/state/change/renamed
 test.each([
   ['/metadata/name', ['The Pod is ', { mark: 'now called web' }, ', so the program can’t find it as nginx.']],
   ['/spec/containers/0/name', undefined],
-])('describeRenamedPod only reports a new name of the Pod itself: %s', async (path, sentence) => {
+])('describeRenamedPod reports a renamed Pod, but not a renamed container: %s', async (path, sentence) => {
   const cluster = new Cluster({
     admission: {
       mutating: [

@@ -1,4 +1,4 @@
-/** A store whose programs run in this process, on the real engine. */
+/** A PageStore for tests, which runs programs on the real engine in this process, without a browser. */
 
 import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
@@ -8,10 +8,10 @@ import type { CellRuntime, RunOptions } from '../../../../src/runtime/protocol.t
 import { createRunState } from '../../../../src/runtime/run/run-state.ts';
 import { type CellRun, runText, textOf } from '../../../content/run-cell.ts';
 
-/** @returns the store, and the options of each run that it has started */
-export function nodeStore(shelf?: ClusterStorage): { store: PageStore; started: RunOptions[] } {
+/** Creates the store. `started` collects the options of each run that the store starts. */
+export function nodeStore(storage?: ClusterStorage): { store: PageStore; started: RunOptions[] } {
   const started: RunOptions[] = [];
-  /** The programs share the engine's host, so they take turns. */
+  /** The last queued run. Programs share the engine's global `host`, so only one may run at a time. */
   let turn: Promise<unknown> = Promise.resolve();
   const sandbox: CellRuntime = {
     kind: 'sandbox',
@@ -25,7 +25,7 @@ export function nodeStore(shelf?: ClusterStorage): { store: PageStore; started: 
         (message) => state.message(JSON.parse(JSON.stringify(message))),
         () => 0,
       );
-      // The first command waits for Vitest to compile kubectl, so only the test's own time limit counts.
+      // The first command waits for Vitest to compile kubectl, so leave timeouts to the test runner.
       const unlimited = { ...options, timeoutMs: 600_000 };
       const state = createRunState(program, unlimited, {
         async command(id, request) {
@@ -57,5 +57,5 @@ export function nodeStore(shelf?: ClusterStorage): { store: PageStore; started: 
       return state.run;
     },
   };
-  return { store: new PageStore(new Runtimes(async () => '', 'sandbox', sandbox), shelf), started };
+  return { store: new PageStore(new Runtimes(async () => '', 'sandbox', sandbox), storage), started };
 }

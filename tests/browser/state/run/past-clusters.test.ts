@@ -1,4 +1,4 @@
-/** Commands at the moment of a step's picture, or of the map. */
+/** Tests terminal commands at an earlier moment of a run, as shown by a step's picture or the cluster map. */
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '#engine';
 import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
@@ -18,6 +18,7 @@ const firstRun: RunRequest = {
 
 const { events } = await runText(PROGRAM);
 const lastOf = (kind: TraceEvent['kind']): number => events.findLast((event) => event.kind === kind)?.id ?? 0;
+/** Positions in the run's trace, from kubectl building the Pod to the end of the run. */
 const at = {
   built: lastOf('object.built'),
   scored: lastOf('nodes.scored'),
@@ -47,7 +48,7 @@ function openLesson(position: number, storage?: ClusterStorage) {
   return { store, scrollTo, type };
 }
 
-test('reading commands see the node as it was at the moment, however many there are', async () => {
+test('read-only commands see the node at the picture’s moment, even when repeated', async () => {
   const { store, scrollTo, type } = openLesson(at.starting);
   for (let round = 0; round < 3; round++) {
     expect(await type('logs nginx')).toContain('is waiting to start: ContainerCreating');
@@ -63,7 +64,7 @@ test('reading commands see the node as it was at the moment, however many there 
   expect([store.latest.value, store.isAtPicture.value]).toEqual([undefined, true]);
 });
 
-test('wait lets time pass, and the next command is back at the moment', async () => {
+test('kubectl wait advances time, but the next command runs at the picture’s moment again', async () => {
   const { store, type } = openLesson(at.scored);
   expect(await type('wait --for=condition=Ready pod/nginx')).toContain('condition met');
   expect(store.answer.value?.hasPassedTime).toBe(true);
@@ -73,14 +74,14 @@ test('wait lets time pass, and the next command is back at the moment', async ()
   expect(await type('get pods')).toContain('Running');
 });
 
-test('a shell variable lasts from one moment to the next', async () => {
+test('a shell variable survives scrolling to another moment', async () => {
   const { store, scrollTo, type } = openLesson(at.scored);
   await type('pod=nginx;');
   scrollTo(at.end);
   expect([await type('echo $pod;'), store.isAtPicture.value]).toEqual(['nginx\n', true]);
 });
 
-test('a login on a node keeps its folder at another moment, and when a command changes something', async () => {
+test('an ssh session keeps its working directory after scrolling, and when a command changes the cluster', async () => {
   const { scrollTo, type } = openLesson(at.scored);
   await type("ssh -S login node-1 'cd /etc';");
   scrollTo(at.started);
@@ -103,7 +104,7 @@ test('a changed cluster survives scrolling and a reload, until the reader return
   expect([await reloaded.type('get pods -o name'), saved]).toEqual(['', undefined]);
 });
 
-test('before the Pod is stored, a change continues from the end of the run', async () => {
+test('if the Pod isn’t stored yet in the picture, a command that writes runs at the end of the run', async () => {
   expect(await openLesson(at.built).type('label pod nginx a=b -o jsonpath={.status.phase}')).toBe('Running');
 });
 
@@ -116,13 +117,13 @@ test.each([
   ["ssh node-1 'journalctl -u kubelet 2>/dev/null | grep kill';", false],
   ['ssh node-1 ip route > routes.txt', false],
   ['auth can-i create pods', false],
-])('whether `%s` counts as a change: %s', async (line, isChange) => {
+])('whether `%s` counts as changing the cluster: %s', async (line, isChange) => {
   const { store, type } = openLesson(at.end);
   await type(line);
   expect(store.isClusterChanged.value).toBe(isChange);
 });
 
-test('on the map, a node answers at the map’s moment, and the run stays as it is', async () => {
+test('with the map open, ssh sees the node at the map’s moment, without replacing the run', async () => {
   const { store, type } = openLesson(at.end);
   const run = await store.start(firstRun);
   store.isMapOpen.value = true;

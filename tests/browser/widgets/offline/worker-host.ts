@@ -1,4 +1,4 @@
-/** Runs the book's service worker without a browser, on a small book and a server of the test's own. */
+/** Runs the book's service worker in Node.js, with a fake browser and a fake server. */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -6,7 +6,7 @@ import { runInNewContext } from 'node:vm';
 import { writeWorker } from '../../../../src/build/integrations/offline.ts';
 import { writeReleasedWorker } from './write-released-worker.ts';
 
-/** What a file's server sends; `undefined` is a broken connection. */
+/** A fake server, which returns the response for a file, or `undefined` for a network failure. */
 export type Host = (file: string, content: string) => Response | undefined;
 
 const types: Readonly<Record<string, string>> = {
@@ -15,12 +15,13 @@ const types: Readonly<Record<string, string>> = {
   json: 'application/json',
 };
 
+/** A server that sends every file unchanged. */
 export const asBuilt: Host = (file, content) =>
   new Response(content, { headers: { 'content-type': types[file.split('.').at(-1) ?? ''] ?? '' } });
 
 /**
- * The files of a built book, with their service worker.
- * @param isReleased it's the worker that the first readers have
+ * Generates the service worker for `files`, and returns the files with `service-worker.js` added. With
+ * `isReleased`, uses the worker of the first release, which readers may still have installed.
  */
 export async function built(
   files: Readonly<Record<string, string>>,
@@ -43,17 +44,17 @@ interface WorkerEvent {
   readonly [field: string]: unknown;
 }
 
-/** A browser that knows one site. What it has saved survives its workers. */
+/** A fake browser that runs one site's service worker. Its cache survives updates of the worker. */
 export class WorkerHost {
   host: Host = asBuilt;
   now = Date.parse('2026-01-01T00:00:00Z');
-  /** The files that the worker has asked for. */
+  /** The files that the worker has requested with GET, in order. */
   readonly asked: string[] = [];
   /** The addresses of the other tabs of the same origin. */
   otherTabs: string[] = [];
   isRegistered = true;
   hasSkippedWaiting = false;
-  /** Where the worker has sent the tabs. */
+  /** The URLs that the worker has navigated tabs to. */
   readonly navigated: string[] = [];
   #hasWorker = false;
   readonly #root: string;
@@ -74,29 +75,29 @@ export class WorkerHost {
     this.#files = files;
   }
 
-  /** Starts the service worker of these files, as the browser does for each new version. */
+  /** Serves `files`, and installs their service worker. With `staysWaiting`, the old worker stays active. */
   async install(files: Readonly<Record<string, string>>, { staysWaiting = false } = {}): Promise<void> {
     const older = this.#listeners;
     this.#files = files;
     this.#listeners = new Map();
-    runInNewContext(files['service-worker.js'] ?? '', this.#surroundings());
+    runInNewContext(files['service-worker.js'] ?? '', this.#createGlobals());
     await this.#send('install', {});
     if (staysWaiting) this.#listeners = older;
     else await this.#send('activate', {});
-    // The page asks its first worker to save the rest of the book.
+    // On a first visit, the page asks the worker to save the rest of the book.
     if (!this.#hasWorker) await this.message('save');
     this.#hasWorker = true;
   }
 
-  /** What a page hears after it has sent this message. */
+  /** Sends the worker a message from a page, and returns the worker's last reply. */
   async message(data: string): Promise<unknown> {
-    const heard: unknown[] = [];
-    const source = { id: 'this tab', postMessage: (message: unknown) => heard.push(message) };
+    const replies: unknown[] = [];
+    const source = { id: 'this tab', postMessage: (message: unknown) => replies.push(message) };
     await this.#send('message', { data, source, ports: [source] });
-    return heard.at(-1);
+    return replies.at(-1);
   }
 
-  /** How the worker answers when a page opens, or loads this file. */
+  /** Requests a page or file through the worker. Returns undefined if the worker fails or doesn't respond. */
   async open(path: string): Promise<Response | undefined> {
     const mode = /\.\w+$/.test(path) ? 'cors' : 'navigate';
     let answer: Promise<Response> | undefined;
@@ -123,7 +124,7 @@ export class WorkerHost {
     return response;
   }
 
-  #surroundings(): object {
+  #createGlobals(): object {
     const saved = this.#saved;
     const cache = {
       match: async (key: string) => saved.get(key)?.clone(),
@@ -154,7 +155,7 @@ export class WorkerHost {
       caches: { ...cache, open: async () => cache, delete: async () => saved.clear() },
       fetch: this.#fetch.bind(this),
       Date: { now: () => this.now },
-      // A pause between two tries is over at once.
+      // Skip the delay between retries.
       setTimeout: (call: () => void) => setImmediate(call),
       ...{ AbortController, Headers, Response, TextDecoder, URL, crypto },
     };

@@ -1,14 +1,17 @@
-/** The service worker on servers that change files, refuse them, or fail. tests/e2e/offline.spec.ts has it in a browser. */
+/**
+ * Tests the service worker against servers that modify files, refuse them, or fail. tests/e2e/offline.spec.ts
+ * tests it in a real browser.
+ */
 import { beforeEach, expect, test } from 'vitest';
 import { asClassEdition } from '../../../../src/workshop/server/class-edition.ts';
 import { asBuilt, built, type Host, WorkerHost } from './worker-host.ts';
 
-const text = (title: string) =>
+const htmlPage = (title: string) =>
   `<!doctype html><html><head><title>${title}</title></head><body>${title}</body></html>`;
 const book = await built({
-  'index.html': text('One Pod'),
-  '3-handoff/score/index.html': text('Why node-1?'),
-  '404.html': text('Not found'),
+  'index.html': htmlPage('One Pod'),
+  '3-handoff/score/index.html': htmlPage('Why node-1?'),
+  '404.html': htmlPage('Not found'),
   '_astro/page.DXh8P1B_.js': 'const pod = 1; // a comment',
   'runtime/first-run.json': '{ "engine": 1 }',
 });
@@ -19,7 +22,7 @@ beforeEach(() => {
   browser = new WorkerHost();
 });
 
-/** Changes what the server sends for some files. */
+/** Returns a server that applies `change` to the files whose paths match `which`. */
 const changing =
   (which: RegExp, change: (content: string) => string): Host =>
   (file, content) =>
@@ -27,7 +30,7 @@ const changing =
 
 const offline: Host = () => undefined;
 
-test('each file is asked for once, and then opens offline', async () => {
+test('the worker downloads each file once, and then serves it offline', async () => {
   await browser.install(book);
   expect(browser.asked.toSorted()).toEqual(
     Object.keys(book)
@@ -40,7 +43,7 @@ test('each file is asked for once, and then opens offline', async () => {
   expect(await (await browser.open('3-handoff/score/'))?.text()).toBe(book['3-handoff/score/index.html']);
 });
 
-test('an address with a stray % gets the server’s answer', async () => {
+test('a URL with a stray % gets the server’s 404', async () => {
   await browser.install(book);
   expect((await browser.open('100%/'))?.status).toBe(404);
 });
@@ -65,9 +68,9 @@ test.each<[string, Host]>([
   expect(await (await browser.open('3-handoff/score/'))?.text()).toContain('Why');
 });
 
-test("what a host really changes isn't saved, and only asked for again after a while, a new version, or a click", async () => {
+test('a file that the host replaces isn’t saved, and is only retried after a delay, an update or “try again”', async () => {
   const missing = ['3-handoff/score/index.html', 'runtime/first-run.json'];
-  const host = changing(/score|json/, () => text('Please accept our cookies'));
+  const host = changing(/score|json/, () => htmlPage('Please accept our cookies'));
   browser.host = host;
   await browser.install(book);
   browser.asked.length = 0;
@@ -95,9 +98,9 @@ test("what a host really changes isn't saved, and only asked for again after a w
   expect(await browser.message('try again')).toEqual(saved);
 });
 
-test("a saved book of the first release opens offline after an update, which only asks for what's new", async () => {
+test('after an update from the first release, the book opens offline, and only HTML was downloaded again', async () => {
   await browser.install(await built(book, { isReleased: true }));
-  const newer = await built({ ...book, '3-handoff/score/index.html': text('Why node-2?') });
+  const newer = await built({ ...book, '3-handoff/score/index.html': htmlPage('Why node-2?') });
   browser.asked.length = 0;
   await browser.install(newer);
   expect(browser.asked.every((file) => file.endsWith('.html'))).toBe(true);
@@ -116,7 +119,7 @@ test('an interrupted download continues where it stopped', async () => {
   expect(browser.asked).toEqual(['runtime/first-run.json']);
 });
 
-test("a server's error stops saving, and that file isn't asked for on the next page", async () => {
+test('a file that gets a 503 is reported as missing, and isn’t requested again on the next page', async () => {
   browser.host = (file, content) =>
     file.endsWith('.json') ? new Response(null, { status: 503 }) : asBuilt(file, content);
   await browser.install(book);
@@ -127,8 +130,8 @@ test("a server's error stops saving, and that file isn't asked for on the next p
 
 const bookWithFallback = await built({
   ...book,
-  '3-handoff/score/index.html': text('<link href="../../_astro/step.css">'),
-  'offline/index.html': text('You’re offline <link href="../_astro/offline.css">'),
+  '3-handoff/score/index.html': htmlPage('<link href="../../_astro/step.css">'),
+  'offline/index.html': htmlPage('You’re offline <link href="../_astro/offline.css">'),
   '_astro/offline.css': 'p {}',
   '_astro/step.css': 'h1 {}',
 });
@@ -158,7 +161,7 @@ test('an interrupted update isn’t installed', async () => {
   await expect(browser.install(bookWithFallback)).rejects.toThrow('Failed to fetch');
 });
 
-test('a saved file has the policies that the server sends today', async () => {
+test('a saved file is served with the server’s latest security headers', async () => {
   const sending =
     (policies: HeadersInit): Host =>
     (file, content) => {
@@ -190,7 +193,7 @@ test('a saved file has the policies that the server sends today', async () => {
   expect(await policies('')).toEqual({ 'content-security-policy': "default-src 'self'" });
 });
 
-const otherSite = { 'index.html': text('My project') };
+const otherSite = { 'index.html': htmlPage('My project') };
 const titleAt = async (host: WorkerHost, path: string) =>
   /<title>(.*?)</.exec((await (await host.open(path))?.text()) ?? '')?.[1];
 
@@ -199,7 +202,7 @@ test.each([
   [
     'answers every address with its page',
     { ...otherSite, 'service-worker.js': '' },
-    () => asBuilt('a.html', text('My project')),
+    () => asBuilt('a.html', htmlPage('My project')),
   ],
 ])('on localhost, another project that %s opens on the first visit', async (_, files, host) => {
   const local = new WorkerHost('http://localhost:4321/');
@@ -218,7 +221,7 @@ test('on localhost, the book still opens after its server has stopped', async ()
   expect(local.isRegistered).toBe(true);
 });
 
-test('on a host, the saved book gives way to another site, but not to a missing one', async () => {
+test('on a public host, a different site replaces the saved book, but missing files don’t', async () => {
   await browser.install(book);
   for (const files of [{}, { 'index.html': book['index.html'] ?? '' }]) {
     browser.serve(files);
@@ -248,6 +251,7 @@ test.each(['https://example.org/book/', 'https://example.org/'])(
   },
 );
 
+/** Returns `files` as a workshop's class server sends them, with a flag added to the service worker. */
 async function fromClass(files: Readonly<Record<string, string>>): Promise<Record<string, string>> {
   const served = asClassEdition({
     stat: async () => undefined,
@@ -256,10 +260,10 @@ async function fromClass(files: Readonly<Record<string, string>>): Promise<Recor
   return { ...files, 'service-worker.js': String(await served.read('service-worker.js')) };
 }
 
-test('a class’s edition replaces the saved one at once, and reloads the open pages', async () => {
+test('a class server’s edition replaces the saved book immediately, and reloads the open tabs', async () => {
   await browser.install(book);
   browser.otherTabs = ['https://example.org/book/?step=1#projector'];
-  const newer = await built({ 'index.html': text('Newer') });
+  const newer = await built({ 'index.html': htmlPage('Newer') });
   await browser.install(await fromClass(newer));
   expect(browser.hasSkippedWaiting).toBe(true);
   expect(browser.navigated).toEqual([
@@ -271,13 +275,13 @@ test('a class’s edition replaces the saved one at once, and reloads the open p
 
 test('a reload shows the class’s edition even if the browser keeps the older worker active', async () => {
   await browser.install(book);
-  await browser.install(await fromClass(await built({ 'index.html': text('Newer') })), {
+  await browser.install(await fromClass(await built({ 'index.html': htmlPage('Newer') })), {
     staysWaiting: true,
   });
   expect(await titleAt(browser, '')).toBe('Newer');
 });
 
-test('a first visit to a class reloads nothing, and neither does a newer book without a class', async () => {
+test('neither a first visit to a class server nor an ordinary update reloads any tab', async () => {
   await browser.install(await fromClass(book));
   await browser.install(book);
   expect([browser.hasSkippedWaiting, browser.navigated]).toEqual([false, []]);

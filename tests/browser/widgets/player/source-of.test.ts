@@ -1,4 +1,4 @@
-/** Each trace event leads to the line and the function in the engine that emitted it. V8's stack traces tell which. */
+/** Checks that `sourceOf` finds the engine's line that emitted each event, by comparing with stack traces. */
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -24,15 +24,15 @@ import { Trace } from '../../../../src/engine/trace/trace.ts';
 import { withServer } from '../../../engine/local-server.ts';
 
 const engine = resolve('src/engine');
-/** An event for each place that emitted one, by `file:line kind`. */
+/** One sample event for each call site, keyed by `file:line kind`. */
 const emitted = new Map<string, TraceEvent>();
 
 const { emitter } = Trace.prototype;
 beforeAll(() => {
   Trace.prototype.emitter = function (this: Trace, ...as) {
-    const emit = emitter.apply(this, as) as (...said: unknown[]) => number;
-    return (...said) => {
-      const id = emit(...said);
+    const emit = emitter.apply(this, as) as (...args: unknown[]) => number;
+    return (...args) => {
+      const id = emit(...args);
       const event = this.event(id);
       if (event && isSample(event)) emitted.set(`${placeOfCall(new Error().stack)} ${event.kind}`, event);
       return id;
@@ -45,7 +45,7 @@ afterAll(() => {
 
 const samples = new Map<string, number>();
 
-/** A stack trace takes long, so only some events of a kind have one. */
+/** Whether to capture a stack trace for this event. That's slow, so only the first 25 similar ones do. */
 function isSample({ kind, source, call }: TraceEvent): boolean {
   const place = `${kind} ${source} ${call}`;
   const count = (samples.get(place) ?? 0) + 1;
@@ -53,7 +53,7 @@ function isSample({ kind, source, call }: TraceEvent): boolean {
   return count <= 25;
 }
 
-/** Below this test's own frame, and below functions that only pass the event on: they're called `emit` too. */
+/** Returns the `file:line` that emitted an event. Skips this test's frame, and wrappers named `emit`. */
 function placeOfCall(stack = ''): string {
   const frames = stack.replaceAll('\\', '/').split('\n').slice(2);
   const call = frames.find((frame) => frame.includes('/src/engine/') && !/\bemit \(/.test(frame)) ?? '';
@@ -183,7 +183,7 @@ async function scheduling(): Promise<void> {
   await cluster.kubectl('delete pod too-big');
 }
 
-/** With a webhook and an extender that are servers. The second extender isn't there. */
+/** Calls a webhook and two scheduler extenders over HTTP. The second extender's server has stopped. */
 async function servers(): Promise<void> {
   let stopped = '';
   const answer = (): object => [];
@@ -273,9 +273,9 @@ async function logsAndExec(): Promise<void> {
   await cluster.kubectl('logs nginx');
 }
 
-/** A controller that fails once, succeeds, and then never returns. */
-async function ownController(): Promise<void> {
-  // Otherwise, the engine would print the error.
+/** Runs a custom controller that fails once, succeeds once, and then hangs. */
+async function customController(): Promise<void> {
+  // Keep the engine from printing the controller's error.
   host.readerError = () => {};
   let calls = 0;
   const reconcile = async () => {
@@ -288,8 +288,11 @@ async function ownController(): Promise<void> {
   await expect(cluster.sleep('10s')).rejects.toThrow('Stopped the controller own');
 }
 
-/** What the busy days do, with a webhook whose patch doesn't apply and a policy that has no params. */
-async function ownRules(): Promise<void> {
+/**
+ * Runs what the workbenches run: an admission trial, with a webhook whose patch doesn't apply and a policy
+ * whose params are missing, and then a comparison of schedulers.
+ */
+async function workbenches(): Promise<void> {
   const fileOf = (path: string): string => readFileSync(`content/cells/workbench/${path}`, 'utf8');
   const { files } = host;
   host.files = {
@@ -308,7 +311,8 @@ async function ownRules(): Promise<void> {
       patch: [{ op: 'remove', path: '/d' }],
     }),
   };
-  // The first hook's patch fails, and nothing is guessed for a mutation after a refusal.
+  // This hook makes the trial guess a namespace's labels. It matches ConfigMaps, because the first hook's
+  // patch fails for Secrets, and nothing is guessed for a mutating hook after a rejection.
   const guessing: MutatingHook = {
     ...hook,
     name: 'prod.example.com',
@@ -356,7 +360,7 @@ async function withoutCredentials(): Promise<void> {
   await cluster.kubectl('get pods');
 }
 
-test('every call that emits an event is found by the events that it emits', { tags: ['slow'] }, async () => {
+test('sourceOf finds the right line for every emit call in the engine', { tags: ['slow'] }, async () => {
   for (const scenario of [
     admission,
     scheduling,
@@ -364,8 +368,8 @@ test('every call that emits an event is found by the events that it emits', { ta
     running,
     network,
     logsAndExec,
-    ownController,
-    ownRules,
+    customController,
+    workbenches,
     etcdAlone,
     etcdMembers,
     withoutCredentials,
@@ -382,7 +386,7 @@ test('every call that emits an event is found by the events that it emits', { ta
   expect(calls.filter((call) => !emitted.has(call))).toEqual([]);
 });
 
-test('the function around each call is where the list says', () => {
+test('findEmitCalls reports the name and line range of the function around each call', () => {
   for (const { file, functionName, functionLine, functionEndLine, line } of findEmitCalls()) {
     const lines = readFileSync(join(engine, file), 'utf8').split('\n');
     expect(lines[functionLine - 1]).toContain(functionName);
@@ -391,7 +395,7 @@ test('the function around each call is where the list says', () => {
   }
 });
 
-test('what a program emits has no place in the engine', async () => {
+test('sourceOf returns undefined for an event that a reader’s program emits', async () => {
   const cluster = new Cluster();
   cluster.trace.emitter('program', 'cell.ts')('program.noted', 1, { message: 'here' });
   const [event] = cluster.trace.events;
