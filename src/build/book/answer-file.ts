@@ -5,7 +5,7 @@ import type { AnswerFile } from '../../workshop/agenda/catalog.ts';
 /** The line that stands for the omitted parts of an answer. */
 export const OMISSION = '// …';
 
-/** @param original the file's starting code. If the file is new, all of its lines count as changed. */
+/** Diffs `code` against the file's starting code, `original`. In a new file, all lines count as changed. */
 export function buildAnswerFile(file: string, code: string, original = ''): AnswerFile {
   const changedLines = lineDiff(original, code)
     .filter(({ change }) => change !== 'removed')

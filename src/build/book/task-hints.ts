@@ -7,7 +7,7 @@ import { readText } from './read-text.ts';
 /** Matches a fenced block that's indented to the text of its list item, and captures the code. */
 const CODE_BLOCK = /\n {3}```\w*\n(.*?)\n {3}```/s;
 
-/** Returns no hints if the file doesn't exist. */
+/** Reads the hints in a file. Returns an empty list if the file doesn't exist. */
 export function readTaskHints(file: string): TaskHint[] {
   if (!existsSync(file)) return [];
   const items = readText(file).split(/\n(?=\d+\. )/);

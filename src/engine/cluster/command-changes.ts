@@ -16,7 +16,7 @@ function findRequest(trace: Trace, id: number, after: number): TraceEvent | unde
   return undefined;
 }
 
-/** Whether a line would have changed an object, but kubectl didn't find it. */
+/** Whether a command line would have changed an object, but kubectl didn't find the object. */
 export const missesItsObject = (line: string, output: string): boolean =>
   /(^|\b(kubectl|k) )(annotate|debug|delete|edit|expose|label|patch|replace|scale|set) /.test(line) &&
   /NotFound|No resources found/.test(output);

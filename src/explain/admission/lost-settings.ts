@@ -47,7 +47,7 @@ const covers = ({ key, effect, operator, value }: Toleration, old: Toleration): 
   (!effect || effect === old.effect) &&
   (operator === 'Exists' || (old.operator !== 'Exists' && value === old.value));
 
-/** With `hostNetwork`, the default policy `ClusterFirst` falls back to the node's DNS. */
+/** Whether a Pod uses the cluster's DNS. With `hostNetwork`, `ClusterFirst` falls back to the node's. */
 const usesClusterDns = ({ spec: { dnsPolicy = 'ClusterFirst', hostNetwork } }: Pod): boolean =>
   dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork);
 

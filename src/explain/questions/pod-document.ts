@@ -55,7 +55,10 @@ function findSourceFile(run: Run, sent: TraceEvent): string | undefined {
   return /\s(?:-f|--filename)[ =]([^\s-]\S*)/.exec(command?.data.line.split(' -- ')[0] ?? '')?.[1];
 }
 
-/** Returns the step that teaches a version. An event's own step can differ: every binding is stored in step 10. */
+/**
+ * Returns the step that explains a version of the Pod. That isn't always `event.step`: a binding's write to
+ * etcd has step 10, but step 15 explains it.
+ */
 function stepOf({ author }: PodVersion, event: TraceEvent | undefined): number | undefined {
   if (event?.kind === 'object.defaulted') return STEP.defaulted;
   if (event?.kind === 'admission.mutated') return STEP.mutated;

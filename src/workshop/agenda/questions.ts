@@ -34,7 +34,7 @@ export const toCatalogQuestion = (
   proof: [],
 });
 
-/** Converts a question back for the class server, which only gets the answer once the room may see it. */
+/** Converts a question for the class server, which only gets the answer once participants may see it. */
 export function toCustomQuestion(
   { title, choices }: CatalogQuestion,
   isAnswerShown: boolean,

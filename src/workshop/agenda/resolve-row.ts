@@ -143,7 +143,7 @@ function checkPartIds(row: RawAgendaRow, { subject }: ResolvedRow): FieldMistake
   return undefined;
 }
 
-/** Narrows a row to the scenes, stops and what-ifs that it lists. They stay in the book's order. */
+/** Narrows a row to the parts that it lists in `scenes`, `stops` and `whatIfs`, in the book's order. */
 function selectParts(row: RawAgendaRow, resolved: ResolvedRow): ResolvedRow | FieldMistake {
   const { subject } = resolved;
   const isChosen = (field: PartField, part: { readonly id: string } | undefined): boolean =>

@@ -39,7 +39,7 @@ export function withRowKeys(rows: readonly AgendaRow[]): AgendaRow[] {
   return rows.map((row, index) => ({ ...row, key: keys[index] as string }));
 }
 
-/** Returns the keys of one row's slides, such as `stop 2` or `votes`. Leaving out a stop changes no other key. */
+/** Returns the keys of a row's slides, such as `stop 2` or `votes`. Omitting `stop 1` renumbers nothing. */
 export const listSlideKeys = (slides: readonly Slide[]): string[] => numberRepeats(slides.map(slideNameOf));
 
 function slideNameOf(slide: Slide): string {
@@ -72,7 +72,7 @@ export function matchRows(before: readonly AgendaRow[], after: readonly AgendaRo
     }
   }
 
-  // If one of the instructor's own rows is left over, a new one in its place is the same row, reworded.
+  // An unmatched text slide or custom question counts as reworded if a new one is in its place.
   let nextIndex = 0;
   for (const old of before) {
     const candidate = after[nextIndex];

@@ -66,7 +66,7 @@ function withoutQuotedText(text: string): string[] {
   });
 }
 
-/** Returns the indexes of the lines with a field such as `show` that no dash belongs to. */
+/** Returns the indexes of the lines that start a row, as `show:` does, but lack the list's dash. */
 function findRowsWithoutDash(lines: readonly string[]): Set<number> {
   const indexes = new Set<number>();
   // A list in square brackets has no dashes.

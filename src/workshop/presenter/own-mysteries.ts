@@ -1,4 +1,4 @@
-/** Adds the instructor's own mysteries to the book's catalog, so that an agenda can name them. */
+/** Adds the instructor's own mysteries (troubleshooting tasks) to the catalog, for use in an agenda. */
 import { progressKey } from '../../explain/mystery-keys.ts';
 import type { Agenda } from '../agenda/agenda.ts';
 import type { Catalog, CatalogTask } from '../agenda/catalog.ts';

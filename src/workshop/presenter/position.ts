@@ -4,7 +4,7 @@ import { listSlideKeys, matchRows } from '../agenda/row-keys.ts';
 import { buildSlides, type Slide } from '../agenda/slides.ts';
 import type { DeletedRow, ShowState } from './show-state.ts';
 
-/** The key that a deleted row has while it's still shown. Its former key may now belong to a similar row. */
+/** The key of a deleted row that's still on the projector. A similar row may now have its former key. */
 export const DELETED_ROW_KEY = 'deleted';
 
 const slidesOfRow = (agenda: Agenda, key: string): Slide[] =>

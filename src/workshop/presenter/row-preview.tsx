@@ -1,4 +1,4 @@
-/** The agenda editor's preview, which draws each slide of the row at the cursor. It never moves the room. */
+/** The agenda editor's preview of the slides of the row at the cursor. The class doesn't see it. */
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';

@@ -11,10 +11,13 @@ interface CardSnapshot {
   readonly waitsForRun: boolean;
 }
 
-/** The message with which a frame that has just opened asks for the other frame's edits. */
+/** The message with which a newly opened iframe asks the other window's iframe for its edits. */
 const HELLO = 'hello';
 
-/** Syncs a card with the frames that have the same URL. The card must already show its temporary text. */
+/**
+ * Syncs a card with the iframes that have the same URL. Call this once the card shows the slide's program
+ * instead of the instructor's saved draft.
+ */
 export function mirrorCard(cell: Cell): void {
   const channel = new BroadcastChannel(`one-pod.slide-code ${location.href}`);
   const snapshotJson = computed(() =>

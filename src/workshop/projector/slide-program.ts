@@ -1,4 +1,4 @@
-/** Puts the program that a slide is about into its card: the book's original, or a what-if's version. */
+/** Puts a slide's program into its card: the book's original, or with a what-if question's settings. */
 import { loadCloseUp } from '../../browser/pictures/close-ups/load-close-up.ts';
 import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
 import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';

@@ -1,4 +1,7 @@
-/** Marks failing code that its author has fixed since, so that the room doesn't take it for their answer. */
+/**
+ * Marks a participant's failing submission as outdated if they've solved the task since, so that the class
+ * doesn't take it for their final answer.
+ */
 import type { CatalogTask } from '../agenda/catalog.ts';
 import type { Participant } from '../protocol/participant.ts';
 import type { Submission } from '../protocol/shared-code.ts';
@@ -11,7 +14,7 @@ export function markIfOutdated<Sent extends Submission>(
   participants: readonly Participant[],
   tasks: readonly CatalogTask[] = [],
 ): Sent {
-  // Passing code can reach the server just before the result that it earned.
+  // Never mark passing code, which can arrive just before the report that the task is solved.
   if (PASSING_VERDICT.test(submission.verdict)) return submission;
   // Failing code doesn't always show which of its card's goals it was meant for, so any of them counts.
   const keys = [

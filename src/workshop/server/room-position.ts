@@ -1,5 +1,5 @@
 /**
- * Owns the room's position: its current agenda row, and the browser that it follows. An instructor may have
+ * Tracks which agenda row the class (the room) is at, and which browser it follows. An instructor may have
  * the presenter open in several browsers, each on a different slide.
  */
 import { isDeepStrictEqual } from 'node:util';
@@ -7,7 +7,7 @@ import type { MomentSource, RoomMoment } from '../protocol/room.ts';
 import type { ClassStore, SavedPosition } from './class-store.ts';
 import { saveIfPossible } from './store-errors.ts';
 
-/** How long after the last move a restarted server resumes the position. After that, it's another class. */
+/** How long after the last move a restarted server resumes the position, instead of starting over. */
 const RESUME_MS_MAX = 2 * 60 * 60_000;
 
 export class RoomPosition {
@@ -38,7 +38,8 @@ export class RoomPosition {
     // The presenter and the projector both send each move, so one window's request can arrive late.
     if (source.browserId === followed?.browserId) return source.movedAt >= followed.movedAt;
     if (source.isMove) return true;
-    // A page that has only been opened gets a room that follows no browser, unless participants would notice.
+    // Just opening the presenter only takes over if the room has no position yet, and if participants
+    // wouldn't notice: the row is a pause, or nobody has joined.
     return !this.#current && (moment.kind === 'pause' || this.#store.size === 0);
   }
 

@@ -48,7 +48,7 @@ export interface RunLabel {
 
 interface Drawn {
   readonly scene: Scene;
-  /** The scene includes what the reader's commands did. */
+  /** Whether the scene includes the effects of the reader's terminal commands. */
   readonly hasCommands?: boolean;
 }
 
@@ -66,7 +66,10 @@ export class CloseUpState {
   readonly #run = signal<PageRun | undefined>(undefined);
   /** The program's last run that ended without an error. */
   #lastGoodRun: PageRun | undefined;
-  /** The program's last run that no command has cut short, by changing the cluster at an earlier moment. */
+  /**
+   * The program's last complete run. A terminal command that changes the cluster at an earlier moment
+   * replaces the rest of a run, so such runs don't count.
+   */
   #lastWholeRun: PageRun | undefined;
   /**
    * The ID of a failed run that's still in the store, but that the picture has replaced with `#lastGoodRun`.
@@ -171,7 +174,7 @@ export class CloseUpState {
     return this.#baselineRun.value ? this.original : (this.#run.value?.cell?.code ?? this.original);
   });
 
-  /** The text whose settings the controls show. Unlike `program`, it may be a text that mustn't run yet. */
+  /** The text whose settings the controls show. Unlike `program`, it may be untrusted and not yet run. */
   readonly controlsText: ReadonlySignal<string> = computed(
     () => this.#program.waitingText?.value ?? this.program.value,
   );

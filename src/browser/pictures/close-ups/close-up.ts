@@ -8,7 +8,7 @@ import type { Tone } from '../shapes/tone.ts';
 import type { Places } from './settings.ts';
 import type { StopEvents } from './stop-events.ts';
 
-/** A drawing is this high, and has one of two widths. The frame scales it up to fill its box. */
+/** A drawing's height and its two possible widths, in SVG units. It's scaled to fill its box. */
 export const HEIGHT = 340;
 export const NARROW = 360;
 export const WIDE = 540;
@@ -19,8 +19,8 @@ export const TALL = 440;
 export const BUSY_DAY = 'Busy day';
 
 /**
- * Separates the subject from the view in a reader's selection: `subject + VIEW + view`. An empty subject
- * keeps the current one.
+ * Separates the subject from the view (a part of the run, such as one container) in a reader's selection:
+ * `subject + VIEW_SEPARATOR + view`. An empty subject keeps the current one.
  */
 export const VIEW_SEPARATOR = '\n#';
 
@@ -58,7 +58,7 @@ export interface CloseUp<Facts = unknown> {
   reason?(facts: Facts): readonly string[] | undefined;
   /** A sentence that says why the Pod never went through this step. */
   skipped?(run: Run, subject: string): string | undefined;
-  /** What the frame calls the book's run, if that isn't “Your nginx.” */
+  /** The name shown above the picture for the unedited run. Defaults to “Your nginx.” */
   readonly runName?: string;
   /** The color behind the drawing, which says where in the cluster it is. */
   readonly ground: Tone | 'land';

@@ -12,7 +12,7 @@ interface Props {
   readonly scene: Scene;
   /** A message to show instead of the hint. */
   readonly note?: string | undefined;
-  /** The reader has changed something since this goal appeared. */
+  /** Whether the reader has changed something since this goal appeared. */
   readonly isAttempt: boolean;
   /** Whether an earlier run met the goal. */
   readonly wasReached?: boolean | undefined;

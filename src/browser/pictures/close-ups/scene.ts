@@ -15,7 +15,7 @@ export interface Scene {
   readonly subjects: readonly string[];
   /** The Pod or command to draw. Undefined if there are several candidates, and the reader has to pick. */
   readonly subject?: string;
-  /** Which part of the run the reader has picked, such as one of 30 days. Only the close-up knows what it means. */
+  /** The part of the run that's selected, such as one container. Each close-up has its own values. */
   readonly view?: string;
   /** The result of `CloseUp.read`. Undefined if the subject never reached the step. */
   readonly facts?: unknown;
@@ -28,7 +28,7 @@ export interface Scene {
   readonly calls?: readonly ReaderCall[];
   /** The names of the drawing's `Part`s that an edit on an earlier step has changed. */
   readonly outlined?: readonly string[];
-  /** Where the Pod is at each stop. Only the build adds this, because the page doesn't get its scenes' runs. */
+  /** Where the Pod is at each stop. Only prebuilt scenes have this, as they come without their run. */
   readonly moments?: readonly PodMoment[];
 }
 

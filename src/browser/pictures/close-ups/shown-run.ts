@@ -5,7 +5,8 @@
 
 /**
  * A part of the page that has its own run. 'card' is the reader's program, from “Try it” down to its output.
- * The others run copies of the book's program, and their names identify those runs in the store.
+ * The others run copies of the book's program, and their names identify those runs in the store. A what-if is
+ * a button in the text that runs the program with other settings.
  */
 export type PagePart = '#opening' | `#what-if-${number}` | 'card' | '#ending';
 

@@ -1,23 +1,23 @@
-/** Helpers for a step's `stop-events.ts`, which says where in the trace each of its stops is. */
+/** Helpers for a step's `stop-events.ts`, which maps its animation's stops (keyframes) to trace events. */
 import type { TraceEvent } from '#engine';
 import { type GateName, gatesOf } from '../../../explain/questions/requests.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 
-/** The last event that has happened at a stop. An event's ID is also its position in the trace. */
+/** The last event that has happened at a stop. An event's ID is its position in the trace, from 1. */
 export interface StopEvent {
   readonly id: number;
-  /** Set if the stop looks back or ahead from the step's own place in the Pod's life. */
+  /** Marks a stop that shows something from before or after this step of the Pod's life. */
   readonly when?: 'Earlier' | 'Later';
 }
 
 /** The event of each stop, by the stop's name. A stop without an event stays at the previous stop's. */
 export type StopEvents = Readonly<Record<string, StopEvent | undefined>>;
 
-type Move = (event: StopEvent | undefined) => StopEvent | undefined;
+type StopEventTransform = (event: StopEvent | undefined) => StopEvent | undefined;
 
-export const earlier: Move = (event) => event && { id: event.id, when: 'Earlier' };
-export const later: Move = (event) => event && { id: event.id, when: 'Later' };
-export const justBefore: Move = (event) => event && { id: event.id - 1 };
+export const earlier: StopEventTransform = (event) => event && { id: event.id, when: 'Earlier' };
+export const later: StopEventTransform = (event) => event && { id: event.id, when: 'Later' };
+export const justBefore: StopEventTransform = (event) => event && { id: event.id - 1 };
 
 /** Returns the last event up to a time on the cluster's clock, in whole milliseconds. */
 export const lastEventBy = ({ events }: Run, millis: number): TraceEvent | undefined =>

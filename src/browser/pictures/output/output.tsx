@@ -11,7 +11,7 @@ import { PrintedText } from './printed-text.tsx';
 import { type ErrorActions, ProgramError } from './program-error.tsx';
 import { ViewFigure } from './view-figure.tsx';
 
-/** Fewer lines than this only introduce the next output, so that one is shown too, however long it is. */
+/** If fewer lines than this precede an output, they only introduce it, so it's shown at any length. */
 const INTRO_LINES = 3;
 
 export interface OutputProps extends ErrorActions {

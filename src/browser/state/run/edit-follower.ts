@@ -1,4 +1,7 @@
-/** Follows an edit through the later steps, by continuing both the edited and the original program. */
+/**
+ * Finds out how an edit to one step's program affects the later steps. It replays the edited and the original
+ * program, lets both clusters keep running, and compares what happens to the Pod.
+ */
 import type { Run } from '../../../explain/questions/run.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
@@ -19,7 +22,7 @@ export interface Edit {
 }
 
 export interface FollowedRun {
-  /** The program that produces the journey's run, including the time after the card's program has ended. */
+  /** The card's program, wrapped by `withContinuation` so that its cluster keeps running afterward. */
   readonly program: Program;
   readonly journey: Journey;
 }
@@ -29,7 +32,10 @@ export interface FollowedEdit extends EditSummary {
   readonly original: FollowedRun;
 }
 
-/** How long most Pods are watched. Continuing the original for this long first usually saves a replay. */
+/**
+ * The simulated minutes for which most Pods are watched. The original first runs for this long, so that its
+ * cached run can usually be reused for the comparison.
+ */
 const USUAL_MINUTES = 2;
 
 export class EditFollower {
@@ -43,7 +49,10 @@ export class EditFollower {
     this.#sandbox = sandbox;
   }
 
-  /** Returns undefined if there's no Pod to follow, or if the replay differs from the edit's run. */
+  /**
+   * Compares an edit with the original. Returns undefined if there's no Pod to follow, or if the replay fails
+   * or differs from the edit's run.
+   */
   follow(edit: Edit, signal?: AbortSignal): Promise<FollowedEdit | undefined> {
     // Replays take turns, so that they all use the same worker.
     const followed = this.#queue.then(() => this.#follow(edit, signal));

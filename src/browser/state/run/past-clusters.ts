@@ -33,8 +33,8 @@ export class PastClusters {
   }
 
   /**
-   * Runs a command at a moment. If it would change the cluster, the result has `forks` set.
-   * @param realm has the run's trace, from which it quickly answers commands that only need stored objects
+   * Runs a command at a past moment. If it would change the cluster, the result has `forks` set.
+   * @param realm the program on the screen, whose trace quickly answers commands that only read objects
    */
   async command(
     realm: RunningProgram,
@@ -57,7 +57,10 @@ export class PastClusters {
     return { ...result, forks: result.hasChangedCluster === true };
   }
 
-  /** If the reader is logged in to a node, returns the command that opens the same folder in another cluster. */
+  /**
+   * If the reader is logged in to a node with ssh, returns the command that restores their working directory
+   * in another cluster, and forgets the login.
+   */
   takeLoginCommand(): KubectlCommand | undefined {
     const { host, sign = '' } = this.#login ?? {};
     this.#login = undefined;

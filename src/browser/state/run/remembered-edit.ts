@@ -15,16 +15,16 @@ export interface RememberedEdit {
   readonly step: number;
   readonly url: string;
   readonly key: string;
-  /** The text that ran. */
+  /** The card's code in the edited run. */
   readonly code: string;
-  /** The card's saved text at the time. It differs from `code` if the reader ran a link without editing it. */
+  /** The card's saved draft at the time. It differs from `code` if the reader ran a shared link's code. */
   readonly savedText: string | undefined;
   /** The program from `withContinuation`, and the key of the Pod that it follows. */
   readonly program: Program;
   readonly pod: string;
   /** The affected steps, by number. */
   readonly steps: Readonly<Record<number, RememberedStep>>;
-  /** Whether those steps open on "Edited". */
+  /** Whether the affected steps' pictures start with the edited run, instead of the original. */
   readonly showsEdited: boolean;
 }
 

@@ -1,4 +1,4 @@
-/** Finds the cursor's line in a card's editor, or else the focused element among its code and calls. */
+/** Finds the cursor's line in a card's editor, or else what has the focus in its code or list of calls. */
 export function cursorIn(card: Element): Element | undefined {
   const focused = card.querySelector(':is(.text, .calls) :focus');
   if (!focused) return undefined;

@@ -1,4 +1,7 @@
-/** Stops Page Down at a covered answer, which a whole page of scrolling would take off the screen unread. */
+/**
+ * A lesson's what-if questions cover their answers until the reader gets there. This stops Page Down at such
+ * an answer, so that it doesn't scroll off the screen unread.
+ */
 import { topOf } from './reading-position.ts';
 import { coveredAnswers } from './reveal-answers.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Reveals the answers of a lesson's what-ifs without a press of their buttons. WhatIf.astro covers each answer
- * until then, so that the reader can guess.
+ * Reveals the answers to a lesson's what-if questions when the reader scrolls, tabs or searches to them.
+ * WhatIf.astro covers each answer at first, so that the reader can guess.
  */
 
 /** Returns the answers in the lesson's main text that are still covered, from top to bottom. */

@@ -17,12 +17,13 @@ export function shareMoment(store: PageStore, runs: StepRuns, playback: Playback
     if (next === scene.peek()) shown.value = { scene: next, moments };
   });
 
-  // On the way to a paragraph's stop, skip the stops in between, so that a command answers for that paragraph.
+  // While the picture moves to a paragraph's stop (keyframe), report that stop instead of the ones in
+  // between, so that a terminal command's output matches the paragraph.
   const stop = computed(
     () => (clock.isPlaying.value ? undefined : clock.target.value) ?? stopAt(clock.time.value),
   );
   effect(() => {
-    // Keep the old status while a new scene's moments load, so that the bar doesn't flicker.
+    // Keep the old status while a new scene's moments load, so that the status bar doesn't flicker.
     if (shown.value?.scene !== scene.value) return;
     const { moments } = shown.value;
     // A later step's picture always shows its last stop.
@@ -33,7 +34,7 @@ export function shareMoment(store: PageStore, runs: StepRuns, playback: Playback
       ...(laterStep && { when: 'Later' }),
       step: laterStep ?? step,
       run: sourceOf(scene.value)?.run,
-      // The card's cluster may stop before a later step's moment, so commands follow the picture, as in a lesson.
+      // The card's run may end before the later step. With 'lesson', commands use the picture's run.
       section: laterStep ? 'lesson' : runs.section.value,
     };
   });

@@ -1,4 +1,4 @@
-/** The drawer's other view on a step: the Pod's document at the picture's moment. It loads on demand. */
+/** Shows the Pod's YAML at the picture's moment, in the terminal's drawer. This module loads on demand. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import {
@@ -11,7 +11,7 @@ import { type AuthoredLine, AuthoredLines } from '../../pictures/output/authored
 import { toneOfRole } from '../../pictures/shapes/tone.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 
-/** The fields that the short version always has. */
+/** Matches the fields that are shown even if "All lines" is off. */
 const KEY_FIELD = /^(kind|metadata\.name|spec\.(nodeName|containers\.[^.]+\.image)|status\.(phase|podIP))$/;
 
 interface Props {

@@ -2,45 +2,45 @@
 import { goQuote } from '../encoding/go-quote.ts';
 import { applyJsonPatch, type PatchOperation, parsePointer, read } from './json-patch.ts';
 
-/** Explains an operation that has failed on `document`. */
+/** Returns the Go library's error message for an operation that has failed on `document`. */
 export function patchError(document: unknown, operation: PatchOperation | null): string {
   if (!operation || !/^(add|remove|replace|move|copy|test)$/.test(operation.op))
     return `Unexpected kind: ${operation?.op ?? 'unknown'}`;
   const { op, path } = operation;
   if (op === 'move' || op === 'copy') return transferError(document, operation);
-  if (path === undefined) return undecodable(op, 'path');
+  if (path === undefined) return decodeError(op, 'path');
   const target = resolvePointer(document, path);
-  if (op === 'replace') return missing(op, `${target ? 'key' : 'path'}: ${path}`);
+  if (op === 'replace') return missingValueError(op, `${target ? 'key' : 'path'}: ${path}`);
   if (op !== 'test')
     return target
       ? `error in ${op} for path: '${path}': ${keyError(target, op)}`
-      : missing(op, `path: "${path}"`);
+      : missingValueError(op, `path: "${path}"`);
   if (!target && path) return `test operation does not apply: is missing path: ${path}: missing value`;
   const why = target && keyError(target, op);
   return why ? `error in test for path: '${path}': ${why}` : `testing value ${path} failed: test failed`;
 }
 
 function transferError(document: unknown, { op, from, path }: PatchOperation): string {
-  if (from === undefined) return undecodable(op, 'from');
+  if (from === undefined) return decodeError(op, 'from');
   const source = resolvePointer(document, from);
-  if (!source) return missing(op, `from path: ${from}`);
+  if (!source) return missingValueError(op, `from path: ${from}`);
   const isMove = op === 'move';
   const why = keyError(source, isMove ? 'remove' : op);
   if (why) return `error in ${op} for ${isMove ? `path: '${source.key}'` : `from: '${from}'`}: ${why}`;
-  if (path === undefined) return undecodable(op, 'path');
+  if (path === undefined) return decodeError(op, 'path');
   const target = resolvePointer(
     isMove ? applyJsonPatch(document, [{ op: 'remove', path: from }]) : document,
     path,
   );
-  if (!target) return missing(op, `destination path: ${path}`);
+  if (!target) return missingValueError(op, `destination path: ${path}`);
   const where = isMove ? `error in move for path: '${path}'` : 'error while adding value during copy';
   return `${where}: ${keyError(target, 'add')}`;
 }
 
-const missing = (op: string, what: string): string =>
+const missingValueError = (op: string, what: string): string =>
   `${op} operation does not apply: doc is missing ${what}: missing value`;
 
-function undecodable(op: string, field: 'path' | 'from'): string {
+function decodeError(op: string, field: 'path' | 'from'): string {
   const ofPath = /add|remove|copy/.test(op) ? '' : 'operation missing path field: ';
   return `${op} operation failed to decode ${field}: ${field === 'path' ? ofPath : 'operation, missing from field: '}missing value`;
 }

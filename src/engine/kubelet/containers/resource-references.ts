@@ -1,5 +1,5 @@
 /**
- * Resolves a `resourceFieldRef`, which gives a container a request or limit as a variable or a file.
+ * Resolves a `resourceFieldRef`, which exposes a request or limit as an environment variable or a file.
  * Source: pkg/api/v1/resource/helpers.go, pkg/kubelet/kubelet_resources.go, pkg/volume/downwardapi, 1.36.4.
  */
 
@@ -11,7 +11,10 @@ import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling
 type Selector = DeepReadonly<ResourceFieldSelector>;
 type Limits = Readonly<Record<string, string>> | undefined;
 
-/** A variable's value, or undefined if `containerName` is unknown. A missing limit is the Pod's, or else the node's. */
+/**
+ * Returns an environment variable's value, or undefined if `containerName` is unknown. A missing limit
+ * defaults to the Pod's limit, or else to the node's allocatable amount.
+ */
 export function resourceVariable(
   pod: ReadonlyPod,
   owner: ReadonlyContainer,
@@ -25,7 +28,10 @@ export function resourceVariable(
   return container && amountOf(container, selector, pod.spec.containers.includes(container) ? defaults : []);
 }
 
-/** A file's text, or undefined if `containerName` is unknown. A missing limit is the node's, even if the Pod has one. */
+/**
+ * Returns a downward API file's text, or undefined if `containerName` is unknown. A missing limit defaults to
+ * the node's allocatable amount, even if the Pod has a limit.
+ */
 export function resourceFile(
   pod: ReadonlyPod,
   selector: Selector,

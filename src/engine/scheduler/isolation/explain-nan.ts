@@ -7,10 +7,11 @@ import { detectMisread } from './misread-amounts.ts';
 type Reads = Map<string, unknown>;
 
 const SUSPECTS_MAX = 2;
+/** Matches a read of a resource amount, such as `node.allocatable.cpu` or `state.podRequests['cpu']`. */
 const AMOUNT =
   /^(state\.podRequests|node\.(?:allocatable|requested|nonZeroRequested))(\.scalar)?(?:\.(\w+)|\['(.+)'\])$/;
 const MAP_ENTRY = /\.(?:labels|annotations|requests|limits|allocatable|capacity)[.[]|\.get\(/;
-/** Matches the optional fields that `podRequests` or `JSON.stringify` looks for. */
+/** Matches optional fields that `podRequests` or `JSON.stringify` probes, which don't cause a NaN. */
 const ROUTINE_READ = /(?:Statuses|\.initContainers|\.overhead|spec\.resources|\.restartPolicy|\.toJSON)$/;
 
 /** Calls a plugin's `score` again, and returns sentences about the likely cause of its NaN. */

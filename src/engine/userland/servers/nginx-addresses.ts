@@ -4,23 +4,23 @@
 export function addressMistake(directive: string, value: string): string | undefined {
   if (directive === 'listen') {
     const problem =
-      problemOf(/^\d+$/.test(value) ? `*:${value}` : value) ??
+      findAddressError(/^\d+$/.test(value) ? `*:${value}` : value) ??
       (value.startsWith('$') ? 'host not found' : undefined);
     return problem && `${problem} in "${value}" of the "listen" directive`;
   }
-  if (directive === 'server' && value) return upstreamMistake(value, value);
+  if (directive === 'server' && value) return findUpstreamError(value, value);
   // A URL with variables isn't parsed until a request needs it.
   const [, target, address] =
     (directive === 'proxy_pass' && !value.includes('$') && /^https?:\/\/(([^/?]*).*)/.exec(value)) || [];
-  return target === undefined ? undefined : upstreamMistake(address ?? '', target);
+  return target === undefined ? undefined : findUpstreamError(address ?? '', target);
 }
 
-function upstreamMistake(address: string, shown: string): string | undefined {
-  const problem = problemOf(address);
+function findUpstreamError(address: string, shown: string): string | undefined {
+  const problem = findAddressError(address);
   return problem && `${problem} in upstream "${shown}"`;
 }
 
-function problemOf(address: string): string | undefined {
+function findAddressError(address: string): string | undefined {
   if (address.startsWith('unix:')) return undefined;
   const parts = address.startsWith('[') ? /^\[([^\]]*)\](?::([^/]*))?$/ : /^([^:/?]*)(?::([^/?]*))?$/;
   const [, host, port = '80'] = parts.exec(address) ?? [];

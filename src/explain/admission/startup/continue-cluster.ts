@@ -2,7 +2,7 @@
 import { type Cluster, display, type Pod } from '#engine';
 import { judgeStartup, type StartupOutcome, WATCH_MINUTES } from './outcome.ts';
 
-/** How long to continue: until a Pod such as `default/nginx` can be judged, or for a fixed time. */
+/** How long to continue: until it's clear whether a Pod such as `default/nginx` works, or a fixed time. */
 export type ContinueUntil = { readonly pod: string } | { readonly minutes: number };
 
 /** Continues a cluster, and displays the outcome for the page to read. */

@@ -7,11 +7,11 @@ import { hasKnownImage } from './known.ts';
 
 const SERVER_IMAGE = /^library\/(?:nginx|httpd|redis|memcached|mongo|caddy|traefik)$/;
 const PAUSE_IMAGE = /^registry\.k8s\.io\/pause(?::|$)/;
-/** Matches `tail -F`, which even waits for a missing file, and a shell loop without a way out. */
+/** Matches `tail -F`, which even waits for a missing file, and an infinite shell loop. */
 const ENDLESS_COMMAND =
   /^tail (?:-n ?\S+ )?-F [^\s;&|]+$|^while (?:true|:)[;\n](?!.*\b(?:break|exit|exec|kill)\b).*\bdone;?$/s;
 
-/** Returns the name of a container that the change added to `containers`, and that never exits. */
+/** Returns the name of a container that mutating admission added to `containers`, and that never exits. */
 export function findEndlessAddition({ before, after }: ChangedPod): string | undefined {
   // With a shared process namespace, the Pod's own container can end the added one.
   if (after.spec.shareProcessNamespace) return undefined;

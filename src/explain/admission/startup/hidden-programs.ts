@@ -7,7 +7,7 @@ import { type ChangedPod, containersOf } from './changed-pods.ts';
 import type { StartFailure } from './failures.ts';
 import { hasKnownImage } from './known.ts';
 
-/** Returns the failure of the first container whose program is only hidden after the change. */
+/** Returns the failure of the first container whose program is only hidden after mutating admission. */
 export function findHiddenProgram({ before, after }: ChangedPod): StartFailure | undefined {
   const alreadyHidden = listHiddenPrograms(before).map(({ container }) => container);
   return listHiddenPrograms(after).find(({ container }) => !alreadyHidden.includes(container));

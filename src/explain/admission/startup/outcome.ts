@@ -7,14 +7,14 @@ import { listWaits, type StartupWait } from './waits.ts';
 export interface StartupOutcome {
   readonly failures: readonly StartFailure[];
   readonly minutes: number;
-  /** The waits that were still pending when the watch ended. */
+  /** What the Pod was still waiting for after `minutes`, such as a probe with a long initial delay. */
   readonly late: readonly StartupWait[];
   readonly hasSucceeded: boolean;
 }
 
 export const WATCH_MINUTES = { least: 2, most: 10 } as const;
 
-/** Judges a Pod that has been watched for `minutes`. Returns undefined if it needs another minute. */
+/** Returns how a Pod has ended up after `minutes`, or undefined if it's too early to tell. */
 export async function judgeStartup(
   cluster: Cluster,
   pod: Pod,

@@ -1,4 +1,4 @@
-/** Plays a mystery for its author, to find out whether it works as the file says. */
+/** Plays a mystery (a broken cluster to repair) for its author, to check that it works as its file says. */
 import type { TraceEvent, UntracedWrite } from '#engine';
 import { type ExplainedGoal, evaluateGoals } from './check.ts';
 import { type ExecutedCommand, runLine, startMystery } from './run.ts';
@@ -19,8 +19,8 @@ export interface MysteryPlaytest {
 }
 
 /**
- * Checks that a variant starts unsolved, that its fix solves it, and that its wrong fixes don't. Rejects if
- * the setup fails.
+ * Checks that one version of a mystery starts unsolved, that its fix solves it, and that its wrong fixes
+ * don't. Rejects if the setup fails.
  * @param onStage called before each stage, such as "trying the fix"
  */
 export async function playtestMystery(

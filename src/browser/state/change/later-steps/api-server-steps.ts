@@ -1,4 +1,4 @@
-/** Compares what the API server did with the Pod, in steps 5 to 10. */
+/** Compares what the API server did with the Pod in an edited run and in the original (steps 5 to 10). */
 import type { Pod } from '#engine';
 import { type GateName, gatesOf } from '../../../../explain/questions/requests.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
@@ -73,7 +73,10 @@ export const compareMutation: StepComparison = (edited, original) => {
   };
 };
 
-/** Lists the requests that defaulting copied from limits, such as `cpu: 1500m`. It also runs after a webhook. */
+/**
+ * Lists the resource requests that defaulting copied from limits, such as `cpu: 1500m`. Includes the
+ * defaulting that follows a webhook's change.
+ */
 function listCopiedLimits({ request }: Journey): string[] {
   return ofKind(request, 'object.defaulted').flatMap(({ data }) =>
     ((data.object as Pod).spec?.containers ?? []).flatMap(({ resources }, index) => {

@@ -1,4 +1,4 @@
-/** Compares how each container got its image and its configuration, in steps 19 and 20. */
+/** Compares each container's image and config in an edited run and in the original (steps 19 and 20). */
 import { ofKind } from '../../../../explain/questions/run.ts';
 import { formatList } from '../../../../explain/words.ts';
 import { truncateLine } from '../output-changes.ts';
@@ -6,7 +6,7 @@ import { lowerFirst } from '../sentence.ts';
 import { byContainer, except, type StepComparison } from './difference.ts';
 import { type ContainerJourney, hasMadeUpImage } from './journey.ts';
 
-const MADE_UP = 'We don’t know this image, so we made up its contents.';
+const MADE_UP_IMAGE_NOTE = 'We don’t know this image, so we made up its contents.';
 
 const hasDownloaded = ({ pulls }: ContainerJourney): boolean =>
   pulls.some(({ events }) => ofKind(events, 'layer.unpacked').length > 0);
@@ -24,13 +24,13 @@ export const compareImages: StepComparison = byContainer((edited, original, { no
       outlined: ['error'],
     };
   if (pulls.length === 0 && !created) return undefined;
-  const detail = hasMadeUpImage(edited) ? MADE_UP : undefined;
+  const detail = hasMadeUpImage(edited) ? MADE_UP_IMAGE_NOTE : undefined;
   const verb = pulls.length > 0 ? 'pulls' : 'uses';
-  const done = pulls.length > 0 ? 'pulled' : 'used';
+  const pastTense = pulls.length > 0 ? 'pulled' : 'used';
   if (!original) {
     if (containers.find((each) => imageOf(each) === image) !== edited) return undefined;
     return {
-      title: `A second image is ${done}`,
+      title: `A second image is ${pastTense}`,
       summary: `${node} also ${verb} the image ${image}, for ${lowerFirst(label)}.`,
       detail,
       outlined: ['name'],
@@ -38,7 +38,7 @@ export const compareImages: StepComparison = byContainer((edited, original, { no
   }
   if (image !== imageOf(original))
     return {
-      title: `Another image is ${done}`,
+      title: `Another image is ${pastTense}`,
       summary: `${node} ${verb} the image ${image} instead of ${imageOf(original)}.`,
       detail,
       outlined: ['name'],
@@ -84,7 +84,7 @@ export const compareConfigs: StepComparison = byContainer((edited, original, { n
     return {
       title: 'It gets another command',
       summary: `The container’s command line is “${truncateLine(commandLineOf(edited))}”.`,
-      detail: hasMadeUpImage(edited) ? MADE_UP : variablesSentence,
+      detail: hasMadeUpImage(edited) ? MADE_UP_IMAGE_NOTE : variablesSentence,
       outlined: variablesSentence ? ['command', 'extras'] : ['command'],
     };
   if (variablesSentence)

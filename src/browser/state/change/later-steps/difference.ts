@@ -1,4 +1,4 @@
-/** The result of comparing one step in two runs, and helpers for writing such a comparison. */
+/** Types and helpers for comparing one step in the reader's edited run and in the original run. */
 import { causeIn } from '../failure-sentence.ts';
 import { clipMessage } from '../sentence.ts';
 import type { ContainerJourney, Journey } from './journey.ts';
@@ -25,11 +25,14 @@ export interface StepDifference extends PictureFocus {
   readonly verdict?: string | undefined;
   /** The last step of a difference that covers several. */
   readonly lastStep?: number;
-  /** Whether this only reports an earlier step's result. It's then left out, unless there's nothing else. */
+  /** Whether this only repeats an earlier step's result. If so, it's only listed if nothing else is. */
   readonly isEcho?: boolean;
 }
 
-/** Returns undefined if the step went the same way in both runs, or if the edited Pod never reached it. */
+/**
+ * Compares one step in both runs. Returns undefined if it went the same way, or if the edited Pod never
+ * reached it.
+ */
 export type StepComparison = (edited: Journey, original: Journey) => StepDifference | undefined;
 
 /** Like `StepComparison`, for one container. `original` is undefined if the edit added the container. */

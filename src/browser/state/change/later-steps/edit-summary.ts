@@ -31,7 +31,7 @@ export interface EditSummary {
   readonly emptyNote: string;
 }
 
-/** Each step's comparison. The missing steps only pass the Pod along, and decide nothing about it. */
+/** Each step's comparison. The steps that aren't listed only pass the Pod along. */
 const comparisons: readonly (readonly [step: number, compare: StepComparison])[] = [
   [5, compareAuthentication],
   [6, compareAuthorization],
@@ -94,7 +94,7 @@ function describeEnding(
   if (hasSucceeded) return `${name} finishes on ${node}.`;
   if (!main || !isReady(last)) return `${name} isn’t ready after ${minutes} minutes.`;
   if (containers.some(({ starts }) => starts.length > 1)) return `${name} is restarted on ${node}.`;
-  // Something is still to come, such as a probe with a long delay.
+  // The Pod is still waiting for something, such as a probe with a long delay.
   if (late.length > 0) return `${name} runs for the ${minutes} minutes that we watched.`;
   if (hasMadeUpImage(main)) return `Your Pod runs a made-up image on ${node}.`;
   if (!original.containers.some(({ spec }) => containers.some((each) => each.spec.image === spec.image)))
@@ -103,10 +103,10 @@ function describeEnding(
   return `${name} ${node === original.node ? 'still' : 'now'} runs on ${node}.`;
 }
 
-/** How many later steps the row shows before the reader unfolds it. */
+/** How many buttons for later steps are shown before the reader asks for more. */
 const UNFOLDED_MAX = 4;
 
-/** Picks the steps for a folded row: the one where the Pod stops, the selected one, and then the earliest. */
+/** Picks the steps whose buttons always show: where the Pod fails, the selected one, then the earliest. */
 export function pickUnfolded(steps: readonly AffectedStep[], selected?: AffectedStep): AffectedStep[] {
   const ranked = new Set([steps.find(({ verdict }) => verdict), selected, ...steps]);
   const picked = [...ranked].filter(Boolean).slice(0, UNFOLDED_MAX);

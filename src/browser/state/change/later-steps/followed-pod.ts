@@ -6,7 +6,7 @@ import { ofKind, type Run } from '../../../../explain/questions/run.ts';
 
 const NGINX = 'default/nginx';
 
-/** Like `podCreates`, but includes the requests that the API server refused before it read their Pod. */
+/** Lists the requests to create a Pod, including those that the API server refused before decoding. */
 export function listPodRequests(run: Run): PodCreate[] {
   const decoded = podCreates(run);
   const refused = ofKind(run.events, 'request.sent').flatMap(({ data: { method, path, body, request } }) => {
@@ -21,8 +21,8 @@ export function listPodRequests(run: Run): PodCreate[] {
 const listPods = (run: Run): string[] => listPodRequests(run).map(({ pod }) => pod);
 
 /**
- * Returns the picture's subject, if that's a Pod. Steps 1 to 6 draw a command or a request instead. For them,
- * this prefers a Pod that the original run creates with another spec, and then nginx.
+ * Returns the Pod to follow, which is the picture's `subject` if that's a Pod. Steps 1 to 6 draw a command or
+ * a request instead. For them, this prefers a Pod whose spec the edit has changed, and then nginx.
  */
 export function findFollowedPod(run: Run, subject: string, original: Run): string | undefined {
   const pods = listPods(run);

@@ -1,4 +1,4 @@
-/** Compares whether the containers kept running, and what the Pod's status says, in steps 22 and 23. */
+/** Compares restarts and the Pod's status in an edited run and in the original (steps 22 and 23). */
 import type { Pod } from '#engine';
 import { columnsOf } from '../../../../explain/questions/pod-columns.ts';
 import { conditionOf, containerStatusesOf, isReady } from '../../../../explain/questions/pod-state.ts';

@@ -19,7 +19,7 @@ import { writesOf } from '../../../../explain/questions/versions.ts';
 import { createNameShortener } from '../generated-names.ts';
 import { listPodRequests } from './followed-pod.ts';
 
-/** A run that went on after its program had ended, until its Pod could be judged. */
+/** A run whose cluster kept running after the program ended, until it was clear whether its Pod works. */
 export interface ContinuedRun extends Run {
   readonly outcome: StartupOutcome;
 }
@@ -48,7 +48,7 @@ export interface Journey {
 
 export interface ContainerJourney {
   readonly spec: Container;
-  /** What a sentence starts with: the Pod's name for its main container, or else "The container cache". */
+  /** The container's name in a sentence: the Pod's name for the main one, or else "The container cache". */
   readonly label: string;
   /** Whether this is an init container that has to exit before the next one starts. */
   readonly isInit: boolean;
@@ -71,7 +71,7 @@ export function readJourney(whole: ContinuedRun, key: string): Journey {
   const request = creation
     ? requestBehind(run, creation)
     : listPodRequests(run).findLast(({ pod }) => pod === key)?.request;
-  // An earlier Pod may have had the same name.
+  // Ignore the events before this Pod's creation, because an earlier Pod may have had the same name.
   const isCurrent = ({ id }: TraceEvent): boolean => id > (creation?.id ?? 0);
   const callsOf = (method: 'RunPodSandbox' | 'PullImage'): CriCall[] =>
     criCallsFor(run, key, method).filter(({ called, answer }) => answer && isCurrent(called));

@@ -1,4 +1,4 @@
-/** Compares how the node prepared for the Pod's containers, in steps 16 to 18. */
+/** Compares the Pod's volumes, sandbox and network in an edited run and in the original (steps 16 to 18). */
 import type { Node } from '#engine';
 import { readPodVeth } from '../../../../explain/questions/containers.ts';
 import { lastWarning } from '../../../../explain/questions/pod-failure.ts';

@@ -1,4 +1,4 @@
-/** Compares the limits and privileges with which each container's process started, in step 21. */
+/** Compares each process's limits and privileges in an edited run and in the original (step 21). */
 import type { OciSpec } from '#engine';
 import { formatList } from '../../../../explain/words.ts';
 import { formatCount } from '../../../base/words/format-count.ts';
@@ -6,7 +6,7 @@ import { lowerFirst } from '../sentence.ts';
 import { byContainer, except, type StepComparison } from './difference.ts';
 import type { ContainerJourney } from './journey.ts';
 
-/** An exit within this time counts as part of the start. Step 22 reports any later exit. */
+/** An exit within this many microseconds counts as part of the start. Step 22 reports later exits. */
 const AT_ONCE_US = 1_000_000;
 
 interface ProcessChange {
@@ -46,24 +46,30 @@ const comparePrivileges: ProcessComparison = ({ process }, { process: before }) 
   const { uid } = process.user;
   if (uid !== before.user.uid)
     return { title: `It starts as user ${uid}`, predicate: `starts as user ${uid}`, part };
-  const [kept = [], usual = []] = [process.capabilities.bounding, before.capabilities.bounding];
-  const [gained, lost] = [except(kept, usual), except(usual, kept)];
-  if (kept.length === 0 && lost.length > 0)
+  const [capabilities = [], originalCapabilities = []] = [
+    process.capabilities.bounding,
+    before.capabilities.bounding,
+  ];
+  const [gained, lost] = [
+    except(capabilities, originalCapabilities),
+    except(originalCapabilities, capabilities),
+  ];
+  if (capabilities.length === 0 && lost.length > 0)
     return {
       title: 'It starts without privileges',
       predicate: 'starts without any of root’s privileges',
       part,
     };
   if (gained.length + lost.length === 0) return undefined;
-  if (kept.length === usual.length)
+  if (capabilities.length === originalCapabilities.length)
     return {
       title: 'It has other privileges',
       predicate: `starts with ${formatList(gained)} instead of ${formatList(lost)}`,
       part,
     };
   return {
-    title: `It has ${kept.length > usual.length ? 'more' : 'fewer'} privileges`,
-    predicate: `starts with ${kept.length} of root’s privileges instead of ${usual.length}`,
+    title: `It has ${capabilities.length > originalCapabilities.length ? 'more' : 'fewer'} privileges`,
+    predicate: `starts with ${capabilities.length} of root’s privileges instead of ${originalCapabilities.length}`,
     part,
   };
 };
@@ -99,13 +105,13 @@ const processComparisons: readonly ProcessComparison[] = [
   }),
 ];
 
-/** Returns the exit code of a container that exited right after each start, unless that's its job. */
+/** Returns the exit code of a container that always exited at once. Ignores successful init containers. */
 function findEarlyExitCode({ starts, exits, isInit, wasStopped }: ContainerJourney): number | undefined {
   const code = exits[0]?.data.exitCode;
   // The run may end between the last start and its exit, so allow one more start after several exits.
-  const isAlways = exits.length === starts.length || exits.length > 1;
+  const alwaysExits = exits.length === starts.length || exits.length > 1;
   const isEarly = exits.every(({ at }, index) => at - (starts[index]?.at ?? 0) < AT_ONCE_US);
-  return isAlways && isEarly && !wasStopped && !(isInit && code === 0) ? code : undefined;
+  return alwaysExits && isEarly && !wasStopped && !(isInit && code === 0) ? code : undefined;
 }
 
 export const compareProcesses: StepComparison = byContainer((edited, original, { node }) => {

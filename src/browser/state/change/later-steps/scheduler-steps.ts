@@ -1,4 +1,4 @@
-/** Compares what the scheduler did with the Pod, in steps 13 to 15. */
+/** Compares what the scheduler did with the Pod in an edited run and in the original (steps 13 to 15). */
 
 import type { Node } from '#engine';
 import { quantityMillis } from '../../../../engine/api/quantities.ts';

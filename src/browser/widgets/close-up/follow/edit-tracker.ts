@@ -1,4 +1,4 @@
-/** Follows each run of a step's edited card through the later steps, and holds the step that the reader selected. */
+/** Checks which later steps each run of an edited card affects, and holds the step that's selected. */
 import { batch, computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import { hasErrors } from '../../../../explain/questions/half-typed.ts';
 import type { CloseUpState } from '../../../pictures/close-ups/close-up-state.ts';
@@ -8,10 +8,10 @@ import type { PageRun } from '../../../state/run/run.ts';
 import type { Cell } from '../../cell/cell.ts';
 import { buildCardProgram } from '../../cell/source.ts';
 
-/** The delay before a replay, which lets the step's own picture render, and skips a slider's values in between. */
+/** The debounce delay before a check. It lets the picture render, and skips a moving slider's values. */
 const PAUSE_MS = 120;
 
-interface Checked {
+interface CheckResult {
   readonly run: PageRun;
   readonly subject: string;
   readonly edit: FollowedEdit | undefined;
@@ -23,10 +23,10 @@ export class EditTracker {
   /** The card's last run, if it's an edited one that worked. */
   readonly #run = signal<PageRun | undefined>(undefined);
   readonly #subject = signal<string | undefined>(undefined);
-  readonly #checked = signal<Checked | undefined>(undefined);
+  readonly #checked = signal<CheckResult | undefined>(undefined);
   readonly #selectedStep = signal<number | undefined>(undefined);
 
-  /** The last result. It stays while the next run is being checked. */
+  /** The result of the last check. It stays while the next run is being checked. */
   readonly edit: ReadonlySignal<FollowedEdit | undefined> = computed(() => this.#checked.value?.edit);
   /** Whether the run in the picture is still being checked. */
   readonly isChecking: ReadonlySignal<boolean> = computed(() => {
@@ -39,7 +39,7 @@ export class EditTracker {
   readonly isStale: ReadonlySignal<boolean> = computed(
     () => this.isChecking.value || this.#checked.value?.run.cell?.code !== this.#cell.text.value,
   );
-  /** The selected later step, as long as the edit affects it. Undefined stands for "Here". */
+  /** The selected later step, as long as the edit affects it. Undefined means this page's own step. */
   readonly selected: ReadonlySignal<AffectedStep | undefined> = computed(() => {
     const number = this.#selectedStep.value ?? 0;
     return this.edit.value?.later.find(({ step, lastStep }) => step <= number && number <= lastStep);
@@ -50,7 +50,7 @@ export class EditTracker {
     this.#follower = follower;
     cell.store.run.subscribe((run) => this.#handleRun(run));
     effect(() => {
-      // With a label, the picture shows something else, such as the original or the effect of a command.
+      // A status label means that the picture shows something else, such as the original run.
       if (!card.label.value) this.#subject.value = card.scene.value.subject;
     });
     effect(() => this.#scheduleCheck());
@@ -66,7 +66,8 @@ export class EditTracker {
     const isEdited = run.cell.code !== source.original && origin.peek().kind !== 'submission';
     batch(() => {
       this.#run.value = isEdited && run.status === 'done' && !hasErrors(run) ? run : undefined;
-      // Don't let an old selection come back during a drag, because its picture would replace the control.
+      // Clear a selected step that's no longer affected. Otherwise, its picture could come back while the
+      // reader drags a slider, and replace that slider.
       if (!isEdited || (run.trigger === 'control' && !this.selected.peek())) this.select(undefined);
     });
   }
@@ -75,7 +76,7 @@ export class EditTracker {
   #scheduleCheck(): (() => void) | undefined {
     const [run, subject] = [this.#run.value, this.#subject.value];
     if (!run || subject === undefined) return void (this.#checked.value = undefined);
-    // Leave the CPU to the card's next run.
+    // Skip the check if it's done, or if the code has changed again and its next run needs the CPU.
     if (!this.isChecking.value || run.cell?.code !== this.#cell.text.value) return undefined;
     const canceled = new AbortController();
     const pause = setTimeout(async () => {

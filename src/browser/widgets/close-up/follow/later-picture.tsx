@@ -1,4 +1,4 @@
-/** A later step's picture of the card's run. It's a still, with a caption that says what differs. */
+/** Draws the edited card's run in a later step's picture, without animation, and says what differs. */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { createClock } from '../../../pictures/clock/clock.ts';

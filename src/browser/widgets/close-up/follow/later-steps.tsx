@@ -1,4 +1,7 @@
-/** Adds the verdict, the row of later steps and their pictures to a step's page. It loads after the first edit. */
+/**
+ * Shows an edit's effects on a step's page: how the Pod ends up (the verdict), a button for each affected
+ * later step, and those steps' pictures. This module loads after the first edit.
+ */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { createSandbox } from '../../../../runtime/sandbox/sandbox.ts';
@@ -16,7 +19,7 @@ import { LaterPictureView } from './later-picture.tsx';
 import { rememberCardEdit, rememberEdits } from './remember.ts';
 import { StepRow } from './step-row.tsx';
 
-/** The parts that the picture's frame draws. */
+/** The text and components that the frame around the step's picture renders. */
 export interface LaterSteps {
   /** The text that replaces the run's name, such as "nginx still runs on node-1." */
   readonly verdict: ReadonlySignal<Pick<RunName, 'text' | 'isStale'> | undefined>;
@@ -24,7 +27,7 @@ export interface LaterSteps {
   Picture(props: { readonly picture: LaterPicture }): ComponentChildren;
 }
 
-/** @param element the `<one-pod-close-up>` */
+/** Starts tracking the card's edits. `element` is the page's `<one-pod-close-up>`. */
 export function showLaterSteps(element: HTMLElement, cell: Cell, runs: StepRuns): LaterSteps {
   const { store, source } = cell;
   const { laterPaths = '', rootUrl = '' } = element.dataset;

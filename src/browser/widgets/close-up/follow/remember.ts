@@ -1,4 +1,4 @@
-/** Keeps the tab's remembered edit up to date with a step's card. */
+/** Saves a card's latest edit in sessionStorage, so that the pages of later steps can show its effects. */
 import { effect, untracked } from '@preact/signals';
 import { lowerFirst } from '../../../state/change/sentence.ts';
 import type { FollowedEdit } from '../../../state/run/edit-follower.ts';

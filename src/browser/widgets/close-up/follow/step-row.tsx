@@ -1,4 +1,4 @@
-/** The buttons for "Here" and for each later step that an edit affects. They're a row, or a list on a phone. */
+/** The buttons for this step and each later step that an edit affects: a row, or a list on a phone. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { type AffectedStep, pickUnfolded } from '../../../state/change/later-steps/edit-summary.ts';

@@ -1,6 +1,6 @@
 /**
- * Finds out whether a policy's result depends on some of the fields that it read. Reading such a field is made
- * an error, which CEL only ignores if it can't affect the result: `error || true` is true.
+ * Tests whether an admission policy's result depends on certain fields, by evaluating it again with errors in
+ * their place. CEL only ignores an error that can't affect the result: `error || true` is true.
  */
 import { CelError, CelMap, type CelValue, Opaque } from '../../../cel/values.ts';
 import type { FieldRead } from '../../trace-events.ts';
@@ -18,7 +18,10 @@ interface Decision {
 
 const UNKNOWN = new CelError('unknown value');
 
-/** Lets a trial repeat the decision behind `reads` with some fields unknown. Does nothing outside a trial. */
+/**
+ * Gives `watchReads` a function that evaluates the expressions again with some fields unknown, and returns
+ * whether the result is the same. Only the workbench's policy tests (trials) set `watchReads`.
+ */
 export function offerReevaluation(
   { watchReads }: WatchedContext,
   { reads = [] }: RecordedReads,

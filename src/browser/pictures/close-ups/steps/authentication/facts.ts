@@ -13,7 +13,7 @@ export interface Certificate {
 }
 
 export interface Facts {
-  /** The request creates a Pod. */
+  /** Whether the request creates a Pod. */
   readonly hasPod: boolean;
   readonly certificate?: Certificate;
   readonly token: 'none' | 'not checked' | 'valid' | 'invalid';

@@ -24,7 +24,7 @@ export interface AccessCheck {
   readonly isAllowed: boolean;
   /** The RBAC role that allowed the request. */
   readonly role: string | undefined;
-  /** The nearest miss among the roles. Only set if no authorizer had an opinion. */
+  /** The RBAC role that came closest to allowing the request. Only set if no authorizer had an opinion. */
   readonly closest: ClosestRole | undefined;
   /** The user's role to draw. Only set if RBAC was asked, and no other role allowed the request. */
   readonly bound: BoundRole | undefined;
@@ -38,7 +38,7 @@ export interface Facts {
   readonly kubelet: AccessCheck | undefined;
 }
 
-/** A request, and those that the picture shows before it. */
+/** The selected request, and the earlier requests that the picture shows before it. */
 interface Requests {
   readonly asked: TracedRequest;
   readonly create: TracedRequest | undefined;

@@ -31,7 +31,7 @@ export interface Packet {
 export interface Facts {
   readonly backdrop: Backdrop;
   readonly node: string;
-  /** The Pod was deleted after everything that's drawn. */
+  /** Whether the Pod was deleted after the events that are drawn. */
   readonly isDeleted: boolean;
   /** The Pod's veth pair. Undefined if the Pod uses the node's network, or if a plugin failed. */
   readonly cable?: PodVeth | undefined;

@@ -14,14 +14,15 @@ export function findStopEvents(run: Run, pod: string, facts: Facts): StopEvents 
     ({ id }) => id < Math.min(put?.id ?? run.events.length, response?.id ?? run.events.length),
   );
   // The stops' times count from the API server's first call to etcd.
-  const zero = put
+  const firstCallAt = put
     ? put.at - (facts.storedAt ?? 0)
     : ((response ?? admitted)?.at ?? 0) - (facts.answer?.at ?? 0);
-  // The copy that completes a majority may be saved in the same instant in which the Pod counts as stored.
-  const unstored = run.events.slice(0, justBefore(put)?.id);
+  // The etcd member that completes the majority may save the Pod at the same timestamp as `put`. Stops up to
+  // that time must still show the Pod as not stored.
+  const eventsBeforePut = run.events.slice(0, justBefore(put)?.id);
   const copies = stops(facts).map(({ name, at }) => {
-    const events = put && zero + at > put.at ? run.events : unstored;
-    return [name, events.findLast((event) => event.at <= zero + at)];
+    const events = put && firstCallAt + at > put.at ? run.events : eventsBeforePut;
+    return [name, events.findLast((event) => event.at <= firstCallAt + at)];
   });
   const end = later(run.events.at(-1));
   return { ...Object.fromEntries(copies), Majority: put, Answer: response, Later: end, Lost: end };

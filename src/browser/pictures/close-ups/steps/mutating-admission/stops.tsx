@@ -24,7 +24,10 @@ export const isOnlyWebhook = (mutator: Mutator, { mutators }: Facts): boolean =>
 const titleOf = (mutator: Mutator, facts: Facts): string =>
   isOnlyWebhook(mutator, facts) ? 'Your webhook' : mutator.name;
 
-/** Returns the index of the first mutator that writes in round 2, or else 0. That round is drawn there. */
+/**
+ * Returns the index of the first mutator that changes the Pod when admission runs again (round 2), or else 0.
+ * The drawing shows round 2 at that mutator.
+ */
 export const secondRoundMutatorIndex = ({ mutators }: Facts): number =>
   Math.max(
     0,
@@ -96,10 +99,10 @@ function describeDefaults(lines: readonly string[]): string {
   return `The API server fills in ${namespace}${formatCount(defaults.length, 'default')}.`;
 }
 
-/** The longest description of the webhook's effect that leaves room for a sentence about the token. */
+/** The most characters in a webhook's effect that leave room for a second sentence in the caption. */
 const SHORT_EFFECT = 32;
 
-/** Returns the last caption, which says who added the token, and what the reader's webhook did. */
+/** Returns the last caption: who added the service account token, and what the reader's webhook did. */
 function describeResult(facts: Facts, last: number): ComponentChildren {
   const readerMutators = facts.mutators.filter((each) => toneOf(each) === 'reader');
   const mutator = readerMutators.find(({ outcome }) => outcome === 'changed') ?? readerMutators[0];

@@ -17,8 +17,8 @@ export const stages = ['cgroup', 'namespaces', 'root', 'privileges', 'search', '
 export type RuncStage = (typeof stages)[number];
 
 /**
- * The system call that proves that each stage is done. The search makes none, so it uses the start of the
- * wait, which only follows a successful search.
+ * The system call that proves that each stage is done. Searching `$PATH` leaves no call in the trace, so that
+ * stage uses the opening of exec.fifo, which only follows a successful search.
  */
 export const proofs: Readonly<Record<RuncStage, RegExp>> = {
   cgroup: /cgroup\.procs/,
