@@ -48,4 +48,5 @@ waived:
     - Then, for the rest
     - That's why it writes
   direction:
+    - At this moment, kubectl get pods
     - Suppose that nginx

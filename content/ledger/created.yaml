@@ -27,6 +27,8 @@ claims:
     - { ledger: c45 }
     - { recording: story/nginx.json, at: [e0001, e0033], holds: ['ms: 113.6', node-1] }
 waived:
+  direction:
+    - Try kubectl get pods
   said again:
     - etcd has your Pod, and at last
     - The API server stored your Pod

@@ -61,6 +61,7 @@ waived:
     - It's called pause
     - When nginx starts
   direction:
+    - To get its process ID
     - On kind, each node
     - The last command lists
   comparison:

@@ -63,6 +63,8 @@ claims:
     - { ledger: c39 }
 waived:
   direction:
+    - To ask the node for its containers
+    - At the same moment, kubectl get pods
     - Run these commands as root
     - The second one looks up
     - This is where PID 1 waits

@@ -75,7 +75,9 @@ test('every flag that a program reads is listed in simulatedFlags', () => {
 });
 
 test('every directive that nginx reads is listed in simulatedDirectives', () => {
-  const read = [...codeIn('userland/servers/nginx*.ts').matchAll(/\b(?:valuesOf|named)\([^()]*, '(\w+)'\)/g)];
+  const read = [
+    ...codeIn('userland/servers/nginx*.ts').matchAll(/\b(?:valuesOf|directivesNamed)\([^()]*, '(\w+)'\)/g),
+  ];
   expect(read.length).toBeGreaterThan(10);
   expect(read.map(([, name = '']) => name).filter((name) => !simulatedDirectives.includes(name))).toEqual([]);
 });

@@ -11,12 +11,12 @@ const network = vi.hoisted(() => ({
 }));
 
 vi.mock('../../../src/workshop/client/class-api.ts', async (original) => {
-  const askServer = async (method: string, path: string, token: string, body: object) =>
+  const sendClassRequest = async (method: string, path: string, token: string, body: object) =>
     network.ask?.(method, path, token, body).catch(() => undefined);
   return {
     ...(await original<object>()),
-    askServer,
-    openStream: (token: string) => askServer('POST', 'stream', token, {}),
+    sendClassRequest,
+    openStream: (token: string) => sendClassRequest('POST', 'stream', token, {}),
   };
 });
 
