@@ -56,7 +56,10 @@ function findLostInContainer({ command = [], args = [], ...otherFields }: Contai
   if (!container) return [`the container ${code(otherFields.name)}`];
   // Search the whole command line, because a wrapper may move the old command into its own arguments.
   const line = [container.command, container.args].flat().join(' ');
-  const lostWords = [...command, ...args].filter((word) => !line.includes(word.replace(/^(-.*?=).*/s, '$1')));
+  const lostWords = [...command, ...args]
+    // Skip a long flag's value, such as the 80 in `--port 80`.
+    .filter((word, index, all) => word.startsWith('-') || !/^--[^=]+$/.test(all[index - 1] ?? ''))
+    .filter((word) => !line.includes(word.replace(/^(-.*?=).*/s, '$1')));
   return [
     ...(lostWords.length > 0 ? [`${code(lostWords[0]?.split('\n')[0])} in the command`] : []),
     ...findLostEntries(otherFields, container, 'container'),

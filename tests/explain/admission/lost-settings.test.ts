@@ -35,6 +35,7 @@ test.for<[string, object, object]>([
     inContainer({ command: ['app', '--v=1'] }),
     inContainer({ command: ['tini'], args: ['app', '--v=2'] }),
   ],
+  ['a flag’s new value', inContainer({ args: ['--port', '80'] }), inContainer({ args: ['--port', '90'] })],
   ['a DNS policy with the same effect', {}, { hostNetwork: true, dnsPolicy: 'ClusterFirstWithHostNet' }],
 ])('findLostSettings accepts %s', ([, before, after]) => {
   expect(lostBetween(before, after)).toEqual([]);
