@@ -1,8 +1,8 @@
 /**
  * The core of the simulation, which runs deterministic processes on a virtual clock.
  *
- * A process is an async function. It may wait only through `sleep`, a channel, `join` or `block`.
- * Any other wait, such as `setTimeout`, stops the process with an error.
+ * A process is an async function. It may wait only through the simulation, such as with `sleep` or a channel.
+ * Any other wait, such as `setTimeout`, leads to an error.
  *
  * One process runs at a time. When it blocks, the simulation resumes the process that has been ready the
  * longest. If no process is ready, the clock jumps to the next timer.
@@ -64,7 +64,7 @@ export class Process {
   step: Step | undefined;
   state: 'running' | 'blocked' | 'ended' | 'stopped' = 'blocked';
   waitsFor: WaitsFor = 'its start';
-  /** Makes the process stop waiting for a custom plugin or hook. Only set during such a wait. */
+  /** Makes the process stop waiting for a custom plugin or hook, or for a timer's callbacks. */
   abandon: ((error: Error) => void) | undefined;
   /** Called each time the process is resumed. */
   resuming: (() => void) | undefined;
@@ -114,7 +114,7 @@ export class NeverSettledError extends Error {
 
 interface Timer {
   at: Micros;
-  /** Whether the timer comes from outside the simulation. Such timers fire after others due at that time. */
+  /** Whether the timer fires after all others that are due at the same time, as outside input does. */
   readonly outside: boolean;
   readonly seq: number;
   fire: (() => void) | undefined;
@@ -280,7 +280,7 @@ export class Simulation {
       this.after(length, () => {
         if (owner) owner.timers--;
         if (owner?.awaitsTimer) return this.#makeReady(owner, resolve);
-        // Run the callbacks in a new process, so that they can send requests. It ends when they're all idle.
+        // Resolve in a new process, so that the promise's `then` callbacks can send requests.
         const process = this.spawn(owner?.name ?? 'timer', () => {
           resolve();
           return new Promise((end) => (process.abandon = () => end()));
@@ -320,7 +320,7 @@ export class Simulation {
   }
 
   /**
-   * Blocks the running process until it's woken. Every other way to wait is built on this method. `register` receives
+   * Blocks the running process until it's woken. `register` receives
    * the function that wakes the process. `waitsFor` describes the wait in error messages.
    */
   block<T>(waitsFor: WaitsFor, register: (wake: (value: T) => void) => void): Promise<T> {
