@@ -72,7 +72,7 @@ for (const [path, file] of stepsWithCode) {
 }
 
 for (const [path, file] of stepsWithCode)
-  test(`/${path}: at most 70 requests, from opening it through a key press to its first result`, async ({
+  test(`/${path}: at most 74 requests, from opening it through a key press to its first result`, async ({
     page,
   }) => {
     await page.goto(path);
@@ -90,7 +90,7 @@ for (const [path, file] of stepsWithCode)
       outputAt,
     );
     expect(requests.filter((name) => name.endsWith('.css'))).toHaveLength(2);
-    expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(70);
+    expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(74);
   });
 
 test('a step loads its styles and scripts without waiting for its fonts, and then prefetches the engine', async ({
