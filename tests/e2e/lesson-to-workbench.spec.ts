@@ -63,6 +63,12 @@ async function expectOneScreen(page: Page, key: string): Promise<void> {
     await expect(card.locator('.sentence')).toBeInViewport({ ratio: 0.99 });
     return;
   }
+  // Step 7's change prints eight lines, so the task scrolls away. The webhook and the whole result stay in view.
+  if (key === 'steps/mutating-admission.ts') {
+    await expect(card.locator('.line', { hasText: 'export const webhook' })).toBeInViewport({ ratio: 0.99 });
+    await expect(card.locator('.result')).toBeInViewport({ ratio: 0.99 });
+    return;
+  }
   const header = await page.getByRole('banner').boundingBox();
   const terminal = await page.locator('#terminal').boundingBox();
   const room = (terminal?.y ?? 0) - (header?.height ?? 0);
