@@ -32,8 +32,8 @@ test('a step’s call panel shows the arguments, updates after an edit, and show
   await run(card);
   await expect(call.getByRole('alert')).toContainText('whole number');
   await expect(page.getByText('has to be a whole number').filter({ visible: true })).toHaveCount(1);
-  await outputOf(card).locator('.folded summary').first().click();
-  await expect(outputOf(card).locator('.rest').first()).toBeVisible();
+  await outputOf(card).locator('.logged-object summary').first().click();
+  await expect(outputOf(card).locator('.logged-object pre').first()).toBeVisible();
 
   await rewrite(card, (text) => text.replace(RETURN, 'return 8;'));
   await run(card);
