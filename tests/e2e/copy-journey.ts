@@ -59,6 +59,8 @@ const checks = {
   },
   async 'an edited agenda'({ page, root }) {
     await page.goto(addressIn(root, 'workshop/'));
+    // An earlier check may have started a class, and Present would then ask before resetting it.
+    await page.evaluate(() => localStorage.removeItem('one-pod.show'));
     await page.getByRole('link', { name: 'Present', exact: true }).first().click();
     await page.getByRole('button', { name: 'Edit this agenda' }).click();
     const rows = page.getByRole('navigation', { name: 'Rows of the agenda' }).getByRole('listitem');
