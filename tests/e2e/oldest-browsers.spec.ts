@@ -40,6 +40,8 @@ const harmless: readonly { readonly where: RegExp; readonly names: readonly stri
   { where: /^_astro\//, names: ['.moveBefore'] },
   // Preact's signals use it as a key, which may be undefined.
   { where: /^_astro\/base\./, names: ['Symbol.dispose'] },
+  // Slides only lock the Escape key in browsers that have `navigator.keyboard`.
+  { where: /^_astro\/teaching\./, names: ['.lock'] },
   // Monaco only uses these in browsers that have them.
   { where: /^_astro\/monaco-/, names: ['ClipboardItem', '.createPolicy'] },
   // Monaco's WebGPU renderer, which is off.
