@@ -8,7 +8,7 @@ import { join, resolve } from 'node:path';
  * Returns paths relative to `root`, with forward slashes. Uses a temporary empty repository, so that it also
  * works in a download without `.git`.
  */
-export function projectFiles(root: string = resolve(import.meta.dirname, '..')): string[] {
+export function listProjectFiles(root: string = resolve(import.meta.dirname, '..')): string[] {
   const empty = mkdtempSync(join(tmpdir(), 'one-pod-git-'));
   const git = (...args: string[]): string =>
     execFileSync('git', ['--git-dir', empty, '--work-tree', root, ...args], { cwd: root, encoding: 'utf8' });

@@ -10,7 +10,7 @@ if (!Number.isInteger(scale) || scale < 0)
 export const isSoak: boolean = scale > 0;
 
 /** Returns how many cases a random test should try: `usual`, multiplied by SOAK if that's set. */
-export const cases = (usual: number): number => usual * Math.max(1, scale);
+export const scaleForSoak = (usual: number): number => usual * Math.max(1, scale);
 
 /** Returns all cases in a soak run, and otherwise only the first `few`. */
 export const fewUnlessSoak = <Case>(all: readonly Case[], few: number): readonly Case[] =>

@@ -25,7 +25,7 @@ import {
   programsFitThePage,
   type SourceFile,
 } from '../scripts/lint/tidy.ts';
-import { projectFiles } from './project-files.ts';
+import { listProjectFiles } from './project-files.ts';
 
 const root = resolve(import.meta.dirname, '..');
 const rules = {
@@ -59,7 +59,7 @@ test('projectFiles skips files that Git ignores, even in a copy without .git', (
   mkdirSync(join(folder, 'docs'));
   for (const name of ['one-pod.zip', 'docs/class.sqlite', 'docs/größe.md'])
     writeFileSync(join(folder, name), '');
-  expect(projectFiles(folder)).toEqual(['.gitignore', 'docs/größe.md']);
+  expect(listProjectFiles(folder)).toEqual(['.gitignore', 'docs/größe.md']);
   rmSync(folder, { recursive: true });
 });
 
@@ -340,7 +340,7 @@ function plugin(text: string): SourceFile {
 /** Reads the project's text files, except for recordings and package-lock.json. */
 function readTree(): SourceFile[] {
   const isWritten = /^(?:src|components|content|scripts|tests|docs)\/|^(?!package-lock\.json)[^/]+$/;
-  return projectFiles()
+  return listProjectFiles()
     .filter((path) => isWritten.test(path))
     .filter((path) => !path.startsWith('tests/golden/recordings/') && !/\.(?:woff2|png|ico)$/.test(path))
     .map((path) => ({ path, text: readFileSync(join(root, path), 'utf8') }));

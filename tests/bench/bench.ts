@@ -6,7 +6,7 @@ export type Measures = Record<string, number | string>;
 
 export interface Bench {
   name: string;
-  run(environment: Surroundings): Promise<Measures>;
+  run(environment: BenchEnvironment): Promise<Measures>;
 }
 
 /** A build of the book, served over HTTP. */
@@ -17,7 +17,7 @@ export interface Book {
 }
 
 /** What the runner provides to a benchmark. Servers and the browser start on first use. */
-export interface Surroundings {
+export interface BenchEnvironment {
   /** Returns the server for this checkout's build of the book. */
   site(): Promise<RunningServer>;
   /** Returns the builds to compare. Alternate between them, because a machine's speed drifts. */

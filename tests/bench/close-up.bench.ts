@@ -5,8 +5,8 @@
 import { setTimeout } from 'node:timers/promises';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { type Workbench, workbenches } from '../../src/explain/workbenches.ts';
-import { type Bench, type Measures, median, type Surroundings } from './bench.ts';
-import { TimedStep, type Timing, type Visit } from './timed-step.ts';
+import { type Bench, type BenchEnvironment, type Measures, median } from './bench.ts';
+import { TimedStep, type Timing, type VisitOptions } from './timed-step.ts';
 
 const QUICK_STEP = 14;
 const STEP_WITH_MOST_PARTS = 27;
@@ -47,7 +47,7 @@ export const bench: Bench = {
 };
 
 async function measureStep(
-  environment: Surroundings,
+  environment: BenchEnvironment,
   number: number,
   path: string,
   report: Report,
@@ -69,13 +69,13 @@ async function measureStep(
 }
 
 async function measureWorkbench(
-  { books, browser }: Surroundings,
+  { books, browser }: BenchEnvironment,
   workbench: Workbench,
   report: Report,
 ): Promise<void> {
   const steps: TimedStep[] = [];
   for (const { url } of await books()) {
-    const step = await TimedStep.openBusyDay(await browser(), url, workbench);
+    const step = await TimedStep.openWorkbench(await browser(), url, workbench);
     await step.move();
     steps.push(step);
   }
@@ -88,9 +88,9 @@ async function measureWorkbench(
 }
 
 async function openInEachBook(
-  { books, browser }: Surroundings,
+  { books, browser }: BenchEnvironment,
   path: string,
-  visit: Visit = {},
+  visit: VisitOptions = {},
 ): Promise<{ steps: TimedStep[]; firstChanges: Timing[][] }> {
   const steps: TimedStep[] = [];
   const firstChanges: Timing[][] = [];

@@ -8,7 +8,7 @@ import { podOn, startListWatchServer } from '../cli/list-watch-server.ts';
 import { loadRecording } from '../cli/recorded.ts';
 import { startService } from '../cli/running-service.ts';
 import type { Bench } from './bench.ts';
-import { underLoad } from './under-load.ts';
+import { measureUnderLoad } from './under-load.ts';
 
 const names = Array.from({ length: 5_000 }, (_, index) => `node-${index}`);
 
@@ -45,8 +45,8 @@ export const bench: Bench = {
       podEvent('ADDED', bound);
     };
     try {
-      const some = await underLoad('cyclesWith500Nodes', 1, cycle(names.slice(0, 500)));
-      const all = await underLoad('cyclesWith5000Nodes', 1, cycle(names));
+      const some = await measureUnderLoad('cyclesWith500Nodes', 1, cycle(names.slice(0, 500)));
+      const all = await measureUnderLoad('cyclesWith5000Nodes', 1, cycle(names));
       const [, bytes] =
         /^process_resident_memory_bytes (\d+)/m.exec((await extender.send('/metrics')).body) ?? [];
       return { startMs, ...some, ...all, memoryMB: Math.round(Number(bytes) / 1e6) };

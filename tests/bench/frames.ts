@@ -6,7 +6,7 @@ export const FRAME_MS = 1000 / 60;
  * Runs in the page. Makes animation time advance by exactly `frameMs` per frame, so that a busy computer
  * draws the same frames as an idle one.
  */
-export function fixClock(frameMs: number): void {
+export function installFixedStepClock(frameMs: number): void {
   const request = requestAnimationFrame;
   let real = 0;
   let fixed = 0;
@@ -19,7 +19,7 @@ export function fixClock(frameMs: number): void {
 }
 
 /** Computes statistics from `frames`, which holds the time between consecutive frames in ms. */
-export function frameFigures(frames: readonly number[], goalMs: number): Record<string, number> {
+export function computeFrameStats(frames: readonly number[], goalMs: number): Record<string, number> {
   const late = frames.filter((ms) => ms >= goalMs);
   return {
     PercentInTime: 100 - (100 * late.length) / frames.length,

@@ -5,7 +5,7 @@
  */
 import { setTimeout } from 'node:timers/promises';
 import { cell, pageOf, rewrite } from '../e2e/cell-card.ts';
-import { type Bench, type Measures, median, type Surroundings } from './bench.ts';
+import { type Bench, type BenchEnvironment, type Measures, median } from './bench.ts';
 import { TimedStep } from './timed-step.ts';
 
 /** A line that each edit below inserts. The benchmark types over its last digit. */
@@ -51,7 +51,7 @@ export const bench: Bench = {
 
 /** Returns the median time of the picture in each book, and of the row in this checkout's book. */
 async function measure(
-  { books, browser }: Surroundings,
+  { books, browser }: BenchEnvironment,
   { file, text, replacement }: (typeof edits)[number],
 ): Promise<{ pictureMs: number[]; rowMs: number }> {
   const visits: { step: TimedStep; hasRow: boolean; times: number[] }[] = [];

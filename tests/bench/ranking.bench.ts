@@ -7,16 +7,18 @@ import { serve } from '../../src/cli/site/site-server.ts';
 import { CONTEST_CELL } from '../../src/workshop/participant/contest.ts';
 import { ClassRequests } from '../../src/workshop/server/class-requests.ts';
 import { ClassStore } from '../../src/workshop/server/class-store.ts';
-import { booksAnswer, namesNodes, readsPrices, scoring } from '../workshop/instructor/plugins.ts';
+import { booksAnswer, namesNodes, readsPrices, withScoreBody } from '../workshop/instructor/plugins.ts';
 import type { Bench } from './bench.ts';
 
 const plugins = [
   booksAnswer,
   namesNodes,
   readsPrices,
-  scoring('while (true) {}'),
+  withScoreBody('while (true) {}'),
   ...Array.from({ length: 26 }, (_, at) =>
-    scoring(`return Math.round(${100 - 3 * at} * node.requested.milliCpu / node.allocatable.milliCpu);`),
+    withScoreBody(
+      `return Math.round(${100 - 3 * at} * node.requested.milliCpu / node.allocatable.milliCpu);`,
+    ),
   ),
 ];
 

@@ -13,7 +13,7 @@ import { join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Browser } from '@playwright/test';
 import type { RunningServer } from '../../src/cli/site/site-server.ts';
-import type { Bench, Book, Measures, Surroundings } from './bench.ts';
+import type { Bench, BenchEnvironment, Book, Measures } from './bench.ts';
 
 const root = resolve(import.meta.dirname, '../..');
 const { positionals: wanted, values: flags } = parseArgs({
@@ -24,7 +24,7 @@ const { positionals: wanted, values: flags } = parseArgs({
 let site: Promise<RunningServer> | undefined;
 let otherSite: Promise<RunningServer> | undefined;
 let browser: Promise<Browser> | undefined;
-const environment: Surroundings = {
+const environment: BenchEnvironment = {
   site: () => (site ??= serveBook(flags.book ?? buildBook())),
   async books() {
     const books: Book[] = [{ name: 'this', url: (await environment.site()).url }];

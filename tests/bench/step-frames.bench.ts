@@ -6,7 +6,7 @@ import type { Browser } from '@playwright/test';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { whatIfsIn } from '../../src/build/book/what-ifs.ts';
 import type { Bench, Measures } from './bench.ts';
-import { FRAME_MS, fixClock, frameFigures } from './frames.ts';
+import { computeFrameStats, FRAME_MS, installFixedStepClock } from './frames.ts';
 
 const DEFAULT_STEPS = [17, 21, 22];
 const GOAL_MS = 20;
@@ -24,7 +24,7 @@ export const bench: Bench = {
         );
         for (const [name, value] of Object.entries({
           Frames: frames.length,
-          ...frameFigures(frames, GOAL_MS),
+          ...computeFrameStats(frames, GOAL_MS),
         }))
           measures[`${book.name}.step${number}${name}`] = Math.round(value * 10) / 10;
       }
@@ -34,7 +34,7 @@ export const bench: Bench = {
 
 async function playStep(browser: Browser, address: string, whatIf: string | undefined): Promise<number[]> {
   const page = await browser.newPage({ viewport: { width: 1440, height: 900 }, serviceWorkers: 'block' });
-  await page.addInitScript(fixClock, FRAME_MS);
+  await page.addInitScript(installFixedStepClock, FRAME_MS);
   // Block the engine's download, a one-time cost that would distort the frame times.
   await page.route('**/runtime/**', () => {});
   await page.goto(address);

@@ -4,7 +4,7 @@
  */
 import type { Browser, Page } from '@playwright/test';
 import type { Bench, Measures } from './bench.ts';
-import { FRAME_MS, fixClock, frameFigures } from './frames.ts';
+import { computeFrameStats, FRAME_MS, installFixedStepClock } from './frames.ts';
 
 const DEVICES = {
   normal: { viewport: { width: 1440, height: 900 }, rate: 1, goalMs: 20 },
@@ -52,7 +52,7 @@ export const bench: Bench = {
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 function computeStats(samples: readonly Sample[], { rate, goalMs }: Device): Record<string, number> {
-  const figures = frameFigures(
+  const figures = computeFrameStats(
     samples.flatMap(({ frames }) => frames),
     goalMs,
   );
@@ -74,7 +74,7 @@ async function playScene(
   scene: string,
 ): Promise<Sample[]> {
   const page = await browser.newPage({ viewport, reducedMotion: 'reduce', serviceWorkers: 'block' });
-  if (rate === 1) await page.addInitScript(fixClock, FRAME_MS);
+  if (rate === 1) await page.addInitScript(installFixedStepClock, FRAME_MS);
   await openSceneBefore(page, url, scene);
   const [tab, system] = [await page.context().newCDPSession(page), await browser.newBrowserCDPSession()];
   await tab.send('Performance.enable');

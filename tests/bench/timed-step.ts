@@ -9,7 +9,7 @@ export interface Timing {
   readonly pageCpuMs: number;
 }
 
-export interface Visit {
+export interface VisitOptions {
   readonly megabits?: number;
   /**
    * Whether the page saves the offline copy, as on a first visit. That takes seconds, so close the page
@@ -39,7 +39,7 @@ export class TimedStep {
   static async open(
     browser: Browser,
     address: string,
-    { megabits, savesBook }: Visit = {},
+    { megabits, savesBook }: VisitOptions = {},
   ): Promise<TimedStep> {
     const page = await browser.newPage({
       viewport: { width: 1440, height: 900 },
@@ -69,7 +69,7 @@ export class TimedStep {
     return step;
   }
 
-  static openBusyDay(browser: Browser, book: string, workbench: Workbench): Promise<TimedStep> {
+  static openWorkbench(browser: Browser, book: string, workbench: Workbench): Promise<TimedStep> {
     return TimedStep.open(browser, new URL(workbenchPath(workbench), book).href);
   }
 

@@ -4,7 +4,7 @@ const WARM_UP_MS = 1_000;
 const MEASURED_MS = 5_000;
 
 /** Measures throughput and latency with `clients` concurrent loops, each sending one request at a time. */
-export async function underLoad(
+export async function measureUnderLoad(
   name: string,
   clients: number,
   send: () => Promise<void>,

@@ -3,7 +3,7 @@ import { strictEqual } from 'node:assert';
 import { loadRecording } from '../cli/recorded.ts';
 import { readCellFile, startService } from '../cli/running-service.ts';
 import type { Bench } from './bench.ts';
-import { underLoad } from './under-load.ts';
+import { measureUnderLoad } from './under-load.ts';
 
 export const bench: Bench = {
   name: 'webhook',
@@ -14,8 +14,8 @@ export const bench: Bench = {
     const review = async (): Promise<void> => strictEqual((await webhook.send(path, sent)).body, expected);
     try {
       return {
-        ...(await underLoad('oneClient', 1, review)),
-        ...(await underLoad('fiftyClients', 50, review)),
+        ...(await measureUnderLoad('oneClient', 1, review)),
+        ...(await measureUnderLoad('fiftyClients', 50, review)),
       };
     } finally {
       await webhook.stop();

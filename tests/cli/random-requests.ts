@@ -1,9 +1,9 @@
 /** Sends a webhook or an extender random requests. Most are a real request with one part replaced. */
 import fc from 'fast-check';
-import { cases } from '../soak.ts';
+import { scaleForSoak } from '../soak.ts';
 import type { Json, RunningService } from './running-service.ts';
 
-const COUNT = cases(500);
+const COUNT = scaleForSoak(500);
 const AT_ONCE = 20;
 
 /** Returns a copy of `value` with one nested part replaced. Each number picks a key at the next level. */

@@ -8,25 +8,25 @@ import { chooseEditor } from './choose-editor.ts';
 import {
   desktop,
   expect,
-  lookups,
+  findAxeViolations,
   onePageOfEachKind,
   overflow,
   pages,
   phone,
-  removeAlike,
+  referencePages,
+  removeRepetitiveContent,
   smallest,
   stepPages,
   test,
-  violations,
 } from './fixtures.ts';
-import { kubectl, resultOf, score } from './run-column.ts';
+import { kubectl, resultOf, scorePage } from './run-column.ts';
 import { requestsToOtherHosts } from './steady-page.ts';
 
 test.use({ editor: 'device' });
 
 const representativePages = [
   ...onePageOfEachKind,
-  ...lookups,
+  ...referencePages,
   'your-work/',
   'why/',
   'rehearsal/',
@@ -59,7 +59,7 @@ const removeRepeats = (page: Page): Promise<void> =>
   });
 
 /** Pages that other tests already check with axe. */
-const checkedInUse = ['', score, 'lab/', 'playground/', 'rehearsal/'];
+const checkedInUse = ['', scorePage, 'lab/', 'playground/', 'rehearsal/'];
 const sampled = representativePages.filter((path) => !checkedInUse.includes(path));
 const PAGES_PER_TEST = 8;
 
@@ -75,10 +75,10 @@ for (let first = 0; first < sampled.length; first += PAGES_PER_TEST) {
         await page.emulateMedia({ colorScheme: schemesFor(index)[0] });
         await page.goto(path);
         expect.soft(await overflow(page), path).toBeLessThanOrEqual(0);
-        await removeAlike(page);
+        await removeRepetitiveContent(page);
         await removeRepeats(page);
         await page.setViewportSize(index % 4 < 2 ? desktop : phone);
-        expect.soft(await violations(page), path).toEqual([]);
+        expect.soft(await findAxeViolations(page), path).toEqual([]);
       });
     expect(foreign).toEqual([]);
   });
@@ -91,11 +91,11 @@ for (const [index, path] of representativePages.entries())
     await page.setViewportSize(desktop);
     await page.emulateMedia({ colorScheme: onDesktop });
     await page.goto(path);
-    await removeAlike(page);
-    expect(await violations(page), `${onDesktop}, desktop`).toEqual([]);
+    await removeRepetitiveContent(page);
+    expect(await findAxeViolations(page), `${onDesktop}, desktop`).toEqual([]);
     await page.emulateMedia({ colorScheme: onPhone });
     await page.setViewportSize(phone);
-    expect(await violations(page, { again: true }), `${onPhone}, phone`).toEqual([]);
+    expect(await findAxeViolations(page, { again: true }), `${onPhone}, phone`).toEqual([]);
   });
 
 // For the remaining pages, only check <main>, since the rest is the same as on the pages above.
@@ -106,8 +106,8 @@ for (const [index, path] of [...pages, ...stepPages]
     await page.setViewportSize(index % 4 < 2 ? desktop : phone);
     await page.emulateMedia({ colorScheme: schemesFor(index)[0] });
     await page.goto(path);
-    await removeAlike(page);
-    expect(await violations(page, { part: 'main' })).toEqual([]);
+    await removeRepetitiveContent(page);
+    expect(await findAxeViolations(page, { part: 'main' })).toEqual([]);
   });
 
 const editors = (['monaco', 'codemirror'] as const).flatMap((editor) =>
@@ -122,19 +122,19 @@ for (const [[editor, onDesktop, onPhone], details] of oneThenSoak(editors))
       await page.emulateMedia({ colorScheme: onDesktop });
       await chooseEditor(page, editor);
       await page.setViewportSize(desktop);
-      await page.goto(score);
-      await removeAlike(page);
+      await page.goto(scorePage);
+      await removeRepetitiveContent(page);
       const card = cell(page, 'steps/score.ts');
       await run(card);
       await expect(resultOf(page)).toContainText('node-1 wins by 3 points');
       await expect(await kubectl(page, 'get pods')).toContainText('nginx');
       await openEditor(card);
-      expect(await violations(page), 'desktop').toEqual([]);
+      expect(await findAxeViolations(page), 'desktop').toEqual([]);
       await page.emulateMedia({ colorScheme: onPhone });
       await page.keyboard.press('Escape');
       await page.setViewportSize(phone);
       await page.getByRole('textbox', { name: 'kubectl command' }).focus();
-      expect(await violations(page), 'phone').toEqual([]);
+      expect(await findAxeViolations(page), 'phone').toEqual([]);
     },
   );
 
@@ -189,7 +189,7 @@ test('Tab reaches the header’s links in reading order, and each gets a focus o
 test('the glossary’s header works by keyboard', async ({ page }) => {
   await page.setViewportSize(desktop);
   await page.goto('glossary/');
-  await removeAlike(page);
+  await removeRepetitiveContent(page);
 
   await test.step('the first Tab offers to skip to the text, and there’s no terminal to skip to', async () => {
     await expect(page.getByRole('link', { name: 'Skip to the terminal' })).toHaveCount(0);
@@ -203,7 +203,7 @@ test('the glossary’s header works by keyboard', async ({ page }) => {
 
   await test.step('the table of contents opens, passes axe, and works with Tab', async () => {
     await page.getByRole('banner').locator('summary').press('Enter');
-    expect(await violations(page, { part: 'header.bar' })).toEqual([]);
+    expect(await findAxeViolations(page, { part: 'header.bar' })).toEqual([]);
     await page.keyboard.press('Tab');
     await expect(page.getByRole('banner').getByRole('link', { name: 'The story' })).toBeFocused();
     // The steps come after the menu and the theme's button.

@@ -1,8 +1,8 @@
 /** Tests suggested changes and the terminal, which readers try first, at desktop and phone widths. */
 import { oneThenSoak } from '../soak.ts';
-import { cell, rewrite, run, show } from './cell-card.ts';
-import { cutOff, desktop, expect, phone, test } from './fixtures.ts';
-import { answerOf, kubectl, openKubectl, quietNodes, resultOf, score } from './run-column.ts';
+import { cell, revealCard, rewrite, run } from './cell-card.ts';
+import { desktop, expect, findClippedTexts, phone, test } from './fixtures.ts';
+import { answerOf, kubectl, openKubectl, quietNodes, resultOf, scorePage } from './run-column.ts';
 import { lastAnswer, lineOf, terminalOf } from './terminal.ts';
 
 const withScore = (source: string, points: number): string =>
@@ -18,9 +18,9 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
     test.use(options);
 
     test('a result says what a change did', async ({ page }) => {
-      await page.goto(score);
+      await page.goto(scorePage);
       const card = cell(page, quietNodes);
-      await show(card);
+      await revealCard(card);
 
       await test.step('the suggested change takes one click', async () => {
         await expect(
@@ -28,7 +28,7 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
         ).toBeVisible();
         await card.getByRole('button', { name: 'Make this change' }).click();
         await expect(answerOf(page)).toHaveText('With your change, nginx goes to node-3 instead of node-1.');
-        expect(await cutOff(card.locator('[data-part="code"]'))).toEqual([]);
+        expect(await findClippedTexts(card.locator('[data-part="code"]'))).toEqual([]);
         await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
       });
 
@@ -56,7 +56,7 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
     });
 
     test('the terminal’s cluster survives a reload', async ({ page }) => {
-      await page.goto(score);
+      await page.goto(scorePage);
       await openKubectl(page);
       // A step's terminal has no dropdowns. Those are only in the Playground.
       await expect(terminalOf(page).locator('select')).toHaveCount(0);

@@ -5,8 +5,8 @@ import { expect, test } from '@playwright/test';
 import { guidePath, guides } from '../../src/build/book/guides.ts';
 import { PACK_BYTES_MAX, readPackInfo } from '../../src/build/workshop-pack/pack.ts';
 import { stepTitles } from '../../src/explain/step-titles.ts';
-import { lookups, pages, readersWay, stepPages } from './fixtures.ts';
-import { oldPlaces } from './old-places.ts';
+import { pages, readingOrder, referencePages, stepPages } from './fixtures.ts';
+import { oldStepAnchors } from './old-step-anchors.ts';
 
 const dist = resolve(import.meta.dirname, '../../dist');
 /** The base URL for resolving links. Any URL works, because the links are relative. */
@@ -27,8 +27,8 @@ test('the next and previous links connect the pages in reading order', () => {
     const [link = ''] = new RegExp(`<a\\b[^>]*\\brel="${direction}"[^>]*>`).exec(textOf(path)) ?? [];
     return new URL(/\bhref="([^"]*)"/.exec(link)?.[1] ?? '', baseUrl + path).pathname.slice(1);
   };
-  expect(readersWay.slice(0, -1).map((path) => neighborOf(path, 'next'))).toEqual(readersWay.slice(1));
-  expect(readersWay.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(readersWay.slice(0, -1));
+  expect(readingOrder.slice(0, -1).map((path) => neighborOf(path, 'next'))).toEqual(readingOrder.slice(1));
+  expect(readingOrder.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(readingOrder.slice(0, -1));
 });
 
 test('the short path leads from the story through six steps to the course', () => {
@@ -120,7 +120,7 @@ test('no link within the book is broken', () => {
       isTerminal(pathname, hash) ||
       forScripts.includes(pathname + hash) ||
       textOf(pathname).includes(`id="${decodeURI(hash.slice(1))}"`));
-  const links = [...pages, ...stepPages, ...lookups, ...others].flatMap((from) =>
+  const links = [...pages, ...stepPages, ...referencePages, ...others].flatMap((from) =>
     [...textOf(from).matchAll(/<a\b[^>]*?\shref="([^"]+)"/g)]
       .map(([, href = '']) => ({ from, to: new URL(href.replaceAll(/&(amp|#38);/g, '&'), baseUrl + from) }))
       .filter(({ to }) => to.href.startsWith(baseUrl)),
@@ -172,7 +172,7 @@ test('each step has its question, its title, a program with its output, and a ma
 });
 
 test('each old anchor of a step is next to the link to that step', () => {
-  for (const [chapter, anchor, name] of oldPlaces) {
+  for (const [chapter, anchor, name] of oldStepAnchors) {
     const item = new RegExp(`<li id="${anchor}".*?</li>`, 's').exec(textOf(chapter))?.[0];
     for (const part of [`href="${name}/"`, `id="${anchor}-title"`, `id="${name}"`])
       expect(item, `/${chapter}#${anchor}`).toContain(part);

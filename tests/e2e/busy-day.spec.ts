@@ -8,7 +8,7 @@ import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { cloudExport } from '../engine/workbench/comparison/clusters.ts';
 import { recordedProgram } from '../released/recordings.ts';
-import { codeOf, rewrite, run, use } from './cell-card.ts';
+import { clickTool, codeOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { chooseStarter, openMoreFile, openOptions, openWorkbench } from './workbench.ts';
 
@@ -117,7 +117,7 @@ test('a pasted Deployment isn’t trimmed, and “Copy link” asks first and ca
   expect(text).toContain(`cluster.yaml\n${deployment}`);
   const question = page.getByRole('dialog', { name: 'Put your changes in a link?' });
   const copied = () => page.evaluate(() => navigator.clipboard.readText());
-  await use(card, 'Copy link');
+  await clickTool(card, 'Copy link');
   await expect(question).toContainText(/cluster.yaml\s*74 new lines, with 1 object/);
   await expect(question.getByText('value: CANARY_ENV')).toBeInViewport();
   await page.keyboard.press('Escape');

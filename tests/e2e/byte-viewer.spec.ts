@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { Cluster } from '#engine';
 import { isSoak } from '../soak.ts';
-import { desktop, expect, phone, test, violations } from './fixtures.ts';
+import { desktop, expect, findAxeViolations, phone, test } from './fixtures.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 
 const STEP = '1-client/tcp-and-tls/';
@@ -82,7 +82,7 @@ test('the byte viewer shows the step’s connection, and those of commands from 
     await viewer.getByRole('button', { name: 'Decrypted' }).click();
     await expect(chosenField(viewer)).toContainText('masked payload');
     // Run axe on this short message, because it checks the element of every byte.
-    expect(await violations(page, { part: '.byte-viewer' })).toEqual([]);
+    expect(await findAxeViolations(page, { part: '.byte-viewer' })).toEqual([]);
   });
 });
 
@@ -100,6 +100,6 @@ test.describe('on a phone', () => {
     await viewer.locator('.digits span').nth(3).tap();
     await expect(chosenField(viewer)).toHaveText('frame type HEADERS');
     await expect(chosenField(viewer)).toBeInViewport();
-    if (isSoak) expect(await violations(page, { part: '.byte-viewer' })).toEqual([]);
+    if (isSoak) expect(await findAxeViolations(page, { part: '.byte-viewer' })).toEqual([]);
   });
 });

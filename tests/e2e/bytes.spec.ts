@@ -7,12 +7,12 @@ import { runCell, scriptBytes, sum } from './downloaded.ts';
 import {
   asReader,
   expect,
-  fetchingRests,
   holdBack,
   onePageOfEachKind,
   pages,
   stepPages,
   test,
+  waitForFetchesToSettle,
 } from './fixtures.ts';
 
 test.use(asReader);
@@ -79,7 +79,7 @@ for (const [path, file] of stepsWithCode)
     await page.keyboard.press('Shift');
     // Wait for everything that the key press prefetches, so that all of it is counted.
     await page.locator('one-pod-close-up[data-ready]').waitFor();
-    await fetchingRests(page, '/runtime/first-run.json');
+    await waitForFetchesToSettle(page, '/runtime/first-run.json');
     const { outputAt } = await runCell(page, file);
     const requests = await page.evaluate(
       (end) =>

@@ -1,8 +1,8 @@
 /** Tests a card's YAML files, the controls that edit them, and the text's buttons that set those controls. */
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { cell, codeOf, pageOf, retype, rewrite, run, use } from './cell-card.ts';
+import { cell, clickTool, codeOf, pageOf, retype, rewrite, run } from './cell-card.ts';
 import { closeUpOf, scrollToMiddle, setControl, sideOf } from './close-up-controls.ts';
-import { expect, overflow, phone, test, violations } from './fixtures.ts';
+import { expect, findAxeViolations, overflow, phone, test } from './fixtures.ts';
 
 const [rollout, runc] = ['steps/rollout.ts', 'steps/runc.ts'];
 
@@ -21,12 +21,12 @@ test('a slider and its YAML stay in sync, and the YAML survives a reload and a s
 
   await page.reload();
   await expect.poll(() => codeOf(card)).toBe(typed);
-  await use(card, 'Copy link');
+  await clickTool(card, 'Copy link');
   const link = card.getByRole('textbox', { name: /^Link to/ });
   const address = await link.inputValue();
   await rewrite(card, (text) => `// Newer\n${text}`);
   await expect(link).toBeHidden();
-  await use(card, 'Copy link');
+  await clickTool(card, 'Copy link');
   expect((await decodeLink(new URL(await link.inputValue()).hash)).code).toBe(await codeOf(card));
 
   await page.goto(address);
@@ -56,7 +56,7 @@ test('a reader edits a card that has a YAML file', async ({ page }) => {
     await run(card);
     await card.getByRole('button', { name: /^pod\.yaml, line/ }).click();
     await expect(card.locator('.cm-line.wrong')).toContainText('imaeg');
-    expect(await violations(page, { part: 'one-pod-cell[id^="steps/"]' })).toEqual([]);
+    expect(await findAxeViolations(page, { part: 'one-pod-cell[id^="steps/"]' })).toEqual([]);
   });
 });
 

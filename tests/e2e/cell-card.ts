@@ -28,12 +28,12 @@ export const programOf = async (card: Locator): Promise<string> =>
   splitFiles((await codeOf(card)) ?? '').first;
 
 /** Opens the <details> element that contains the card, if there is one. */
-export const show = (card: Locator): Promise<void> =>
+export const revealCard = (card: Locator): Promise<void> =>
   card.evaluate((element) => element.closest('details')?.setAttribute('open', ''));
 
 /** Clicks in the code, and waits until the editor has the focus. */
 export async function openEditor(card: Locator, press: 'click' | 'tap' = 'click'): Promise<void> {
-  await show(card);
+  await revealCard(card);
   await card
     .locator('.card :is(.code .line, .view-line, .cm-line):visible')
     .first()
@@ -43,7 +43,7 @@ export async function openEditor(card: Locator, press: 'click' | 'tap' = 'click'
 
 /** Shows the lines that are folded away, if there are any. */
 export async function unfold(card: Locator): Promise<void> {
-  await show(card);
+  await revealCard(card);
   const fold = card.locator('.fold[aria-expanded="false"]');
   if (await fold.count()) await fold.click();
 }
@@ -59,7 +59,7 @@ async function programTabOf(card: Locator): Promise<Locator> {
  */
 async function typeOver(card: Locator, text: string): Promise<void> {
   await expect(card.locator('[data-action="run"]')).toBeAttached();
-  await show(card);
+  await revealCard(card);
   const before = await codeOf(card);
   for (const [index, name] of [undefined, ...Object.keys(splitFiles(text).others)].entries()) {
     if (fileIn(text, name) === fileIn(before, name) && (index > 0 || text !== before)) continue;
@@ -77,14 +77,14 @@ async function typeOverFile(card: Locator, text: string): Promise<void> {
 }
 
 /** Pastes `text` over the whole program, and waits until the card has it. */
-export async function write(card: Locator, text: string): Promise<void> {
+export async function pasteProgram(card: Locator, text: string): Promise<void> {
   await typeOver(card, text);
   await expect.poll(async () => splitFiles(await codeOf(card))).toMatchObject({ ...splitFiles(text) });
 }
 
 /** Opens the card's Tools row and clicks one of its buttons. */
-export async function use(card: Locator, tool: string): Promise<void> {
-  await show(card);
+export async function clickTool(card: Locator, tool: string): Promise<void> {
+  await revealCard(card);
   const more = card.getByRole('button', { name: 'Tools', exact: true });
   if ((await more.getAttribute('aria-expanded')) !== 'true') await more.click();
   await card.locator('[data-part="tools"]').getByRole('button', { name: tool, exact: true }).click();
@@ -96,7 +96,7 @@ export async function use(card: Locator, tool: string): Promise<void> {
  */
 export async function runBy(card: Locator, act: () => Promise<void>): Promise<void> {
   await expect(card.locator('[data-action="run"]')).toBeAttached();
-  await show(card);
+  await revealCard(card);
   const ended = await card.evaluateHandle(({ cell }: CellElement) => ({
     failure: new Promise<string>((resolve) => {
       // Cancel the automatic run that follows typing, so that only the run from `act` counts.
@@ -146,7 +146,7 @@ export async function retype(card: Locator, change: (source: string) => string):
  */
 export async function rewrite(card: Locator, change: (source: string) => string): Promise<void> {
   const text = await applyChange(card, change);
-  await show(card);
+  await revealCard(card);
   await card.evaluate(async ({ cell }: CellElement, typed) => {
     await cell.write(typed, 'typed');
     cell.runs.cancelRerun();
@@ -154,7 +154,7 @@ export async function rewrite(card: Locator, change: (source: string) => string)
 }
 
 /** Edits handoff/prefer-quiet-nodes.ts so that its plugin gives 100 to node-2, and 0 to other nodes. */
-export const wantNode2 = (source: string): string =>
+export const preferNode2 = (source: string): string =>
   source.replace(
     /score: \(pod, node\) =>[^,]*,[^\n]*/,
     "score: (pod, node) => (node.name === 'node-2' ? 100 : 0),",

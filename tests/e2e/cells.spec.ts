@@ -1,15 +1,15 @@
 /** Tests the output and errors that a card shows after a run. runtime-contract.ts covers more errors. */
-import { cell, outputOf, pageOf, retype, rewrite, run, show, statusOf } from './cell-card.ts';
+import { cell, outputOf, pageOf, retype, revealCard, rewrite, run, statusOf } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
 import { expect, layoutShift, setRunLimit, test } from './fixtures.ts';
-import { answerOf, quietNodes, resultOf, score } from './run-column.ts';
+import { answerOf, quietNodes, resultOf, scorePage } from './run-column.ts';
 
 test('a card shows its program’s output, or its error', async ({ page }) => {
   const scripts: string[] = [];
   page.on('response', (response) => {
     if (response.url().endsWith('.js')) scripts.push(response.url());
   });
-  await page.goto(score);
+  await page.goto(scorePage);
   const card = cell(page, 'steps/score.ts');
   const prerendered = await outputOf(card).textContent();
   expect(prerendered).toContain('397');
@@ -78,7 +78,7 @@ test('a card shows the errors and effects of an edited admission hook', async ({
 });
 
 test('an endless loop is stopped, and the reader can allow more time', async ({ page }) => {
-  await page.goto(score);
+  await page.goto(scorePage);
   const [card, closeUp] = [cell(page, 'steps/score.ts'), await closeUpOf(page)];
 
   await test.step('the loop is stopped after five seconds, and the card names the plugin', async () => {
@@ -107,7 +107,7 @@ test('a card shows an error if the script that renders its output fails to load'
   await page.route('**/_astro/result.*.js', (route) => route.abort());
   await page.goto('2-gate/mutating-admission/');
   const card = cell(page, 'gate/add-team.ts');
-  await show(card);
+  await revealCard(card);
   await card.getByRole('button', { name: 'Run', exact: true }).click();
   await expect(card).toContainText("Couldn't load the output.");
   consoleErrors.length = 0;

@@ -5,8 +5,8 @@ import { findFreePort } from '../../scripts/free-port.ts';
 import { serve } from '../../src/cli/site/site-server.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, outputOf, pageOf, rewrite, run, runBy } from './cell-card.ts';
-import { expect, overflow, smallest, test, violations, whenReady } from './fixtures.ts';
-import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
+import { expect, findAxeViolations, overflow, smallest, test, whenReady } from './fixtures.ts';
+import { chooseRuntime, closeAfterPage, menuOf, setWebContainerOrigin } from './runtime-menu.ts';
 
 test.use({ bypassCSP: true });
 
@@ -25,7 +25,7 @@ test('the runtime menu works by keyboard and fits a phone, and a booting WebCont
   page,
 }) => {
   const silent = await serveSilence();
-  await containersAt(page, silent.origin);
+  await setWebContainerOrigin(page, silent.origin);
   await page.setViewportSize(smallest);
   const card = await open(page);
   await expect(menuOf(card)).toHaveText('Runs in: Automatic');
@@ -34,14 +34,14 @@ test('the runtime menu works by keyboard and fits a phone, and a booting WebCont
   await expect(choices).toContainText('real Node.js, with npm and HTTP servers');
   await expect(choices).toBeInViewport({ ratio: 1 });
   expect(await overflow(page)).toBe(0);
-  expect(await violations(page, { part: '.go' })).toEqual([]);
+  expect(await findAxeViolations(page, { part: '.go' })).toEqual([]);
   await page.keyboard.press('Tab');
   await expect(choices.getByRole('button', { pressed: true })).toBeFocused();
   await page.keyboard.press('Escape');
   await expect(choices).toBeHidden();
   await expect(menuOf(card)).toBeFocused();
 
-  await choose(card, 'WebContainer');
+  await chooseRuntime(card, 'WebContainer');
   await expect(noticeOf(card)).toContainText('Starting a WebContainer');
   await card.locator('.go').getByRole('button', { name: 'Use the sandbox' }).click();
   await expect(outputOf(card)).toHaveText('the browser');
@@ -54,9 +54,9 @@ test('the chosen runtime survives a page load, and a WebContainer’s internal e
   page,
 }) => {
   const standIn = await serveStandIn();
-  await containersAt(page, standIn.origin);
+  await setWebContainerOrigin(page, standIn.origin);
   let card = await open(page);
-  await choose(card, 'WebContainer');
+  await chooseRuntime(card, 'WebContainer');
   await expect(outputOf(card)).toHaveText('Node.js');
 
   card = await open(page);
@@ -68,13 +68,13 @@ test('the chosen runtime survives a page load, and a WebContainer’s internal e
   await run(card);
   await expect(outputOf(card)).toHaveText('Node.js');
 
-  await choose(card, 'Sandbox');
+  await chooseRuntime(card, 'Sandbox');
   await expect(outputOf(card)).toHaveText('the browser');
   await closeAfterPage(page, standIn);
 });
 
 test('if StackBlitz can’t be reached, the card says so, and the program still runs', async ({ page }) => {
-  await containersAt(page, `http://localhost:${await findFreePort()}`);
+  await setWebContainerOrigin(page, `http://localhost:${await findFreePort()}`);
   await page.clock.install();
   const card = await open(page);
   const frame = await page.evaluateHandle(() => ({
@@ -86,7 +86,7 @@ test('if StackBlitz can’t be reached, the card says so, and the program still 
     }),
   }));
   await runBy(card, async () => {
-    await choose(card, 'WebContainer');
+    await chooseRuntime(card, 'WebContainer');
     await frame.evaluate(({ loaded }) => loaded);
     // The page gives up on a frame that stays silent for this long.
     await page.clock.fastForward(8_000);
@@ -116,7 +116,7 @@ test.describe('on a host that can’t send the cross-origin isolation headers', 
       strictPort: false,
     });
     const standIn = await serveStandIn();
-    await containersAt(page, standIn.origin);
+    await setWebContainerOrigin(page, standIn.origin);
     // Stall one page, so that the service worker never finishes caching the book.
     await context.route(`${host.url}1-client/`, () => {});
     const stalled = context.waitForEvent('request', (request) => request.url() === `${host.url}1-client/`);

@@ -4,7 +4,7 @@ import type { Setting } from '../../src/browser/pictures/close-ups/settings.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
 import { expect, whenReady } from './fixtures.ts';
 
-export type Hand = 'mouse' | 'keyboard';
+export type InputDevice = 'mouse' | 'keyboard';
 
 /** Waits until the close-up is interactive, and returns it. Doesn't scroll the page. */
 export async function liveCloseUp(page: Page): Promise<Locator> {
@@ -33,7 +33,7 @@ export const scrollToMiddle = (part: Locator): Promise<void> =>
   });
 
 /** Expects the close-up to be fully in view, uncovered and not scrollable, with text of at least 13 px. */
-export async function expectWhole(closeUp: Locator): Promise<void> {
+export async function expectFullyVisible(closeUp: Locator): Promise<void> {
   await expect(closeUp).not.toHaveAttribute('aria-busy');
   await expect(closeUp).toBeInViewport({ ratio: 0.999 });
   const measure = () =>
@@ -70,7 +70,7 @@ export async function setControl(
   closeUp: Locator,
   name: string,
   value: Setting,
-  device: Hand,
+  device: InputDevice,
 ): Promise<void> {
   const press = (button: Locator): Promise<void> =>
     device === 'mouse' ? button.click() : button.press('Space');
@@ -95,10 +95,10 @@ export async function setControl(
   await expect(closeUp).not.toHaveAttribute('aria-busy', { timeout: 2 * BOOK_RUN_TIMEOUT_MS });
 }
 
-export const clockOf = (closeUp: Locator): Locator =>
+export const timeSliderOf = (closeUp: Locator): Locator =>
   closeUp.getByRole('slider', { name: 'Time', exact: true });
 
-async function slide(slider: Locator, value: Setting, device: Hand): Promise<void> {
+async function slide(slider: Locator, value: Setting, device: InputDevice): Promise<void> {
   const values = JSON.parse((await slider.getAttribute('data-values')) ?? '') as Setting[];
   const index = values.findIndex((each) => JSON.stringify(each) === JSON.stringify(value));
   if (device === 'keyboard') {
@@ -114,7 +114,7 @@ async function slide(slider: Locator, value: Setting, device: Hand): Promise<voi
 }
 
 /** Opens the picture's menu, and presses an item. */
-export async function useMenu(closeUp: Locator, item: string): Promise<void> {
+export async function clickPictureMenuItem(closeUp: Locator, item: string): Promise<void> {
   await enlarge(closeUp.page());
   await closeUp.getByRole('button', { name: 'Picture menu' }).click();
   await closeUp.getByRole('button', { name: item, exact: true }).click();

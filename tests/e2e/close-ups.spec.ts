@@ -4,16 +4,16 @@ import { bookSteps } from '../../src/build/book/steps.ts';
 import { soakUnless } from '../soak.ts';
 import { cell, codeOf, outputOf, rewrite, run } from './cell-card.ts';
 import {
-  clockOf,
   closeUpOf,
   goalOf,
-  type Hand,
+  type InputDevice,
   liveCloseUp,
   scrollToMiddle,
   setControl,
   showControls,
+  timeSliderOf,
 } from './close-up-controls.ts';
-import { expect, overflow, test, violations } from './fixtures.ts';
+import { expect, findAxeViolations, overflow, test } from './fixtures.ts';
 import { terminalOf } from './terminal.ts';
 
 const score = '3-handoff/score/';
@@ -30,7 +30,7 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
       await page.goto(path);
       const closeUp = await closeUpOf(page);
       const [card, goal] = [cell(page, `steps/${name}.ts`), goalOf(page)];
-      const reachBy = async (hand: Hand): Promise<void> => {
+      const reachBy = async (hand: InputDevice): Promise<void> => {
         for (const [setting, value] of Object.entries(solution))
           await setControl(closeUp, setting, value, hand);
         await expect(goal).toContainText('Done');
@@ -75,7 +75,7 @@ test('a control updates the program, its output and its picture, without shiftin
   expect(await slider.boundingBox()).toEqual(place);
   const line = cell(page, 'steps/score.ts').locator('.line.own');
   await expect(line).toContainText("'TaintToleration', weight: 1");
-  expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
+  expect(await findAxeViolations(page, { part: 'one-pod-close-up' })).toEqual([]);
 
   await test.step('the page loads only its own close-up, which is inline when printed', async () => {
     const loaded = await page.evaluate(() =>
@@ -119,7 +119,7 @@ test('a control updates the program, its output and its picture, without shiftin
 
 test('the picture follows the paragraph at the top of the screen after Page Down', async ({ page }) => {
   await page.goto('3-handoff/filter/');
-  const clock = clockOf(await liveCloseUp(page));
+  const clock = timeSliderOf(await liveCloseUp(page));
   await page.keyboard.press('PageDown');
   const stopAtTop = (): string | undefined =>
     [...document.querySelectorAll<HTMLElement>('.lesson > [data-cue]')].find(
@@ -154,7 +154,7 @@ test.describe('with motion', () => {
     await page.clock.install();
     await page.goto(score);
     const closeUp = await liveCloseUp(page);
-    const clock = clockOf(closeUp);
+    const clock = timeSliderOf(closeUp);
     // Press Play before the scroll event, which fires in the next frame and mustn't stop playback.
     await closeUp.getByRole('button', { name: 'Play', exact: true }).evaluate((play: HTMLElement) => {
       scrollBy({ top: 200, behavior: 'instant' });

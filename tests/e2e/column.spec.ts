@@ -5,8 +5,8 @@ import { cell, run } from './cell-card.ts';
 import { closeUpOf, liveCloseUp, sideOf } from './close-up-controls.ts';
 import { expect, overflow, phone, stepPages, test } from './fixtures.ts';
 import { openContents } from './header.ts';
-import { answerOf, openMap, playerOf, resultOf, runWithNode3, score, scrubberOf } from './run-column.ts';
-import { look } from './screen.ts';
+import { answerOf, openMap, playerOf, resultOf, runWithNode3, scorePage, scrubberOf } from './run-column.ts';
+import { inspectScreen } from './screen.ts';
 import { kubectl, lastAnswer, terminalOf } from './terminal.ts';
 
 const laptop = { width: 1280, height: 720 };
@@ -17,7 +17,7 @@ test.use({ viewport: laptop });
 test('on a laptop, the picture, the header, the output and the terminal are within reach', async ({
   page,
 }) => {
-  await page.goto(score);
+  await page.goto(scorePage);
 
   await test.step('the keyboard reaches the picture’s controls in five presses', async () => {
     const closeUp = await liveCloseUp(page);
@@ -69,7 +69,7 @@ test('on a phone, the picture scrolls away after the step’s ending, and a run 
   page,
 }) => {
   await page.setViewportSize(phone);
-  await page.goto(score);
+  await page.goto(scorePage);
   const closeUp = await closeUpOf(page);
   const card = await runWithNode3(page);
   await expect(closeUp).not.toBeInViewport();
@@ -99,7 +99,7 @@ test('Run brings an exercise’s verdict into view, above its checks, output, dr
       await run(card);
       await expect(card.locator('.close-up-caption')).toContainText('could run pod-7');
       await expect(answerOf(page)).toHaveText('Not solved yet. node-1 has 3 Pods.');
-      await expect.poll(async () => (await look(page, answerOf(page))).hidden).toEqual([]);
+      await expect.poll(async () => (await inspectScreen(page, answerOf(page))).hidden).toEqual([]);
       await expect(page.locator('#picture')).not.toBeInViewport();
       await expect(card.getByText('Hint 2 of')).toBeHidden();
 

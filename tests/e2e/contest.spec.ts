@@ -6,10 +6,17 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { CONTEST_CELL } from '../../src/workshop/participant/contest.ts';
-import { readsPrices, scoring } from '../workshop/instructor/plugins.ts';
+import { readsPrices, withScoreBody } from '../workshop/instructor/plugins.ts';
 import { cell, codeOf, rewrite, run, statusOf } from './cell-card.ts';
 import { openResults } from './class-view.ts';
-import { desktop, overflow, phone, expect as quickExpect, setRunLimit, violations } from './fixtures.ts';
+import {
+  desktop,
+  findAxeViolations,
+  overflow,
+  phone,
+  expect as quickExpect,
+  setRunLimit,
+} from './fixtures.ts';
 import { test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
@@ -25,7 +32,7 @@ const expect = quickExpect.configure({ timeout: 150_000 });
 test.describe.configure({ mode: 'serial' });
 
 const startersBills = ['$77.25', '$23.58', '$26.03', '$27.63'];
-const endlessLoop = scoring('while (true) {}');
+const endlessLoop = withScoreBody('while (true) {}');
 const needsNode = "import { tmpdir } from 'node:os';\nconsole.log(tmpdir());";
 const ranked = [/^1<b>Ada<\/b>/, /^The default scheduler/, /^Sam.*the book’s solution/];
 
@@ -100,7 +107,7 @@ test('the instructor tries a starter on the clusters, and hands it out', async (
   await closeUp.getByRole('button', { name: 'Pack tightly' }).click();
   await expect(billsOf(page)).toHaveText(startersBills);
   await expect(closeUp.locator('.yours [data-column]')).toHaveCount(6);
-  expect(await violations(page, { part: '#picture' })).toEqual([]);
+  expect(await findAxeViolations(page, { part: '#picture' })).toEqual([]);
   await page.getByRole('button', { name: 'One cheap zone' }).click();
   await expect(closeUp.locator('.yours [data-column]')).toHaveCount(8);
   await expect(billsOf(page)).toHaveText(startersBills);
@@ -191,8 +198,8 @@ test('the finale ranks the plugins on different busy days than practice, and is 
 });
 
 test('axe finds nothing in the rankings, and the class view fits a phone', async () => {
-  expect(await violations(projector)).toEqual([]);
-  expect(await violations(view)).toEqual([]);
+  expect(await findAxeViolations(projector)).toEqual([]);
+  expect(await findAxeViolations(view)).toEqual([]);
   await view.setViewportSize(phone);
   await expect.poll(() => overflow(view)).toBe(0);
 });
@@ -227,7 +234,7 @@ test('the projector runs a participant’s code in the sandbox, and doesn’t sa
   await expect(projected.locator('[data-notice="node"]')).toHaveCount(0);
 
   // An edit on the projector doesn't become the instructor's saved work.
-  await rewrite(projected, () => scoring('return 7;'));
+  await rewrite(projected, () => withScoreBody('return 7;'));
   await projector.keyboard.press('Escape');
   await expect.poll(() => codeOf(projected)).toBe(starter);
 });

@@ -6,7 +6,7 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type RunningServer, serve } from '../../src/cli/site/site-server.ts';
-import { type Copy, journey } from './copy-journey.ts';
+import { type BookCopy, createCopyTests } from './copy-journey.ts';
 import { expect } from './fixtures.ts';
 import { openPage, test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
@@ -15,7 +15,7 @@ import { type UnpackedWorkshop, unpackWorkshop } from './unpacked-workshop.ts';
 test.describe.configure({ mode: 'default' });
 
 let workshop: UnpackedWorkshop;
-let copy: Copy;
+let copy: BookCopy;
 test.beforeAll(() => {
   workshop = unpackWorkshop();
 });
@@ -33,7 +33,7 @@ test.describe('opened from a file', () => {
   });
   test.afterAll(() => copy.page.context().close());
 
-  const checks = journey(
+  const checks = createCopyTests(
     () => copy,
     [
       'an exercise',
@@ -62,7 +62,7 @@ test.describe('at a subpath', () => {
   });
 
   // saved-book.spec.ts runs more of the checks at a subpath.
-  const checks = journey(() => copy, ['a policy', 'the projector alone', 'an edited agenda']);
+  const checks = createCopyTests(() => copy, ['a policy', 'the projector alone', 'an edited agenda']);
   for (const check of checks) test(...check);
   test('the CLI’s package can be downloaded', expectCliDownload);
 });
@@ -80,7 +80,7 @@ test.describe('from the class server, over plain HTTP', () => {
   test.afterAll(() => room.close());
 
   // Other tests of the class server already cover an exercise, a workbench and a mystery.
-  const checks = journey(() => copy, ['the course', 'the rehearsal', 'the search']);
+  const checks = createCopyTests(() => copy, ['the course', 'the rehearsal', 'the search']);
   for (const check of checks) test(...check);
   test('the CLI’s package can be downloaded', expectCliDownload);
 });

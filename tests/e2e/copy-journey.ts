@@ -4,7 +4,7 @@ import { soakUnless } from '../soak.ts';
 import { cell, pageOf, run, solve, statusOf } from './cell-card.ts';
 import { chooseStarter } from './workbench.ts';
 
-export interface Copy {
+export interface BookCopy {
   readonly page: Page;
   /** The address of the title page's folder. */
   readonly root: string;
@@ -13,7 +13,7 @@ export interface Copy {
 const addressIn = (root: string, path: string): string =>
   `${root}${path}${root.startsWith('file:') ? 'index.html' : ''}`;
 
-async function runStep({ page, root }: Copy, file: string): Promise<void> {
+async function runStep({ page, root }: BookCopy, file: string): Promise<void> {
   await page.goto(addressIn(root, pageOf(file)));
   await run(cell(page, file));
   await expect(statusOf(cell(page, file))).toHaveText('Ran');
@@ -89,11 +89,11 @@ const checks = {
     await page.getByRole('searchbox').fill('score');
     await expect(page.locator('.book-search a[href*="3-handoff/score/"]').first()).toBeVisible();
   },
-} satisfies Record<string, (copy: Copy) => Promise<void>>;
+} satisfies Record<string, (copy: BookCopy) => Promise<void>>;
 
 /** Returns the arguments of `test()` for each check. Checks that aren't in `always` only run in a soak. */
-export const journey = (
-  copy: () => Copy,
+export const createCopyTests = (
+  copy: () => BookCopy,
   always: readonly (keyof typeof checks)[],
 ): [title: string, details: TestDetails, body: () => Promise<void>][] =>
   Object.entries(checks).map(([name, check]) => [

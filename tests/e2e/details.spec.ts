@@ -1,15 +1,24 @@
 /** Tests the Details panel of the cluster map, which shows each event's cause, object, bytes and source. */
 import { oneThenSoak } from '../soak.ts';
 import { cell, outputOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
-import { cutOff, desktop, expect, phone, test } from './fixtures.ts';
-import { button, eventOf, eventsOf, goToEvent, openMap, playerOf, score, wordsOf } from './run-column.ts';
+import { desktop, expect, findClippedTexts, phone, test } from './fixtures.ts';
+import {
+  eventOf,
+  eventsOf,
+  goToEvent,
+  mapButton,
+  mapCaptionOf,
+  openMap,
+  playerOf,
+  scorePage,
+} from './run-column.ts';
 
 for (const [size, details] of oneThenSoak([phone, desktop]))
   test(`${size.width} px: the map’s Details panel browses a run’s events`, details, async ({ page }) => {
     await page.setViewportSize(size);
-    await page.goto(score);
+    await page.goto(scorePage);
     await openMap(page);
-    await button(page, 'Details').click();
+    await mapButton(page, 'Details').click();
     await expect(eventOf(page)).toContainText('in step 14');
 
     await test.step('the arrow keys go through the events, and a write shows what it changed', async () => {
@@ -18,7 +27,7 @@ for (const [size, details] of oneThenSoak([phone, desktop]))
       await page.keyboard.press('ArrowDown');
       await expect(eventsOf(page).nth(1)).toBeFocused();
       await expect(eventOf(page).locator('ins').first()).toContainText('nodeName: node-1');
-      await button(page, 'Previous event').click();
+      await mapButton(page, 'Previous event').click();
       await expect(eventsOf(page).first()).toHaveAttribute('aria-current', 'true');
       await playerOf(page).getByRole('searchbox').fill('nothing like this');
       await expect(playerOf(page)).toContainText('No events match.');
@@ -26,7 +35,7 @@ for (const [size, details] of oneThenSoak([phone, desktop]))
 
     await test.step('a connection has a button for its bytes', async () => {
       await goToEvent(page, 'connection.opened');
-      await button(page, 'Show the bytes').click();
+      await mapButton(page, 'Show the bytes').click();
       await expect(page.getByRole('dialog')).toContainText('ClientHello');
       await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
     });
@@ -36,8 +45,8 @@ for (const [size, details] of oneThenSoak([phone, desktop]))
       await expect(eventsOf(page)).toHaveCount(1);
       await expect(eventOf(page)).toContainText(/Recorded|Modeled/);
       await expect(eventOf(page)).toContainText('node: node-1');
-      expect(await cutOff(eventOf(page))).toEqual([]);
-      const eventLabel = (await wordsOf(page).textContent()) ?? '';
+      expect(await findClippedTexts(eventOf(page))).toEqual([]);
+      const eventLabel = (await mapCaptionOf(page).textContent()) ?? '';
       await eventOf(page).locator('dt:text("Cause") + dd button').click();
       await expect(eventOf(page)).toContainText('nodes.scored');
       await eventOf(page).getByRole('button', { name: eventLabel }).click();
@@ -59,12 +68,12 @@ test('“Run your change from here” applies an edit only after the selected ev
   await run(card);
   await openMap(page);
   for (const side of ['Original', 'Edited', 'Original']) {
-    await button(page, side).click();
-    await expect(button(page, side)).toHaveAttribute('aria-pressed', 'true');
+    await mapButton(page, side).click();
+    await expect(mapButton(page, side)).toHaveAttribute('aria-pressed', 'true');
   }
   // At this event the webhook has already run, so the edit should have no effect.
   await goToEvent(page, 'etcd.put');
-  await runBy(card, () => button(page, 'Run your change from here').click());
+  await runBy(card, () => mapButton(page, 'Run your change from here').click());
   await expect(statusOf(card)).toContainText('Ran with your change from event');
   await expect(outputOf(card)).toContainText('team: web');
 });

@@ -8,7 +8,14 @@ import { solutions } from '../../src/build/book/goal-solutions.ts';
 import { type BookStep, bookSteps } from '../../src/build/book/steps.ts';
 import { isSoak } from '../soak.ts';
 import { cell, editorOf, outputOf, run, runBy } from './cell-card.ts';
-import { closeUpOf, enlarge, expectWhole, liveCloseUp, setControl, sideOf } from './close-up-controls.ts';
+import {
+  closeUpOf,
+  enlarge,
+  expectFullyVisible,
+  liveCloseUp,
+  setControl,
+  sideOf,
+} from './close-up-controls.ts';
 import { countRounds, runCell } from './downloaded.ts';
 import { expect, overflow, phone, test } from './fixtures.ts';
 import { readStep } from './read-step.ts';
@@ -41,7 +48,7 @@ for (const step of bookSteps())
       expectFewRounds(page, step));
     await test.step('the whole picture is visible in the smallest two-column window', async () => {
       await scrollToTop(page);
-      await expectWhole(await liveCloseUp(page));
+      await expectFullyVisible(await liveCloseUp(page));
     });
     await test.step('the first screen has at most 20 controls', () => expectFewControls(page, step));
 
@@ -70,7 +77,7 @@ const scrollToTop = (page: Page): Promise<void> =>
 
 async function expectFewControls(page: Page, { number }: BookStep): Promise<void> {
   await page.setViewportSize(laptop);
-  await expectWhole(await liveCloseUp(page));
+  await expectFullyVisible(await liveCloseUp(page));
   await readLines(page);
   await expect(page.getByRole('link', { name: 'Edit the code' })).toBeInViewport({ ratio: 1 });
   // Links in paragraphs only count as controls on the steps where readers write a plugin or hook.
@@ -124,7 +131,7 @@ async function expectAnswerInView(page: Page, { name }: BookStep): Promise<void>
   await expect(answerOf(page)).toContainText('With your change');
   await expect(answerOf(page)).toBeInViewport({ ratio: 0.99 });
   await expect(outputOf(card)).toBeInViewport();
-  await expectWhole(closeUp);
+  await expectFullyVisible(closeUp);
   await readLines(page);
 }
 
@@ -133,7 +140,7 @@ async function expectCommandInView(page: Page): Promise<void> {
   await expect(lastAnswer(page)).toHaveAttribute('data-exit-code');
   // A wide table scrolls sideways, so only part of the output has to be visible.
   await expect(lastAnswer(page)).toBeInViewport();
-  await expectWhole(await liveCloseUp(page));
+  await expectFullyVisible(await liveCloseUp(page));
   await atEachWidth(page, () => readLines(page));
 }
 

@@ -72,7 +72,7 @@ plainTest.describe('WebKitGTK', () => {
       await page.evaluate(askAgain, CARD);
       expect(await reader.textOf(`${CARD} .card .code`)).toContain('const favorite');
       releaseTypes();
-      await reader.sees(`${CARD} .monaco-editor:focus-within .view-line`, 'favorite');
+      await reader.expectText(`${CARD} .monaco-editor:focus-within .view-line`, 'favorite');
     } finally {
       await site.close();
     }

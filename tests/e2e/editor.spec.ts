@@ -3,25 +3,25 @@ import type { CellElement } from '../../src/browser/widgets/cell/cell-element.ts
 import { oneThenSoak } from '../soak.ts';
 import {
   cell,
+  clickTool,
   codeOf,
   editorOf,
   openEditor,
   outputOf,
   pageOf,
+  pasteProgram,
   rewrite,
   run,
   runBy,
   statusOf,
   unfold,
-  use,
-  write,
 } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { scrollToMiddle } from './close-up-controls.ts';
-import { holdBackCompiler, placeOfWord } from './editors.ts';
-import { desktop, everythingFetched, expect, phone, test } from './fixtures.ts';
+import { findWordPosition, holdBackCompiler } from './editors.ts';
+import { desktop, expect, phone, test, waitForPrefetches } from './fixtures.ts';
 import { byKeyboard } from './hands.ts';
-import { quietNodes, resultOf, score } from './run-column.ts';
+import { quietNodes, resultOf, scorePage } from './run-column.ts';
 
 test.use({ editor: 'device' });
 
@@ -38,7 +38,7 @@ for (const [kind, details] of oneThenSoak(kinds))
       await chooseEditor(page, kind);
       // Use the screen size of the devices that get this editor by default.
       await page.setViewportSize(kind === 'codemirror' ? phone : desktop);
-      await page.goto(score);
+      await page.goto(scorePage);
       const card = cell(page, quietNodes);
       await unfold(card);
       const before = "console.log('short');";
@@ -89,7 +89,7 @@ for (const [kind, details] of oneThenSoak(kinds))
       });
 
       await test.step('an error marks its line, and the output’s link moves the cursor there', async () => {
-        await write(card, "const a = 1;\nthrow new Error('on purpose');\n// the end");
+        await pasteProgram(card, "const a = 1;\nthrow new Error('on purpose');\n// the end");
         await run(card);
         await expect(card.locator(marks)).toHaveCount(1);
         await resultOf(page).getByRole('button', { name: 'Line 2' }).click();
@@ -101,7 +101,7 @@ for (const [kind, details] of oneThenSoak(kinds))
 
       await test.step('Format fixes the indentation', async () => {
         await setText('function f() {\n        return 1;   \n}\nf();\n');
-        await use(card, 'Format');
+        await clickTool(card, 'Format');
         await expect.poll(() => codeOf(card)).toBe('function f() {\n  return 1;\n}\nf();\n');
       });
 
@@ -112,7 +112,7 @@ for (const [kind, details] of oneThenSoak(kinds))
       });
 
       await test.step('find opens a search, and Escape closes that first', async () => {
-        await use(card, 'Find');
+        await clickTool(card, 'Find');
         const field = card.locator('.find-widget.visible textarea, .cm-search input[name="search"]').first();
         await expect(field).toBeVisible();
         await field.fill('kubectl');
@@ -127,17 +127,17 @@ for (const [kind, details] of oneThenSoak(kinds, 1))
   test.describe(kind, details, () => {
     test('the changes are shown against the original, and against the solution', async ({ page }) => {
       await chooseEditor(page, kind);
-      await page.goto(score);
+      await page.goto(scorePage);
       const card = cell(page, 'handoff/gather.ts');
-      await use(card, 'Changes');
+      await clickTool(card, 'Changes');
       await expect(card.locator('.panel')).toHaveText('You haven’t changed anything.');
       await rewrite(card, (source) => `${source}\n// mine`);
-      await use(card, 'Changes');
-      await use(card, 'Changes');
+      await clickTool(card, 'Changes');
+      await clickTool(card, 'Changes');
       await expect(card.locator('.panel .diff')).toContainText('mine');
-      await use(card, 'Compare with solution');
+      await clickTool(card, 'Compare with solution');
       await expect(card.locator('.panel .diff')).toContainText('Math.min');
-      await use(card, 'Compare with solution');
+      await clickTool(card, 'Compare with solution');
       await expect(card.locator('.panel')).toHaveCount(0);
     });
   });
@@ -148,9 +148,12 @@ test('Monaco checks types and offers completions', async ({ page, context, conso
   const card = cell(page, 'gate/add-team.ts');
 
   await test.step('if the compiler fails to load while offline, types are checked once the network is back', async () => {
-    await Promise.all([page.waitForRequest(/ts\.worker-/), write(card, "const count: number = 'three';\n")]);
+    await Promise.all([
+      page.waitForRequest(/ts\.worker-/),
+      pasteProgram(card, "const count: number = 'three';\n"),
+    ]);
     await expect(statusOf(card)).toHaveText('Ran with your change');
-    await everythingFetched(page);
+    await waitForPrefetches(page);
     await context.setOffline(true);
     const failed = page.waitForEvent('requestfailed', (request) => request.url().includes('ts.worker-'));
     release();
@@ -177,12 +180,12 @@ test('Monaco checks types and offers completions', async ({ page, context, conso
       'console.assert(true);',
       'console.log(Math.nw);',
     ];
-    await write(card, lines.join('\n'));
+    await pasteProgram(card, lines.join('\n'));
     await expect(card.locator('.type-problem')).toContainText("Check line 10: Property 'nw' does not exist");
   });
 
   await test.step('the engine’s names are checked, explained and completed', async () => {
-    await write(
+    await pasteProgram(
       card,
       "import { Cluster } from '#engine';\nconst cluster = new Cluster();\nawait cluster.sleep('1s');\nconsole.log(cluster.nw);\n",
     );
@@ -199,7 +202,7 @@ test('Monaco checks types and offers completions', async ({ page, context, conso
   await test.step('a hook’s answer is checked and completed', async () => {
     const hook = cell(page, 'steps/mutating-admission.ts');
     await scrollToMiddle(hook.locator('.code textarea'));
-    const { left, y } = await placeOfWord(hook, 'allowed');
+    const { left, y } = await findWordPosition(hook, 'allowed');
     await page.mouse.dblclick(left + 10, y);
     await expect(editorOf(hook).locator(':focus')).toBeAttached();
     await page.keyboard.insertText('warning');
@@ -226,12 +229,12 @@ test.describe('on a touch screen', () => {
     const scripts: string[] = [];
     page.on('response', (response) => scripts.push(response.url()));
     await holdBackCompiler(page);
-    await page.goto(score);
+    await page.goto(scorePage);
     const card = cell(page, quietNodes);
     await openEditor(card, 'tap');
     await expect(card.locator('.cm-editor')).toBeVisible();
     expect(scripts.filter((url) => /monaco.*\.js|worker/i.test(url))).toEqual([]);
-    await use(card, 'Use the full editor');
+    await clickTool(card, 'Use the full editor');
     await expect(card.locator('.monaco-editor').first()).toBeVisible();
     await expect(card.locator('.cm-editor')).toHaveCount(0);
 

@@ -9,7 +9,7 @@ import { holdBack } from './fixtures.ts';
 export const holdBackCompiler = (page: Page): Promise<() => void> => holdBack(page, /ts\.worker-/);
 
 /** Returns the screen coordinates of both ends of the last visible occurrence of `word` in the code. */
-export const placeOfWord = (
+export const findWordPosition = (
   card: Locator,
   word: string,
 ): Promise<{ left: number; right: number; y: number }> =>

@@ -1,7 +1,7 @@
 /** Tests the endings of steps and chapters, and how the reader's progress is saved. */
 import { readFile } from 'node:fs/promises';
 import { closeUpOf, goalOf, setControl } from './close-up-controls.ts';
-import { expect, overflow, phone, test, violations } from './fixtures.ts';
+import { expect, findAxeViolations, overflow, phone, test } from './fixtures.ts';
 
 const score = '3-handoff/score/';
 const questions = '4-node/questions/';
@@ -45,7 +45,7 @@ test('reached goals and quiz answers are saved, removed by “Delete all”, and
   const right = page.getByRole('radio', { name: /^To containerd/ });
   await right.check();
   await page.getByRole('radio', { name: /has a typo/ }).check();
-  expect(await violations(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   await page.reload();
   await expect(right).toBeChecked();
 

@@ -4,11 +4,11 @@ import { test as base, expect, type Locator, type Page } from '@playwright/test'
 import type { EditorKind } from '../../src/browser/widgets/editor/load-editor.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { steady } from './ready-pages.ts';
+import { stabilizeBrowser } from './ready-pages.ts';
 import { skipWarmUp } from './skip-warm-up.ts';
 
 export { setRunLimit, whenReady } from './ready-pages.ts';
-export { expect, steady };
+export { expect, stabilizeBrowser };
 
 /** The pages of the steps, in their order, as paths below the base URL. */
 export const stepPages = bookSteps().map(({ path }) => path);
@@ -34,7 +34,7 @@ export const pages = [
 ] as const;
 
 /** The pages that Next leads through: each chapter's own page, its steps, and its questions. */
-export const readersWay: readonly string[] = pages
+export const readingOrder: readonly string[] = pages
   .filter((path) => /^\d-/.test(path))
   .flatMap((chapter) => {
     const steps = stepPages.filter((step) => step.startsWith(chapter));
@@ -52,7 +52,7 @@ export const onePageOfEachKind: readonly string[] = [
 ];
 
 /** The reference pages. They're simple lists of entries, so one test can cover all of them. */
-export const lookups = [
+export const referencePages = [
   'search/',
   'errors/',
   'source/',
@@ -86,7 +86,7 @@ export interface SiteFixtures {
 }
 
 /** Returns an array that collects the errors that a page logs or throws from now on. */
-export function errorsOf(page: Page): string[] {
+export function collectErrors(page: Page): string[] {
   const errors: string[] = [];
   page.on('console', (message) => {
     if (message.type() === 'error') errors.push(`${message.text()} (${message.location().url})`);
@@ -105,7 +105,7 @@ export const test = base.extend<SiteFixtures>({
   editor: ['codemirror', { option: true }],
   warmsUp: [false, { option: true }],
   reducedMotion: 'reduce',
-  browser: [({ browser }, use) => use(steady(browser)), { scope: 'worker' }],
+  browser: [({ browser }, use) => use(stabilizeBrowser(browser)), { scope: 'worker' }],
   context: async ({ context, editor, warmsUp }, use) => {
     if (editor !== 'device') await chooseEditor(context, editor);
     if (!warmsUp) await skipWarmUp(context);
@@ -118,7 +118,7 @@ export const test = base.extend<SiteFixtures>({
   },
   consoleErrors: [
     async ({ page }, use) => {
-      const errors = errorsOf(page);
+      const errors = collectErrors(page);
       await use(errors);
       expect(errors, 'errors in the console').toEqual([]);
     },
@@ -130,7 +130,10 @@ export const test = base.extend<SiteFixtures>({
  * Runs axe on the page, or on the selector `part`, and returns each violation's rule, element and reason.
  * With `again`, only runs the rules that depend on the color scheme or the width.
  */
-export async function violations(page: Page, { part, again }: { part?: string; again?: boolean } = {}) {
+export async function findAxeViolations(
+  page: Page,
+  { part, again }: { part?: string; again?: boolean } = {},
+) {
   const axe = new AxeBuilder({ page })
     // For speed, avoid axe's extra page, and skip the results of the thousands of elements that pass.
     .setLegacyMode(true)
@@ -147,7 +150,7 @@ export async function violations(page: Page, { part, again }: { part?: string; a
  * Removes repetitive content, because axe needs a second for a few hundred words: a program's lines after the
  * fifth, and the later entries of a reference page.
  */
-export const removeAlike = (page: Page) =>
+export const removeRepetitiveContent = (page: Page) =>
   page
     .locator('pre .line:nth-child(n + 6), article:nth-of-type(n + 12), li:nth-child(n + 3):has(> .evidence)')
     .evaluateAll((alike) => alike.map((element) => element.remove()));
@@ -160,7 +163,7 @@ export const overflow = (page: Page) =>
  * Returns the texts that their boxes clip horizontally. Ignores score bars, which may be shorter than their
  * number, and tables that scroll.
  */
-export const cutOff = (part: Locator): Promise<string[]> =>
+export const findClippedTexts = (part: Locator): Promise<string[]> =>
   part.evaluate((element) =>
     [element, ...element.querySelectorAll<HTMLElement>('*')]
       .filter(({ scrollWidth, clientWidth }) => scrollWidth > clientWidth + 1 && clientWidth > 0)
@@ -206,7 +209,7 @@ export async function holdBack(page: Page, address: string | RegExp): Promise<()
 }
 
 /** Resolves when the page has fetched the file at `path`, and no other file has arrived for a moment. */
-export async function fetchingRests(page: Page, path: string): Promise<void> {
+export async function waitForFetchesToSettle(page: Page, path: string): Promise<void> {
   await page.waitForFunction((wanted) => {
     const fetched = performance.getEntriesByType('resource') as PerformanceResourceTiming[];
     const last = Math.max(...fetched.map(({ responseEnd }) => responseEnd));
@@ -215,4 +218,5 @@ export async function fetchingRests(page: Page, path: string): Promise<void> {
 }
 
 /** Resolves when the page has everything that it fetches after a first run: the rest of the engine, and its own parts. */
-export const everythingFetched = (page: Page): Promise<void> => fetchingRests(page, '/runtime/on-demand.js');
+export const waitForPrefetches = (page: Page): Promise<void> =>
+  waitForFetchesToSettle(page, '/runtime/on-demand.js');

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { cell, codeOf, pageOf, run, runBy, statusOf, write } from './cell-card.ts';
+import { cell, codeOf, pageOf, pasteProgram, run, runBy, statusOf } from './cell-card.ts';
 import { expect } from './fixtures.ts';
 import { test } from './own-pages.ts';
 import { resultOf } from './run-column.ts';
@@ -32,7 +32,7 @@ test('from a file: cells, the editor, saved drafts and the search work', async (
   await run(card);
   await expect(statusOf(card)).toHaveText('Ran');
   await expect(resultOf(page)).toContainText('node-1 has the highest total');
-  await write(card, "console.log('from a stick');\n");
+  await pasteProgram(card, "console.log('from a stick');\n");
   await run(card);
   await expect(resultOf(page)).toContainText('from a stick');
 

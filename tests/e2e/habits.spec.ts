@@ -4,7 +4,7 @@ import type { CellElement } from '../../src/browser/widgets/cell/cell-element.ts
 import { cell, codeOf, editorOf, pageOf, statusOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { closeUpOf, liveCloseUp } from './close-up-controls.ts';
-import { holdBackCompiler, placeOfWord } from './editors.ts';
+import { findWordPosition, holdBackCompiler } from './editors.ts';
 import { expect, holdBack, test } from './fixtures.ts';
 
 test.use({ editor: 'device' });
@@ -24,7 +24,7 @@ test('text selected before the editor has loaded stays selected', async ({ page 
   const { mouse, keyboard } = page;
 
   await test.step('a double click, Ctrl+A and a drag select text in the static listing', async () => {
-    const image = await placeOfWord(card, 'image nginx');
+    const image = await findWordPosition(card, 'image nginx');
     await mouse.dblclick(image.right - 10, image.y);
     await expect(card.locator('.selected')).toHaveText('nginx');
     await keyboard.type('redis');
@@ -36,7 +36,7 @@ test('text selected before the editor has loaded stays selected', async ({ page 
     );
 
     // The editor loads in the middle of this drag.
-    const name = await placeOfWord(card, 'redis');
+    const name = await findWordPosition(card, 'redis');
     await mouse.move(name.left, name.y);
     await mouse.down();
     await mouse.move(name.right, name.y, { steps: 3 });
@@ -57,7 +57,7 @@ test('text selected before the editor has loaded stays selected', async ({ page 
   await test.step('a double click selects a word, even if the editor loads between the clicks', async () => {
     await card.evaluate(({ cell }: CellElement) => cell.editors.close());
     await expect(editorOf(card)).not.toBeAttached();
-    const { right, y } = await placeOfWord(card, 'image nginx');
+    const { right, y } = await findWordPosition(card, 'image nginx');
     await mouse.click(right - 10, y);
     await expect(editorOf(card).locator(':focus')).toBeAttached();
     await mouse.down({ clickCount: 2 });

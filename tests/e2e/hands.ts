@@ -48,7 +48,7 @@ export async function doExercise(card: Locator, press: Press): Promise<void> {
 }
 
 /** Saves the reader's work with the button in `part`, and returns the path of the file. */
-export async function savedFile(part: Locator): Promise<string> {
+export async function saveWorkAsFile(part: Locator): Promise<string> {
   const download = part.page().waitForEvent('download');
   await part.getByRole('button', { name: 'Save as a file' }).click();
   return (await download).path();

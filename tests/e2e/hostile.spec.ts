@@ -4,8 +4,8 @@
  */
 import { expect, type Page, test } from '@playwright/test';
 import { serveListener, type TestServer } from '../runtime/webcontainer/standin/servers.ts';
-import { expectHarmless, prepare } from './hostile/attack.ts';
-import { attacks } from './hostile/attacks.ts';
+import { expectHarmless, prepareAttackTargets } from './hostile/attack.ts';
+import { createAttacks } from './hostile/attacks.ts';
 import { type RuntimeSite, startRuntimeSite } from './runtime-site.ts';
 
 // All attacks run on the same page, one after another, as they could on a reader's page.
@@ -23,7 +23,7 @@ test.beforeAll(async ({ browser }) => {
   context.on('page', (opened) => pages.add(opened));
   page = await context.newPage();
   await site.open(page, site.plain);
-  await prepare(page);
+  await prepareAttackTargets(page);
 });
 test.afterAll(async () => {
   await page?.context().close();
@@ -37,9 +37,9 @@ test('the server that detects leaks records a request from outside the sandbox',
 });
 
 // Use placeholder URLs to get the tests' names, because the servers haven't started yet.
-for (const { name } of attacks('http://evil', 'http://site')) {
+for (const { name } of createAttacks('http://evil', 'http://site')) {
   test(name, async () => {
-    const attack = attacks(listener.origin, site.plain).find((one) => one.name === name);
+    const attack = createAttacks(listener.origin, site.plain).find((one) => one.name === name);
     if (!attack) throw new Error(`There is no attack named ${name}.`);
     const times = await expectHarmless(page, attack, listener.hits);
     test
@@ -50,7 +50,7 @@ for (const { name } of attacks('http://evil', 'http://site')) {
 }
 
 test('there are at least sixty attacks, with unique names', () => {
-  const names = attacks('', '').map(({ name }) => name);
+  const names = createAttacks('', '').map(({ name }) => name);
   expect(names.length).toBeGreaterThanOrEqual(60);
   expect(new Set(names).size).toBe(names.length);
 });

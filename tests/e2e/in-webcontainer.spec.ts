@@ -11,9 +11,9 @@ import { startHeaders } from '../../src/runtime/site-marks.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, codeOf, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
-import { everythingFetched, expect, readThrough, test } from './fixtures.ts';
+import { expect, readThrough, test, waitForPrefetches } from './fixtures.ts';
 import { openPage } from './own-pages.ts';
-import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
+import { chooseRuntime, closeAfterPage, menuOf, setWebContainerOrigin } from './runtime-menu.ts';
 import { kubectl } from './terminal.ts';
 import { unpackForServer } from './unpacked-workshop.ts';
 
@@ -105,7 +105,7 @@ test('step 14: Run switches to the WebContainer, but typing, linked code and fai
   page,
 }) => {
   const standIn = await serveStandIn();
-  await containersAt(page, standIn.origin);
+  await setWebContainerOrigin(page, standIn.origin);
   const card = await open(page);
   await rewrite(card, favorNode2);
   await expectSameResultInContainer(card);
@@ -159,7 +159,7 @@ test('step 7: Run switches to the WebContainer, and the terminal’s cluster sur
   page,
 }) => {
   const standIn = await serveStandIn();
-  await containersAt(page, standIn.origin);
+  await setWebContainerOrigin(page, standIn.origin);
   const card = await open(page, 'steps/mutating-admission.ts');
   await expectRunIn(card, 'Sandbox');
   await expectMenuText(card, 'has passed the test');
@@ -179,7 +179,7 @@ test('programs stay in the sandbox if the WebContainer doesn’t respond, or giv
 }) => {
   const silent = await serveSilence();
   const different = await serveStandIn({ lacks: 'the same trace' });
-  await containersAt(page, silent.origin);
+  await setWebContainerOrigin(page, silent.origin);
   const card = await open(page);
   await expectRunIn(card, 'Sandbox');
   await expectMenuText(card, 'is starting in the background');
@@ -208,7 +208,7 @@ test('no other origin is contacted while reading, or by Run on another server, o
   const phone = await openPage(browser, pixel);
   const elsewhere: string[] = [];
   for (const each of [page, phone]) {
-    await containersAt(each, silent.origin);
+    await setWebContainerOrigin(each, silent.origin);
     each.on('request', (request) => {
       const { origin, protocol } = new URL(request.url());
       const opensPage = request.isNavigationRequest() && request.frame() === each.mainFrame();
@@ -217,7 +217,7 @@ test('no other origin is contacted while reading, or by Run on another server, o
   }
   const expectNoExternalRequests = async (card: Locator): Promise<void> => {
     await expectRunIn(card, 'Sandbox');
-    await everythingFetched(card.page());
+    await waitForPrefetches(card.page());
     await expectMenuText(card, 'doesn’t try a WebContainer here');
     expect(elsewhere).toEqual([]);
   };
@@ -239,10 +239,10 @@ test('no other origin is contacted while reading, or by Run on another server, o
 
 test('a manually chosen WebContainer without worker threads runs a step’s YAML', async ({ page }) => {
   const standIn = await serveStandIn({ lacks: 'threads' });
-  await containersAt(page, standIn.origin);
+  await setWebContainerOrigin(page, standIn.origin);
   const card = await open(page, 'steps/runc.ts');
   await rewrite(card, (text) => text.replace('image: nginx', 'image: redis'));
-  await runBy(card, () => choose(card, 'WebContainer'));
+  await runBy(card, () => chooseRuntime(card, 'WebContainer'));
   await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
   await expect(page.locator('.close-up-stage')).toContainText('redis');
   await expect(card).not.toContainText('Comparing with');
@@ -252,7 +252,7 @@ test('a manually chosen WebContainer without worker threads runs a step’s YAML
   expect(standIn.spawned).toContain('node engine/one-program.js');
 
   await page.keyboard.press('Escape');
-  await runBy(card, () => choose(card, 'Sandbox'));
+  await runBy(card, () => chooseRuntime(card, 'Sandbox'));
   await expect.poll(() => answerOf(card)).toEqual(inNode);
   await closeAfterPage(page, standIn);
 });

@@ -2,8 +2,8 @@
 import type { Locator } from '@playwright/test';
 import { isSoak } from '../soak.ts';
 import { cell, outputOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
-import { asReader, everythingFetched, expect, test } from './fixtures.ts';
-import { quietNodes, score } from './run-column.ts';
+import { asReader, expect, test, waitForPrefetches } from './fixtures.ts';
+import { quietNodes, scorePage } from './run-column.ts';
 import { kubectl, lastAnswer, lineOf } from './terminal.ts';
 
 const tenMegabytes = [
@@ -15,7 +15,7 @@ const tenMegabytes = [
 ] as const;
 
 test('a runaway program can be stopped, and huge output is truncated', async ({ page }) => {
-  await page.goto(score);
+  await page.goto(scorePage);
   const card = cell(page, quietNodes);
   const runButton = card.getByRole('button', { name: 'Run', exact: true });
 
@@ -68,7 +68,7 @@ test.describe('as a reader', () => {
       const { protocol, pathname } = new URL(request.url());
       if (protocol !== 'blob:') requestedPaths.push(pathname);
     });
-    await page.goto(score);
+    await page.goto(scorePage);
     const card = cell(page, quietNodes);
     // Run by keyboard, because a mouse that passes over code would load the editor.
     const runByKey = (which: Locator) =>
@@ -89,7 +89,7 @@ test.describe('as a reader', () => {
       requestedPaths.some((path) => /runtime\/engine-drain-/.test(path)),
       'the part came over the network',
     ).toBe(true);
-    await everythingFetched(page);
+    await waitForPrefetches(page);
     await context.setOffline(true);
 
     await test.step('a second run gives the same trace, without fetching any file again', async () => {

@@ -1,7 +1,7 @@
 /** An engineer tries a scheduling idea on their own nodes, and a colleague opens the link a year later. */
 import type { Page } from '@playwright/test';
 import { oneThenSoak } from '../soak.ts';
-import { cell, codeOf, run, use, write } from './cell-card.ts';
+import { cell, clickTool, codeOf, pasteProgram, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { asReader, desktop, expect, phone, test } from './fixtures.ts';
 import { resultOf } from './run-column.ts';
@@ -46,9 +46,9 @@ for (const [[name, viewport], details] of oneThenSoak(Object.entries({ desktop, 
       await page.setViewportSize(viewport);
       await page.goto('playground/#typescript');
       const card = cell(page, file);
-      await write(card, idea);
+      await pasteProgram(card, idea);
       await compare(page);
-      await use(card, 'Copy link');
+      await clickTool(card, 'Copy link');
       await expect(card).toContainText('It holds everything that you added');
       const link = await card.getByLabel('Link to this program as it is now').inputValue();
 

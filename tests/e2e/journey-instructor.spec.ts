@@ -5,8 +5,8 @@ import type { Page } from '@playwright/test';
 import { isSoak, oneThenSoak } from '../soak.ts';
 import { cell, openEditor, pageOf, run } from './cell-card.ts';
 import { openResults } from './class-view.ts';
-import { desktop, everythingFetched, expect, phone, test } from './fixtures.ts';
-import { byMouse, doExercise, savedFile } from './hands.ts';
+import { desktop, expect, phone, test, waitForPrefetches } from './fixtures.ts';
+import { byMouse, doExercise, saveWorkAsFile } from './hands.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
 
@@ -58,7 +58,7 @@ for (const [[width, viewport], details] of oneThenSoak(Object.entries({ desktop,
       await openEditor(cell(kim, exercise));
       await expect(kim.locator('.cm-editor')).toBeVisible();
       await run(cell(kim, exercise));
-      await everythingFetched(kim);
+      await waitForPrefetches(kim);
       await kim.context().setOffline(true);
       await doExercise(cell(kim, exercise), byMouse);
       await expect(kim.getByText('Your results are saved here')).toBeAttached();
@@ -81,7 +81,7 @@ for (const [[width, viewport], details] of oneThenSoak(Object.entries({ desktop,
       expect(readFileSync(await (await backup).path(), 'latin1')).toMatch(/^SQLite format 3.*Kim/s);
 
       await kim.goto('your-work/');
-      const file = await savedFile(kim.locator('main'));
+      const file = await saveWorkAsFile(kim.locator('main'));
       expect(JSON.parse(readFileSync(file, 'utf8')).solved).toMatchObject([{ cell: exercise }]);
       // At home, Kim opens the saved file in the published book.
       await page.goto('your-work/');

@@ -35,7 +35,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       expect(await page.evaluate(() => crossOriginIsolated, undefined)).toBe(true);
       // Use CodeMirror, the editor that phones get.
       await page.evaluate(() => localStorage.setItem('one-pod.editor', 'codemirror'), undefined);
-      await reader.sees('html:not([data-opening]) h1');
+      await reader.expectText('html:not([data-opening]) h1');
     }
 
     test('“Stop the API server” changes the title page’s story', inWebKit, async () => {
@@ -46,21 +46,21 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
         (document.getElementById('scene-send')?.getBoundingClientRect().top ?? innerHeight) < innerHeight / 2;
       await expect.poll(() => page.evaluate(hasArrived, undefined)).toBe(true);
       await reader.press('Stop the API server');
-      await reader.sees('#scene-send', 'was refused');
+      await reader.expectText('#scene-send', 'was refused');
     });
 
     test('step 13’s picture follows its text and its what-ifs', inFirefox, async () => {
       await open('3-handoff/filter/');
-      await reader.sees('one-pod-close-up[data-ready]');
+      await reader.expectText('one-pod-close-up[data-ready]');
       expect(await page.evaluate(readStep, undefined)).toEqual([]);
     });
 
     test('the projector advances from the join slide to a step’s picture', inFirefox, async () => {
       await open('projector/#90-minutes');
       await reader.press('Next');
-      await reader.sees('.slide', 'What happens next?');
+      await reader.expectText('.slide', 'What happens next?');
       await reader.press('Next');
-      await reader.sees('.slide svg text');
+      await reader.expectText('.slide svg text');
     });
 
     test('a double click in step 19 selects the word that’s typed over', async () => {
@@ -70,7 +70,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
         expect(await reader.doubleClick('--image nginx'), 'the page got a double click').toBe(true);
       }).toPass({ timeout: 150_000 });
       await page.keyboard.type('redis');
-      await reader.sees('.cm-line', "run nginx --image redis'");
+      await reader.expectText('.cm-line', "run nginx --image redis'");
     });
 
     test(
@@ -80,8 +80,8 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
         await open('3-handoff/score/');
         expect(await reader.textOf('.close-up-caption')).not.toContain('node-3');
         await reader.typeAfter('score(pod', " if (node.name === 'node-3') return 77;");
-        await reader.sees('.close-up-stage', '77');
-        await reader.sees('.close-up-caption', 'node-3');
+        await reader.expectText('.close-up-stage', '77');
+        await reader.expectText('.close-up-caption', 'node-3');
 
         // WebKit freezes a page that the reader leaves, along with the locks that it holds.
         const saveOnLeaving = async (): Promise<void> => {
@@ -92,14 +92,14 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
         await page.evaluate(saveOnLeaving, undefined);
         await open('2-gate/authentication/');
         await reader.typeAfter('const myName', ' // arrived');
-        await reader.sees('.cm-line', '// arrived');
+        await reader.expectText('.cm-line', '// arrived');
       },
     );
 
     test('a webhook that’s typed into step 7 changes the picture', inSoak, async () => {
       await open('2-gate/mutating-admission/');
       await reader.typeAfter('patched(object', " spec.hostname = 'typed';");
-      await reader.sees('.close-up-stage', 'hostname');
+      await reader.expectText('.close-up-stage', 'hostname');
     });
 
     for (const [path, typed, seen, where] of [
@@ -111,13 +111,13 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
         await open(path);
         await reader.press(path.includes('rollout') ? 'deployment.yaml' : 'pod.yaml');
         await reader.typeAfter('image: nginx', `\n${typed}`);
-        await reader.sees('one-pod-cell[data-file^="steps/"] .result', seen);
+        await reader.expectText('one-pod-cell[data-file^="steps/"] .result', seen);
       });
 
     test('the terminal creates a Pod', inWebKit, async () => {
       await open('playground/');
       await reader.runCommand('kubectl run typed --image nginx');
-      await reader.sees('[role="log"]', 'pod/typed created');
+      await reader.expectText('[role="log"]', 'pod/typed created');
     });
 
     test('the title page tells the story of a pasted manifest', inSoak, async () => {
@@ -126,22 +126,22 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.press('Your own YAML');
       await reader.paste('dialog textarea', MANIFEST);
       await reader.press('Run it');
-      await reader.sees('#scene-store', 'pasted-shop');
+      await reader.expectText('#scene-store', 'pasted-shop');
     });
 
     test('the rehearsal plays a rollout', inSoak, async () => {
       await open('rehearsal/');
-      await reader.sees('[data-event="rollout"]', 'never finishes');
+      await reader.expectText('[data-event="rollout"]', 'never finishes');
     });
 
     test('a mystery starts broken, and its fix solves it', inSoak, async () => {
       await open('mysteries/play/#stuck-pending/1');
       await reader.press('Start');
-      await reader.sees('[role="log"]', /0\/1 +Pending/);
+      await reader.expectText('[role="log"]', /0\/1 +Pending/);
       expect(await reader.textOf('main')).not.toContain('Solved');
       for (const line of buildVariant(bookMystery('stuck-pending'), 1).causes.flatMap(({ fix }) => fix))
         await reader.runCommand(line);
-      await reader.sees('main', 'Solved');
+      await reader.expectText('main', 'Solved');
     });
   });
 }

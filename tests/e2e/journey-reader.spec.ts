@@ -3,14 +3,14 @@ import { exercisesOf } from '../../src/build/book/exercises.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
 import { isSoak, soakUnless } from '../soak.ts';
 import { cell } from './cell-card.ts';
-import { desktop, expect, overflow, phone, readersWay, test } from './fixtures.ts';
+import { desktop, expect, overflow, phone, readingOrder, test } from './fixtures.ts';
 import { byKeyboard, byMouse, doExercise } from './hands.ts';
 
 const NEXT = ':is(main, [data-fills-window] .bar) a[rel="next"]';
 
 test('every page’s Next leads to the page after it', async ({ page, baseURL }) => {
   await page.goto('about/');
-  const addresses = [...readersWay, 'mysteries/'].map((path) => new URL(path, baseURL).href);
+  const addresses = [...readingOrder, 'mysteries/'].map((path) => new URL(path, baseURL).href);
   const nextOfEach = await page.evaluate(
     ([all, selector]) =>
       Promise.all(
@@ -27,7 +27,7 @@ test('every page’s Next leads to the page after it', async ({ page, baseURL })
 
 /** Outside a soak, the reader jumps from the first step to the last. each-step.spec.ts visits the others. */
 const steps = bookSteps().filter((_, at, { length }) => isSoak || at === 0 || at === length - 1);
-const [first = 0, last = 0] = steps.map(({ path }) => readersWay.indexOf(path));
+const [first = 0, last = 0] = steps.map(({ path }) => readingOrder.indexOf(path));
 const isSkipped = (at: number): boolean => !isSoak && at > first && at < last;
 const all = exercisesOf({ steps });
 
@@ -51,7 +51,7 @@ for (const [index, [name, viewport, press]] of setups.entries())
       await press(page.locator('main a[href*="0-prologue"]').first());
       await page.waitForURL('0-prologue/');
       const next = page.locator(NEXT).last();
-      for (const [at, path] of readersWay.entries()) {
+      for (const [at, path] of readingOrder.entries()) {
         if (at === 0 || isSkipped(at)) continue;
         const number = steps.find((step) => step.path === path)?.number;
         await (isSkipped(at - 1) ? page.goto(path) : press(next));

@@ -1,15 +1,15 @@
 /** Tests the protections against losing work to a closed page, a changed port or evicted storage. */
 import { serve } from '../../src/cli/site/site-server.ts';
-import { cell, pageOf, programOf, write } from './cell-card.ts';
+import { cell, pageOf, pasteProgram, programOf } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
-import { savedFile } from './hands.ts';
+import { saveWorkAsFile } from './hands.ts';
 import { openContents } from './header.ts';
 
 const file = 'steps/score.ts';
 
 test('a reader who closes the page finds their work again', async ({ page, context, baseURL }) => {
   await page.goto(pageOf(file));
-  await write(cell(page, file), '// first');
+  await pasteProgram(cell(page, file), '// first');
   await expect.poll(() => context.cookies()).toHaveLength(1);
   const again = await context.newPage();
 
@@ -66,7 +66,7 @@ test('work outside of cards is exported, deleted and imported with the other wor
 
   await test.step('the Lab’s programs', async () => {
     await changeInLab('// at the workshop');
-    const saved = await savedFile(page.locator('main'));
+    const saved = await saveWorkAsFile(page.locator('main'));
     await deleteAll();
     expect(await inLab()).toBeUndefined();
     await page.getByLabel('Open a file').setInputFiles(saved);
@@ -85,7 +85,7 @@ test('work outside of cards is exported, deleted and imported with the other wor
   await test.step('a manifest from the terminal’s editor', async () => {
     const manifest = () => page.evaluate(() => localStorage.getItem('one-pod.file.web.yaml'));
     await page.evaluate(() => localStorage.setItem('one-pod.file.web.yaml', 'kind: Pod'));
-    const saved = await savedFile(page.locator('main'));
+    const saved = await saveWorkAsFile(page.locator('main'));
     await deleteAll();
     expect(await manifest()).toBeNull();
     await page.getByLabel('Open a file').setInputFiles(saved);
@@ -119,6 +119,6 @@ test('solving a third exercise is recorded, and requests persistent storage', as
   await test.step('if the browser denies persistent storage, the card suggests saving a file', async () => {
     await expect(page).toHaveTitle('asked');
     await expect(page.getByText('Your browser may delete your work')).toBeVisible();
-    await savedFile(card);
+    await saveWorkAsFile(card);
   });
 });

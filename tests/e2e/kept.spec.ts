@@ -4,18 +4,18 @@ import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import {
   cell,
+  clickTool,
   editorOf,
   outputOf,
   pageOf,
+  pasteProgram,
   programOf,
   rewrite,
   run,
   statusOf,
-  use,
-  write,
 } from './cell-card.ts';
 import { expect, holdBack, stepPages, test } from './fixtures.ts';
-import { savedFile } from './hands.ts';
+import { saveWorkAsFile } from './hands.ts';
 
 const stepPath = pageOf('steps/score.ts');
 const file = 'steps/score.ts';
@@ -72,7 +72,7 @@ test('an edited program can be recovered after Reset', async ({ page }) => {
   await test.step('the history lists each version with its time, and can compare and restore it', async () => {
     await reset.click();
     await expect(outputOf(card)).toContainText('397');
-    await use(card, 'History');
+    await clickTool(card, 'History');
     const entries = card.locator('.history li');
     await expect(entries).toHaveCount(4);
     await expect(entries.first()).toContainText(/reset to the original.*current version/);
@@ -89,7 +89,7 @@ test('an edited program can be recovered after Reset', async ({ page }) => {
 test('a card stays in sync across two tabs', async ({ page, context }) => {
   await page.goto(stepPath);
   const first = cell(page, file);
-  await write(first, "console.log('first tab');\n");
+  await pasteProgram(first, "console.log('first tab');\n");
   const other = await context.newPage();
   await other.goto(stepPath);
   const second = cell(other, file);
@@ -104,7 +104,7 @@ test('a card stays in sync across two tabs', async ({ page, context }) => {
     await expect.poll(() => programOf(first)).toBe("console.log('second tab');\n");
     const notice = first.locator('.notice');
     await expect(notice).toContainText(/You changed this program in another tab at \d+:\d\d/);
-    await use(first, 'History');
+    await clickTool(first, 'History');
     await expect(first.locator('.history li')).toHaveCount(2);
     await notice.getByRole('button', { name: 'Undo', exact: true }).click();
     await expect.poll(() => programOf(first)).toBe("console.log('first tab');\n");
@@ -143,7 +143,7 @@ test('a full disk shows a notice, and the edit still runs and is in the history'
   await expect(card.locator('.notice')).toContainText('has no more room for this site');
   await run(card);
   await expect(outputOf(card)).toContainText('mine');
-  await use(card, 'History');
+  await clickTool(card, 'History');
   await expect(card.locator('.history li')).toHaveCount(1);
 });
 
@@ -167,7 +167,7 @@ test.describe('on a touch screen', () => {
     await page.goto(stepPath);
     const card = cell(page, file);
     const original = await programOf(card);
-    await write(card, mine);
+    await pasteProgram(card, mine);
     await expect(card.locator('.notice')).toContainText('let this page save anything');
     await card.getByRole('button', { name: 'Reset', exact: true }).click();
     await expect.poll(() => programOf(card)).toBe(original);
@@ -245,6 +245,6 @@ test('a step that was read to its end is marked in the contents, its chapter and
   await expect(read).toHaveAttribute('href', /\bfilter\/$/);
   await page.goto('your-work/');
   await expect(page.locator('.progress')).toContainText(`Read: 1 of ${stepPages.length} steps`);
-  const work = JSON.parse(await readFile(await savedFile(page.locator('main')), 'utf8'));
+  const work = JSON.parse(await readFile(await saveWorkAsFile(page.locator('main')), 'utf8'));
   expect(work.read).toEqual([{ step: 13, at: expect.any(Number) }]);
 });

@@ -1,7 +1,7 @@
 /** A page object for the Lab, which has an editor and a shell in a WebContainer. */
 import { expect, type Locator, type Page } from '@playwright/test';
 
-export const oneNode = `import { Cluster } from '#engine';
+export const oneNodeProgram = `import { Cluster } from '#engine';
 new Cluster({ nodes: [{ name: 'alone' }] });
 `;
 
@@ -25,11 +25,11 @@ export class LabPage {
   async start(address: string): Promise<void> {
     await this.page.goto(address);
     await this.page.getByRole('button', { name: 'Start the Lab' }).click();
-    await this.listens('cluster.ts');
+    await this.waitForApiServer('cluster.ts');
     await this.terminal.waitFor();
   }
 
-  async listens(file: string): Promise<void> {
+  async waitForApiServer(file: string): Promise<void> {
     await this.status
       .filter({ hasText: `${file} is running. Its API server is at` })
       .waitFor({ timeout: 60_000 });

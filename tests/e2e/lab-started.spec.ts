@@ -4,10 +4,10 @@
  */
 import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { oneThenSoak } from '../soak.ts';
-import { desktop, errorsOf, expect, overflow, phone, violations } from './fixtures.ts';
-import { LabPage, oneNode } from './lab-page.ts';
+import { collectErrors, desktop, expect, findAxeViolations, overflow, phone } from './fixtures.ts';
+import { LabPage, oneNodeProgram } from './lab-page.ts';
 import { test } from './own-pages.ts';
-import { containersAt } from './runtime-menu.ts';
+import { setWebContainerOrigin } from './runtime-menu.ts';
 
 // The tests share one page, because starting the Lab takes longer than most of them.
 test.describe.configure({ mode: 'default' });
@@ -19,8 +19,8 @@ test.beforeAll(async ({ browser }) => {
   // The pages' Content Security Policy allows the real WebContainer service, but not the stand-in.
   const context = await browser.newContext({ bypassCSP: true });
   const page = await context.newPage();
-  errors = errorsOf(page);
-  await containersAt(page, standIn.origin);
+  errors = collectErrors(page);
+  await setWebContainerOrigin(page, standIn.origin);
   lab = new LabPage(page);
   await lab.start('lab/');
 });
@@ -75,7 +75,7 @@ for (const [[name, viewport, colorScheme], details] of oneThenSoak([
     await page.setViewportSize(viewport);
     await page.emulateMedia({ colorScheme });
     await expect(page.locator('one-pod-lab .monaco-editor')).toBeVisible();
-    expect(await violations(page)).toEqual([]);
+    expect(await findAxeViolations(page)).toEqual([]);
     await expect.poll(() => overflow(page)).toBeLessThanOrEqual(0);
     // axe's contrast check misses the backgrounds of these layers, so they must be transparent.
     const backgrounds = await page
@@ -88,7 +88,7 @@ for (const [[name, viewport, colorScheme], details] of oneThenSoak([
 test('running another program serves its cluster, with its admission hook', async () => {
   await lab.page.getByRole('button', { name: 'add-team.ts', exact: true }).click();
   await lab.run('add-team.ts');
-  await lab.listens('add-team.ts');
+  await lab.waitForApiServer('add-team.ts');
   await expect(lab.log).toContainText('add-team.example.com');
   await lab.type('kubectl run shop --image nginx -o yaml | grep team');
   await expect(lab.terminal).toContainText('team: web');
@@ -115,13 +115,13 @@ test('a program can import a package from npm install', async () => {
     "import { Cluster } from '#engine';\nimport { name } from 'names';\nnew Cluster({ nodes: [{ name }] });\n",
   );
   await lab.run('cluster.ts');
-  await lab.listens('cluster.ts');
+  await lab.waitForApiServer('cluster.ts');
   await lab.type('kubectl get nodes -o name');
   await expect(lab.terminal).toContainText('node/from-a-package');
 });
 
 test('an edited program runs after a reload, and Reset restores the original', async () => {
-  await lab.rewrite('cluster.ts', oneNode);
+  await lab.rewrite('cluster.ts', oneNodeProgram);
   // Clicking the name of the open file must keep its editor, and with it the undo history.
   const editor = await lab.page.locator('one-pod-lab .monaco-editor').elementHandle();
   await lab.page.getByRole('button', { name: 'cluster.ts', exact: true }).click();
@@ -151,7 +151,7 @@ test('after an internal error of the container, a restart brings back the progra
     await route.continue();
   });
   await lab.page.getByRole('button', { name: 'Restart the Lab' }).click();
-  await lab.listens('cluster.ts');
+  await lab.waitForApiServer('cluster.ts');
   await expect(lab.keyboard).toBeFocused();
   await lab.type('echo early-$((6 * 7))');
   startShell();

@@ -8,15 +8,15 @@ import { type RunningServer, serve } from '../../src/cli/site/site-server.ts';
 import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { cell, pageOf, run, statusOf } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
-import { LabPage, oneNode } from './lab-page.ts';
-import { closeAfterPage, containersAt } from './runtime-menu.ts';
+import { LabPage, oneNodeProgram } from './lab-page.ts';
+import { closeAfterPage, setWebContainerOrigin } from './runtime-menu.ts';
 
 let standIn: StandIn;
 test.beforeAll(async () => {
   standIn = await serveStandIn();
 });
 test.afterAll(() => standIn?.close());
-test.beforeEach(({ page }) => containersAt(page, standIn.origin));
+test.beforeEach(({ page }) => setWebContainerOrigin(page, standIn.origin));
 
 test.describe('with programs from a work file', () => {
   test.use({ bypassCSP: true });
@@ -24,7 +24,8 @@ test.describe('with programs from a work file', () => {
     page,
   }) => {
     const revisions = ['cluster.ts', 'add-team.ts'].map(
-      (file) => ({ cell: `Lab: ${file}`, began: 1, at: 1, tab: '', reason: 'typed', text: oneNode }) as const,
+      (file) =>
+        ({ cell: `Lab: ${file}`, began: 1, at: 1, tab: '', reason: 'typed', text: oneNodeProgram }) as const,
     );
     const buffer = Buffer.from(writeWorkFile({ revisions, solved: [], read: [] }));
     await page.goto('your-work/');
@@ -52,7 +53,7 @@ test.describe('with programs from a work file', () => {
     await expect(lab.terminal).toContainText('found []');
 
     await allow.click();
-    await lab.listens('cluster.ts');
+    await lab.waitForApiServer('cluster.ts');
     await lab.type('kubectl get nodes -o name; echo "found [$(grep -l alone *.ts)]"');
     await expect(lab.terminal).toContainText('node/alone');
     await expect(lab.terminal).toContainText('found [cluster.ts]');
@@ -72,7 +73,7 @@ test.describe('not started', () => {
         isolation: true,
         strictPort: false,
       });
-      await containersAt(page, silent.url.replace(/\/$/, ''));
+      await setWebContainerOrigin(page, silent.url.replace(/\/$/, ''));
       await page.clock.install();
       await page.goto('lab/');
       const asked = page.waitForRequest((request) => request.url().startsWith(silent.url));
@@ -140,7 +141,7 @@ test.describe('on a host that cannot set headers', () => {
       await page.goto(`${host.url}lab/`);
       await page.getByRole('button', { name: 'Add the headers with a service worker' }).click();
       await page.getByRole('button', { name: 'Start the Lab' }).click();
-      await lab.listens('cluster.ts');
+      await lab.waitForApiServer('cluster.ts');
       await expect(page.locator('one-pod-lab .monaco-editor')).toContainText('Cluster');
     });
   });

@@ -5,8 +5,8 @@
 
 import type { Locator, Page } from '@playwright/test';
 import { cell, codeOf, pageOf, rewrite, run } from './cell-card.ts';
-import { clockOf, closeUpOf, liveCloseUp, scrollToMiddle, sideOf } from './close-up-controls.ts';
-import { expect, test, violations } from './fixtures.ts';
+import { closeUpOf, liveCloseUp, scrollToMiddle, sideOf, timeSliderOf } from './close-up-controls.ts';
+import { expect, findAxeViolations, test } from './fixtures.ts';
 import { kubectl } from './terminal.ts';
 
 const WEBHOOK = 'steps/mutating-admission.ts';
@@ -29,17 +29,17 @@ test('the row of affected steps previews an edit in their pictures, and updates 
 }) => {
   await page.goto(pageOf(WEBHOOK));
   const [card, closeUp, row] = [cell(page, WEBHOOK), await closeUpOf(page), rowOf(page)];
-  const clockPlace = await clockOf(closeUp).boundingBox();
+  const clockPlace = await timeSliderOf(closeUp).boundingBox();
   await card.getByRole('button', { name: 'Make this change' }).click();
   await expect(row.getByRole('button')).toHaveText([/^Here/, /^Step 8/, /^Step 13/, /^Step 21/]);
   await expect(closeUp).toContainText('nginx still runs on node-1.');
-  expect((await clockOf(closeUp).boundingBox())?.y).toBe(clockPlace?.y);
+  expect((await timeSliderOf(closeUp).boundingBox())?.y).toBe(clockPlace?.y);
   await expect(page.getByRole('button', { name: 'Reset' })).toHaveCount(1);
 
   await row.getByRole('button', { name: 'Step 13' }).press('Enter');
   await expect(closeUp).toContainText('nginx requests 1.5 CPUs, and node-2 only has 1.');
   await expect(closeUp.locator('[data-outlines]')).toBeVisible();
-  expect(await violations(page, { part: '#picture' })).toEqual([]);
+  expect(await findAxeViolations(page, { part: '#picture' })).toEqual([]);
 
   await test.step('the Pod’s status and the terminal match the selected step', async () => {
     await expect(page.locator('.pod-status')).toContainText('nginx is Pending');
@@ -120,7 +120,7 @@ test.describe('on a phone', () => {
     const closeUp = await makeSuggestedChange(page, WEBHOOK);
     await cell(page, WEBHOOK).getByRole('button', { name: 'Step 21' }).tap();
     await expect(closeUp.locator('[data-outlines="cgroup"]')).toBeInViewport();
-    expect(await violations(page, { part: '.step-row' })).toEqual([]);
+    expect(await findAxeViolations(page, { part: '.step-row' })).toEqual([]);
     await sideOf(closeUp, 'Original').tap();
     await expect(closeUp).toContainText('no limits set');
   });

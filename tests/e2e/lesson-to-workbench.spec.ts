@@ -9,7 +9,7 @@ import { readCardText } from '../../src/build/book/card-files.ts';
 import { lessonKey, workbenches } from '../../src/explain/workbenches.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { recordedProgram, releases } from '../released/recordings.ts';
-import { cell, codeOf, outputOf, pageOf, rewrite, run, use } from './cell-card.ts';
+import { cell, clickTool, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
 import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';
 import { download } from './workbench.ts';
@@ -183,7 +183,7 @@ test('old saved work with “Busy day” on moves to the workbench, and the less
   await noticeOf(page, 'moved').getByRole('button', { name: 'Open the workbench' }).click();
   await expect(page.locator('#picture')).toHaveAttribute('data-ready');
   await expect.poll(() => codeOf(workbench)).toBe(onBusyDay);
-  await use(workbench, 'History');
+  await clickTool(workbench, 'History');
   await expect(workbench.locator('.history li')).toHaveCount(2);
 });
 

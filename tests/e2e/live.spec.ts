@@ -2,13 +2,13 @@
 import type { Locator, Page } from '@playwright/test';
 import { cell, editorOf, outputOf, rewrite, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { clockOf, closeUpOf, goalOf, scrollToMiddle, setControl } from './close-up-controls.ts';
+import { closeUpOf, goalOf, scrollToMiddle, setControl, timeSliderOf } from './close-up-controls.ts';
 import { holdBackCompiler } from './editors.ts';
 import { expect, holdBack, overflow, test } from './fixtures.ts';
-import { score } from './run-column.ts';
+import { scorePage } from './run-column.ts';
 
 async function open(page: Page): Promise<{ card: Locator; closeUp: Locator; caption: Locator }> {
-  await page.goto(score);
+  await page.goto(scorePage);
   const closeUp = await closeUpOf(page);
   return { card: cell(page, 'steps/score.ts'), closeUp, caption: closeUp.locator('.close-up-caption') };
 }
@@ -82,7 +82,7 @@ test('the picture and its controls follow the reader’s plugin', async ({ page 
   });
 
   await test.step('the current call is highlighted in the card and in the picture', async () => {
-    await clockOf(closeUp).press('ArrowLeft');
+    await timeSliderOf(closeUp).press('ArrowLeft');
     await expect(card.locator('.calls [aria-current]')).toHaveText('node-3 → 100');
     await expect(closeUp.locator('[data-call]')).toHaveText('node-3 → 100');
   });

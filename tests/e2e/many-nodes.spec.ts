@@ -2,10 +2,10 @@
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { outputOf, pageOf, rewrite, run as runCard } from './cell-card.ts';
-import { closeUpOf, useMenu } from './close-up-controls.ts';
+import { clickPictureMenuItem, closeUpOf } from './close-up-controls.ts';
 import { expect, test } from './fixtures.ts';
 import { manyNodesProgram } from './many-nodes-program.ts';
-import { button, eventsOf, playerOf, resultOf } from './run-column.ts';
+import { eventsOf, mapButton, playerOf, resultOf } from './run-column.ts';
 
 const card = (page: Page) => page.locator('one-pod-cell[data-file="handoff/prefer-quiet-nodes.ts"]');
 
@@ -38,7 +38,7 @@ test('a long run’s events load 20,000 at a time, on request', async ({ page })
   const eventsOnPage = (): Promise<number | undefined> =>
     card(page).evaluate(({ cell }: CellElement) => cell.store.run.value?.events.length);
   await expect.poll(eventsOnPage).toBe(20_000);
-  await useMenu(await closeUpOf(page), 'Full map');
+  await clickPictureMenuItem(await closeUpOf(page), 'Full map');
   const more = playerOf(page).getByRole('button', { name: 'Load more events' });
   await expect(more).toHaveText(/^Load more events \(\d+ left\)$/);
   const remaining = Number(/\d+/.exec((await more.textContent()) ?? '')?.[0]);
@@ -48,7 +48,7 @@ test('a long run’s events load 20,000 at a time, on request', async ({ page })
   }
   await expect(more).toBeHidden();
   await expect.poll(eventsOnPage).toBe(20_000 + remaining);
-  await button(page, 'Details').click();
+  await mapButton(page, 'Details').click();
   await expect(eventsOf(page).first()).toBeVisible();
   expect(await eventsOf(page).count(), 'the list has one page').toBeLessThan(103);
 });

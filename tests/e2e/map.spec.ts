@@ -4,21 +4,21 @@
 import type { Page } from '@playwright/test';
 import { oneThenSoak } from '../soak.ts';
 import { rewrite, run } from './cell-card.ts';
-import { desktop, expect, layoutShift, phone, test, violations } from './fixtures.ts';
+import { desktop, expect, findAxeViolations, layoutShift, phone, test } from './fixtures.ts';
 import {
   answerOf,
-  button,
   goToEvent,
   kubectl,
+  mapButton,
+  mapCaptionOf,
   openMap,
   playerOf,
   podsOf,
+  preferNode3,
   resultOf,
   runWithNode3,
-  score,
+  scorePage,
   scrubberOf,
-  wantNode3,
-  wordsOf,
 } from './run-column.ts';
 import { lastAnswer } from './terminal.ts';
 
@@ -33,27 +33,27 @@ for (const [size, details] of oneThenSoak([desktop, phone]))
     details,
     async ({ page }) => {
       await page.setViewportSize(size);
-      await page.goto(score);
+      await page.goto(scorePage);
       const fullMapButton = page.getByRole('button', { name: 'Full map In the cluster: the scheduler' });
       await fullMapButton.click();
-      await expect(wordsOf(page)).toHaveText('The scheduler places a Pod');
+      await expect(mapCaptionOf(page)).toHaveText('The scheduler places a Pod');
       await scrubberOf(page).press('End');
-      await expect(wordsOf(page)).toHaveText('The kubelet reports a Pod as ready');
+      await expect(mapCaptionOf(page)).toHaveText('The kubelet reports a Pod as ready');
       const opened = await layoutShift(page);
       await scrubberOf(page).press('Home');
       await expect(podsOf(page)).toHaveCount(0);
       await scrubberOf(page).press('ArrowRight');
-      await expect(wordsOf(page)).toHaveText('kubectl creates a Pod');
-      await button(page, 'Play').click();
+      await expect(mapCaptionOf(page)).toHaveText('kubectl creates a Pod');
+      await mapButton(page, 'Play').click();
       // This caption only stays for two seconds, so check in every frame.
       await page.waitForFunction(() => {
         const caption = document.querySelector('one-pod-column .player .player-words')?.textContent;
         return caption?.replaceAll(/\s+/g, ' ').trim() === 'The scheduler places a Pod';
       });
-      await button(page, 'Pause').click();
+      await mapButton(page, 'Pause').click();
       await expect(page.locator('#terminal .moment')).toContainText('a new run starts from here');
       expect((await layoutShift(page)) - opened).toBeLessThan(0.01);
-      await button(page, 'Close').click();
+      await mapButton(page, 'Close').click();
       await expect(playerOf(page)).toHaveCount(0);
       await expect(fullMapButton).toBeFocused();
     },
@@ -61,7 +61,7 @@ for (const [size, details] of oneThenSoak([desktop, phone]))
 
 test('the map follows a reader’s program', async ({ page }) => {
   await page.setViewportSize(desktop);
-  await page.goto(score);
+  await page.goto(scorePage);
   const card = await runWithNode3(page);
 
   await test.step('the map’s script only loads when the map is opened', async () => {
@@ -74,12 +74,12 @@ test('the map follows a reader’s program', async ({ page }) => {
 
   await test.step('“Original” switches the map, the result and kubectl together', async () => {
     await expect(podsOf(page, 'node-3')).toHaveCount(1);
-    await button(page, 'Original').click();
+    await mapButton(page, 'Original').click();
     await expect(podsOf(page, 'node-1')).toHaveCount(1);
     await expect(answerOf(page)).toHaveText('Without your change, nginx goes to node-1 instead of node-3.');
     await expect(await kubectl(page, 'get pods -o wide')).toContainText(/Running.*node-1/);
     await expect(await kubectl(page, 'delete pod nginx')).toContainText('only for comparing');
-    await button(page, 'Close').click();
+    await mapButton(page, 'Close').click();
     await expect(answerOf(page)).toContainText('node-3 instead of node-1');
     await expect(page.getByRole('button', { name: 'Picture menu' })).toBeFocused();
   });
@@ -87,8 +87,8 @@ test('the map follows a reader’s program', async ({ page }) => {
   await test.step('axe finds nothing', async () => {
     await openMap(page);
     await goToEvent(page, 'node.selected');
-    expect(await violations(page, { part: 'one-pod-column' })).toEqual([]);
-    await button(page, 'Details').click();
+    expect(await findAxeViolations(page, { part: 'one-pod-column' })).toEqual([]);
+    await mapButton(page, 'Details').click();
     await scrubberOf(page).press('End');
   });
 
@@ -97,7 +97,7 @@ test('the map follows a reader’s program', async ({ page }) => {
     await run(card);
     await expect(resultOf(page)).toContainText('Clusterr');
     await expect(podsOf(page, 'node-3')).toHaveCount(1);
-    await rewrite(card, (source) => wantNode3(source).replace('? 100 : 0', '? 500 : 0'));
+    await rewrite(card, (source) => preferNode3(source).replace('? 100 : 0', '? 500 : 0'));
     await run(card);
     await expect(playerOf(page)).toContainText('1 without a node');
   });
@@ -125,9 +125,9 @@ test.describe('without JavaScript', () => {
 test('axe finds nothing on a phone’s dark map', { tag: '@soak' }, async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.setViewportSize(phone);
-  await page.goto(score);
+  await page.goto(scorePage);
   await runWithNode3(page);
   await openMap(page);
   await goToEvent(page, 'node.selected');
-  expect(await violations(page, { part: 'one-pod-column' })).toEqual([]);
+  expect(await findAxeViolations(page, { part: 'one-pod-column' })).toEqual([]);
 });

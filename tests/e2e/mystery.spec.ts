@@ -12,12 +12,12 @@ import { cell, outputOf } from './cell-card.ts';
 import {
   asReader,
   desktop,
-  everythingFetched,
   expect,
+  findAxeViolations,
   overflow,
   phone,
   test,
-  violations,
+  waitForPrefetches,
 } from './fixtures.ts';
 import { fileOf, kubectl, lastAnswer, lineOf, logOf, replaceText, terminalOf } from './terminal.ts';
 
@@ -63,7 +63,7 @@ for (const [[name, size], details] of oneThenSoak([
       await expect(page.locator('[data-close-up="filter"]')).toContainText(`${app}-`);
       await expect(page.locator('[data-close-up="filter"] [data-setting]:visible')).toHaveCount(0);
       expect(await overflow(page)).toBe(0);
-      expect(await violations(page)).toEqual([]);
+      expect(await findAxeViolations(page)).toEqual([]);
       // The mystery's cluster must not be saved for other pages, where a map would reveal the fault.
       expect(
         await page.evaluate(() => Object.keys(sessionStorage).filter((key) => key.includes('cluster'))),
@@ -103,7 +103,7 @@ test('a mystery can be solved over ssh on a node', async ({ page, context }) => 
   await expect(goal(page)).toContainText('Reached: It’s the same Pod.');
 
   await test.step('the first ssh doesn’t need the book’s server', async () => {
-    await everythingFetched(page);
+    await waitForPrefetches(page);
     await context.setOffline(true);
     await kubectl(page, 'ssh node-1 systemctl is-active containerd');
     await expect(lastAnswer(page)).toHaveText('active');
@@ -136,7 +136,7 @@ test('“Surprise me” starts a mystery on the chosen topic, and the list remem
 }) => {
   await page.goto('mysteries/');
   await expect(page.getByRole('article')).toHaveCount(bookMysteries().length);
-  expect(await violations(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   await page.getByRole('radio', { name: 'Workloads and scheduling' }).check();
   await button(page, 'Surprise me').click();
   await button(page, 'Start').click();

@@ -4,12 +4,12 @@
  */
 import { closeUpOf } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';
-import { resultOf, score } from './run-column.ts';
+import { resultOf, scorePage } from './run-column.ts';
 import { kubectl, lastAnswer, lineOf } from './terminal.ts';
 
 test('the page says which run it shows', async ({ page }) => {
   const release = await holdBack(page, /first-run\.json/);
-  await page.goto(score, { waitUntil: 'load' });
+  await page.goto(scorePage, { waitUntil: 'load' });
   const closeUp = await closeUpOf(page);
 
   await test.step('after a control is moved, the old caption is dimmed until the new run ends', async () => {

@@ -5,9 +5,9 @@
 import type { Locator, Page } from '@playwright/test';
 import { isSoak } from '../soak.ts';
 import { cell, run } from './cell-card.ts';
-import { expect, lookups, test } from './fixtures.ts';
-import { kubectl, playerOf, resultOf, score } from './run-column.ts';
-import { atEachWidth, look, readLines } from './screen.ts';
+import { expect, referencePages, test } from './fixtures.ts';
+import { kubectl, playerOf, resultOf, scorePage } from './run-column.ts';
+import { atEachWidth, inspectScreen, readLines } from './screen.ts';
 
 /** Types a command, and returns its answer. */
 async function answerTo(page: Page, line: string): Promise<Locator> {
@@ -43,7 +43,7 @@ async function expectLongOutput(page: Page, linesMin: number): Promise<void> {
 }
 
 test('a step’s text and output are readable at each width', async ({ page }) => {
-  await page.goto(score);
+  await page.goto(scorePage);
   await expectReadableRun(page, 'steps/score.ts', /^node-1 has the highest total/);
 });
 
@@ -57,7 +57,9 @@ test('the Playground’s text and output are readable at each width', async ({ p
     await expectLongOutput(page, 17);
     await page.keyboard.press('Escape');
     await card.scrollIntoViewIfNeeded();
-    await expect.poll(() => look(page, card.locator('[data-part="code"]'))).toMatchObject({ hidden: [] });
+    await expect
+      .poll(() => inspectScreen(page, card.locator('[data-part="code"]')))
+      .toMatchObject({ hidden: [] });
     await expect(playerOf(page).getByRole('img', { name: /Pods: 1. Ready: 1/ })).toBeInViewport({ ratio: 1 });
   });
 
@@ -81,7 +83,7 @@ test('the prologue is readable at each width, before and after a run', { tag: '@
 
 test('the pages without a terminal are readable at each width', async ({ page }) => {
   const paths = ['', '3-handoff/', 'lab/', 'why/', 'errors/', 'workshop/', 'your-work/', 'reference/'];
-  for (const path of new Set([...paths, ...(isSoak ? lookups : [])]))
+  for (const path of new Set([...paths, ...(isSoak ? referencePages : [])]))
     await test.step(`/${path}`, async () => {
       await page.goto(path);
       await atEachWidth(page, () => readLines(page));
@@ -98,9 +100,9 @@ test('the readability check detects covered output, overlapping text and split w
       document.adoptedStyleSheets = [sheet];
     }, rules);
   await injectCss('#terminal form { position: fixed; inset: 0; background: white }');
-  expect((await look(page, answer)).readable).toEqual([]);
+  expect((await inspectScreen(page, answer)).readable).toEqual([]);
   await injectCss('.code .line { padding: 0 }');
-  expect((await look(page)).overlaps).toContain('import / a line number');
+  expect((await inspectScreen(page)).overlaps).toContain('import / a line number');
   await injectCss('.answer .line { inline-size: 9ch; white-space: pre-wrap }');
-  expect((await look(page)).broken).toContain('control-plane');
+  expect((await inspectScreen(page)).broken).toContain('control-plane');
 });

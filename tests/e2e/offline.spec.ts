@@ -13,7 +13,7 @@ import {
 } from '../../src/cli/site/site-server.ts';
 import { asClassEdition } from '../../src/workshop/server/class-edition.ts';
 import { writeReleasedWorker } from '../browser/widgets/offline/write-released-worker.ts';
-import { cell, codeOf, pageOf, write } from './cell-card.ts';
+import { cell, codeOf, pageOf, pasteProgram } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { closeAfterPage } from './runtime-menu.ts';
 
@@ -140,7 +140,7 @@ test('updating the first release’s offline copy waits for the reader, and keep
   await other.goto(`${server.url}2-gate/`);
 
   const typed = "console.log('not finished yet');\n";
-  await write(cell(page, 'steps/post.ts'), typed);
+  await pasteProgram(cell(page, 'steps/post.ts'), typed);
   await footer(page).click();
   const open = page.getByRole('button', { name: 'Open the new version' });
   await open.click();

@@ -6,7 +6,7 @@ import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { isSoak } from '../soak.ts';
 import { cell, outputOf, run } from './cell-card.ts';
 import { desktop, expect, phone, test } from './fixtures.ts';
-import { wordsOf } from './run-column.ts';
+import { mapCaptionOf } from './run-column.ts';
 
 // One step is enough here. built-pages.spec.ts checks that every step has these three anchors.
 test('a step’s anchors on its chapter’s page lead to the step’s page', async ({ page }) => {
@@ -43,7 +43,7 @@ test('an old permalink to a chapter restores its code, seed and position on the 
   await run(card);
   await expect(outputOf(card)).toContainText('from an old book');
   await expect(card.locator('[data-notice="link"]')).toHaveText(/^This link contains (?!.*press Run)/);
-  await expect(wordsOf(page)).toHaveText('nginx is bound to node-1');
+  await expect(mapCaptionOf(page)).toHaveText('nginx is bound to node-1');
   await card.getByRole('button', { name: 'Tools', exact: true }).click();
   await expect(card.getByLabel('Seed')).toHaveValue('7');
 });

@@ -1,7 +1,7 @@
 /** Tests the panel that shows one call of a plugin or a hook, on a step and on a workbench. */
 import { cell, outputOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
-import { score } from './run-column.ts';
+import { scorePage } from './run-column.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 import { openKubectl, openWorkbench } from './workbench.ts';
 
@@ -12,7 +12,7 @@ test.use({ viewport: { width: 1366, height: 768 } });
 test('a step’s call panel shows the arguments, updates after an edit, and shows an error only once', async ({
   page,
 }) => {
-  await page.goto(score);
+  await page.goto(scorePage);
   await page.keyboard.press('Shift');
   const card = cell(page, 'steps/score.ts');
   const call = page.getByRole('region', { name: 'Opened call' });

@@ -12,8 +12,8 @@ import { serveListener, type TestServer } from '../runtime/webcontainer/standin/
 import { oneThenSoak, soakUnless } from '../soak.ts';
 import type { DrivenPage } from './browsers/driven-page.ts';
 import { useBrowser } from './browsers/use-browser.ts';
-import { expectHarmless, prepare } from './hostile/attack.ts';
-import { attacks } from './hostile/attacks.ts';
+import { expectHarmless, prepareAttackTargets } from './hostile/attack.ts';
+import { createAttacks } from './hostile/attacks.ts';
 import { contract, logs, outputs } from './runtime-contract.ts';
 import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
 import { expectSameBytes, lastTrace } from './traces.ts';
@@ -40,7 +40,7 @@ for (const { name, origin } of browsers) {
         listener = await serveListener();
         page = await browser().newPage();
         await page.goto(site[origin]);
-        await prepare(page);
+        await prepareAttackTargets(page);
       });
       test.afterAll(async () => {
         await site?.close();
@@ -53,9 +53,9 @@ for (const { name, origin } of browsers) {
         });
       }
 
-      for (const { name: attackName } of attacks('http://evil', 'http://site')) {
+      for (const { name: attackName } of createAttacks('http://evil', 'http://site')) {
         test(`stops ${attackName}`, async () => {
-          const attack = attacks(listener.origin, site[origin]).find((one) => one.name === attackName);
+          const attack = createAttacks(listener.origin, site[origin]).find((one) => one.name === attackName);
           if (attack) await expectHarmless(page, attack, listener.hits);
         });
       }

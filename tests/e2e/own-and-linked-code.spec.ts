@@ -11,7 +11,7 @@ import { readCard } from '../../src/build/book/card-files.ts';
 import { cell, codeOf, openEditor, outputOf, pageOf, run, statusOf } from './cell-card.ts';
 import { closeUpOf, setControl } from './close-up-controls.ts';
 import { expect, test } from './fixtures.ts';
-import { savedFile } from './hands.ts';
+import { saveWorkAsFile } from './hands.ts';
 
 const button = (part: Page | Locator, name: string): Locator =>
   part.getByRole('button', { name, exact: true });
@@ -47,7 +47,7 @@ test('the story’s webhook survives an edited link, “Delete all” removes it
   await expect(card).toContainText('// mine');
 
   await page.goto('your-work/');
-  const file = await savedFile(page.locator('main'));
+  const file = await saveWorkAsFile(page.locator('main'));
   await button(page, 'Delete all').click();
   await button(page, 'Delete all now').click();
   await expect(page.getByText('Deleted.')).toBeVisible();

@@ -1,8 +1,18 @@
 /** Tests editing step 14's Score plugin with Monaco. */
 import { fileIn } from '../../src/runtime/card-text.ts';
-import { cell, codeOf, editorOf, openEditor, outputOf, rewrite, run, statusOf, use } from './cell-card.ts';
+import {
+  cell,
+  clickTool,
+  codeOf,
+  editorOf,
+  openEditor,
+  outputOf,
+  rewrite,
+  run,
+  statusOf,
+} from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
-import { score } from './run-column.ts';
+import { scorePage } from './run-column.ts';
 
 test.use({ editor: 'device' });
 
@@ -10,7 +20,7 @@ test('completion, types and errors work across step 14’s tabs, and a screen re
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.goto(score);
+  await page.goto(scorePage);
   const card = cell(page, 'steps/score.ts');
   await expect(card.getByRole('tab')).toHaveText(['plugin.ts', 'score.ts']);
   await run(card);
@@ -87,7 +97,7 @@ test('completion, types and errors work across step 14’s tabs, and a screen re
     await page.getByRole('button', { name: 'Show the picture' }).click();
     await outputOf(card).getByRole('button', { name: 'plugin.ts, line 9' }).click();
     await expect(card.getByRole('textbox', { name: 'Editor for plugin.ts' })).toBeFocused();
-    await use(card, 'Changes');
+    await clickTool(card, 'Changes');
     await expect(card.locator('.panel')).toContainText(/plugin\.ts.*2000/s);
   });
 

@@ -13,10 +13,10 @@ import { readPackInfo } from '../../src/build/workshop-pack/pack.ts';
 import { PACK_FILE } from '../../src/workshop/pack/pack-zip.ts';
 import { installPackage } from '../cli/book-commands.ts';
 import { removeFolder } from '../cli/running-service.ts';
-import { exampleIn } from '../workshop/server/small-book.ts';
-import { cell, pageOf, rewrite, use } from './cell-card.ts';
+import { readExampleMystery } from '../workshop/server/small-book.ts';
+import { cell, clickTool, pageOf, rewrite } from './cell-card.ts';
 import { openResults } from './class-view.ts';
-import { errorsOf, expect, test, violations } from './fixtures.ts';
+import { collectErrors, expect, findAxeViolations, test } from './fixtures.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { kubectl } from './run-column.ts';
 
@@ -71,7 +71,7 @@ test('a downloaded program runs with the installed package, and finds its YAML',
   const card = cell(page, 'steps/runc.ts');
   await rewrite(card, (text) => text.replace('image: nginx', 'image: nginx:nope'));
   const saved = page.waitForEvent('download');
-  await use(card, 'Download');
+  await clickTool(card, 'Download');
   for (const [name, content] of Object.entries(unzipSync(readFileSync(await (await saved).path()))))
     writeFileSync(join(folder, name), content);
   expect(execFileSync(process.execPath, ['runc.mts'], { cwd: folder, encoding: 'utf8' })).toContain(
@@ -86,13 +86,13 @@ test('the instructor adds a mystery and chooses steps, and sees who solved what,
   await openResults(instructor, classView.href);
   const baseURL = `http://${ROOM_HOST}:${classView.port}/`;
   const ada = await room.page({ baseURL });
-  const errors = [errorsOf(instructor), errorsOf(ada)];
+  const errors = [collectErrors(instructor), collectErrors(ada)];
   await ada.goto('mysteries/');
   await ada.getByLabel('Name').fill('Ada');
   await ada.getByRole('button', { name: 'Join' }).click();
 
   const title = 'The <b>shop</b> never starts';
-  const shop = exampleIn('docs/class.md').replace('The shop never starts', title);
+  const shop = readExampleMystery('docs/class.md').replace('The shop never starts', title);
   mkdirSync(join(folder, 'mysteries'));
   writeFileSync(join(folder, 'mysteries/shop.yaml'), shop.replace('ready: 1', 'ready: soon'));
   await expect(instructor.getByRole('alert')).toContainText('mysteries/shop.yaml:9:');
@@ -135,7 +135,7 @@ test('the instructor adds a mystery and chooses steps, and sees who solved what,
   await ada.keyboard.press('Escape');
   await cell(ada, 'handoff/gather.ts').locator('.solution > summary').click();
   await expect(instructor.getByTitle('Ada: Keep them together, opened the solution')).toHaveText('S');
-  expect(await violations(instructor)).toEqual([]);
+  expect(await findAxeViolations(instructor)).toEqual([]);
 
   await instructor.getByRole('checkbox', { name: /^15\. / }).check();
   await expect(ada.locator('.pager [rel="next"]')).toHaveText(/\(step 15\)/);

@@ -4,14 +4,14 @@ import { site } from '../../src/explain/site.ts';
 import { isSoak, oneThenSoak, soakUnless } from '../soak.ts';
 import {
   asReader,
-  cutOff,
   desktop,
   expect,
-  lookups,
+  findClippedTexts,
   onePageOfEachKind,
   overflow,
   pages,
   phone,
+  referencePages,
   smallest,
   stepPages,
   test,
@@ -46,7 +46,7 @@ for (const path of [...pages, ...stepPages])
 
 // a11y.spec.ts checks the smallest width.
 test('the reference pages don’t overflow horizontally', { tag: '@soak' }, async ({ page }) => {
-  for (const path of lookups) {
+  for (const path of referencePages) {
     await page.goto(path);
     for (const viewport of [desktop, phone]) {
       await page.setViewportSize(viewport);
@@ -146,7 +146,7 @@ for (const [viewport, details] of oneThenSoak([phone, desktop]))
     // Sections that are collapsed on a step's page are open here, for printing and searching.
     await expect(page.getByText('Two nodes already have an image')).toBeVisible();
     await expect(page.getByRole('main').locator('details:not([open])')).toHaveCount(0);
-    expect(await cutOff(page.locator('main'))).toEqual([]);
+    expect(await findClippedTexts(page.locator('main'))).toEqual([]);
   });
 
 test('the chosen theme is applied, and remembered on the next page', async ({ page }) => {

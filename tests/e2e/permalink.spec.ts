@@ -7,18 +7,18 @@ import type { CellElement } from '../../src/browser/widgets/cell/cell-element.ts
 import { decodeLink, encodeLink, type Link } from '../../src/browser/widgets/permalink/link.ts';
 import {
   cell,
+  clickTool,
   codeOf,
   outputOf,
   pageOf,
+  pasteProgram,
+  preferNode2,
   rewrite,
   run,
   statusOf,
-  use,
-  wantNode2,
-  write,
 } from './cell-card.ts';
 import { expect, holdBack, test } from './fixtures.ts';
-import { goToEvent, openMap, quietNodes, scrubberOf, wordsOf } from './run-column.ts';
+import { goToEvent, mapCaptionOf, openMap, quietNodes, scrubberOf } from './run-column.ts';
 
 const stepPath = pageOf('handoff/scores.ts');
 const file = 'handoff/scores.ts';
@@ -32,7 +32,7 @@ async function openLink(page: Page, link: Link): Promise<void> {
 /** Presses the card's “Copy link”, and returns the link. */
 async function linkOf(page: Page): Promise<string> {
   const card = cell(page, file);
-  await use(card, 'Copy link');
+  await clickTool(card, 'Copy link');
   return card.getByRole('textbox', { name: 'Link to this program as it is now' }).inputValue();
 }
 
@@ -68,7 +68,7 @@ test('a permalink restores the code, seed and moment in another browser', async 
   await test.step('the other browser runs nothing until Run is pressed, and then shows the same moment', async () => {
     await openMap(page);
     await goToEvent(page, 'request.authorized');
-    const moment = await wordsOf(page).textContent();
+    const moment = await mapCaptionOf(page).textContent();
     const text = await codeOf(card);
     const link = await linkOf(page);
     expect(link).toContain('#v1.d.');
@@ -85,7 +85,7 @@ test('a permalink restores the code, seed and moment in another browser', async 
     await expect(outputOf(shown)).toBeHidden();
     await run(shown);
     await expect(outputOf(shown)).toContainText('from a link');
-    await expect(wordsOf(otherPage)).toHaveText(moment ?? '');
+    await expect(mapCaptionOf(otherPage)).toHaveText(moment ?? '');
     // This notice would appear if the run differed from the sender's, for example in its seed.
     await expect(otherPage.locator('[data-notice="place"]')).toHaveCount(0);
     await shown.getByRole('button', { name: 'Tools', exact: true }).click();
@@ -109,7 +109,7 @@ test('a link’s moment still opens if the run has changed since the link was ma
     await openLink(page, { cell: file, place: { ...binding, ...anotherRun } });
     await run(cell(page, file));
     release();
-    await expect(wordsOf(page)).toHaveText('nginx is bound to node-1');
+    await expect(mapCaptionOf(page)).toHaveText('nginx is bound to node-1');
     const notice = page.locator('[data-notice="place"]');
     await expect(notice).toContainText('engine 0.0.9');
     await expect(notice).toContainText('its moment still exists');
@@ -117,7 +117,7 @@ test('a link’s moment still opens if the run has changed since the link was ma
 
   await test.step('the map stays at the nearest moment when the comparison with the original run arrives', async () => {
     const card = cell(page, quietNodes);
-    const code = wantNode2(await codeOf(card));
+    const code = preferNode2(await codeOf(card));
     // No event is like this one, so the nearest moment is the last.
     await openLink(page, { cell: quietNodes, code, place: { ...binding, ...anotherRun, step: 23 } });
     await expect(card.locator('.foreign')).toBeVisible();
@@ -147,12 +147,12 @@ test('code from a link is kept apart from the reader’s own', async ({ page }) 
   await test.step('editing linked code saves it next to the reader’s version, but doesn’t run it', async () => {
     await openLink(page, { cell: file, code: theirs });
     await expect(card.locator('.notice')).toContainText('someone else wrote');
-    await write(card, `${theirs}// and me\n`);
+    await pasteProgram(card, `${theirs}// and me\n`);
     await expect(card.locator('.foreign')).toHaveCount(0);
     await expect(page).not.toHaveURL(/#v1/);
     await card.evaluate(({ cell }: CellElement) => cell.runs.settled());
     await expect(card.locator('.result')).toHaveCount(0);
-    await use(card, 'History');
+    await clickTool(card, 'History');
     await expect(card.locator('.history li')).toHaveCount(2);
     await expect(card.locator('.history li').first()).toContainText('from a link');
     await card.getByRole('button', { name: 'Undo', exact: true }).click();

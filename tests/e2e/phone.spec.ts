@@ -4,10 +4,10 @@
  */
 import type { Locator, Page } from '@playwright/test';
 import { oneThenSoak } from '../soak.ts';
-import { cell, codeOf, editorOf, openEditor, run, runBy, statusOf, use } from './cell-card.ts';
+import { cell, clickTool, codeOf, editorOf, openEditor, run, runBy, statusOf } from './cell-card.ts';
 import { closeUpOf, liveCloseUp, sideOf } from './close-up-controls.ts';
 import { expect, holdBack, test } from './fixtures.ts';
-import { score } from './run-column.ts';
+import { scorePage } from './run-column.ts';
 import { menuOf } from './runtime-menu.ts';
 import { terminalOf } from './terminal.ts';
 import { openWorkbench } from './workbench.ts';
@@ -90,7 +90,7 @@ test('fields in the story and the tools don’t zoom or autocorrect, and links a
 });
 
 test('a step stays usable with Safari’s on-screen keyboard open', async ({ page }) => {
-  await page.goto(score);
+  await page.goto(scorePage);
   const [card, closeUp] = [cell(page, 'steps/score.ts'), await closeUpOf(page)];
 
   await test.step('the terminal’s prompt stays above the keyboard', async () => {
@@ -159,7 +159,7 @@ test('the card has its controls before the picture’s code arrives, so the prog
   page,
 }) => {
   const release = await holdBack(page, /connect-close-up/);
-  await page.goto(score, { waitUntil: 'load' });
+  await page.goto(scorePage, { waitUntil: 'load' });
   const controls = page.locator('.card-controls');
   const favorite = controls.getByRole('slider', { name: 'Favorite' });
   await favorite.press('End');
@@ -172,12 +172,12 @@ test('the card has its controls before the picture’s code arrives, so the prog
 });
 
 test('a card’s link is copied during the click', async ({ page }) => {
-  await page.goto(score);
-  await use(cell(page, 'steps/score.ts'), 'Copy link');
+  await page.goto(scorePage);
+  await clickTool(cell(page, 'steps/score.ts'), 'Copy link');
   await expectCopiedLink(page);
 });
 
-for (const [path, details] of oneThenSoak(['2-gate/mutating-admission/', score]))
+for (const [path, details] of oneThenSoak(['2-gate/mutating-admission/', scorePage]))
   test(
     `/${path}: the pinned picture doesn’t cover the suggested change, and the card works after it`,
     details,

@@ -2,8 +2,8 @@
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { oneThenSoak } from '../soak.ts';
-import { cell, codeOf, run, write } from './cell-card.ts';
-import { desktop, expect, phone, test, violations } from './fixtures.ts';
+import { cell, codeOf, pasteProgram, run } from './cell-card.ts';
+import { desktop, expect, findAxeViolations, phone, test } from './fixtures.ts';
 import { kubectl, playerOf, podsOf, scrubberOf } from './run-column.ts';
 import { replaceText } from './terminal.ts';
 
@@ -24,7 +24,7 @@ for (const [size, details] of oneThenSoak([phone, desktop]))
       await replaceText(editorOf(page), pod.replace('image', 'imag'));
       await page.getByRole('button', { name: 'Apply' }).click();
       await expect(page.getByRole('alert').filter({ hasText: 'unknown field' })).toBeVisible();
-      expect(await violations(page)).toEqual([]);
+      expect(await findAxeViolations(page)).toEqual([]);
 
       await replaceText(editorOf(page), pod);
       await editorOf(page).press('Control+Enter');
@@ -39,7 +39,7 @@ test('a saved program and a link open the TypeScript tab', async ({ page }) => {
   await page.goto('playground/');
   await expect(cell(page, programFile)).toBeHidden();
   await page.getByRole('tab', { name: 'YAML' }).press('ArrowRight');
-  await write(cell(page, programFile), "console.log('mine');\n");
+  await pasteProgram(cell(page, programFile), "console.log('mine');\n");
   await run(cell(page, programFile));
   await page.goto('about:blank');
   await page.goto('playground/');

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { CONTEST_CELL } from '../../src/workshop/participant/contest.ts';
 import { cell, rewrite, run } from './cell-card.ts';
-import { errorsOf, expect, phone, violations, whenReady } from './fixtures.ts';
+import { collectErrors, expect, findAxeViolations, phone, whenReady } from './fixtures.ts';
 import { test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
@@ -30,7 +30,7 @@ test.beforeAll(async () => {
   address = await room.startClass(workshop.folder);
   presenter = await room.page({ viewport: { width: 1280, height: 720 } });
   ada = await room.page({ viewport: phone });
-  errors = [errorsOf(presenter), errorsOf(ada)];
+  errors = [collectErrors(presenter), collectErrors(ada)];
 });
 test.afterAll(async () => {
   await room.close();
@@ -63,7 +63,7 @@ test('Page Down takes the room through the default agenda, from joining to the e
   const opening = presenter.context().waitForEvent('page');
   await presenter.getByRole('link', { name: 'Open the projector' }).click();
   projector = await opening;
-  errors.push(errorsOf(projector));
+  errors.push(collectErrors(projector));
   await expect(presenter.getByText('Projector is open')).toBeVisible();
 
   await test.step('joining', async () => {
@@ -94,7 +94,7 @@ test('Page Down takes the room through the default agenda, from joining to the e
     await expect(column()).toContainText('1 has an error');
     await press('Ask for help');
     await expect(column()).toContainText('1 asked for help');
-    expect(await violations(presenter)).toEqual([]);
+    expect(await findAxeViolations(presenter)).toEqual([]);
     await expect(slide()).not.toContainText(/Ada|Walk around|initContainers/);
     await projector.keyboard.press('h');
     await press('Hints (1)');

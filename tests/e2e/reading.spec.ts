@@ -1,7 +1,6 @@
 import type { Locator } from '@playwright/test';
 import { cell, codeOf, editorOf, pageOf } from './cell-card.ts';
 import {
-  clockOf,
   closeUpOf,
   goalOf,
   liveCloseUp,
@@ -9,8 +8,9 @@ import {
   setControl,
   showControls,
   sideOf,
+  timeSliderOf,
 } from './close-up-controls.ts';
-import { expect, holdBack, test, violations } from './fixtures.ts';
+import { expect, findAxeViolations, holdBack, test } from './fixtures.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 
 const FILTER = 'steps/filter.ts';
@@ -64,18 +64,18 @@ test('the picture beside the text responds to reading, clicks and zooming', asyn
   const count = await closeUp.locator('[data-setting]').count();
 
   await test.step('a control appears once the text has used it', async () => {
-    const place = await clockOf(closeUp).boundingBox();
+    const place = await timeSliderOf(closeUp).boundingBox();
     await expect(controls).toHaveCount(0);
     await page.getByRole('button', { name: 'Cordon node-1' }).click();
     await expect(controls).toHaveAttribute('data-setting', 'isCordoned');
     await closeUpOf(page);
     await expect(controls).toHaveCount(count);
-    expect(await clockOf(closeUp).boundingBox()).toEqual(place);
+    expect(await timeSliderOf(closeUp).boundingBox()).toEqual(place);
   });
 
   await test.step('a paragraph’s marker moves the picture to its stop without scrolling, and its text doesn’t', async () => {
     await page.goto(pageOf('steps/score.ts'));
-    const clock = clockOf(await liveCloseUp(page));
+    const clock = timeSliderOf(await liveCloseUp(page));
     await page.locator('[data-cue="Taint"] + p').click({ position: { x: 10, y: 10 } });
     await expect(clock).toHaveAttribute('aria-valuenow', '0');
     const scrolled = await page.evaluate(() => scrollY);
@@ -166,7 +166,7 @@ test('switching tasks keeps the code, a goal warns of conflicting changes, and p
   await expect(card.getByText('Change something:')).toBeHidden();
   await expect(tasks).toContainText('One of your changes may be in this goal’s way.');
   expect(await codeOf(card)).toBe(changed);
-  expect(await violations(page, { part: '.tasks' })).toEqual([]);
+  expect(await findAxeViolations(page, { part: '.tasks' })).toEqual([]);
 
   for (const [button, text] of [
     ['Reset', original],
@@ -220,7 +220,7 @@ for (const path of [pageOf(FILTER), 'embed/filter/v2/'])
     const closeUp = page.locator('figure.close-up');
     await closeUp.getByRole('button', { name: 'Play', exact: true }).click();
     release();
-    await expect(clockOf(closeUp)).not.toHaveAttribute('aria-valuenow', '0');
+    await expect(timeSliderOf(closeUp)).not.toHaveAttribute('aria-valuenow', '0');
 
     await showControls(closeUp);
     const releaseAgain = await holdBack(page, /_astro\/filter\..*\.js/);
@@ -265,13 +265,13 @@ test.describe('on a phone', () => {
       const top = async (): Promise<number> => Math.round((await paragraph.boundingBox())?.y ?? Number.NaN);
       const before = await top();
       await page.touchscreen.tap(100, 100);
-      await expect(clockOf(closeUp)).toBeInViewport({ ratio: 1 });
+      await expect(timeSliderOf(closeUp)).toBeInViewport({ ratio: 1 });
       await expect(drawing.locator('> svg')).toHaveAttribute('viewBox', '0 0 360 340');
-      expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
+      expect(await findAxeViolations(page, { part: 'one-pod-close-up' })).toEqual([]);
       // On iOS, the text can scroll behind the enlarged picture, which must not change its stop.
-      const stop = await clockOf(closeUp).getAttribute('aria-valuetext');
+      const stop = await timeSliderOf(closeUp).getAttribute('aria-valuetext');
       await scrollToMiddle(cell(page, FILTER));
-      await expect(clockOf(closeUp)).toHaveAttribute('aria-valuetext', stop ?? '');
+      await expect(timeSliderOf(closeUp)).toHaveAttribute('aria-valuetext', stop ?? '');
       await scrollToMiddle(paragraph);
       await page.getByRole('button', { name: 'Fold away' }).tap();
       await expect(drawing).toBeHidden();

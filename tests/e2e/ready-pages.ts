@@ -31,7 +31,7 @@ function assignRunLimit(limit: number | 'readers'): void {
 }
 
 /** Patches a browser so that all new pages wait until ready after navigating, and get the long run limit. */
-export function steady(browser: Browser): Browser {
+export function stabilizeBrowser(browser: Browser): Browser {
   const newContext = browser.newContext.bind(browser);
   browser.newContext = async (options) => prepare(await newContext(options));
   return browser;

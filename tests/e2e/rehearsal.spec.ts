@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { WITHOUT_MANIFEST } from '../../src/browser/state/saved-work/rehearsed-manifest.ts';
 import { app, object, overlays } from '../extras/rehearsal/core/manifests.ts';
-import { expect, test, violations } from './fixtures.ts';
+import { expect, findAxeViolations, test } from './fixtures.ts';
 
 test('the first example shows its stuck rollout, and a removed API gets a message', async ({ page }) => {
   await page.goto('rehearsal/');
@@ -10,7 +10,7 @@ test('the first example shows its stuck rollout, and a removed API gets a messag
   await expect(rollout).toContainText('The rollout never finishes.');
   await expect(rollout).toHaveAttribute('aria-pressed', 'true');
   await expect(page.getByRole('button', { name: 'Try this fix' })).toBeVisible();
-  expect(await violations(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
 
   await page.getByRole('button', { name: 'Your own YAML' }).click();
   await page.getByRole('textbox').fill(app() + object('extensions/v1beta1', 'Ingress', {}));

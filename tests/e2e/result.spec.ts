@@ -5,7 +5,7 @@ import { oneThenSoak } from '../soak.ts';
 import { cell, rewrite, run, solve } from './cell-card.ts';
 import { liveCloseUp, setControl, sideOf } from './close-up-controls.ts';
 import { desktop, expect, phone, stepPages, test } from './fixtures.ts';
-import { answerOf, resultOf, runWithNode3, score, wantNode3 } from './run-column.ts';
+import { answerOf, preferNode3, resultOf, runWithNode3, scorePage } from './run-column.ts';
 
 const isFullyVisible = (part: Locator): Promise<boolean> =>
   part.evaluate(async (element) => {
@@ -26,7 +26,7 @@ for (const [[name, size], details] of oneThenSoak(sizes))
     details,
     async ({ page }) => {
       await page.setViewportSize(size);
-      await page.goto(score);
+      await page.goto(scorePage);
       const card = await runWithNode3(page);
 
       await test.step('what the change did and the scores are in view', async () => {
@@ -58,7 +58,7 @@ for (const [[name, size], details] of oneThenSoak(sizes))
       });
 
       await test.step('after an edit, the result is gray until the next run', async () => {
-        await rewrite(card, (source) => `// A note.\n${wantNode3(source)}`);
+        await rewrite(card, (source) => `// A note.\n${preferNode3(source)}`);
         await expect(resultOf(page)).toHaveClass(/\bold\b/);
         await run(card);
         await expect(resultOf(page)).not.toHaveClass(/\bold\b/);
@@ -86,7 +86,7 @@ for (const [[name, size], details] of oneThenSoak(sizes, 1))
     details,
     async ({ page }) => {
       await page.setViewportSize(size);
-      await page.goto(score);
+      await page.goto(scorePage);
       await solve(cell(page, 'handoff/gather.ts'));
       await expect(answerOf(page)).toHaveText('Solved: all four Pods go to node-1.');
       await expect(resultOf(page).getByRole('button', { name: 'Original' })).toBeVisible();

@@ -1,8 +1,8 @@
 /** Tests the rollout step's page: its picture's time slider, and the map with several Pods. */
 import { pageOf } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
-import { desktop, expect, test, violations } from './fixtures.ts';
-import { openMap, playerOf, podsOf, scrubberOf, wordsOf } from './run-column.ts';
+import { desktop, expect, findAxeViolations, test } from './fixtures.ts';
+import { mapCaptionOf, openMap, playerOf, podsOf, scrubberOf } from './run-column.ts';
 import { kubectl } from './terminal.ts';
 
 const program = 'steps/rollout.ts';
@@ -18,7 +18,7 @@ test('a rollout can be played in the close-up, and stepped through on the map', 
   await time.press('Home');
   await expect(drawing).toContainText(/old\s*listens/);
   await expect(drawing).not.toContainText(/new\s*(starting|listens)/);
-  expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
+  expect(await findAxeViolations(page, { part: 'one-pod-close-up' })).toEqual([]);
 
   await test.step('a read-only command doesn’t change the close-up’s picture or controls', async () => {
     await kubectl(page, 'get pods');
@@ -32,8 +32,8 @@ test('a rollout can be played in the close-up, and stepped through on the map', 
   await scrubberOf(page).press('End');
   await expect(playerOf(page)).toContainText(/Service web\s*\d+ answered, \d+ lost/);
   await expect(playerOf(page)).toContainText(/Deployment web\s*1 ready, wants 1/);
-  expect(await violations(page, { part: 'one-pod-column' })).toEqual([]);
+  expect(await findAxeViolations(page, { part: 'one-pod-column' })).toEqual([]);
   await scrubberOf(page).press('Home');
-  await expect(wordsOf(page)).toHaveText('Nothing has happened yet');
+  await expect(mapCaptionOf(page)).toHaveText('Nothing has happened yet');
   await expect(podsOf(page)).toHaveCount(0);
 });

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { type Browser, chromium, type Page } from '@playwright/test';
 import { findOrInstallChromium } from '../../scripts/chromium.ts';
 import { openPage, type PageOptions } from './own-pages.ts';
-import { steady } from './ready-pages.ts';
+import { stabilizeBrowser } from './ready-pages.ts';
 
 /**
  * The class server's host name. It isn't localhost and has no HTTPS, so its pages are an insecure context.
@@ -60,7 +60,7 @@ export class Room {
   }
 
   /** The default routes, as `ip route` prints them. Empty if the room has a namespace. */
-  get waysOut(): string {
+  get defaultRoutes(): string {
     const routes = ['-4', '-6'].map((family) => {
       const [command = '', ...argv] = this.#inNamespace(['ip', family, 'route', 'show', 'default']);
       return spawnSync(command, argv, { encoding: 'utf8' }).stdout;
@@ -118,7 +118,7 @@ export class Room {
       ],
     });
     this.#cleanups.push(() => browser.close());
-    return steady(browser);
+    return stabilizeBrowser(browser);
   }
 
   async close(): Promise<void> {

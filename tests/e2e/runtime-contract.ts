@@ -13,14 +13,14 @@ export interface ContractCase {
   isSandboxOnly?: true;
   /** Whether the case depends on how a runtime passes messages or stops a program, which differs for each. */
   isAboutTransport?: true;
-  check(result: RunResult, precision?: Places): void;
+  check(result: RunResult, precision?: ErrorPrecision): void;
 }
 
 /**
  * How precisely to compare the positions of errors. V8 gives the line and column where an expression starts.
  * Other engines choose different columns, and Firefox gives no position for its parser's errors.
  */
-export type Places = 'columns' | 'lines';
+export type ErrorPrecision = 'columns' | 'lines';
 
 export function logs(result: RunResult): string[] {
   return outputs(result).flatMap((output) => (output.kind === 'log' ? output.text : []));
@@ -56,7 +56,7 @@ function errorCase(name: string, request: RunRequest, error: CellError, exit = 1
   };
 }
 
-function withPrecision(all: readonly CellError[], precision: Places = 'columns'): CellError[] {
+function withPrecision(all: readonly CellError[], precision: ErrorPrecision = 'columns'): CellError[] {
   return all.map(({ column, ...error }) => ({
     ...error,
     ...(precision === 'columns' && column !== undefined && { column }),

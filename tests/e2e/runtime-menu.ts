@@ -5,12 +5,12 @@ import type { Locator, Page } from '@playwright/test';
  * Makes the page load WebContainers from `origin`. The test also needs `bypassCSP`, because the page's
  * Content Security Policy only allows StackBlitz.
  */
-export const containersAt = (page: Page, origin: string) =>
+export const setWebContainerOrigin = (page: Page, origin: string) =>
   page.addInitScript((url) => Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url }), origin);
 
 export const menuOf = (card: Locator): Locator => card.getByRole('button', { name: /^(?:Runs|Ran) in/ });
 
-export async function choose(card: Locator, runtime: 'Sandbox' | 'WebContainer'): Promise<void> {
+export async function chooseRuntime(card: Locator, runtime: 'Sandbox' | 'WebContainer'): Promise<void> {
   await menuOf(card).click();
   await card.getByRole('group', { name: 'Where programs run' }).getByText(runtime, { exact: true }).click();
 }

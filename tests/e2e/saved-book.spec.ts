@@ -4,8 +4,8 @@ import type { Page } from '@playwright/test';
 import { type RunningServer, serve } from '../../src/cli/site/site-server.ts';
 import { cell, openEditor, outputOf, pageOf, run, statusOf } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
-import { journey } from './copy-journey.ts';
-import { errorsOf, expect } from './fixtures.ts';
+import { createCopyTests } from './copy-journey.ts';
+import { collectErrors, expect } from './fixtures.ts';
 import { openPage, test } from './own-pages.ts';
 
 const BYTES_MAX = 10_500_000;
@@ -34,7 +34,7 @@ test('the offline copy is at most 10.5 MB, compressed', () => {
 });
 
 test('a step opens without its final slash, its program runs, and Monaco loads', async () => {
-  const errors = errorsOf(page);
+  const errors = collectErrors(page);
   await page.goto(`${server.url}${pageOf('steps/score.ts').replace(/\/$/, '')}`);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why node-1?');
   const card = cell(page, 'steps/score.ts');
@@ -57,7 +57,7 @@ test('the title page tells the story of another command', async () => {
 
 test.describe(() => {
   test.beforeAll(() => chooseEditor(page, 'codemirror'));
-  const checks = journey(
+  const checks = createCopyTests(
     () => ({ page, root: server.url }),
     ['an exercise', 'a workbench', 'the course', 'a mystery', 'the rehearsal', 'the search'],
   );

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
-import { cell, pageOf, run, use } from './cell-card.ts';
+import { cell, clickTool, pageOf, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { openContents } from './header.ts';
 import { resultOf } from './run-column.ts';
@@ -17,7 +17,7 @@ async function expectWork(page: Page): Promise<void> {
   await expect(card.locator('[data-part="code"]')).toContainText("console.log('my own line');");
   await run(card);
   await expect(resultOf(page)).toContainText('my own line');
-  await use(card, 'History');
+  await clickTool(card, 'History');
   await expect(card.locator('.history li')).toHaveCount(2);
   await expect(cell(page, 'handoff/gather.ts').getByText('✓ solved')).toBeVisible();
   const steps = await openContents(page);

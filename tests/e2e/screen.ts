@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 import { isSoak } from '../soak.ts';
 import { expect, test } from './fixtures.ts';
 
-export interface Sight {
+export interface ReadabilityReport {
   /** Pairs of words that are drawn over each other. */
   readonly overlaps: readonly string[];
   /** Words that continue on the next line. */
@@ -15,7 +15,10 @@ export interface Sight {
 }
 
 /** Finds overlapping and split words in the whole window, and the readable and hidden lines of `part`. */
-export async function look(page: Page, part: Locator = page.locator('body')): Promise<Sight> {
+export async function inspectScreen(
+  page: Page,
+  part: Locator = page.locator('body'),
+): Promise<ReadabilityReport> {
   await page.evaluate(async () => {
     await document.fonts.ready;
     await new Promise(requestAnimationFrame);
@@ -25,9 +28,9 @@ export async function look(page: Page, part: Locator = page.locator('body')): Pr
 
 /** Returns the readable lines of `part`. Fails if any words in the window overlap or are split. */
 export async function readLines(page: Page, part?: Locator): Promise<readonly string[]> {
-  let report: Sight | undefined;
+  let report: ReadabilityReport | undefined;
   await expect
-    .poll(async () => (report = await look(page, part)))
+    .poll(async () => (report = await inspectScreen(page, part)))
     .toMatchObject({ overlaps: [], broken: [] });
   return report?.readable ?? [];
 }
@@ -49,7 +52,7 @@ export async function atEachWidth(page: Page, check: () => Promise<unknown>): Pr
 }
 
 /** Does the work of `inspectScreen` in the browser, so it can't use anything from outside the function. */
-function inspectInPage(part: Element): Sight {
+function inspectInPage(part: Element): ReadabilityReport {
   /** Words of this length, such as digests and tokens, may wrap, because they don't fit a phone's line. */
   const WORD_CHARS_MAX = 30;
   interface Word {

@@ -6,8 +6,8 @@ import { resolve } from 'node:path';
 import { smokeTest } from '../../scripts/smoke-webcontainer.ts';
 import { serve } from '../../src/cli/site/site-server.ts';
 import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
-import { expect, test, violations } from './fixtures.ts';
-import { closeAfterPage, containersAt } from './runtime-menu.ts';
+import { expect, findAxeViolations, test } from './fixtures.ts';
+import { closeAfterPage, setWebContainerOrigin } from './runtime-menu.ts';
 
 test.use({ bypassCSP: true, permissions: ['clipboard-read', 'clipboard-write'] });
 
@@ -16,7 +16,7 @@ test('without worker threads, every check passes, and the report explains the fa
   baseURL,
 }) => {
   const standIn = await serveStandIn({ lacks: 'threads' });
-  await containersAt(page, standIn.origin);
+  await setWebContainerOrigin(page, standIn.origin);
   const { report, hasPassed } = await smokeTest(page, baseURL ?? '');
   expect(report.match(/^- works: /gm), report).toHaveLength(13);
   expect(report).toMatch(/on the plain path\. The fast path failed: Node\.js exited with code 1/);
@@ -29,7 +29,7 @@ test('a failed check suggests a fix, and the other checks still run', { tag: '@s
   baseURL,
 }) => {
   const standIn = await serveStandIn({ lacks: 'npm' });
-  await containersAt(page, standIn.origin);
+  await setWebContainerOrigin(page, standIn.origin);
   const { report, hasPassed } = await smokeTest(page, baseURL ?? '');
   expect(report).toMatch(
     /fails\*\*: A program imports an npm package.*404 Not Found\.\n {2}What to do: Check that/,
@@ -58,6 +58,6 @@ test('without the isolation headers, the other checks are skipped, and the repor
   expect(hasPassed).toBe(false);
   await page.getByRole('button', { name: 'Copy the result' }).click();
   await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toBe(report);
-  expect(await violations(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   await closeAfterPage(page, bare);
 });

@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { clockOf, closeUpOf, setControl, useMenu } from './close-up-controls.ts';
-import { expect, test, violations } from './fixtures.ts';
+import { clickPictureMenuItem, closeUpOf, setControl, timeSliderOf } from './close-up-controls.ts';
+import { expect, findAxeViolations, test } from './fixtures.ts';
 
 test('a close-up is saved as an image, and works without storage in a page from another origin', async ({
   page,
@@ -25,15 +25,15 @@ test('a close-up is saved as an image, and works without storage in a page from 
     });
     const save = async (): Promise<Buffer> => {
       const saved = page.waitForEvent('download');
-      await useMenu(inBook, 'Save as image');
+      await clickPictureMenuItem(inBook, 'Save as image');
       const image = readFileSync(await (await saved).path());
       await page.keyboard.press('Escape');
       return image;
     };
-    await clockOf(inBook).press('End');
+    await timeSliderOf(inBook).press('End');
     const last = await save();
-    await clockOf(inBook).press('Home');
-    await expect(clockOf(inBook)).toHaveAttribute('aria-valuetext', 'Nodes');
+    await timeSliderOf(inBook).press('Home');
+    await expect(timeSliderOf(inBook)).toHaveAttribute('aria-valuetext', 'Nodes');
     const first = await save();
     const credit = 'One Pod, step 14: Score · CC BY 4.0';
     expect(written).toEqual([
@@ -48,9 +48,9 @@ test('a close-up is saved as an image, and works without storage in a page from 
   });
 
   await setControl(inBook, 'taintWeight', 1, 'mouse');
-  await useMenu(inBook, 'Embed');
+  await clickPictureMenuItem(inBook, 'Embed');
   const iframe = await inBook.getByLabel('Code to embed').inputValue();
-  expect(await violations(page, { part: 'one-pod-close-up' })).toEqual([]);
+  expect(await findAxeViolations(page, { part: 'one-pod-close-up' })).toEqual([]);
 
   const blog = createServer((_, response) =>
     response.setHeader('content-type', 'text/html').end(`<link rel="icon" href="data:,">${iframe}`),

@@ -7,11 +7,11 @@ import { buildPolicy } from '../../src/build/book/content-security-policy.ts';
 import { FIRST_RUN } from '../../src/runtime/assets.ts';
 import { inlineScript } from '../../src/runtime/sandbox/frame-document.ts';
 import { serveListener } from '../runtime/webcontainer/standin/servers.ts';
-import { cell, codeOf, outputOf, pageOf, run, write } from './cell-card.ts';
+import { cell, codeOf, outputOf, pageOf, pasteProgram, run } from './cell-card.ts';
 import { setControl } from './close-up-controls.ts';
 import { expect, test } from './fixtures.ts';
-import { expectHarmless, prepare } from './hostile/attack.ts';
-import { attacks } from './hostile/attacks.ts';
+import { expectHarmless, prepareAttackTargets } from './hostile/attack.ts';
+import { createAttacks } from './hostile/attacks.ts';
 import { startRuntimeSite } from './runtime-site.ts';
 
 const SCORE = 'steps/score.ts';
@@ -30,7 +30,7 @@ test('a step’s slide has controls and code, and neither touches the instructor
   page,
 }) => {
   await page.goto(pageOf(SCORE));
-  await write(cell(page, SCORE), "console.log('my own');\n");
+  await pasteProgram(cell(page, SCORE), "console.log('my own');\n");
   await run(cell(page, SCORE));
   await page.goto('projector/');
   await advanceToSlide(page, 'Why node-1?');
@@ -54,7 +54,7 @@ test('a step’s slide has controls and code, and neither touches the instructor
     const card = page.frameLocator('.slide-code').locator('one-pod-cell[data-projected]');
     await expect(card).toContainText('Not run yet');
     await expect(card).toContainText('favorite');
-    await write(card, "console.log('on the slide');\n");
+    await pasteProgram(card, "console.log('on the slide');\n");
     await run(card);
     await expect(outputOf(card)).toContainText('on the slide');
     await page.keyboard.press('Escape');
@@ -103,8 +103,8 @@ test('only the projector and the presenter may frame the book, and the sandbox s
         route.fulfill({ response: await request.get(site.plain + new URL(route.request().url()).pathname) }),
     );
     await page.addScriptTag({ url: '/page.js', type: 'module' });
-    await prepare(page);
-    for (const attack of attacks(listener.origin, origin).filter(({ endless }) => !endless))
+    await prepareAttackTargets(page);
+    for (const attack of createAttacks(listener.origin, origin).filter(({ endless }) => !endless))
       await expectHarmless(page, attack, listener.hits);
     // The browser logs each request that it blocks.
     consoleErrors.length = 0;

@@ -15,10 +15,10 @@ import { ClassRequests } from '../../src/workshop/server/class-requests.ts';
 import { ClassStore } from '../../src/workshop/server/class-store.ts';
 import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { useBrowser } from './browsers/use-browser.ts';
-import { cell, codeOf, outputOf, programOf, rewrite, run, runBy, statusOf, use } from './cell-card.ts';
+import { cell, clickTool, codeOf, outputOf, programOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { openResults } from './class-view.ts';
-import { expect, phone, setRunLimit, test, violations } from './fixtures.ts';
-import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
+import { expect, findAxeViolations, phone, setRunLimit, test } from './fixtures.ts';
+import { chooseRuntime, closeAfterPage, menuOf, setWebContainerOrigin } from './runtime-menu.ts';
 
 const [SCHEDULER, MACHINE] = ['8-small/scheduler/', '8-small/your-machine/'];
 const answer = (key: string, which = 'other-solution'): string =>
@@ -127,7 +127,7 @@ test('“Your cluster” repeats its commands after an edit or a reload, and nam
   await edit(page, 'schedule.ts', ONLY_NODE_2);
   await expect(page.locator('.moved')).toHaveText(['nginx was on node-1', 'web-2 was on node-1']);
   expect(await log.evaluate(({ scrollTop }) => scrollTop)).toBe(40);
-  expect(await violations(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
   await press(page, 'Remove kubectl run box');
   await expect(log.locator('.command')).toHaveCount(3);
   await press(page, 'Start over with these');
@@ -188,7 +188,7 @@ async function takeANewerAnswer(page: Page): Promise<void> {
   await rewrite(cell(page, key), () => newer);
   await run(cell(page, key));
   const downloading = page.waitForEvent('download');
-  await use(cell(page, 'small/kubelet.ts'), 'Download');
+  await clickTool(cell(page, 'small/kubelet.ts'), 'Download');
   expect(readFileSync(await (await downloading).path(), 'utf8').trimEnd()).toBe(
     await programOf(cell(page, 'small/kubelet.ts')),
   );
@@ -331,10 +331,10 @@ test.describe('in a WebContainer', () => {
   for (const [path, lacks] of [['fast'], ['plain', 'threads']] as const)
     test(`the whole control plane runs on the ${path} path`, async ({ page }) => {
       const standIn = await serveStandIn({ lacks });
-      await containersAt(page, standIn.origin);
+      await setWebContainerOrigin(page, standIn.origin);
       await page.goto(SCHEDULER);
       const card = cell(page, 'small/kubelet.ts');
-      await runBy(card, () => choose(card, 'WebContainer'));
+      await runBy(card, () => chooseRuntime(card, 'WebContainer'));
       await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
       await expect(card.locator('.result .tray').first()).toHaveText('node-1nginx Running');
       await closeAfterPage(page, standIn);

@@ -4,8 +4,8 @@
  */
 import type { Locator, Page } from '@playwright/test';
 import { closeUpOf, liveCloseUp, setControl } from './close-up-controls.ts';
-import { asReader, everythingFetched, expect, test } from './fixtures.ts';
-import { openMap, playerOf, score } from './run-column.ts';
+import { asReader, expect, test, waitForPrefetches } from './fixtures.ts';
+import { openMap, playerOf, scorePage } from './run-column.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 
 // With reduced motion, a picture jumps to the end of each new run.
@@ -64,10 +64,10 @@ function tapSandboxPort(): void {
 /** Opens step 14, and moves a control once so that everything has loaded. Returns the close-up. */
 async function openScore(page: Page, open = closeUpOf): Promise<Locator> {
   await page.addInitScript(tapSandboxPort);
-  await page.goto(score);
+  await page.goto(scorePage);
   const closeUp = await open(page);
   await setControl(closeUp, 'favorite', 'node-3', 'mouse');
-  await everythingFetched(page);
+  await waitForPrefetches(page);
   await page.evaluate(() => Object.assign(window.sandboxPort, { programs: [] }));
   return closeUp;
 }

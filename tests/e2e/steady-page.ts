@@ -1,9 +1,9 @@
 /** Scrolls through a page, and checks for overflow, clipped text, layout shifts and external requests. */
 import type { Page, ViewportSize } from '@playwright/test';
 import {
-  cutOff,
   desktop,
   expect,
+  findClippedTexts,
   layoutShift,
   overflow,
   phone,
@@ -33,7 +33,7 @@ async function expectSteady(page: Page, path: string, viewport: ViewportSize): P
   await page.goto(path);
   await readThrough(page);
   expect(await overflow(page)).toBeLessThanOrEqual(0);
-  expect(await cutOff(page.getByRole('main'))).toEqual([]);
+  expect(await findClippedTexts(page.getByRole('main'))).toEqual([]);
   expect(await layoutShift(page)).toBeLessThan(0.01);
   expect(foreign).toEqual([]);
 }
@@ -49,6 +49,6 @@ export async function expectSteadyOnDesktop(page: Page, path: string): Promise<v
   for (const size of [zoomedIn, tablet]) {
     await page.setViewportSize(size);
     expect(await overflow(page), `at ${size.width} px`).toBeLessThanOrEqual(0);
-    expect(await cutOff(page.getByRole('main')), `at ${size.width} px`).toEqual([]);
+    expect(await findClippedTexts(page.getByRole('main')), `at ${size.width} px`).toEqual([]);
   }
 }

@@ -4,7 +4,7 @@ import type { Locator, Page } from '@playwright/test';
 import { recordedStory } from '../released/recordings.ts';
 import { soakUnless } from '../soak.ts';
 import { cell } from './cell-card.ts';
-import { expect, holdBack, overflow, phone, test, violations } from './fixtures.ts';
+import { expect, findAxeViolations, holdBack, overflow, phone, test } from './fixtures.ts';
 import { openContents } from './header.ts';
 
 test.use({ viewport: { width: 1440, height: 900 } });
@@ -76,7 +76,7 @@ test('the examples and the webhook and plugin switches work without the engine, 
   await scene(page, 'sandbox').evaluate((section) => section.scrollIntoView());
   await expectAtScene(page, 'sandbox');
   await expect(scene(page, 'sandbox')).toContainText('The picture: Inside node-3');
-  expect(await violations(page)).toEqual([]);
+  expect(await findAxeViolations(page)).toEqual([]);
 
   await button(page, EXAMPLES).click();
   await button(page, 'A typo in the tag').click();
@@ -188,7 +188,7 @@ test('“Stop the scheduler” leaves the Pod pending, can be shared or shown as
   await button(page, 'Stop the scheduler').press('Enter');
   await expect(scene(page, 'watch')).toContainText('Your new Pod just waits');
   await expect(button(page, 'Start the scheduler')).toBeFocused();
-  expect(await violations(page, { part: '#scene-watch, [data-part="stage"]' })).toEqual([]);
+  expect(await findAxeViolations(page, { part: '#scene-watch, [data-part="stage"]' })).toEqual([]);
   await button(page, 'Copy link').click();
   await expect(page.getByText('Link copied.')).toBeVisible();
   const link = await page.evaluate(() => navigator.clipboard.readText());

@@ -1,6 +1,6 @@
 /** The terminal's editor: `vi`, `kubectl edit` and manifests. */
 import type { Locator, Page } from '@playwright/test';
-import { expect, test, violations } from './fixtures.ts';
+import { expect, findAxeViolations, test } from './fixtures.ts';
 import { fileOf, kubectl, lastAnswer, lineOf, openKubectl, replaceText, terminalOf } from './terminal.ts';
 
 const button = (page: Page, name: string): Locator =>
@@ -27,7 +27,7 @@ test('vi changes a file', async ({ page }) => {
     await typeKeys(page, 'iMY_⎋⎋⎋:q\n');
     await expect(terminalOf(page)).toContainText('No write since last change.');
     await expect(fileOf(page)).toContainText('MY_DB_HOST: b');
-    expect(await violations(page, { part: '#terminal' })).toEqual([]);
+    expect(await findAxeViolations(page, { part: '#terminal' })).toEqual([]);
     await typeKeys(page, ':q!\n');
     await expect(lineOf(page)).toBeFocused();
     await expect(lineOf(page)).toHaveValue('');

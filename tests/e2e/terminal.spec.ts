@@ -4,7 +4,7 @@
 import { cell, outputOf, run } from './cell-card.ts';
 import { liveCloseUp } from './close-up-controls.ts';
 import { expect, phone, test } from './fixtures.ts';
-import { button, goToEvent, openMap, score, scrubberOf } from './run-column.ts';
+import { goToEvent, mapButton, openMap, scorePage, scrubberOf } from './run-column.ts';
 import {
   fileOf,
   jumpToEnd,
@@ -18,7 +18,7 @@ import {
 } from './terminal.ts';
 
 test('the terminal supports resizing, history, completion and the usual shortcuts', async ({ page }) => {
-  await page.goto(score);
+  await page.goto(scorePage);
   const input = lineOf(page);
 
   await test.step('the terminal opens over the text, can be dragged to full height, and closes with Escape', async () => {
@@ -106,7 +106,7 @@ test('the terminal supports resizing, history, completion and the usual shortcut
 });
 
 test('commands run on the current run’s cluster, and can be turned into a program', async ({ page }) => {
-  await page.goto(score);
+  await page.goto(scorePage);
   await jumpToEnd(page);
 
   await test.step('“Turn this into a program” creates a program with the same output as the typed commands', async () => {
@@ -139,7 +139,7 @@ test('commands run on the current run’s cluster, and can be turned into a prog
 });
 
 test('long-running commands stream their output, and can be stopped', async ({ page }) => {
-  await page.goto(score);
+  await page.goto(scorePage);
 
   await test.step('-w streams below the note about metrics-server, and Ctrl+C stops it', async () => {
     await kubectl(page, 'kubectl top pods; kubectl get pods -w');
@@ -236,7 +236,7 @@ test('the picture, the Pod’s status and the terminal show the same moment of t
 });
 
 test('when the map is rewound, commands run at that earlier moment', async ({ page }) => {
-  await page.goto(score);
+  await page.goto(scorePage);
   const scrubber = scrubberOf(page);
   const banner = page.locator('#terminal .moment');
   await openMap(page);
@@ -257,7 +257,7 @@ test('when the map is rewound, commands run at that earlier moment', async ({ pa
     await expect(logOf(page)).toContainText(/On the cluster of .+, changed at .+:/);
     await page.getByRole('button', { name: 'Turn this into a program' }).click();
     await expect(statusOf(page)).toContainText('You went back to a moment while a command was running');
-    await button(page, 'Details').click();
+    await mapButton(page, 'Details').click();
   });
 
   await test.step('a fork keeps the commands before the moment, and drops those after it', async () => {
@@ -282,7 +282,7 @@ test.describe('on a phone', () => {
   test.use({ viewport: phone, hasTouch: true, isMobile: true });
 
   test('the terminal works by touch', async ({ page }) => {
-    await page.goto(score);
+    await page.goto(scorePage);
 
     await test.step('autocapitalization is off, Run and Tab are easy to tap, and wide tables scroll', async () => {
       const input = lineOf(page);

@@ -2,8 +2,8 @@ import { existsSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page, Request } from '@playwright/test';
 import { largeExport, SECRET } from '../explain/why/large-export.ts';
-import { node, pod, reported, yamlOf } from '../explain/why/objects.ts';
-import { expect, overflow, phone, test, violations } from './fixtures.ts';
+import { node, pod, withSchedulerMessage, yamlOf } from '../explain/why/objects.ts';
+import { expect, findAxeViolations, overflow, phone, test } from './fixtures.ts';
 
 const answerOf = (page: Page) => page.locator('[data-part="answer"]');
 
@@ -84,7 +84,7 @@ test('the example shows three reasons at once, and works with a keyboard on a ph
   const pods = page.locator('[data-part="pods"] button');
   await expect(pods).toHaveText([/Not enough CPU/, /Waiting for a volume/, /Waiting for its image/]);
   await expect(pods.last()).toBeInViewport();
-  expect(await violations(page, { part: 'main' })).toEqual([]);
+  expect(await findAxeViolations(page, { part: 'main' })).toEqual([]);
   expect(await overflow(page)).toBeLessThanOrEqual(0);
   await pods.last().press('Enter');
   await expect(answerOf(page).getByRole('link', { name: /^Step 19 explains/ })).toHaveAttribute(
@@ -101,7 +101,9 @@ test('pasted text can be corrected, completed with a file, and cleared', async (
   await expect(page.getByRole('alert')).toContainText('Couldn’t read the pasted text.');
   await paste(
     page,
-    yamlOf([reported(pod('private-name', {}, '5'), '0/1 nodes are available: 1 Insufficient cpu.')]),
+    yamlOf([
+      withSchedulerMessage(pod('private-name', {}, '5'), '0/1 nodes are available: 1 Insufficient cpu.'),
+    ]),
   );
   await expect(answerOf(page)).toContainText('kubectl get nodes,pods');
   await page

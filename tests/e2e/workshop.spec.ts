@@ -7,9 +7,9 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
-import { cell, codeOf, pageOf, run, solve, use, write } from './cell-card.ts';
+import { cell, clickTool, codeOf, pageOf, pasteProgram, run, solve } from './cell-card.ts';
 import { openResults } from './class-view.ts';
-import { errorsOf, expect, onePageOfEachKind, stepPages } from './fixtures.ts';
+import { collectErrors, expect, onePageOfEachKind, stepPages } from './fixtures.ts';
 import { type PageOptions, test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { resultOf } from './run-column.ts';
@@ -31,7 +31,7 @@ let errors: string[];
 test.beforeAll(async () => {
   workshop = unpackForServer();
   room = await Room.open();
-  if (room.address) expect(room.waysOut).toBe('');
+  if (room.address) expect(room.defaultRoutes).toBe('');
 });
 
 test.afterAll(async () => {
@@ -42,7 +42,7 @@ test.afterAll(async () => {
 /** Opens a participant's page for the server at `port`, and collects its errors in `errors`. */
 async function open(port: string, options?: PageOptions): Promise<Page> {
   const page = await room.page({ baseURL: `http://${ROOM_HOST}:${port}/`, ...options });
-  errors = errorsOf(page);
+  errors = collectErrors(page);
   return page;
 }
 
@@ -102,13 +102,13 @@ test('over plain HTTP, WebContainers are disabled, but editing, links and saving
   await menuOf(card).click();
   await expect(card.getByText('only allows this on HTTPS and on localhost')).toBeVisible();
   await expect(card.getByRole('button', { name: /^WebContainer/ })).toBeDisabled();
-  await write(card, edit);
+  await pasteProgram(card, edit);
   await run(card);
   await expect(resultOf(page)).toContainText('edited here');
-  await use(card, 'Find');
+  await clickTool(card, 'Find');
   await expect(card.locator('.find-widget.visible, .cm-search')).toBeVisible();
   await page.keyboard.press('Escape');
-  await use(card, 'Copy link');
+  await clickTool(card, 'Copy link');
   await expect(card.getByText(/Copy the selected link/)).toBeVisible();
   const link = await card.getByLabel('Link to this program as it is now').inputValue();
   const other = await room.page();

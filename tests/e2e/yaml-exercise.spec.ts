@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { cell, codeOf, pageOf, rewrite, run, statusOf, use, write } from './cell-card.ts';
+import { cell, clickTool, codeOf, pageOf, pasteProgram, rewrite, run, statusOf } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 
 const file = 'node/soup.ts';
@@ -16,7 +16,7 @@ test('the editor helps with YAML', async ({ page }) => {
 
   await test.step('the editor marks a mistake on its line, completes a field, and keeps the text on Escape', async () => {
     const start = 'apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - name: web\n    imag: nginx\n    ';
-    await write(card, start);
+    await pasteProgram(card, start);
     await expect(card.locator('.cm-line.wrong')).toHaveText('imag: nginx');
     await expect(card.locator('.problem')).toHaveText('Container has no field “imag”. Did you mean “image”?');
 
@@ -34,7 +34,7 @@ test('the editor helps with YAML', async ({ page }) => {
   });
 
   await test.step('typing over a line doesn’t move it to the right', async () => {
-    await write(card, 'apiVersion: v1\nkind: Service\nspec:\n  selector:\n    tier: front-end\n');
+    await pasteProgram(card, 'apiVersion: v1\nkind: Service\nspec:\n  selector:\n    tier: front-end\n');
     await page.keyboard.press('ArrowLeft');
     const leftOf = async (text: string): Promise<number | undefined> =>
       (await card.locator('.cm-line', { hasText: text }).first().locator('.hl-key').boundingBox())?.x;
@@ -67,7 +67,7 @@ test('an old TypeScript answer still opens as solved, and offers to switch to YA
 
   await card.getByRole('button', { name: 'Switch to YAML' }).click();
   await expect(card.locator('.file')).toHaveText('web.yaml');
-  await use(card, 'History');
+  await clickTool(card, 'History');
   await expect(card.locator('.history li')).toHaveCount(3);
 
   await test.step('a link to the program opens it, too', async () => {

@@ -9,7 +9,7 @@ import type { PersistentVolume, Pod } from '../../src/engine/api/generated/core-
 import type { KubeObject } from '../../src/engine/api/object.ts';
 import { explain, node, pod } from '../explain/why/objects.ts';
 import { pathOf, RealCluster, WITHOUT_ADMISSION } from '../explain/why/real-cluster.ts';
-import { configurationOf, exportOf, unfitCases } from '../explain/why/recorded-cases.ts';
+import { configurationOf, exportOf, loadUnfitCases } from '../explain/why/recorded-cases.ts';
 import {
   API_SERVER_PROGRAMS,
   kubeconfigFor,
@@ -27,7 +27,7 @@ import {
 } from './real-programs.ts';
 
 const programs = [...API_SERVER_PROGRAMS, 'kube-scheduler'];
-const cases = unfitCases(process.env['RECORDINGS']).map((recorded, index) => ({
+const cases = loadUnfitCases(process.env['RECORDINGS']).map((recorded, index) => ({
   ...recorded,
   schedulerName: recorded.pluginConfig ? `profile-${index}` : 'default-scheduler',
 }));
@@ -91,7 +91,7 @@ for (const recorded of cases)
         spec: { ...pending.spec, schedulerName: recorded.schedulerName, preemptionPolicy: 'Never' },
       });
     const before = await cluster
-      .become(objects)
+      .replaceObjects(objects)
       .then(() => schedule(recorded.pod))
       .catch((error: Error) =>
         error.message.includes(' is invalid')
@@ -102,7 +102,7 @@ for (const recorded of cases)
     for (const { text, nodes, change } of suggestions) {
       const [put, remove] = [(change.put ?? []) as KubeObject[], (change.remove ?? []) as Pod[]];
       const gone = remove.map(pathOf);
-      await cluster.become([
+      await cluster.replaceObjects([
         ...objects.filter((object) => !gone.includes(pathOf(object))),
         ...put.map(withStorage),
       ]);
@@ -119,7 +119,7 @@ test('at least 100 cases have suggestions that were all confirmed', () => {
 });
 
 test('one-pod why works with the real kubectl, for an administrator and for a user of one namespace', async () => {
-  await cluster.become([node('a'), pod('big', { nodeName: 'a' }, '3')]);
+  await cluster.replaceObjects([node('a'), pod('big', { nodeName: 'a' }, '3')]);
   await cluster.schedule(pod('web', {}, '2'));
   await kubectl(server.kubeconfig, 'create role reader --verb=get,list --resource=pods');
   await kubectl(server.kubeconfig, 'create rolebinding reader --role=reader --user=dana');

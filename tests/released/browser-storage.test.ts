@@ -11,9 +11,9 @@ import { PageFiles } from '../../src/browser/state/terminal/page-files.ts';
 import { wantsAllControls } from '../../src/browser/widgets/close-up/controls-choice.ts';
 import { progressKey } from '../../src/explain/mystery-keys.ts';
 import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';
-import { textOf } from './recordings.ts';
+import { readFixture } from './recordings.ts';
 
-const recorded: { workFile: string; localStorage: object } = JSON.parse(textOf('c78be430/browser.json'));
+const recorded: { workFile: string; localStorage: object } = JSON.parse(readFixture('c78be430/browser.json'));
 const revisions: Revision[] = JSON.parse(recorded.workFile).revisions;
 const savedTexts = Object.fromEntries(revisions.map(({ cell, text }) => [cell, text]));
 

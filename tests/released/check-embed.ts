@@ -9,7 +9,7 @@ import { buildEmbedProgram } from '../../src/browser/pictures/close-ups/share/em
 import { version2 } from '../../src/browser/pictures/close-ups/share/version-2.ts';
 import { loadEmbedContent } from '../../src/build/book/embedded.ts';
 import { workbenchAfter, workbenchKey } from '../../src/explain/workbenches.ts';
-import { type Drawn, draw } from '../browser/pictures/close-ups/play.ts';
+import { type DrawnCloseUp, draw } from '../browser/pictures/close-ups/play.ts';
 import {
   allReleases,
   type RecordedEmbed,
@@ -24,7 +24,7 @@ import { runOnce } from './run-once.ts';
  * longer, step 13 calls the reader's filter last, and step 9's policy has another name and a rule for each
  * list of containers.
  */
-const situationOf = ({ stops, caption }: Drawn<unknown>): object => ({
+const situationOf = ({ stops, caption }: DrawnCloseUp<unknown>): object => ({
   stops: stops.filter((name) => name !== 'Yours'),
   caption: caption
     .replace(/[\d.]+ (?=ms|requests)/g, '')

@@ -14,7 +14,7 @@ import type { ClassPlan } from '../../src/workshop/protocol/contents.ts';
 import { openClassInFolder } from '../../src/workshop/server/open-class.ts';
 import { contents, smallBook } from '../workshop/server/small-book.ts';
 import { newFolder } from '../workshop/server/started-class.ts';
-import { textOf } from './recordings.ts';
+import { readFixture } from './recordings.ts';
 
 interface RecordedClass {
   readonly members: readonly { readonly token: string; readonly number: number; readonly name: string }[];
@@ -27,7 +27,7 @@ interface RecordedClass {
   readonly addresses: readonly string[];
 }
 
-const { members, answers, addresses }: RecordedClass = JSON.parse(textOf('c78be430/class.json'));
+const { members, answers, addresses }: RecordedClass = JSON.parse(readFixture('c78be430/class.json'));
 
 /** Sends a request, by default as the instructor. */
 type SendRequest = (method: string, path: string, token?: string, body?: object) => Promise<Response>;

@@ -8,7 +8,7 @@ import { loadChapterQuestions } from '../../src/build/book/chapter-questions.ts'
 import { chapterSlugs } from '../../src/build/book/chapters.ts';
 import { goalsOf } from '../../src/build/book/step-goals.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
-import { allReleases, recordedProgram, releases, textOf } from './recordings.ts';
+import { allReleases, readFixture, recordedProgram, releases } from './recordings.ts';
 
 describe.each(allReleases)('release $name', ({ workFile, links }) => {
   const { revisions } = readWorkFile(workFile);
@@ -28,7 +28,7 @@ test('the book still has every goal and question that was solved in release c78b
   const goals = await Promise.all(bookSteps().map(({ name }) => goalsOf(name)));
   const questions = chapterSlugs().flatMap((slug) => loadChapterQuestions(slug)?.questions ?? []);
   const keys = [...goals.flat(), ...questions].map(({ key }) => key);
-  const { solved } = readWorkFile(textOf('c78be430/work.json'));
+  const { solved } = readWorkFile(readFixture('c78be430/work.json'));
   expect(solved.filter(({ cell }) => !keys.includes(cell))).toEqual([]);
 });
 

@@ -9,9 +9,11 @@ import { loadEditedAgendas, loadShowState, saveShowState } from '../../src/works
 import { elapsedMs, secondsLeft } from '../../src/workshop/presenter/schedule.ts';
 import { Slideshow } from '../../src/workshop/presenter/show.ts';
 import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';
-import { textOf } from './recordings.ts';
+import { readFixture } from './recordings.ts';
 
-const recorded: { workFile: string; localStorage: object } = JSON.parse(textOf('3dcb6a8f/presenter.json'));
+const recorded: { workFile: string; localStorage: object } = JSON.parse(
+  readFixture('3dcb6a8f/presenter.json'),
+);
 const agendaText: string = JSON.parse(recorded.workFile).revisions[0].text;
 /** The timestamp at which the instructor moved to the task. */
 const TASK_STARTED_AT = 1_798_832_800_547;

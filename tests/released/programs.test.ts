@@ -15,7 +15,7 @@ import { draw } from '../browser/pictures/close-ups/play.ts';
 import { programFor } from '../content/run-cell.ts';
 import { checkEmbed } from './check-embed.ts';
 import { allReleases, classCode, closeUpOf, withoutSummary } from './recordings.ts';
-import { forgetRuns, runOnce } from './run-once.ts';
+import { clearRunCache, runOnce } from './run-once.ts';
 
 async function checkSaved(cell: string, text: string, printed?: readonly string[]): Promise<void> {
   const run = await runOnce(programFor(cell, text));
@@ -70,6 +70,6 @@ const cases: readonly Case[] = [
 ];
 
 describe.each([...new Set(cases.map(({ step }) => step))])('%s', (name) => {
-  afterAll(forgetRuns);
+  afterAll(clearRunCache);
   for (const { title, check } of cases.filter(({ step }) => step === name)) test(title, check);
 });

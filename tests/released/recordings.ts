@@ -46,19 +46,19 @@ export interface Release {
   readonly embeds: readonly RecordedEmbed[];
 }
 
-export const textOf = (file: string): string => readFileSync(join(import.meta.dirname, file), 'utf8');
-export const rowsOf = <Row>(file: string): Row[] =>
-  textOf(file)
+export const readFixture = (file: string): string => readFileSync(join(import.meta.dirname, file), 'utf8');
+export const readFixtureRows = <Row>(file: string): Row[] =>
+  readFixture(file)
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line) as Row);
 
 const readRelease = (name: string, embedVersion: EmbedVersion): Release => ({
   name,
-  workFile: textOf(`${name}/work.json`),
-  links: rowsOf(`${name}/links.jsonl`),
+  workFile: readFixture(`${name}/work.json`),
+  links: readFixtureRows(`${name}/links.jsonl`),
   embedVersion,
-  embeds: rowsOf(`${name}/embeds.jsonl`),
+  embeds: readFixtureRows(`${name}/embeds.jsonl`),
 });
 
 const first = readRelease('43a60b4a', 2);
@@ -96,7 +96,7 @@ interface RecordedStory {
   readonly links: readonly { readonly fragment: string; readonly link: object }[];
 }
 
-export const recordedStory: RecordedStory = JSON.parse(textOf('990543a0/story.json'));
+export const recordedStory: RecordedStory = JSON.parse(readFixture('990543a0/story.json'));
 
 /** A handout or a submission, as the class's server stores it. */
 interface RecordedCode {
@@ -108,9 +108,9 @@ interface RecordedCode {
 
 export const classCode = [
   // Skip the last row. Its output comes from a contest cluster that isn't sent with a submission.
-  ...rowsOf<RecordedCode>('5c7b100b/class.jsonl').slice(0, -1),
-  ...rowsOf<RecordedCode>('8f469b73/class.jsonl'),
-  ...rowsOf<RecordedCode>('f580c93a/class.jsonl'),
+  ...readFixtureRows<RecordedCode>('5c7b100b/class.jsonl').slice(0, -1),
+  ...readFixtureRows<RecordedCode>('8f469b73/class.jsonl'),
+  ...readFixtureRows<RecordedCode>('f580c93a/class.jsonl'),
 ];
 
 /** Returns the first saved version of a cell's program, which has that release's default settings. */

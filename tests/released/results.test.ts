@@ -6,7 +6,7 @@
  */
 import { expect, test } from 'vitest';
 import { runAsBuilt } from '../content/run-cell.ts';
-import { rowsOf } from './recordings.ts';
+import { readFixtureRows } from './recordings.ts';
 
 interface RecordedResult {
   readonly cell: string;
@@ -15,7 +15,7 @@ interface RecordedResult {
   readonly events: readonly { readonly kind: string; readonly data: object }[];
 }
 
-test.each(rowsOf<RecordedResult>('c78be430/results.jsonl'))(
+test.each(readFixtureRows<RecordedResult>('c78be430/results.jsonl'))(
   '$cell from release c78be430 still gives the same output and events',
   async ({ cell, text, printed, events }) => {
     const run = await runAsBuilt(`content/cells/${cell}`, text);

@@ -42,4 +42,4 @@ export async function runOnce(text: string): Promise<SharedRun> {
 }
 
 /** Clears the cache, to free the memory of its traces. */
-export const forgetRuns = (): void => runCache.clear();
+export const clearRunCache = (): void => runCache.clear();

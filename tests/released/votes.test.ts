@@ -11,7 +11,7 @@ import { readSeatStream } from '../../src/workshop/client/seat-stream.ts';
 import { openBrowser } from '../browser/state/saved-work/fake-browser.ts';
 import { smallBook } from '../workshop/server/small-book.ts';
 import { newFolder, startClass } from '../workshop/server/started-class.ts';
-import { textOf } from './recordings.ts';
+import { readFixture } from './recordings.ts';
 
 interface RecordedClass {
   readonly members: readonly { readonly localStorage: object }[];
@@ -19,7 +19,7 @@ interface RecordedClass {
   readonly answers: Readonly<Record<'anybody' | 'instructor', Readonly<Record<string, object>>>>;
 }
 
-const { members, answers }: RecordedClass = JSON.parse(textOf('3dcb6a8f/class.json'));
+const { members, answers }: RecordedClass = JSON.parse(readFixture('3dcb6a8f/class.json'));
 
 const loadMembers = (): (Member | undefined)[] =>
   members.map((member) => {

@@ -7,12 +7,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ApiRequest } from '#engine';
 import { anyRequest } from '../../engine/apiserver/any-request.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 import { almostValidRequest } from './almost-valid-requests.ts';
 import type { Client } from './client.ts';
 import { API_SERVER_ONLY, CONFIG_MAPS, LONG_TIMEOUT, PODS, startTestServer, untilPhase } from './served.ts';
 
-const REQUESTS = cases(500);
+const REQUESTS = scaleForSoak(500);
 const AT_ONCE = 50;
 const nginx = { metadata: { name: 'nginx' }, spec: { containers: [{ name: 'nginx', image: 'nginx' }] } };
 

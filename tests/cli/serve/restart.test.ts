@@ -5,11 +5,11 @@ import { lockFolder } from '../../../src/cli/serve/folder-lock.ts';
 import type { KubeList, KubeObject } from '../../../src/engine/api/object.ts';
 import { startOurApiServer } from '../../interop/our-api-server.ts';
 import { STOPPED_EXIT_CODE } from '../../process-group.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 import { Client } from './client.ts';
 import { CONFIG_MAPS, LONG_TIMEOUT, PODS, temporaryFolder, untilPhase } from './served.ts';
 
-const KILLS = cases(1);
+const KILLS = scaleForSoak(1);
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 const VIEW = '/apis/rbac.authorization.k8s.io/v1/clusterroles/view';
 

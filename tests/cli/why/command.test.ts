@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, test } from 'vitest';
-import { listOf, node, pod, reported } from '../../explain/why/objects.ts';
+import { listOf, node, pod, withSchedulerMessage } from '../../explain/why/objects.ts';
 import { whyWithKubectl } from './fake-kubectl.ts';
 
 let folder: string;
@@ -12,7 +12,7 @@ const why = (script: string, args: string) =>
 
 beforeEach(() => {
   folder = mkdtempSync(join(tmpdir(), 'one-pod-why-'));
-  const web = reported(
+  const web = withSchedulerMessage(
     pod('web-1', {}, '5', { namespace: 'shop' }),
     '0/1 nodes are available: 1 Insufficient cpu.',
   );

@@ -4,9 +4,9 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { launch } from 'puppeteer-core';
 import type { DrivenBrowser } from './driven-page.ts';
-import { installed } from './installed.ts';
+import { findExecutable } from './find-executable.ts';
 
-const executablePath = installed('FIREFOX_PATH', 'firefox-esr', 'firefox');
+const executablePath = findExecutable('FIREFOX_PATH', 'firefox-esr', 'firefox');
 
 /** Starts the installed Firefox. It's undefined if Firefox isn't installed. */
 export const launchFirefox = executablePath ? () => start(executablePath) : undefined;

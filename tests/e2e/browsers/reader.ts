@@ -16,7 +16,7 @@ export class Reader {
     );
   }
 
-  async sees(selector: string, text: string | RegExp = /\S/): Promise<void> {
+  async expectText(selector: string, text: string | RegExp = /\S/): Promise<void> {
     await expect.poll(() => this.textOf(selector), { message: selector, timeout: 90_000 }).toMatch(text);
   }
 

@@ -2,10 +2,10 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { findFreePort } from '../../../scripts/free-port.ts';
 import type { DrivenBrowser } from './driven-page.ts';
-import { installed } from './installed.ts';
+import { findExecutable } from './find-executable.ts';
 
-const driver = installed('WEBKIT_WEBDRIVER_PATH', 'WebKitWebDriver');
-const xvfb = installed('XVFB_PATH', 'Xvfb');
+const driver = findExecutable('WEBKIT_WEBDRIVER_PATH', 'WebKitWebDriver');
+const xvfb = findExecutable('XVFB_PATH', 'Xvfb');
 
 /** Starts the installed WebKitGTK. It's undefined if WebKitWebDriver or Xvfb is missing. */
 export const launchWebKit = driver && xvfb ? () => start({ driver, xvfb }) : undefined;

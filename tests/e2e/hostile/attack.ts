@@ -19,7 +19,7 @@ declare global {
  * Sets up targets for the attacks (stored secrets, a lock and a broadcast channel), and boots the sandbox.
  * Also clicks a button every 20 ms, to measure the page's response time.
  */
-export async function prepare(page: DrivenPage): Promise<void> {
+export async function prepareAttackTargets(page: DrivenPage): Promise<void> {
   await page.evaluate(async () => {
     localStorage.setItem('secret', 'stored');
     // biome-ignore lint/suspicious/noDocumentCookie: the plainest way is what an attack would read

@@ -16,7 +16,7 @@ export interface Attack {
 }
 
 /** Returns all attacks. `evil` is the origin of a test server that logs requests, and `site` the page's. */
-export function attacks(evil: string, site: string): Attack[] {
+export function createAttacks(evil: string, site: string): Attack[] {
   return [
     ...createAccessAttacks(evil, site),
     ...createTamperingAttacks(evil),

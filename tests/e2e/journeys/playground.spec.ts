@@ -1,4 +1,4 @@
-import { cell, run, write } from '../cell-card.ts';
+import { cell, pasteProgram, run } from '../cell-card.ts';
 import { chooseEditor } from '../choose-editor.ts';
 import { asReader, expect, test } from '../fixtures.ts';
 import { kubectl, podsOf, scrubberOf } from '../run-column.ts';
@@ -22,7 +22,10 @@ test('the Playground applies its YAML, and runs a reader’s program in the Type
 
   await page.getByRole('tab', { name: 'TypeScript' }).click();
   const card = cell(page, 'playground/own.ts');
-  await write(card, "import { Cluster } from '#engine';\nnew Cluster({ nodes: [{ name: 'alone' }] });\n");
+  await pasteProgram(
+    card,
+    "import { Cluster } from '#engine';\nnew Cluster({ nodes: [{ name: 'alone' }] });\n",
+  );
   await run(card);
   await expect(await kubectl(page, 'get nodes')).toContainText(/alone +Ready/);
 });

@@ -7,10 +7,10 @@ import { applyJsonPatch, applyMergePatch } from '../../../src/engine/api/patch/j
 import { patchSchema } from '../../../src/engine/api/patch/patch-schema.ts';
 import { statusSchema } from '../../../src/engine/api/patch/status-merge-keys.ts';
 import { applyStrategicMergePatch, type PatchSchema } from '../../../src/engine/api/patch/strategic-merge.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 
 const pod = patchSchema('', 'Pod');
-const runs = cases(300);
+const runs = scaleForSoak(300);
 
 test.each([
   [

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { canonicalQuantity } from '../../../src/engine/api/canonical-quantities.ts';
 import { compareQuantities, quantityMillis, quantityValue } from '../../../src/engine/api/quantities.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 
 const quantity = fc
   .tuple(
@@ -28,7 +28,7 @@ test('canonicalQuantity preserves the value and is stable, and compareQuantities
       if (quantityMillis(a) !== quantityMillis(b))
         expect(compareQuantities(a, b)).toBe(quantityMillis(a) < quantityMillis(b) ? -1 : 1);
     }),
-    { seed: 36, numRuns: cases(1_000) },
+    { seed: 36, numRuns: scaleForSoak(1_000) },
   );
 });
 

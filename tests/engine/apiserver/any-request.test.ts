@@ -4,13 +4,13 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { ApiRequest } from '../../../src/engine/api/client/client.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 import { anyRequest } from './any-request.ts';
 import { admin, pod, testServer } from './server.ts';
 
 /** The number of requests per run. They go to the same server, so each sees the effects of earlier ones. */
 const REQUESTS = 20;
-const RUNS = cases(20);
+const RUNS = scaleForSoak(20);
 
 test('every random request gets a response, and every JSON error is a Status', {
   tags: ['slow'],

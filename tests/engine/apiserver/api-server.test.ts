@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { KubeList, KubeObject } from '../../../src/engine/api/object.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 import { admin, drainWatch, jsonPatch, merge, pod, strategic, testServer } from './server.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
@@ -197,6 +197,6 @@ test('a list plus a watch from its resourceVersion always matches the stored sta
         });
       },
     ),
-    { seed: 36, numRuns: cases(40) },
+    { seed: 36, numRuns: scaleForSoak(40) },
   );
 });

@@ -6,13 +6,13 @@ import type { KubeObject, ManagedFieldsEntry } from '../../../src/engine/api/obj
 import { createAdmissionChain } from '../../../src/engine/apiserver/admission/chain.ts';
 import type { MutatingHook } from '../../../src/engine/apiserver/admission/hooks.ts';
 import { seconds } from '../../../src/engine/sim/time.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 import { jsonPatch, merge, pod, strategic, type TestServer, testServer } from './server.ts';
 
 const MAPS = '/api/v1/namespaces/default/configmaps';
 const PODS = '/api/v1/namespaces/default/pods';
 const MAP = `${MAPS}/m`;
-const runs = cases(40);
+const runs = scaleForSoak(40);
 
 const asManager = (fieldManager: string, more: Record<string, string> = {}) => ({
   query: { fieldManager, ...more },

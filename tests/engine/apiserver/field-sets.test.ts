@@ -17,9 +17,9 @@ import {
 import { fieldsOf } from '../../../src/engine/apiserver/managed-fields/fields-of.ts';
 import { mergeValues, removeFields } from '../../../src/engine/apiserver/managed-fields/merge.ts';
 import { type Schema, schemaOf } from '../../../src/engine/apiserver/managed-fields/schema.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 
-const runs = cases(300);
+const runs = scaleForSoak(300);
 const schemaFor = (kind: string): Schema =>
   schemaOf(kindType('', kind) as NonNullable<ReturnType<typeof kindType>>);
 const pod = schemaFor('Pod');

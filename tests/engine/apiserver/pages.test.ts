@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { KubeList } from '../../../src/engine/api/object.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 import { pod, testServer } from './server.ts';
 
 const path = '/api/v1/namespaces/default/pods';
@@ -40,6 +40,6 @@ test('pages of any size add up to the list at the first page’s revision, despi
         });
       },
     ),
-    { seed: 5, numRuns: cases(30) },
+    { seed: 5, numRuns: scaleForSoak(30) },
   );
 });

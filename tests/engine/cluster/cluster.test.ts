@@ -12,7 +12,7 @@ import {
   type TraceEvent,
 } from '#engine';
 import { Simulation } from '../../../src/engine/sim/simulation.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 
 async function runNginx(options: ClusterOptions = {}): Promise<Cluster> {
   const cluster = new Cluster(options);
@@ -52,7 +52,7 @@ async function runProgram(
   return cluster;
 }
 
-const runs = { numRuns: cases(12) };
+const runs = { numRuns: scaleForSoak(12) };
 
 const traces = new Map<string, Cluster['trace']>();
 afterAll(() => traces.clear());

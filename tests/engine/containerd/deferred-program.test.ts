@@ -6,7 +6,7 @@ import fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster } from '#engine';
 import { deferral } from '../../../src/engine/containerd/tasks/deferred-program.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 import { createPod, nginx } from '../kubelet/pods.ts';
 
 interface Edit {
@@ -82,5 +82,5 @@ test.each(edits)('deferring nginx doesn’t change the Pod’s status with %j', 
 test('deferring nginx doesn’t change the Pod’s status with several random edits', { tags: ['slow'] }, () => {
   const others = edits.filter(({ container, spec }) => !(container && spec));
   const chosen = fc.shuffledSubarray(others, { minLength: 2, maxLength: 3 });
-  return fc.assert(fc.asyncProperty(chosen, expectSameStatus), { numRuns: cases(12) });
+  return fc.assert(fc.asyncProperty(chosen, expectSameStatus), { numRuns: scaleForSoak(12) });
 });

@@ -3,7 +3,7 @@ import { transform } from 'sucrase';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { decodeLink } from '../../../src/browser/widgets/permalink/link.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 import { brokenVersions, buildBrokenVersion } from './checker/broken-versions.ts';
 import { describeFailure, type Failure, findFailures, seeds, shrinkFailure } from './checker/checker.ts';
 import * as implementation from './checker/implementation.ts';
@@ -13,7 +13,7 @@ import { generateProgram, shrink } from './checker/schedule.ts';
 import { replayThroughApiServer } from './checker/through-api-server.ts';
 
 const { SEED } = process.env;
-const sample = (count: number): number[] => (SEED ? [Number(SEED)] : seeds(1, cases(count)));
+const sample = (count: number): number[] => (SEED ? [Number(SEED)] : seeds(1, scaleForSoak(count)));
 
 function runNemesis(seed: number): Nemesis {
   const nemesis = new Nemesis(implementation, seed);

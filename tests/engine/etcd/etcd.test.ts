@@ -5,9 +5,9 @@ import type { Operation, Transaction } from '../../../src/engine/etcd/key-value-
 import { eventsAfter } from '../../../src/engine/etcd/store-history.ts';
 import { Simulation } from '../../../src/engine/sim/simulation.ts';
 import { Trace } from '../../../src/engine/trace/trace.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 
-const runs = cases(200);
+const runs = scaleForSoak(200);
 
 function setup(): { sim: Simulation; trace: Trace; etcd: Etcd } {
   const sim = new Simulation();

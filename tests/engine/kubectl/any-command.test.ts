@@ -10,9 +10,9 @@ import {
   loadFlagHelp as loadFlags,
 } from '../../../src/engine/kubectl/help/flag-help.ts';
 import { subcommands } from '../../../src/engine/kubectl/help/help.ts';
-import { cases, isSoak } from '../../soak.ts';
+import { isSoak, scaleForSoak } from '../../soak.ts';
 
-const LINES = cases(500);
+const LINES = scaleForSoak(500);
 const SEED = Number(process.env.SEED ?? 19);
 const LINES_PER_CLUSTER = 250;
 

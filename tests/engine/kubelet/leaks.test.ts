@@ -7,7 +7,7 @@ import type { Directory } from '../../../src/engine/linux/files.ts';
 import { find } from '../../../src/engine/linux/files.ts';
 import { diskOf } from '../../../src/engine/linux/machine.ts';
 import { RandomStream } from '../../../src/engine/sim/random.ts';
-import { cases, fewThenSlow } from '../../soak.ts';
+import { fewThenSlow, scaleForSoak } from '../../soak.ts';
 import { privateField } from '../private-field.ts';
 import { createPod, output, runtimeOf } from './pods.ts';
 
@@ -70,7 +70,7 @@ const names = (disk: Directory, path: string): string[] => {
 };
 
 const parts = ['kubelet/node-1', 'containerd/node-1', 'node-1'];
-const seeds = Array.from({ length: cases(3) }, (_, index) => index + 1);
+const seeds = Array.from({ length: scaleForSoak(3) }, (_, index) => index + 1);
 
 for (const [some, options] of fewThenSlow(seeds, 2))
   test.each(some)('a node leaks nothing after random sequence %i', options, async (seed) => {

@@ -14,7 +14,7 @@ import type { ScheduleResult } from '../../../src/engine/scheduler/scheduling-co
 import type { EventData } from '../../../src/engine/trace/events.ts';
 import type { Trace } from '../../../src/engine/trace/trace.ts';
 import { type SchedulingBench, schedulingBench } from '../../golden/adapters/scheduling-bench.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 import {
   everything,
   type NodeShape,
@@ -38,7 +38,7 @@ test.each([
   async (_about, focus, nodes, length, numRuns) => {
     await fc.assert(fc.asyncProperty(randomCluster(nodes, length, focus), expectSameDecisions), {
       seed: 36,
-      numRuns: cases(numRuns),
+      numRuns: scaleForSoak(numRuns),
     });
   },
 );

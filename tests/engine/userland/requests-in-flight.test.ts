@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Cluster, type PromptAnswer } from '#engine';
 import { RandomStream } from '../../../src/engine/sim/random.ts';
-import { cases, fewThenSlow } from '../../soak.ts';
+import { fewThenSlow, scaleForSoak } from '../../soak.ts';
 import { createPod, output, shellContainer, transitionsTo } from '../kubelet/pods.ts';
 
 /** Creates a cluster with a Service `db` that drops all packets, and a ConfigMap for an nginx proxy to it. */
@@ -91,7 +91,7 @@ const clients = [
 ];
 
 for (const [some, options] of fewThenSlow(
-  Array.from({ length: cases(2) }, (_, index) => index + 1),
+  Array.from({ length: scaleForSoak(2) }, (_, index) => index + 1),
   1,
 ))
   test.each(some)(

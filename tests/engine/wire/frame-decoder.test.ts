@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { DecodeError } from '../../../src/engine/wire/http2/decode-error.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 
 const cluster = new Cluster();
 await cluster.kubectl('run nginx --image nginx');
@@ -68,5 +68,5 @@ test('randomly corrupted frames either decode fully, or fail no earlier than the
       return error.offset >= (starts.findLast((start) => start <= first) ?? 0) && error.offset < length;
     }
   });
-  fc.assert(property, { numRuns: cases(500), seed: 1 });
+  fc.assert(property, { numRuns: scaleForSoak(500), seed: 1 });
 });

@@ -4,7 +4,7 @@ import type { Header } from '../../../src/engine/wire/http2/header-table.ts';
 import { BlockReader, HpackDecoder } from '../../../src/engine/wire/http2/hpack-decoder.ts';
 import { encodeInteger, HpackEncoder } from '../../../src/engine/wire/http2/hpack-encoder.ts';
 import { huffmanDecode, huffmanEncode } from '../../../src/engine/wire/http2/huffman.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 
 const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString('hex');
 const bytes = (digits: string) => Buffer.from(digits, 'hex');
@@ -141,5 +141,5 @@ test('arbitrary headers round-trip through HPACK, with any table size', () => {
     encoder.resize(size);
     for (const headers of lists) expect(decoder.decode(encoder.encode(headers)).headers).toEqual(headers);
   });
-  fc.assert(property, { numRuns: cases(50), seed: 1 });
+  fc.assert(property, { numRuns: scaleForSoak(50), seed: 1 });
 });

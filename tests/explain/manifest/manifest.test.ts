@@ -7,11 +7,11 @@ import { fitCluster } from '../../../src/explain/manifest/fit.ts';
 import { lineOf, parseFieldPath } from '../../../src/explain/manifest/lines.ts';
 import { findMismatches } from '../../../src/explain/manifest/mismatches.ts';
 import { readManifest } from '../../../src/explain/manifest/read.ts';
-import { NGINX, pasted, pod, rightsOnPods, service } from '../story/manifests.ts';
+import { NGINX, pastedInput, pod, podRbacDocuments, service } from '../story/manifests.ts';
 
 const POD =
   'apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\nspec:\n  containers:\n  - name: web\n    image: nginx';
-const objectsIn = (...documents: string[]) => readManifest(pasted(...documents).manifest ?? '').objects;
+const objectsIn = (...documents: string[]) => readManifest(pastedInput(...documents).manifest ?? '').objects;
 const nginxWith = (fields: string, spec = ''): string =>
   pod(`containers: [{name: web, image: nginx, ${fields}}], ${spec}`);
 const object = (kind: string, metadata: string, rest = ''): string =>
@@ -71,7 +71,7 @@ test.for<[string, string, string, RegExp]>([
   ['has no label of the selector', 'role: leader', 'patch', /select `app=web`/],
   ['has nearly that label', 'app: web, apps: web', 'patch', /select `app=web`/],
 ])('a Service that selects nothing gets the right advice if the app %s', ([, selector, verb, fix]) => {
-  const objects = objectsIn(nginxWith(''), service(selector, 'port: 80'), ...rightsOnPods(verb));
+  const objects = objectsIn(nginxWith(''), service(selector, 'port: 80'), ...podRbacDocuments(verb));
   expect(findMismatches(objects)).toMatchObject([{ fixes: [expect.stringMatching(fix)] }]);
 });
 

@@ -3,19 +3,19 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { StoryInput } from '../../../src/explain/story/input.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
 import * as words from '../../../src/explain/why/causes/clue-text.ts';
-import { NGINX, pasted, pod } from './manifests.ts';
+import { NGINX, pastedInput, pod } from './manifests.ts';
 
 const box = (script: string): string => `{name: box, image: busybox, command: [sh, -c, "${script}"]}`;
 const printing = (text: string): StoryInput =>
-  pasted(pod(`restartPolicy: Never, containers: [${box(`echo ${text}; exit 1`)}]`));
+  pastedInput(pod(`restartPolicy: Never, containers: [${box(`echo ${text}; exit 1`)}]`));
 
 const verdictOf = async (input: StoryInput) => (await tellStory(input)).verdict;
 
 test.for([
   printing('oops'),
-  pasted(pod(`initContainers: [${box('sleep 1d')}], containers: [${NGINX}]`)),
+  pastedInput(pod(`initContainers: [${box('sleep 1d')}], containers: [${NGINX}]`)),
   {
-    ...pasted(pod('containers: [{name: web, image: nginx, envFrom: [{secretRef: {name: tls}}]}]')),
+    ...pastedInput(pod('containers: [{name: web, image: nginx, envFrom: [{secretRef: {name: tls}}]}]')),
     without: ['Secret'],
   },
 ])('rewording the descriptions doesn’t change the rest of verdict %#', async (input) => {
@@ -37,7 +37,7 @@ test("a word in a container's log doesn't change the verdict", async () => {
 });
 
 test('wget’s error in the log leads to the guess that the container needs a server', async () => {
-  const verdict = await verdictOf(pasted(pod(`restartPolicy: Never, containers: [${box('wget db')}]`)));
+  const verdict = await verdictOf(pastedInput(pod(`restartPolicy: Never, containers: [${box('wget db')}]`)));
   expect(verdict?.clues).toMatchObject([{ kind: 'needs a server', isGuess: true }]);
   expect(verdict?.text).toContain('It may need');
 });

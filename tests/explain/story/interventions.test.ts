@@ -17,13 +17,13 @@ import type { StoryInput } from '../../../src/explain/story/input.ts';
 import type { Intervention } from '../../../src/explain/story/interventions/intervention.ts';
 import type { Story, StoryScene } from '../../../src/explain/story/story.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
-import { pasted, service, workload } from './manifests.ts';
+import { pastedInput, service, workload } from './manifests.ts';
 
 const nginx = { command: 'kubectl run nginx --image nginx' };
 const inputs: Readonly<Record<string, StoryInput>> = {
   'a Pod': nginx,
   'a typed Deployment': { command: 'kubectl create deployment nginx --image nginx --replicas 3' },
-  'a pasted manifest': pasted(
+  'a pasted manifest': pastedInput(
     workload(
       'Deployment',
       '',

@@ -19,7 +19,7 @@ export const service = (selector: string, port: string, metadata = ''): string =
   `{apiVersion: v1, kind: Service, metadata: {name: web, ${metadata}}, spec: {selector: {${selector}}, ports: [{${port}}]}}`;
 
 /** Returns a Role and a RoleBinding that let the default ServiceAccount use `verb` on Pods. */
-export const rightsOnPods = (verb: string): string[] => [
+export const podRbacDocuments = (verb: string): string[] => [
   `{apiVersion: rbac.authorization.k8s.io/v1, kind: Role, metadata: {name: pods}, rules: [{apiGroups: [""], resources: [pods], verbs: [${verb}]}]}`,
   '{apiVersion: rbac.authorization.k8s.io/v1, kind: RoleBinding, metadata: {name: pods}, roleRef: {kind: Role, name: pods}, subjects: [{kind: ServiceAccount, name: default}]}',
 ];
@@ -28,7 +28,7 @@ export const rightsOnPods = (verb: string): string[] => [
  * Joins YAML documents into a story's input. Each starts with `---`, because a file that starts with a brace
  * would be parsed as JSON.
  */
-export const pasted = (...documents: string[]): StoryInput => ({
+export const pastedInput = (...documents: string[]): StoryInput => ({
   command: '',
   manifest: documents.map((document) => `---\n${document}\n`).join(''),
 });

@@ -1,6 +1,6 @@
 import type { AssumptionId } from '../../../src/explain/manifest/assumption.ts';
 import type { StoryInput } from '../../../src/explain/story/input.ts';
-import { NGINX, pasted, pod, service, workload } from './manifests.ts';
+import { NGINX, pastedInput, pod, service, workload } from './manifests.ts';
 
 const nginxWith = (container: string, spec = ''): string =>
   pod(`containers: [{name: web, image: nginx, ${container}}], ${spec}`);
@@ -20,47 +20,57 @@ const sleeper = (probe: string): string =>
  * Inputs whose story gets stuck. Each has the input, the ID of the scene where it stops, the verdict's
  * `blame`, and a piece of the verdict's message or fix.
  */
-export const cases: Record<string, readonly [StoryInput, string, string, string]> = {
+export const stuckCases: Record<string, readonly [StoryInput, string, string, string]> = {
   'a removed API': [
-    pasted(workload('Deployment', '').replace('apps/v1', 'extensions/v1beta1')),
+    pastedInput(workload('Deployment', '').replace('apps/v1', 'extensions/v1beta1')),
     'send',
     'mistake',
     '`apiVersion: apps/v1`',
   ],
   'a custom resource': [
-    pasted('{apiVersion: example.com/v1, kind: Widget, metadata: {name: w}}'),
+    pastedInput('{apiVersion: example.com/v1, kind: Widget, metadata: {name: w}}'),
     'send',
     'missing',
     'CustomResourceDefinition',
   ],
   'an unknown field': [
-    pasted(nginxWith('imag: x')),
+    pastedInput(nginxWith('imag: x')),
     'check',
     'mistake',
     'no field `spec.containers[0].imag`',
   ],
   'no replicas': [
-    pasted(workload('Deployment', 'replicas: 0')),
+    pastedInput(workload('Deployment', 'replicas: 0')),
     'owners-ReplicaSet',
     'mistake',
     'Deployment says `replicas: 0`',
   ],
   'no ServiceAccount': [
-    pasted(workload('Deployment', '', `serviceAccountName: app, containers: [${NGINX}]`)),
+    pastedInput(workload('Deployment', '', `serviceAccountName: app, containers: [${NGINX}]`)),
     'owners-ReplicaSet',
     'missing',
     'ServiceAccount `app`',
   ],
   'too many CPUs': [
-    pasted(nginxWith('resources: {requests: {cpu: 64}}')),
+    pastedInput(nginxWith('resources: {requests: {cpu: 64}}')),
     'schedule',
     'missing',
     "3 nodes don't have enough CPU",
   ],
-  'an unknown class': [pasted(workload('StatefulSet', gp3)), 'schedule', 'missing', 'StorageClass `gp3`'],
-  'an unknown node': [pasted(nginxWith('', 'nodeName: worker-9')), 'bind', 'missing', 'no node `worker-9`'],
+  'an unknown class': [
+    pastedInput(workload('StatefulSet', gp3)),
+    'schedule',
+    'missing',
+    'StorageClass `gp3`',
+  ],
+  'an unknown node': [
+    pastedInput(nginxWith('', 'nodeName: worker-9')),
+    'bind',
+    'missing',
+    'no node `worker-9`',
+  ],
   'no ConfigMap': [
-    pasted(
+    pastedInput(
       nginxWith('volumeMounts: [{name: c, mountPath: /c}]', 'volumes: [{name: c, configMap: {name: conf}}]'),
     ),
     'sandbox',
@@ -68,7 +78,7 @@ export const cases: Record<string, readonly [StoryInput, string, string, string]
     'ConfigMap `conf`',
   ],
   'a volume driver': [
-    pasted(
+    pastedInput(
       nginxWith(
         'volumeMounts: [{name: c, mountPath: /c}]',
         'volumes: [{name: c, csi: {driver: a.example.com}}]',
@@ -79,7 +89,7 @@ export const cases: Record<string, readonly [StoryInput, string, string, string]
     'volume `c`',
   ],
   'a removed volume type': [
-    pasted(
+    pastedInput(
       nginxWith('volumeMounts: [{name: c, mountPath: /c}]', 'volumes: [{name: c, cephfs: {monitors: [a]}}]'),
     ),
     'sandbox',
@@ -90,13 +100,13 @@ export const cases: Record<string, readonly [StoryInput, string, string, string]
   'a misspelled image': [{ command: 'run nginx --image ngnix' }, 'image', 'mistake', 'Correct the name'],
   'a local image': [{ command: 'run shop --image my-shop' }, 'image', 'missing', 'an image of your own'],
   'no Secret': [
-    pasted(nginxWith('env: [{name: A, valueFrom: {secretKeyRef: {name: keys, key: a}}}]')),
+    pastedInput(nginxWith('env: [{name: A, valueFrom: {secretKeyRef: {name: keys, key: a}}}]')),
     'process',
     'missing',
     'Secret `keys`',
   ],
   'an init container that waits': [
-    pasted(nginxWith('', `initContainers: [${busybox('until nslookup db; do sleep 2; done')}]`)),
+    pastedInput(nginxWith('', `initContainers: [${busybox('until nslookup db; do sleep 2; done')}]`)),
     'process',
     'missing',
     'NXDOMAIN',
@@ -108,67 +118,67 @@ export const cases: Record<string, readonly [StoryInput, string, string, string]
     'restartPolicy: Always',
   ],
   'a crash': [
-    pasted(pod(`containers: [${busybox('echo no config; exit 3')}]`)),
+    pastedInput(pod(`containers: [${busybox('echo no config; exit 3')}]`)),
     'process',
     'mistake',
     'no config',
   ],
   'a client without its server': [
-    pasted(pod(`restartPolicy: Never, containers: [${busybox('wget db')}]`)),
+    pastedInput(pod(`restartPolicy: Never, containers: [${busybox('wget db')}]`)),
     'process',
     'missing',
     'bad address',
   ],
   'a stand-in that fails': [
-    pasted(pod('containers: [{name: a, image: example.com/a, command: [cat, /app.conf]}]')),
+    pastedInput(pod('containers: [{name: a, image: example.com/a, command: [cat, /app.conf]}]')),
     'process',
     'not simulated',
     'stand-in',
   ],
   'a probe on the wrong port': [
-    pasted(nginxWith('readinessProbe: {httpGet: {port: 8080}}')),
+    pastedInput(nginxWith('readinessProbe: {httpGet: {port: 8080}}')),
     'report',
     'mistake',
     'Nothing listens',
   ],
   'a liveness probe, and a program that ignores SIGTERM': [
-    pasted(sleeper('tcpSocket: {port: 80}')),
+    pastedInput(sleeper('tcpSocket: {port: 80}')),
     'process',
     'mistake',
     'failed its liveness probe',
   ],
   'restarts that are too far apart for a back-off': [
-    pasted(sleeper('exec: {command: [ls, /alive]}, periodSeconds: 40')),
+    pastedInput(sleeper('exec: {command: [ls, /alive]}, periodSeconds: 40')),
     'process',
     'mistake',
     'has been restarted',
   ],
   'a stand-in that runs as root': [
-    pasted(standInWith('securityContext: {runAsNonRoot: true}')),
+    pastedInput(standInWith('securityContext: {runAsNonRoot: true}')),
     'process',
     'not simulated',
     'which user',
   ],
   'a stand-in that is told to run as root': [
-    pasted(standInWith('securityContext: {runAsNonRoot: true, runAsUser: 0}')),
+    pastedInput(standInWith('securityContext: {runAsNonRoot: true, runAsUser: 0}')),
     'process',
     'mistake',
     'forbids root',
   ],
   'a stand-in without the probe’s file': [
-    pasted(standInWith('readinessProbe: {exec: {command: [ls, /up]}}')),
+    pastedInput(standInWith('readinessProbe: {exec: {command: [ls, /up]}}')),
     'report',
     'not simulated',
     'Remove that probe',
   ],
   'a stand-in whose hook fails': [
-    pasted(standInWith('lifecycle: {postStart: {exec: {command: [sh, -c, "cat /app.conf"]}}}')),
+    pastedInput(standInWith('lifecycle: {postStart: {exec: {command: [sh, -c, "cat /app.conf"]}}}')),
     'process',
     'not simulated',
     '`postStart`',
   ],
   'an empty Secret': [
-    pasted(
+    pastedInput(
       '{apiVersion: v1, kind: Secret, metadata: {name: login}}',
       pod('containers: [{name: db, image: postgres, envFrom: [{secretRef: {name: login}}]}]'),
     ),
@@ -176,10 +186,20 @@ export const cases: Record<string, readonly [StoryInput, string, string, string]
     'missing',
     '`login`, which has no values',
   ],
-  'a Secret from a Job': [pasted(needsTls, job('--secret=tls')), 'process', 'not simulated', 'Job `setup`'],
-  'no Secret, and an unrelated Job': [pasted(needsTls, job('migrate')), 'process', 'missing', 'Secret `tls`'],
+  'a Secret from a Job': [
+    pastedInput(needsTls, job('--secret=tls')),
+    'process',
+    'not simulated',
+    'Job `setup`',
+  ],
+  'no Secret, and an unrelated Job': [
+    pastedInput(needsTls, job('migrate')),
+    'process',
+    'missing',
+    'Secret `tls`',
+  ],
   'a Secret from a Certificate': [
-    pasted(
+    pastedInput(
       needsTls,
       '{apiVersion: cert-manager.io/v1, kind: Certificate, metadata: {name: site}, spec: {secretName: tls}}',
     ),
@@ -188,13 +208,13 @@ export const cases: Record<string, readonly [StoryInput, string, string, string]
     'Certificate `site`',
   ],
   'memory in thousandths of a byte': [
-    pasted(nginxWith('resources: {limits: {memory: 256m}}')),
+    pastedInput(nginxWith('resources: {limits: {memory: 256m}}')),
     'sandbox',
     'mistake',
     '`256m` should be `256Mi`',
   ],
   'a folder over a file': [
-    pasted(
+    pastedInput(
       '{apiVersion: v1, kind: ConfigMap, metadata: {name: c}, data: {nginx.conf: x}}',
       nginxWith(
         'volumeMounts: [{name: c, mountPath: /etc/nginx/nginx.conf}]',
@@ -206,25 +226,25 @@ export const cases: Record<string, readonly [StoryInput, string, string, string]
     '`subPath: nginx.conf`',
   ],
   'a number in place of text': [
-    pasted(nginxWith('env: [{name: A, value: 1}]')),
+    pastedInput(nginxWith('env: [{name: A, value: 1}]')),
     'check',
     'mistake',
     'Put the value in quotes',
   ],
   'a value in lowercase': [
-    pasted(nginxWith('', 'restartPolicy: never')),
+    pastedInput(nginxWith('', 'restartPolicy: never')),
     'check',
     'mistake',
     'Set `spec.restartPolicy` to one of `"Always", "OnFailure", "Never"`',
   ],
   'a readiness gate': [
-    pasted(nginxWith('', 'readinessGates: [{conditionType: example.com/lb}]')),
+    pastedInput(nginxWith('', 'readinessGates: [{conditionType: example.com/lb}]')),
     'report',
     'missing',
     'the condition `example.com/lb`',
   ],
   'a quota that counts CPU': [
-    pasted(
+    pastedInput(
       '{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {cpu: 1}}}',
       workload('Deployment', ''),
     ),
@@ -233,7 +253,7 @@ export const cases: Record<string, readonly [StoryInput, string, string, string]
     'Add `resources.requests.cpu` to each container',
   ],
   'a quota that is too small': [
-    pasted(
+    pastedInput(
       '{apiVersion: v1, kind: ResourceQuota, metadata: {name: q}, spec: {hard: {pods: 0}}}',
       workload('Deployment', ''),
     ),
@@ -242,7 +262,7 @@ export const cases: Record<string, readonly [StoryInput, string, string, string]
     'or raise it',
   ],
   'a Pod Security level': [
-    pasted(
+    pastedInput(
       '{apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {pod-security.kubernetes.io/enforce: restricted}}}',
       pod(`containers: [${NGINX}]`, 'namespace: shop'),
     ),
@@ -251,55 +271,55 @@ export const cases: Record<string, readonly [StoryInput, string, string, string]
     'Set `securityContext.allowPrivilegeEscalation=false`',
   ],
   'an unsafe sysctl': [
-    pasted(nginxWith('', 'securityContext: {sysctls: [{name: net.core.somaxconn, value: "1024"}]}')),
+    pastedInput(nginxWith('', 'securityContext: {sysctls: [{name: net.core.somaxconn, value: "1024"}]}')),
     'sandbox',
     'missing',
     'Remove it from `spec.securityContext.sysctls`',
   ],
   'a named node without room': [
-    pasted(nginxWith('resources: {requests: {cpu: 64}}', 'nodeName: node-1')),
+    pastedInput(nginxWith('resources: {requests: {cpu: 64}}', 'nodeName: node-1')),
     'sandbox',
     'missing',
     "doesn't have enough `cpu` left. Request less.",
   ],
   'a selector that misses its template': [
-    pasted(workload('Deployment', '').replace('matchLabels: {app: web}', 'matchLabels: {app: shop}')),
+    pastedInput(workload('Deployment', '').replace('matchLabels: {app: web}', 'matchLabels: {app: shop}')),
     'check',
     'mistake',
     'Copy each label in `spec.selector` to `spec.template.metadata.labels`',
   ],
   'a request above its limit': [
-    pasted(nginxWith('resources: {requests: {cpu: 500m}, limits: {cpu: 200m}}')),
+    pastedInput(nginxWith('resources: {requests: {cpu: 500m}, limits: {cpu: 200m}}')),
     'check',
     'mistake',
     'Lower the request to `200m`, or raise the limit to `500m`',
   ],
   'a mount without its volume': [
-    pasted(nginxWith('volumeMounts: [{name: data, mountPath: /data}]')),
+    pastedInput(nginxWith('volumeMounts: [{name: data, mountPath: /data}]')),
     'check',
     'mistake',
     'Add a volume with `name: data`',
   ],
   'a name in capitals': [
-    pasted(pod('containers: [{name: My_App, image: nginx}]')),
+    pastedInput(pod('containers: [{name: My_App, image: nginx}]')),
     'check',
     'mistake',
     'as in `my-app`',
   ],
   'a profile that the nodes lack': [
-    pasted(nginxWith('securityContext: {appArmorProfile: {type: RuntimeDefault}}')),
+    pastedInput(nginxWith('securityContext: {appArmorProfile: {type: RuntimeDefault}}')),
     'sandbox',
     'missing',
     'the AppArmor profile',
   ],
   'a wrong selector': [
-    pasted(nginxWith(''), service('app: shop', 'port: 80')),
+    pastedInput(nginxWith(''), service('app: shop', 'port: 80')),
     'request',
     'mistake',
     '`app=shop`',
   ],
   'a wrong target port': [
-    pasted(nginxWith(''), service('app: web', 'port: 80, targetPort: 8080')),
+    pastedInput(nginxWith(''), service('app: web', 'port: 80, targetPort: 8080')),
     'request',
     'mistake',
     'port 8080',
@@ -310,7 +330,7 @@ export const cases: Record<string, readonly [StoryInput, string, string, string]
  * The cases that the story gets past by making an assumption, such as that a missing Secret exists. Each only
  * gets stuck if the assumption with this ID is turned off.
  */
-export const assumed: Record<string, AssumptionId> = {
+export const assumptionByCase: Record<string, AssumptionId> = {
   'no ServiceAccount': 'ServiceAccount',
   'an unknown class': 'StorageClass',
   'no ConfigMap': 'ConfigMap',

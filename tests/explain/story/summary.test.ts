@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { describeScene, takeaway } from '../../../src/browser/pages/story/words/describe-run.ts';
 import type { Story } from '../../../src/explain/story/story.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
-import { NGINX, pasted, pod, rightsOnPods, service, workload } from './manifests.ts';
+import { NGINX, pastedInput, pod, podRbacDocuments, service, workload } from './manifests.ts';
 
 const app = (fields = ''): string => `{name: app, image: example.com/shop, ${fields}}`;
 const named = (name: string, document: string): string => document.replaceAll('web', name);
@@ -40,47 +40,47 @@ test.for<[string, string]>([
     ),
   ],
 ])('a manifest runs with the assumption %s, and gets stuck without it', async ([id, document]) => {
-  const { verdict, summary } = await tellStory(pasted(document));
+  const { verdict, summary } = await tellStory(pastedInput(document));
   expect(verdict).toBeUndefined();
   expect(summary?.assumptions.map((each) => each.id)).toContain(id);
-  const without = await tellStory({ ...pasted(document), without: [id] });
+  const without = await tellStory({ ...pastedInput(document), without: [id] });
   expect(without.summary?.results).toMatchObject([{ isWell: false }]);
   expect(without.summary?.assumptions).toEqual(summary?.assumptions);
 });
 
 test('a stand-in finishes in a Job, unless its script is meant to fail', async () => {
-  expect((await tellStory(pasted(job(app('command: [sh, -c, "cp /a /b && migrate"]'))))).table).toContain(
-    'Completed',
-  );
-  expect((await tellStory(pasted(job(app('command: [sh, -c, "echo no; exit 3"]'))))).verdict?.obstacle).toBe(
-    'crash',
-  );
+  expect(
+    (await tellStory(pastedInput(job(app('command: [sh, -c, "cp /a /b && migrate"]'))))).table,
+  ).toContain('Completed');
+  expect(
+    (await tellStory(pastedInput(job(app('command: [sh, -c, "echo no; exit 3"]'))))).verdict?.obstacle,
+  ).toBe('crash');
 });
 
 test('a stand-in can start a binary that a stand-in init container should have copied', async () => {
   const mount = 'volumeMounts: [{name: v, mountPath: /shared}]';
   const copy = `{name: copy, image: example.com/tools, command: [cp, /bin/tool, /shared], ${mount}}`;
   const spec = `volumes: [{name: v, emptyDir: {}}], initContainers: [${copy}], containers: [${app(`command: [/shared/tool], ${mount}`)}]`;
-  expect((await tellStory(pasted(pod(spec)))).verdict).toBeUndefined();
+  expect((await tellStory(pastedInput(pod(spec)))).verdict).toBeUndefined();
 });
 
 test('an init container that polls a server is skipped, even if its script ends in a failure', async () => {
   const script = 'for i in 1 2; do wget -q db && exit 0; done; exit 1';
   const init = `{name: wait, image: busybox, command: [sh, -c, "${script}"]}`;
   const { verdict, summary } = await tellStory(
-    pasted(pod(`initContainers: [${init}], containers: [${NGINX}]`)),
+    pastedInput(pod(`initContainers: [${init}], containers: [${NGINX}]`)),
   );
   expect([verdict, summary?.assumptions.map(({ id }) => id)]).toEqual([undefined, ['replaced']]);
 });
 
 test('the story waits for a slow postStart hook', async () => {
   const hook = 'lifecycle: {postStart: {exec: {command: [sleep, "30"]}}}';
-  expect((await tellStory(pasted(pod(`containers: [${app(hook)}]`)))).verdict).toBeUndefined();
+  expect((await tellStory(pastedInput(pod(`containers: [${app(hook)}]`)))).verdict).toBeUndefined();
 });
 
 test('each workload gets its own result, and a misspelled Secret is reported instead of assumed to exist', async () => {
   const { verdict, summary } = await tellStory(
-    pasted(
+    pastedInput(
       deployment(`containers: [${NGINX}]`),
       named('worker', deployment(`containers: [${app('envFrom: [{secretRef: {name: shop-secret}}]')}]`)),
       '{apiVersion: v1, kind: Secret, metadata: {name: shop-secrets}, stringData: {a: b}}',
@@ -98,7 +98,7 @@ test('each workload gets its own result, and a misspelled Secret is reported ins
 test('a removed API version is listed as a result, and a custom kind next to a workload as a warning', async () => {
   const others = ['extensions/v1beta1, kind: Ingress', 'example.com/v1, kind: Widget'];
   const documents = others.map((each) => `{apiVersion: ${each}, metadata: {name: a}}`);
-  const { summary } = await tellStory(pasted(pod(`containers: [${NGINX}]`), ...documents));
+  const { summary } = await tellStory(pastedInput(pod(`containers: [${NGINX}]`), ...documents));
   expect(summary?.results.map(({ subject }) => subject)).toEqual(['Ingress `a`', 'Pod `web`']);
   expect(summary?.warnings).toMatchObject([{ text: expect.stringContaining('the Widget `a`'), line: 6 }]);
 });
@@ -106,7 +106,7 @@ test('a removed API version is listed as a result, and a custom kind next to a w
 test('a warning has the line number of its document, even after several other documents', async () => {
   const twice = deployment('containers: [{name: web, image: nginx, env: [{name: A}, {name: A}]}]');
   const maps = [1, 2, 3, 4].map((index) => `{apiVersion: v1, kind: ConfigMap, metadata: {name: c${index}}}`);
-  const { summary } = await tellStory(pasted(...maps, twice));
+  const { summary } = await tellStory(pastedInput(...maps, twice));
   expect(summary?.warnings).toMatchObject([
     { text: expect.stringContaining('hides previous definition'), line: 10 },
   ]);
@@ -114,14 +114,14 @@ test('a warning has the line number of its document, even after several other do
 
 test('the request to a Service waits for a slow app, and the story suggests a readiness probe', async () => {
   const slow = app('command: [sh, -c, "sleep 5; shop"], ports: [{containerPort: 8080}]');
-  const story = await tellStory(pasted(pod(`containers: [${slow}]`), service('app: web', 'port: 8080')));
+  const story = await tellStory(pastedInput(pod(`containers: [${slow}]`), service('app: web', 'port: 8080')));
   expect(story.verdict).toBeUndefined();
   expect(lastSceneText(story)).toContain('A readiness probe would prevent that.');
 });
 
 test('a stand-in listens on its Service’s port, unless that assumption is turned off', async () => {
   const declared = pod(`containers: [${app('ports: [{containerPort: 8080}]')}]`);
-  const input = pasted(declared, service('app: web', 'port: 80'));
+  const input = pastedInput(declared, service('app: web', 'port: 80'));
   expect((await tellStory(input)).summary).toMatchObject({
     results: [{ isWell: true }],
     mismatches: [{ line: 4 }],
@@ -133,7 +133,7 @@ test('a stand-in listens on its Service’s port, unless that assumption is turn
 test('a Service whose selector matches nothing isn’t a failure if the app may patch Pod labels', async () => {
   const leader = service('app: web, role: leader', 'port: 80');
   const { verdict, summary } = await tellStory(
-    pasted(pod(`containers: [${app()}]`), leader, ...rightsOnPods('patch')),
+    pastedInput(pod(`containers: [${app()}]`), leader, ...podRbacDocuments('patch')),
   );
   expect(verdict).toBeUndefined();
   expect(summary).toMatchObject({ results: [{ isWell: true }], mismatches: [{ line: 4 }] });
@@ -141,9 +141,9 @@ test('a Service whose selector matches nothing isn’t a failure if the app may 
 
 test('a deny-all NetworkPolicy blocks the request, and one that admits some Pods is only mentioned', async () => {
   const served = [deployment(`containers: [${NGINX}]`, 'replicas: 3'), service('app: web', 'port: 80')];
-  const denied = await tellStory(pasted(...served, policy('policyTypes: [Ingress]')));
+  const denied = await tellStory(pastedInput(...served, policy('policyTypes: [Ingress]')));
   expect(denied.verdict?.text).toContain('The NetworkPolicy `guard` covers the Pod');
-  const limited = await tellStory(pasted(...served, policy('ingress: [{from: [{podSelector: {}}]}]')));
+  const limited = await tellStory(pastedInput(...served, policy('ingress: [{from: [{podSelector: {}}]}]')));
   expect(limited.verdict).toBeUndefined();
   expect(lastSceneText(limited)).toContain(
     "`guard` restricts who may connect, but it doesn't apply to the Pod's own node",
@@ -157,7 +157,7 @@ test('a Pod exported from a real cluster is diagnosed from its status', async ()
     /\}$/,
     `, status: {phase: Running, containerStatuses: [{name: app, ready: false, restartCount: 14, ${exit}}]}}`,
   );
-  const { summary, verdict } = await tellStory(pasted(exported));
+  const { summary, verdict } = await tellStory(pastedInput(exported));
   expect(summary?.results[0]).toMatchObject({
     isWell: false,
     text: expect.stringContaining('ran out of memory'),
@@ -173,7 +173,7 @@ test('a dry run can be piped into apply', async () => {
 
 test('the story recognizes a Pod-level memory limit, and a ReplicaSet that adopts the Pod', async () => {
   const limited = pod(`resources: {limits: {memory: 64Mi}}, containers: [${NGINX}]`);
-  const story = await tellStory(pasted(limited, workload('ReplicaSet', 'replicas: 1')));
+  const story = await tellStory(pastedInput(limited, workload('ReplicaSet', 'replicas: 1')));
   expect(story.pods[0]?.containers[0]?.hasMemoryLimit).toBe(true);
   expect(takeaway(story)).not.toContain('no owner');
   expect(story.summary?.results.map(({ isWell }) => isWell)).toEqual([true, true]);

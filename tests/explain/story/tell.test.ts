@@ -7,7 +7,7 @@ import { describeScene } from '../../../src/browser/pages/story/words/describe-r
 import { MANIFEST_CHARS_MAX } from '../../../src/explain/manifest/bad-input.ts';
 import { documentAt, type Story } from '../../../src/explain/story/story.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
-import { NGINX, pasted, pod, service, workload } from './manifests.ts';
+import { NGINX, pastedInput, pod, service, workload } from './manifests.ts';
 
 const run = { command: 'kubectl run nginx --image nginx' };
 const ids = ({ scenes }: Story): string[] => scenes.map(({ id }) => id);
@@ -80,7 +80,7 @@ test('a workbench’s plugin may be a factory, filter nodes, and have its own we
 
 test('a missing namespace is assumed to exist, and an unknown kind doesn’t stop the other objects', async () => {
   const story = await tellStory(
-    pasted(
+    pastedInput(
       '{apiVersion: example.com/v1, kind: Widget, metadata: {name: w}}',
       service('app: web', 'port: 80', 'namespace: shop'),
       workload('Deployment', 'replicas: 2', undefined, 'namespace: shop'),
@@ -99,7 +99,7 @@ test('a StatefulSet’s Pods start one by one, using the default StorageClass', 
 }, async () => {
   const claims =
     'volumeClaimTemplates: [{metadata: {name: data}, spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}]';
-  const { pods, verdict } = await tellStory(pasted(workload('StatefulSet', `replicas: 2, ${claims}`)));
+  const { pods, verdict } = await tellStory(pastedInput(workload('StatefulSet', `replicas: 2, ${claims}`)));
   expect(verdict).toBeUndefined();
   expect(pods[1]?.storedAt).toBeGreaterThan(pods[0]?.statuses.at(-1)?.at ?? Infinity);
 });
@@ -157,7 +157,7 @@ test.for<[string, RegExp]>([
 test('a manifest may ask for 200 Pods, but not for 201', async () => {
   // A paused Deployment creates no Pods, which keeps this test quick.
   const storyOf = (replicas: number) =>
-    tellStory(pasted(workload('Deployment', `replicas: ${replicas}, paused: true`)));
+    tellStory(pastedInput(workload('Deployment', `replicas: ${replicas}, paused: true`)));
   expect((await storyOf(200)).documents).toMatchObject([{ outcome: 'created' }]);
   await expect(storyOf(201)).rejects.toThrow('more than 200 Pods');
 });
@@ -180,7 +180,7 @@ test.for<[string, string[], string[]]>([
   ['versions', [deployment.replace('apps/v1', 'apps/v1beta2'), deployment], ['unknown', 'created']],
   ['specs', [badPod(), good], ['rejected', 'created']],
 ])('objects with the same name each get their own outcome: different %s', async ([, documents, outcomes]) => {
-  const story = await tellStory(pasted(...documents));
+  const story = await tellStory(pastedInput(...documents));
   expect(story.documents.map(({ outcome }) => outcome)).toEqual(outcomes);
 });
 

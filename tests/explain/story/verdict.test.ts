@@ -3,13 +3,13 @@
 import { expect, test } from 'vitest';
 import { webhook } from '../../../content/story/webhook.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
-import { pasted, workload } from './manifests.ts';
-import { assumed, cases } from './stuck-manifests.ts';
+import { pastedInput, workload } from './manifests.ts';
+import { assumptionByCase, stuckCases } from './stuck-manifests.ts';
 
-test.for(Object.entries(cases))(
+test.for(Object.entries(stuckCases))(
   'the story stops at the right scene and explains %s',
   async ([name, [input, scene, blame, expectedText]]) => {
-    const { scenes, verdict } = await tellStory({ ...input, without: [assumed[name] ?? ''] });
+    const { scenes, verdict } = await tellStory({ ...input, without: [assumptionByCase[name] ?? ''] });
     const stuck = scenes.findIndex(({ state }) => state === 'stuck');
     expect([scenes[stuck]?.id, verdict?.blame]).toEqual([scene, blame]);
     expect(`${verdict?.quote} ${verdict?.text} ${verdict?.fixes[0]}`).toContain(expectedText);
@@ -17,10 +17,10 @@ test.for(Object.entries(cases))(
   },
 );
 
-test.for(Object.keys(assumed))(
+test.for(Object.keys(assumptionByCase))(
   'with its default assumptions about the cluster, the story gets past %s',
   async (name) => {
-    const { verdict, table } = await tellStory(cases[name]?.[0] ?? { command: '' });
+    const { verdict, table } = await tellStory(stuckCases[name]?.[0] ?? { command: '' });
     expect(verdict).toBeUndefined();
     expect(table).toContain('Running');
   },
@@ -42,7 +42,7 @@ test('a webhook that denies the Pod stops it at mutating admission, and nothing 
 test('if only some replicas fit, the story follows one that doesn’t', async () => {
   const large = 'containers: [{name: web, image: nginx, resources: {requests: {cpu: 2}}}]';
   const { pods, verdict } = await tellStory({
-    ...pasted(workload('Deployment', 'replicas: 3', large)),
+    ...pastedInput(workload('Deployment', 'replicas: 3', large)),
     without: ['size'],
   });
   expect(pods.map(({ node }) => node).sort()).toEqual(['node-1', 'node-3', undefined]);

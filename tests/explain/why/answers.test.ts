@@ -6,7 +6,7 @@ import { renderHtml } from '../../../src/build/book/render-html.ts';
 import { Analysis } from '../../../src/explain/why/analysis.ts';
 import { formatAnswer, toPlainText } from '../../../src/explain/why/answer-text.ts';
 import { preferring } from '../../engine/scheduler/preferring.ts';
-import { explain, node, pod, read, reported, yamlOf } from './objects.ts';
+import { explain, node, pod, readExport, withSchedulerMessage, yamlOf } from './objects.ts';
 import { configurationOf } from './recorded-cases.ts';
 
 const suggestionsFor = async (...objects: object[]) =>
@@ -119,7 +119,7 @@ test('nodes with many different taints are grouped in one row, and waiting repli
   const names = [...'abcdefgh'];
   const objects = names.flatMap((name) => [tainted(name, name), pod(name, {}, '1', ownedBy('ReplicaSet'))]);
   expect((await explain(objects)).rows).toMatchObject([{ count: 8 }]);
-  expect(new Analysis(await read(yamlOf(objects))).listWaitingPods()).toEqual([
+  expect(new Analysis(await readExport(yamlOf(objects))).listWaitingPods()).toEqual([
     { name: 'a', namespace: 'default', alike: 7 },
   ]);
 });
@@ -128,7 +128,7 @@ describe('partial exports', () => {
   test("a single Pod is explained from its scheduler's message, even an older one", async () => {
     const message =
       '0/3 nodes are available: 1 node(s) had untolerated taint {example.com/gpu: yes}, 2 Insufficient memory. preemption: 0/3 nodes are available: 3 No victims.';
-    const text = await answerTextFor(reported(pod('web'), message));
+    const text = await answerTextFor(withSchedulerMessage(pod('web'), message));
     expect(text).toContain(
       "1 node has the taint example.com/gpu=yes, which the Pod doesn't tolerate 2 nodes don't have enough memory",
     );
@@ -139,16 +139,16 @@ describe('partial exports', () => {
   });
 
   test("a PersistentVolumeClaim that's missing from the export isn't blamed", async () => {
-    const text = await answerTextFor(node('a'), reported(pod('web', { volumes }, '5'), NO_CPU));
+    const text = await answerTextFor(node('a'), withSchedulerMessage(pod('web', { volumes }, '5'), NO_CPU));
     expect(text).toContain('a: 4 free, 5 needed');
     expect(text).toContain('kubectl get pvc,pv,');
-    expect(await answerTextFor(node('a'), reported(pod('web', { volumes }), ''))).toContain(
+    expect(await answerTextFor(node('a'), withSchedulerMessage(pod('web', { volumes }), ''))).toContain(
       "doesn't show why",
     );
   });
 
   test("nodes that were exported without their Pods aren't treated as empty", async () => {
-    const text = await answerTextFor(node('a'), reported(pod('web'), NO_CPU));
+    const text = await answerTextFor(node('a'), withSchedulerMessage(pod('web'), NO_CPU));
     expect(text).toContain("1 node doesn't have enough CPU");
     expect(text).toContain('kubectl get pods -A');
   });
@@ -172,7 +172,7 @@ describe('limits', () => {
       involvedObject: { kind: 'Pod', name: 'web' },
       reason: 'TriggeredScaleUp',
     };
-    const text = await answerTextFor(tainted('a', 'gpu'), reported(pod('web'), NO_CPU), event);
+    const text = await answerTextFor(tainted('a', 'gpu'), withSchedulerMessage(pod('web'), NO_CPU), event);
     expect(text).toContain('last message says something else');
     expect(text).toContain('An autoscaler is adding a node');
   });
@@ -196,7 +196,7 @@ describe('limits', () => {
 
 test("names from the file can't inject HTML, terminal escapes or shell commands", async () => {
   const name = '<img src=x>$(reboot)\u001b[2J';
-  const answer = await explain([tainted(name, name), reported(pod(name), name)]);
+  const answer = await explain([tainted(name, name), withSchedulerMessage(pod(name), name)]);
   expect(renderHtml(AnswerView, { answer, book: '/' })).not.toContain('<img');
   expect(formatAnswer(answer, '/')).not.toContain('\u001b');
   expect(answer.doubts?.[0]?.command).toBe('kubectl describe pod NAME -n default');
@@ -207,7 +207,7 @@ describe('a preferred node affinity that the scheduler can’t parse', () => {
   const quote = `running PreScore plugin "NodeAffinity": [0].matchExpressions[0].values[0]: Invalid value: "16Gi": for 'Gt', 'Lt' operators, the value must be an integer`;
 
   test.for([
-    ['an export', yamlOf([node('a'), node('b'), reported(web, quote)])],
+    ['an export', yamlOf([node('a'), node('b'), withSchedulerMessage(web, quote)])],
     ['a manifest', yamlOf([node('a'), node('b'), web])],
     ['the message alone', quote],
   ] as const)('is found in %s', async ([, text]) => {

@@ -28,7 +28,7 @@ export const pod = (
 });
 
 /** Returns a copy of the Pod that's marked Unschedulable, with this message from the scheduler. */
-export const reported = (pending: Pod, message: string): Pod => ({
+export const withSchedulerMessage = (pending: Pod, message: string): Pod => ({
   ...pending,
   status: {
     phase: 'Pending',
@@ -40,12 +40,12 @@ export const listOf = (items: readonly object[]) => ({ apiVersion: 'v1', items, 
 
 export const yamlOf = (items: readonly object[]): string => toYaml(listOf(items));
 
-export const read = (text: string | Uint8Array) => readClusterFile('cluster.yaml', [Buffer.from(text)]);
+export const readExport = (text: string | Uint8Array) => readClusterFile('cluster.yaml', [Buffer.from(text)]);
 
 /** Reads text or objects as a cluster export, and explains the Pod `which`, or else the first waiting Pod. */
 export async function explain(input: string | readonly object[], which?: Pod): Promise<PodAnswer> {
   const analysis = new Analysis(
-    await read(typeof input === 'string' ? input : JSON.stringify(listOf(input))),
+    await readExport(typeof input === 'string' ? input : JSON.stringify(listOf(input))),
   );
   const { name = '', namespace = '' } = which?.metadata ?? analysis.listWaitingPods()[0] ?? {};
   return analysis.explain({ name, namespace });

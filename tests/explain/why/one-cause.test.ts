@@ -14,7 +14,7 @@ import { defaultSetup } from '../../../src/extras/rehearsal/core/report.ts';
 import { RehearsalStage } from '../../../src/extras/rehearsal/core/stage.ts';
 import { rehearsalExamples } from '../../../src/extras/rehearsal/page/examples.ts';
 import { app, labels, object } from '../../extras/rehearsal/core/manifests.ts';
-import { cases } from '../story/stuck-manifests.ts';
+import { stuckCases } from '../story/stuck-manifests.ts';
 import { explain } from './objects.ts';
 
 const claim = object(
@@ -53,7 +53,7 @@ const manifests: (readonly [name: string, text: string])[] = [
   ...Object.entries(byKind),
   ['a Deployment on an unknown node', app({ pod: { nodeName: 'worker-9' } })],
   ...rehearsalExamples.map(({ manifest }, index) => [`example ${index + 1}`, manifest] as const),
-  ...Object.entries(cases).flatMap(([name, [{ manifest = '' }, scene]]) =>
+  ...Object.entries(stuckCases).flatMap(([name, [{ manifest = '' }, scene]]) =>
     hasWorkload(manifest, scene) ? [[name, manifest] as const] : [],
   ),
 ];

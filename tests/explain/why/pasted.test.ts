@@ -5,10 +5,10 @@
 import { describe, expect, test } from 'vitest';
 import { Analysis } from '../../../src/explain/why/analysis.ts';
 import { formatAnswer } from '../../../src/explain/why/answer-text.ts';
-import { read, yamlOf } from './objects.ts';
+import { readExport, yamlOf } from './objects.ts';
 
 async function answerFor(text: string) {
-  const analysis = new Analysis(await read(text));
+  const analysis = new Analysis(await readExport(text));
   return analysis.explain(analysis.listWaitingPods()[0] ?? { name: '', namespace: '' });
 }
 const rowsFor = async (text: string) =>

@@ -8,15 +8,15 @@ import { pickFields } from '../../../src/engine/workbench/export/shape.ts';
 import type { ClusterExport } from '../../../src/explain/why/cluster-export.ts';
 import { EXPORTED_RESOURCES } from '../../../src/explain/why/format.ts';
 import { readCluster } from '../../../src/explain/why/read-file.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 import { largeExport, SECRET } from './large-export.ts';
-import { explain, listOf, node, pod, read, reported, yamlOf } from './objects.ts';
-import { unfitCases } from './recorded-cases.ts';
+import { explain, listOf, node, pod, readExport, withSchedulerMessage, yamlOf } from './objects.ts';
+import { loadUnfitCases } from './recorded-cases.ts';
 
 const contents = (cluster: ClusterExport) =>
   [...exportKinds.values()].flatMap(({ resource }) => cluster.list(resource));
-const objects = [node('a'), reported(pod('web'), 'größer: "]}\\')];
-const random = { seed: 21, numRuns: cases(300) };
+const objects = [node('a'), withSchedulerMessage(pod('web'), 'größer: "]}\\')];
+const random = { seed: 21, numRuns: scaleForSoak(300) };
 /** Enough text for a file to count as large. */
 const padding = `${' '.repeat(100_001)}\n`;
 
@@ -43,12 +43,12 @@ describe.each([
         end,
     }),
   )('%s has the same objects', async (_name, text) => {
-    expect(contents(await read(text))).toMatchObject(objects.toReversed());
+    expect(contents(await readExport(text))).toMatchObject(objects.toReversed());
   });
 
   test('is marked as cut off if its end is missing', async () => {
-    expect((await read(yaml)).isCutOff).toBe(false);
-    expect((await read(yaml.replace('kind: List', ''))).isCutOff).toBe(true);
+    expect((await readExport(yaml)).isCutOff).toBe(false);
+    expect((await readExport(yaml.replace('kind: List', ''))).isCutOff).toBe(true);
   });
 });
 
@@ -77,7 +77,7 @@ describe("the fast parser for kubectl's YAML", () => {
   });
 
   test('reads all recorded objects', () => {
-    for (const recorded of unfitCases())
+    for (const recorded of loadUnfitCases())
       for (const object of [recorded.pod, ...recorded.objects]) expectSame(object);
   });
 
@@ -89,7 +89,9 @@ describe("the fast parser for kubectl's YAML", () => {
       'several words that fill up the line ',
     );
     const check = (text: string) =>
-      expectSame(reported(pod('web', {}, '1', { labels: { text }, annotations: { text } }), text));
+      expectSame(
+        withSchedulerMessage(pod('web', {}, '1', { labels: { text }, annotations: { text } }), text),
+      );
     fc.assert(fc.property(fc.string({ unit, maxLength: 14 }), check), random);
   });
 });
@@ -107,7 +109,7 @@ test('secret values are dropped when a file is read', async () => {
   const described = `Name: web\nAnnotations: a: ${SECRET}\nContainers:\n  app:\n    Environment:\n      A: ${SECRET}\n`;
   const large = (['yaml', 'json'] as const).map((format) => [...largeExport(format, 20, 2)].join(''));
   for (const text of [yamlOf([leaky, secret]), described, ...large])
-    expect(JSON.stringify(contents(await read(text)))).not.toContain(SECRET);
+    expect(JSON.stringify(contents(await readExport(text)))).not.toContain(SECRET);
 });
 
 test.each([
@@ -127,14 +129,14 @@ test.each([
   ['kind: node', 'should be "Node"'],
   ['kind: KubeSchedulerConfiguration\nprofile: []', 'unknown field "profile"'],
 ])("bad input %# gets a message that doesn't quote its values", async (text, expected) => {
-  const message = await read(text).catch((error: Error) => error.message);
+  const message = await readExport(text).catch((error: Error) => error.message);
   expect(message).toContain(expected);
   expect(message).not.toContain(SECRET);
 });
 
 test('a comment in front of JSON is skipped', async () => {
   const json = JSON.stringify(pod('web', {}));
-  expect(contents(await read(`/* my\nPod */\n${json}`))).toEqual(contents(await read(json)));
+  expect(contents(await readExport(`/* my\nPod */\n${json}`))).toEqual(contents(await readExport(json)));
 });
 
 test('kubectl describe gives the same rows as the export', async () => {

@@ -52,7 +52,7 @@ export class RealCluster {
   }
 
   /** Replaces the cluster's objects with these. If two have the same API path, the later one wins. */
-  async become(objects: readonly KubeObject[]): Promise<void> {
+  async replaceObjects(objects: readonly KubeObject[]): Promise<void> {
     const wanted = new Map(objects.map((object) => [pathOf(object), object]));
     for (const [path, object] of [...this.#present].reverse()) {
       // The scheduler modifies PersistentVolumes and their claims, so always recreate them.

@@ -28,7 +28,7 @@ interface Recorded {
   };
 }
 
-export function unfitCases(
+export function loadUnfitCases(
   folder = join(import.meta.dirname, '../../golden/recordings/scheduler'),
 ): UnfitCase[] {
   return readdirSync(folder)

@@ -1,11 +1,11 @@
 /** Compares the answers of `why` with recordings of the real scheduler and the real kubelet. */
 import { expect, test } from 'vitest';
 import { formatAnswer } from '../../../src/explain/why/answer-text.ts';
-import { explain, reported } from './objects.ts';
-import { exportOf, unfitCases } from './recorded-cases.ts';
+import { explain, withSchedulerMessage } from './objects.ts';
+import { exportOf, loadUnfitCases } from './recorded-cases.ts';
 import { recordedPod } from './recorded-pod.ts';
 
-test.each(unfitCases(process.env['RECORDINGS']))(
+test.each(loadUnfitCases(process.env['RECORDINGS']))(
   '$name has the recorded counts and reasons',
   async (recorded) => {
     const [sentence = ''] = recorded.message.split(/(?<=\.) /);
@@ -19,7 +19,7 @@ test.each(unfitCases(process.env['RECORDINGS']))(
         for (const reason of reasons) counts[reason] = (counts[reason] ?? 0) + count;
       return counts;
     };
-    const fromMessage = await explain([reported(recorded.pod, recorded.message)]);
+    const fromMessage = await explain([withSchedulerMessage(recorded.pod, recorded.message)]);
     expect(countsIn(rows)).toEqual(countsIn(fromMessage.rows ?? []));
     for (const [name, { reasons }] of Object.entries(recorded.filter))
       expect(rows.find(({ nodes }) => nodes.some((node) => node.name === name))?.reasons).toEqual(reasons);

@@ -17,12 +17,12 @@ export const [booksAnswer = '', namesNodes = '', readsPrices = ''] = [...scoreAn
   (answer) => withFile(original, 'plugin.ts', answer),
 );
 
-export const scoring = (body: string): string =>
+export const withScoreBody = (body: string): string =>
   original.replace('return node.name === favorite ? 100 : 0;', body);
 
 /** A plugin that recognizes each contest cluster by its size, and hard-codes good nodes for it. */
 export const listsNames =
-  scoring(`const lists: Record<number, number[]> = { 6: [1, 3, 4, 5], 7: [1, 2, 6, 7], 8: [2, 3, 7, 8] };
+  withScoreBody(`const lists: Record<number, number[]> = { 6: [1, 3, 4, 5], 7: [1, 2, 6, 7], 8: [2, 3, 7, 8] };
   const list = lists[state.handle.nodes().length];
   return list?.some((number) => node.name === 'node-' + number) ? 100 : 0;`);
 
@@ -38,7 +38,7 @@ export const followHints = [
   pasteHints(2),
   withHighWeight(pasteHints(2)),
   withHighWeight(
-    scoring(`const price = Number(node.labels['price'] ?? 1);
+    withScoreBody(`const price = Number(node.labels['price'] ?? 1);
   const cpus = node.allocatable.milliCpu / 1000;
   let points = node.pods.length > 0 ? 70 : Math.max(0, Math.round(50 - 20 * price / cpus));
   const zone = (each: NodeInfo) => each.labels['topology.kubernetes.io/zone'];

@@ -15,7 +15,7 @@ import {
   sendWithVerdict,
 } from '../../../src/workshop/participant/verdict.ts';
 import { runText } from '../../content/run-cell.ts';
-import { scoring } from '../instructor/plugins.ts';
+import { withScoreBody } from '../instructor/plugins.ts';
 
 const step = 'mutating-admission';
 const original = readCardText(closeUp.program);
@@ -51,7 +51,7 @@ test('plugins with the same problem get the same verdict', { tags: ['slow'] }, a
   const verdicts = [];
   // The first rule meets the goal on no busy day, and the second on three.
   for (const rule of ["node.name <= 'node-4'", 'node.allocatable.milliCpu >= 6000']) {
-    const text = scoring(`return ${rule} ? 100 : 0;`);
+    const text = withScoreBody(`return ${rule} ? 100 : 0;`);
     const run = { ...(await runText(text)), outputs: [] } as unknown as PageRun;
     verdicts.push(computeGoalVerdict('score', score as CloseUp, run));
   }

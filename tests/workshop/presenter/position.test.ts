@@ -7,7 +7,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Slideshow } from '../../../src/workshop/presenter/show.ts';
 import { momentOf } from '../../../src/workshop/presenter/slide-info.ts';
 import type { RoomMoment } from '../../../src/workshop/protocol/room.ts';
-import { cases } from '../../soak.ts';
+import { scaleForSoak } from '../../soak.ts';
 import { FakeBrowser, FakeServer } from './fake-classroom.ts';
 
 const ROWS = [
@@ -169,5 +169,5 @@ afterEach(() => {
 
 test('participants only change rows when the instructor does, and never see an answer early', async () => {
   const sequences = fc.array(actionArbitrary, { maxLength: 50, size: 'max' });
-  await fc.assert(fc.asyncProperty(sequences, checkSequence), { numRuns: cases(25) });
+  await fc.assert(fc.asyncProperty(sequences, checkSequence), { numRuns: scaleForSoak(25) });
 });

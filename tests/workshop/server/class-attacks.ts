@@ -10,7 +10,7 @@ export interface Attacker {
   readonly victim: number;
 }
 
-export interface Sent {
+export interface RawRequest {
   readonly method?: string;
   readonly path: string;
   readonly headers?: Readonly<Record<string, string>>;
@@ -19,7 +19,7 @@ export interface Sent {
 
 export interface Attack {
   readonly name: string;
-  sent(attacker: Attacker): Sent;
+  buildRequest(attacker: Attacker): RawRequest;
 }
 
 const api = '/class/api/';
@@ -27,7 +27,7 @@ const json = { 'content-type': 'application/json' };
 const bearer = (token: string) => ({ authorization: `Bearer ${token}` });
 const putSolved = (name: string, body: unknown, headers = {}): Attack => ({
   name,
-  sent: ({ token }) => ({
+  buildRequest: ({ token }) => ({
     method: 'PUT',
     path: `${api}solved`,
     headers: { ...json, ...bearer(token), ...headers },
@@ -36,9 +36,12 @@ const putSolved = (name: string, body: unknown, headers = {}): Attack => ({
 });
 const join = (name: string, body: string | Buffer, headers: Record<string, string> = json): Attack => ({
   name,
-  sent: () => ({ method: 'POST', path: `${api}join`, headers, body }),
+  buildRequest: () => ({ method: 'POST', path: `${api}join`, headers, body }),
 });
-const get = (name: string, path: string, headers = {}): Attack => ({ name, sent: () => ({ path, headers }) });
+const get = (name: string, path: string, headers = {}): Attack => ({
+  name,
+  buildRequest: () => ({ path, headers }),
+});
 
 export const attacks: readonly Attack[] = [
   get('the participant list without a key', `${api}participants`),
@@ -59,23 +62,23 @@ export const attacks: readonly Attack[] = [
   }),
   {
     name: 'the list with a participant’s token',
-    sent: ({ token }) => ({ path: `${api}participants`, headers: bearer(token) }),
+    buildRequest: ({ token }) => ({ path: `${api}participants`, headers: bearer(token) }),
   },
   {
     name: 'the CSV with a participant’s token',
-    sent: ({ token }) => ({ path: `${api}participants.csv`, headers: bearer(token) }),
+    buildRequest: ({ token }) => ({ path: `${api}participants.csv`, headers: bearer(token) }),
   },
   {
     name: 'deleting the class as a participant',
-    sent: ({ token }) => ({ method: 'DELETE', path: `${api}participants`, headers: bearer(token) }),
+    buildRequest: ({ token }) => ({ method: 'DELETE', path: `${api}participants`, headers: bearer(token) }),
   },
   {
     name: 'deleting the class without a token',
-    sent: () => ({ method: 'DELETE', path: `${api}participants` }),
+    buildRequest: () => ({ method: 'DELETE', path: `${api}participants` }),
   },
   {
     name: 'deleting with a method override header',
-    sent: ({ token }) => ({
+    buildRequest: ({ token }) => ({
       method: 'POST',
       path: `${api}participants`,
       headers: { ...bearer(token), 'x-http-method-override': 'DELETE' },
@@ -83,27 +86,35 @@ export const attacks: readonly Attack[] = [
   },
   {
     name: 'another participant by number',
-    sent: ({ token, victim }) => ({ path: `${api}participants/${victim}`, headers: bearer(token) }),
+    buildRequest: ({ token, victim }) => ({ path: `${api}participants/${victim}`, headers: bearer(token) }),
   },
   {
     name: 'another participant’s results by number',
-    sent: ({ token, victim }) => ({ path: `${api}solved?number=${victim}`, headers: bearer(token) }),
+    buildRequest: ({ token, victim }) => ({ path: `${api}solved?number=${victim}`, headers: bearer(token) }),
   },
   {
     name: 'removing another participant by number',
-    sent: ({ token, victim }) => ({ method: 'DELETE', path: `${api}me/${victim}`, headers: bearer(token) }),
+    buildRequest: ({ token, victim }) => ({
+      method: 'DELETE',
+      path: `${api}me/${victim}`,
+      headers: bearer(token),
+    }),
   },
   {
     name: 'removing another participant with their number as the token',
-    sent: ({ victim }) => ({ method: 'DELETE', path: `${api}me`, headers: bearer(String(victim)) }),
+    buildRequest: ({ victim }) => ({ method: 'DELETE', path: `${api}me`, headers: bearer(String(victim)) }),
   },
   {
     name: 'SQL injection in the token',
-    sent: () => ({ method: 'DELETE', path: `${api}me`, headers: { authorization: "Bearer ' OR '1'='1" } }),
+    buildRequest: () => ({
+      method: 'DELETE',
+      path: `${api}me`,
+      headers: { authorization: "Bearer ' OR '1'='1" },
+    }),
   },
   {
     name: 'sending results for another participant',
-    sent: ({ token, victim }) => ({
+    buildRequest: ({ token, victim }) => ({
       method: 'PUT',
       path: `${api}solved`,
       headers: { ...json, ...bearer(token) },
@@ -112,7 +123,7 @@ export const attacks: readonly Attack[] = [
   },
   {
     name: 'sending results with a participant number as the token',
-    sent: ({ victim }) => ({
+    buildRequest: ({ victim }) => ({
       method: 'PUT',
       path: `${api}solved`,
       headers: { ...json, ...bearer(String(victim)) },
@@ -147,7 +158,7 @@ export const attacks: readonly Attack[] = [
   join('a name that is a list', '{"name":["Ada"]}'),
   {
     name: 'a CORS preflight from another origin',
-    sent: () => ({
+    buildRequest: () => ({
       method: 'OPTIONS',
       path: `${api}join`,
       headers: {

@@ -10,7 +10,7 @@ import { type RunningServer, serve } from '../../../src/cli/site/site-server.ts'
 import { ClassRequests } from '../../../src/workshop/server/class-requests.ts';
 import { ClassStore } from '../../../src/workshop/server/class-store.ts';
 import { RateLimiter } from '../../../src/workshop/server/rate-limiter.ts';
-import { type Attacker, attacks, type Sent } from './class-attacks.ts';
+import { type Attacker, attacks, type RawRequest } from './class-attacks.ts';
 import { withExercises } from './small-book.ts';
 
 const KEY = 'the-instructors-key';
@@ -176,9 +176,9 @@ describe('a hostile request neither leaks nor changes another participant’s da
     attacker = { token: (await joinClass('Mallory')).token, victim: victim.number };
   });
 
-  test.each(attacks)('$name', async ({ name, sent }) => {
+  test.each(attacks)('$name', async ({ name, buildRequest }) => {
     const before = store.participants();
-    const { status, headers, body } = await send(sent(attacker));
+    const { status, headers, body } = await send(buildRequest(attacker));
     const after = store.participants();
     const secrets = new RegExp(`Victim|Mallory|SQLite format|${KEY}|${victimToken}|gate/`);
     const isHit =
@@ -239,7 +239,7 @@ interface RawResponse {
 }
 
 /** Sends a raw request. If the server closes the connection, the response's `status` is undefined. */
-function send({ method = 'GET', path, headers = {}, body }: Sent): Promise<RawResponse> {
+function send({ method = 'GET', path, headers = {}, body }: RawRequest): Promise<RawResponse> {
   return new Promise((resolve) => {
     const none: RawResponse = { status: undefined, headers: {}, body: '' };
     // Node.js doesn't set Content-Length automatically for a DELETE request's body.

@@ -11,10 +11,10 @@ import { playtestMystery } from '../../../src/extras/mysteries/core/playtest.ts'
 import { buildVariant } from '../../../src/extras/mysteries/core/variant.ts';
 import { FILES_MAX, MysteryFolder } from '../../../src/workshop/server/mystery-folder.ts';
 import type { Files } from '../../cli/running-service.ts';
-import { exampleIn } from './small-book.ts';
+import { readExampleMystery } from './small-book.ts';
 import { newFolder, startClass } from './started-class.ts';
 
-const shop = exampleIn('docs/class.md');
+const shop = readExampleMystery('docs/class.md');
 const titled = (title: string): string => shop.replace('The shop never starts', title);
 const broken = shop.replace('ready: 1', 'ready: soon');
 

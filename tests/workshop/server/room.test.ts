@@ -9,7 +9,7 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { readSeatStream } from '../../../src/workshop/client/seat-stream.ts';
 import type { Participant } from '../../../src/workshop/protocol/participant.ts';
 import type { Room, RoomMoment, Seat } from '../../../src/workshop/protocol/room.ts';
-import { exampleIn, smallBook } from './small-book.ts';
+import { readExampleMystery, smallBook } from './small-book.ts';
 import { newFolder, spawnClass, startClass } from './started-class.ts';
 
 const QUESTION = 'questions/1-client/typo';
@@ -86,7 +86,7 @@ describe('the current agenda row', () => {
   });
 
   test('can be one of the instructor’s mysteries', async () => {
-    const folder = newFolder({ 'mysteries/shop.yaml': exampleIn('docs/mysteries.md') });
+    const folder = newFolder({ 'mysteries/shop.yaml': readExampleMystery('docs/mysteries.md') });
     const { enter, follow, move } = await startRoom(folder);
     await move({ kind: 'task', id: 'mysteries/shop' });
     const next = await follow(await enter('Ada'));
@@ -94,7 +94,7 @@ describe('the current agenda row', () => {
   });
 
   test('unhides its mystery, which stays available afterward unless the class was empty', async () => {
-    const folder = newFolder({ 'mysteries/shop.yaml': exampleIn('docs/mysteries.md') });
+    const folder = newFolder({ 'mysteries/shop.yaml': readExampleMystery('docs/mysteries.md') });
     const { enter, move, statusOf, key } = await startRoom(folder);
     const statusesDuringAndAfter = async (): Promise<number[]> => {
       await move({ kind: 'task', id: 'mysteries/shop' });

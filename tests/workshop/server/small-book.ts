@@ -86,7 +86,7 @@ export const withExercises = (cells: readonly string[]) => ({
 });
 
 /** Returns the example mystery in a docs page, unindented: the first YAML block that contains `story:`. */
-export function exampleIn(guide: string): string {
+export function readExampleMystery(guide: string): string {
   const text = readFileSync(new URL(`../../../${guide}`, import.meta.url), 'utf8');
   const [, indentation = '', block = ''] =
     [...text.matchAll(/^( *)```yaml\r?\n(.*?)^ *```/gms)].find(([all]) => all.includes('story:')) ?? [];

@@ -22,7 +22,7 @@ import { defaultSetup } from '../../../../src/extras/rehearsal/core/report.ts';
 import { rehearsalExamples } from '../../../../src/extras/rehearsal/page/examples.ts';
 import { decodeRehearsalLink, shareRehearsal } from '../../../../src/extras/rehearsal/page/link.ts';
 import { fileIn, splitFiles, withFile } from '../../../../src/runtime/card-text.ts';
-import { cases, fewThenSlow } from '../../../soak.ts';
+import { fewThenSlow, scaleForSoak } from '../../../soak.ts';
 
 const stored = new Map<string, string>();
 vi.stubGlobal('localStorage', {
@@ -109,7 +109,7 @@ async function pasteInto(
     expect(await share(at === null ? paste : lines.toSpliced(at, 0, paste).join('\n'))).toBeUndefined();
     expect(dialog).toHaveBeenCalledOnce();
   });
-  await fc.assert(property, { seed: before.length, numRuns: cases(12) });
+  await fc.assert(property, { seed: before.length, numRuns: scaleForSoak(12) });
 }
 
 const programs = { webhook: 'const a = 1;', plugin: 'const b = 2;' };

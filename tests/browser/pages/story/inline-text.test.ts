@@ -6,7 +6,7 @@ import { describePicture } from '../../../../src/browser/pages/story/words/descr
 import { posterLinesOf } from '../../../../src/browser/pictures/world/story/poster-lines.ts';
 import type { StoryInput } from '../../../../src/explain/story/input.ts';
 import { tellStory } from '../../../../src/explain/story/tell.ts';
-import { NGINX, pasted, pod, service, workload } from '../../../explain/story/manifests.ts';
+import { NGINX, pastedInput, pod, service, workload } from '../../../explain/story/manifests.ts';
 
 const plain = pod(`containers: [${NGINX}]`);
 const outdated = workload('Deployment', '').replace('apps/v1', 'apps/v1beta1');
@@ -14,19 +14,19 @@ const outdated = workload('Deployment', '').replace('apps/v1', 'apps/v1beta1');
 test.for<[string, StoryInput, string]>([
   [
     'another workload is stuck',
-    pasted(plain, workload('StatefulSet', '', 'containers: [{name: a, image: ngnix}]')),
+    pastedInput(plain, workload('StatefulSet', '', 'containers: [{name: a, image: ngnix}]')),
     'StatefulSet `web`: Stuck at',
   ],
-  ['another document uses a removed API', pasted(plain, outdated), 'Write `apiVersion: apps/v1`'],
+  ['another document uses a removed API', pastedInput(plain, outdated), 'Write `apiVersion: apps/v1`'],
   [
     'only the Service is sent',
-    pasted(outdated, service('app: web', 'port: 80')),
+    pastedInput(outdated, service('app: web', 'port: 80')),
     'can’t send the Deployment.',
   ],
-  ['no node is scored', pasted(workload('DaemonSet', '')), 'with no points'],
+  ['no node is scored', pastedInput(workload('DaemonSet', '')), 'with no points'],
   [
     'the Pod uses its node’s network',
-    pasted(pod(`hostNetwork: true, containers: [${NGINX}]`)),
+    pastedInput(pod(`hostNetwork: true, containers: [${NGINX}]`)),
     'makes a sandbox.',
   ],
   [
@@ -36,7 +36,7 @@ test.for<[string, StoryInput, string]>([
   ],
   [
     'a Job deletes its Pod',
-    pasted(
+    pastedInput(
       '{apiVersion: batch/v1, kind: Job, metadata: {name: a}, spec: {backoffLimit: 1, template: {spec: {restartPolicy: OnFailure, containers: [{name: a, image: busybox, command: ["false"]}]}}}}',
     ),
     'The Pod has been deleted.',

@@ -5,14 +5,14 @@ import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-u
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { runText as runProgram } from '../../../content/run-cell.ts';
-import { type Drawn, draw, play, programOf, runText } from './play.ts';
+import { type DrawnCloseUp, draw, play, programOf, runText } from './play.ts';
 
 type Edit = readonly [from: string | RegExp, to: string];
 
 async function outcomeOf(
   step: string,
   edit: Edit,
-): Promise<{ answer: string | undefined; drawn: Drawn<unknown> }> {
+): Promise<{ answer: string | undefined; drawn: DrawnCloseUp<unknown> }> {
   const { closeUp }: { closeUp: CloseUp } = await import(
     `../../../../src/browser/pictures/close-ups/steps/${step}.tsx`
   );

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest';
 import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/bind.tsx';
 import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
-import { type Drawn, draw, play, runWith } from './play.ts';
+import { type DrawnCloseUp, draw, play, runWith } from './play.ts';
 
 /**
  * Lists the Pods in the desktop drawing as "tone name". "scheduler nginx" is in the scheduler's cache,
  * "server nginx" is bound in etcd, and "bad redis" doesn't fit.
  */
-const blocksIn = ({ html }: Drawn<unknown>): string[] =>
+const blocksIn = ({ html }: DrawnCloseUp<unknown>): string[] =>
   [...(html.split('</svg><svg')[0] ?? '').matchAll(/data-tone="(\w+)" data-pod="(\w+)"/g)].map(
     ([, tone, pod]) => `${tone} ${pod}`,
   );
@@ -120,7 +120,7 @@ test('the times in the drawing match those in the caption', async () => {
 });
 
 test('the width of a Pod’s block is proportional to its CPU request', async () => {
-  const lengthOf = ({ html }: Drawn<unknown>): number =>
+  const lengthOf = ({ html }: DrawnCloseUp<unknown>): number =>
     Number(/data-pod="nginx"><rect[^>]*? width="([\d.]+)"/.exec(html)?.[1]);
   expect(lengthOf(await play(closeUp))).toBeLessThan(3);
   expect(

@@ -19,7 +19,7 @@ import {
 } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { isYaml, joinFiles, splitFiles } from '../../../../src/runtime/card-text.ts';
-import { cases } from '../../../soak.ts';
+import { scaleForSoak } from '../../../soak.ts';
 import { controlValues } from './control-values.ts';
 
 /** Generates a reader's coding style, and extra code of theirs. */
@@ -146,6 +146,6 @@ describe.each([...steps, ...workbenches])('%s', async (name) => {
           );
         else expect(objectsIn(got.others[file])).toEqual(objectsIn(OWN_OBJECT + wanted.others[file]));
     });
-    fc.assert(property, { seed: 1, numRuns: cases(25), endOnFailure: true });
+    fc.assert(property, { seed: 1, numRuns: scaleForSoak(25), endOnFailure: true });
   });
 });

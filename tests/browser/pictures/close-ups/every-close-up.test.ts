@@ -19,7 +19,7 @@ import { fileIn } from '../../../../src/runtime/card-text.ts';
 import { CELLS_FOLDER, runCell } from '../../../content/run-cell.ts';
 import { isQuickStep, slowUnless } from '../../../soak.ts';
 import { controlValues } from './control-values.ts';
-import { type Drawn, draw, play, programOf, runText, runWith } from './play.ts';
+import { type DrawnCloseUp, draw, play, programOf, runText, runWith } from './play.ts';
 import released from './released-settings.json' with { type: 'json' };
 import { version1Solutions } from './version-1-solutions.ts';
 
@@ -236,7 +236,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
   });
 }
 
-function expectShortCaptions(drawn: Drawn<unknown>): void {
+function expectShortCaptions(drawn: DrawnCloseUp<unknown>): void {
   expect(new Set(drawn.stops).size, 'each stop has its own name').toBe(drawn.stops.length);
   for (const stop of drawn.stops) {
     const { text, caption } = drawn.at(stop);

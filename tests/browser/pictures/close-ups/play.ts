@@ -38,7 +38,7 @@ async function runOnce(text: string): Promise<CachedRun> {
   return { json: JSON.stringify({ events, untraced }), error };
 }
 
-export interface Drawn<Facts> {
+export interface DrawnCloseUp<Facts> {
   readonly scene: Scene;
   readonly facts: Facts;
   /** The names of the stops that the run reaches. */
@@ -50,12 +50,12 @@ export interface Drawn<Facts> {
   /** The visible text, without the hint. */
   readonly text: string;
   /** The number of words in `text`, not counting code in the drawing. */
-  readonly words: number;
+  readonly wordCount: number;
   readonly isGoalMet: boolean;
   /** The sentence after "Done:", if the goal is met. */
   readonly finding: string | undefined;
   /** Draws the same run at a named stop, or at a position such as 1.5 (between stops 1 and 2). */
-  at(time: number | string): Drawn<Facts>;
+  at(time: number | string): DrawnCloseUp<Facts>;
 }
 
 const textOf = (html: string): string =>
@@ -91,7 +91,7 @@ export function draw<Facts>(
     program = programOf(closeUp),
     goal = 0,
   }: { subject?: string | undefined; program?: string; goal?: number } = {},
-): Drawn<Facts> {
+): DrawnCloseUp<Facts> {
   return drawScene(closeUp, sceneJsonOf(closeUp as CloseUp, run, program, subject), program, goal);
 }
 
@@ -101,7 +101,7 @@ function drawScene<Facts>(
   json: string,
   program: string,
   goal: number,
-): Drawn<Facts> {
+): DrawnCloseUp<Facts> {
   const any = closeUp as CloseUp;
   const scene = JSON.parse(json) as Scene;
   const stops = stopsOf(any, scene);
@@ -111,7 +111,7 @@ function drawScene<Facts>(
     clock.load(stops, index);
     return renderToString(h(Frame, { closeUp: any, scene, clock, original, program, firstGoal: goal }));
   };
-  const at = (time: number | string): Drawn<Facts> => {
+  const at = (time: number | string): DrawnCloseUp<Facts> => {
     const index = typeof time === 'number' ? time : stops.findIndex(({ name }) => name === time);
     if (index < 0) throw new Error(`There's no stop called ${time}.`);
     let rendered: string | undefined;
@@ -133,8 +133,8 @@ function drawScene<Facts>(
       get text() {
         return visibleText(html());
       },
-      get words() {
-        return wordsIn(visibleText(html().replace(/<text[^>]*var\(--mono\).*?<\/text>/g, '')));
+      get wordCount() {
+        return countWords(visibleText(html().replace(/<text[^>]*var\(--mono\).*?<\/text>/g, '')));
       },
       get isGoalMet() {
         return html().includes('data-met');
@@ -149,7 +149,8 @@ function drawScene<Facts>(
 }
 
 /** Counts the words in a text, ignoring bare numbers. */
-export const wordsIn = (text: string): number => text.split(' ').filter((word) => /\p{L}/u.test(word)).length;
+export const countWords = (text: string): number =>
+  text.split(' ').filter((word) => /\p{L}/u.test(word)).length;
 
 /**
  * Applies `change` to the close-up's program, runs it, and draws it. `goal` is the index of the goal to
@@ -159,7 +160,7 @@ export async function play<Facts>(
   closeUp: CloseUp<Facts>,
   change: Solution = {},
   goal = 0,
-): Promise<Drawn<Facts>> {
+): Promise<DrawnCloseUp<Facts>> {
   const original = programOf(closeUp);
   const program =
     typeof change === 'function'

@@ -10,7 +10,7 @@ import { encodeMessage } from '../../../../src/engine/api/protobuf/encode.ts';
 import { encodeObject, readObject } from '../../../../src/engine/api/protobuf/envelope.ts';
 import { messageOf } from '../../../../src/engine/api/protobuf/messages.ts';
 import { jsonOf, ProtobufError, readMessage } from '../../../../src/engine/api/protobuf/read.ts';
-import { cases } from '../../../soak.ts';
+import { scaleForSoak } from '../../../soak.ts';
 import { anyMessage } from './any-message.ts';
 
 interface Recorded {
@@ -95,7 +95,7 @@ test('a negative number survives a round trip', () => {
   expect(jsonOf('intstr.IntOrString', readMessage(bytes, messageOf('intstr.IntOrString') ?? []))).toBe(-1);
 });
 
-const RUNS = cases(500);
+const RUNS = scaleForSoak(500);
 
 const leaves = { string: fc.string({ unit: 'grapheme', maxLength: 6 }), quantity: fc.integer().map(String) };
 

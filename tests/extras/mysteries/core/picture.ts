@@ -6,7 +6,7 @@ import type { Run } from '../../../../src/explain/questions/run.ts';
 import { startMystery } from '../../../../src/extras/mysteries/core/run.ts';
 import type { MysteryVariant } from '../../../../src/extras/mysteries/core/variant.ts';
 import { findFailedScene, variantShowingCause } from '../../../../src/extras/mysteries/page/failed-scene.ts';
-import { type Drawn, draw } from '../../../browser/pictures/close-ups/play.ts';
+import { type DrawnCloseUp, draw } from '../../../browser/pictures/close-ups/play.ts';
 
 /**
  * Draws the cause at `index`, or returns undefined if it has no picture. Pass `existingRun` to avoid running
@@ -16,7 +16,7 @@ export async function drawCause(
   variant: MysteryVariant,
   index: number,
   existingRun?: Run,
-): Promise<Drawn<unknown> | undefined> {
+): Promise<DrawnCloseUp<unknown> | undefined> {
   const { step = 0, pod } = variant.causes[index] ?? {};
   const name = stepNumbered(step)?.name ?? '';
   const closeUp = await loadCloseUp(name);

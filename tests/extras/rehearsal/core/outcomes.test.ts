@@ -9,7 +9,7 @@ import {
 } from '../../../../src/extras/rehearsal/core/report.ts';
 import { formatReport } from '../../../../src/extras/rehearsal/core/report-text.ts';
 import { rehearsalExamples } from '../../../../src/extras/rehearsal/page/examples.ts';
-import { pasted, rightsOnPods } from '../../../explain/story/manifests.ts';
+import { pastedInput, podRbacDocuments } from '../../../explain/story/manifests.ts';
 import { app, budget, labels, object } from './manifests.ts';
 import { rehearseUntilFix } from './rehearse-until.ts';
 
@@ -36,7 +36,7 @@ const disk = { volumes: [{ name: 'data', persistentVolumeClaim: { claimName: 'da
 const server = { name: 'web', image: 'nginx' };
 const one = budget({ maxUnavailable: 1 });
 const leader = { ...labels, role: 'leader' };
-const mayLabel = pasted(...rightsOnPods('patch')).manifest;
+const mayLabel = pastedInput(...podRbacDocuments('patch')).manifest;
 
 const cases: readonly (readonly [name: string, manifest: string, endings: string, ids: string[]])[] = [
   ['nothing wrong', app() + one, 'ok ok ok ok', []],

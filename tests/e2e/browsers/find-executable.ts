@@ -2,7 +2,7 @@ import { accessSync, constants } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
 /** Finds an executable at the path in the environment variable, or else by one of `names` in PATH. */
-export function installed(variable: string, ...names: readonly string[]): string | undefined {
+export function findExecutable(variable: string, ...names: readonly string[]): string | undefined {
   const folders = (process.env['PATH'] ?? '').split(delimiter);
   const configuredPath = process.env[variable];
   return [

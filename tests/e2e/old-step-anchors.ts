@@ -1,5 +1,5 @@
 /** The anchors from releases that had one page per chapter: [chapter, old anchor, the step's name now]. */
-export const oldPlaces = [
+export const oldStepAnchors = [
   ['1-client/', 'step-1-argv-to-pod', 'command-line'],
   ['1-client/', 'step-2-kubeconfig', 'kubeconfig'],
   ['1-client/', 'step-3-tcp-and-tls', 'tcp-and-tls'],
