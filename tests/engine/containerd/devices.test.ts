@@ -23,7 +23,7 @@ test('an unprivileged container can create a device file, but its cgroup blocks 
   expect(await pods.sh('plain', 'mknod /tmp/zero c 1 5; head -c 3 /tmp/zero | wc -c')).toBe('3');
 });
 
-test('every container has the usual devices', async () => {
+test('an ordinary container can use /dev/urandom, /dev/full and the standard streams', async () => {
   const pods = await new Pods().run('plain');
   expect(await pods.sh('plain', 'head -c 9 /dev/urandom | base64')).toMatch(/^[\w+/]{12}$/);
   expect(await pods.sh('plain', 'echo x > /dev/full')).toContain('No space left on device');
@@ -93,7 +93,7 @@ const claim = (readOnly = false) => ({
   volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'disk', readOnly } }],
 });
 
-test('a block volume is a device that keeps its data, and the cgroup allows only that one', async () => {
+test('a block volume keeps its data between Pods, and the cgroup blocks access to other disks', async () => {
   const pods = await (await withClaim('Block')).run('writer', asDevice, claim());
   const { linux } = await pods.cluster.containerSpec('writer');
   const numbers = { type: 'b', major: 254, minor: 16 };
@@ -112,7 +112,7 @@ test('a block volume is a device that keeps its data, and the cgroup allows only
 test.each([
   ['Block', 'volumeMounts', { volumeMounts: [{ name: 'v', mountPath: '/v' }] }],
   ['Filesystem', 'volumeDevices', asDevice],
-])("a volume with the mode %s can't be in %s", async (mode, list, container) => {
+])('a volume with volumeMode %s fails to mount if it’s listed in %s', async (mode, list, container) => {
   const pods = await (await withClaim(mode)).run('wrong', container, claim());
   expect(await pods.kubectl('get events')).toContain(
     `volume v has volumeMode ${mode}, but is specified in ${list}`,

@@ -1,4 +1,4 @@
-/** A Pod with `hostNetwork` or a `hostPort` answers at its node's address. */
+/** Tests that a Pod with `hostNetwork` or a `hostPort` is reachable at its node's address. */
 import { beforeAll, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
@@ -65,11 +65,11 @@ test.each([
   ['curl -sS node-1:81;', /\(7\)/],
   ['port-forward web 9000:80; curl -sS localhost:9000', PAGE],
   ['port-forward web 9000:82; curl -sS localhost:9000', /network namespace \\"host\\"/],
-])('%s', async (line, expected) => {
+])('with hostNetwork and hostPort Pods, the output of `%s` matches %s', async (line, expected) => {
   expect(await outputOf(line)).toMatch(expected);
 });
 
-test('a NetworkPolicy applies behind a hostPort, but not to hostNetwork', async () => {
+test('a NetworkPolicy blocks traffic to a hostPort, but not to a hostNetwork Pod', async () => {
   await cluster.kubectl('apply -f -', { stdin: DENY_ALL });
   await cluster.sleep('1s');
   expect(await outputOf('curl -sS -m 1 node-1:8080;')).toContain('(28)');

@@ -19,7 +19,7 @@ test("an image's volume is writable in a read-only container, and a restart empt
   expect(await pods.sh('db', 'ls /data')).toBe('');
 });
 
-test("a Pod's volume takes the place of the image's", async () => {
+test('a Pod’s volume mount and workingDir override the image’s VOLUME and WORKDIR', async () => {
   const pods = await new Pods().run(
     'db',
     { image: 'redis:7', workingDir: '/tmp', volumeMounts: [{ name: 'v', mountPath: '/data' }] },

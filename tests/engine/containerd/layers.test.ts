@@ -1,4 +1,4 @@
-/** Images are pulled by digest, checked, and unpacked into layers that containers share. */
+/** Tests that images are pulled by digest, verified, and unpacked into layers that containers share. */
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { parseReference } from '../../../src/engine/api/image-reference.ts';
@@ -7,7 +7,7 @@ import { Pods } from './pods.ts';
 
 const nginx = { image: 'nginx' };
 
-test('each digest is the SHA-256 of its content', () => {
+test('each registry blob’s digest is the SHA-256 of its content', () => {
   const registry = new Registry();
   registry.image(parseReference('nginx'));
   expect(registry.blobs.size).toBe(10);
@@ -25,7 +25,7 @@ test('a damaged layer is rejected until the registry is repaired', async () => {
   await pods.cluster.until({ pod: 'web', phase: 'Running' });
 });
 
-test('a digest names the same image on another node', async () => {
+test('pulling by digest gets the same image on another node, and an unknown digest fails', async () => {
   const pods = await new Pods().run('a', { image: 'nginx:1.27' });
   const image = pods.status('a')?.imageID ?? '';
   await pods.run('b', { image }, { nodeName: 'node-2' });

@@ -29,7 +29,7 @@ test.each([
   ['--image hello-world --command -- sh', '"sh": executable file not found in $PATH'],
   ['--image registry.k8s.io/pause:3.10 --command -- sh', '"sh": executable file not found in $PATH'],
   ['--image redis:8-alpine --command -- bash', '"bash": executable file not found in $PATH'],
-])('%s fails with StartError', async (command, why) => {
+])('a Pod run with %s fails with StartError', async (command, why) => {
   const { cluster, status } = await runPod(command);
   expect(status.phase).toBe('Failed');
   const ended = status.containerStatuses?.[0]?.state?.terminated;
@@ -49,6 +49,6 @@ test.each([
   '--image python --command -- gunicorn',
   '--image example.com/shop --command -- /app/slep',
   '--image registry.example.com/shop:1 --command -- anything',
-])('%s runs', async (command) => {
+])('a Pod run with %s reaches Running', async (command) => {
   expect((await runPod(command)).status.phase).toBe('Running');
 });

@@ -46,7 +46,7 @@ test.each([
   ['user', 'echo hi > /dev/stdout', /^hi\n$/],
   ['weaker', 'cat $target/root/data/note', DENIED],
   ['tracer', 'echo hi > /proc/1/fd/1', /^$/],
-])('in the container %s: %s', async (container, line, expected) => {
+])('in the container "%s", the output of `%s` matches %s', async (container, line, expected) => {
   const { stdout, stderr } = await cluster.kubectl(
     `exec app -c ${container} -- sh -c 'target=/proc/$(cat /dev/shm/pid); ${line}'`,
   );

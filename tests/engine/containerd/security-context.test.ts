@@ -17,7 +17,7 @@ async function specWith(securityContext: SecurityContext, podSecurityContext = {
   return cluster.containerSpec('a', 'c');
 }
 
-test('a hardened container has the recorded user, no capabilities and a root that it can’t write to', async () => {
+test('a hardened container has its Pod’s user, no capabilities and a read-only root file system', async () => {
   const { process, root } = await specWith(
     {
       readOnlyRootFilesystem: true,
@@ -38,14 +38,24 @@ test('a hardened container has the recorded user, no capabilities and a root tha
 test.each<[string, SecurityContext, number, string[]]>([
   ['none is dropped', {}, 14, ['CAP_CHOWN', 'CAP_KILL']],
   [
-    'all but one',
+    'all are dropped and one is added',
     { capabilities: { drop: ['ALL'], add: ['NET_BIND_SERVICE'] } },
     1,
     ['CAP_NET_BIND_SERVICE'],
   ],
-  ['one less, one more', { capabilities: { drop: ['net_raw'], add: ['SYS_TIME'] } }, 14, ['CAP_SYS_TIME']],
-  ['every one but one', { capabilities: { add: ['ALL'], drop: ['CHOWN'] } }, 40, ['CAP_SYS_ADMIN']],
-])('capabilities: %s', async (_case, securityContext, count, some) => {
+  [
+    'one is dropped and another is added',
+    { capabilities: { drop: ['net_raw'], add: ['SYS_TIME'] } },
+    14,
+    ['CAP_SYS_TIME'],
+  ],
+  [
+    'all are added and one is dropped',
+    { capabilities: { add: ['ALL'], drop: ['CHOWN'] } },
+    40,
+    ['CAP_SYS_ADMIN'],
+  ],
+])('a container has the expected capabilities when %s', async (_case, securityContext, count, some) => {
   const { bounding = [] } = (await specWith(securityContext)).process.capabilities;
   expect(bounding).toHaveLength(count);
   expect(bounding).toEqual(expect.arrayContaining(some));

@@ -39,7 +39,7 @@ beforeAll(async () => {
   );
 });
 
-test.each(pods)('the Pod %s has the expected status', async (name, _container, status) => {
+test.each(pods)('the Pod "%s" has the expected status', async (name, _container, status) => {
   expect(await prompt.paste(`kubectl get pod ${name}`)).toMatch(status);
 });
 
@@ -55,6 +55,6 @@ test.each([
   ['exec tool -- shopctl', "shopctl may be in this image, but it doesn't run on this page."],
   ['exec redis -- redis-server --version', "this page doesn't know the version"],
   ['get pod pinned -o jsonpath={..imageID}', `example.com/shop@${DIGEST}`],
-])('%s', async (line, text) => {
+])('the output of `%s` contains %j', async (line, text) => {
   expect(await prompt.paste(line)).toContain(text);
 });

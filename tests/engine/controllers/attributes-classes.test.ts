@@ -9,7 +9,7 @@ kind: PersistentVolumeClaim
 metadata: {name: data}
 spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}, volumeAttributesClassName: fast}`;
 
-test('a deleted VolumeAttributesClass stays for as long as a claim names it', async () => {
+test('a deleted VolumeAttributesClass stays until no PersistentVolumeClaim refers to it', async () => {
   const cluster = new Cluster();
   const classes = async (): Promise<string> => {
     await cluster.sleep('5s');

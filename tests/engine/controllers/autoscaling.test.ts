@@ -161,6 +161,6 @@ test.each([
   ['help top pods', false],
   ['run top --image busybox && kubectl get pods', false],
   ['exec web -- top; kubectl get pods', false],
-])('whether "%s" needs metrics-server: %s', (line, needs) => {
+])('needsMetricsServer("%s") is %s', (line, needs) => {
   expect(needsMetricsServer(line, { events: [] })).toBe(needs);
 });

@@ -39,7 +39,7 @@ const statusOf = async (
     )
   ).status ?? {};
 
-test('an approved request gets a certificate, and its owner can use it', async () => {
+test('an approved CSR gets a certificate that authenticates its user', async () => {
   const cluster = new Cluster();
   await apply(cluster, request('jane', { more: 'expirationSeconds: 86400' }));
   await cluster.sleep('1s');
@@ -92,7 +92,7 @@ test('the commands in the Kubernetes docs set up a user with a client certificat
   expect((await cluster.kubectl('--context jane get nodes')).stderr).toContain('User "jane" cannot list');
 });
 
-test('a request isn’t signed if it was denied or has the wrong usages', async () => {
+test('a CSR isn’t signed if it’s denied, has the wrong usages or names an unknown signer', async () => {
   const cluster = new Cluster();
   await apply(
     cluster,

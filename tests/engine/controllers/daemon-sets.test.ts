@@ -21,7 +21,7 @@ const nodes = async (cluster: Cluster): Promise<string[]> =>
 const agent = (cluster: Cluster): Promise<DaemonSet> =>
   get<DaemonSet>(cluster, '/apis/apps/v1/namespaces/default/daemonsets/agent');
 
-test('each node gets a Pod, but not the control plane, which has a taint', async () => {
+test('a DaemonSet runs a Pod on every node except the tainted control plane', async () => {
   const cluster = await createClusterWith(daemonSet());
   await cluster.sleep('5s');
   expect(await nodes(cluster)).toEqual(['node-1', 'node-2', 'node-3']);
@@ -36,7 +36,7 @@ test('each node gets a Pod, but not the control plane, which has a taint', async
   });
 });
 
-test('a toleration lets a Pod onto the control plane, and a selector chooses nodes', async () => {
+test('a DaemonSet’s tolerations and nodeSelector decide which nodes get a Pod', async () => {
   const everywhere = await createClusterWith(daemonSet({ pod: 'tolerations: [{operator: Exists}],' }));
   await everywhere.sleep('5s');
   expect(await nodes(everywhere)).toContain('control-plane');
@@ -48,7 +48,7 @@ test('a toleration lets a Pod onto the control plane, and a selector chooses nod
   expect(await nodes(chosen)).toEqual(['node-2']);
 });
 
-test('a cordoned node gets a Pod, too', async () => {
+test('a DaemonSet runs a Pod on a cordoned node', async () => {
   const cluster = await createClusterWith(daemonSet({ pod: 'nodeSelector: {disk: ssd},' }));
   await cluster.kubectl('cordon node-2');
   await cluster.kubectl('label node node-2 disk=ssd');
@@ -77,7 +77,7 @@ test.each([
   expect(stdout.trim().split('\n')).toHaveLength(2);
 });
 
-test('a Pod that someone deletes comes back on the same node', async () => {
+test('a DaemonSet replaces a deleted Pod on the same node', async () => {
   const cluster = await createClusterWith(
     daemonSet({ pod: 'nodeSelector: {kubernetes.io/hostname: node-1},' }),
   );

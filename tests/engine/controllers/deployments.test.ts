@@ -27,7 +27,7 @@ const revision = ({ metadata }: ReplicaSet): number =>
 const conditions = ({ status }: Deployment): string[] =>
   (status?.conditions ?? []).map(({ type, status, reason }) => `${type}=${status} ${reason}`);
 
-test('a Deployment creates a ReplicaSet, which creates the Pods: one, then two at once', async () => {
+test('a Deployment creates a ReplicaSet, which creates Pods in growing batches', async () => {
   const cluster = await createClusterWith(deployment());
   await cluster.sleep('5s');
   const [set] = await sets(cluster);

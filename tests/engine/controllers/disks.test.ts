@@ -85,7 +85,7 @@ test.each<[Settings, string]>([
     },
     'Pending',
   ],
-])('after a drain of its zone, a Pod with %o is %s', async (settings, status) => {
+])('with the storage settings %o, a Pod is %s after its zone is drained', async (settings, status) => {
   const { cluster, node } = await deployWiki(settings);
   expect(await statuses(cluster)).toBe('Running');
   await cluster.kubectl(`drain ${node}`);

@@ -32,7 +32,7 @@ const conditions = async (cluster: Cluster): Promise<string[]> =>
     )
     .sort();
 
-test('a Service without Pods has an empty slice, which is used for the first Pod', async () => {
+test('a Service without Pods has an empty EndpointSlice, which is reused for its first Pod', async () => {
   const cluster = await createClusterWith(service());
   await cluster.sleep('1s');
   const [empty] = await slices(cluster);
@@ -76,7 +76,7 @@ test('a Service without Pods has an empty slice, which is used for the first Pod
   ]);
 });
 
-test("a Pod that isn't ready is listed, but not as ready", async () => {
+test('an unready Pod’s endpoint is ready only with publishNotReadyAddresses', async () => {
   const container = ', readinessProbe: {exec: {command: ["false"]}}';
   const cluster = await createClusterWith(service(), pod({ container }));
   await cluster.sleep('10s');
@@ -127,7 +127,7 @@ spec: {ports: [{port: 80}]}`,
   expect(controllerWrites(cluster)).toEqual([]);
 });
 
-test('Endpoints that a user writes are copied into a slice', async () => {
+test('manually created Endpoints are mirrored to an EndpointSlice', async () => {
   const endpointsYaml = (ip: string): string => `
 apiVersion: v1
 kind: Endpoints

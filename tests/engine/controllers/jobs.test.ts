@@ -51,7 +51,7 @@ test('a Job runs a Pod, counts it, and removes its finalizer', async () => {
   ]);
 });
 
-test('after a failure, the next Pod waits 10 seconds, then 20, and then the Job gives up', async () => {
+test('a Job retries a failed Pod after 10 and 20 seconds, and fails at its backoffLimit', async () => {
   const cluster = await createClusterWith(job('exit 1', '  backoffLimit: 2'));
   await cluster.sleep('80s');
   const [first = 0, second = 0, third = 0, ...more] = creationSeconds(cluster);
@@ -109,7 +109,7 @@ test.each([
   expect([...parseIndexes(text, 10)].sort()).toEqual([...indexes].sort());
 });
 
-test('an index that fails too often fails the Job only when all others are done', async () => {
+test('with backoffLimitPerIndex, a Job fails after each index has used up its retries', async () => {
   const spec = '  completions: 3\n  parallelism: 3\n  completionMode: Indexed\n  backoffLimitPerIndex: 1';
   const cluster = await createClusterWith(job('exit 1', spec));
   await cluster.sleep('60s');

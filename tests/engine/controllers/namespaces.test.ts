@@ -4,7 +4,7 @@ import { Cluster, type ConfigMap, type Namespace } from '#engine';
 import { Simulation } from '../../../src/engine/sim/simulation.ts';
 import { get, patch } from './test-cluster.ts';
 
-test('a new namespace gets a service account and the root certificate, each by its own controller', async () => {
+test('separate controllers create a new namespace’s service account and root certificate', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('create namespace team');
   await cluster.sleep('20ms');
@@ -52,7 +52,7 @@ test('an empty namespace is gone five seconds after it was deleted', async () =>
   expect((await cluster.kubectl('get sa,cm -n team')).stderr).toBe('No resources found in team namespace.\n');
 });
 
-test('everything else in a namespace stays until its last Pod is gone', async () => {
+test('a terminating namespace keeps its other objects until its last Pod is gone', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('create namespace team');
   await cluster.kubectl(`run slow --image busybox -n team -- sh -c 'sleep 3600'`);

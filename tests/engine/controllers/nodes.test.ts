@@ -130,7 +130,7 @@ test('a cordoned node has a taint, until it is uncordoned', async () => {
   expect(taints('node-1', cluster)).toEqual([]);
 });
 
-test('when a node is deleted, its Pods are, too', async () => {
+test('deleting a node eventually deletes its Pods', async () => {
   const cluster = new Cluster({ nodes: 2 });
   await apply(cluster, pod('lost'));
   await cluster.until({ pod: 'lost', phase: 'Running' });

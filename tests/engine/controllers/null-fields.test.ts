@@ -24,7 +24,7 @@ spec:
         dataSource: {kind: PersistentVolumeClaim, name: original}
 `;
 
-test('a StatefulSet creates its Pod, and its claim keeps the data source', async () => {
+test('a StatefulSet creates its Pod and PersistentVolumeClaim from templates with null fields', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await cluster.kubectl('apply -f web.yaml', { files: { 'web.yaml': file } });
   await cluster.sleep('10s');

@@ -1,4 +1,4 @@
-/** A controller loads on demand, but has to act on everything that it would act on if it had always been running. */
+/** Tests that controllers, which load on demand, also act on the cluster's initial state. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 

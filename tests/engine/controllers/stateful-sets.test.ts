@@ -41,7 +41,7 @@ function podHistory(cluster: Cluster): string[] {
 const web = (cluster: Cluster): Promise<StatefulSet> =>
   get<StatefulSet>(cluster, '/apis/apps/v1/namespaces/default/statefulsets/web');
 
-test('each Pod waits until the one before it is ready, and scaling down deletes the last one first', async () => {
+test('a StatefulSet starts its Pods one at a time, and scales down in reverse order', async () => {
   const cluster = await createClusterWith(statefulSet());
   await cluster.sleep('10s');
   await apply(cluster, statefulSet({ replicas: 1 }));
@@ -56,7 +56,7 @@ test('each Pod waits until the one before it is ready, and scaling down deletes 
   );
 });
 
-test('with Parallel, no Pod waits for another one', async () => {
+test('podManagementPolicy Parallel creates all Pods at once', async () => {
   const cluster = await createClusterWith(statefulSet({ spec: '  podManagementPolicy: Parallel' }));
   await cluster.sleep('10s');
   expect(podHistory(cluster).slice(0, 3)).toEqual(['+web-0', '+web-1', '+web-2']);

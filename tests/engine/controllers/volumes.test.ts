@@ -27,7 +27,7 @@ const claimOf = (cluster: Cluster, name = 'claim'): Promise<PersistentVolumeClai
 const volumeOf = (cluster: Cluster, name = 'disk'): Promise<PersistentVolume> =>
   get(cluster, `/api/v1/persistentvolumes/${name}`);
 
-test('a claim is bound in four writes: the volume first, and each status after its spec', async () => {
+test('binding a claim updates the volume and its status, and then the claim and its status', async () => {
   const cluster = await createClusterWith(volume('disk'));
   await cluster.sleep('1s');
   expect((await volumeOf(cluster)).status?.phase).toBe('Available');
@@ -63,7 +63,7 @@ test('a claim binds the smallest volume that fits, among those with the fewest a
   expect((await claimOf(cluster)).spec?.volumeName).toBe('small');
 });
 
-test("a claim that's older than its volume is bound within 15 seconds", async () => {
+test('a pending claim is bound within 15 seconds after a matching volume is created', async () => {
   const cluster = await createClusterWith(claim());
   await cluster.sleep('1s');
   expect(eventsAbout(cluster, 'PersistentVolumeClaim')).toEqual([
@@ -74,7 +74,7 @@ test("a claim that's older than its volume is bound within 15 seconds", async ()
   expect((await claimOf(cluster)).status?.phase).toBe('Bound');
 });
 
-test('a claim can name its volume, but the volume has to fit', async () => {
+test('a claim stays Pending if the volume that it names is too small', async () => {
   const cluster = await createClusterWith(
     volume('disk', { size: '500Mi' }),
     claim({ spec: ', volumeName: disk' }),
@@ -107,7 +107,7 @@ test.each([
   },
 );
 
-test('a claim whose volume is deleted is lost', async () => {
+test('a claim becomes Lost when its volume is deleted', async () => {
   const cluster = await createClusterWith(volume('disk'), claim());
   await cluster.sleep('15s');
   await cluster.kubectl('delete pv disk --wait=false');

@@ -45,7 +45,7 @@ test('under random etcd faults, the API server is linearizable, and its watches 
   expect(answered).toBeGreaterThan(SEED ? 0 : requests / 2);
 });
 
-describe('the checker catches a version that', () => {
+describe('the checker catches a broken etcd that', () => {
   test.for(brokenVersions.map((version) => [version.mistake, version] as const))(
     '%s',
     async ([, version]) => {
@@ -57,7 +57,7 @@ describe('the checker catches a version that', () => {
   );
 });
 
-test('a failure shrinks to a few steps, and its report has the seed and a link to the program', async () => {
+test('a failing schedule is minimized, and reported with its seed and a link to reproduce it', async () => {
   const version =
     brokenVersions.find(({ mistake }) => mistake.includes('votes twice')) ?? expect.unreachable();
   const broken = await buildBrokenVersion(version);
@@ -93,8 +93,8 @@ test.each([
   ['a read during a write may see either value', 'put a 0 1, put b 2 9, get a 3 4, get b 5 6', true],
   ['a failed write may happen much later', 'put a 0 Infinity, put b 1 2, get b 3 4, get a 8 9', true],
   ['a read after a write must see it', 'put a 0 1, put b 2 3, get a 4 5', false],
-  ["reads don't go back", 'put a 0 1, put b 2 9, get b 3 4, get a 5 6', false],
-  ["a read doesn't see the future", 'get a 0 1, put a 2 3', false],
+  ["a later read can't see an older value", 'put a 0 1, put b 2 9, get b 3 4, get a 5 6', false],
+  ["a read can't see a write that starts after it ends", 'get a 0 1, put a 2 3', false],
 ])('linearizability: %s', (_, text, isLinearizable) => {
   const history = text.split(', ').map((words) => {
     const [type, value, start, end] = words.split(' ');

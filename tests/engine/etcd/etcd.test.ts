@@ -85,7 +85,7 @@ const transaction: fc.Arbitrary<Transaction> = fc.record({
   failure: fc.array(operation, { maxLength: 1 }),
 });
 
-test('transactions, ranges at every revision and watches agree with a model that keeps every state', async () => {
+test('transactions, reads of past revisions and watches match the reference model', async () => {
   await fc.assert(
     fc.asyncProperty(fc.array(transaction, { maxLength: 25 }), fc.nat(30), async (transactions, from) => {
       const { sim, trace, etcd } = setup();
@@ -172,7 +172,7 @@ test('compaction removes older revisions, and keeps the rest', async () => {
   );
 });
 
-test('a lease that nobody keeps alive deletes its keys at one revision', async () => {
+test('an expired lease deletes all its keys in one revision', async () => {
   const { sim, trace, etcd } = setup();
   await sim.call('test', async () => {
     const lease = await etcd.grantLease(10);

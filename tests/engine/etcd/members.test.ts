@@ -15,7 +15,7 @@ async function timeKubectl(cluster: Cluster, line: string): Promise<[output: str
 }
 
 test.each([1, 3, 5])(
-  'with %i members, the headline run stores the same Pod versions as a plain run',
+  'with %i etcd members, kubectl run stores the same Pod versions as in a default cluster',
   async (members) => {
     const versions = async (cluster: Cluster) => {
       await cluster.kubectl(RUN);
@@ -96,7 +96,7 @@ test('a waiting request succeeds once there is a leader again', async () => {
   expect(await answer).toEqual(['pod/nginx created', expect.toBeOneOf([3, 4])]);
 });
 
-test('the single member of a plain cluster can be stopped in the middle of a run', async () => {
+test('stopping a default cluster’s only etcd member makes uncached requests time out until it restarts', async () => {
   const cluster = new Cluster();
   await cluster.kubectl(RUN);
   await cluster.stop('etcd-1');
@@ -172,7 +172,7 @@ test('a CustomResourceDefinition is established after an outage', async () => {
   expect(await timeKubectl(cluster, 'get teams')).toEqual(['No resources found', 0]);
 });
 
-test('a member can be replaced', async () => {
+test('a stopped etcd member can be replaced without losing data', async () => {
   const cluster = threeMemberCluster();
   await cluster.etcd.put('color', 'blue');
   await cluster.stop('etcd-3');
@@ -212,6 +212,6 @@ test.each<[string, (cluster: Cluster) => Promise<unknown>]>([
   ['numbers from 0 to 1', ({ etcd }) => etcd.flakyNetwork({ drop: 20 })],
   ['belong to the API server', ({ etcd }) => etcd.put('/registry/pods/default/a', '')],
   ['such as etcd-4', ({ etcd }) => etcd.addMember('<b>')],
-])('a mistake gets a clear error: %s', async (message, call) => {
+])('an invalid etcd option or argument is rejected: %s', async (message, call) => {
   await expect(call(threeMemberCluster())).rejects.toThrow(message);
 });

@@ -35,7 +35,7 @@ test('the write-ahead log recovers the records before a torn write at any offset
   }
 });
 
-test('a changed or missing record is an error', () => {
+test('a changed or missing record in the write-ahead log fails the checksum', () => {
   expect(() => open(log.replace('one', 'ode'))).toThrow('crc mismatch');
   expect(() => open(log.replace(/.*"one".*\n/, ''))).toThrow('crc mismatch');
 });

@@ -121,7 +121,7 @@ test('iptables-save shows a chain for a Service, or a REJECT rule if it has no e
   expect((await cluster.ssh('node-1', 'iptables -L')).stderr).toContain('Try iptables-save');
 });
 
-test('the prompt waits for the rules before it connects to a new Service', async () => {
+test('the prompt waits for kube-proxy to sync before it connects to a new Service', async () => {
   const cluster = await withPods();
   const typeAtPrompt = (line: string) => cluster.prompt({ kind: 'kubectl', line }, async () => 'go on');
   await typeAtPrompt('expose pod web --port 80');

@@ -108,7 +108,7 @@ test('a headless Service has an SRV record for each endpoint', async () => {
   );
 });
 
-test('an ExternalName Service is an alias', async () => {
+test('an ExternalName Service resolves as a DNS alias', async () => {
   const { cluster, sh, answers } = await withService(PORT);
   const aliases = { out: 'example.com', in: `web.${DOMAIN}.`, self: `self.${DOMAIN}`, number: '10.0.0.1' };
   for (const [name, target] of Object.entries(aliases))

@@ -150,7 +150,7 @@ test('sort-by orders by value, and says so if no object has the field', async ()
   expect(await cluster.kubectl('get pods -o name')).toEqual({ stdout: '', stderr: '', exitCode: 0 });
 });
 
-test('a table with a misspelled sort-by field is printed as the real kubectl does, with a note', async () => {
+test('a table with a misspelled --sort-by field gets the real kubectl’s output, plus a note', async () => {
   const cluster = new Cluster({ nodes: 1 });
   const note = `Note: couldn't find any field with path "{.metadata.nmae}" in the list of objects. The real kubectl doesn't tell you this when it prints a table.\n`;
   const get = () => cluster.kubectl('get pods --sort-by=.metadata.nmae');

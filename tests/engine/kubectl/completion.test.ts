@@ -49,7 +49,7 @@ test.each([
   ['auth ', ['can-i', 'reconcile', 'whoami']],
   ['run a --image ', []],
   ['nonsense ', []],
-])('completes %j', async (line, expected) => {
+])('completion of %j offers %j', async (line, expected) => {
   expect((await candidates(line)).sort()).toEqual([...expected].sort());
 });
 
@@ -66,7 +66,7 @@ test('a completed flag comes with its description from the help', async () => {
   ]);
 });
 
-test('custom resources, workloads for logs, and the last command of a line are completed', async () => {
+test('completion handles custom resources, logs deploy/NAME, chained commands and file names', async () => {
   const stdin = `apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition
 metadata: {name: teas.example.com}

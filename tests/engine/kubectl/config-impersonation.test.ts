@@ -4,7 +4,7 @@ import { Cluster } from '#engine';
 
 const USER = 'users.kubernetes-admin';
 
-test("config set and unset call the file's `as` fields `act-as`", async () => {
+test('config set and unset use the name `act-as` for the kubeconfig’s `as` field', async () => {
   const cluster = new Cluster();
   await cluster.kubectl(`config set ${USER}.act-as dana`);
   await cluster.kubectl(`config set ${USER}.act-as-uid 7`);

@@ -52,7 +52,7 @@ test.each<[line: string, path: string, value: string]>([
   ['pdb a --selector=app=rails --max-unavailable=50%', '{.spec.maxUnavailable}', '50%'],
   ['priorityclass high --value=1000', '{.value} {.preemptionPolicy}', '1000 PreemptLowerPriority'],
   ['role a --verb=get --resource=pods,deploy', '{.rules[*].resources}', '["pods"] ["deployments"]'],
-])('create %s', async (line, path, value) => {
+])('create %s builds the expected object', async (line, path, value) => {
   const [before = '', command] = line.split(' -- ');
   const rest = command === undefined ? '' : ` -- ${command}`;
   expect(await outputOf(`create ${before} --dry-run=client -o jsonpath='${path}'${rest}`)).toBe(value);

@@ -30,7 +30,7 @@ const header = `# Please edit the object below. Lines beginning with a '#' will 
 #
 `;
 
-test('KUBE_EDITOR and EDITOR name a command, in a program and in a shell line', async () => {
+test('edit runs the command in KUBE_EDITOR or EDITOR', async () => {
   const cluster = await clusterWithDeployment();
   const env = { KUBE_EDITOR: 'sed -i s/nginx:1.28/nginx:1.29/' };
   expect(await cluster.kubectl('edit deployment web', { env })).toEqual({
@@ -104,7 +104,7 @@ apiVersion: apps/v1
   expect(again.trace.length).toBe(cluster.trace.length);
 });
 
-test('a change that is still rejected is kept in a file', async () => {
+test('a rejected edit that isn’t corrected is saved to a temporary file', async () => {
   const cluster = await clusterWithDeployment();
   const answer = await typeAtPrompt(cluster, 'edit deploy web', (text) =>
     text.replace('replicas: 1', 'replicas: -1'),
@@ -116,7 +116,7 @@ test('a change that is still rejected is kept in a file', async () => {
   );
 });
 
-test('an edit at an earlier moment fails, and asks to fork the run', async () => {
+test('edit fails when the prompt is at a past point in the trace, and asks to fork the run', async () => {
   const cluster = await clusterWithDeployment();
   const at = cluster.trace.length;
   const answer = await cluster.prompt({ kind: 'kubectl', line: 'edit deploy web', at }, async () => 'go on');

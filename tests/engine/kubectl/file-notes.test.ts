@@ -13,7 +13,7 @@ const damaged: [string, (text: string) => string][] = [
   ['line 1 looks like UTF-16', (text) => Buffer.from(text, 'utf16le').toString()],
 ];
 
-test.each(damaged)('a note says that %s', async (cause, damage) => {
+test.each(damaged)('a YAML error is followed by a note that %s', async (cause, damage) => {
   for (const [line, text] of [
     ['apply -f a', map('one')],
     ['config view --kubeconfig a', config],

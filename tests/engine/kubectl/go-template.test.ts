@@ -20,7 +20,7 @@ test.each([
   ['{{range .names}}{{.}}{{break}}!{{end}}.', 'web.'],
   ['{{if and .missing .names}}yes{{else}}no{{end}}', 'no'],
   ['{{printf "%.2s %03d %.1f" "web" 7 1.5}}', 'we 007 1.5'],
-])('%s', (template, text) => {
+])('the Go template %s prints %j', (template, text) => {
   expect(run(template)).toBe(text);
 });
 
@@ -61,7 +61,7 @@ test.each([
     '{{define "a"}}\n {{range .}}{{end}}{{end}}{{template "a" "web"}}',
     '\n template: output:2:9: executing "a" at <.>: range can\'t iterate over web',
   ],
-])('%j', (template, text) => {
+])('the template %j gives the same output or error as in Go', (template, text) => {
   expect(run(template)).toBe(text);
 });
 

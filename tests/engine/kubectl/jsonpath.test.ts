@@ -53,7 +53,7 @@ describe('JsonPath', () => {
     ['{range .items[*]}[{range .metadata.labels.*}{@},{end}]{end}.', '[n,nginx,][][].'],
     ['{.items[0].status}', '{"phase":"Running","podIP":"10.244.0.2","restarts":3}'],
     ['{.items[0].missing.more}', ''],
-  ])('%s', (template, text) => {
+  ])('%s prints %j', (template, text) => {
     expect(print(template)).toBe(text);
   });
 

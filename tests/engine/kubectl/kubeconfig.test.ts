@@ -33,7 +33,7 @@ test('KUBECONFIG merges a file of contexts with the administrator’s kubeconfig
   );
 });
 
-test('the first of two entries with the same name wins, without merging', async () => {
+test('if two kubeconfigs define the same user, only the first definition is used', async () => {
   const cluster = new Cluster();
   const options = {
     files: {
@@ -66,7 +66,7 @@ test.each([
   );
 });
 
-test('in a Pod the token of its ServiceAccount takes the place of a kubeconfig', async () => {
+test('without a kubeconfig, kubectl in a Pod uses the ServiceAccount’s token', async () => {
   const cluster = new Cluster();
   const token = await outputOf('create token default', {}, cluster);
   const folder = '/var/run/secrets/kubernetes.io/serviceaccount';
@@ -128,7 +128,7 @@ test('a kubeconfig may have a byte order mark and CRLF line endings', async () =
   expect(await outputOf('config get-contexts -o name --kubeconfig kc', { files: { kc } })).toBe('dev\n');
 });
 
-test('a v1beta1 plugin needs no interactiveMode, and gets its arguments and variables', async () => {
+test('a v1beta1 credential plugin runs with its args and env, even without interactiveMode', async () => {
   const cluster = new Cluster();
   const token = (await outputOf('create token default', {}, cluster)).trim();
   const apiVersion = 'client.authentication.k8s.io/v1beta1';
@@ -150,7 +150,7 @@ test('two clusters with the same name in one file are an error', async () => {
   );
 });
 
-test('a change is only written to the file that has the entry', async () => {
+test('config set-credentials writes only to the first kubeconfig that defines the user', async () => {
   const files = { a: kubeconfigWith({ token: 'a' }), b: kubeconfigWith({ token: 'b' }) };
   const result = await new Cluster().kubectl('config set-credentials u --token new', {
     files,

@@ -119,7 +119,7 @@ describe('kubectl run', () => {
     );
   });
 
-  test('emits events for the book’s steps 1, 2, 1 and 11, each caused by the previous one', async () => {
+  test('traces its start, kubeconfig, object and finish, with their step numbers and causes', async () => {
     const server = new FakeServer({ [`POST ${pods}`]: echo });
     await server.run('run nginx --image nginx');
     const events = server.trace.events.map(({ kind, step, cause }) => [kind, step, cause]);
@@ -176,7 +176,7 @@ describe('kubectl run', () => {
     ],
     ['rum nginx', 'error: unknown command "rum" for "kubectl"\n\nDid you mean this?\n\trun\n'],
     ['frobnicate', 'error: unknown command "frobnicate" for "kubectl"\n'],
-  ])('%s', async (line, stderr) => {
+  ])('%s fails with the real kubectl’s error', async (line, stderr) => {
     expect(await runOnEmptyServer(line)).toEqual({ stdout: '', stderr, exitCode: 1 });
   });
 
@@ -250,7 +250,7 @@ describe('kubectl get', () => {
     ],
     ["get pods -o custom-columns='NAME:.metadata.name,IP:.status.podIP'", 'NAME    IP\nnginx   <none>\n'],
     ["get pods -o jsonpath='{.items[*].metadata.name}'", 'nginx'],
-  ])('%s', async (line, stdout) => {
+  ])('%s prints the expected output', async (line, stdout) => {
     expect(await server().run(line)).toEqual({ stdout, stderr: '', exitCode: 0 });
   });
 
@@ -279,7 +279,7 @@ describe('kubectl get', () => {
       "error: a watch runs until you interrupt it. Say when to stop, as in cluster.kubectl('get pods -w', { interruptAfter: '10s' })\n",
       1,
     ],
-  ])('%s', async (line, stderr, exitCode) => {
+  ])('%s prints only a message on stderr', async (line, stderr, exitCode) => {
     expect(await server().run(line)).toEqual({ stdout: '', stderr, exitCode });
   });
 });
@@ -295,7 +295,7 @@ describe('kubectl wait', () => {
     'wait --for=condition=Ready pod/nginx',
     "wait --for=jsonpath='{.status.phase}'=Running pod/nginx",
     'wait --for=create pod/nginx',
-  ])('%s', async (line) => {
+  ])('%s prints "condition met"', async (line) => {
     const server = new FakeServer({ [`GET ${pods}/nginx`]: () => podWith('Pending', 'False') }, becomesReady);
     expect(await server.run(line)).toEqual({ stdout: 'pod/nginx condition met\n', stderr: '', exitCode: 0 });
   });
@@ -361,7 +361,7 @@ test('help lists the commands and flags', async () => {
   expect((await runOnEmptyServer('get -h')).stdout).toContain('  -A, --all-namespaces=false');
 });
 
-test('-v logs requests: from 7 with headers, from 8 with bodies', async () => {
+test('-v=6 logs requests, -v=7 adds headers, and -v=8 adds bodies', async () => {
   const log = async (level: number): Promise<string> => {
     const { stderr } = await new Cluster({ nodes: 1 }).kubectl(`create ns a -v=${level}`);
     return stderr.replace(/^I\d+ \S+ +1 /gm, '').replace(/milliseconds=\d+/g, '');

@@ -41,7 +41,7 @@ test.each([
       items: [{ metadata: { name: 'one' } }, { metadata: { name: 'two' } }],
     }),
   ],
-])('a file may hold %s', async (_, file) => {
+])('apply creates both objects from a file with %s', async (_, file) => {
   expect(await runWithFile(file)).toBe(both);
 });
 
@@ -107,7 +107,7 @@ test.each<[file: string, expected: string]>([
   expect(await runWithFile(file)).toBe(expected);
 });
 
-test('deep nesting has a limit, in JSON as in YAML', async () => {
+test('excessively nested JSON or YAML is rejected', async () => {
   expect(await runWithFile('{"a":'.repeat(100_000))).toContain('exceeded max depth');
   expect(await runWithFile('[\n'.repeat(100_000))).toContain('exceeded max depth');
 });

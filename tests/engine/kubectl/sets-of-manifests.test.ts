@@ -34,14 +34,14 @@ test("--force replaces an object that can't be patched", async () => {
   expect(await run('apply -f a --force -o jsonpath={.data.k}', { a })).toBe('v');
 });
 
-test('the first server-side apply removes what client-side apply had set', async () => {
+test('the first server-side apply removes omitted fields that client-side apply had set', async () => {
   await run('apply -f a', { a: configMap('a', 'data: {k: v, old: v}') });
   expect(
     await run('apply -f a --server-side -o jsonpath={.data}', { a: configMap('a', 'data: {k: v}') }),
   ).toBe('{"k":"v"}');
 });
 
-test('an overlay patches and renames its base, and references follow', async () => {
+test('a kustomize overlay patches and renames objects, and updates references to them', async () => {
   const files = {
     'base/kustomization.yaml': 'resources: [pod.yaml]\nconfigMapGenerator: [{name: cfg, literals: [A=1]}]',
     'base/pod.yaml':

@@ -29,10 +29,22 @@ test.each([
   ['adding UDP after TCP changes nothing', [TCP], [TCP, UDP], /^$/, ['tcp']],
   ['adding UDP before TCP replaces TCP', [TCP], [UDP, TCP], /^$/, ['udp']],
   ['the same two ports stay', [TCP, UDP], [TCP, UDP], /^$/, ['tcp', 'udp']],
-  ['removing one leaves no port', [TCP, UDP], [TCP], /spec\.ports: Required value/, ['tcp', 'udp']],
+  [
+    'removing one fails because no port would remain',
+    [TCP, UDP],
+    [TCP],
+    /spec\.ports: Required value/,
+    ['tcp', 'udp'],
+  ],
   ['removing one removes both', [TCP, UDP, WEB], [TCP, WEB], /^$/, ['web']],
-  ['a port between the two', ['{name: a, port: 1}'], [TCP, WEB, UDP], /The order in patch list/, ['a']],
-])('apply: %s', async (_, before, after, error, names) => {
+  [
+    'listing another port between the two fails',
+    ['{name: a, port: 1}'],
+    [TCP, WEB, UDP],
+    /The order in patch list/,
+    ['a'],
+  ],
+])('client-side apply with TCP and UDP on one port number: %s', async (_, before, after, error, names) => {
   expect(await applyInTurn([before, after])).toEqual([expect.stringMatching(error), names]);
 });
 

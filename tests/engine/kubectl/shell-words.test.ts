@@ -17,7 +17,7 @@ describe('splitShellWords', () => {
     ['get pods # all of them', ['get', 'pods']],
     ['a#b price=5$', ['a#b', 'price=5$']],
     ['', []],
-  ])('%j', (line, words) => {
+  ])('splits %j into %j', (line, words) => {
     expect(splitShellWords(line)).toEqual(words);
   });
 
@@ -30,7 +30,7 @@ describe('splitShellWords', () => {
     'get pod `name`',
     'get pods\nget nodes',
     "get 'pods",
-  ])('%j needs a shell', (line) => {
+  ])('returns undefined for %j, which needs a shell', (line) => {
     expect(splitShellWords(line)).toBeUndefined();
   });
 });

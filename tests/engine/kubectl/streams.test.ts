@@ -36,14 +36,14 @@ test('a port-forward to the wrong port shows its error once, and closes all its 
   expect(await cluster.kubectl('curl -s localhost:9001;')).toMatchObject({ exitCode: 7, stderr: '' });
 });
 
-test('a port-forward in the foreground ends with the error', async () => {
+test('a foreground port-forward exits with an error when the Pod refuses a connection', async () => {
   const command = cluster.kubectl('port-forward web 9000:8080', { interruptAfter: '1m' });
   await cluster.sleep('1s');
   expect(await cluster.kubectl('curl -s localhost:9000;')).toMatchObject({ exitCode: 52, stderr: '' });
   expect(await command).toMatchObject({ exitCode: 1, stderr: expect.stringMatching(REFUSED) });
 });
 
-test('the prompt shows that a port-forward has ended, without a new connection', async () => {
+test('the prompt reports once that an idle port-forward has lost its connection', async () => {
   await run('port-forward web 9000:80');
   await cluster.stop('kube-apiserver');
   const sleep = () => cluster.prompt({ kind: 'sleep', span: '1s' }, async () => 'go on');

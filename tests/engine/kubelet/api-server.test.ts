@@ -21,7 +21,7 @@ const admitAll: AdmissionChain = {
   validate: async () => {},
 };
 
-test('a pod is bound, runs with the recorded status, and is gone a while after its deletion', async () => {
+test('the kubelet runs a bound Pod with the recorded status, and completes its deletion', async () => {
   const sim = new Simulation();
   const trace = new Trace(sim);
   const server = new ApiServer({ sim, trace, etcd: new Etcd(sim, trace), admission: admitAll });

@@ -42,7 +42,7 @@ test('the kubelet rotates a log of 10 MiB, and only serves the new file', async 
   expect(await onNode('ls')).toMatch(/^0\.log\n0\.log\.\d{8}-\d{6}\n$/);
 });
 
-test('the kubelet keeps five files, and a followed log misses nothing', async () => {
+test('log rotation keeps five files, and logs -f misses no lines', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await cluster.ssh('node-1', 'echo "containerLogMaxSize: 1Ki" >> /var/lib/kubelet/config.yaml');
   const { logs, onNode } = await runScript(

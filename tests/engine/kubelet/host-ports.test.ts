@@ -23,7 +23,7 @@ test.each([
   ['regular', 'sidecar', 'NodePorts'],
   ['init', 'regular', undefined],
 ] as const)(
-  'one hostPort in %s and %s containers gives the second Pod the reason %s',
+  'if one Pod’s %s container and another’s %s container share a hostPort, the rejection reason is %s',
   async (first, second, reason) => {
     const cluster = await createClusterWith(pod('first', specs[first]));
     await cluster.sleep('5s');

@@ -102,22 +102,27 @@ describe('runAsNonRoot', () => {
 
   test.each([
     [
-      'an image without a user',
+      'rejects an image without a user',
       {},
       {},
       'container has runAsNonRoot and image will run as root (pod: "p_n(u)", container: web)',
     ],
-    ['an image of user 0', { uid: { value: '0' } }, {}, 'image will run as root'],
-    ['an image of user 101', { uid: { value: '101' } }, {}, undefined],
+    ['rejects an image with user 0', { uid: { value: '0' } }, {}, 'image will run as root'],
+    ['allows an image with user 101', { uid: { value: '101' } }, {}, undefined],
     [
-      'an image of a named user',
+      'rejects an image with a non-numeric user',
       { username: 'app' },
       {},
       'non-numeric user (app), cannot verify user is non-root',
     ],
-    ['a container with a non-root runAsUser', {}, { runAsUser: 7 }, undefined],
-    ['a container with runAsUser 0', {}, { runAsUser: 0 }, "container's runAsUser breaks non-root policy"],
-    ['a container that overrides it with false', {}, { runAsNonRoot: false }, undefined],
+    ['allows a container with a non-root runAsUser', {}, { runAsUser: 7 }, undefined],
+    [
+      'rejects a container with runAsUser 0',
+      {},
+      { runAsUser: 0 },
+      "container's runAsUser breaks non-root policy",
+    ],
+    ['allows a container that overrides it with false', {}, { runAsNonRoot: false }, undefined],
   ])('%s', (_name, user, securityContext, message) => {
     pod.spec.securityContext = { runAsNonRoot: true };
     const objection = runAsNonRootError(pod, { ...container, securityContext }, { ...image, ...user });

@@ -37,7 +37,7 @@ test('a preStop hook’s duration counts against the grace period', async () => 
   expect(node.server.pods.size).toBe(0);
 });
 
-test('a hook that sleeps needs no command in the container', async () => {
+test('a preStop sleep hook waits without running a command in the container', async () => {
   const node = await runAndDelete({ preStop: { sleep: { seconds: 4 } } }, 30);
   expect(timeouts(node)).toEqual(['26']);
   expect(node.criMethods).not.toContain('ExecSync');

@@ -1,4 +1,4 @@
-/** A Pod that asks for something that the node doesn't have doesn't run, and an Event says why. */
+/** Tests Pods that need something the node lacks, such as a CSI driver, and the errors that they get. */
 import { expect, test } from 'vitest';
 import type { Cluster } from '#engine';
 import { createClusterWith, eventsAbout } from '../controllers/test-cluster.ts';
@@ -50,11 +50,11 @@ test.each([
   expect(eventsAbout(cluster, 'Pod').join('\n')).toContain(message);
 });
 
-test('a RuntimeClass can name runc', async () => {
+test('a Pod runs if its RuntimeClass has the handler runc', async () => {
   expect(await statusAfter(await createClusterWith(...runtimeClass('runc')), '20s')).toBe('Running');
 });
 
-test('a local volume waits for its folder', async () => {
+test('a Pod with a local volume waits until the volume’s path exists', async () => {
   const cluster = await createClusterWith(...local);
   expect(await statusAfter(cluster, '20s')).toBe('ContainerCreating');
   expect(eventsAbout(cluster, 'Pod').join('\n')).toContain('path "/mnt/ssd" does not exist');

@@ -53,15 +53,12 @@ test.each([
   ['PodOSNotSupported', `--overrides '{"spec":{"os":{"name":"windows"}}}'`],
   ['PodOSSelectorNodeLabelDoesNotMatch', '--labels kubernetes.io/os=windows'],
   ['Running', `--labels kubernetes.io/os=linux --overrides '{"spec":{"os":{"name":"linux"}}}'`],
-])(
-  'the scheduler ignores the operating system that a Pod names, but the kubelet says %s',
-  async (status, flags) => {
-    const cluster = new Cluster({ nodes: 1 });
-    await cluster.kubectl(`run web --image nginx ${flags}`);
-    await cluster.sleep('15s');
-    expect((await output(cluster, 'get pod web --no-headers')).split(/ +/)[2]).toBe(status);
-  },
-);
+])('the kubelet’s operating system check gives the status %s to a Pod run with %s', async (status, flags) => {
+  const cluster = new Cluster({ nodes: 1 });
+  await cluster.kubectl(`run web --image nginx ${flags}`);
+  await cluster.sleep('15s');
+  expect((await output(cluster, 'get pod web --no-headers')).split(/ +/)[2]).toBe(status);
+});
 
 test.each([
   [

@@ -117,7 +117,7 @@ test('a container that ends while containerd is stopped loses its exit code', as
   });
 });
 
-test('a quick restart of the kubelet changes no Pod, except that a completed one loses its address', async () => {
+test('a kubelet restart leaves a running Pod unchanged, and clears a completed Pod’s IP address', async () => {
   const cluster = await withWeb();
   await cluster.kubectl('run done --image busybox --restart Never -- true');
   await cluster.sleep('10s');
@@ -160,7 +160,7 @@ test('the kubelet corrects a status that someone else has written', async () => 
   await cluster.until({ pod: 'web', phase: 'Running' }, { deadline: '10s' });
 });
 
-test("the first status is skipped if the Node authorizer doesn't know the Pod yet", async () => {
+test('the kubelet skips its first status update if the Node authorizer doesn’t know the Pod yet', async () => {
   let firstRead: number | undefined;
   const lagging: Authorizer = {
     ...Node,
@@ -204,7 +204,7 @@ test.each([
   ['1s', true],
   ['20s', false],
 ])(
-  'a kubelet that restarts %s after a container got ready reports it as not ready: %s',
+  'whether a kubelet restart briefly marks a container unready after %s of readiness: %s',
   async (age, isUnready) => {
     const cluster = new Cluster({ nodes: 1 });
     await createPod(cluster, 'web', {

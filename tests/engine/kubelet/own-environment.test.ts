@@ -77,7 +77,7 @@ test.each([
   ["A ='x'\n", undefined],
   ["B='x' y\nA='1'\n", undefined],
   ["A='open\n", undefined],
-])('in the file %j, A is %j', (text, value) => {
+])('reading the variable A from the env file %j returns %j', (text, value) => {
   expect(readEnvFileValue(text, 'A')).toBe(value);
 });
 

@@ -1,4 +1,4 @@
-/** The two files that the kubelet mounts in each container: /etc/hosts and /dev/termination-log. */
+/** Tests the two files that the kubelet mounts in each container: /etc/hosts and /dev/termination-log. */
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 

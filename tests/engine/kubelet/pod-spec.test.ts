@@ -40,7 +40,7 @@ test.each([
   expect(linuxNamespaces).toEqual([expect.stringMatching(pause), expect.stringMatching(container)]);
 });
 
-/** The kubelet only mounts what a container uses. */
+/** A mount for the volume under test. The kubelet ignores volumes that no container mounts. */
 const volumeMounts = [{ name: 'key', mountPath: '/key' }];
 
 test.each([

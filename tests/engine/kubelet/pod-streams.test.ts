@@ -43,7 +43,7 @@ test('nginx logs its startup and each request', async () => {
   );
 });
 
-test('every trace event from logs and exec has a step number, which the pages require', async () => {
+test('every trace event from logs and exec is assigned to a step of the book', async () => {
   const cluster = await clusterAfter('run web --image nginx');
   await logs(cluster, 'web');
   await exec(cluster, 'web', 'curl', '-s', 'localhost');
@@ -110,7 +110,7 @@ test('an ephemeral container sees its target’s processes, and isn’t restarte
   });
 });
 
-test('containers can share their processes', async () => {
+test('with shareProcessNamespace, ps shows the processes of all the Pod’s containers', async () => {
   const cluster = new Cluster();
   const containers = ['web', 'tools'].map((name) => ({
     name,

@@ -54,7 +54,7 @@ test('a Pod becomes ready when its readiness probe passes, and unready after two
   expect(status(cluster)?.ready).toBe(false);
 });
 
-test('a container that fails its liveness probe starts again', async () => {
+test('a container that fails its liveness probe is restarted', async () => {
   const cluster = await clusterWith(
     pod({
       image: 'busybox',
@@ -129,7 +129,7 @@ test.each([
     false,
     /probe failed: timeout: failed to connect service "10[.\d]+:9" within 1s: context deadline exceeded/,
   ],
-])('the readiness probe %j passes: %s', async (readinessProbe, ready, why) => {
+])('with the readiness probe %j, the container’s `ready` is %s', async (readinessProbe, ready, why) => {
   const env = [
     { name: 'A', value: 'a' },
     { name: 'B', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
@@ -163,16 +163,19 @@ test.each([
   ['/', false, /Unhealthy: .*stopped after 10 redirects$/],
   ['https://$host/', false, /Unhealthy: .*:443: connect: connection refused$/],
   ['https://example.com/', true, /ProbeWarning: Readiness probe warning: Probe terminated redirects/],
-])('a probe that is redirected to %s passes: %s', async (location, ready, warning) => {
-  const site = `server { root /usr/share/nginx/html; location = / { return 302 ${location}; } }`;
-  const script = `echo '${site}' > /etc/nginx/conf.d/default.conf; exec nginx -g 'daemon off;'`;
-  const readinessProbe = { httpGet: { port: 80 }, periodSeconds: 2 };
-  const cluster = await clusterWith(pod({ command: ['sh', '-c', script], readinessProbe }));
-  await cluster.sleep('8s');
-  expect(status(cluster)?.ready).toBe(ready);
-  const warnings = (await events(cluster)).filter((event) => event.includes('Readiness probe'));
-  expect(warnings).toEqual(warning ? [expect.stringMatching(warning)] : []);
-});
+])(
+  'if a readiness probe is redirected to %s, the container’s `ready` is %s',
+  async (location, ready, warning) => {
+    const site = `server { root /usr/share/nginx/html; location = / { return 302 ${location}; } }`;
+    const script = `echo '${site}' > /etc/nginx/conf.d/default.conf; exec nginx -g 'daemon off;'`;
+    const readinessProbe = { httpGet: { port: 80 }, periodSeconds: 2 };
+    const cluster = await clusterWith(pod({ command: ['sh', '-c', script], readinessProbe }));
+    await cluster.sleep('8s');
+    expect(status(cluster)?.ready).toBe(ready);
+    const warnings = (await events(cluster)).filter((event) => event.includes('Readiness probe'));
+    expect(warnings).toEqual(warning ? [expect.stringMatching(warning)] : []);
+  },
+);
 
 test('a Pod fails when it exceeds activeDeadlineSeconds', async () => {
   const cluster = await clusterWith(pod({}, { activeDeadlineSeconds: 10 }));

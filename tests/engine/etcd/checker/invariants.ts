@@ -76,7 +76,10 @@ export class Invariants implements Observer {
     this.#stores.expect(applied, keys, 'state machine safety', 'the store after entry');
   }
 
-  /** A member whose log ends in a later term could win an election, so it must have the entry that's being committed. */
+  /**
+   * Throws if a member could win an election without the entry that the leader is committing. Any member
+   * whose log ends in a later term than that entry could win.
+   */
   #expectNoRival(leader: RaftLog<Command>): void {
     const entry = { index: leader.committed, term: leader.term(leader.committed) as number };
     for (const [name, log] of this.#logs)
