@@ -4,7 +4,9 @@ import { openContents } from './header.ts';
 
 test.use({ javaScriptEnabled: false });
 
-test('a step is opened from the contents, and read', async ({ page }) => {
+test('without JavaScript, a step opens from the contents, and its text, quiz and hints work', async ({
+  page,
+}) => {
   await page.setViewportSize(desktop);
   await page.goto('');
   await (await openContents(page)).getByRole('link', { name: 'Step 14:' }).click();
@@ -25,7 +27,7 @@ test('a step is opened from the contents, and read', async ({ page }) => {
     await expect(page.getByRole('img', { name: 'In the cluster: the scheduler' })).toBeVisible();
   });
 
-  await test.step('a true-or-false question shows why after an answer', async () => {
+  await test.step('a true-or-false question shows its explanation once it’s answered', async () => {
     const question = page.getByRole('group', { name: 'True or false?' }).first();
     await expect(question).toContainText('more CPU than it requested');
     await expect(question.getByText('The plugin counts what Pods request')).toBeHidden();
@@ -36,7 +38,7 @@ test('a step is opened from the contents, and read', async ({ page }) => {
     await expect(question.getByText('✓ Correct')).toBeVisible();
   });
 
-  await test.step('hints of an exercise come one by one', async () => {
+  await test.step('an exercise’s hints are revealed one at a time', async () => {
     const exercise = page.locator('.exercise', { has: page.locator('[data-file="handoff/gather.ts"]') });
     await expect(exercise.getByText('Hint 2 of 3')).toBeHidden();
     await exercise.getByText('Hint 1 of 3').click();

@@ -9,7 +9,7 @@ import { expect, referencePages, test } from './fixtures.ts';
 import { kubectl, playerOf, resultOf, scorePage } from './run-column.ts';
 import { atEachWidth, inspectScreen, readLines } from './screen.ts';
 
-/** Types a command, and returns its answer. */
+/** Types a kubectl command in the terminal, and returns the element with its output. */
 async function answerTo(page: Page, line: string): Promise<Locator> {
   const answers = page.locator('.answer[data-exit-code]');
   const earlier = await answers.count();
@@ -51,7 +51,7 @@ test('the Playground’s text and output are readable at each width', async ({ p
   await page.goto('playground/#typescript');
   await expectReadableRun(page, 'playground/own.ts', /^nginx 1\/1 Running/);
 
-  await test.step('a laptop has room for the program, the map and a terminal’s worth of output', async () => {
+  await test.step('a laptop’s screen fits 17 lines of terminal output, or the program and the cluster map', async () => {
     const card = cell(page, 'playground/own.ts');
     await page.getByRole('separator', { name: 'Height of the terminal' }).press('End');
     await expectLongOutput(page, 17);
@@ -63,7 +63,7 @@ test('the Playground’s text and output are readable at each width', async ({ p
     await expect(playerOf(page).getByRole('img', { name: /Pods: 1. Ready: 1/ })).toBeInViewport({ ratio: 1 });
   });
 
-  await test.step('a built-in plugin opens at its first line, in color', async () => {
+  await test.step('a built-in plugin opens at its first line, with syntax highlighting', async () => {
     await page.getByRole('combobox', { name: 'Built-in' }).selectOption('NodeAffinity');
     await page.getByRole('button', { name: 'Open its code' }).click();
     const code = page.locator('.own-cell [data-part="code"]');

@@ -152,7 +152,9 @@ test('updating the first release’s offline copy waits for the reader, and keep
   await expect.poll(() => codeOf(cell(page, 'steps/post.ts'))).toContain(typed);
 });
 
-test('a class server’s edition automatically replaces the first release’s offline copy', async ({ page }) => {
+test('the book from a class server automatically replaces the first release’s offline copy', async ({
+  page,
+}) => {
   await saveOnly('workshop');
   writeReleasedWorker(folder);
   await saveBook(page, 'workshop/');

@@ -38,7 +38,7 @@ const harmless: readonly { readonly where: RegExp; readonly names: readonly stri
   { where: /^_astro\//, names: ['cancelIdleCallback', '.timeRemaining'] },
   // Preact falls back to `insertBefore`.
   { where: /^_astro\//, names: ['.moveBefore'] },
-  // Preact's signals use it as a key, which may be undefined.
+  // Preact's signals only use `Symbol.dispose` as a property key, so it may be undefined.
   { where: /^_astro\/base\./, names: ['Symbol.dispose'] },
   // Slides only lock the Escape key in browsers that have `navigator.keyboard`.
   { where: /^_astro\/teaching\./, names: ['.lock'] },
@@ -121,7 +121,7 @@ test('an older browser shows the text, and says why programs can’t run', async
 test.describe('on an iPhone with Safari 16.4', () => {
   test.use({ hasTouch: true, viewport: { width: 390, height: 844 } });
 
-  test('the first tap on a glossary word explains it, and programs run', async ({ page }) => {
+  test('the first tap on a glossary term shows its definition, and programs run', async ({ page }) => {
     await page.addInitScript(() => {
       Reflect.deleteProperty(Element.prototype, 'checkVisibility');
       Reflect.deleteProperty(HTMLElement.prototype, 'showPopover');

@@ -40,7 +40,9 @@ test('a step’s call panel shows the arguments, updates after an edit, and show
   await expect(call).toBeHidden();
 });
 
-test('a workbench lists the calls of each busy day, and handles very long logs', async ({ page }) => {
+test('the Score workbench lists a plugin’s calls by day and Pod, and shows long logs 500 lines at a time', async ({
+  page,
+}) => {
   const { card, problems } = await openWorkbench(page, 'score');
   await rewrite(card, (text) =>
     text.replace("'none'", "'node-2'").replace(RETURN, 'console.log(pod, node, state); $&'),
@@ -68,7 +70,7 @@ test('a workbench lists the calls of each busy day, and handles very long logs',
     await expect(page.locator('.close-up-goal')).toBeInViewport({ ratio: 0.99 });
   });
 
-  await test.step('the terminal says that its cluster is separate from the busy days, and uses the plugin too', async () => {
+  await test.step('the terminal says that it has a separate cluster, and schedules Pods with the reader’s plugin', async () => {
     await openKubectl(page);
     await expect(page.getByRole('log')).toContainText('The busy days run in their own clusters');
     await page.getByRole('button', { name: 'run nginx --image nginx' }).click();

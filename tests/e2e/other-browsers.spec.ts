@@ -93,7 +93,7 @@ for (const { name, origin } of browsers) {
         expect(outputs(result)).toMatchObject([{ text: 'loaded' }]);
       });
 
-      test('a change is seen in the next run', { tag: '@soak' }, async () => {
+      test('an edited program’s output and trace reflect the edit', { tag: '@soak' }, async () => {
         const source = readFileSync(join(root, 'content/cells/prologue/headline.ts'), 'utf8');
         const changed = source.replaceAll('nginx', 'redis');
         const result = await run(page, { files: { 'cell.ts': `${changed}\nconsole.log('changed');` } });

@@ -16,7 +16,7 @@ import { saveWorkAsFile } from './hands.ts';
 const button = (part: Page | Locator, name: string): Locator =>
   part.getByRole('button', { name, exact: true });
 
-test('the story’s webhook survives an edited link, “Delete all” removes it, and a work file brings it back', async ({
+test('the reader’s webhook on the title page survives edits to linked code, and can be deleted and restored', async ({
   page,
 }) => {
   const scene = page.locator('#scene-check');

@@ -32,7 +32,9 @@ const cases: readonly (readonly [body: string, message: RegExp, line: number])[]
   ['while (true) {}', /keeper hadn't returned/, 3],
 ];
 
-test('a controller that throws or loops gets one message, at its own line', async ({ page }) => {
+test('a controller that throws or loops causes one error, which points to a line in the controller', async ({
+  page,
+}) => {
   await site.open(page, site.plain);
   await page.evaluate(() => runtimePage.boot('sandbox'));
   for (const [body, message, line] of cases) {

@@ -16,7 +16,7 @@ import { scorePage } from './run-column.ts';
 
 test.use({ editor: 'device' });
 
-test('completion, types and errors work across step 14’s tabs, and a screen reader gets the code', async ({
+test('Monaco shows completions and errors across step 14’s tabs, and exposes the code to screen readers', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1366, height: 768 });

@@ -9,7 +9,7 @@ export const test = siteTest.extend({ consoleErrors: [] });
 
 export type PageOptions = BrowserContextOptions & Partial<Pick<SiteFixtures, 'editor'>>;
 
-/** Opens a page in a new context, with the usual test defaults: CodeMirror, no animations, no warm-up. */
+/** Opens a page in a new context, with the test defaults: CodeMirror, no animations, no engine warm-up. */
 export async function openPage(
   browser: Browser,
   { editor = 'codemirror', ...options }: PageOptions = {},

@@ -79,7 +79,7 @@ test('a downloaded program runs with the installed package, and finds its YAML',
   );
 });
 
-test('the instructor adds a mystery and chooses steps, and sees who solved what, and how', async () => {
+test('with the installed package, an instructor can add a mystery, hide steps and see each participant’s results', async () => {
   const output = await startBookServer(/#key=[\w-]+\n/, '--class');
   const classView = new URL(/http\S+#key=[\w-]+/.exec(output)?.[0] ?? '');
   const instructor = await room.page();

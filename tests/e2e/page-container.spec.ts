@@ -73,7 +73,9 @@ test('without raw terminal mode, programs use the fallback runner, and long comm
   await standIn.close();
 });
 
-test('programs run one after another in one Node process, which takes long commands', async ({ page }) => {
+test('a WebContainer reuses one Node.js process for all programs, and accepts long kubectl commands', async ({
+  page,
+}) => {
   await site.open(page, site.isolated);
   await boot(page);
   const pid = { files: { 'cell.ts': "import process from 'node:process';\nconsole.log(process.pid);" } };

@@ -21,7 +21,7 @@ import { expectSteadyOnDesktop, expectSteadyOnPhone } from './steady-page.ts';
 
 test.use(asReader);
 
-const title = 'nothing is cut off, nothing moves, and no other host is asked';
+const title = 'no clipped text, layout shifts or requests to other hosts';
 
 const layouts = [
   ...onePageOfEachKind,
@@ -31,7 +31,7 @@ const layouts = [
   '6-epilogue/',
 ];
 
-// each-step.spec.ts does the same for the steps on a phone.
+// each-step.spec.ts runs this phone check on the steps' pages.
 for (const path of pages)
   test(`/${path} on phone: ${title}`, soakUnless(layouts.includes(path)), ({ page }) =>
     expectSteadyOnPhone(page, path),
@@ -77,11 +77,11 @@ test('the header and the terminal take at most a quarter of a phone’s screen',
   }
 });
 
-test('the menus lead through the book', async ({ page }) => {
+test('the menus link to the steps, the phases and the extras', async ({ page }) => {
   await page.setViewportSize(desktop);
   await page.goto('1-client/post/');
 
-  await test.step('the contents lead to every step, and mark the one that’s open', async () => {
+  await test.step('the table of contents links to every step, and marks the current one', async () => {
     const steps = await openContents(page);
     await expect(steps.getByRole('link', { name: /^Step / })).toHaveCount(stepPages.length);
     await expect(steps.locator('[aria-current=page]')).toHaveText(/^4 /);
@@ -103,7 +103,7 @@ test('the menus lead through the book', async ({ page }) => {
     await page.waitForURL(/3-handoff\/score\/$/);
   });
 
-  await test.step('a step, the other pages and the footer have the same menu, which leads to the extras', async () => {
+  await test.step('the header and footer show the same menu on a step and the glossary, with a link to the extras', async () => {
     const menus: string[][] = [];
     const readMenus = async (): Promise<void> => {
       for (const place of [page.getByRole('contentinfo'), await openContents(page)])
@@ -122,7 +122,7 @@ test('the menus lead through the book', async ({ page }) => {
   });
 });
 
-test('“Fix my Pod” leads from its old address to an error message, and the sidebar follows', async ({
+test('/fix/ redirects to /errors/, whose sidebar links to an error message and marks it as current', async ({
   page,
 }) => {
   await page.setViewportSize(desktop);

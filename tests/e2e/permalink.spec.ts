@@ -36,7 +36,7 @@ async function linkOf(page: Page): Promise<string> {
   return card.getByRole('textbox', { name: 'Link to this program as it is now' }).inputValue();
 }
 
-test('a permalink restores the code, seed and moment in another browser', async ({ page, browser }) => {
+test('a permalink restores the code, seed and map position in another browser', async ({ page, browser }) => {
   await page.addInitScript(() => Object.defineProperty(navigator, 'clipboard', { value: undefined }));
   await page.goto(stepPath);
   const card = cell(page, file);
@@ -47,7 +47,7 @@ test('a permalink restores the code, seed and moment in another browser', async 
   );
   await run(card);
 
-  await test.step('without a clipboard, the link is selected, and it has no moment until the map has moved', async () => {
+  await test.step('without a clipboard, “Copy link” selects the link, which has no map position yet', async () => {
     const link = await linkOf(page);
     await expect(card.locator('.panel')).toContainText('Copy the selected link');
     await expect.poll(() => page.evaluate(() => String(getSelection()))).toBe(link);
@@ -58,14 +58,14 @@ test('a permalink restores the code, seed and moment in another browser', async 
     card.evaluate(({ cell }: CellElement) => JSON.stringify(cell.store.run.value?.events));
   const usual = await trace();
 
-  await test.step('another seed gives another run', async () => {
+  await test.step('a different seed gives a different trace', async () => {
     await card.getByLabel('Seed').fill('7');
     await card.getByLabel('Seed').blur();
     await run(card);
     expect(await trace()).not.toBe(usual);
   });
 
-  await test.step('the other browser runs nothing until Run is pressed, and then shows the same moment', async () => {
+  await test.step('the other browser runs nothing until Run is pressed, and then shows the same map position', async () => {
     await openMap(page);
     await goToEvent(page, 'request.authorized');
     const moment = await mapCaptionOf(page).textContent();
@@ -100,11 +100,13 @@ test('a permalink restores the code, seed and moment in another browser', async 
   });
 });
 
-test('a link’s moment still opens if the run has changed since the link was made', async ({ page }) => {
+test('a permalink’s map position still opens if the run has changed since the link was made', async ({
+  page,
+}) => {
   const binding = { step: 15, kind: 'pod.bound', object: 'default/nginx', ordinal: 1 };
   const anotherRun = { digest: '00000000', engine: '0.0.9' };
 
-  await test.step('the card says that the run differs, and the moment opens even if the map loads after the run', async () => {
+  await test.step('the card says that the run differs, and a map that loads late still opens at the linked event', async () => {
     const release = await holdBack(page, /_astro\/show-player\./);
     await openLink(page, { cell: file, place: { ...binding, ...anotherRun } });
     await run(cell(page, file));
@@ -115,10 +117,10 @@ test('a link’s moment still opens if the run has changed since the link was ma
     await expect(notice).toContainText('its moment still exists');
   });
 
-  await test.step('the map stays at the nearest moment when the comparison with the original run arrives', async () => {
+  await test.step('if the linked event is gone, the map stays at the nearest one after the run is compared with the original', async () => {
     const card = cell(page, quietNodes);
     const code = preferNode2(await codeOf(card));
-    // No event is like this one, so the nearest moment is the last.
+    // The run has no `pod.bound` event in step 23, so the nearest moment is the run's end.
     await openLink(page, { cell: quietNodes, code, place: { ...binding, ...anotherRun, step: 23 } });
     await expect(card.locator('.foreign')).toBeVisible();
     await run(card);
@@ -160,7 +162,7 @@ test('code from a link is kept apart from the reader’s own', async ({ page }) 
     await expect(outputOf(card)).toContainText('mine');
   });
 
-  await test.step('a stranger’s solution doesn’t count as the reader’s', async () => {
+  await test.step('a solution from a link doesn’t mark the exercise as solved', async () => {
     const exercise = cell(page, 'handoff/gather.ts');
     const code = await exercise.evaluate((element) => (element as CellElement).cell.source.solution ?? '');
     await openLink(page, { cell: 'handoff/gather.ts', code });

@@ -75,7 +75,7 @@ async function expectFieldsForPhones(page: Page): Promise<void> {
 const expectCopiedLink = (page: Page): Promise<void> =>
   expect(page.locator('body')).toHaveAttribute('data-copied', /^http.*#./);
 
-test('fields in the story and the tools don’t zoom or autocorrect, and links are copied during the click', async ({
+test('text fields outside the steps don’t zoom or autocorrect, and “Copy link” works within Safari’s limits', async ({
   page,
 }) => {
   for (const path of ['playground/', 'why/', '', 'rehearsal/'])
@@ -171,7 +171,9 @@ test('the card has its controls before the picture’s code arrives, so the prog
   expect((await controls.boundingBox())?.height).toBe(before?.height);
 });
 
-test('a card’s link is copied during the click', async ({ page }) => {
+test('a card’s “Copy link” writes to the clipboard during the click, as Safari requires', async ({
+  page,
+}) => {
   await page.goto(scorePage);
   await clickTool(cell(page, 'steps/score.ts'), 'Copy link');
   await expectCopiedLink(page);

@@ -35,7 +35,7 @@ for (const [size, details] of oneThenSoak([phone, desktop]))
     },
   );
 
-test('a saved program and a link open the TypeScript tab', async ({ page }) => {
+test('the Playground opens its TypeScript tab for a saved program or a permalink', async ({ page }) => {
   await page.goto('playground/');
   await expect(cell(page, programFile)).toBeHidden();
   await page.getByRole('tab', { name: 'YAML' }).press('ArrowRight');
@@ -53,7 +53,7 @@ test('a saved program and a link open the TypeScript tab', async ({ page }) => {
   await expect(cell(page, programFile).locator('[data-notice="link"]')).toBeInViewport();
 });
 
-// tests/browser/widgets/player/playback.test.ts tests this with one Pod.
+// tests/browser/widgets/player/playback.test.ts tests loading on demand with one Pod.
 test('the map plays 200 Pods on 50 nodes, loading later events on demand', {
   tag: '@soak',
 }, async ({ page }) => {

@@ -5,7 +5,7 @@
 import { outputOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 
-test('with a line changed in its cell, NodeAffinity avoids the node that the Pod prefers', async ({
+test('inverting a condition on NodeAffinity’s source page makes the scheduler avoid the Pod’s preferred node', async ({
   page,
 }) => {
   await page.goto('source/scheduler/plugins/node-affinity.ts/');

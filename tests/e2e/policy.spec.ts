@@ -18,7 +18,10 @@ async function serveWithPolicy(page: Page, policy: string): Promise<void> {
   });
 }
 
-test('the page’s own policy refuses other scripts', async ({ page, consoleErrors }) => {
+test('the page’s Content Security Policy blocks an injected inline script', async ({
+  page,
+  consoleErrors,
+}) => {
   await page.goto(stepPath);
   expect(consoleErrors).toEqual([]);
 

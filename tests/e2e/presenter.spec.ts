@@ -57,7 +57,7 @@ async function openTask(title: string): Promise<void> {
   await ada.waitForURL(/workbench/);
 }
 
-test('Page Down takes the room through the default agenda, from joining to the end', async () => {
+test('Page Down on the presenter’s page moves a class through the whole default agenda', async () => {
   test.slow();
   await presenter.goto(address.href);
   const opening = presenter.context().waitForEvent('page');
@@ -66,7 +66,7 @@ test('Page Down takes the room through the default agenda, from joining to the e
   errors.push(collectErrors(projector));
   await expect(presenter.getByText('Projector is open')).toBeVisible();
 
-  await test.step('joining', async () => {
+  await test.step('the slide counts a participant who joins', async () => {
     await expect(slide()).toContainText('kubectl run nginx');
     await pageDownTo('Join');
     await ada.goto(`http://${ROOM_HOST}:${address.port}/`);
@@ -118,7 +118,7 @@ test('Page Down takes the room through the default agenda, from joining to the e
     await expect(ada.getByRole('dialog')).toContainText('Correct');
   });
 
-  await test.step('the contest', async () => {
+  await test.step('a participant’s contest entry appears in the practice ranking', async () => {
     await pageDownTo('Write a Score plugin');
     await openTask('Write a Score plugin');
     await ada.waitForURL(/score/);
@@ -148,7 +148,7 @@ test('Page Down takes the room through the default agenda, from joining to the e
   expect(errors.flat()).toEqual([]);
 });
 
-test('Back and Next don’t restart the finale, and a reload or a crash loses no slide', async () => {
+test('revisiting the contest’s finale doesn’t run it again, and slides survive a reload and a server crash', async () => {
   const finales: string[] = [];
   presenter
     .context()
@@ -164,7 +164,7 @@ test('Back and Next don’t restart the finale, and a reload or a crash loses no
   await whenReady(projector);
   await expect(slide()).toContainText(/finale.*Ada/s);
 
-  await test.step('Start over asks first, and a clicker can blank the projector', async () => {
+  await test.step('“Start over” asks for confirmation, and a clicker’s keys blank and restore the projector', async () => {
     await presenter.getByRole('button', { name: 'Start over' }).click();
     await presenter.getByRole('button', { name: 'Keep my place' }).click();
     await projector.keyboard.press('.');

@@ -18,7 +18,7 @@ const TRANSPARENT = 'rgba(0, 0, 0, 0)';
 
 test.use({ viewport: { width: 1366, height: 768 } });
 
-test('controls used while reading leave the card alone, and “Edit the code” copies only the reader’s changes', async ({
+test('picture controls used while reading only change the program once the reader clicks “Edit the code”', async ({
   page,
 }) => {
   await page.goto(pageOf(FILTER));
@@ -63,7 +63,7 @@ test('the picture beside the text responds to reading, clicks and zooming', asyn
   const controls = closeUp.locator('[data-setting]:visible');
   const count = await closeUp.locator('[data-setting]').count();
 
-  await test.step('a control appears once the text has used it', async () => {
+  await test.step('a picture’s control stays hidden until a what-if button uses it', async () => {
     const place = await timeSliderOf(closeUp).boundingBox();
     await expect(controls).toHaveCount(0);
     await page.getByRole('button', { name: 'Cordon node-1' }).click();
@@ -73,7 +73,7 @@ test('the picture beside the text responds to reading, clicks and zooming', asyn
     expect(await timeSliderOf(closeUp).boundingBox()).toEqual(place);
   });
 
-  await test.step('a paragraph’s marker moves the picture to its stop without scrolling, and its text doesn’t', async () => {
+  await test.step('clicking a paragraph’s marker, but not its text, moves the picture to that stop without scrolling', async () => {
     await page.goto(pageOf('steps/score.ts'));
     const clock = timeSliderOf(await liveCloseUp(page));
     await page.locator('[data-cue="Taint"] + p').click({ position: { x: 10, y: 10 } });
@@ -107,14 +107,16 @@ test('the picture beside the text responds to reading, clicks and zooming', asyn
   });
 });
 
-test('a what-if’s answer is covered until the reader gets to it, and then stays', async ({ page }) => {
+test('a what-if’s answer is hidden until the reader scrolls to it, and then stays visible', async ({
+  page,
+}) => {
   await page.goto(pageOf(FILTER));
   const closeUp = await liveCloseUp(page);
   const answer = (index: number): Locator => page.locator('.told').nth(index).locator('p').first();
   const textHeight = (): Promise<number> =>
     page.locator('#try-it').evaluate((heading: HTMLElement) => heading.offsetTop);
 
-  await test.step('screen readers and print get a covered answer', async () => {
+  await test.step('a hidden answer is still available to screen readers and in print', async () => {
     await expect(answer(0)).toHaveCSS('color', TRANSPARENT);
     expect(await answer(0).ariaSnapshot()).toContain('node-1');
     await page.emulateMedia({ media: 'print' });
@@ -132,14 +134,14 @@ test('a what-if’s answer is covered until the reader gets to it, and then stay
     expect(await textHeight()).toBe(height);
   });
 
-  await test.step('Page Down stops at the next covered answer', async () => {
+  await test.step('Page Down stops at the next hidden answer', async () => {
     await expect(answer(1)).toHaveCSS('color', TRANSPARENT);
     await page.keyboard.press('PageDown');
     await expect(closeUp).toContainText('What if you require an SSD, too?');
     await expect(answer(1)).toBeInViewport({ ratio: 1 });
   });
 
-  await test.step('scrolling back covers nothing, and find in page reveals the rest', async () => {
+  await test.step('answers stay visible after scrolling back, and Ctrl+F reveals the remaining ones', async () => {
     await scrollToMiddle(page.locator('h1'));
     await expect(closeUp).toContainText('Your nginx');
     await expect(answer(1)).not.toHaveCSS('color', TRANSPARENT);
@@ -149,7 +151,7 @@ test('a what-if’s answer is covered until the reader gets to it, and then stay
   });
 });
 
-test('switching tasks keeps the code, a goal warns of conflicting changes, and progress survives a reload', async ({
+test('a step’s task list keeps the reader’s code between tasks, and their progress after a reload', async ({
   page,
 }) => {
   await page.goto(pageOf(FILTER));
@@ -184,7 +186,7 @@ test('switching tasks keeps the code, a goal warns of conflicting changes, and p
   await expect(tasks).toContainText('2 of 2 tasks done');
 });
 
-test('the terminal uses a what-if’s cluster, but keeps a cluster that a command changed when scrolling', async ({
+test('the terminal switches to the cluster of the what-if in view, unless a command has changed its cluster', async ({
   page,
 }) => {
   await page.goto(pageOf(FILTER));
@@ -230,7 +232,7 @@ for (const path of [pageOf(FILTER), 'embed/filter/v2/'])
     await expect(closeUp).toContainText('0/4 nodes are available');
   });
 
-test('on the projector, W shows each what-if with its changed lines, and a control edits the card', async ({
+test('on the projector, the W key cycles through the what-ifs’ changed lines, and a control edits the program', async ({
   page,
 }) => {
   await page.goto(`${pageOf(FILTER)}#projector`);

@@ -4,7 +4,9 @@ import { WITHOUT_MANIFEST } from '../../src/browser/state/saved-work/rehearsed-m
 import { app, object, overlays } from '../extras/rehearsal/core/manifests.ts';
 import { expect, findAxeViolations, test } from './fixtures.ts';
 
-test('the first example shows its stuck rollout, and a removed API gets a message', async ({ page }) => {
+test('the rehearsal page shows its example’s stuck rollout, and reports a manifest that uses a removed API', async ({
+  page,
+}) => {
   await page.goto('rehearsal/');
   const rollout = page.locator('[data-event="rollout"]');
   await expect(rollout).toContainText('The rollout never finishes.');

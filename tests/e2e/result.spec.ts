@@ -29,7 +29,7 @@ for (const [[name, size], details] of oneThenSoak(sizes))
       await page.goto(scorePage);
       const card = await runWithNode3(page);
 
-      await test.step('what the change did and the scores are in view', async () => {
+      await test.step('the summary of the change and the score table are in view', async () => {
         await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
         await expect(resultOf(page).getByRole('row').nth(1)).toContainText('node-3 ✓');
         await expect(resultOf(page).getByRole('row').nth(1)).toBeInViewport();
@@ -112,7 +112,7 @@ for (const [[name, size], details] of oneThenSoak(sizes, 1))
     },
   );
 
-test('on a step, the answer and the changed lines are in view while typing, and stay after Run', async ({
+test('a step’s result summary and output diff are in view while typing, and the summary stays after Run', async ({
   page,
 }) => {
   await page.goto('7-life/deleting/');

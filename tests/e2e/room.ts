@@ -87,7 +87,7 @@ export class Room {
     });
   }
 
-  /** Starts the class server of an unpacked workshop, and returns the address of its class view. */
+  /** Starts the class server of an unpacked workshop, and returns the instructor's URL, with its key. */
   async startClass(folder: string, port = '0'): Promise<URL> {
     const argv = [process.execPath, 'serve.mjs', '--port', port, '--class'];
     const output = await this.start(argv, /#key=[\w-]+\n/, { cwd: folder });

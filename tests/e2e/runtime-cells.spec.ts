@@ -41,7 +41,7 @@ test.beforeAll(async () => {
 test.afterAll(() => site?.close());
 
 for (const kind of ['sandbox', 'webcontainer'] as const) {
-  test.describe(`the book's cells in the ${kind}`, () => {
+  test.describe(`programs give the same output and trace in the ${kind} as in Node.js`, () => {
     let page: Page;
     test.beforeAll(async ({ browser }) => {
       page = await browser.newPage();

@@ -71,7 +71,7 @@ const limitsWhileClockStalls = { timeoutMs: 2_000, patienceMs: 60_000 };
 
 export const contract: ContractCase[] = [
   {
-    name: 'shows what the program prints and displays, in order, and ends with 0',
+    name: 'shows what the program prints and displays, in order, and exits with code 0',
     isAboutTransport: true,
     request: cell(
       "import { Cluster, display, type ScorePlugin } from '#engine';",
@@ -150,7 +150,7 @@ export const contract: ContractCase[] = [
       expect(logs(result)[1]).toBe('loaded on demand, shared by engine and chunk');
     },
   },
-  errorCase('a syntax error', cell('const a = 1;', 'const b: = 2;'), {
+  errorCase('reports a syntax error', cell('const a = 1;', 'const b: = 2;'), {
     name: 'SyntaxError',
     message: 'Unexpected token.',
     file: 'cell.ts',
@@ -158,7 +158,7 @@ export const contract: ContractCase[] = [
     column: 10,
   }),
   {
-    name: 'a syntax error that only the browser or Node sees',
+    name: 'reports a syntax error that only the browser or Node.js detects',
     request: cell('const first: number = 1;', 'export const second = 2;', 'const first: string = "";'),
     check(result, precision = 'columns') {
       const place = precision === 'columns' ? { file: 'cell.ts', line: 3, column: 7 } : {};
@@ -167,15 +167,19 @@ export const contract: ContractCase[] = [
       expect(result.exit).toBe(1);
     },
   },
-  errorCase('an unknown import', cell("import { Cluster } from '#engine';", "import lodash from 'lodash';"), {
-    name: 'ImportError',
-    message: "'lodash' isn't available here. You can import '#engine' and the files next to this one.",
-    file: 'cell.ts',
-    line: 2,
-    column: 21,
-  }),
   errorCase(
-    'a type imported without `type`',
+    'reports an unknown import',
+    cell("import { Cluster } from '#engine';", "import lodash from 'lodash';"),
+    {
+      name: 'ImportError',
+      message: "'lodash' isn't available here. You can import '#engine' and the files next to this one.",
+      file: 'cell.ts',
+      line: 2,
+      column: 21,
+    },
+  ),
+  errorCase(
+    'reports a type imported without `type`',
     cell('import {', '  Cluster,', '  ScorePlugin,', "} from '#engine';"),
     {
       name: 'ImportError',
@@ -186,7 +190,7 @@ export const contract: ContractCase[] = [
       hint: "Write `import { type ScorePlugin } from '#engine'`.",
     },
   ),
-  errorCase('a name that the engine does not have', cell("import { cluster } from '#engine';"), {
+  errorCase('suggests a fix for a misspelled import', cell("import { cluster } from '#engine';"), {
     name: 'ImportError',
     message: "'#engine' doesn't export `cluster`.",
     file: 'cell.ts',
@@ -195,7 +199,7 @@ export const contract: ContractCase[] = [
     hint: 'Did you mean `Cluster`?',
   }),
   errorCase(
-    'a thrown error, at the place in what the reader wrote',
+    'reports a thrown error at its position in the TypeScript source',
     cell(
       'interface Pod { name: string }',
       'function score(pod: Pod, weight: number): number {',
@@ -205,12 +209,12 @@ export const contract: ContractCase[] = [
     ),
     { name: 'RangeError', message: 'no score for nginx', file: 'cell.ts', line: 3, column: 40 },
   ),
-  errorCase('a thrown value that is no Error', cell('throw "nonsense";'), {
+  errorCase('reports a thrown value that isn’t an Error', cell('throw "nonsense";'), {
     name: 'Thrown',
     message: 'Your program threw a value that isn\'t an Error: "nonsense"',
   }),
   errorCase(
-    'an error of the engine, with its hint, at the call',
+    'reports an engine error at the calling line, with its hint',
     cell(
       "import { Cluster } from '#engine';",
       'const cluster = new Cluster({ name: "Half", score: () => 0.5 });',
@@ -228,7 +232,7 @@ export const contract: ContractCase[] = [
     },
   ),
   errorCase(
-    'what a plugin throws, once, at its line; the program goes on',
+    'reports a plugin’s error once, at its line, without ending the program',
     cell(
       "import { Cluster, type ScorePlugin } from '#engine';",
       'const Throws: ScorePlugin = {',
@@ -241,7 +245,7 @@ export const contract: ContractCase[] = [
     0,
   ),
   {
-    name: 'an unhandled rejection',
+    name: 'reports an unhandled rejection',
     isAboutTransport: true,
     request: cell(
       'const late: Promise<void> = Promise.reject(new Error("late"));',
@@ -256,7 +260,7 @@ export const contract: ContractCase[] = [
   },
   ...[
     errorCase(
-      'setTimeout',
+      'explains that setTimeout isn’t available',
       cell('const wait = (ms: number) => {', '  setTimeout(() => {}, ms);', '};', 'wait(5);'),
       {
         name: 'NotAvailable',
@@ -267,7 +271,7 @@ export const contract: ContractCase[] = [
         hint: "Use `await cluster.sleep('2s')`.",
       },
     ),
-    errorCase('fetch', cell("await fetch('data:,hello');"), {
+    errorCase('explains that fetch isn’t available', cell("await fetch('data:,hello');"), {
       name: 'NotAvailable',
       message: "fetch doesn't work here, because programs have no network.",
       file: 'cell.ts',
@@ -285,7 +289,7 @@ export const contract: ContractCase[] = [
     },
   },
   errorCase(
-    'a forgotten await',
+    'reports a forgotten await',
     cell(
       "import { Cluster } from '#engine';",
       'const cluster = new Cluster();',
@@ -301,7 +305,7 @@ export const contract: ContractCase[] = [
     },
   ),
   errorCase(
-    'an endless loop',
+    'stops an endless loop',
     { ...cell('console.log("on");', 'for (;;) {}'), timeoutMs: 500 },
     {
       name: 'TimedOut',
@@ -312,7 +316,7 @@ export const contract: ContractCase[] = [
     124,
   ),
   errorCase(
-    'an endless loop of promises',
+    'stops an endless loop of promises',
     { ...cell('for (;;) await null;'), timeoutMs: 500 },
     {
       name: 'TimedOut',
@@ -323,7 +327,7 @@ export const contract: ContractCase[] = [
     124,
   ),
   errorCase(
-    'an endless loop in a plugin',
+    'stops an endless loop in a plugin, and names the plugin',
     {
       ...cell(
         "import { Cluster, type ScorePlugin } from '#engine';",
@@ -344,7 +348,7 @@ export const contract: ContractCase[] = [
     124,
   ),
   errorCase(
-    'a promise that never settles',
+    'stops a program that awaits a promise that never settles',
     { ...cell('await new Promise(() => {});'), timeoutMs: 500 },
     {
       name: 'TimedOut',
@@ -355,7 +359,7 @@ export const contract: ContractCase[] = [
     124,
   ),
   errorCase(
-    'a simulation that never comes to what the cell waits for',
+    'stops a simulation that never finishes',
     { ...cell("import { Cluster } from '#engine';", 'await new Cluster().simulate();'), timeoutMs: 500 },
     {
       name: 'StillRunning',
@@ -404,7 +408,7 @@ export const contract: ContractCase[] = [
     },
   },
   {
-    name: 'ten megabytes of output are cut, and the rest still works',
+    name: 'truncates 10 MB of output, and still shows later output',
     isAboutTransport: true,
     request: cell(
       "import { display } from '#engine';",
@@ -421,7 +425,7 @@ export const contract: ContractCase[] = [
     },
   },
   {
-    name: 'a hundred thousand lines are cut and counted, and what is displayed after them still arrives',
+    name: 'truncates 100,000 log lines to 1,000, and still shows a later display() call',
     isAboutTransport: true,
     request: cell(
       "import { display } from '#engine';\nfor (let i = 0; i < 1e5; i++) console.log(i);\ndisplay('after');",

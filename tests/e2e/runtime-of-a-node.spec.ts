@@ -23,7 +23,7 @@ async function answerTo(page: Page, command: string): Promise<Locator> {
   return page.locator('#terminal .answer').last();
 }
 
-test("a security context gets the kernel's errors, and a user namespace changes who root is", {
+test('the kernel enforces a security context, and a user namespace maps root to an unprivileged user', {
   tag: '@soak',
 }, async ({ page }) => {
   const securityContext = {

@@ -52,7 +52,8 @@ for (const [place, kind, lacks] of [
 
     for (const { name, request, check, isSandboxOnly, isAboutTransport } of loopsLast) {
       if (isSandboxOnly && kind !== 'sandbox') continue;
-      // Some cases only run in a soak, because programs use the same host code with and without threads.
+      // Some cases only run in the long "soak" suite, because the host code is the same with and without
+      // threads.
       const isAlwaysRun = kind === 'sandbox' || isAboutTransport || (!lacks && !hasEndlessLoop(request));
       test(name, soakUnless(isAlwaysRun), async () => {
         check(await run(page, request));
@@ -61,7 +62,7 @@ for (const [place, kind, lacks] of [
     }
 
     if (kind === 'webcontainer')
-      test('has real timers, and the next run gets the ports of the last one', async () => {
+      test('programs can use real timers, and listen on a port that the previous run used', async () => {
         const port = await findFreePort();
         const source = `import { createServer } from 'node:http';
 await new Promise((resolve) => createServer((_, response) => response.end('42')).listen(${port}, resolve));

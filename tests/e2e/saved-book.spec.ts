@@ -33,7 +33,7 @@ test('the offline copy is at most 10.5 MB, compressed', () => {
   expect(Number(bytes)).toBeLessThanOrEqual(BYTES_MAX);
 });
 
-test('a step opens without its final slash, its program runs, and Monaco loads', async () => {
+test('offline, a step opens without its trailing slash, and can be run and edited', async () => {
   const errors = collectErrors(page);
   await page.goto(`${server.url}${pageOf('steps/score.ts').replace(/\/$/, '')}`);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Why node-1?');
@@ -45,7 +45,7 @@ test('a step opens without its final slash, its program runs, and Monaco loads',
   expect(errors).toEqual([]);
 });
 
-test('the title page tells the story of another command', async () => {
+test('offline, the title page’s story updates for a different kubectl command', async () => {
   await page.goto(server.url);
   await page.getByRole('button', { name: 'Try another command' }).click();
   await page.getByRole('button', { name: 'A Deployment of 3' }).click();
@@ -64,7 +64,7 @@ test.describe(() => {
   for (const check of checks) test(...check);
 });
 
-test('a page that isn’t saved says so', async () => {
+test('offline, a page that isn’t saved shows a notice', async () => {
   await page.goto(`${server.url}source/cluster/cluster.ts/`);
   await expect(page.getByText('this page isn’t saved')).toBeVisible();
 });

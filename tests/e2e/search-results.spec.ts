@@ -85,7 +85,7 @@ test.beforeAll(async () => {
 const search = async (question: string): Promise<string[]> =>
   (await searchIndex(index, question)).map(({ address }) => address);
 
-test('each step is found by its name', async () => {
+test('searching for a step’s title returns that step first', async () => {
   for (const { number, title } of steps)
     expect.soft((await searchIndex(index, title))[0]?.title).toContain(`Step ${number}, ${title}: `);
 });
@@ -115,21 +115,21 @@ test('search finds identifiers from programs and from the engine', async () => {
   );
 });
 
-test('each question finds the page that answers it', async () => {
+test('typical queries rank the expected page first, or in the top three', async () => {
   for (const [question, address] of Object.entries(expectedFirst))
     expect.soft((await search(question))[0], question).toBe(address);
   for (const [question, address] of Object.entries(expectedInTopThree))
     expect.soft((await search(question)).slice(0, 3), question).toContain(address);
 });
 
-test('a Kubernetes term finds the guides, but never first', async () => {
+test('the results for a Kubernetes term include a guide, but never in first place', async () => {
   for (const term of ['webhook', 'extender', 'sandbox', 'preemption', 'failurePolicy']) {
     const place = (await search(term)).findIndex((address) => address.startsWith('/guides/'));
     expect.soft(place, term).toBeGreaterThan(0);
   }
 });
 
-test('the reference comes last, and its list of types isn’t searched', async () => {
+test('reference pages rank last, and the list of Kubernetes types isn’t indexed', async () => {
   const found = await search('Cluster');
   expect(found[0]).toBe('/glossary/#cluster');
   expect(found.slice(-2)).toContain('/reference/a-cluster/#Cluster');

@@ -3,7 +3,7 @@
 import { openEditor } from './cell-card.ts';
 import { expect, overflow, phone, test } from './fixtures.ts';
 
-test('/ opens the search, which finds a step by its name and opens it', async ({ page }) => {
+test('the / key opens the search dialog, which finds a step by its name and opens it', async ({ page }) => {
   await page.goto('1-client/');
   await page.keyboard.press('/');
   const field = page.getByRole('searchbox', { name: 'Search the book' });

@@ -11,7 +11,7 @@ import { closeAfterPage, setWebContainerOrigin } from './runtime-menu.ts';
 
 test.use({ bypassCSP: true, permissions: ['clipboard-read', 'clipboard-write'] });
 
-test('without worker threads, every check passes, and the report explains the fallback', async ({
+test('without worker threads, all WebContainer checks pass, and the report explains the fallback', async ({
   page,
   baseURL,
 }) => {

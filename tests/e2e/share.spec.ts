@@ -5,14 +5,14 @@ import type { AddressInfo } from 'node:net';
 import { clickPictureMenuItem, closeUpOf, setControl, timeSliderOf } from './close-up-controls.ts';
 import { expect, findAxeViolations, test } from './fixtures.ts';
 
-test('a close-up is saved as an image, and works without storage in a page from another origin', async ({
+test('a step’s picture can be saved as an image, or embedded in another site without using browser storage', async ({
   page,
   context,
 }) => {
   await page.goto('3-handoff/score/');
   const inBook = await closeUpOf(page);
 
-  await test.step('an image shows the stop that’s on the screen, with its caption and a credit line', async () => {
+  await test.step('the saved image shows the picture’s current state, with its caption and a credit line', async () => {
     const written: string[] = [];
     await page.exposeFunction('noteText', (text: string) => written.push(text));
     await page.evaluate(() => {

@@ -26,7 +26,7 @@ async function advanceToSlide(page: Page, title: string): Promise<void> {
   await expect(heading).toBeVisible();
 }
 
-test('a step’s slide has controls and code, and neither touches the instructor’s own program', async ({
+test('using a slide’s controls and editor doesn’t change the instructor’s saved program', async ({
   page,
 }) => {
   await page.goto(pageOf(SCORE));
@@ -71,7 +71,7 @@ test('a step’s slide has controls and code, and neither touches the instructor
   await expect.poll(() => codeOf(cell(page, SCORE))).toContain('my own');
 });
 
-test('only the projector and the presenter may frame the book, and the sandbox still lets nothing out', async ({
+test('only the projector and the presenter may frame the book, and the projector’s sandbox still blocks attacks', async ({
   page,
   request,
   baseURL,

@@ -83,7 +83,7 @@ async function breakTheKubelet(page: Page): Promise<void> {
   await expect(statusOf(card)).toHaveText('Took too long');
 }
 
-test('the download has the reader’s passing answers, but not their experiments or a later wrong answer', async ({
+test('the course’s download has the reader’s passing answers, but no experiments or later wrong answers', async ({
   page,
 }) => {
   await page.goto(SCHEDULER);
@@ -109,7 +109,9 @@ test('the download has the reader’s passing answers, but not their experiments
 
 for (const { path, exercise } of coursePages)
   if (exercise && path !== SCHEDULER)
-    test(`/${path}: the suggested changes and the answer work`, { tag: '@soak' }, async ({ page }) => {
+    test(`/${path}: each suggested change runs, and a correct answer solves the exercise`, {
+      tag: '@soak',
+    }, async ({ page }) => {
       await page.goto(path);
       await makeSuggestedChanges(page);
       await solve(page, exercise);
@@ -203,7 +205,7 @@ async function takeANewerAnswer(page: Page): Promise<void> {
   });
 }
 
-test('the download has the cluster’s edits, a link’s code once it has run, and a newer answer on request', async ({
+test('the course’s download includes edits from “Your cluster”, and linked code only after it has run', async ({
   page,
 }) => {
   for (const step of [editAnAnswer, openALinkOnAPhone, takeANewerAnswer])
@@ -329,7 +331,7 @@ test.describe('in a WebContainer', () => {
   test.use({ bypassCSP: true });
 
   for (const [path, lacks] of [['fast'], ['plain', 'threads']] as const)
-    test(`the whole control plane runs on the ${path} path`, async ({ page }) => {
+    test(`the course’s control plane runs with the ${path} runner`, async ({ page }) => {
       const standIn = await serveStandIn({ lacks });
       await setWebContainerOrigin(page, standIn.origin);
       await page.goto(SCHEDULER);

@@ -14,7 +14,8 @@ test.use({ ...asReader, reducedMotion: 'reduce' });
 declare global {
   interface Window {
     /**
-     * A spy on the sandbox's port: the programs sent to it, and its replies, which queue in `held` if set.
+     * A spy on the sandbox's MessagePort. `programs` lists the programs sent to the sandbox. While `held` is
+     * an array, the sandbox's replies queue there instead of being delivered.
      */
     sandboxPort: { programs: string[]; held: (() => void)[] | undefined };
   }
@@ -90,9 +91,7 @@ const releaseRun = (page: Page): Promise<void> =>
     for (const deliver of held) deliver();
   });
 
-test('during a slow run, the control moves in the next frame, and only the newest position runs', async ({
-  page,
-}) => {
+test('a slider stays responsive during a slow run, and only its latest value runs next', async ({ page }) => {
   const closeUp = await openScore(page);
   await holdRun(page);
   for (const weight of [2, 3, 1, 4]) expect(await slideTo(closeUp, weight)).toBe(`×${weight}`);

@@ -58,9 +58,7 @@ test('a command that’s submitted before the page’s script has loaded still r
   await expect(scene(page, 'store')).toContainText('early');
 });
 
-test('the examples and the webhook and plugin switches work without the engine, by keyboard and by scrolling', async ({
-  page,
-}) => {
+test('the story’s navigation, examples and switches work before the engine has loaded', async ({ page }) => {
   // Leave the page's prefetch of the engine pending forever.
   await page.route('**/runtime/**', () => {});
   await page.goto('');
@@ -106,7 +104,7 @@ test('an edited webhook can reject the Pod, and the edit survives a reload', asy
   await expect(check.getByRole('switch', { name: 'Add the edited webhook' })).not.toBeChecked();
 });
 
-test('a UTF-16 file runs despite a missing ServiceAccount, and its link omits Secret values and runs after a click', async ({
+test('an uploaded UTF-16 manifest runs, and its share link omits Secret values and doesn’t run automatically', async ({
   page,
   context,
 }) => {
@@ -148,7 +146,7 @@ test('a webhook and a plugin saved by an earlier version (commit 990543a0) still
   await expect(scene(page, 'bind')).toContainText(`The stored Pod names ${recordedStory.pod.node}`);
 });
 
-test('the run’s summary links to the YAML and the Playground, and unchecking the assumed node size blocks the Pod', async ({
+test('the summary of a pasted manifest links to its lines and the Playground, and can toggle the assumed node size', async ({
   page,
 }) => {
   await page.goto('');
@@ -284,7 +282,7 @@ test('on a phone, changing a scene and undoing the change keep the right text in
 test('the title page offers examples, links into the book, and a poster', async ({ page }) => {
   await page.goto('');
 
-  await test.step('the first screen has a command and three links, and the keyboard opens the examples', async () => {
+  await test.step('the first screen has two buttons and three links, and the examples open by keyboard', async () => {
     const title = scene(page, 'title');
     await expect(title.getByText('a free book')).toBeInViewport();
     await expect(title.getByRole('button')).toHaveText(['Follow it', EXAMPLES]);
@@ -295,7 +293,7 @@ test('the title page offers examples, links into the book, and a poster', async 
     await expect(button(page, 'A plain Pod')).toBeFocused();
   });
 
-  await test.step('the story’s end and Contents link to the course and three questions, and #contents shows the steps', async () => {
+  await test.step('the story’s end and the Contents menu link to the course and three featured steps, and #contents opens', async () => {
     const offers = [
       /Build your own/,
       /rollout loses? requests/,
@@ -364,7 +362,7 @@ test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s pi
 });
 
 // The short path is a tour of six steps. built-pages.spec.ts follows it to the end.
-test('a step’s counter and links follow the short path, but only for readers who chose it', async ({
+test('a step’s counter and links follow the six-step “short path” only for readers who chose it', async ({
   page,
 }) => {
   await page.goto('');

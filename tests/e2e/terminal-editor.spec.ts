@@ -14,7 +14,7 @@ async function typeKeys(page: Page, text: string): Promise<void> {
   for (const key of text) await (key === '⎋' ? page.keyboard.press('Escape') : page.keyboard.type(key));
 }
 
-test('vi changes a file', async ({ page }) => {
+test('the terminal’s vi edits and saves files', async ({ page }) => {
   await page.goto('3-handoff/score/');
 
   await test.step('vi’s commands work: only :q! discards a change, and Escape never does', async () => {
@@ -42,7 +42,7 @@ test('vi changes a file', async ({ page }) => {
     await expect(lastAnswer(page)).toHaveText('DB_HOST: b2');
   });
 
-  await test.step('in vi, one Escape closes the list of completions and ends the insertion', async () => {
+  await test.step('in vi, one Escape closes the list of completions and leaves insert mode', async () => {
     await kubectl(page, 'cat > f.yaml <<EOF\napiVersion: v1\nkind: pod\nEOF');
     await kubectl(page, 'vi f.yaml');
     await expect(fileOf(page)).toContainText('Did you mean “Pod”?');
@@ -80,7 +80,7 @@ test('vi changes a file', async ({ page }) => {
 test('the editor changes the cluster’s objects', async ({ page }) => {
   await page.goto('playground/');
 
-  await test.step('a manifest is saved as it’s typed, applied and compared', async () => {
+  await test.step('a manifest is saved while typing, and can be applied and diffed', async () => {
     const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: {name: shop}\ndata: {color: red}';
     await openKubectl(page);
     await button(page, 'YAML').click();
@@ -100,7 +100,7 @@ test('the editor changes the cluster’s objects', async ({ page }) => {
     await expect(lastAnswer(page)).toHaveText('manifest.yaml playground.yaml pod.yaml');
   });
 
-  await test.step('someone who doesn’t know vi clicks, types and presses Save', async () => {
+  await test.step('kubectl edit works with the mouse and the Save button, without vi commands', async () => {
     await kubectl(page, 'edit configmap shop');
     await fileOf(page).locator('.cm-line', { hasText: 'color: red' }).click();
     await typeKeys(page, 'dish');

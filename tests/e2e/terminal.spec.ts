@@ -46,12 +46,12 @@ test('the terminal supports resizing, history, completion and the usual shortcut
     await expect(lineOf(page)).toHaveValue('get po');
   });
 
-  await test.step('an incomplete command says how to end it', async () => {
+  await test.step('an unfinished heredoc shows a hint on how to end it', async () => {
     await kubectl(page, 'kubectl apply -f - <<EOF');
     await expect(statusOf(page)).toContainText('end the text with the word after <<');
   });
 
-  await test.step('a paste of 10 MB is refused, and says how much fits', async () => {
+  await test.step('a 10 MB paste is rejected with a message that states the limit', async () => {
     await lineOf(page).evaluate((input) => {
       const clipboardData = new DataTransfer();
       clipboardData.setData('text/plain', 'x'.repeat(10_000_000));
@@ -94,7 +94,7 @@ test('the terminal supports resizing, history, completion and the usual shortcut
     await expect(input).toHaveValue('delete pod web ');
   });
 
-  await test.step('the prompt says which node the next line goes to', async () => {
+  await test.step('after ssh, the prompt shows the node and the directory until Ctrl+D', async () => {
     await kubectl(page, 'ssh node-1\ncd /etc\nsystemctl is-active kubelet');
     await expect(lastAnswer(page)).toHaveText('active');
     await expect(page.locator('#terminal .sign')).toHaveText('root@node-1:/etc#');
@@ -198,7 +198,7 @@ test('the picture, the Pod’s status and the terminal show the same moment of t
   const closeUp = await liveCloseUp(page);
   const status = terminalOf(page).locator('.pod-status');
 
-  await test.step('the Pod’s status follows the text, and opens the Pod’s YAML with this step’s lines marked', async () => {
+  await test.step('the Pod’s status follows the current paragraph, and opens the Pod’s YAML with the new lines marked', async () => {
     await expect(status).toHaveText('At this moment: nginx is Pending');
     await page.locator('[data-cue="Store"]').first().dispatchEvent('click');
     await expect(status).toContainText('Pending, assigned to node-1');
@@ -223,7 +223,7 @@ test('the picture, the Pod’s status and the terminal show the same moment of t
     await expect(lastAnswer(page)).toContainText(/Pending.*(<none>\s*){4}/);
   });
 
-  await test.step('a change survives a reload, until the reader goes back to the picture', async () => {
+  await test.step('a command’s change survives a reload, and “Back to the picture” discards it', async () => {
     await kubectl(page, 'label pod nginx shift=late');
     await expect(lastAnswer(page)).toHaveText('pod/nginx labeled');
     await page.reload();
@@ -250,7 +250,7 @@ test('when the map is rewound, commands run at that earlier moment', async ({ pa
     await expect(banner).toBeHidden();
   });
 
-  await test.step('a write forks the run, even in the middle of its program', async () => {
+  await test.step('a command that changes the cluster forks the run, even in the middle of the program', async () => {
     await goToEvent(page, 'request.sent');
     await kubectl(page, 'run first --image nginx');
     await expect(lastAnswer(page)).toHaveText('pod/first created');

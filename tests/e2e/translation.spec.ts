@@ -36,7 +36,7 @@ async function translate(page: Page): Promise<() => Promise<void>> {
 
 const textOf = async (part: Locator): Promise<string> => ((await part.textContent()) ?? '').toUpperCase();
 
-test('a translated step shows what an untranslated one does, and keeps its code and names', async ({
+test('a browser-translated step still updates after a run, and its code and names stay untranslated', async ({
   page,
   context,
 }) => {

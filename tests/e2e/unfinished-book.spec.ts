@@ -8,7 +8,10 @@ import { expect, test } from './fixtures.ts';
 
 test.use({ javaScriptEnabled: false });
 
-test('a page that is not ready says so, and opens when it is', async ({ page, consoleErrors }) => {
+test('a page that’s still being built shows a placeholder, and opens once it’s ready', async ({
+  page,
+  consoleErrors,
+}) => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-unfinished-'));
   const book = new UnfinishedBook(folder);
   const options = { folder, port: 0, host: 'localhost', base: '/', isolation: true, strictPort: true };

@@ -19,7 +19,7 @@ const paste = (page: Page, text: string) =>
     field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
   }, text);
 
-test('a dropped file with 1,000 nodes gets an answer, and nothing from it leaves the page', async ({
+test('/why/ explains a pending Pod in a dropped 1,000-node export, without sending or storing its data', async ({
   page,
   context,
   baseURL,
@@ -76,7 +76,9 @@ test('a dropped file with 1,000 nodes gets an answer, and nothing from it leaves
   expect(await page.content()).not.toContain(SECRET);
 });
 
-test('the example shows three reasons at once, and works with a keyboard on a phone', async ({ page }) => {
+test('the example on /why/ explains three waiting Pods, and works by keyboard at a phone’s size', async ({
+  page,
+}) => {
   await page.setViewportSize(phone);
   await open(page);
   await page.getByRole('button', { name: 'Try an example' }).press('Enter');
@@ -95,7 +97,9 @@ test('the example shows three reasons at once, and works with a keyboard on a ph
   await expect(answerOf(page)).toContainText('batch-17 is running.');
 });
 
-test('pasted text can be corrected, completed with a file, and cleared', async ({ page }) => {
+test('/why/ rejects unreadable text, combines a paste with a file, and clears both on “Start over”', async ({
+  page,
+}) => {
   await open(page);
   await paste(page, 'web   0/1   Pending');
   await expect(page.getByRole('alert')).toContainText('Couldn’t read the pasted text.');

@@ -34,7 +34,9 @@ for (const { name } of workbenches)
     },
   );
 
-test('at 1024 px, the result shows a custom metric, and explains a plugin’s mistakes', async ({ page }) => {
+test('at 1024 px, the Score workbench shows a custom metric, and explains a plugin’s mistakes', async ({
+  page,
+}) => {
   await page.setViewportSize({ width: 1024, height: 768 });
   const { card, closeUp, headline, problems } = await openWorkbench(page, 'score');
 
@@ -49,7 +51,7 @@ test('at 1024 px, the result shows a custom metric, and explains a plugin’s mi
     await closeUp.getByRole('button', { name: 'Back' }).click();
   });
 
-  await test.step('an error keeps the old result', async () => {
+  await test.step('after a syntax error, the last successful result stays visible', async () => {
     await rewrite(card, (text) => withFile(text, 'plugin.ts', 'export const ('));
     await run(card);
     await expect(closeUp).toContainText('Last result that worked');

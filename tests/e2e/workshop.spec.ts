@@ -173,7 +173,7 @@ test('the instructor sees what a participant solves, until that participant leav
   await expect(instructor.getByRole('rowheader', { name: '<img' })).toHaveCount(0);
 });
 
-test('a link to a line of the engine’s source leads to that line', async () => {
+test('a #L1 link to an engine source file highlights that line', async () => {
   const page = await open((await start([process.execPath, 'serve.mjs', '--port', '0'])).port);
   await page.goto('source/trace/steps.ts/#L1');
   await expect(page.locator('mark')).toHaveText(

@@ -8,7 +8,9 @@ import { expect, test } from './fixtures.ts';
 const file = 'node/soup.ts';
 const workFile = join(import.meta.dirname, '../content/typescript-answers.json');
 
-test('the editor helps with YAML', async ({ page }) => {
+test('a YAML exercise’s editor marks mistakes, completes fields and keeps the indentation', async ({
+  page,
+}) => {
   await page.goto(pageOf(file));
   const card = cell(page, file);
   await expect(card.locator('[data-part="code"]')).toContainText('command: [nginx-debug]');
@@ -70,7 +72,7 @@ test('an old TypeScript answer still opens as solved, and offers to switch to YA
   await clickTool(card, 'History');
   await expect(card.locator('.history li')).toHaveCount(3);
 
-  await test.step('a link to the program opens it, too', async () => {
+  await test.step('a permalink with the old TypeScript answer opens and passes', async () => {
     const { revisions } = JSON.parse(readFileSync(workFile, 'utf8')) as {
       revisions: { cell: string; text: string }[];
     };

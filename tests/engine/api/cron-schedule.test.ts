@@ -11,6 +11,6 @@ test.each([
   ['TZ=Europe/Dublin 0 12 1 7 *', '2027-01-01T00:00Z', '2027-07-01T11:00Z'],
   // Morocco's clocks change for Ramadan, which no yearly rule describes.
   ['TZ=Africa/Casablanca 0 12 * * *', '2027-02-20T00:00Z', '2027-02-20T12:00Z'],
-])('%s after %s is due at %s', (schedule, after, due) => {
+])('the next run of "%s" after %s is at %s', (schedule, after, due) => {
   expect(nextTime(parseCronSchedule(schedule), Date.parse(after) / 1_000)).toBe(Date.parse(due) / 1_000);
 });

@@ -10,12 +10,12 @@ const text = 'owner: Jürgen\n';
 test.each(
   Object.entries({
     'UTF-8': Buffer.from(text),
-    'UTF-8 with a mark': Buffer.from(`\ufeff${text}`),
+    'UTF-8 with a BOM': Buffer.from(`\ufeff${text}`),
     'Latin-1': Buffer.from(text, 'latin1'),
     'UTF-16LE': Buffer.from(`\ufeff${text}`, 'utf16le'),
     'UTF-16BE': Buffer.from(`\ufeff${text}`, 'utf16le').swap16(),
-    'UTF-16LE without a mark': Buffer.from(text, 'utf16le'),
-    'UTF-16BE without a mark': Buffer.from(text, 'utf16le').swap16(),
+    'UTF-16LE without a BOM': Buffer.from(text, 'utf16le'),
+    'UTF-16BE without a BOM': Buffer.from(text, 'utf16le').swap16(),
   }),
 )('a file in %s is decoded correctly, from disk and in chunks', (_, bytes) => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-'));

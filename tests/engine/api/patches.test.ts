@@ -14,13 +14,13 @@ const runs = scaleForSoak(300);
 
 test.each([
   [
-    'a label',
+    'labels are merged',
     { metadata: { labels: { a: '1' } } },
     { metadata: { labels: { b: '2' } } },
     { metadata: { labels: { a: '1', b: '2' } } },
   ],
   [
-    'null removes',
+    'null removes a key',
     { metadata: { labels: { a: '1' } } },
     { metadata: { labels: { a: null } } },
     { metadata: { labels: {} } },
@@ -104,7 +104,7 @@ test.each([
     },
   ],
   [
-    'an order alone moves elements',
+    '$setElementOrder alone reorders a list',
     { status: { conditions: [{ type: 'A' }, { type: 'B' }] } },
     { status: { '$setElementOrder/conditions': [{ type: 'B' }, { type: 'A' }] } },
     { status: { conditions: [{ type: 'B' }, { type: 'A' }] } },
@@ -154,14 +154,14 @@ test.each([
     { b: 1, c: 1 },
   ],
   ['test', { a: { b: [1] } }, [{ op: 'test', path: '/a', value: { b: [1] } }], { a: { b: [1] } }],
-] as const)('JSON patch: %s', (_name, document, operations, expected) => {
+] as const)('JSON patch supports %s', (_name, document, operations, expected) => {
   expect(applyJsonPatch(document, operations)).toEqual(expected);
 });
 
 test.each([
   ['a missing parent', { op: 'add', path: '/a/b/c', value: 1 }, 'missing path b'],
   ['a missing key', { op: 'remove', path: '/x' }, 'missing path x'],
-  ['a place outside the list', { op: 'add', path: '/l/3', value: 1 }, 'invalid index 3'],
+  ['an index outside the list', { op: 'add', path: '/l/3', value: 1 }, 'invalid index 3'],
   ['a test that fails', { op: 'test', path: '/l/0', value: 2 }, 'testing value /l/0 failed'],
 ] as const)('JSON patch refuses %s', (_name, operation, message) => {
   expect(() => applyJsonPatch({ a: {}, l: [1, 2] }, [operation])).toThrow(message);
@@ -190,7 +190,7 @@ function mergeDiff(from: unknown, to: unknown): unknown {
   return patch;
 }
 
-test('applying the diff of two objects gives the second, as a merge patch and as a strategic one', () => {
+test('applying the diff from A to B turns A into B, as a merge patch and as a strategic merge patch', () => {
   fc.assert(
     fc.property(json.object, json.object, (from, to) => {
       const patch = mergeDiff(from, to);
@@ -274,7 +274,7 @@ const pods = fc.record(
   { requiredKeys: [] },
 );
 
-test('applying the strategic diff of two Pods gives the second', () => {
+test('applying the strategic merge patch from Pod A to Pod B turns A into B', () => {
   fc.assert(
     fc.property(pods, pods, (from, to) => {
       expect(applyStrategicMergePatch(from, strategicDiff(from, to, pod), pod)).toEqual(to);
@@ -301,7 +301,7 @@ function jsonDiff(from: unknown, to: unknown, path = ''): PatchOperation[] {
   ];
 }
 
-test('applying the JSON patch between two values gives the second, and a test operation guards it', () => {
+test('applying the JSON patch from A to B turns A into B, and a test operation for A fails on B', () => {
   fc.assert(
     fc.property(json.object, json.object, (from, to) => {
       const patch = jsonDiff(from, to);

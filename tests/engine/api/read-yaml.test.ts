@@ -37,7 +37,7 @@ test.each([
   ['brackets', '['.repeat(100_000)],
   ['dashes', '- '.repeat(100_000)],
   ['indentation', Array.from({ length: 1000 }, (_, depth) => `${' '.repeat(depth)}a:`).join('\n')],
-])('deep nesting by %s has a limit', (_, text) => {
+])('nesting by %s is rejected beyond 500 levels', (_, text) => {
   expect(() => readYaml(text)).toThrow('exceeded max depth of 500');
 });
 
@@ -79,7 +79,7 @@ data:
 
 // Guards against quadratic parsing time, which would make this test time out.
 test.each([' ', '\t', '\n', '#', '- ', '[', 'a: ', '&a '])(
-  'a text with 100,000 of %j anywhere in it is read or refused',
+  'parsing finishes in time with 100,000 copies of %j in a document',
   (filler) => {
     for (const at of [0, 18, 45, 110, 230])
       read(manifest.slice(0, at) + filler.repeat(100_000) + manifest.slice(at));

@@ -27,7 +27,7 @@ test('the patch for a keyed list has only the changed items, plus $setElementOrd
   });
 });
 
-test('an item that is gone is deleted by its key', () => {
+test('an item removed from a keyed list gets a $patch: delete directive', () => {
   const before = { conditions: [condition('Ready', 'True'), condition('PodResizePending', 'True')] };
   expect(createStatusPatch(before, { conditions: [condition('Ready', 'True')] })).toEqual({
     '$setElementOrder/conditions': [{ type: 'Ready' }],
@@ -35,7 +35,7 @@ test('an item that is gone is deleted by its key', () => {
   });
 });
 
-test('other lists are replaced, new keys set, missing ones deleted, and keys sorted', () => {
+test('a status patch replaces unkeyed lists, sets removed fields to null, and has sorted keys', () => {
   const patch = createStatusPatch(
     { reason: 'Evicted', containerStatuses: [{ name: 'a', ready: false }] },
     { podIP: '10.244.1.2', podIPs: [{ ip: '10.244.1.2' }], containerStatuses: [{ name: 'a', ready: true }] },

@@ -4,7 +4,7 @@ import { unifiedDiff } from '../../../src/engine/api/encoding/unified-diff.ts';
 
 const lines = (...numbers: readonly (number | string)[]): string => numbers.join('\n');
 
-test('equal texts do not differ', () => {
+test('the diff of equal texts is empty', () => {
   expect(unifiedDiff('a\nb', 'a\nb')).toBe('');
 });
 
@@ -45,7 +45,7 @@ test('the longest run of equal lines is kept, even if a shorter diff exists', ()
   expect(unifiedDiff(lines('a', 'b'), lines('a', 'c', 'a', 'b'))).toBe('@@ -1,2 +1,4 @@\n+a\n+c\n a\n b\n');
 });
 
-test('in a long text, a run of very common lines counts for less than one rare line', () => {
+test('in a long text, the diff prefers matching one rare line to matching a run of common lines', () => {
   const filler = Array.from({ length: 200 }, (_, index) => index);
   const braces = ['}', '}', '}', '}'];
   const changed = (...start: readonly number[]): string[] | null =>

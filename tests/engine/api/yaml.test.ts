@@ -63,7 +63,7 @@ describe('toYaml', () => {
     ['{"a":1}', `'{"a":1}'`],
     ['é', 'é'],
     ['😀', '"\\U0001F600"'],
-  ])('%j', (value, text) => {
+  ])('prints the string %j as %s', (value, text) => {
     expect(toYaml({ k: value })).toBe(`k: ${text}\n`);
   });
 

@@ -73,7 +73,7 @@ describe('the plugins', () => {
       'pods "nginx" is forbidden: no PriorityClass with name nope was found',
     ],
     [
-      'a preemption policy of its own',
+      'a preemptionPolicy that differs from the computed one',
       nginxWith({ preemptionPolicy: 'Never' }),
       {},
       403,
@@ -93,7 +93,7 @@ describe('the plugins', () => {
       403,
       'pods "nginx" is forbidden: pod does not have "kubernetes.io/config.mirror" annotation, node "node-1" can only create mirror pods',
     ],
-  ])('%s', async (_case, body, write, code, message) => {
+  ])('reject a request with %s', async (_case, body, write, code, message) => {
     const { status } = await runAdmission(body, {}, write);
     expect({ code: status?.code, message: status?.message }).toEqual({ code, message });
   });
@@ -114,7 +114,7 @@ describe('the plugins', () => {
 
   test.each([
     [
-      'another account',
+      'a missing service account',
       { serviceAccountName: 'builder' },
       'pods "nginx" is forbidden: error looking up service account default/builder: serviceaccount "builder" not found',
     ],
@@ -123,7 +123,7 @@ describe('the plugins', () => {
       { overhead: { cpu: '10m' } },
       'pods "nginx" is forbidden: pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead',
     ],
-  ])('a hook that gives a Pod %s does not get past the plugins', async (_case, spec, message) => {
+  ])('the plugins still reject a Pod if it was a hook that gave it %s', async (_case, spec, message) => {
     const Meddles: MutatingHook = {
       name: 'meddles.example.com',
       rules: [{ operations: ['CREATE'], resources: ['pods'] }],
@@ -231,7 +231,7 @@ describe('hooks', () => {
     expect(mutated?.data.patch).toEqual([{ op: 'add', path: '/metadata/labels/team', value: 'web' }]);
   });
 
-  test('the request is an AdmissionReview of the Pod as the plugins left it', async () => {
+  test('a hook receives an AdmissionReview request, with the Pod as the plugins left it', async () => {
     const { trace } = await runAdmission(nginx, { mutating: [AddTeam] });
     const review = trace.ofKind('hook.called')[0]?.data.review as Record<string, never>;
     const { uid, object, ...rest } = review as Record<string, unknown>;
@@ -252,7 +252,7 @@ describe('hooks', () => {
     expect(Object.isFrozen((object as Pod).spec)).toBe(true);
   });
 
-  test('an injected container is defaulted, and the plugins run again: it gets the token, too', async () => {
+  test('a container that a hook injects gets its defaults and the service account token mount', async () => {
     const sidecar: MutatingHook = {
       ...onPods,
       name: 'sidecar.example.com',
@@ -311,7 +311,7 @@ describe('hooks', () => {
     ['with code 200', { message: 'm', code: 200 }, { code: 400, message: `${denied}: m` }],
     ['with code 418', { message: 'm', code: 418 }, { code: 418, message: `${denied}: m` }],
     ['with a reason', { reason: 'Expired' }, { code: 400, message: `${denied}: Expired`, reason: 'Expired' }],
-  ])('a denial %s', async (_case, status, expected) => {
+  ])('a denial %s gives the same Status as in Kubernetes', async (_case, status, expected) => {
     const outcome = await runAdmission(nginx, { validating: [deny(status)] });
     const { metadata, apiVersion, kind, status: failure, ...actual } = outcome.status ?? { metadata: {} };
     expect(actual).toEqual(expected);
@@ -329,7 +329,7 @@ describe('hooks', () => {
   const calling = (message: string) => internal(`failed calling webhook "a.example.com": ${message}`);
   const failing: readonly [string, MutatingHook['review'], string][] = [
     [
-      'throws an error of the language',
+      'throws a TypeError',
       () => (undefined as unknown as { x: { y: never } }).x.y,
       calling(
         'failed to call webhook: an error on the server ("threw a TypeError") has prevented the request from succeeding',
@@ -350,14 +350,14 @@ describe('hooks', () => {
       calling('received invalid webhook response: webhook response was absent'),
     ],
     [
-      'says allowed in words',
+      'returns a string for `allowed`',
       () => ({ allowed: 'yes' }) as never,
       calling(
         'failed to call webhook: json: cannot unmarshal string into Go struct field AdmissionResponse.response.allowed of type bool',
       ),
     ],
     [
-      'answers with a patch that is no list',
+      'returns a patch that isn’t an array',
       () => ({ allowed: true, patch: {} }) as never,
       calling(
         'received undecodable patch in webhook response: json: cannot unmarshal object into Go value of type jsonpatch.Patch',
@@ -407,7 +407,7 @@ describe('hooks', () => {
       'testing value /kind failed: test failed',
     ],
     [
-      'a place that is missing',
+      'a missing path',
       [{ op: 'add', path: '/metadata/annotations/a', value: 'b' }],
       'add operation does not apply: doc is missing path: "/metadata/annotations/a": missing value',
     ],
@@ -471,7 +471,7 @@ describe('hooks', () => {
 });
 
 describe('admissionRecordOf', () => {
-  test('lists the chain in order, with who changed what', async () => {
+  test('lists each plugin and hook in order, with its outcome', async () => {
     const check: ValidatingHook = { ...onPods, name: 'check.example.com', review: () => ({ allowed: true }) };
     const { trace } = await runAdmission(nginx, { mutating: [AddTeam], validating: [check] });
     const record = admissionRecordOf(trace, 'nginx');
@@ -493,7 +493,7 @@ describe('admissionRecordOf', () => {
     expect(record?.view().kind).toBe('chain');
   });
 
-  test('ends where the object was refused', async () => {
+  test('ends with the hook that denied the request', async () => {
     const no: MutatingHook = { ...onPods, name: 'no.example.com', review: () => ({ allowed: false }) };
     const { trace } = await runAdmission(nginx, { mutating: [no, AddTeam] });
     const last = admissionRecordOf(trace, 'default/nginx')?.links.at(-1);
@@ -549,8 +549,8 @@ describe('patched', () => {
         { op: 'remove', path: '/1' },
       ],
     ],
-    ['nothing', { a: [1] }, { a: [1] }, []],
-  ])('%s', (_case, before, after, patch) => {
+    ['no change', { a: [1] }, { a: [1] }, []],
+  ])('returns the JSON patch for %s', (_case, before, after, patch) => {
     const edit = (draft: unknown) => {
       if (Array.isArray(draft)) draft.splice(0, draft.length, ...(after as unknown[]));
       else {
@@ -598,7 +598,7 @@ test.each<[string, object, string]>([
     'The validating hook a.b.c needs rules',
   ],
   [
-    'a hook that reviews nothing',
+    'a hook without a review function',
     { mutating: [{ name: 'a.b.c', rules: [] }] },
     'The mutating hook a.b.c needs a review function',
   ],
@@ -608,7 +608,7 @@ test.each<[string, object, string]>([
     "One of your admission plugins doesn't have a name.",
   ],
   [
-    'a plugin that handles nothing',
+    'a plugin without a handles function',
     { plugins: [{ name: 'Mine' }] },
     'The admission plugin Mine needs a handles function',
   ],

@@ -95,7 +95,7 @@ test('two concurrent patches both take effect', async () => {
   });
 });
 
-test('a watcher sees objects enter and leave its selection', async () => {
+test('a watch with a selector gets ADDED and DELETED as a Pod starts and stops matching', async () => {
   const { sim, send, watch } = testServer();
   await sim.call('test', async () => {
     const onNode = await watch('/api/v1/pods', { fieldSelector: 'spec.nodeName=node-1' });

@@ -55,7 +55,7 @@ function inServer(body: (server: TestServer) => Promise<void>): Promise<void> {
   return server.sim.call('test', () => body(server));
 }
 
-test('an applied field that is left out is removed, unless somebody else owns it', () =>
+test('a field omitted from the next apply is removed, unless another manager owns it', () =>
   inServer(async (server) => {
     expect((await apply(server, 'one', configMap({ a: '1', b: '2', c: '3' }))).status).toBe(201);
     await apply(server, 'two', configMap({ b: '2' }));
@@ -383,7 +383,7 @@ test.each([{}, { containers: [] }, { containers: null }])(
     }),
 );
 
-test.each(['', '/resize'])('a Pod cannot lose its containers by a PUT to "%s"', (subresource) =>
+test.each(['', '/resize'])('a PUT to pods/p%s that removes all containers gets 422', (subresource) =>
   inServer(async ({ send }) => {
     const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'p' } };
     await send('POST', PODS, { ...pod, spec: { containers: [{ name: 'p', image: 'nginx' }] } });

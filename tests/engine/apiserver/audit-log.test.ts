@@ -51,7 +51,7 @@ test('the RequestResponse level logs the defaulted request and the response', as
   });
 });
 
-test('the first rule that matches decides; without one nothing is logged', async () => {
+test('the first matching audit rule applies, and requests that match none aren’t logged', async () => {
   const rules = [
     { level: 'None', users: ['ada'] },
     { level: 'Metadata', resources: [{ resources: ['pods'] }], namespaces: ['default'] },
@@ -67,7 +67,7 @@ test('the first rule that matches decides; without one nothing is logged', async
   expect(new Set(events.map(({ requestURI }) => requestURI))).toEqual(new Set([path, '/healthz']));
 });
 
-test('a refusal is logged with its Status, an impersonation with both users', async () => {
+test('a forbidden impersonated request is logged with its Status and both users', async () => {
   const events = await collectAuditEvents({ rules: [{ level: 'Metadata' }] }, ({ send }) =>
     send('GET', path, undefined, { headers: { 'impersonate-user': 'ada' } }),
   );

@@ -247,7 +247,7 @@ test('a service account token is rejected if it’s forged or its account is del
   });
 });
 
-test('a token expires', async () => {
+test('an expired service account token is rejected', async () => {
   const { sim, server } = testServer();
   const account = server.lookup('', 'serviceaccounts', 'default', 'default');
   const subject = { namespace: 'default', name: 'default', uid: account?.metadata.uid as string };
@@ -338,7 +338,7 @@ test('a custom authorizer runs before RBAC, and can deny what RBAC allows', asyn
   });
 });
 
-test('an authorizer that throws is an internal error', async () => {
+test('an authorizer that throws causes a 500', async () => {
   const Broken: Authorizer = {
     name: 'Broken',
     authorize() {
@@ -364,7 +364,7 @@ test('/metrics counts requests in apiserver_request_total', async () => {
   });
 });
 
-test('a TokenReview tells whose token it is, and for which audiences', async () => {
+test('a TokenReview returns a token’s user and audiences, or an error', async () => {
   const { sim, server, send } = testServer();
   const path = '/apis/authentication.k8s.io/v1/tokenreviews';
   const account = server.lookup('', 'serviceaccounts', 'default', 'default');

@@ -62,7 +62,7 @@ afterEach(() => {
   host.send = undefined;
 });
 
-test('objects are stored in one version, and read, changed and watched in both', () =>
+test('with a conversion webhook, an object is stored as v1, and can be read, patched and watched as v2', () =>
   withWebhook(async ({ send, watch, etcd }) => {
     const { events } = await watch(v2);
     expect(((await send('POST', v2, thing)).body as Thing).spec).toEqual(thing.spec);

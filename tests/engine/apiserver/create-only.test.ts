@@ -14,7 +14,7 @@ test.for([
   expect((await new Cluster().request({ method, path })).status).toBe(status);
 });
 
-test('kubectl apply creates a Binding, and then fails to read the answer', async () => {
+test('kubectl apply of a Binding binds the Pod, but prints an error about the response', async () => {
   const cluster = new Cluster();
   await cluster.kubectl(`run manual --image nginx --overrides '{"spec":{"schedulerName":"nobody"}}'`);
   const binding = 'apiVersion: v1\nkind: Binding\nmetadata: {name: manual}\ntarget: {name: node-2}';

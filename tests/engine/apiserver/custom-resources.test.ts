@@ -135,7 +135,7 @@ test('a CRD becomes established, and its resources are then served', async () =>
   });
 });
 
-test('objects are pruned and get their defaults', () =>
+test('a custom resource loses its unknown fields, and gets the schema’s defaults', () =>
   withCrd(async ({ send }) => {
     const object = cronTab({
       cronSpec: '*',
@@ -256,7 +256,7 @@ test('the status and scale subresources only write their own fields', () =>
     });
   }));
 
-test('each version shows the same objects, and the preferred one comes first', () => {
+test('all versions of a CRD serve the same objects, and discovery prefers v1 to v1beta1', () => {
   const version = (name: string, storage: boolean) => ({
     ...{ name, storage, served: true },
     schema: { openAPIV3Schema: schema },
@@ -297,7 +297,7 @@ test('custom resources can be watched, and server-side apply merges their lists 
     expect((await drainWatch(watched)).map(({ type }) => type)).toEqual(['ADDED', 'MODIFIED']);
   }));
 
-test('unknown fields of the metadata are refused, or dropped', () =>
+test('unknown metadata fields are rejected with Strict field validation, and otherwise dropped', () =>
   withCrd(async ({ send }) => {
     const object = { ...cronTab({ cronSpec: '*' }), metadata: { name: 'my', replicas: 2 } };
     const strict = await send('POST', cronTabs, object, { query: { fieldValidation: 'Strict' } });
@@ -348,7 +348,7 @@ test('field selectors only accept the CRD’s selectableFields', () =>
     definition({}, { selectableFields: [{ jsonPath: '.spec.image' }] }),
   ));
 
-test('policies take their parameters from custom resources', () =>
+test('an admission policy can take its parameters from a custom resource', () =>
   withCrd(async ({ sim, send }) => {
     const api = '/apis/admissionregistration.k8s.io/v1';
     await send('POST', cronTabs, cronTab({ cronSpec: '*', image: 'web' }));

@@ -52,7 +52,7 @@ test.each([
     'number into Go struct field ObjectMeta.metadata.labels of type string',
   ],
   ['{"spec":[]}', 'array into Go struct field Pod.spec of type v1.PodSpec'],
-])('%s: cannot unmarshal %s', (text, error) => {
+])('decoding the Pod %s fails with: cannot unmarshal %s', (text, error) => {
   expect(() => decodeAs(pod, parseJson(text))).toThrow(`json: cannot unmarshal ${error}`);
 });
 

@@ -85,7 +85,7 @@ test.each([
 test.each([
   ['a protocol', { ports: [{ containerPort: 80 }] }, {}, { ports: [{ containerPort: 80, protocol: 'TCP' }] }],
   [
-    'a port of the host',
+    'hostPort, with hostNetwork',
     { ports: [{ containerPort: 80 }] },
     { hostNetwork: true },
     { ports: [{ containerPort: 80, hostPort: 80, protocol: 'TCP' }] },
@@ -111,7 +111,7 @@ test.each([
     },
   ],
   [
-    'the version of a field',
+    'a fieldRef’s apiVersion',
     { env: [{ name: 'A', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } }] },
     {},
     { env: [{ name: 'A', valueFrom: { fieldRef: { apiVersion: 'v1', fieldPath: 'metadata.name' } } }] },

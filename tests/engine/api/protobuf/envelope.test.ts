@@ -62,7 +62,7 @@ const hex = (message: string, value: unknown): string =>
 test.each([
   ['a time that is zero has no fields', 'meta.Time', null, ''],
   ['the Unix epoch has two zero fields', 'meta.Time', '1970-01-01T00:00:00Z', '0800' + '1000'],
-  ['a time with microseconds', 'meta.MicroTime', '1970-01-01T00:00:01.000002Z', '0801' + '10d00f'],
+  ['a MicroTime keeps its microseconds', 'meta.MicroTime', '1970-01-01T00:00:01.000002Z', '0801' + '10d00f'],
   ['an IntOrString encodes a number', 'intstr.IntOrString', 80, '0800' + '1050' + '1a00'],
   ['an IntOrString encodes a string', 'intstr.IntOrString', 'http', '0801' + '1000' + '1a0468747470'],
   ['a negative number has ten bytes', 'intstr.IntOrString', -1, '0800' + '10ffffffffffffffffff01' + '1a00'],
