@@ -46,14 +46,14 @@ const rules = {
   sharingIsConfirmed,
 };
 
-describe('the tree', () => {
+describe('the repository passes the lint rule', () => {
   const tree = readTree();
   test.each(Object.entries(rules))('%s', (_name, rule) => {
     expect(rule(tree).join('\n')).toBe('');
   });
 });
 
-test('projectFiles skips files that Git ignores, even in a copy without .git', () => {
+test('listProjectFiles skips files that Git ignores, even in a copy without .git', () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-tree-'));
   cpSync(join(root, '.gitignore'), join(folder, '.gitignore'));
   mkdirSync(join(folder, 'docs'));
@@ -68,7 +68,7 @@ test('package-lock.json installs on every platform, without a warning', () => {
   expect(lock, 'run: node scripts/complete-lock.ts').toEqual(completeLock(lock));
 });
 
-describe('the rules', () => {
+describe('the lint rules', () => {
   test('a to-do marker is reported with its line', () => {
     expect(noUnfinishedWork([file('src/a.ts', `a\n// ${'TO'}${'DO'}: b`)])).toEqual([
       `src/a.ts:2: ${'TO'}${'DO'} cannot be merged: do it, or write an issue`,
@@ -113,7 +113,7 @@ describe('the rules', () => {
     ]);
   });
 
-  test('a plugin imports only #engine, and only by that name', () => {
+  test('a built-in plugin may only import from #engine', () => {
     expect(
       pluginsImportOnlyTheEngine([
         plugin(`import { Status } from '#engine';\nimport type { Pod } from '../../api/core-v1.ts';`),
@@ -124,7 +124,7 @@ describe('the rules', () => {
     ]);
   });
 
-  test('a program that readers see has lines of 64 characters at most', () => {
+  test('a line over 64 characters is reported in a program that readers see', () => {
     const text = `// ${'é'.repeat(61)}\n// ${'é'.repeat(62)}`;
     const names = ['score.ts', 'score/solution.ts', 'score/check.ts', 'score/near-miss-no-node.ts'];
     expect(programsFitThePage(names.map((name) => file(`content/cells/handoff/${name}`, text)))).toEqual([

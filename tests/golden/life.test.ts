@@ -44,7 +44,7 @@ test('compareOrder detects iptables rules that change before the EndpointSlice d
   expect(matches(compareOrder(recording.runs, early))).toBe(false);
 });
 
-test('a rollout with preStop differs from one without, in its order and its lost requests', async () => {
+test('compareOrder and compareRequests distinguish a rollout with preStop from one without', async () => {
   const [without, withPreStop] = [read('rollout-probe'), read('rollout-prestop')];
   for (const [recording, other] of [
     [without, withPreStop],
@@ -58,7 +58,7 @@ test('a rollout with preStop differs from one without, in its order and its lost
   }
 });
 
-test('compareRequests tells a request that timed out from one that was refused', async () => {
+test('compareRequests distinguishes a timed-out request from a refused one', async () => {
   const recording = read('first-request-no-endpoints');
   const played = await play(recording, 1);
   const silent = mapTimeline(played, (entry) =>

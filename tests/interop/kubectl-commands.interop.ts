@@ -8,7 +8,8 @@ import { skipUnlessInstalled } from './real-programs.ts';
 const suites = commandSuites();
 
 if (suites.length === 0)
-  test("kubectl's command tests", ({ skip }) => skip(`Couldn't find Kubernetes' source in ${source}.`));
+  test("kubectl's own command tests pass on our API server", ({ skip }) =>
+    skip(`Couldn't find Kubernetes' source in ${source}.`));
 
 for (const { name, usesInternet } of suites)
   test.concurrent(name, async (context) => {

@@ -1,4 +1,4 @@
-/** A reader's webhook and extender, called by the real API server and the real scheduler. */
+/** Tests a reader's admission webhook and scheduler extender with the real API server and scheduler. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
@@ -131,7 +131,7 @@ test.for(Object.keys(expectedOutcomes) as StepName[])(
   },
 );
 
-test("with the workbench's commands, a plugin without a weight gets the workbench's weight of 3", async (context) => {
+test("the workbench's commands give a plugin a default weight of 3 in the real scheduler", async (context) => {
   const cluster = await startRealCluster(context, nodes);
   const file =
     "export const plugin = { name: 'Yours', score: (_, node) => (node.name === 'node-3' ? 100 : 0) };";
@@ -201,7 +201,7 @@ async function runAsPod(cluster: RealCluster, manifests: string): Promise<Schedu
   return scheduler;
 }
 
-test('the real API server accepts the manifests for --image at the restricted security level', async (context) => {
+test('the real API server accepts the webhook and extender manifests without Pod Security warnings', async (context) => {
   const cluster = await startRealCluster(context);
   await cluster.kubectl('label namespace default pod-security.kubernetes.io/warn=restricted');
   const files = {

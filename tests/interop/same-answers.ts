@@ -3,7 +3,7 @@
 const plugins =
   '* TaintToleration NodeAffinity NodePorts NodeResourcesFit VolumeRestrictions NodeVolumeLimits VolumeBinding VolumeZone PodTopologySpread InterPodAffinity NodeResourcesBalancedAllocation';
 
-/** Each profile turns off a plugin, or all of them, at some extension points. */
+/** Scheduler profiles that each disable one plugin, or all plugins, at some extension points. */
 export const profiles = plugins.split(' ').flatMap((name) =>
   [
     ['preFilter'],

@@ -111,7 +111,7 @@ for (const recorded of cases)
     if (suggestions.length > 0) confirmed.push(suggestions.length);
   });
 
-test('at least 100 cases have suggestions that were all confirmed', () => {
+test('the real scheduler confirms all suggested fixes in at least 100 cases', () => {
   console.log(
     `${confirmed.reduce((sum, each) => sum + each, 0)} suggestions in ${confirmed.length} of ${cases.length} cases`,
   );

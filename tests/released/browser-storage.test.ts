@@ -1,6 +1,6 @@
 /**
- * Checks that browser data saved by release c78be430 still loads: the title page's code, the Lab's, a
- * reader's own mystery, the terminals' files, and the setting for a picture's controls.
+ * Checks that browser data saved by release c78be430 still loads: code from the title page and the Lab page,
+ * a mystery (a debugging puzzle) that the reader wrote, the terminals' files, and a picture setting.
  */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { Draft } from '../../src/browser/state/saved-work/draft.ts';

@@ -20,9 +20,9 @@ import {
 import { runOnce } from './run-once.ts';
 
 /**
- * Returns a picture's stops and caption, without the intended differences: current programs may run for
- * longer, step 13 calls the reader's filter last, and step 9's policy has another name and a rule for each
- * list of containers.
+ * Returns a picture's stops and caption, without what has changed on purpose since earlier releases:
+ * durations and request counts, the position of the reader's filter in step 13, and the name and rules of
+ * step 9's policy.
  */
 const situationOf = ({ stops, caption }: DrawnCloseUp<unknown>): object => ({
   stops: stops.filter((name) => name !== 'Yours'),

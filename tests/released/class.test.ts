@@ -80,7 +80,7 @@ test('each member’s token can still send results and code, and leave the class
   expect([await get('participants'), await get('submissions')]).toEqual([[], []]);
 });
 
-test('each #submission URL points to an existing submission, on the page that has its card', async () => {
+test('each released #submission URL points to an existing submission and to its program’s page', async () => {
   const send = await startRecordedClass();
   const pages: Record<string, string> = await GET().json();
   for (const address of addresses) {

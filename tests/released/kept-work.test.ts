@@ -13,7 +13,7 @@ import { allReleases, readFixture, recordedProgram, releases } from './recording
 describe.each(allReleases)('release $name', ({ workFile, links }) => {
   const { revisions } = readWorkFile(workFile);
 
-  test('the file of saved work and the permalinks load without losing anything', async () => {
+  test('the exported work file and the permalinks load without losing data', async () => {
     const { format: _, version: __, ...contents } = JSON.parse(workFile);
     expect(readWorkFile(workFile)).toEqual(contents);
     expect(await Promise.all(links.map(({ hash }) => decodeLink(hash)))).toEqual(

@@ -66,12 +66,16 @@ test('the edited agenda’s text loads from the work file and from localStorage'
   expect(loadEditedAgendas()).toEqual({ 'hands-on': agendaText });
 });
 
-test('the work file gives a new browser every row of the edited agenda', { tags: ['slow'] }, async () => {
+test('importing the work file into a new browser restores every row of the edited agenda', {
+  tags: ['slow'],
+}, async () => {
   await openFile(recorded.workFile);
   expect((await openShow()).agenda).toMatchObject(editedAgenda);
 });
 
-test('the presenter resumes at the task, with its hints and its clock', { tags: ['slow'] }, async () => {
+test('the presenter resumes at the saved task, with the same hints and remaining time', {
+  tags: ['slow'],
+}, async () => {
   await openFile(recorded.workFile);
   Object.assign(localStorage, recorded.localStorage);
   const show = await openShow();

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { GET } from '../../src/build/pages/cells.json.ts';
 import { readFixture } from './recordings.ts';
 
-test('each #projector address names a program that the projector can find', async () => {
+test('each released #projector URL names a program that still exists', async () => {
   // If a program has moved to another page, the projector looks it up here.
   const pages: Record<string, string> = await GET().json();
   const addresses = readFixture('c78be430/projector.list').trim().split('\n');

@@ -68,21 +68,21 @@ export const releases: readonly Release[] = [
   readRelease('01fe6871', 3),
   readRelease('b203642b', 3),
   readRelease('5c7b100b', 3),
-  // Only steps 7, 9, 13 and 14 and the workbenches. The other programs and embeds are those of 5c7b100b.
+  // This release's fixtures only cover steps 7, 9, 13 and 14 and the workbenches. The rest equal 5c7b100b's.
   readRelease('8f469b73', 3),
-  // The same cards as 8f469b73, with each plugin or webhook in its own file, plus coming-back.ts. Has only
-  // the embeds that changed.
+  // Covers the same programs as 8f469b73, with each plugin or webhook in its own file, plus coming-back.ts.
+  // Has only the embeds that changed.
   readRelease('f580c93a', 3),
-  // Steps 4, 7 to 9, 13, 14, 16 to 22 and 29, and the workbenches.
+  // Covers steps 4, 7 to 9, 13, 14, 16 to 22 and 29, and the workbenches.
   readRelease('990543a0', 3),
 ];
 
 export const allReleases: readonly Release[] = [
   ...releases,
-  // Only the texts, links and embeds that no earlier release has. Every step's goals and every question are solved.
+  // Covers the programs, links and embeds that no earlier release has. Every goal and question is solved.
   readRelease('c78be430', 3),
-  // Steps 7, 14, 17 and 19 and the new programs, and then edited webhooks and plugins for steps 7 and 14 and
-  // their workbenches.
+  // Covers steps 7, 14, 17 and 19 and this release's new programs, followed by edited webhooks and plugins
+  // for steps 7 and 14 and their workbenches.
   readRelease('3dcb6a8f', 3),
 ];
 

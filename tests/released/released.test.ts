@@ -13,7 +13,7 @@ test.each([
   ['value', 'export it from src/engine/index.ts again, and not only as a type'],
   ['page', 'keep the page; for a source file, add a line to src/build/book/moved-sources.ts'],
   ['program', 'keep it on a page, or add it to content/cells/retired.yaml'],
-])('every released %s is still there', (kind, advice) => {
+])('every released %s still exists', (kind, advice) => {
   const released = releasedEntries().filter((entry) => entry.startsWith(`${kind} `));
   expect(released).not.toEqual([]);
   expect(

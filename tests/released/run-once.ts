@@ -7,7 +7,7 @@ import { type CellRun, runText } from '../content/run-cell.ts';
 type SharedRun = Pick<CellRun, 'shown' | 'error' | 'events' | 'untraced'>;
 
 const runCache = new Map<string, SharedRun>();
-/** Caches the default scheduler's busy days by digest, so later comparisons only run the reader's plugin. */
+/** Caches the default scheduler's results by digest, so later comparisons only run the reader's plugin. */
 const knownDays: Record<string, unknown> = {};
 
 /** Matches the trailing comment that the fixtures add to the book's programs. The cache key ignores it. */

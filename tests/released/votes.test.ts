@@ -45,7 +45,7 @@ test('each saved member loads, and is still set to follow the presenter', () => 
   ]);
 });
 
-test('the class opens with its lesson, its results and its submission', { tags: ['slow'] }, async () => {
+test('a saved class still serves its lesson, results and submission', { tags: ['slow'] }, async () => {
   const { get } = await startRecordedClass();
   // Skip `moment`: the database doesn't store the current agenda row, which the presenter resends after a
   // restart.
@@ -58,12 +58,16 @@ test('the class opens with its lesson, its results and its submission', { tags: 
 test.for([
   { id: 'created', totals: [1, 2, 0], byMember: [1, 0, 1], right: 1 },
   { id: 'extra-volume', totals: [1, 0, 1], byMember: [2, 0, undefined], right: 0 },
-])('the question $id has its totals and each member’s vote', { tags: ['slow'] }, async (expected) => {
-  const { ask, get, key } = await startRecordedClass();
-  await ask('PUT', 'moment', key, { kind: 'question', id: expected.id, isOpen: false });
-  expect((await get('room')).votes).toEqual(expected.totals);
-  for (const [index, member] of loadMembers().entries()) {
-    const { value: seat } = await readSeatStream(await ask('POST', 'stream', member?.token, {})).next();
-    expect([seat?.vote, seat?.question?.answer?.right]).toEqual([expected.byMember[index], expected.right]);
-  }
-});
+])(
+  'the vote totals and each member’s vote on the question $id are restored',
+  { tags: ['slow'] },
+  async (expected) => {
+    const { ask, get, key } = await startRecordedClass();
+    await ask('PUT', 'moment', key, { kind: 'question', id: expected.id, isOpen: false });
+    expect((await get('room')).votes).toEqual(expected.totals);
+    for (const [index, member] of loadMembers().entries()) {
+      const { value: seat } = await readSeatStream(await ask('POST', 'stream', member?.token, {})).next();
+      expect([seat?.vote, seat?.question?.answer?.right]).toEqual([expected.byMember[index], expected.right]);
+    }
+  },
+);

@@ -25,7 +25,9 @@ interface RecordedRun {
 interface RecordedCluster {
   /** The revisions as stored in the browser's database. An exported work file would omit `isFromOutside`. */
   readonly revisions: readonly Revision[];
-  /** For each editor tab of `own`, the label that says whose code it has, such as "the book’s". */
+  /**
+   * The label of each editor tab in the reader's cluster, which says whose code it has, such as "the book’s".
+   */
   readonly owners: Readonly<Record<string, string>>;
   readonly own: RecordedRun;
   readonly link: RecordedRun & { readonly hash: string };
@@ -47,7 +49,7 @@ test('loading restores the reader’s trusted code, and which tabs hold their ex
       expect(tabOriginLabels[tabOriginOf(own.text, tab, work.sources)], tab).toBe(owner);
 });
 
-test('`isFromOutside` alone marks the edited link as someone else’s code', async () => {
+test('a revision with `isFromOutside` counts as someone else’s code, even if it was saved as typed', async () => {
   const typed = (await history(YOUR_CLUSTER.key)).map((each): Revision => ({ ...each, reason: 'typed' }));
   expect(typed.map((revision) => savedOrigins([revision], bookCluster)[0]?.kind)).toEqual(['own', 'outside']);
 });

@@ -34,12 +34,12 @@ test('a WebContainer gets the whole engine in three requests', async () => {
   expect(requested.sort()).toEqual(Object.keys(packs));
 });
 
-test("a part that can't be fetched by itself is read from on-demand.js", async () => {
+test("an engine chunk that can't be fetched is read from on-demand.js", async () => {
   const load = loadFrom({ 'first-run.json': '{}', 'on-demand.js': 'onePodParts={"parser.js":"parse()"}' });
   expect(await load('parser.js')).toBe('parse()');
 });
 
-test("a book that's saved for offline use loads its saved parts, even if the server has newer ones", async () => {
+test('a book saved for offline use loads its saved engine chunks, even if the server has newer ones', async () => {
   vi.stubGlobal('navigator', { serviceWorker: { controller: {} } });
   const load = loadFrom({
     'first-run.json': '{}',
@@ -54,7 +54,7 @@ test("a book that's saved for offline use loads its saved parts, even if the ser
 test.each([
   { parts: 20, asksForAll: false },
   { parts: 150, asksForAll: true },
-])('a run that needs $parts parts takes fewer than 40 requests', async ({ parts, asksForAll }) => {
+])('loading $parts engine chunks takes fewer than 40 requests', async ({ parts, asksForAll }) => {
   const texts = Object.fromEntries(
     Array.from({ length: parts }, (_, index) => [`${index}.js`, `part(${index})`]),
   );
@@ -69,7 +69,7 @@ test.each([
   expect(requested.includes('on-demand.js')).toBe(asksForAll);
 });
 
-test('if on-demand.js is unavailable, every part is fetched separately', async () => {
+test('each engine chunk is fetched separately if on-demand.js is unavailable', async () => {
   const texts = Object.fromEntries(
     Array.from({ length: 50 }, (_, index) => [`${index}.js`, `part(${index})`]),
   );
@@ -77,14 +77,14 @@ test('if on-demand.js is unavailable, every part is fetched separately', async (
   for (const [name, text] of Object.entries(texts)) expect(await load(name)).toBe(text);
 });
 
-test('without a network, the error names the part', async () => {
+test('a network error names the engine chunk that couldn’t be loaded', async () => {
   const load = loadFrom({ 'first-run.json': '{}' });
   await expect(load('parser.js')).rejects.toThrow(
     'Couldn’t load /runtime/parser.js: the network isn’t available',
   );
 });
 
-test('after an update, a page doesn’t get the files that the browser cached for the version before', async () => {
+test('the asset loader doesn’t use files that the browser cached for another version of the book', async () => {
   let published = 'old';
   const cache = new Map<string, string>();
   vi.stubGlobal('fetch', async ({ href }: URL) => {

@@ -43,7 +43,7 @@ test("release() returns false while the program's simulation is still running", 
   expect(await release()).toBe(true);
 });
 
-test('console.group indents, dir takes a depth, and timers print', () => {
+test('console.group indents output, console.dir obeys `depth`, and console.timeEnd prints a duration', () => {
   const { posted } = newHost();
   console.group('outer');
   console.log('a\nb');

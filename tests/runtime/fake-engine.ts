@@ -107,7 +107,7 @@ export class Cluster {
     return [...this.#outstanding];
   }
 
-  /** A simulation that goes on for ever. */
+  /** Runs a simulation that never ends. */
   async simulate(): Promise<void> {
     for (;;) await host.macrotask();
   }

@@ -43,7 +43,7 @@ const cases: [value: unknown, text: string][] = [
   [new WeakMap(), 'WeakMap { <items unknown> }'],
 ];
 
-test.each(cases)('%o', (value, text) => {
+test.each(cases)('formatValue formats %o', (value, text) => {
   expect(formatValue(value)).toBe(text);
 });
 
@@ -71,7 +71,7 @@ test('a proxy that throws is printed with its error', () => {
   expect(formatValue(new Proxy({}, { ownKeys }))).toBe("[a value that can't be shown: Error: no]");
 });
 
-test('an iterator prints its remaining items, and still has them afterward', () => {
+test('formatValue prints an iterator’s remaining items without consuming them', () => {
   const keys = new Map(Object.entries({ a: 1, b: 2, c: 3 })).keys();
   expect(formatValue(keys)).toBe("[Map Iterator] { 'a', 'b', 'c' }");
   keys.next();
@@ -101,7 +101,7 @@ test.each<unknown[]>([
   ['%d %s', 10n, [1], 'more'],
   ['100%%'],
   [new Date(0), new Date(Number.NaN), /x/g, Pod, Object.assign(new Array(4), { 1: 1 })],
-])('prints as Node.js does, case %#', (...values) => {
+])('formatArguments matches util.format in Node.js (case %#)', (...values) => {
   expect(formatArguments(values)).toBe(format(...values));
 });
 

@@ -62,14 +62,17 @@ async function start(run: number, reusesWorker = true): Promise<FakeWorker> {
   return assignedWorkers.at(-1) as FakeWorker;
 }
 
-test.each<RunMessage>([ENDED, { type: 'checkpoint' }])('a worker is reused after $type', async (message) => {
-  const worker = await start(1);
-  worker.send(message);
-  void frame.stopRun(1, false);
-  await start(2);
-  expect(assignedWorkers.map((each) => each === worker)).toEqual([true, true]);
-  expect(worker.state).toBe('idle');
-});
+test.each<RunMessage>([ENDED, { type: 'checkpoint' }])(
+  'a worker is reused if its run is stopped after the message $type',
+  async (message) => {
+    const worker = await start(1);
+    worker.send(message);
+    void frame.stopRun(1, false);
+    await start(2);
+    expect(assignedWorkers.map((each) => each === worker)).toEqual([true, true]);
+    expect(worker.state).toBe('idle');
+  },
+);
 
 test.each(['stopRun', 'endRun'] as const)('%s ends a worker whose program is running', async (end) => {
   const worker = await start(1);
@@ -95,7 +98,7 @@ test.each<[string, (worker: FakeWorker) => unknown]>([
   expect(worker.state).toBe('terminated');
 });
 
-test('a run keeps its worker for the terminal until it’s stopped', async () => {
+test('a finished run’s worker stays reserved for terminal commands until the run is stopped', async () => {
   const worker = await start(1);
   worker.send(ENDED);
   expect(await start(2)).not.toBe(worker);

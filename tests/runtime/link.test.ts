@@ -198,7 +198,7 @@ test('wrapForSyntaxCheck turns a module into a valid script with the same line n
   expect(script.slice(prefixLength).split('\n')[5]).toBe(';var $$value=  1;');
 });
 
-test('a namespace is refused in the middle of a line, and not in a string', () => {
+test('link rejects a TypeScript namespace in the middle of a line, but ignores one in a string', () => {
   const source = "const a = 'namespace S {';\nconst b = 1; namespace N { export const c = 2; }";
   expect(errorOf({ 'cell.ts': source })).toMatchObject({ name: 'SyntaxError', line: 2 });
 });

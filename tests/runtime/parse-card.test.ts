@@ -52,7 +52,7 @@ test.each([
   ['apply -fa.yaml', ['a.yaml']],
   ['apply --filename=a.yaml,b.yaml', ['a.yaml', 'b.yaml']],
   ['cat "a.yaml"\\tb.yaml\\n', ['a.yaml', 'b.yaml']],
-])('the string %j uses the files %j', (text, used) => {
+])('parseCard finds that the string %j refers to the files %j', (text, used) => {
   expect(parseCard(joinFiles({ first: `f('${text}');`, others })).used).toEqual(used);
 });
 

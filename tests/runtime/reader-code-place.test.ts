@@ -17,7 +17,7 @@ test('an error about a plugin or hook points to where the program names it', () 
   expect(place("const a = { name: 'Somebody' };", 'Nobody')).toBeUndefined();
 });
 
-test('an error keeps its position if no file names the plugin, and always loses its readerCode field', () => {
+test('placeReaderCode removes `readerCode`, and only moves the error if a file names the plugin', () => {
   const program = { files: { 'cell.ts': "const a = { name: 'A' };" }, entry: 'cell.ts' };
   const error = { name: 'E', message: 'm', file: 'cell.ts', line: 7, column: 2 };
   expect(placeReaderCode({ ...error, readerCode: 'B' }, program)).toEqual(error);

@@ -85,13 +85,16 @@ test('a recorded argument has the same fields as a spread copy of it', async () 
     );
 });
 
-test.each([1.5, 2000])('a score of %d fails the call that returned it', async (score) => {
-  const { ask } = await run(() =>
-    schedule({ name: 'Yours', score: (_, { name }) => (name === 'node-2' ? score : 1) }),
-  );
-  const failed = (await ask({})).list?.calls.filter(({ result }) => result === 'failed');
-  expect(failed).toMatchObject([{ input: 'node-2', object: 'nginx' }]);
-});
+test.each([1.5, 2000])(
+  'a plugin call that returns the invalid score %d is recorded as failed',
+  async (score) => {
+    const { ask } = await run(() =>
+      schedule({ name: 'Yours', score: (_, { name }) => (name === 'node-2' ? score : 1) }),
+    );
+    const failed = (await ask({})).list?.calls.filter(({ result }) => result === 'failed');
+    expect(failed).toMatchObject([{ input: 'node-2', object: 'nginx' }]);
+  },
+);
 
 test('overlapping calls of an async hook keep their own logs', async () => {
   const { ask } = await run(async () => {
@@ -116,7 +119,7 @@ test('overlapping calls of an async hook keep their own logs', async () => {
   }
 });
 
-test('calls are recorded separately for each busy day, and too much logging is truncated without an error', async () => {
+test('a scheduler comparison records plugin calls per day, and truncates excess logs without an error', async () => {
   let count = 0;
   const plugin: AnyPlugin = {
     name: 'Yours',
@@ -139,7 +142,7 @@ test('calls are recorded separately for each busy day, and too much logging is t
   }
 });
 
-test('calls past the limit are only counted, unless they fail', () => {
+test('plugin calls past the daily limit are counted but not recorded, unless they fail', () => {
   const recorder = new Recorder({ position: () => 0, process: () => undefined });
   recorder.setDay(1);
   for (let at = 0; at < callLimits.perDay + 10; at++)
@@ -156,7 +159,7 @@ test('calls past the limit are only counted, unless they fail', () => {
   ]);
 });
 
-test('a value table survives a cycle, and counts the fields that it leaves out', () => {
+test('buildValueTable handles a circular reference, and counts omitted fields', () => {
   const value: Record<string, unknown> = { list: [1, 2, 3] };
   value.self = value;
   const table = buildValueTable(value, 3);
@@ -180,14 +183,17 @@ test.each([
   ['async function main() {', '}\nmain();', 4, 'await main()'],
   ['const go = async (n) => {', '}; void go(1).catch(console.error);', 3, 'await go(…)'],
   ['names.forEach(async () => {', '});', 2, 'Nothing waits for the function'],
-])('a forgotten await is found outside of %s', (start, end, line, hint) => {
-  const files = { 'a.ts': `${start}\nawait cluster.sleep('1s');\n${end}` };
-  const error = { name: 'ForgottenAwait', message: '', file: 'a.ts', line: 2, column: 15 };
-  expect(placeForgottenAwait(error, { files, entry: 'a.ts' })).toMatchObject({
-    line,
-    hint: expect.stringContaining(hint),
-  });
-});
+])(
+  'placeForgottenAwait points to the caller of the function that starts with %s',
+  (start, end, line, hint) => {
+    const files = { 'a.ts': `${start}\nawait cluster.sleep('1s');\n${end}` };
+    const error = { name: 'ForgottenAwait', message: '', file: 'a.ts', line: 2, column: 15 };
+    expect(placeForgottenAwait(error, { files, entry: 'a.ts' })).toMatchObject({
+      line,
+      hint: expect.stringContaining(hint),
+    });
+  },
+);
 
 test('a log message names the call that logged it, and the call list marks calls with logs', async () => {
   const score: AnyPlugin['score'] = (_pod, { name }) => {

@@ -46,7 +46,7 @@ test('a program that ignores the request to stop is killed, and the timeout is r
   expect(messages).toHaveLength(1);
 });
 
-test('a program that ended has no time limit, and a command has its own', async () => {
+test('the time limit ends with the program, and restarts for each terminal command', async () => {
   const { state, calls } = newRun();
   state.started();
   state.message({ type: 'ended', exitCode: 0 });
@@ -117,7 +117,7 @@ test.each<[string, (second: number) => number | undefined, number, string]>([
   },
 );
 
-test('progress after a program’s end starts no time limit', async () => {
+test('a progress message after the program has ended doesn’t restart the time limit', async () => {
   const { state, calls } = newRun(120_000);
   state.started();
   state.message({ type: 'ended', exitCode: 0 });

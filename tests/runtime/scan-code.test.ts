@@ -37,15 +37,18 @@ const statements = [
   "Array.from('no'), from('no'), a?.import('no'), $import('no');",
 ];
 
-test.each(statements)('the scanner agrees with the parser on %j, whatever follows it', (first) => {
-  for (const second of statements) {
-    const code = `\uFEFF${first} ${second}`;
-    expect(scanned(code), code).toEqual(parsed(code));
-    expect(scanCode(code).bare).toHaveLength(code.length);
-  }
-});
+test.each(statements)(
+  'scanCode finds the same imports as the parser in %j, followed by any statement',
+  (first) => {
+    for (const second of statements) {
+      const code = `\uFEFF${first} ${second}`;
+      expect(scanned(code), code).toEqual(parsed(code));
+      expect(scanCode(code).bare).toHaveLength(code.length);
+    }
+  },
+);
 
-test('the scanner agrees with the parser on the book’s programs', { tags: ['slow'] }, () => {
+test('scanCode finds the same imports as the parser in the book’s programs', { tags: ['slow'] }, () => {
   const files = globSync('content/**/*.ts');
   expect(files).not.toEqual([]);
   for (const file of files) {
@@ -55,6 +58,6 @@ test('the scanner agrees with the parser on the book’s programs', { tags: ['sl
 });
 
 test.each(["f('a", 'f(`a', 'f(`${a', 'f(/a', '}}', 'import { a', "import ''"])(
-  'the half-typed line %j hides no import',
+  'scanCode finds the imports around the incomplete line %j',
   (line) => expect(scanned(`import 'a';\n${line}\nimport 'b';`)).toEqual(['a', 'b']),
 );

@@ -57,7 +57,7 @@ test('convertBuiltModule handles minified imports and exports', async () => {
   });
 });
 
-test('an error keeps its line and column', async () => {
+test('converting a module to a script preserves the line and column in stack traces', async () => {
   const main = "import {\n  n } from 'blob:lib';\nexport const a = new Error(n).stack;";
   expect(JSON.stringify(await asScripts(convertProgramModule, counter, main))).toContain('blob:main:3:18');
 });

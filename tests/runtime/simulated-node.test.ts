@@ -67,7 +67,7 @@ test.each(
     },
     'hangs up': (_, response) => response.destroy(),
   }),
-)('a handler that %s answers as in Node.js', async (_, handler) => {
+)('a simulated HTTP handler that %s gives the same response as in Node.js', async (_, handler) => {
   const real = http.createServer(handler).listen(0, '127.0.0.1');
   onTestFinished(() => void real.close());
   await once(real, 'listening');
@@ -78,7 +78,7 @@ test.each(
   expect(await run.send(url)).toEqual(await sendByNode({ url, body, timeoutMs: 60_000 }));
 });
 
-test('a silent handler times out, and an uncaught error closes the connection', async () => {
+test('an unanswered request times out, and an uncaught error closes its connection', async () => {
   const { http, send, scope } = newRun();
   http.createServer(() => {}).listen(80);
   expect(await send('http://localhost', 1)).toEqual({ failure: 'timeout' });
@@ -87,7 +87,7 @@ test('a silent handler times out, and an uncaught error closes the connection', 
   expect(await answer).toEqual({ failure: 'closed' });
 });
 
-test('a port is taken until its server closes, and only in its own run', async () => {
+test('a simulated server holds its port until it closes, and other runs can’t reach it', async () => {
   const { http, once, send } = newRun();
   const server = http.createServer().listen(9443);
   await expect(once(http.createServer().listen(9443), 'listening')).rejects.toThrow('EADDRINUSE');

@@ -56,7 +56,7 @@ describe.each([
     'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop\n',
     'apiVersion: v1\nkind: Pod\nspec:\n  containers:\n  - name: web\n    image: nginx\n',
     'apiVersion: apps/v1\nkind: Deployment\nmetadata:\n  name: my shop\n',
-  ])('a pasted manifest is recognized, unless it is in a string: %#', (manifest) => {
+  ])('pasted YAML gets a "looks like YAML" error, unless it is in a string (case %#)', (manifest) => {
     expect(errorOf(convert(`const a = 1;\n${manifest}`))).toMatchObject({
       line: 2,
       message: expect.stringContaining('looks like YAML'),
@@ -64,7 +64,7 @@ describe.each([
     expect(errorOf(convert(`const a = \`\n${manifest}\`;`))).toBeUndefined();
   });
 
-  test('a pasted webhook configuration gets its own advice', () => {
+  test('the error for a pasted webhook configuration suggests copying its `rules`', () => {
     const manifest =
       'apiVersion: admissionregistration.k8s.io/v1\nkind: MutatingWebhookConfiguration\nwebhooks:\n  - name: a.example.com\n    sideEffects: None\n    clientConfig:\n      service: { name: a, namespace: b }\n    rules:\n      - resources:\n          - pods\n';
     for (const comment of ['', '# From our chart.\n'])
@@ -96,4 +96,4 @@ test.each([
   'const [steps, ...host] = [1]; let a: Status; console.log(steps, host);',
   'class A { host = 1; steps() { return this.host; } }',
   'const f = async host => host; const g = async (steps) => steps;',
-])('%s needs no import', (text) => expect(errorOf(text)).toBeUndefined());
+])('no missing engine import is reported for %s', (text) => expect(errorOf(text)).toBeUndefined());

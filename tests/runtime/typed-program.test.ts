@@ -18,7 +18,8 @@ const program = (source: string) => ({ files: { [entry]: source }, entry });
 const fresh = program("import { Cluster } from '#engine';\n\nconst cluster = new Cluster();\n");
 
 /**
- * Runs commands in the cluster's terminal. Interrupts each one after its `seconds` progress reports, if set.
+ * Runs commands in the cluster's terminal. If a request sets `seconds`, its command is interrupted after that
+ * many progress reports.
  */
 async function typedSession(
   cluster: Cluster,
@@ -99,16 +100,19 @@ test('appended commands use the last Cluster, which must be in a top-level varia
   expect(clusterVariable('if (true) {\n  const a = new Cluster();\n}')).toBeUndefined();
 });
 
-test.each(globSync('content/cells/steps/*.ts'))('commands can be added to %s', (file) => {
-  expect(clusterVariable(readFileSync(file, 'utf8'))).toBe('cluster');
-});
+test.each(globSync('content/cells/steps/*.ts'))(
+  '%s has a top-level `cluster` variable for appended commands',
+  (file) => {
+    expect(clusterVariable(readFileSync(file, 'utf8'))).toBe('cluster');
+  },
+);
 
 test.each([
   ['import { Cluster, display } from "#engine";', 'import { Cluster, display } from "#engine";'],
   ["import { Cluster, /* display, */ } from '#engine';", '{ Cluster, display, /*'],
   ["// import { display } from '#engine';\nimport { Cluster } from '#engine';", '{ Cluster, display }'],
   ["import { Cluster, display as show } from '#engine';", 'as show, display }'],
-])('display is imported once after %j', (imports, expected) => {
+])('appendCommands imports `display` exactly once in a program that starts with %j', (imports, expected) => {
   const at = 0 as Micros;
   const extended = appendCommands(program(`${imports}\nconst cluster = new Cluster();`), [
     { kind: 'kubectl', line: 'get pods', startedAt: at, endedAt: at, exitCode: 0 },

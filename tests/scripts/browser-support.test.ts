@@ -15,7 +15,7 @@ test.each([
   ['link.checkVisibility?.()', []],
   ['flags.changed()', []],
   ['AbortSignal.timeout(1); answer.json(); pods.toSorted(); /(?<=a)b/', []],
-])('in the script %s, the features that are too new are %j', (code, names) => {
+])('checking the script %s for unsupported browser features finds %j', (code, names) => {
   expect([
     ...(tooNewInBundle({ code, other: 'class Flags { changed() {} }' }).get('code')?.keys() ?? []),
   ]).toEqual(names);
@@ -32,7 +32,7 @@ test.each([
   ['a { -webkit-user-select: none; user-select: none }', []],
   ['@supports (field-sizing: content) { a { field-sizing: content } }', []],
   ['a:has(b) { color: color-mix(in oklab, red, blue); height: 1dvh }', []],
-])('in the style sheet %s, the features that are too new are %j', (text, names) => {
+])('checking the style sheet %s for unsupported browser features finds %j', (text, names) => {
   expect([...tooNewInStyles(text).keys()]).toEqual(names);
 });
 

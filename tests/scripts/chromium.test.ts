@@ -7,6 +7,6 @@ test.each([
   ['darwin', { HOME: '/Users/ada' }, '/Users/ada/Applications/Chromium.app/Contents/MacOS/Chromium'],
   ['win32', { PROGRAMFILES: 'C:/Program Files' }, 'C:/Program Files/Google/Chrome/Application/chrome.exe'],
   ['win32', { LOCALAPPDATA: 'D:/Local' }, 'D:/Local/Google/Chrome/Application/chrome.exe'],
-] as const)('on %s with %j, a browser is looked for at %s', (platform, environment, path) => {
+] as const)('defaultInstallPaths on %s with %j includes %s', (platform, environment, path) => {
   expect(defaultInstallPaths(environment, platform)).toContain(join(path));
 });

@@ -42,7 +42,7 @@ test('the slow tests are exactly those that npm test leaves out', async () => {
   ]);
 });
 
-test('slowTestFiles finds the files that mention the tag, and no helper adds the tag unnoticed', () => {
+test('slowTestFiles finds the test files with the slow tag, and soak.ts is the only helper that adds the tag', () => {
   expect(slowTestFiles()).toEqual(
     expect.arrayContaining([
       'tests/cli/package.test.ts',
@@ -59,7 +59,7 @@ test('slowTestFiles finds the files that mention the tag, and no helper adds the
   expect(tagging).toEqual([join('tests', 'soak.ts')]);
 });
 
-test('a shard runs its part of each kind of test', async () => {
+test('--shard is passed to every Vitest and Playwright command', async () => {
   const [_build, _types, _golden, ...tests] = await linesOf('test:slow', '--shard', '2/3');
   expect(tests.map((line) => line.includes('--shard=2/3'))).toEqual([true, true, true]);
 });
@@ -118,7 +118,7 @@ test.each([
   expect(() => parseSelection(args, files)).toThrow(message);
 });
 
-test('without a browser, npm test runs the rest and says how to get one, and the slow tests fail', async () => {
+test('a missing browser is skipped in npm test and fails test:slow, both with installation advice', async () => {
   const outcomeOf = (command: Command) =>
     stagesOf(command, [], false)
       .find(({ name }) => name === 'browser')

@@ -10,7 +10,7 @@ const stage = (outcome: Partial<StageOutcome>): Stage => ({
   run: async () => ({ ...emptyOutcome, ...outcome }),
 });
 
-test('a command’s output is only printed if it fails, and a log has no colors', async () => {
+test('the test runner only logs a command’s output if it fails, and strips colors', async () => {
   const script = (code: string): Stage => ({
     name: 'check',
     run: async (shell) => singleCheckOutcome((await shell(['node', '-e', code])).succeeded, 'again'),
@@ -23,7 +23,7 @@ test('a command’s output is only printed if it fails, and a log has no colors'
   expect(log).toMatch(/\nbroken\n.*: again\n\n1 passed, 1 failed\n$/s);
 });
 
-test('no stage starts after ten failures', async () => {
+test('the test runner starts no more stages after ten failures', async () => {
   const log = await logOf(stage({ failed: 9 }), stage({ failed: 1 }), stage({ passed: 1 }));
   expect(log).toMatch(/didn't run.*\n0 passed, 10 failed\n$/s);
 });
@@ -37,7 +37,7 @@ test('a failed build only stops the tests that need the book', async () => {
   expect(log).toMatch(/\n2 passed, 1 failed\n$/);
 });
 
-test('selecting no test is a failure', async () => {
+test('the test runner fails if no test matches the selection', async () => {
   expect(await logOf(stage({ left: 4 }))).toMatch(/No test matches.*\n0 passed, 1 failed\n$/s);
 });
 
@@ -47,7 +47,7 @@ test('the list of the ten slowest files sums each file’s time over all stages'
   expect(log.match(/(?<= s {2})\w/g)?.join('')).toBe('clkjihgfed');
 });
 
-test('a log shows an hour’s progress on one screen', () => {
+test('showProgress logs fewer than 24 lines in an hour', () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const lines: string[] = [];

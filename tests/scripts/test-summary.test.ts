@@ -1,4 +1,4 @@
-/** What `npm test` runs, and how its summary counts. */
+/** Tests the counts in the summary of `npm test`, and that its selection of tests is deterministic. */
 import { execFile } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -22,7 +22,7 @@ test('a browser test that only passes on a retry is named, and counts as a failu
   expect(outcome.notes).toEqual([expect.stringContaining('offline.spec.ts:7 reloads')]);
 });
 
-test('tests that belong to another command are counted apart from skipped ones', () => {
+test('the summary counts slow and soak tests as "left out", separately from skipped tests', () => {
   const assertionResults = [
     { status: 'skipped', ancestorTitles: [], title: 'with more seeds', tags: ['soak'] },
     { status: 'skipped', ancestorTitles: [], title: 'installed', tags: ['slow'] },

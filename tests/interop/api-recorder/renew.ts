@@ -68,7 +68,10 @@ function inOrderOf(
 /** Whether a value is safe to search and replace. A short value or a timestamp could match by chance. */
 const isUnique = (value: string): boolean => value.length >= 16 && !/^\d{4}-\d\d-\d\dT/.test(value);
 
-/** Drops managedFields unless the file records them, and puts `{{name}}` in place of saved values. */
+/**
+ * Prepares a value for the recording. Drops managedFields unless the file records them, and replaces values
+ * that were saved from earlier responses, such as UIDs, with `{{name}}` placeholders.
+ */
 export function normalizeForRecording<T>(
   value: T,
   file: RecordedFile,

@@ -1,4 +1,4 @@
-/** Cuts the response of a watch into its events. */
+/** Splits the response body of a Kubernetes watch into its events. */
 import type { IncomingMessage } from 'node:http';
 import { readObject } from '../../../src/engine/api/protobuf/envelope.ts';
 import { PROTOBUF } from '../../cli/serve/client.ts';

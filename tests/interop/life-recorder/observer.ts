@@ -85,9 +85,7 @@ export class Observer {
       this.note(Date.now(), { kind: 'object', object: key, revision: Number(resourceVersion), state });
   }
 
-  /**
-   * Records the iptables rules whenever kube-proxy logs a sync. It then pauses for a second, so there's time.
-   */
+  /** Records the iptables rules when kube-proxy logs a sync. Its next sync is at least a second later. */
   #onKubeProxyLog(line: string): void {
     const [, month, day, time, elapsed, unit] =
       /I(\d\d)(\d\d) ([\d:.]+) .*"SyncProxyRules complete".*IPv4.* elapsed="([\d.]+)(m?s)"/.exec(line) ?? [];

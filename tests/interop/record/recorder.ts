@@ -1,4 +1,4 @@
-/** What `npm run record` needs to know about one kind of recording. */
+/** The interface that `npm run record` uses to replay one kind of recording against the real program. */
 import type { Difference } from '../../golden/difference.ts';
 
 export type ReplayOutcome =

@@ -117,7 +117,7 @@ describe('replaying API server recordings', () => {
     await expect(record(inputs(), { kubernetes: '1.37.3' })).rejects.toThrow(/asked for 1.37.3.* is v1.36.4/);
   });
 
-  test("a step that isn't a request is reported, and so is a mistyped --case", async () => {
+  test("the replay fails for a step that isn't a request, and for an unknown --case", async () => {
     expect(await record(inputs({ steps: [{ note: 'compact' }] }))).toMatchObject({
       passed: false,
       report: expect.stringContaining("isn't a request: compact"),
@@ -128,7 +128,7 @@ describe('replaying API server recordings', () => {
     });
   });
 
-  test('a BOM and Windows line endings make no difference', async () => {
+  test('a recording with a byte order mark and CRLF line endings passes, and keeps its line endings', async () => {
     const windows = (await recording()).replaceAll('\n', '\r\n');
     expect(await record(`\uFEFF${windows}`)).toMatchObject({ passed: true, written: windows });
   });

@@ -1,4 +1,4 @@
-/** RSA certificates with the names and sizes of those in the recorded cluster. */
+/** Creates RSA certificates with the same names and sizes as in the recorded cluster. */
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

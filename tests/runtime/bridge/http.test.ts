@@ -247,7 +247,7 @@ describe('watches', () => {
     expect(new Set(seen.slice(1))).toEqual(new Set(['MODIFIED nginx']));
   });
 
-  test('a watch that is refused answers with a Status', async () => {
+  test('a watch with an invalid resourceVersion gets a Status object', async () => {
     const { send } = await serve();
     const refused = await send('GET', `${pods}?watch=true&resourceVersion=x`);
     expect(await readStatus(refused)).toMatchObject({ code: 500 });
@@ -309,7 +309,7 @@ describe('replay', () => {
   });
 });
 
-test('the largest int64 comes back with all its digits, and text that looks like it stays as it is', async () => {
+test('the largest int64 round-trips without rounding, and a similar number in a string is unchanged', async () => {
   const { send } = await serve();
   const pod = { ...nginx(), metadata: { name: 'nginx', annotations: { a: 'b":9223372036854776000,' } } };
   const body = JSON.stringify(pod).replace(
@@ -322,7 +322,7 @@ test('the largest int64 comes back with all its digits, and text that looks like
   expect(JSON.parse(text).metadata.annotations).toEqual(pod.metadata.annotations);
 });
 
-test('if answering a request throws, the error is logged, and the client isn’t left waiting', async () => {
+test('an exception in a request handler is logged, and closes the connection', async () => {
   const logged = vi.spyOn(console, 'error').mockImplementation(() => {});
   onTestFinished(() => logged.mockRestore());
   const error = new Error('broken');

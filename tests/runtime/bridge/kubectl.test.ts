@@ -77,7 +77,7 @@ describe('kubectl over HTTP', () => {
     ['run Nginx --image nginx', 'The Pod "Nginx" is invalid: \n'],
     ['run nginx', 'error: required flag(s) "image" not set\n'],
     ['fly', 'error: unknown command "fly" for "kubectl"\n'],
-  ])('kubectl %s fails with 1, and says why on stderr', async (words, why) => {
+  ])('kubectl %s prints an error on stderr, and exits with 1', async (words, why) => {
     const { exitCode, stdout, stderr } = await kubectlLine(words);
     expect({ exitCode, stdout }).toEqual({ exitCode: 1, stdout: '' });
     expect(stderr.startsWith(why), stderr).toBe(true);
@@ -168,7 +168,7 @@ describe('kubectl over HTTP', () => {
       rmSync(folder, { recursive: true });
     });
 
-    test('port-forward leads to nginx, and logs -f shows the request', async () => {
+    test('port-forward forwards a request to nginx, and logs -f shows the request', async () => {
       const log = start('logs -f web');
       const port = await findFreePort('127.0.0.1');
       await start(`port-forward web ${port}:80`).waitForOutput(/Forwarding from 127.0.0.1/);
@@ -186,7 +186,7 @@ describe('kubectl over HTTP', () => {
       expect(await exitCode).toBe(0);
     });
 
-    test('port-forward ends if nothing listens in the Pod', async () => {
+    test('port-forward exits with 1 if nothing listens on the Pod’s port', async () => {
       const port = await findFreePort('127.0.0.1');
       const { waitForOutput, exitCode } = start(`port-forward web ${port}:81`);
       await waitForOutput(/Forwarding from/);
@@ -208,7 +208,7 @@ describe('kubectl over HTTP', () => {
     });
   });
 
-  test('-f reads a file, and - is stdin', async () => {
+  test('create -f reads a manifest from a file or stdin, and fails for a missing file', async () => {
     const folder = mkdtempSync(join(tmpdir(), 'one-pod-kubectl-'));
     const file = join(folder, 'colors.yaml');
     const map = (name: string) => `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: ${name}\n`;

@@ -1,4 +1,4 @@
-/** kubectl only reads a pipe when it's asked to, because the pipe may never end. */
+/** Checks that kubectl only reads stdin for `-f -`, because a pipe may never end. */
 import { Readable } from 'node:stream';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Flags } from '../../../src/engine/kubectl/command-line/flags.ts';
@@ -9,7 +9,7 @@ afterEach(() => vi.restoreAllMocks());
 test.each([
   ['-', 'kind: Pod'],
   ['missing.yaml', undefined],
-])('with -f %s, stdin is %j', async (name, stdin) => {
+])('readCommandInput with -f %s returns %j as stdin', async (name, stdin) => {
   vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from(['kind: Pod']) as typeof process.stdin);
   const flags = new Flags({});
   flags.set('filename', { kind: 'strings' }, name);

@@ -84,7 +84,7 @@ async function startLab(env: NodeJS.ProcessEnv): Promise<(line: string) => Promi
   return async (line) => (await run('sh', ['-c', line], options)).stdout;
 }
 
-test.runIf(isPosix)('the Lab has the tools that a WebContainer lacks, on pipes and on files', async () => {
+test.runIf(isPosix)('the Lab’s shell has grep, awk and sed, which work on pipes and files', async () => {
   const shell = await startLab(standInEnv);
   await shell('kubectl run nginx --image nginx && sleep 0.1');
   expect(await shell("kubectl get pods | grep nginx | awk '{ print $1 }'")).toBe('nginx\n');
@@ -100,7 +100,7 @@ test.runIf(isPosix)('the Lab has the tools that a WebContainer lacks, on pipes a
 });
 
 test.each(['the order of tasks', 'a quick then'])(
-  'a step and the Lab work in a Node.js that lacks %s',
+  'a step’s program and the Lab’s commands work despite the simulated WebContainer fault "%s"',
   async (lack) => {
     const env = { ...standInEnv, STAND_IN_LACKS: lack };
     const step = `const { host } = await import('#engine');
@@ -167,7 +167,7 @@ await cluster.kubectl('run first --image nginx');
     expect(shown).toMatch(/^first .* blue\nsecond .* blue\n$/);
   });
 
-  test.runIf(isPosix)('is interrupted with 0, and its watches end', async () => {
+  test.runIf(isPosix)('closes its watches and exits with 0 on SIGINT', async () => {
     await writeFile(join(folder, 'cluster.ts'), "import { Cluster } from '#engine';\nnew Cluster();\n");
     const child = onePod('--port', '0');
     const server = await waitForUrl(child);
@@ -226,7 +226,7 @@ test('a package can be imported where import.meta.resolve is missing', async () 
   expect(await text(stdout)).toBe('hello\n');
 });
 
-test('a WebContainer’s self-test only passes if the engine can load its parts', async () => {
+test('the WebContainer self-test passes only if the engine can load its on-demand chunks', async () => {
   const printedIn = (cwd: string): Promise<string> =>
     text(spawn(process.execPath, ['--input-type=module', '--eval', SELF_TEST_PROGRAM], { cwd }).stdout);
   expect(await printedIn(folder)).toBe(`${SELF_TEST_PRINTS}\n`);

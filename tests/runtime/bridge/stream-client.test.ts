@@ -13,7 +13,7 @@ test.each([
   [{ status: 'Success' }, 0, undefined],
   [{ status: 'Failure', reason: 'NonZeroExitCode', details: { causes: [{ message: '7' }] } }, 7, undefined],
   [{ status: 'Failure', message: 'no such container' }, 1, 'no such container'],
-])('after %j, the exit code is %i', (status, exitCode, error) => {
+])('remoteProcess converts the status %j to exit code %i', (status, exitCode, error) => {
   const socket = fakeSocket();
   const stream = remoteProcess(new Simulation(), socket);
   socket.emit('message', messageOn(channels.error, JSON.stringify(status)));

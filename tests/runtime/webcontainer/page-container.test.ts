@@ -34,7 +34,7 @@ test('all callers of pageContainer share one boot', async () => {
   expect(client.booted).toEqual([first]);
 });
 
-test('the page waits for 60 s and says what’s happening, and uses a container that boots later', async () => {
+test('a slow boot reports progress and times out after 60 s, but the container is used if it starts later', async () => {
   const errorMessage = errorMessageOf(page.pageContainer());
   await vi.advanceTimersByTimeAsync(14_000);
   expect(states.at(-1)).toMatchObject({

@@ -74,7 +74,7 @@ test('if the shared runner fails its self-test, each program gets its own proces
   ]);
 });
 
-test('Node.js stops answering, and the next program gets another process', async () => {
+test('an unresponsive Node.js process is killed, and the next program gets a new one', async () => {
   const container = await start();
   container.answers = 'none';
   await start();
@@ -88,7 +88,7 @@ test('Node.js stops answering, and the next program gets another process', async
   expect(commandsOf(container)).toEqual(['node engine/runner.js (killed)', 'node engine/runner.js']);
 });
 
-test('a crash is reported, although the output stays open', async () => {
+test('a Node.js crash is reported even if its output stream stays open', async () => {
   const container = await start();
   container.answers = 'none';
   await start();

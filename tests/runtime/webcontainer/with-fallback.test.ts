@@ -109,7 +109,7 @@ test('stopping a run keeps its output, and doesn’t retry it in the sandbox', a
   ]);
 });
 
-test('an internal error moves the run to the sandbox at once', async () => {
+test('an internal WebContainer error immediately moves the run to the sandbox', async () => {
   const { run, printed, health } = start('hangs', 'works');
   health.abort();
   await vi.advanceTimersByTimeAsync(10);

@@ -90,7 +90,7 @@ test('a step can be written as “step 14”, and minutes can be in quotes', () 
   );
 });
 
-test('a Markdown slide can come before joining, and takes its title from its heading', () => {
+test('a Markdown slide can come before the “join” row, and takes its title from its heading', () => {
   const rows = rowsOf(
     withRows('slide: |\n  Welcome to\n  # **Our** `Pods`\nminutes: 1', '{ show: join, minutes: 2 }'),
   );
@@ -145,7 +145,7 @@ test('rowAtLine finds the row that a line belongs to', () => {
   expect([1, 4, 5, 6, 7].map(rowAtLine)).toEqual([0, 1, 1, 2, 2]);
 });
 
-test('text that a # cuts short as a YAML comment is accepted with a warning', () => {
+test('unquoted text with a # gets a warning that YAML reads the rest as a comment', () => {
   const { agenda, warnings } = parseValid(
     withRows(
       'say: What is the #1 cause?\nminutes: 1 # or two',

@@ -19,7 +19,7 @@ test.each([
   ['show: score\n  minutes: 5', 'no dash'],
   ['  show: score\n    minutes: 5', 'no dash'],
   ['- slide: # Welcome\n    minutes: 5', 'Write “slide: |”'],
-])('the message for %j names the cause', (line, cause) => {
+])('the error for the mistyped agenda line %j names the cause', (line, cause) => {
   const problems = problemsOf(`${withRows('say: Hello\nminutes: 1')}  ${line}\n`);
   expect(problems).toEqual([expect.stringContaining(cause)]);
   expect(problems[0]).toMatch(/^6: /);

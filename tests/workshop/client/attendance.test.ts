@@ -60,7 +60,7 @@ test('a vote stays pending while the server is down, and is delivered when it’
   expect((await get('room')).votes).toEqual([0, 1, 0]);
 });
 
-test('a late vote is dropped, and “Delete all” removes the member', async () => {
+test('a vote on a closed question is dropped, and deleting all participants calls onRemoved', async () => {
   const { attendance, ask, key, onRemoved } = await attend();
   await ask('PUT', 'moment', key, { ...open, isOpen: false });
   await attendance.vote('typo', 1);

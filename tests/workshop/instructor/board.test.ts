@@ -33,7 +33,7 @@ function openProjector(): (Board | undefined)[] {
   return shown;
 }
 
-test('the projector gets each new board, and is cleared when the ranking is reset', () => {
+test('the projector receives each new leaderboard, and is cleared when the ranking is reset', () => {
   const board = signal<Board | undefined>(undefined);
   const shown = openProjector();
   broadcastBoard(() => board.value);
@@ -41,7 +41,7 @@ test('the projector gets each new board, and is cleared when the ranking is rese
   expect(shown).toEqual([boardWith(1), undefined, boardWith(3)]);
 });
 
-test('a projector that opens later gets the board, and a class view without a ranking doesn’t clear it', () => {
+test('a projector that opens late receives the leaderboard, and a class view without one doesn’t clear it', () => {
   broadcastBoard(() => boardWith(1));
   const first = openProjector();
   broadcastBoard(() => undefined);

@@ -108,7 +108,7 @@ test('plugins that do well in practice also do well in the finale, unless they h
   ]);
 });
 
-test('each of the agenda’s hints lowers the bill, to the amount that it names', async () => {
+test('each contest hint lowers the plugin’s bill to the amount that the hint states', async () => {
   const rows = await rankAndSummarize(Object.fromEntries(followHints.entries()), false);
   const sums = rows.map(([name, ...bills]) => [
     name,

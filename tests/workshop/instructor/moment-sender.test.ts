@@ -16,7 +16,7 @@ function createSender() {
   return { moments, requests, kinds: () => requests.map(({ kind }) => kind) };
 }
 
-test('of several quick slide changes only the first and the latest are sent, and a failed request is retried', async () => {
+test('MomentSender sends only the first and last of several quick slide changes, and retries a failure', async () => {
   const { moments, requests, kinds } = createSender();
   for (const kind of ['story', 'finale', 'end'] as const)
     moments.send({ moment: { kind }, browserId: 'a', movedAt: 1 });

@@ -94,7 +94,7 @@ function createContest(
   };
 }
 
-test('the lowest bill wins, and equal bills share a place', async () => {
+test('the plugin with the lowest bill ranks first, and equal bills share a place', async () => {
   const { ranking, start, rows, run } = createContest({
     drops: ['pending'],
     big: [2],
@@ -140,7 +140,7 @@ test('the finale uses another seed and renames the nodes, except in the instruct
   expect(run).toHaveBeenCalledTimes(6);
 });
 
-test('the instructor’s own cluster replaces the first, and a broken one leaves the ranking as it was', async () => {
+test('the ranking uses the instructor’s edited cluster, and stays unchanged if that cluster is invalid', async () => {
   const { ranking, start, rows, loadEditedText } = createContest({ first: [0], last: [2] });
   await start();
   loadEditedText.mockResolvedValue(withFile('', 'cluster.yaml', '2.004 2.02 2.001'));
@@ -178,7 +178,7 @@ test('a saved ranking is restored after a reload, and only plugins without a bil
   expect(ranking.error.value).toContain('The ranking wasn’t saved. The disk is full.');
 });
 
-test('a practice run leaves the finale as it was, and a new page opens on the finale', async () => {
+test('a practice run doesn’t change the finale’s ranking, which is shown after a reload', async () => {
   const { ranking, start, rows, save, loadEditedText } = createContest({ a: [0], b: [2] });
   await start(true);
   const finale = save.mock.lastCall?.[0] ?? NO_RANKINGS.finale;
@@ -218,7 +218,7 @@ test('a finale that a reload interrupted is resumed instead of restarted', async
   expect(startFinale).not.toHaveBeenCalled();
 });
 
-test('the finale runs the plugins that the server has, and only those without a bill', async () => {
+test('the finale gets its entries from the server, and only runs those without a saved bill', async () => {
   const bills = [1, 0, 0].map((nodes) => ({ nodes, pods: 0, zones: 0 }));
   const startFinale = vi.fn<RankingOptions['startFinale']>(async () => ({ error: 'The disk is full.' }));
   const { ranking, submissions, rows, run } = createContest({ known: [2], late: [0] }, { startFinale });
@@ -237,7 +237,7 @@ test('the finale runs the plugins that the server has, and only those without a 
   expect(run).toHaveBeenCalledTimes(2);
 });
 
-test('the board flags a copy of the book’s solution, and a plugin whose result isn’t repeatable', async () => {
+test('the leaderboard flags a copy of the book’s solution, and a plugin whose result isn’t repeatable', async () => {
   const day = { with: { places: [0] } };
   const remembers = [0, { claims: { repeats: false, days: [day, day] } }, 0];
   const { start, board, save } = createContest(
@@ -299,7 +299,7 @@ test('a plugin that fails or tampers with the comparison doesn’t affect the ot
   ]);
 });
 
-test('rows appear as they finish, Stop keeps them, and Run resumes with the rest', async () => {
+test('a stopped ranking keeps its finished results, and resumes with the remaining plugins', async () => {
   const { ranking, start, rows, run } = createContest({ a: [0], b: [2], c: [2] });
   const stop = effect(() => void (rows().includes('b running') && ranking.running.peek()?.abort()));
   await start();
@@ -318,7 +318,7 @@ test('stopping during the default scheduler’s run doesn’t show an error', as
   expect([ranking.error.value, ranking.round]).toEqual(['', undefined]);
 });
 
-test('several plugins run at once', async () => {
+test('the ranking runs up to `parallelism` plugins at once', async () => {
   const { start, rows } = createContest({ a: [0], b: [0], c: [0] }, { parallelism: 2 });
   let most = 0;
   const stop = effect(
@@ -329,7 +329,7 @@ test('several plugins run at once', async () => {
   expect(most).toBe(2);
 });
 
-test('the board has the ten best and the default scheduler, and names no one whose plugin failed', async () => {
+test('the leaderboard shows the top ten and the default scheduler, and doesn’t name authors of failed plugins', async () => {
   const billOf = (nodes: number) => ({ nodes, pods: 0, zones: 0 });
   const good = Object.fromEntries(Array.from({ length: 11 }, (_, at) => [`pair ${at}`, [0, 2, 2]]));
   const { start, board } = createContest(

@@ -28,7 +28,7 @@ const titles = (participants: (typeof ada)[], assigned: string[] = []) =>
     ...columns.map((each) => each.title),
   ]);
 
-test('without results, only the mysteries that the instructor hands out have a column', () => {
+test('an empty results table only has columns for the instructor’s visible mysteries (debugging exercises)', () => {
   expect(titles([])).toEqual([['Your mysteries', 'shop']]);
 });
 
@@ -42,7 +42,7 @@ test('every result has a column, even if its step is hidden or its file was dele
   expect(describeResults(plan, [ada])).toBe('1 participant, 1 exercise and 2 mysteries solved');
 });
 
-test('assigned tasks come first, even without a result', () => {
+test('assigned tasks get the first columns, even if they have no results', () => {
   const people = [{ ...ada, solved: [], usedSolutions: ['goals/kubeconfig/1'] }];
   expect(titles(people, ['client/robot.ts', ''])).toEqual([
     ['Step 2', 'A robot'],
@@ -70,7 +70,7 @@ test('submissions are grouped by verdict, with the largest unsolved group first'
   ]);
 });
 
-test('goals and questions have columns, and are counted', () => {
+test('solved goals and questions get columns, and are counted in the summary', () => {
   const solved = [...contents.goals.slice(0, 1), ...contents.questions].map(({ cell }) => ({ cell, at: 0 }));
   const people = [{ ...ada, solved, usedSolutions: [] }];
   expect(titles(people)).toEqual([

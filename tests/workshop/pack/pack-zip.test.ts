@@ -5,7 +5,7 @@ import { expect, onTestFinished, test } from 'vitest';
 import { addPackAttribute, createZip, readPackFiles } from '../../../src/workshop/pack/pack-zip.ts';
 import { createTempFolder, removeFolder } from '../../cli/running-service.ts';
 
-test('the zip to take home has the book and its server, but not the class’s results', async () => {
+test('the participants’ zip contains the book and its server, but not class.sqlite', async () => {
   const folder = createTempFolder({ 'serve.mjs': 'server', 'class.sqlite': 'names' });
   onTestFinished(() => removeFolder(folder));
   mkdirSync(join(folder, 'book/a'), { recursive: true });

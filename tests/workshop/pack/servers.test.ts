@@ -150,7 +150,7 @@ test('if the port is in use, the server picks a higher one, unless `strictPort` 
 
 // macOS only has the loopback address 127.0.0.1.
 test.skipIf(process.platform === 'darwin')(
-  'a server that claims localhost answers there, and avoids a port that’s taken there',
+  'with `claimsLocalhost`, the server also listens on localhost, and skips a port that’s in use there',
   async () => {
     const other = await serve({ ...options, host: '127.0.0.1', base: '/other' });
     const server = await serve({
@@ -225,7 +225,7 @@ describe('the startup message', () => {
       expect(qrCodeIn(formatGreeting(5000, addresses))).toBe('');
   });
 
-  test.skipIf(!python)('of serve.py has a QR code for the first LAN address', () => {
+  test.skipIf(!python)('includes a QR code for the first LAN address in serve.py', () => {
     const program = `import json, serve
 said = serve.greeting(5000, None, ["192.168.1.17", "10.0.0.2"])
 print(json.dumps([said, serve.drawn(serve.qr_code("http://192.168.1.17:5000/"))]))`;

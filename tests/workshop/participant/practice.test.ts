@@ -48,7 +48,7 @@ function createPractice() {
   return { practice, run, amounts };
 }
 
-test('the bill from the card’s run appears at once, and the other clusters’ bills follow', async () => {
+test('Practice shows the current run’s bill immediately, and then runs the other two clusters', async () => {
   const { practice, run, amounts } = createPractice();
   await practice.update(cardOf(1));
   expect(amounts()).toEqual([2, 20, 200]);
@@ -87,7 +87,7 @@ test('the result of a run for outdated code is discarded', async () => {
   expect(await practice.describeVerdict(cardOf('p'))).toBe('Its largest fine is for Pods without a node.');
 });
 
-test('a failed run gets no bill, and if the card’s run fails, the other clusters are skipped', async () => {
+test('a failed run shows an error instead of a bill, and the other clusters are skipped if the first fails', async () => {
   const { practice, run, amounts } = createPractice();
   await practice.update(cardOf(0), { error: 'Oops.' });
   expect([amounts(), run.mock.calls]).toEqual([['Oops.'], []]);
@@ -97,7 +97,7 @@ test('a failed run gets no bill, and if the card’s run fails, the other cluste
   expect(await practice.describeVerdict(cardOf(1))).toBe('It gets no bill on memory-runs-out.yaml.');
 });
 
-test('a plugin that an earlier release sent from step 14 is ranked, until its author sends one from the workbench', () => {
+test('selectContestEntries includes a legacy step 14 submission, unless its author has one from the workbench', () => {
   const sent = [
     [1, LESSON_CELL, 'goals/score/2'],
     [2, LESSON_CELL, ''],

@@ -167,7 +167,7 @@ afterEach(() => {
   vi.unstubAllGlobals();
 });
 
-test('participants only change rows when the instructor does, and never see an answer early', async () => {
+test('participants’ devices follow the instructor’s agenda row, and never show an answer early', async () => {
   const sequences = fc.array(actionArbitrary, { maxLength: 50, size: 'max' });
   await fc.assert(fc.asyncProperty(sequences, checkSequence), { numRuns: scaleForSoak(25) });
 });

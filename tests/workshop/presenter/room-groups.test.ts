@@ -38,11 +38,14 @@ test.for<[string, Partial<Submission>[], boolean]>([
   ['asks after entering the contest', [{ purpose: 'answer' }, { purpose: 'help' }], true],
   ['asked before solving the task', [{ purpose: 'help', isOutdated: true }], false],
   ['offers an answer', [{ purpose: 'answer' }], false],
-])('someone who is done only needs help while their request is current: %s', ([, sent, needsHelp]) => {
-  const { askedForHelp } = groupParticipants(
-    [{ number: 1, activity: 'done' }],
-    [{ number: 1, name: 'Ada' } as Participant],
-    sent.map((each) => ({ participant: 1, verdict: '', ...each }) as Submission),
-  );
-  expect(askedForHelp.length > 0).toBe(needsHelp);
-});
+])(
+  'a participant who is done is only listed as needing help if their request isn’t outdated: %s',
+  ([, sent, needsHelp]) => {
+    const { askedForHelp } = groupParticipants(
+      [{ number: 1, activity: 'done' }],
+      [{ number: 1, name: 'Ada' } as Participant],
+      sent.map((each) => ({ participant: 1, verdict: '', ...each }) as Submission),
+    );
+    expect(askedForHelp.length > 0).toBe(needsHelp);
+  },
+);

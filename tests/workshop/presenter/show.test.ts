@@ -24,7 +24,7 @@ beforeEach(() => {
 });
 afterEach(() => void vi.useRealTimers());
 
-test('Next goes through every slide and says where it leads, and Back undoes each one', () => {
+test('Next visits every slide with the expected label, and Back returns to the first', () => {
   const seen = [];
   for (let slide = show.move(1); slide; slide = show.move(1))
     seen.push([describeNextSlide(show.agenda, slide), Object.values(momentOf(show.agenda, slide)).join(' ')]);
@@ -50,7 +50,7 @@ test('Next goes through every slide and says where it leads, and Back undoes eac
   expect(show.slide.kind).toBe('join');
 });
 
-test('Next closes an overlay before it moves', () => {
+test('Next closes an open overlay instead of changing the slide', () => {
   show.move(1);
   show.toggleOverlay('answer');
   expect(show.state.overlay).toBeUndefined();
@@ -93,7 +93,7 @@ test('Back only returns to a question’s answer if that answer was the last sli
   expect(show.move(-1)?.kind).toBe('answer');
 });
 
-test('Next ends a blank screen before it moves', () => {
+test('Next unblanks a blank screen instead of changing the slide', () => {
   show.toggleBlank();
   expect([show.move(1), show.state.isBlank]).toEqual([undefined, false]);
 });
@@ -128,7 +128,7 @@ test('a task keeps its time and its hints when you leave it and come back', () =
   expect(minutesLeft()).toBe(0);
 });
 
-test('an edit that removes an earlier row keeps the slide', () => {
+test('deleting an earlier agenda row doesn’t change the current slide', () => {
   show.goTo({ row: 2, part: 1 });
   show.setAgendaText(show.file, SMALL_AGENDA.replace(/.*show: score.*\n/, ''));
   expect(show.slide).toMatchObject({ kind: 'votes', row: 1 });
@@ -155,7 +155,7 @@ test('the current row stays current, with its hints, when it’s cut and pasted 
   expect([show.slide.row, show.row.key, show.hintsShown]).toEqual([5, 'task workbench/mutate', 1]);
 });
 
-test('the second of two equal rows stays current when the first is deleted, and when it’s reworded', () => {
+test('the current agenda row stays current when an identical row is deleted, or when it’s reworded', () => {
   const coffee = '  - { say: Coffee, minutes: 5 }\n';
   edit(SMALL_AGENDA.replace('  - { ask', `${coffee}$&`) + coffee);
   show.goTo({ row: 7, part: 0 });
@@ -165,7 +165,7 @@ test('the second of two equal rows stays current when the first is deleted, and 
   expect(show.slide).toMatchObject({ row: 6, sentence: 'Tea' });
 });
 
-test('entering a long row late delays the end, and cutting its minutes makes up for that', () => {
+test('starting a task late delays the forecast end, and shortening the task reduces the delay', () => {
   show.goTo({ row: 2, part: 0 });
   wait(3 + 6);
   show.goTo({ row: 3, part: 0 });

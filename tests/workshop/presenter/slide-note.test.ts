@@ -18,7 +18,7 @@ test('a row’s `notes` appear on all of its slides, and each item of `slideNote
   ]);
 });
 
-test('each stop has its own notes, and both slides of a what-if have its answer', () => {
+test('each of a step’s slides has its own presenter notes, and a what-if’s notes include its answer', () => {
   expect(notesOf('{ show: score, minutes: 1 }')).toEqual([
     'Three are left.',
     'node-1 wins.',
@@ -27,7 +27,7 @@ test('each stop has its own notes, and both slides of a what-if have its answer'
   ]);
 });
 
-test('each scene has its own notes', () => {
+test('each scene of the story has its own presenter notes', () => {
   expect(notesOf('{ show: story, minutes: 1 }')).toEqual(['kubectl sends it.', 'The kubelet reports it.']);
 });
 

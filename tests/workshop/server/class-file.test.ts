@@ -53,7 +53,7 @@ async function classWithAda(lockWaitMs = 60_000) {
   return { url, file, database, store, token, printed, solve, get };
 }
 
-test('a request waits for a lock, and pages are served in the meantime', async () => {
+test('a request waits while the database is locked, without blocking page requests', async () => {
   const { url, file, store, solve } = await classWithAda();
   const other = open(file);
   other.exec('BEGIN IMMEDIATE');
@@ -86,7 +86,7 @@ test('a full disk is reported to participants and the class view, and once in th
   expect((await solve()).status).toBe(204);
 });
 
-test('a copy of the file and the instructor’s backup have the results', async () => {
+test('a copy of class.sqlite and the instructor-only backup both contain the participants', async () => {
   const { file, token, get } = await classWithAda();
   copyFileSync(file, `${file}.copy`);
   writeFileSync(`${file}.backup`, await (await get('backup')).bytes());
@@ -104,7 +104,7 @@ test('results in a write-ahead log, which the first release used, are merged int
   expect(namesIn(`${file}.copy`)).toEqual(['Ada', 'Grace']);
 });
 
-test('a second server says where the first one is, and can start after it has stopped', async () => {
+test('opening a class that’s already running fails with its URL, and works once that server stops', async () => {
   const folder = newPack();
   const book = filesIn(join(folder, 'book'));
   for (const [address, port, url] of [

@@ -114,7 +114,7 @@ describe('the class server', () => {
     expect((await joinClass(name)).name).toBe(shown ?? name);
   });
 
-  test('tells the instructor at which addresses people can join', async () => {
+  test('sends the instructor the LAN addresses for joining the class', async () => {
     const { headers } = await call('GET', 'participants', undefined, KEY);
     expect(headers['one-pod-address']).toBe(`http://192.0.2.7:${server.port}`);
     expect(headers['one-pod-addresses']).toContain(` http://192.0.2.8:${server.port}`);

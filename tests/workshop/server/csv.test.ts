@@ -11,7 +11,7 @@ const ada = { number: 1, name: 'Ada', joined: 0, solved: [], usedSolutions: [] }
 const lineOf = (name: string): string =>
   buildResultsCsv([{ ...ada, name }], new Map(), [], NO_RANKINGS).split('\r\n')[1] ?? '';
 
-test('someone is stuck on each task that they’ve sent code for and haven’t solved, but not on the contest', () => {
+test('the CSV’s `stuck` column is filled for each unsolved task with a submission, except the contest', () => {
   const sent = [
     ['card-0.ts', 'goals/kubeconfig/1', 'It was close.'],
     ['card-1.ts', 'client/robot.ts', '=1+1'],
@@ -67,6 +67,6 @@ test.each([
   ['a;=1+1;', `"a;'=1+1;"`],
   ['007', `"'007"`],
   ['True', `"'True"`],
-])('%s is written as %s', (name, written) => {
+])('the name %s is written to the CSV as %s', (name, written) => {
   expect(lineOf(name)).toBe(`1,${written},1970-01-01T00:00:00.000Z,,,,,,,,,,,,,,`);
 });

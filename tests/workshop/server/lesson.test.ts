@@ -157,7 +157,7 @@ test('the results and the CSV say who used the solution, and a formula in a titl
   ]);
 });
 
-test('a class.sqlite of version 1 keeps its participants, their tokens and their mysteries', async () => {
+test('migrating a class.sqlite of version 1 keeps its participants, tokens and solved mysteries', async () => {
   const folder = newFolder();
   const file = join(folder, 'class.sqlite');
   copyFileSync(new URL('class-1.sqlite', import.meta.url), file);
@@ -245,7 +245,7 @@ test('a class.sqlite of version 3 keeps its submissions and handouts, and accept
   expect(await get('submissions')).toMatchObject([{ id: 2, verdict: 'Close.' }]);
 });
 
-test('the CSV has goals and questions', async () => {
+test('the results CSV lists solved goals and questions', async () => {
   const { ask, enter } = await startClass(newFolder());
   await ask('PUT', 'solved', await enter('Ada'), {
     cells: ['goals/kubeconfig/1', 'questions/1-client/typo'],

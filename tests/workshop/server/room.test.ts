@@ -73,7 +73,7 @@ describe('the current agenda row', () => {
     ]);
   });
 
-  test('includes only the revealed hints, and in the finale those of the contest', async () => {
+  test('includes only the revealed hints, for both a task and the contest’s finale', async () => {
     const { enter, follow, move } = await startRoom();
     const next = await follow(await enter('Ada'));
     await next();
@@ -93,7 +93,7 @@ describe('the current agenda row', () => {
     expect((await next())?.link).toMatchObject({ path: 'mysteries/play/#shop/1', key: 'mysteries/shop' });
   });
 
-  test('unhides its mystery, which stays available afterward unless the class was empty', async () => {
+  test('makes a hidden mystery (debugging exercise) available, and keeps it available if anyone has joined', async () => {
     const folder = newFolder({ 'mysteries/shop.yaml': readExampleMystery('docs/mysteries.md') });
     const { enter, move, statusOf, key } = await startRoom(folder);
     const statusesDuringAndAfter = async (): Promise<number[]> => {
@@ -147,7 +147,7 @@ test('only the instructor can set the row and read the room, and only participan
 });
 
 describe('a vote', () => {
-  test('can change until the answer is shown, and again after Back', async () => {
+  test('can be changed until the answer is shown, and again if the question is reopened', async () => {
     const { enter, move, vote, room, activities } = await startRoom();
     const [ada, sam] = [await enter('Ada'), await enter('Sam'), await enter('Kim')];
     expect(await vote(ada, RIGHT)).toBe(409);
@@ -352,7 +352,7 @@ describe('a participant’s activity', () => {
 test.each([
   ['Leave', 'me'],
   ['Delete all', 'participants'],
-])('%s removes votes and activities, and ends the stream', async (_, path) => {
+])('"%s" removes a participant’s vote and activity, and closes their event stream', async (_, path) => {
   const { enter, move, vote, ask, follow, room, key } = await startRoom();
   const ada = await enter('Ada');
   await move(robot);
@@ -369,7 +369,7 @@ test.each([
   expect((await room()).people).toEqual([{ number: 1, activity: 'not-started' }]);
 });
 
-test('on the last row, each participant gets their contest place: from practice, and then from the finale', async () => {
+test('the closing slide sends participants their contest place, from the finale if it has run, or else from practice', async () => {
   const { enter, move, ask, follow, key } = await startRoom();
   const [ada, sam, kim] = [await enter('Ada'), await enter('Sam'), await enter('Kim')];
   for (const token of [ada, sam])
@@ -394,7 +394,7 @@ test('on the last row, each participant gets their contest place: from practice,
   expect((await (await follow(ada))())?.place).toMatchObject({ place: 2, of: 2 });
 });
 
-test('each participant has their own limit on requests, and the instructor has none', async () => {
+test('each participant has their own rate limit, and the instructor has none', async () => {
   stopClock();
   const { enter, statusOf, key } = await startRoom();
   const [ada, sam] = [await enter('Ada'), await enter('Sam')];

@@ -68,7 +68,7 @@ test('the CSV replaces the verdict of a plugin that was sent while it was still 
   expect(contestIn(await csv()).at(-1)).toContain('Its largest fine is for apps in one zone.');
 });
 
-test('asking for help neither enters the contest nor replaces an entry, and entering ends the request', async () => {
+test('a help request doesn’t affect the contest entries, and a new entry replaces its author’s request', async () => {
   const { ask, get, save, startFinale, tokens } = await classWithPlugins();
   const send = (token: string | undefined, purpose: string) =>
     ask('POST', 'submissions', token, { cell: CONTEST_CELL, text: 'code', purpose });
@@ -99,7 +99,7 @@ test('a finale’s CSV and code are unchanged after new plugins, a practice run 
   expect(Object.keys((await restarted.get('ranking')).practice.results)).toEqual(['5']);
 });
 
-test('the next finale takes the newest plugins, and keeps the others’ bills if the clusters are the same', async () => {
+test('a repeated finale uses the newest plugins, and reuses unchanged plugins’ bills on the same clusters', async () => {
   const { ask, runFinale, startFinale, submit, tokens } = await classWithPlugins();
   await runFinale();
   await submit(tokens[1]);
@@ -125,7 +125,7 @@ test('leaving deletes a participant’s finale code, and the others keep their p
   expect(await get('ranking')).toEqual({ practice: NONE, finale: NONE });
 });
 
-test('the backup has both rankings', async () => {
+test('the backup contains both the practice and the finale ranking', async () => {
   const { ask, get, runFinale, save } = await classWithPlugins();
   await runFinale();
   await save({ round, results });
@@ -166,7 +166,7 @@ test('only the instructor reads or saves a ranking, and a malformed one changes 
   expect(await get('ranking')).toEqual({ practice: { round, results }, finale: NONE });
 });
 
-test('a full class’s ranking fits in a request', async () => {
+test('a ranking of 300 plugins fits within the request size limit', async () => {
   const { save } = await classWithPlugins();
   const errors = Array.from({ length: 300 }, (_, id) => [id, { error: '\u0001'.repeat(200) }]);
   expect((await save({ round, results: Object.fromEntries(errors) })).status).toBe(204);

@@ -99,7 +99,7 @@ test('the size and the number of a participant’s submissions are limited', asy
   expect((await submit('code', 'card-24.ts', await enter('Grace'))).status).toBe(204);
 });
 
-test('everyone can open a handout until it’s taken back', async () => {
+test('anyone can read a handout until the instructor deletes it', async () => {
   const { ask, get, key } = await classWithAda();
   const text = '\n'.repeat(TEXT_BYTES_MAX.handouts - 1).concat('.');
   await ask('POST', 'handouts', key, { cell, text });
@@ -112,7 +112,7 @@ test('everyone can open a handout until it’s taken back', async () => {
   expect((await ask('GET', 'handouts/1', '')).status).toBe(404);
 });
 
-test('Leave and Delete all remove the code from the file, and its IDs aren’t used again', async () => {
+test('leaving and "Delete all" erase code from class.sqlite, and submission IDs aren’t reused', async () => {
   const { submit, ask, get, enter, ada, key, file } = await classWithAda();
   const inFile = () => readFileSync(file, 'latin1').match(/code of \w+\./g) ?? [];
   await submit('code of Ada.');

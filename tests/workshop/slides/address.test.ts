@@ -11,7 +11,7 @@ test.each([
   'http://[::1]/',
   'file:///stick/',
   'file://server/book/',
-])('the audience can’t open %s, so the slides show the public address, if there is one', (folder) => {
+])('audienceUrlOf replaces the local URL %s with the public address, if there is one', (folder) => {
   expect(audienceUrlOf({ room: undefined, catalog }, new URL(folder))).toBeUndefined();
   expect(audienceUrlOf({ room: undefined, catalog: { ...catalog, publicAddress } }, new URL(folder))).toBe(
     publicAddress,

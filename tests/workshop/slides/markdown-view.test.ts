@@ -13,7 +13,7 @@ test('MarkdownView draws headings, lists, tables and code', () => {
   expect(render('```yaml\na: <b>\n```')).toContain('<code>a: &lt;b></code>');
 });
 
-test('HTML and links stay text, and an image becomes a message', () => {
+test('MarkdownView renders HTML and links as plain text, and replaces an image with a warning', () => {
   expect(render('<div>\n**a** <img src=x>')).toBe('<p>&lt;div>\n<strong>a</strong> &lt;img src=x></p>');
   expect(render('[Docs](https://example.com) https://example.org')).toBe(
     '<p>Docs (https://example.com) https://example.org</p>',

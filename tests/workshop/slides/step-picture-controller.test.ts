@@ -44,7 +44,7 @@ async function createController(id: string) {
   return { ...show.playback, built, show, go, started };
 }
 
-test('Next animates to a stop, Back jumps to it, and neither runs a program', async () => {
+test('the picture animates forward and jumps backward between slides, without running a program', async () => {
   const { go, clock, started } = await createController('score');
   go('stop', 0);
   go('stop', 1);

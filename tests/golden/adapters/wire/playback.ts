@@ -49,7 +49,7 @@ export async function play(recording: WireRecording): Promise<Wire[]> {
       kubeconfig: { ...kubeconfig, server },
       connect: (used) => network.dial('kubectl', used.certificate, { ...used, env }),
       shell: () => Promise.reject(new Error('Every word is quoted, so no line needs a shell.')),
-      // Don't interrupt port-forward here. It returns with its ports open, and `ports` sends Ctrl-C below.
+      // Don't interrupt port-forward here. It returns with its ports open, and `replayClient` sends Ctrl-C.
       ...(!exchanges.some(({ path }) => path.endsWith('/portforward')) && {
         interruptAfter: micros(Math.max(0, closedAt - (exchanges[0]?.request.us ?? 0)) + START_MICROS),
       }),

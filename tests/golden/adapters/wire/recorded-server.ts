@@ -31,7 +31,7 @@ export class RecordedServer implements RequestHandler {
   readonly #sim: Simulation;
   readonly #unusedExchanges: RecordedExchange[];
   readonly #sentBodies = new Map<{ body: unknown }, string | Uint8Array>();
-  /** For each watch, in order: its frames, if some of their bodies are missing. */
+  /** Each watch's recorded frames, in request order. An entry is undefined if its whole body was recorded. */
   readonly #watches: (readonly RecordedFrame[] | undefined)[] = [];
 
   constructor(sim: Simulation, exchanges: readonly RecordedExchange[], argv: readonly string[]) {

@@ -53,7 +53,10 @@ export function stableParts(
   return { handshake, streams, stream, alert: isRace ? undefined : alert, closed: ending };
 }
 
-/** Names the group in which a frame's order is fixed. SETTINGS ACKs get their own, as their timing varies. */
+/**
+ * Returns the key of a frame's group, such as `client 1` (sender and stream). Frame order is only compared
+ * within a group. SETTINGS ACKs get their own, because their timing varies.
+ */
 const laneOf = ({ dir, stream = 0, frame, flagNames }: RecordedFrame): string =>
   `${dir} ${frame === 'SETTINGS' && flagNames?.includes('ACK') ? 'ACK' : stream}`;
 
