@@ -1,5 +1,6 @@
 /**
- * Writes src/engine/api/go-types/generated: the fields of the API's Go structs, which decoding, printing and patches follow.
+ * Writes src/engine/api/go-types/generated: tables of the fields of the API's Go structs. The engine uses
+ * them to decode, print and patch objects.
  *
  *     npm run generate:go-types -- FOLDER
  *
@@ -244,8 +245,8 @@ function encodeField(
   const tag = parts ? /json:"([^"]*)"/.exec(parts[3] as string)?.[1] : undefined;
   if (!parts || tag === undefined || tag === '-') return undefined;
   const type = typeName(parts[2] as string);
-  const [externalStructs = '', ...options] = tag.split(',');
-  if (options.includes('inline') || externalStructs === '') return `+${type}`;
+  const [jsonName = '', ...options] = tag.split(',');
+  if (options.includes('inline') || jsonName === '') return `+${type}`;
   const patch = /patchStrategy:"([^"]*)"/.exec(parts[3] as string)?.[1]?.split(',') ?? [];
   const mergeKey = /patchMergeKey:"([^"]*)"/.exec(parts[3] as string)?.[1] ?? '';
   const listType = markerValue(markers, 'listType');
@@ -253,9 +254,9 @@ function encodeField(
   const relations = ['mapType', 'structType'].map((name) => markerValue(markers, name));
   // A list without keys is atomic by default, so only flag one that has a merge patch strategy.
   const atomic = relations.includes('atomic') || (listType === 'atomic' && patch.includes('merge'));
-  const initial = listKeys.has(externalStructs) && markerValue(markers, 'default')?.replaceAll('"', '');
+  const initial = listKeys.has(jsonName) && markerValue(markers, 'default')?.replaceAll('"', '');
   return [
-    externalStructs,
+    jsonName,
     type === 'string' ? '' : `:${type}`,
     options.includes('omitempty') ? '' : '!',
     options.includes('omitzero') ? '0' : '',

@@ -27,7 +27,7 @@ try {
   await page.getByRole('button', { name: 'Step 13' }).click();
   await card.evaluate((element) => element.scrollIntoView());
   await page.getByRole('link', { name: 'Read step 13' }).waitFor();
-  // The package ships the picture, and a palette makes it much smaller.
+  // Use a color palette to shrink the PNG, because it ships in the npm package.
   await sharp(await page.screenshot())
     .png({ palette: true })
     .toFile('docs/step-7.png');

@@ -21,7 +21,7 @@ import { legacyProgressKeys } from '../src/explain/mystery-keys.ts';
 
 export const LISTS = 'tests/released';
 
-/** The text of each list, by file name. */
+/** Returns the contents of each release's list in tests/released, by file name. */
 export function releasedLists(): Record<string, string> {
   const names = readdirSync(LISTS).filter((name) => name.endsWith('.txt'));
   return Object.fromEntries(names.map((name) => [name, readFileSync(join(LISTS, name), 'utf8')]));

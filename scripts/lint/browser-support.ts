@@ -51,7 +51,7 @@ function requiredVersions(feature: Identifier | undefined, { hasPrefixedCopy = f
 
 // Scripts
 
-/** The last edition whose syntax all of the oldest browsers read, including that of regular expressions. */
+/** The newest ECMAScript edition that all supported browsers can parse, including regular expressions. */
 const ECMASCRIPT = 2023;
 
 const globalNamed = (name: string): Identifier | undefined =>

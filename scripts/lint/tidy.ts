@@ -136,7 +136,7 @@ const entryPoints = [
   /^content\/cells\/small\/(?:driver\/your-cluster|challenges\/check-challenge)\.ts$/,
   // retired.test.ts checks that each of these is in the list of retired programs.
   /^content\/cells\/retired\//,
-  // A close-up and its styles are found by the name of their step or workbench, and so is a workbench's program.
+  // Close-ups, their styles and workbench programs are looked up by the name of their step or workbench.
   /^content\/cells\/workbench\//,
   /^src\/browser\/pictures\/close-ups\/(?:steps|workbench|version-1)\/[\w-]+(?:\.tsx|\/style\.css)$/,
   /\.d\.ts$/,

@@ -11,7 +11,9 @@ export interface TestCounts {
   failed: number;
   /** Tests that can't run on this machine, such as those for a browser that isn't installed. */
   skipped: number;
-  /** Tests that belong to another command, or that `-t` leaves out. Only Vitest reports them. */
+  /**
+   * The number of tests that belong to another test command, or that `-t` excludes. Only Vitest reports it.
+   */
   left: number;
 }
 

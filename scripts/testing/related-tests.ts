@@ -63,7 +63,7 @@ export function findRelatedTests(path: string, testFiles: readonly string[]): Re
   return { own, near: [...new Set(near)].filter((file) => !own.includes(file)) };
 }
 
-/** The tests that import a path, and those that are named after it or its folder. */
+/** Returns the tests that import `path`, and those that are named after it or its folder. */
 const testsAround = (path: string, testFiles: readonly string[]): string[] => [
   ...testFiles.filter((file) => file.endsWith('.test.ts') && imports(file, path)),
   ...nearestTests(path, testFiles),

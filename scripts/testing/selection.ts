@@ -9,7 +9,7 @@ export interface TestSelection {
   readonly node: readonly string[];
   /** The files for Playwright, or parts of their paths. */
   readonly browser: readonly string[];
-  /** The tests of each path that isn't a test itself. */
+  /** The related tests of each argument that names a source path instead of a test file. */
   readonly sources: readonly RelatedTests[];
   /** A regular expression for the names of tests. */
   readonly name: string | undefined;

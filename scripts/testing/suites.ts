@@ -11,7 +11,7 @@ export const testFiles = (): string[] =>
 
 const textOf = (file: string): string => readFileSync(join(root, file), 'utf8');
 
-/** The ways to give a Node.js test the tag "slow". */
+/** Matches source code that gives a Node.js test the tag "slow", directly or through a helper. */
 export const SLOW_TAG = /'slow'|\b(?:slowUnless|fewThenSlow)\b|@module-tag slow/;
 
 /**

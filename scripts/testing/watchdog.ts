@@ -16,7 +16,7 @@ export interface WatchedTest {
 const TICK_MS = 1_000;
 const WATCHDOG = 'watchdog';
 
-/** The names of the tests that a watchdog has ended, from their runner's output. */
+/** Parses a test runner's output, and returns the names of the tests that the watchdog killed. */
 export const findKilledTests = (output: string): string[] =>
   [...output.matchAll(/Ended after \d+ s without yielding: (.+)/g)].map(([, name = '']) => name);
 
@@ -34,7 +34,7 @@ export function startWatchdog(current: () => WatchedTest): () => void {
 
 function watch(): void {
   let watched: WatchedTest | undefined;
-  // Counted in ticks, so that a laptop can sleep during a run.
+  // Count timer ticks instead of reading the clock, so that a laptop's sleep doesn't look like a hang.
   let silentMs = 0;
   parentPort?.on('message', (message: WatchedTest) => {
     watched = message;

@@ -10,7 +10,7 @@ import { TimedStep, type Timing, type VisitOptions } from './timed-step.ts';
 
 const QUICK_STEP = 14;
 const STEP_WITH_MOST_PARTS = 27;
-/** The steps with a workbench, the slowest ones, and those with the most shapes. */
+/** The steps measured by default: those with a workbench, the slowest, and those that draw the most. */
 const DEFAULT_STEPS = [7, 9, 13, 14, 17, 21, 22, 26, 27, 28];
 /** Rounds per build. With fewer, the median varies by a third from run to run. */
 const TURNS = 6;

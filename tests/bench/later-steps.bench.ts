@@ -76,7 +76,10 @@ async function measure(
   return { pictureMs: visits.map(({ times }) => median(times)), rowMs: median(rowTimes) };
 }
 
-/** Runs in the page. The returned function waits for a current row, and gives the time since the last key. */
+/**
+ * Runs in the page. The returned function waits until the row is up to date, and returns the milliseconds
+ * since the last keystroke.
+ */
 function startRowStopwatch(): () => Promise<number> {
   let pressedAt = 0;
   addEventListener('keydown', ({ timeStamp }) => (pressedAt = timeStamp), true);

@@ -1,4 +1,4 @@
-/** The memory of `one-pod serve` over a day, in which a CronJob runs a Pod every minute. */
+/** Measures the heap of `one-pod serve` over a simulated day, with a CronJob that runs every minute. */
 import { setFlagsFromString } from 'node:v8';
 import { runInNewContext } from 'node:vm';
 import { fastForwardCluster } from '../cli/serve/fast-forward.ts';

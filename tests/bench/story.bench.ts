@@ -1,6 +1,7 @@
 /**
- * The frames of the title page's story in Chromium, from Next to a scene's last stop: on a laptop, and on a phone whose
- * CPU is four times slower. The goal is that 95% of the frames take less than the device's `goalMs`.
+ * Times the frames of the title page's animated story in Chromium, from a click on Next to the end of a
+ * scene. Simulates a laptop, and a phone with a four times slower CPU. The goal is that 95% of the frames
+ * take less than the device's `goalMs`.
  */
 import type { Browser, Page } from '@playwright/test';
 import type { Bench, Measures } from './bench.ts';

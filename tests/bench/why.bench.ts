@@ -1,4 +1,4 @@
-/** `one-pod why` on 5,000 nodes and 50,000 Pods. It has to answer within 10 seconds after kubectl exits. */
+/** Times `one-pod why` on 5,000 nodes and 50,000 Pods. It must answer within 10 s after kubectl exits. */
 import { createWriteStream, mkdtempSync, rmSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -15,6 +15,6 @@ test.each([
   ],
   [404, 'pods "web" not found', "There's no Pod named web"],
   [409, 'pods "web" already exists', "There's already a Pod named web"],
-])('%i: %s', (status, message, expected) => {
+])('describeApiError summarizes the %i response “%s”', (status, message, expected) => {
   expect(describeApiError(status, message, { verb: 'create', resource: 'pods' })).toBe(expected);
 });

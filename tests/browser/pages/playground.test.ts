@@ -36,7 +36,7 @@ async function runExperiment(playground: PlaygroundController, experiment: Exper
   return stops.map(({ caption }) => caption).join('\n');
 }
 
-test('the experiments work one after the other, starting with the sample app', {
+test('the Playground’s experiments run one after the other on the sample app', {
   tags: ['slow'],
 }, async () => {
   const playground = createPlayground();
@@ -56,7 +56,7 @@ test('the experiments work one after the other, starting with the sample app', {
   expect(await ready()).toBe('2');
 });
 
-test('a drain animates all nodes in one film, a killed node shows as down, and both export as a program', {
+test('the drain and dead-node experiments show on the map, and can be exported as a program', {
   tags: ['slow'],
 }, async () => {
   const playground = createPlayground();

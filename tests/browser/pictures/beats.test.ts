@@ -13,7 +13,7 @@ test.each([
     [true, false, false, true],
     [0, 1],
   ],
-])('of the probe results %j, the story shows those at %j', (results, shown) => {
+])('given the probe results %j, probesOf returns those at the indexes %j', (results, shown) => {
   const probes = results.map((passed, at) => ({ at, passed, probe: 'readiness' as const }));
   const container = { probes } as Partial<StoryContainer> as StoryContainer;
   expect(probesOf(container).map(({ at }) => at)).toEqual(shown);

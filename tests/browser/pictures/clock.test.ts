@@ -50,7 +50,7 @@ describe('the clock', () => {
     ]);
   });
 
-  test('plays each move at its own pace, rests at its start and at stops, and never loops', () => {
+  test('plays each move for its duration, pauses at each stop, and doesn’t loop', () => {
     const [clock, timeAfter] = start(false, 1);
     clock.play();
     expect([0, 1, 2, 3.5, 5, 8, 60].map(timeAfter)).toEqual([0, 0, 0.5, 1, 1.25, 2, 2]);

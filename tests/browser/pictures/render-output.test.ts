@@ -76,7 +76,7 @@ test('text that only looks like a table stays as it is', () => {
   }
 });
 
-test('everything after line 20 is folded, and still there', () => {
+test('output after line 20 is collapsed, but not dropped', () => {
   const lines = Array.from({ length: 60 }, (_, index) => `line ${index + 1}`);
   for (const outputs of [[log(lines.join('\n'))], lines.map(log)]) {
     const html = outputHtml(outputs);
@@ -88,14 +88,14 @@ test('everything after line 20 is folded, and still there', () => {
   expect(outputHtml([log(lines.slice(0, 22).join('\n'))])).not.toContain('<details');
 });
 
-test('a long output after a short introduction isn’t folded away as a whole', () => {
+test('a long output after a short introduction still shows its first 20 lines', () => {
   const body = Array.from({ length: 28 }, (_, index) => `line ${index + 1}`).join('\n');
   const html = outputHtml([log('POST /pods'), log('252 bytes of JSON:'), log(body), log('The end')]);
   expect(html.indexOf('line 20')).toBeLessThan(html.search(/class="rest"|<details/));
   expect(textOf(html)).toContain('Show 8 more lines');
 });
 
-test('an error is never folded', () => {
+test('an error is never hidden in collapsed output', () => {
   const error: Output = { kind: 'error', error: { name: 'TypeError', message: 'no such thing' } };
   const html = outputHtml([
     log(Array(60).fill('line').join('\n')),

@@ -31,7 +31,7 @@ const podsAt = (film: Film, time: number) =>
   Object.values(frameAt(film, time).state.nodes).flatMap(({ pods }) => pods);
 
 describe('the animation of a run', () => {
-  test('follows a scale from kubectl to the kubelet', async () => {
+  test('follows `kubectl scale` through the controllers and the scheduler to the kubelet', async () => {
     const film = await filmAfter((cluster) => cluster.kubectl('scale deployment web --replicas 4'));
     expect(captionsOf(film)).toEqual([
       'kubectl scales the Deployment to 4.',
@@ -59,7 +59,7 @@ describe('the animation of a run', () => {
     expect(new Set(pods.flat().map(({ id, place }) => `${id} ${place}`)).size).toBe(6);
   });
 
-  test('shows a blocked drain as a cordon, a budget and one refusal', async () => {
+  test('shows a blocked drain’s cordon, PodDisruptionBudget and refused evictions', async () => {
     const film = await filmAfter(async (cluster) => {
       await cluster.kubectl('create pdb web --selector app=web --min-available 3');
       await cluster.kubectl('drain node-1 --timeout 30s');

@@ -90,7 +90,7 @@ const framesOf = (script: StoryScript, scene: string): StoryFrame[] =>
   );
 
 for (const [some, options] of fewThenSlow(Object.keys(inputs) as Name[], 2))
-  describe.each(some)('the story of %s', options, (name) => {
+  describe.each(some)('the title page’s animation for the input “%s”', options, (name) => {
     const script = scripts[name];
 
     test('renders no NaN, undefined or Infinity in any scene', () => {
@@ -191,7 +191,7 @@ test('the story draws each of the Pod’s writes on its way to etcd', () => {
   ]);
 });
 
-test('the kubelet gets its copy only after the scheduler’s write is stored', () => {
+test('the kubelet is only shown receiving the Pod after the scheduler’s binding is stored', () => {
   const keys = framesOf(scripts.pod, 'bind').map(({ state }) => state.movers.map(({ key }) => key));
   expect(keys.findLastIndex((each) => each.includes('write 1'))).toBeLessThan(
     keys.findIndex((each) => each.includes('hear 0')),
@@ -228,7 +228,7 @@ test('an init container has exited before the main one starts', () => {
   });
 });
 
-test('a sandbox without a network has no cable and no address', () => {
+test('a sandbox without a network is drawn with no veth pair and no IP address', () => {
   const { story, pod } = scripts.pod;
   const { ip, ...rest } = pod as NonNullable<typeof pod>;
   const failed = buildScript({

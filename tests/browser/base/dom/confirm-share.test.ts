@@ -154,7 +154,7 @@ describe('sharing a pasted object opens the confirmation dialog', () => {
   });
 });
 
-test('embed code asks about a password in a setting, and never includes pasted files', async () => {
+test('buildEmbedCode needs confirmation for a password in a setting, and never includes pasted files', async () => {
   const step = { title: '', page: '', embed: 'embed/' };
   const original = "const command = 'get pods';";
   const pasted = withFile(original, 'pod.yaml', toYaml(object('Secret', { stringData: { a: PASSWORD } })));

@@ -59,7 +59,7 @@ test('the lesson’s plugin.ts is copied byte for byte, and the workbench keeps 
   expect(merge(lesson, merged)).toBe('nothing new');
 });
 
-test('merging upgrades an old single-file workbench to the current card, and keeps its YAML', async () => {
+test('merging upgrades an old single-file workbench to the current program, and keeps its YAML', async () => {
   const { original, set, merge } = await open('score');
   const older = recordedProgram('workbench/score.ts', releases[4]).replace('cpu: 8', 'cpu: 16');
   expect(merge(set({ yourWeight: 4 }), older)).toBe(
@@ -67,7 +67,7 @@ test('merging upgrades an old single-file workbench to the current card, and kee
   );
 });
 
-test('a merged single-file lesson keeps all its code, uses the reader’s figures.ts, and runs as a download', async () => {
+test('a single-file lesson still runs after a merge, both with the reader’s figures.ts and as a download', async () => {
   const { original, merge } = await open('score');
   const helpers =
     'enum Points { All = 100 }\nconst table = new Map();\nfill();\nconst comparison = (name) => table.get(name) ?? 0;';
@@ -85,7 +85,7 @@ test('a merged single-file lesson keeps all its code, uses the reader’s figure
   expect(await runText(withoutBusyDay(fileIn(merged) ?? ''))).toMatchObject({ error: undefined, shown: [] });
 });
 
-test('a webhook is merged without the lesson’s settings, and the workbench keeps its user', async () => {
+test('merging a webhook ignores the lesson’s settings, and keeps the workbench’s user setting', async () => {
   const { original, set, merge } = await open('mutate');
   const edit = (text: string): string => text.replace("team: 'web'", "team: 'shop'");
   const current = set({ user: 'jane' }, original);
@@ -125,25 +125,31 @@ test('an old lesson’s edited cluster.yaml is merged, unless the workbench’s 
 });
 
 describe.each(releases)('lessons saved by release $name', ({ workFile }) => {
-  test.each(workbenches)('an edited $name runs on the workbench', { tags: ['slow'] }, async (workbench) => {
-    const { merge } = await open(workbench.name);
-    const key = lessonKey(workbench);
-    const { text = '' } =
-      readWorkFile(workFile).revisions.find(
-        ({ cell, text }) => cell === key && owningCardOf(cell, text) === key,
-      ) ?? {};
-    const edited = text.replace(/(?:return|100 :) 0;|return undefined;|team: 'web'|No privileged/, (match) =>
-      match.replace(
-        /\b0|undefined|web|No/,
-        (old) => ({ 0: '7 - 0', undefined: 'void 7', web: '7', No: '7' })[old] ?? '',
-      ),
-    );
-    const merged = merge(edited);
-    expect(merged).toMatch(/7 - 0|void 7|team: '7'|7 privileged/);
-    const ruleFile = /file=(?:plugin|webhook)/;
-    if (workbench.name !== 'validate') expect(ruleFile.test(merged)).toBe(ruleFile.test(text));
-    const { error, readerErrors, events } = await runOneDay(merged);
-    expect([error, readerErrors]).toEqual([undefined, []]);
-    expect(JSON.stringify(events)).toMatch(/comparison.ended|has-sidecar|"app":"ml"/);
-  });
+  test.each(workbenches)(
+    'an edited $name lesson runs after it’s merged into the workbench',
+    { tags: ['slow'] },
+    async (workbench) => {
+      const { merge } = await open(workbench.name);
+      const key = lessonKey(workbench);
+      const { text = '' } =
+        readWorkFile(workFile).revisions.find(
+          ({ cell, text }) => cell === key && owningCardOf(cell, text) === key,
+        ) ?? {};
+      const edited = text.replace(
+        /(?:return|100 :) 0;|return undefined;|team: 'web'|No privileged/,
+        (match) =>
+          match.replace(
+            /\b0|undefined|web|No/,
+            (old) => ({ 0: '7 - 0', undefined: 'void 7', web: '7', No: '7' })[old] ?? '',
+          ),
+      );
+      const merged = merge(edited);
+      expect(merged).toMatch(/7 - 0|void 7|team: '7'|7 privileged/);
+      const ruleFile = /file=(?:plugin|webhook)/;
+      if (workbench.name !== 'validate') expect(ruleFile.test(merged)).toBe(ruleFile.test(text));
+      const { error, readerErrors, events } = await runOneDay(merged);
+      expect([error, readerErrors]).toEqual([undefined, []]);
+      expect(JSON.stringify(events)).toMatch(/comparison.ended|has-sidecar|"app":"ml"/);
+    },
+  );
 });

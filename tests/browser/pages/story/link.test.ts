@@ -25,7 +25,7 @@ test('a story link preserves the input, the programs and the scene', async () =>
   expect(await roundTrip(link)).toEqual(link);
 });
 
-test('only a link with interventions uses version 2, and their targets must be plain names', async () => {
+test('a story link only uses version 2 for interventions such as a cordon, and rejects shell syntax in them', async () => {
   const plain = { input: { command: 'run a --image b' }, programs: {}, scene: 'watch' };
   const touched: StoryLink = { ...plain, interventions: ['cordon node-1', 'stop kube-scheduler'] };
   expect((await encodeStoryLink(plain, originals)).fragment).toMatch(/^#story1\./);

@@ -49,7 +49,7 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test('a packing plugin’s report has a headline, a gain and a harm, with example days', async () => {
+test('the report on a bin-packing plugin has a headline, a benefit and a drawback, with example days', async () => {
   const result = await runPlugin(PACK);
   expect(result).toMatchObject({
     headline: 'Your plugin fits all Pods on 25 of 30 days, up from 14.',
@@ -100,7 +100,7 @@ test('a plugin with no effect gets caveats about the simulated date and the lack
   ]);
 });
 
-test('the chart shows the label that the plugin reads, and counts each app’s Pods by its values', async () => {
+test('the chart counts each app’s Pods by the value of the node label that the plugin reads', async () => {
   const { day } = await runPlugin(
     "filter: (pod, node) => (node.labels['example.com/type'] === 'spot') === pod.metadata.name.startsWith('api') ? undefined : Status.unschedulable('no')",
     { days: 2, label: 'example.com/type: spot', view: '1 cpu all' },
@@ -154,14 +154,14 @@ test.each([
   expect(caveats).toEqual([expect.stringContaining(advice)]);
 });
 
-test('the report counts the days on which an app is in one zone, instead of averaging apps', async () => {
+test('the report counts the days on which all of an app’s Pods land in one zone', async () => {
   const { headline, sentences } = await runPlugin(
     "score: (pod, node) => (pod.metadata.name.startsWith('web') && node.name < 'node-3' ? 100 : 0)",
   );
   expect([headline, ...sentences].join(' ')).toMatch(/in one zone on \d+ (of 30 )?days, up from 0/);
 });
 
-test('the last good scene stays after a failed run, and briefly while new days are computed', () => {
+test('trackLastGoodScene keeps the last good result after a failed run, and briefly during a rerun', () => {
   vi.useFakeTimers();
   const sceneWith = (day: object): Scene => ({ subjects: [], facts: { day } });
   const first = sceneWith({});

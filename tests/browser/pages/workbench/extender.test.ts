@@ -17,13 +17,16 @@ const configWith = (plugins: string): string =>
 test.for([
   ['score', 3],
   ['filter', 1],
-] as const)('on %s, a plugin without a weight gets %i, as in the lesson', async ([name, weight]) => {
-  expect((await adviceFor(name, SCORES)).flags).toBe(`--weight ${weight}`);
-  const lesson = withFile(readCardText(`steps/${name}.ts`), 'plugin.ts', SCORES);
-  const [scored] = ofKind((await runText(lesson)).events, 'nodes.scored');
-  expect(scored?.data.plugins.find(({ plugin }) => plugin === 'Yours')?.weight).toBe(weight);
-  if (name === 'score') expect(readSettings(lesson, pluginSettings)['yourWeight']).toBe(weight);
-});
+] as const)(
+  'on the %s workbench, a plugin’s weight defaults to %i, as in the lesson',
+  async ([name, weight]) => {
+    expect((await adviceFor(name, SCORES)).flags).toBe(`--weight ${weight}`);
+    const lesson = withFile(readCardText(`steps/${name}.ts`), 'plugin.ts', SCORES);
+    const [scored] = ofKind((await runText(lesson)).events, 'nodes.scored');
+    expect(scored?.data.plugins.find(({ plugin }) => plugin === 'Yours')?.weight).toBe(weight);
+    if (name === 'score') expect(readSettings(lesson, pluginSettings)['yourWeight']).toBe(weight);
+  },
+);
 
 test.for<[string, (string | undefined)?, string?]>([
   [`${SCORES}export const weight = 5;`],

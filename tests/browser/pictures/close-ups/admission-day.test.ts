@@ -104,7 +104,7 @@ test.each([
   },
 );
 
-test('a policy and its binding in an older version share one note', async () => {
+test('a v1beta1 policy and its binding get a single note about their API version', async () => {
   const file = policy('true') + binding('validationActions: [Deny]');
   const { text } = await runPolicy(file.replaceAll('k8s.io/v1', 'k8s.io/v1beta1'));
   expect(text.match(/v1beta1/g)).toHaveLength(1);
@@ -159,13 +159,13 @@ describe('a pasted policy', { tags: ['slow'] }, () => {
       'rejected',
       policy('false') + binding('matchResources: { namespaceSelector: { matchLabels: { a: b } } }'),
     ],
-  ])('gives “%s”, and no hint (%#)', async (expected, ending, yaml) => {
+  ])('gives the verdict “%s”, and no goal hint (%#)', async (expected, ending, yaml) => {
     const { open, hint } = await runPolicy(yaml);
     expect(open('Service web')).toContain(`Service web: ${ending} by the API server ${expected}`);
     expect(hint).toBeUndefined();
   });
 
-  test('sees the old object of an update, in an assumed namespace', async () => {
+  test('gets oldObject on an update, even if the object’s namespace isn’t declared', async () => {
     const rule = policy('oldObject == null || oldObject.spec.ports[0].port == object.spec.ports[0].port');
     const { text, open } = await runPolicy(rule, service(80, 'namespace: a') + service(81, 'namespace: a'));
     expect(text).toMatch(/no binding.*Denied.*\(update\) Allowed Service a\/web.*no namespace a/);
@@ -174,7 +174,7 @@ describe('a pasted policy', { tags: ['slow'] }, () => {
     );
   });
 
-  test('can be about a custom kind that isn’t installed', async () => {
+  test('can validate a custom kind whose CRD isn’t installed', async () => {
     const rule = policy('object.spec.size < 2')
       .replace("['']", '[example.com]')
       .replace('services', 'proxies');
@@ -219,7 +219,7 @@ spec:
   });
 
   test.each(['v1, kind: ConfigMap', 'example.com/v1, kind: Limit'])(
-    'has its params (%s), also in the download',
+    'gets its params (%s), both on the workbench and in the download',
     async (kind) => {
       const rule = policy(
         'object.spec.ports[0].port > int(params.data.least)',
@@ -268,7 +268,7 @@ spec:
   });
 
   test.each(startersOf(validating.program))(
-    'the starter “$title” denies some, without a warning',
+    'from the starter “$title” denies some objects, and has no errors or type warnings',
     async (starter) => {
       const { caption, text } = await runWorkbench(validating, (card) =>
         withStarter(card, { original: card, places: validating.settings }, starter),
@@ -319,7 +319,7 @@ describe('a webhook', { tags: ['slow'] }, () => {
     );
   });
 
-  test('that only forgets to escape a slash isn’t told to add a parent', async () => {
+  test('with an unescaped slash in its patch path gets advice about ~1, and none about a missing parent', async () => {
     const text = (await runHookWithResponse(adding('/metadata/labels/a.io/b'))).open('Pod kube-system/cni');
     expect(text).toContain('written as ~1');
     expect(text).not.toContain('missing parent');
@@ -367,7 +367,7 @@ test('a handwritten patch fits a hook’s type without `as const`', () => {
   expectTypeOf(review).toExtend<MutatingHook['review']>();
 });
 
-test('a row says that a server-side apply creates an object, and then updates it', async () => {
+test('readAdmissions reports the first server-side apply as a create, and the second as an update', async () => {
   const program = `import { Cluster } from '#engine';
 const cluster = new Cluster();
 await cluster.kubectl('apply --server-side -f web.yaml');
@@ -384,7 +384,7 @@ test('a repeated request gets a row of its own', async () => {
   ]);
 });
 
-test('a row says that a hook’s failure was ignored', async () => {
+test('readAdmissions marks a hook’s error as ignored under failurePolicy: Ignore', async () => {
   const { run } = await runWorkbench(mutating, (text) =>
     text
       .replace(/metadata.labels = .*/, "throw new Error('down');")

@@ -42,7 +42,7 @@ function tableForReview(review: MutatingHook['review']): Promise<TrialTable> {
 const tableForEdit = (edit: (pod: Pod) => unknown): Promise<TrialTable> =>
   tableForReview(({ object }) => ({ allowed: true, patch: patched(object, (draft) => edit(draft as Pod)) }));
 
-test('each change is listed once, with the Pods and containers that got it', async () => {
+test('the admission table lists each change once, with the Pods and containers that it affects', async () => {
   const { changes } = await tableForEdit(({ metadata, spec }) => {
     metadata.labels = { team: 'web' };
     spec.hostname = `${metadata.name}`;

@@ -51,7 +51,7 @@ test.each([
   expect(describeTrialOutcome((await table(notBad, objects)).outcome)).toBe(headline);
 });
 
-test('rows that need attention come first, and the headline and the caption have the same counts', async () => {
+test('the table lists denied and uncertain rows first, and its headline and caption agree on the counts', async () => {
   const { rows, outcome } = await table(notBad, [
     service('s'),
     pod('a'),
@@ -112,7 +112,7 @@ test('a row’s details distinguish what a hook added, changed and removed', asy
   expect(marked).toEqual(expect.arrayContaining(['removed app: old', 'added app: new', 'added team: web']));
 });
 
-test('a denial that rests on an assumption names it in the headline and in its row', async () => {
+test('if a denial depends on an assumption, the headline and the row both state the assumption', async () => {
   const namespaceSelector = { matchExpressions: [{ key: 'trusted', operator: 'DoesNotExist' }] };
   const { rows, outcome } = await table(
     [notBad, binding({ matchResources: { namespaceSelector } })],
@@ -150,7 +150,7 @@ test.for<[object, object, SendOptions, string, string?]>([
   },
 );
 
-test('a row names a workload’s Pods if only they were denied', async () => {
+test('a row is labeled “Pods of Deployment” if the Pods are denied but the Deployment isn’t', async () => {
   const { rows } = await table(policy('false', rule('pods', 'CREATE')), [workload('Deployment', 'a')]);
   expect(rows).toMatchObject([{ result: 'denied', subject: 'Pods of Deployment', name: 'a' }]);
 });

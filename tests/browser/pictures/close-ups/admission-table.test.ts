@@ -98,7 +98,7 @@ test('for a policy that only matches deletions, the table says so and offers a d
   expect(deleted.open('Pod a (delete)').text).toMatch(/name: a read.*was false/);
 });
 
-test('the table mentions a policy’s params, and the caption suggests no other request if nothing was tested', async () => {
+test('if no object was tested, the table mentions the policy’s params, and suggests no other request type', async () => {
   const { text, caption } = await tableFor({
     'policy.yaml': fileOf(
       policy('false', rule('pods', 'CREATE'), { paramKind: { apiVersion: 'v1', kind: 'ConfigMap' } }),
@@ -111,7 +111,7 @@ test('the table mentions a policy’s params, and the caption suggests no other 
   expect(caption).toBe('1 not tested. Select a row for details.');
 });
 
-test('a row names the missing input that its result depends on, and entering it gives a definite result', async () => {
+test('a row that depends on the user’s extra fields asks for them, and gets a result once they’re entered', async () => {
   const files = {
     'policy.yaml': fileOf(policy("'a' in request.userInfo.extra['a.io/node']", rule('pods', 'CREATE'))),
     'objects.yaml': fileOf(pod('a')),
@@ -126,7 +126,7 @@ test('a row names the missing input that its result depends on, and entering it 
   expect((await tableFor(files, { request: 'delete' })).text).not.toContain('dry-run');
 });
 
-test('one line lists the values that were filled in for a hook', async () => {
+test('the table lists the values that it assumed for a webhook’s requests, such as the namespace and user', async () => {
   const objects = fileOf(pod('a', { priorityClassName: 'high' }), pod('b', {}, { namespace: 'shop' }));
   const files = { 'policy.yaml': '', 'objects.yaml': objects };
   const { text, caption } = await tableFor(files, { hasWebhook: true });
@@ -144,7 +144,7 @@ test('one line lists the values that were filled in for a hook', async () => {
   expect((await tableFor(reading, { hasWebhook: true })).text).toMatch(/UserGroups.*2 depends/);
 });
 
-test('the filled-in values include those for a PersistentVolumeClaim that has no row', async () => {
+test('the assumed values include the default StorageClass for a StatefulSet’s volumeClaimTemplates', async () => {
   const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
   const db = workload('StatefulSet', 'db', { volumeClaimTemplates: [{ metadata: { name: 'data' }, spec }] });
   const hook = `${fileIn(programOf(validating), 'webhook.ts')}`.replace(
@@ -184,7 +184,7 @@ test('an update is also sent for a workload’s existing Pod if the policy match
   expect((await update('services')).open('Deployment w (update)').text).not.toContain('Its Pods (update)');
 });
 
-test('results for the book’s sample objects never depend on a guess', async () => {
+test('the book’s sample objects get definite results even if the policy reads the user or namespace', async () => {
   const books = [validating, step9, mutating].flatMap((each) =>
     ['objects.yaml', 'risky.yaml'].flatMap((file) => fileIn(programOf(each), file) ?? []),
   );
@@ -200,7 +200,7 @@ test('results for the book’s sample objects never depend on a guess', async ()
 });
 
 test.each([validating, mutating])(
-  'the request and the user are written into $program',
+  'the request and user controls write their values into $program, and read them back',
   ({ program, settings }) => {
     const original = programOf({ program });
     const chosen = { request: 'exec', user: "j'}));\\ $&", groups: ['a', 'b]'] };

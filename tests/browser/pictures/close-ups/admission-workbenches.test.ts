@@ -28,7 +28,7 @@ test.for<[string, boolean, string[]]>([
   [fileOf(labelingPolicy()), true, ['policy', 'webhook']],
   [fileOf(labelingPolicy()), false, ['policy']],
   [fileOf(labelingPolicy('1 +')), true, []],
-])('a download has only what ran (%#)', async ([yaml, hasWebhook, wanted]) => {
+])('the download only includes a policy or webhook that ran (%#)', async ([yaml, hasWebhook, wanted]) => {
   const text = withFile(withFile(programOf(mutate), 'objects.yaml', objects), 'policy.yaml', yaml);
   const ran = readDownloadableRules(await runText(withSettings(text, { hasWebhook }, mutate.settings)));
   expect([ran.policy && 'policy', ran.hasWebhook && 'webhook'].filter(Boolean)).toEqual(wanted);

@@ -111,7 +111,7 @@ test.each<[string, Edit, string]>([
     'ServiceAccount added the token’s volume. No webhook was called for this Pod.',
   ],
 ])(
-  '%s: if an edit changes the last caption, that caption is the card’s answer (%#)',
+  '%s: describeEditResult returns the last caption if the edit changed it (%#)',
   { tags: ['slow'] },
   async (step, edit, answer) => {
     expect(await answerTo(step, edit)).toBe(answer);
@@ -146,7 +146,7 @@ test.each<[string, Edit, string]>([
     'nginx exits with code 0, which kubectl doesn’t show yet.',
   ],
   ['coming-back', ['--image nginx', '--image nope'], 'A Pod of web can’t start'],
-])('%s: if an edit makes the Pod fail, the card’s answer says why (%#)', async (step, edit, expected) => {
+])('%s: describeEditResult says why the edit makes the Pod fail (%#)', async (step, edit, expected) => {
   expect(await answerTo(step, edit)).toContain(expected);
 });
 
@@ -159,7 +159,7 @@ test.each<[string, Edit]>([
   ['score', ['--image nginx', '--image redis']],
   // A container that dies with its node doesn't count as a failure.
   ['node-dies', ['--replicas 2', '--replicas 4']],
-])('%s: an edit that doesn’t change the picture’s outcome gets no answer from it', async (step, edit) => {
+])('%s: describeEditResult returns nothing if the edit doesn’t change the outcome', async (step, edit) => {
   expect(await answerTo(step, edit)).toBeUndefined();
 });
 
@@ -205,7 +205,7 @@ test.each<[step: string, edit: Edit, inAnswer: string, inPicture: string]>([
     'no Pod',
   ],
 ])(
-  '%s: the sentence and the picture show the edit (%#)',
+  '%s: describeEditResult and the picture both show the edit’s effect (%#)',
   { tags: ['slow'] },
   async (step, edit, inAnswer, inPicture) => {
     const { answer, drawn } = await outcomeOf(step, edit);
@@ -229,7 +229,11 @@ test.each<[string, Edit, RegExp]>([
   ['create-container', variable, /MODE=dev/],
   ['runc', halfCpu, /cpu.max: 50000 100000\nCapabilities: 14/],
   ['runc', privileged, /memory.max: max\n.*\nCapabilities: 41/],
-])('%s: the output shows the edit (%#)', { tags: ['slow'] }, async (step, edit, printed) => {
-  const { shown } = await runProgram(readCardText(`steps/${step}.ts`).replace(...edit));
-  expect(shown.join('\n')).toMatch(printed);
-});
+])(
+  '%s: the program’s output shows the edit’s effect (%#)',
+  { tags: ['slow'] },
+  async (step, edit, printed) => {
+    const { shown } = await runProgram(readCardText(`steps/${step}.ts`).replace(...edit));
+    expect(shown.join('\n')).toMatch(printed);
+  },
+);

@@ -28,7 +28,7 @@ test('a token sent with a valid certificate isn’t checked, and the goal gives 
   expect(hint).toBe('When would the token get a turn?');
 });
 
-test('the picture offers each client of a run, and the trace never contains a token’s text', async () => {
+test('the reader can pick any client of a run to draw, and the trace never contains a token’s text', async () => {
   const run = await runCell('gate/callers.ts');
   expect(draw(closeUp, run).scene.subjects).toEqual([
     'yours: certificate → jane',

@@ -38,7 +38,7 @@ test('the role is drawn for a user who is bound to it', async () => {
   expect((await play(closeUp, { question: 'get pods --as sam' })).text).not.toContain('Role developer');
 });
 
-test('jane’s request passes three authorizers before RBAC compares it with her role', async () => {
+test('three authorizers have no opinion on jane’s request before RBAC checks her role', async () => {
   const { stops, at } = await play(closeUp);
   expect(stops).toEqual(['Start', 'Pod', 'Ask', 'Doors', 'Answer']);
   expect(at('Ask').text).not.toMatch(/not a kubelet|Role developer/);
@@ -86,7 +86,7 @@ test.each<[string, string, [string, string], (string | undefined)[], boolean]>([
   },
 );
 
-test('without the Pod, a kubelet can’t read the Secret', async () => {
+test('a kubelet can’t read a Secret that no Pod on its node uses', async () => {
   const question = 'get secret db --as system:node:node-1 --as-group system:nodes';
   expect((await play(closeUp, { question })).caption).toBe(
     'node-1 is refused. No Pod on node-1 uses this Secret.',

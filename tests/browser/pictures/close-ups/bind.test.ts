@@ -15,7 +15,7 @@ const blocksIn = ({ html }: DrawnCloseUp<unknown>): string[] =>
 
 const race = { cpu: '1200m', redisAfter: '0ms' };
 
-test('redis is refused because nginx is assumed, while etcd still shows room', async () => {
+test('redis doesn’t fit once the scheduler has reserved the node for nginx, although etcd still shows room', async () => {
   const { facts, stops, caption, at } = await play(closeUp, race);
   expect(facts).toMatchObject({
     node: 'node-1',
@@ -59,7 +59,7 @@ test('making room for both Pods doesn’t reach the goal', async () => {
   expect(drawn.isGoalMet).toBe(false);
 });
 
-test('the book’s run binds nginx as the headline run does', async () => {
+test('the step’s default program binds nginx just like `kubectl run nginx` on a new cluster', async () => {
   const { facts, text, at } = await play(closeUp);
   expect(at('Assume').text).not.toContain('nodeName: node-1');
   expect(text).toMatch(/containers: … nodeName: node-1/);
@@ -89,13 +89,16 @@ test.each<[string, [string, string], string, string]>([
     'Store',
     'The binding puts',
   ],
-])('the Pod only reaches a node whose watch gets it: %s', async (_, edit, lastStop, expected) => {
-  const { stops, caption } = await play(closeUp, codeSolution({}, edit));
-  expect(stops.at(-1)).toBe(lastStop);
-  expect(caption).toContain(expected);
-});
+])(
+  'the picture only shows the Pod on a node if that node’s kubelet receives it: %s',
+  async (_, edit, lastStop, expected) => {
+    const { stops, caption } = await play(closeUp, codeSolution({}, edit));
+    expect(stops.at(-1)).toBe(lastStop);
+    expect(caption).toContain(expected);
+  },
+);
 
-test('a Pod that doesn’t fit sticks out of its node by the CPU that’s missing', async () => {
+test('a Pod that doesn’t fit is drawn overflowing its node, in proportion to the missing CPU', async () => {
   const { html } = (await play(closeUp, race)).at('Refuse');
   const [, block, excess] =
     /data-pod="redis"><rect[^>]*? width="([\d.]+)".*?<rect[^>]*? width="([\d.]+)"/.exec(html) ?? [];

@@ -39,7 +39,7 @@ test.each([
     { outcome: 'lost', isPluggedIn: false },
   ],
   [{ tool: 'ping -c 1' }, { outcome: 'answered', isPluggedIn: true }],
-])('%j changes what becomes of the packet', async (settings, packet) => {
+])('with %j, the packet’s outcome is %j', async (settings, packet) => {
   const { facts, isGoalMet } = await play(closeUp, settings, 1);
   expect(facts.packet).toEqual(packet);
   expect(isGoalMet).toBe(false);

@@ -10,7 +10,7 @@ const itemsOf = ({ items }: Facts): string[] =>
   );
 
 test.each([true, false])(
-  'a terminating Pod doesn’t count, and the text names the Pods (yours: %s)',
+  'the controller replaces a terminating Pod instead of counting it (reader’s controller: %s)',
   async (isYours) => {
     const { facts } = await play(closeUp, { isYours });
     expect(facts).toMatchObject({ isOwn: isYours, count: { wanted: 2, found: ['web-7887448d46-rpshk'] } });
@@ -44,7 +44,7 @@ test.each([
 });
 
 test.each([true, false])(
-  'changes that pile up during a pause lead to one reconcile (yours: %s)',
+  'changes made while the controller is paused lead to one reconcile (reader’s controller: %s)',
   async (isYours) => {
     const { facts } = await play(closeUp, { secondPod: 'relabel', isPaused: true, isYours });
     expect(facts).toMatchObject({ wasStopped: true, count: { wanted: 2, found: [] } });
@@ -58,7 +58,7 @@ test.each([true, false])(
 );
 
 test.each([true, false])(
-  'a Pod that was relabeled earlier stays in the picture (yours: %s)',
+  'a Pod that was relabeled earlier stays in the picture (reader’s controller: %s)',
   async (isYours) => {
     const { at, facts } = await play(closeUp, { firstPod: 'relabel', secondPod: 'relabel', isYours });
     expect(itemsOf(facts)[0]).toBe('9bbr2 was relabeled');
@@ -79,7 +79,7 @@ test.each([
     { firstPod: 'relabel', isPaused: true },
     'One Pod still counts. Which Pods does the controller leave out?',
   ],
-])('%j misses the second goal', async (settings, hint) => {
+])('the settings %j miss the second goal, and get a hint', async (settings, hint) => {
   expect(await play(closeUp, settings, 1)).toMatchObject({ isGoalMet: false, hint });
 });
 
@@ -97,6 +97,6 @@ test('the picture shows what a reader’s custom controller read and wrote', asy
   expect(text).not.toMatch(/wants|owns|owner/);
 });
 
-test('a controller that fails shows its error, and when it tries again', async () => {
+test('the picture shows a failing controller’s error and retry delay', async () => {
   expect(draw(closeUp, await runCell('life/back-off.ts')).text).toMatch(/no luck.*try again in 640 ms/);
 });

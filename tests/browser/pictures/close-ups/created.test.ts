@@ -3,7 +3,7 @@ import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/create
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/created.tsx';
 import { draw, play, runWith } from './play.ts';
 
-test('kubectl is done long before nginx starts', async () => {
+test('kubectl prints “created” about a second before nginx starts', async () => {
   expect(draw(closeUp, await runWith('')).facts).toMatchObject({
     done: { at: 96_600, words: 'pod/nginx created' },
     stored: { at: 74_250, phase: 'Pending' },

@@ -12,7 +12,7 @@ test('pod.yaml gets the same seven defaults as the Pod of kubectl run', async ()
   expect(stops.map((stop) => at(stop).text.includes('PeriodSeconds: 30'))).toEqual([false, true, true]);
 });
 
-test('defaults are marked in text as well as color, and step 7 counts the same seven', async () => {
+test('defaults are marked with “+” as well as color, and their count matches the mutating admission step', async () => {
   const { text, html } = await play(closeUp);
   expect(text.match(/\+ /g)).toHaveLength(7);
   expect(/The defaults are (.*?)\."/.exec(html)?.[1]?.split(', ')).toHaveLength(7);
@@ -21,7 +21,7 @@ test('defaults are marked in text as well as color, and step 7 counts the same s
   expect(earlier.caption).toBe('The API server fills in the namespace and 7 defaults.');
 });
 
-test('a limit is copied into the request, and reserved', async () => {
+test('a CPU limit without a request is copied into the request, which the scheduler reserves', async () => {
   const { caption, text, at } = await play(closeUp, { cpuLimit: '2' });
   expect([at('Defaults'), at('Copy')].map(({ text }) => text.match(/cpu: "2"/g)?.length)).toEqual([1, 2]);
   expect(caption).toBe('The scheduler reserves 2 CPUs, because the API server copied your CPU limit.');
@@ -34,14 +34,14 @@ test('a request above its limit is refused', async () => {
   expect(stops.at(-1)).toBe('Check');
 });
 
-test('a long Pod keeps the line with its mistake in view', async () => {
+test('a long Pod’s YAML is shortened without hiding the invalid line', async () => {
   const more = ['a', 'b', 'c', 'd'].map((name) => `  - { name: ${name}, image: nginx }\n`).join('');
   const last = '  - { name: e, image: nginx, ports: [{ containerPort: 70000 }] }\n';
   const { text } = await play(closeUp, (card) => card.replace('  restartPolicy', `${more}${last}$&`));
   expect(text).toMatch(/ports: - containerPort: 70000 .*more lines/);
 });
 
-test('a Pod that can’t be read gets no defaults, and the whole 400 is shown', async () => {
+test('a Pod that can’t be decoded gets no defaults, and the full 400 error is shown', async () => {
   const { facts, stops, text } = await play(closeUp, { cpuLimit: 'two' });
   expect([stops, facts.lines.filter(({ origin }) => origin !== 'sent')]).toEqual([['Sent', 'Read'], []]);
   expect(facts.unreadable).toContain('quantities must match');
@@ -70,7 +70,7 @@ test('a request from a LimitRange only appears at admission', async () => {
   expect(at('Node').caption).toContain('0.25 CPUs, as admission requested');
 });
 
-test('a Pod that step 7 rejects has its defaults, and isn’t validated', async () => {
+test('a Pod that mutating admission rejects gets its defaults, but isn’t validated', async () => {
   const hook =
     "{ name: 'a.io', rules: [{ operations: ['CREATE'], resources: ['pods'] }], review: () => ({ allowed: false }) }";
   const { facts, caption } = draw(closeUp, await runWith(`{ admission: { mutating: [${hook}] } }`));

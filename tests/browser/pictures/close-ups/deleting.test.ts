@@ -34,11 +34,11 @@ test('a preStop hook uses up grace time that the SIGTERM handler needs', async (
   expect(isGoalMet).toBe(false);
 });
 
-test('a hook that outlasts the grace period leaves two seconds', async () => {
+test('if a preStop hook outlasts the grace period, SIGKILL follows SIGTERM after two seconds', async () => {
   expect(secondsLeft((await play(closeUp, { preStopSeconds: 35 })).facts)).toBe(2);
 });
 
-test('exiting without saving doesn’t reach the goal', async () => {
+test('a SIGTERM handler that exits without saving its work misses the second goal', async () => {
   expect((await play(closeUp, { handler: 'exit 0', preStopSeconds: 25 }, 1)).isGoalMet).toBe(false);
 });
 
@@ -49,7 +49,7 @@ test('a finalizer keeps the Pod after the kubelet is done', async () => {
   expect(text).toContain('held by a finalizer');
 });
 
-test('in a shared PID namespace, the first process isn’t protected', async () => {
+test('in a shared PID namespace, SIGTERM kills a container’s main process that has no handler', async () => {
   const run = await runText(`import { Cluster } from '#engine';
 const cluster = new Cluster();
 await cluster.kubectl(\`run app --image busybox --overrides '{"spec":{"shareProcessNamespace":true}}' -- sleep 1h\`);
@@ -65,7 +65,7 @@ test.each([
   expect((await play(closeUp, { handler })).at('Signal').caption).toBe(caption);
 });
 
-test('only a kubelet’s DELETE confirms that the Pod has stopped', async () => {
+test('a force-deleted Pod is removed without the kubelet confirming that it has stopped', async () => {
   const run = await runText(`import { Cluster } from '#engine';
 const cluster = new Cluster();
 await cluster.kubectl('run app --image busybox -- sleep 1h');

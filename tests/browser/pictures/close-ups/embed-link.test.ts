@@ -44,12 +44,15 @@ test('a fragment’s settings are ignored unless they’re known and have the ri
 test.each([
   ['mutating-admission', '{"unmount":true,"optOut":true}', 'Your webhook removed the token’s mount.'],
   ['coming-back', '{"left":"label POD app=debug --overwrite"}', 'A relabeled Pod gets replaced.'],
-])('the retired settings of %s still work', async (step, json, finding) => {
-  const { closeUp } = await import(`../../../../src/browser/pictures/close-ups/steps/${step}.tsx`);
-  const open = (text: string): string =>
-    buildEmbedProgram(`#v=2&settings=${json}`, text, 2, closeUp.settings, version2[step]);
-  expect((await play(closeUp, open)).finding).toBe(finding);
-});
+])(
+  'a version 2 embed of %s still accepts settings that the step no longer has',
+  async (step, json, finding) => {
+    const { closeUp } = await import(`../../../../src/browser/pictures/close-ups/steps/${step}.tsx`);
+    const open = (text: string): string =>
+      buildEmbedProgram(`#v=2&settings=${json}`, text, 2, closeUp.settings, version2[step]);
+    expect((await play(closeUp, open)).finding).toBe(finding);
+  },
+);
 
 test('the title and the URL are escaped in the iframe’s HTML', () => {
   expect(iframeFor(`${page}#a&b`, '"><b>')).not.toMatch(/<b>|a&b/);

@@ -34,7 +34,7 @@ test('a leader without a majority steps down, and is elected again when a member
   expect(at('Majority').text).toContain('etcd-1, leader');
 });
 
-test('the headline run has one member', async () => {
+test('a default cluster is drawn with one etcd member', async () => {
   expect(draw(closeUp, await runWith('')).facts).toMatchObject({
     members: [{ name: 'etcd-1', savedAt: 3000 }],
     majority: 1,
@@ -62,7 +62,7 @@ test('the second goal is met no matter which two members stop', async () => {
   expect((await play(closeUp, { stopped: ['etcd-3', 'etcd-1'], backAfter: 10 }, 1)).isGoalMet).toBe(true);
 });
 
-test('without a recent Pod in the namespace, the request blocks on a read, and no member saves it', async () => {
+test('without an etcd majority or a recent Pod in the namespace, a create blocks on a read and writes nothing', async () => {
   const { facts } = await play(version1, { stopped: two, hasRecentPod: false });
   expect(facts.isStuckInRead).toBe(true);
   expect(facts.members.map(({ savedAt }) => savedAt)).toEqual([undefined, undefined, undefined]);
@@ -89,7 +89,7 @@ test('a new leader overwrites what the old one couldn’t commit', async () => {
   expect(members.map(({ isCutOff }) => isCutOff)).toEqual([false, false, true, true, true]);
 });
 
-test('the picture follows a renamed Pod, and not the dry run before it', async () => {
+test('if the reader renames the Pod, the picture follows it instead of the earlier dry run', async () => {
   const { facts } = await play(closeUp, (card) => card.replace("('run nginx", "('run web"));
   expect(facts.pod).toBe('web');
 });

@@ -134,7 +134,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     }
   });
 
-  test('the step’s text includes the close-up, and its cues follow the order of the stops', async () => {
+  test('the step’s text includes the close-up, and its <Cue> tags are in the order of the animation’s stops', async () => {
     expect(text).toContain(`<CloseUp of="${step}" />`);
     const answers = /<WhatIf .*?<\/WhatIf>/gs;
     const parts = [text.replace(answers, ''), ...(text.match(answers) ?? [])];
@@ -219,21 +219,24 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     expect(hints.filter(Boolean)).not.toEqual([]);
   });
 
-  test.each(Object.keys(otherRuns))('draws this run, or says where it stopped: %s', (name) => {
-    const run = runs.get(name) as Run;
-    const { scene } = draw(closeUp, run);
-    if (name === 'the headline run' && partOneSteps().some((each) => each.name === step))
-      expect(scene.facts).toBeDefined();
-    for (const subject of new Set([scene.subject, ...scene.subjects])) {
-      const drawn = draw(closeUp, run, { subject });
-      for (const time of [0, ...drawn.stops.map((_, stop) => stop + 0.6)]) {
-        const { text, html } = drawn.at(time);
-        expect(text).not.toMatch(badValuePattern);
-        expect(html).not.toMatch(/NaN|Infinity|echo <b>/);
-        expect(html.length, 'a big run is summed up').toBeLessThan(80_000);
+  test.each(Object.keys(otherRuns))(
+    'the close-up renders another program’s run without NaN, undefined or unescaped HTML: %s',
+    (name) => {
+      const run = runs.get(name) as Run;
+      const { scene } = draw(closeUp, run);
+      if (name === 'the headline run' && partOneSteps().some((each) => each.name === step))
+        expect(scene.facts).toBeDefined();
+      for (const subject of new Set([scene.subject, ...scene.subjects])) {
+        const drawn = draw(closeUp, run, { subject });
+        for (const time of [0, ...drawn.stops.map((_, stop) => stop + 0.6)]) {
+          const { text, html } = drawn.at(time);
+          expect(text).not.toMatch(badValuePattern);
+          expect(html).not.toMatch(/NaN|Infinity|echo <b>/);
+          expect(html.length, 'a big run is summed up').toBeLessThan(80_000);
+        }
       }
-    }
-  });
+    },
+  );
 }
 
 function expectShortCaptions(drawn: DrawnCloseUp<unknown>): void {

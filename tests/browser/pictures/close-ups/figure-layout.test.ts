@@ -38,7 +38,7 @@ test.for([NARROW, WIDE])(
   },
 );
 
-test('five metrics are shown, the reader’s first, in the same height as four', () => {
+test('layOutFigures fits five metrics into the height of four, and puts the reader’s first', () => {
   const usual = [row('a'), row('b'), row('c', 'better'), row('d', 'worse')];
   const series = [
     ...usual,

@@ -51,7 +51,7 @@ test('with a cordon, an SSD selector and 1.5 CPUs, each node fails a different f
   expect(at('Labels').text).toContain('node-3 open soft taint hdd');
 });
 
-test('uncordoning node-1 shows its next reason', async () => {
+test('without the cordon, node-1 fails a later filter, NodeAffinity', async () => {
   const { facts, caption } = await play(closeUp, { disk: 'ssd', cpu: '1500m' });
   expect(fatesOf(facts)).toContainEqual(['node-1', 'NodeAffinity']);
   expect(caption).toBe('No node is left for nginx. Only each one’s first failure counts.');
@@ -72,7 +72,7 @@ test('editing the plugin changes a node’s reason, and the picture shows each c
   expect(draw(closeUp, await runText(alone), { program: alone }).text).toContain(reason);
 });
 
-test('the CPU that’s left counts a Pod that’s only assumed', async () => {
+test('a node’s used CPU includes a Pod that the scheduler has assumed but not yet bound', async () => {
   const run = await runText(readFileSync('content/cells/retired/last-spot.ts', 'utf8'));
   const { facts, at } = draw(closeUp, run, { subject: 'default/redis' });
   expect(facts.lanes.at(-1)?.traits).toMatchObject({ cpuMillis: 1000, takenMillis: 600 });
@@ -111,7 +111,7 @@ test('with 50 nodes, those with the same result are drawn as one group', async (
   expect(caption).toBe('Your plugin ruled out 45 nodes. That leaves 5 nodes for nginx.');
 });
 
-test('a plugin that names its nodes in PreFilter comes first', async () => {
+test('a plugin that returns nodeNames from PreFilter is drawn first, and rejects the other nodes', async () => {
   const { facts } = await withPlugin("preFilter: () => ({ nodeNames: new Set(['node-3']) })");
   expect(facts.plugins[0]?.name).toBe('Mine');
   expect(fatesOf(facts).map(([, fate]) => fate)).toEqual(['Mine', 'Mine', 'Mine', 'passes']);
@@ -136,7 +136,7 @@ test.each([
   ['throws', "filter: () => { throw new Error('oops'); }"],
   ['throws in PreFilter', "preFilter: () => { throw new Error('oops'); }"],
   ['returns something else', 'filter: () => true'],
-])('a plugin that %s ends the cycle', async (_what, plugin) => {
+])('a plugin that %s fails the scheduling cycle, so no node gets a result', async (_what, plugin) => {
   const { facts, text, at } = await withPlugin(plugin);
   expect(at('Error').caption).toBe('Mine failed, so no node gets a result.');
   expect(text).toMatch(/FailedScheduling .*(oops|true)/);
@@ -163,7 +163,7 @@ await cluster.until({ pod: 'nginx', condition: 'PodScheduled' });`,
   expect(scorers.filter(({ isReaders }) => isReaders).map(({ name }) => name)).toEqual(['Mine']);
 });
 
-test('the output says that a Filter plugin that throws has failed', async () => {
+test('describeCycleFailure names the Filter plugin that threw', async () => {
   const plugin = "{ name: 'Mine', filter() { throw new Error('oops'); } }";
   const { events } = await runWith(`{ scheduler: { plugins: [{ plugin: ${plugin} }] } }`);
   expect(ofKind(events, 'cycle.failed').map(({ data }) => describeCycleFailure(data))[0]).toBe('Mine failed');

@@ -224,7 +224,7 @@ test('every goal has a test case', () => {
 
 for (const [index, [step, goal, change, finding]] of rows.entries())
   test(
-    `${step}, goal ${goal}: the finding fits the run (${index})`,
+    `${step}, goal ${goal}: only a real solution gets a success message, which matches the run (${index})`,
     slowUnless(isQuickStep(step)),
     async () => {
       const closeUp = (await loadCloseUpOf(`${step.includes('/') ? '' : 'steps/'}${step}.ts`)) as CloseUp;

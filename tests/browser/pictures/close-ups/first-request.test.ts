@@ -19,7 +19,7 @@ test('the default run has the address and request counts that the step’s text 
   ]);
 });
 
-test('kube-proxy’s rules are drawn first, then the packet gets the Service’s address, then a Pod’s', async () => {
+test('the picture draws kube-proxy’s rules, and then rewrites the packet’s cluster IP to a Pod’s IP', async () => {
   const { at, facts, stops } = await play(closeUp);
   expect(stops).toEqual(['Service', 'List', 'Rules', 'DNS', 'Rewrite', 'Deliver', 'Repeat']);
   const count = (stop: string, address = ''): number => at(stop).text.split(address).length - 1;
@@ -39,13 +39,16 @@ test.each([
   [{ web1Sleeps: true, web2Sleeps: true, web3Sleeps: true }, 0, 'own node refuses'],
   [{ web1Sleeps: true, web2Sleeps: true, web3Sleeps: true, hasProbe: false }, 0, '12 of 12 requests fail'],
   [{ port: 8080 }, 0, 'No rule matches port 8080'],
-])('%j misses the goal', async (settings, answered, expected) => {
-  const { facts, caption, isGoalMet } = await play(closeUp, settings, 1);
-  expect(facts.requests).toHaveLength(12);
-  expect(failedRequestCount(facts)).toBe(12 - answered);
-  expect(caption).toContain(expected);
-  expect(isGoalMet).toBe(false);
-});
+])(
+  'with %j, %i of 12 requests are answered, which misses the second goal',
+  async (settings, answered, expected) => {
+    const { facts, caption, isGoalMet } = await play(closeUp, settings, 1);
+    expect(facts.requests).toHaveLength(12);
+    expect(failedRequestCount(facts)).toBe(12 - answered);
+    expect(caption).toContain(expected);
+    expect(isGoalMet).toBe(false);
+  },
+);
 
 test('requests sent before kube-proxy’s rules last changed aren’t drawn', async () => {
   const relabel = "await cluster.kubectl('label pod web-3 app-'); await cluster.sleep('2s');\n";
@@ -55,7 +58,7 @@ test('requests sent before kube-proxy’s rules last changed aren’t drawn', as
   });
 });
 
-test('a Service with many Pods and no client is summed up', async () => {
+test('a Service with five Pods and no client is drawn with “+2” for the extra Pods, and no requests', async () => {
   const run = await runText(`import { Cluster } from '#engine';
     const cluster = new Cluster();
     await cluster.kubectl('create deployment shop --image nginx --replicas 5');

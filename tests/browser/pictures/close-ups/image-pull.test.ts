@@ -54,7 +54,7 @@ test('a damaged layer fails the pull', async () => {
   expect(facts.error).toMatch(/^unexpected commit digest/);
 });
 
-test('after a typo, the kubelet keeps trying, and waits longer each time', async () => {
+test('the kubelet retries a misspelled image tag with exponential backoff', async () => {
   const { waits } = (await play(closeUp, { image: 'nginx:typo' })).facts;
   expect(waits.map((wait, index) => wait >= 10 * 2 ** index)).toEqual([true, true, true]);
 });

@@ -5,7 +5,7 @@ import { draw, play, runText } from './play.ts';
 const prodFirst = { KUBECONFIG: 'prod.yaml:~/.kube/config', context: 'test' };
 const testFirst = { KUBECONFIG: '~/.kube/config:prod.yaml', context: 'prod' };
 
-test('the first file’s entries hide those of the second', async () => {
+test('entries in the first KUBECONFIG file override those with the same name in the second', async () => {
   const { facts } = await play(closeUp, { ...testFirst, context: '' });
   expect(
     facts.files.map(({ path, current, context, cluster }) => [
@@ -41,7 +41,7 @@ test('a context can lead to another file’s cluster, unless the names are uniqu
   });
 });
 
-test('without a kubeconfig, kubectl calls your own machine', async () => {
+test('without a kubeconfig, kubectl tries localhost and fails to connect', async () => {
   const run = await runText(`import { Cluster } from '#engine';
     await new Cluster().kubectl('get pods', { env: { KUBECONFIG: 'missing' } });`);
   const { caption, at } = draw(closeUp, run);
@@ -49,7 +49,7 @@ test('without a kubeconfig, kubectl calls your own machine', async () => {
   expect(caption).toBe('kubectl calls localhost, but can’t connect, so nothing changes.');
 });
 
-test('a context that doesn’t exist keeps the files in the picture', async () => {
+test('with an unknown context, kubectl stops, and the picture still shows the kubeconfig files', async () => {
   const { caption, text, stops } = await play(closeUp, { ...testFirst, context: 'staging' });
   expect(caption).toBe('Neither file has a context called staging, so kubectl stops.');
   expect(stops).toEqual(['Files', 'Context']);

@@ -117,9 +117,12 @@ test.each([
   { stopped: 'kubelet/node-1' },
   { stopped: 'containerd/node-1' },
   { isDeleted: true },
-])('a change before the commands adds no stop: %o', async (change) => {
-  expect((await play(closeUp, change)).stops.at(-1)).toBe('Logs');
-});
+])(
+  'the animation still ends at “Logs” if the cluster changes before the commands run: %o',
+  async (change) => {
+    expect((await play(closeUp, change)).stops.at(-1)).toBe('Logs');
+  },
+);
 
 test('the controls write cluster.stop() before the deletion, whichever is used first', () => {
   const changes = [{ stopped: 'kubelet/node-1' }, { isDeleted: true }];

@@ -27,7 +27,7 @@ test('a sidecar gets its token in the second round of admission', async () => {
   expect(at('Round 2').text).toMatch(/- name: log .*mountPath/);
 });
 
-test('the first stop shows the image, which the lesson is about to swap', async () => {
+test('the picture starts by showing the Pod’s original image', async () => {
   expect((await play(closeUp)).at('Sent').text).toContain('image: nginx');
 });
 
@@ -63,7 +63,7 @@ test.each([
   [{}, 'label'],
   [{ swapsImage: true }, 'image'],
   [{ addsCache: true }, 'container'],
-])('with %j, the drawing names the change', async (settings, change) => {
+])('with %j, the drawing labels the webhook’s change as “%s”', async (settings, change) => {
   const { text } = await play(closeUp, settings);
   expect(text).toContain(`your webhook ${change}`);
 });
@@ -113,7 +113,7 @@ test.each([
     ['Host changed 1,0', 'Idle unchanged 0,0'],
     /Host set hostname to x\. Idle changes nothing/,
   ],
-])('draws %s', async (_what, admission, stations, caption) => {
+])('the mutating admission picture shows the outcome of %s', async (_what, admission, stations, caption) => {
   const drawn = draw(closeUp, await runWith(`{ admission: { ${admission} } }`));
   expect(stationsOf(drawn.facts).slice(3)).toEqual(stations);
   expect(drawn.stops.map((stop) => drawn.at(stop).caption).join(' ')).toMatch(caption);
@@ -165,6 +165,6 @@ test.each([
   ["spec.containers[0].resources = { limits: { memory: '64Mi' } };", /team: web.*limits:.*memory: 64Mi/],
   ["spec.containers[0].env = [{ name: 'MODE', value: 'test' }];", /team: web.*name: MODE.*value: test/],
   ['spec.containers[0].livenessProbe = { tcpSocket: { port: 80 } };', /livenessProbe:.*port: 80/],
-])('the last stop shows the reader’s lines after %s', async (line, lines) => {
+])('the final picture shows the YAML lines that the webhook adds with %s', async (line, lines) => {
   expect((await adding(line)).at('Done').text).toMatch(lines);
 });

@@ -157,7 +157,7 @@ test('after two errors in a row, the picture shows the run from before both', as
   );
 });
 
-test('a typed score of 2000 is drawn, as a Pod that stays Pending', async () => {
+test('typing an out-of-range score of 2000 shows the scheduler’s error in the picture', async () => {
   const { state, edit } = await openStep(score as CloseUp);
   await edit(state.original.replace(': 0;', ': 2000;'), { trigger: 'typing' });
   expect(JSON.stringify(state.scene.value.facts)).toContain('returns an invalid score 2000');
@@ -166,11 +166,14 @@ test('a typed score of 2000 is drawn, as a Pod that stays Pending', async () => 
 test.each([
   ["metadata.labels.team = 'a';", undefined],
   ["metadata.lab.team = 'a';", staleRunLabel],
-])('a typed webhook is drawn if it only fails for some Pods: %s', async (line, label) => {
-  const { state, edit } = await openStep(admission as CloseUp);
-  await edit(state.original.replace(/metadata.labels = .*/, line), { trigger: 'typing' });
-  expect(state.label.value?.text).toBe(label);
-});
+])(
+  'while the reader types, a webhook’s result is drawn unless it fails for every Pod: %s',
+  async (line, label) => {
+    const { state, edit } = await openStep(admission as CloseUp);
+    await edit(state.original.replace(/metadata.labels = .*/, line), { trigger: 'typing' });
+    expect(state.label.value?.text).toBe(label);
+  },
+);
 
 test('a pasted file with invalid YAML replaces the last picture with its error', async () => {
   const { state, edit } = await openStep(admission as CloseUp);
@@ -201,7 +204,7 @@ test('if several Pods match the close-up’s subject, or none does, the reader p
   }
 });
 
-test('one write among commands that only read changes the picture', async () => {
+test('the picture reflects terminal commands that write, even if the last command only reads', async () => {
   const { store, state } = await openStep(score as CloseUp);
   for (const line of ['delete pod nginx --now', 'cordon node-1', 'run nginx --image nginx', 'get pods'])
     await store.command({ kind: 'kubectl', line });

@@ -7,7 +7,7 @@ import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/node-d
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/node-dies.tsx';
 import { play } from './play.ts';
 
-test('the Pod says Running until it’s evicted, and is then replaced', async () => {
+test('a dead node’s Pod shows as Running until it’s evicted, and is then replaced', async () => {
   const { facts, at } = await play(closeUp);
   const story = facts.snapshots.map(({ name, at, nodes: [{ isReady, isTainted, pods, running }] }) => [
     `${name} ${formatMinutesAndSeconds(at)}`,
@@ -39,11 +39,14 @@ test.each([
   ['power', 2, undefined],
   ['network', 3, 'Three run for good. Who could stop one?'],
   ['kubelet', 3, 'Three run for good. Who could stop one?'],
-])('after the eviction from a node without its %s, %i copies run', async (failure, running, hint) => {
-  const drawn = await play(closeUp, { failure }, 1);
-  expect(lastSnapshotOf(drawn.facts).running).toBe(running);
-  expect(drawn).toMatchObject({ hint, isGoalMet: false });
-});
+])(
+  'after a node’s %s fails and its Pod is evicted, %i Pods are really running',
+  async (failure, running, hint) => {
+    const drawn = await play(closeUp, { failure }, 1);
+    expect(lastSnapshotOf(drawn.facts).running).toBe(running);
+    expect(drawn).toMatchObject({ hint, isGoalMet: false });
+  },
+);
 
 test.each(['power', 'network', 'kubelet'])(
   'a node whose %s is back in time keeps its Pod',
@@ -115,7 +118,7 @@ test.each([
   },
 );
 
-test('a change after the replacement gets a stop of its own', async () => {
+test('scaling the Deployment after the Pod was replaced gets its own final caption', async () => {
   const { caption, at } = await play(closeUp, (program) =>
     program.replace(
       "sleep('6m');",

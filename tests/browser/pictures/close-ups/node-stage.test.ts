@@ -46,7 +46,7 @@ test.each(['hostNetwork', 'hostIPC', 'shareProcessNamespace'])(
 );
 
 test.each(Object.entries({ syncPod, sandbox, cniAdd, imagePull, runc, pleg }) as [string, CloseUp][])(
-  'next to the text, %s also has a tall drawing',
+  'the %s close-up adds a tall drawing when it’s in the column beside the text',
   async (_, closeUp) => {
     const { scene } = await play(closeUp);
     const clock = createClock(stopsOf(closeUp, scene));
@@ -56,7 +56,7 @@ test.each(Object.entries({ syncPod, sandbox, cniAdd, imagePull, runc, pleg }) as
   },
 );
 
-test('step 16 shows the status at each stop', async () => {
+test('the SyncPod picture shows the Pod’s current status as the animation advances', async () => {
   const { at, text } = await play(syncPod);
   expect(at('Watch').text).toContain('STATUS: Pending');
   expect(text).toContain('STATUS: ContainerCreating');
@@ -86,26 +86,26 @@ test('a user other than root keeps none of root’s privileges', async () => {
   expect(at('Privileges').caption).toBe('It becomes user 1000, who has none of root’s privileges.');
 });
 
-test('step 17 doesn’t show a finished init container as a failure', async () => {
+test('the sandbox picture doesn’t show a finished init container as a failure', async () => {
   const { stops, text } = await play(sandbox, withSpec('initContainers: [{ name: setup, image: busybox }]'));
   expect(stops.at(-1)).toBe('Join');
   expect(text).toContain('setup done');
 });
 
-test('step 18 takes the address from the node’s range before nginx runs', async () => {
+test('the CNI picture shows the Pod getting an address from the node’s range before nginx runs', async () => {
   const { at, text } = await play(cniAdd);
   expect(at('Address').text).toMatch(/nginx not yet .* 10\.244\.1\.x node-1’s range/);
   expect(text).toContain('Later kubectl: 1/1 Running');
 });
 
-test('step 22 only shows a Service if there’s a probe, and credits the probe for restarting a hung nginx', async () => {
+test('the PLEG picture only shows a Service if there’s a probe, and says that the probe restarts a hung nginx', async () => {
   expect((await play(pleg)).text).not.toContain('Service');
   const { at, caption } = await play(pleg, { script: hanging, probe: true });
   expect(at('Probes').text).toContain('with a Service requests would fail');
   expect(caption).toBe('Each time nginx hangs, the liveness probe gets it restarted.');
 });
 
-test('step 22 shows no new container list while the kubelet is stopped', async () => {
+test('the PLEG picture shows no new container list while the kubelet is stopped', async () => {
   const { text } = await play(pleg, (program) =>
     program.replace('settled: true });', "$& await cluster.stop('kubelet/node-1');"),
   );

@@ -34,7 +34,7 @@ test.each([
   ['runc', 'become nginx'],
   ['pleg', 'The Pod was deleted'],
   ['status-patch', 'has been deleted'],
-])('%s: deleting the Pod is neither a failure nor a goal', async (step, expected) => {
+])('%s: deleting the Pod isn’t described as a failure, and meets no goal', async (step, expected) => {
   const deleting = (text: string): string =>
     text.replace('settled: true });', "$& await cluster.kubectl('delete pod nginx');");
   for (const goal of [0, 1])

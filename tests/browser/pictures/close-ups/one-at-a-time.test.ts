@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { OneAtATime } from '../../../../src/browser/pictures/close-ups/one-at-a-time.ts';
 
-test('a close-up is busy from the moment a control moves until its last run has ended', async () => {
+test('OneAtATime is busy from the first request until the last run ends', async () => {
   let runs = 0;
   const queue = new OneAtATime(async () => void runs++);
   let finishEdit = (): void => {};
@@ -15,13 +15,13 @@ test('a close-up is busy from the moment a control moves until its last run has 
   expect([queue.isBusy.value, runs]).toEqual([false, 2]);
 });
 
-test("a close-up isn't left busy by an edit that fails", async () => {
+test('OneAtATime is no longer busy after a request fails', async () => {
   const queue = new OneAtATime(async () => {});
   await expect(queue.request(() => Promise.reject(new Error('offline')))).rejects.toThrow('offline');
   expect(queue.isBusy.value).toBe(false);
 });
 
-test('requests during a run wait for its end, and share one more run', async () => {
+test('OneAtATime combines all requests made during a run into one follow-up run', async () => {
   const finishers: (() => void)[] = [];
   const task = (): Promise<void> => new Promise((resolve) => finishers.push(resolve));
   const queue = new OneAtATime(task);

@@ -22,7 +22,7 @@ const awkward = fc
   .array(fc.constantFrom(...'\'"`\\{}$[]:#,-& a1', 'yes'), { minLength: 1 })
   .map((parts) => parts.join(''));
 
-describe('a place for a YAML field', () => {
+describe('a YAML field that a control edits', () => {
   const container = 'spec.containers.0';
   const preStop = field('a.yaml', `${container}.lifecycle.preStop.sleep.seconds`, {
     absent: 0,
@@ -102,7 +102,7 @@ describe('a place for a YAML field', () => {
   });
 });
 
-describe('a place in a program', () => {
+describe('a value in a program that a control edits', () => {
   const program = "// 'run nginx'\nrun('run nginx -- sh', { weight: 3 });\nend();";
 
   test.each<[Place, Setting, string]>([
@@ -113,7 +113,7 @@ describe('a place in a program', () => {
     [lines('stop();', { after: 'run(' }), true, '});\nstop();\nend'],
     [lines('stop();', { before: 'end(' }), true, '});\nstop();\nend'],
     [oneOf({ end: 'end();', late: 'wait(); end();' }), 'late', 'wait(); end();'],
-  ])('place %# is written, read back and undone', (place, value, expected) => {
+  ])('can be written, read back and restored (%#)', (place, value, expected) => {
     const changed = write(place, program, value);
     expect(changed).toContain(expected);
     expect(place.find(changed)?.value).toEqual(value);
@@ -149,7 +149,7 @@ describe('a place in a program', () => {
     expect(literal('weight: ').find(text)?.value).toBe(3);
   });
 
-  test('the start of an expression isn’t a literal', () => {
+  test('literal() doesn’t match the first number of an expression such as 3 * 2', () => {
     expect(literal('weight: ').find('{ weight: 3 * 2 }')).toBeUndefined();
   });
 

@@ -32,15 +32,18 @@ test.each([
   [{ memory: '64Mi' }, 'Process', 'Start'],
   [{ image: 'busybox' }, 'Namespaces', 'Start'],
   [{ command: ['ngnix'] }, 'Privileges', 'Error'],
-])('%j replays from %s, and gets to %s within two seconds', async (settings, from, to) => {
-  const { scene, playback, stop, wait } = await playbackOf();
-  scene.value = (await play(closeUp, settings)).scene;
-  expect([stop(), playback.hasEnded.value]).toEqual([from, false]);
-  wait(2_000);
-  expect([stop(), playback.hasEnded.value]).toEqual([to, true]);
-  playback.clock.seek(0);
-  expect(playback.hasEnded.value, 'going back keeps the verdict').toBe(true);
-});
+])(
+  'after the change %j, playback restarts at “%s”, and reaches “%s” within two seconds',
+  async (settings, from, to) => {
+    const { scene, playback, stop, wait } = await playbackOf();
+    scene.value = (await play(closeUp, settings)).scene;
+    expect([stop(), playback.hasEnded.value]).toEqual([from, false]);
+    wait(2_000);
+    expect([stop(), playback.hasEnded.value]).toEqual([to, true]);
+    playback.clock.seek(0);
+    expect(playback.hasEnded.value, 'going back keeps the verdict').toBe(true);
+  },
+);
 
 test('playback starts at the first stop, and an identical run doesn’t move the clock', async () => {
   const { scene, playback, stop, wait } = await playbackOf();

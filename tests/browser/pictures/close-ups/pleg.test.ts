@@ -6,14 +6,14 @@ import { draw, play, runWith } from './play.ts';
 
 const crashing = { script: 'nginx; sleep 5; exit 1' };
 
-test('in the book’s run, PLEG sees nginx before kubectl does', async () => {
+test('PLEG sees nginx running while kubectl still shows ContainerCreating', async () => {
   const { stops, at, text } = await play(closeUp);
   expect(stops).toEqual(['Running', 'Check', 'Later']);
   expect(at('Check').text).toContain('STATUS ContainerCreating');
   expect(text).toContain('READY 1/1 STATUS Running RESTARTS 0');
 });
 
-test('the first restart comes right away, and then the waits double', async () => {
+test('a crashing container restarts at once the first time, and then with a doubling backoff', async () => {
   const { facts, stops, at } = await play(closeUp, crashing);
   expect(stops).toEqual(['Running', 'Check', 'Crash', 'Notice', 'Restart', 'Wait', 'Loop']);
   expect(facts.lives[0]?.exit).toMatchObject({ code: 1, wasStopped: false });
@@ -75,7 +75,7 @@ test('without an exit, nginx keeps running', async () => {
   );
 });
 
-test('the picture has the two lists that PLEG compares', async () => {
+test('the picture shows the old and new container lists that PLEG compares', async () => {
   const book = await play(closeUp);
   expect(book.at('Check').text).toContain('last list no nginx new list nginx running ContainerStarted');
   expect(book.text).toContain('last list nginx running new list nginx running no difference');

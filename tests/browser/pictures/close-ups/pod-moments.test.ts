@@ -27,7 +27,7 @@ async function visitStops(step: string, settings: Settings = {}) {
 }
 
 test.each(bookSteps().filter(({ number }) => number <= 23))(
-  'each stop of $name and of its what-ifs has the STATUS that kubectl prints there',
+  'the Pod’s status in the $name picture matches kubectl throughout, including in what-ifs',
   async ({ name, text }) => {
     for (const settings of [{}, ...whatIfsIn(text).map(({ set }) => set)]) {
       const { run, events, moments } = await visitStops(name, settings);
@@ -64,7 +64,7 @@ test.each([
   expect([moment?.status, moment?.when]).toEqual([status, when]);
 });
 
-test('the Pod’s document has its file name, and credits nodeName to the scheduler once the binding is stored', async () => {
+test('readPodDocument names the Pod’s file, and attributes nodeName to the scheduler after the binding', async () => {
   const { run, moments } = await visitStops('bind');
   const [, assumed, stored] = moments.map(({ pod, position }) => readPodDocument(run, pod, position));
   expect(assumed?.file).toBe('nginx.yaml');

@@ -43,7 +43,7 @@ test('repeating kubectl run fails, and repeating kubectl apply only reads', asyn
   expect(facts.calls[1]?.requests.filter(({ hasBody }) => hasBody)).toEqual([]);
 });
 
-test('commands that run at the same time keep their own requests', async () => {
+test('each request is attributed to the right kubectl command when two run concurrently', async () => {
   const run = await runText(`import { Cluster } from '#engine';
     const cluster = new Cluster();
     await Promise.all([cluster.kubectl('run nginx --image nginx'), cluster.kubectl('get nodes')]);`);

@@ -41,7 +41,7 @@ test('each lost request falls in a period when its Pod has a kube-proxy rule but
   }
 });
 
-test('with a probe and a preStop sleep, a slow nginx loses nothing', async () => {
+test('with a readiness probe and a preStop sleep, rolling out a slow-starting nginx loses no requests', async () => {
   const { facts, caption, isGoalMet } = await play(closeUp, {
     startSeconds: 3,
     hasProbe: true,

@@ -13,7 +13,7 @@ test('nginx shares three of pause’s namespaces, unless the Pod asks for someth
   expect(facts.sandbox).toMatchObject({ address: '172.18.0.3' });
 });
 
-test('the sandbox outlives nginx, but not pause', async () => {
+test('the sandbox survives when nginx is killed, but is replaced when pause is killed', async () => {
   const restarted = await play(closeUp, { victim: 'nginx' });
   expect(restarted.caption).toBe(
     'A new nginx joins the same namespaces. containerd started pause to keep them open.',
@@ -42,7 +42,7 @@ test('a Pod with hostNetwork has no network namespace file', async () => {
   expect(text).not.toContain('file');
 });
 
-test('the sandbox has its label with hostNetwork, too', async () => {
+test('the picture labels the sandbox even for a Pod with hostNetwork', async () => {
   expect((await play(closeUp, { hostNetwork: true })).html).toContain('>sandbox</text>');
 });
 

@@ -38,12 +38,12 @@ test('the $PATH search finds nginx in /usr/sbin', async () => {
   expect((await play(closeUp, { command: ['nginx', '-v'] })).facts.foundIn).toBe('/usr/sbin');
 });
 
-test('a typo in a script gets past runc', async () => {
+test('with a typo inside `sh -c`, runc succeeds, and the shell exits with 127', async () => {
   const { facts } = await play(closeUp, { command: ['sh', '-c', 'ngnix'] });
   expect([facts.failure, facts.exitCode]).toEqual([undefined, 127]);
 });
 
-test('in the book’s run, the process becomes nginx at the last stop', async () => {
+test('by default, the waiting runc process becomes nginx (PID 1) at the end of the animation', async () => {
   const { at, text } = await play(closeUp);
   expect(at('Wait').text).toContain('runc waiting');
   expect(text).toContain('nginx PID 1');
@@ -55,7 +55,7 @@ test('a file that isn’t executable isn’t reported as missing', async () => {
   );
 });
 
-test('if nginx crashes right after its start, the program says so, and why', async () => {
+test('if nginx crashes on startup, the output shows the Error status and its cause', async () => {
   const { shown } = await runProgram(
     programOf(closeUp).replace('image: nginx', 'image: nginx\n      securityContext: { runAsUser: 1000 }'),
   );

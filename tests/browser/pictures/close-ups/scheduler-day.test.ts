@@ -68,7 +68,7 @@ test.each([
   ['let every node through that it saw.', 'filter() {}', 'default/ml-1', 5],
   ['skipped this Pod.', 'preFilter: () => Status.skip(), filter() {}', 'default/web-1', 1],
   ['was never called to filter a node, so no Pod moved.', 'score: () => 0', BUSY_DAY, 1],
-])('a filter’s caption says that it %s', async (expected, methods, subject, day) => {
+])('the Filter caption says: Your plugin %s', async (expected, methods, subject, day) => {
   const plugin = `import { Status } from '#engine';\nexport const plugin = { name: 'Yours', ${methods} };\n`;
   const program = withFile(programOf(filter), 'plugin.ts', plugin).replace('  figures,', `days: ${day},`);
   const { caption } = draw(filter, await runText(program), {
@@ -144,11 +144,11 @@ test.each([
   expect(shortenNames(names.split(' ')).join(' ')).toBe(short);
 });
 
-describe('on all 30 days', { tags: ['slow'] }, () => {
+describe('comparing schedulers over all 30 days', { tags: ['slow'] }, () => {
   test.each([
     ...filterAnswers.map((answer) => ['filter', answer] as const),
     ...scoreAnswers.map((answer) => ['score', answer] as const),
-  ])('answer %# meets the goal of %s', async (step, answer) => {
+  ])('solution %# meets the last goal of the %s workbench', async (step, answer) => {
     const { isGoalMet, hint } = await play(steps[step], withPlugin(answer), steps[step].goals.length - 1);
     expect(isGoalMet, hint).toBe(true);
   });
@@ -216,7 +216,9 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
   );
 });
 
-test('captions agree with the points, for random plugins', { tags: ['slow'] }, async () => {
+test('Score captions agree with the nodes’ actual scores, for random plugins', {
+  tags: ['slow'],
+}, async () => {
   const seen = new Set<number>();
   for (let seed = 1; seed <= 24; seed++) {
     const points = pseudoRandomCode(seed, [1, 2, 3, 10, 101][seed % 5] ?? 1);

@@ -14,7 +14,7 @@ test('by default, node-1 wins by 3 points because it has more free resources', a
   expect(caption).toBe('node-1 wins by 3 points, because more of its CPU and memory stay free.');
 });
 
-test('a tie names each of its nodes', async () => {
+test('the caption names every node in a tie', async () => {
   expect(draw(closeUp, await runWith('{ nodes: 3 }')).caption).toBe(
     'node-1 wins a tie with node-2 and node-3.',
   );
@@ -67,7 +67,7 @@ test('a large weight is drawn as one block, and only the best four of 50 nodes a
   expect(text).toContain('+46 nodes');
 });
 
-test('a plugin that gives no points gets a stop, but no block', async () => {
+test('a plugin that scores every node 0 gets a caption, but no block in the chart', async () => {
   const { at, html } = await withPlugin('score: () => 0');
   expect(at('Mine').caption).toBe('Mine gives each node 0 points.');
   expect(countBlocks(html)).toBe(0);
@@ -77,7 +77,7 @@ test.each([
   ['throws', "score: () => { throw new Error('oops'); }"],
   ['throws before scoring', "preScore: () => { throw new Error('oops'); }, score: () => 1"],
   ['gives too many points', 'score: () => 101'],
-])('a plugin that %s ends the cycle', async (_what, plugin) => {
+])('a Score plugin that %s fails the scheduling cycle, so the Pod stays Pending', async (_what, plugin) => {
   expect((await withPlugin(plugin)).caption).toBe('Mine failed, so nginx stays Pending.');
 });
 

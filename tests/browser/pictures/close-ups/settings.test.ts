@@ -23,7 +23,7 @@ test('the settings are the top-level constants with a literal value', () => {
   ).toEqual(['3', "'it\\'s'", '[]', 'false']);
 });
 
-test('a changed value reads back the same, and the rest of the program stays', () => {
+test('withSettings writes values that readSettings reads back, and changes nothing else', () => {
   const settings = { weight: -0.5, hook: "'; run(); '\\ $&", off: ['a, b', "c'"], isDown: true };
   const changed = withSettings(program, { ...settings, sum: 9, missing: 1 });
   expect(readSettings(changed)).toEqual(settings);

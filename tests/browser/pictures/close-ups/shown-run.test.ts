@@ -126,7 +126,7 @@ test('the picture shows the expected run after any sequence of actions', () => {
   );
 });
 
-test('after any number of commands to a what-if that’s out of view, a control edits the card', () => {
+test('controls still edit the reader’s program after commands are sent to an off-screen what-if', () => {
   const answered: ShownRunAction = { type: 'answered', part: whatIfPart(0) };
   const shown = [answered, answered].reduce(reduce, INITIAL_SHOWN_RUN);
   expect([shownPart(shown), controlledPart(shown)]).toEqual([whatIfPart(0), 'card']);

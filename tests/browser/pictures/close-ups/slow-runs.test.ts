@@ -38,7 +38,7 @@ function openStep() {
   return { store, state, realms, start, finishDay };
 }
 
-test('the picture draws the first day at once, and Stop keeps the days so far', async () => {
+test('the picture shows a long run’s first partial result at once, and Stop keeps the results so far', async () => {
   const { store, state, start, finishDay } = openStep();
   const ended = start('typing');
   finishDay(1);
@@ -49,7 +49,7 @@ test('the picture draws the first day at once, and Stop keeps the days so far', 
   expect([state.scene.value.facts, state.isPending.value]).toEqual([2, false]);
 });
 
-test.each(['key', 'control'])('a %s cancels the remaining days and starts a new run', async (input) => {
+test.each(['key', 'control'])('input from a %s cancels a long run and starts a new one', async (input) => {
   const { state, realms, start, finishDay } = openStep();
   void state.run();
   await vi.waitUntil(() => realms[0], { interval: 1, timeout: 60_000 });
@@ -62,7 +62,7 @@ test.each(['key', 'control'])('a %s cancels the remaining days and starts a new 
 test.each([
   ['typing', 'the last run that finished'],
   ['button', 'how far it got'],
-] as const)('after %s, a time-out gets a button for more time', async (trigger, shown) => {
+] as const)('a run that times out offers a button for more time (trigger: %s)', async (trigger, shown) => {
   const { store, state, realms, start } = openStep();
   const ended = start(trigger);
   realms[0]?.message({ type: 'trace', events: [], reset: true });

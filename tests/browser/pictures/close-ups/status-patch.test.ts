@@ -37,7 +37,7 @@ test('without a probe, a slow start loses requests', async () => {
   );
 });
 
-test('a probe every ten seconds loses none, but is too late for the second goal', async () => {
+test('a readiness probe every ten seconds makes the Pod Ready too late for the second goal', async () => {
   const { facts, caption, isGoalMet, at } = await play(closeUp, { startSeconds: 3, probeSeconds: 10 }, 1);
   expect(at('Fail').text).toMatch(/0\/1 Running .* Ready: False/);
   expect(((facts.readyAt ?? 0) / 1000).toFixed(1)).toBe('11.6');
@@ -50,7 +50,7 @@ test('a 404 from nginx counts as an answered request', async () => {
   expect(facts.answers.map(({ works }) => works)).toEqual([true]);
 });
 
-test('the versions have the same times after apply as after run', async () => {
+test('the Pod’s status timeline is the same for kubectl apply and kubectl run', async () => {
   const applied = await play(closeUp);
   const ran = await play(closeUp, (text) => text.replace('apply -f pod.yaml', 'run nginx --image nginx'));
   expect(applied.text).toContain('+6 ms');

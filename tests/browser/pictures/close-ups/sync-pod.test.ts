@@ -4,7 +4,7 @@ import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/sync-p
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/sync-pod.tsx';
 import { draw, play, runWith } from './play.ts';
 
-test('the book’s run has the times of the headline run', async () => {
+test('the default program’s startup phases take as long as those of `kubectl run nginx`', async () => {
   const { facts, caption } = await play(closeUp);
   expect(facts.phases.map(({ name, millis }) => [name, millis])).toEqual([
     ['volumes', 341],
@@ -97,13 +97,13 @@ test.each([
   expect([stops.at(-1), caption]).toEqual(['Init', expected]);
 });
 
-test('the program waits for a large image, and the picture names what the container runs', async () => {
+test('with the larger redis image, the pull is the longest phase, and the picture names redis', async () => {
   const { facts, text } = await play(closeUp, (yaml) => yaml.replace('image: nginx', 'image: redis'));
   expect(closeUp.reason?.(facts)?.[0]).toMatch(/The longest part, .*, is the image/);
   expect(text).toMatch(/^.* redis .* container named nginx/);
 });
 
-test('the control’s ConfigMap doesn’t exist, so the Pod is stuck', async () => {
+test('the ConfigMap control mounts a missing ConfigMap, so the Pod is stuck', async () => {
   expect((await play(closeUp, { volume: 'configMap' })).caption).toBe(
     'The Pod is stuck: configmap "pages" not found.',
   );

@@ -25,14 +25,17 @@ test.each([
     'lists 8 others',
   ],
   [{ impostor: 'impostor.crt' }, 'Signer', 'Your CA didn’t sign the certificate', 'lists 172.18.0.2'],
-])('with %j, the run ends at %s, and only then shows the whole error', async (settings, stop, flaw, row) => {
-  const { facts, stops, text, caption, at } = await play(closeUp, settings);
-  expect([stops.at(-1), caption]).toEqual([stop, `${flaw}, so kubectl hangs up.`]);
-  expect(text).toContain(row);
-  expect(facts.error).toMatch(/^x509: /);
-  expect(text.replaceAll(' ', '')).toContain(facts.error?.replaceAll(' ', ''));
-  expect(at('Certificate').text).not.toContain('x509');
-});
+])(
+  'with %j, the certificate fails the “%s” check, and the x509 error only appears then',
+  async (settings, stop, flaw, row) => {
+    const { facts, stops, text, caption, at } = await play(closeUp, settings);
+    expect([stops.at(-1), caption]).toEqual([stop, `${flaw}, so kubectl hangs up.`]);
+    expect(text).toContain(row);
+    expect(facts.error).toMatch(/^x509: /);
+    expect(text.replaceAll(' ', '')).toContain(facts.error?.replaceAll(' ', ''));
+    expect(at('Certificate').text).not.toContain('x509');
+  },
+);
 
 test('an impostor with stolen keys gets a hint for the second goal', async () => {
   expect((await play(closeUp, { impostor: 'apiserver.crt' }, 1)).hint).toBe(

@@ -27,14 +27,14 @@ test('the policy only reads the main containers, so a privileged init container 
   expect(text).toContain('initContainers privileged: true not read');
 });
 
-test('a rule for both lists stops only the risky Pod', async () => {
+test('a policy that checks containers and initContainers rejects only the privileged Pod', async () => {
   const { facts, caption, text } = await play(closeUp, { sendsRisky: true, readsInit: true });
   expect(facts.earlier).toEqual({ pod: 'nginx' });
   expect(caption).toBe('no-privileged reads “initContainers”, and rejects risky.');
   expect(text).toContain('initContainers privileged: true');
 });
 
-test('a rule about labels points at the labels, and its error is shown in full', async () => {
+test('if a policy reads a missing label, the picture shows the labels and the full error', async () => {
   const program = programOf(closeUp).replace(
     /!object.spec[\s\S]*?\)$/m,
     "object.metadata.labels.team == 'a'",
@@ -58,7 +58,7 @@ test.each([
     'no-privileged',
     'nginx has no initContainers, so the rule errors.',
   ],
-])('in version 1, %j stops nginx, too', async (settings, stoppedBy, hint) => {
+])('in the version 1 embed, %j also rejects the harmless nginx Pod', async (settings, stoppedBy, hint) => {
   expect(await play(version1, settings)).toMatchObject({
     facts: { earlier: { stoppedBy } },
     hint,
@@ -70,7 +70,7 @@ test.each([
   [{ image: 'nginx:latest' }, 'no-latest rejected'],
   [{ bound: ['no-latest', 'with-colon'] }, 'with-colon rejected'],
   [{ bound: ['no-latest', 'with-colon'], image: 'localhost:5000/nginx' }, 'with-colon allowed'],
-])('the released settings %j still work', async (settings, gate) => {
+])('the version 1 embed still accepts the settings %j', async (settings, gate) => {
   expect(gatesOf((await play(version1, settings)).facts)).toContain(gate);
 });
 
@@ -184,7 +184,7 @@ test.each([
 test.each([
   ['baseline', ['initContainers']],
   ['restricted', ['containers', 'initContainers']],
-])('at the level %s, PodSecurity blames %j', async (level, blames) => {
+])('at the level %s, PodSecurity finds violations in %j', async (level, blames) => {
   const { facts, text } = await play(closeUp, { sendsRisky: true, level });
   expect(facts).toMatchObject({ gates: [{ level, blames }, {}] });
   expect(text).toContain('initContainers privileged: true');

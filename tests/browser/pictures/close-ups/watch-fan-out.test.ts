@@ -70,9 +70,12 @@ test('kubectl’s own watch isn’t drawn as the reader’s', async () => {
 test.each([
   ['resume', 'Your watch is back, and gets the 2 changes that it missed since version 28.'],
   ['restart', 'Your watch is back, and gets ADDED.'],
-])('the caption tells what a watch gets after %s', async (reconnects, caption) => {
-  expect((await play(closeUp, { breaks: true, reconnects })).caption).toBe(caption);
-});
+])(
+  'the caption says which events a watch gets after it reconnects with “%s”',
+  async (reconnects, caption) => {
+    expect((await play(closeUp, { breaks: true, reconnects })).caption).toBe(caption);
+  },
+);
 
 test('the picture marks the events that arrived late after a reconnect', async () => {
   const { text } = await play(closeUp, { breaks: true, reconnects: 'resume' });

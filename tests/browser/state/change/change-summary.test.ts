@@ -270,7 +270,7 @@ test('the summary reports the different command line of another image', async ()
   );
 });
 
-test('a command that only fails with the change is named, if the program shows its error', async () => {
+test('compareRuns names a kubectl command that the edit broke, but only if its error is in the output', async () => {
   const error = 'timed out waiting for the condition on pods/nginx';
   const waiting = (timeout: string, prints: string): Promise<ComparableRun> =>
     runScenario({

@@ -133,8 +133,9 @@ test.each<[number, TextEdit, string[]]>([
   [4, ['web --image nginx', 'web --image ngnix'], ['web can’t start on node-1.', '19: The pull fails']],
   [5, ['O=system:masters', 'O=dev'], ['nginx is rejected.', '6: The request isn’t allowed']],
   [13, ['image: nginx', 'image: ngnix'], [CANT_START, '19: The pull fails']],
-])('an edit on step %i lists effects that come after the end of its program', async (step, edit, row) =>
-  expectRow(await follow(step, edit), row),
+])(
+  'followEdit finds later effects of an edit on step %i, even after the step’s program has ended',
+  async (step, edit, row) => expectRow(await follow(step, edit), row),
 );
 
 test('a later picture only outlines what the edit caused, and has captions that fit the edited run', async () => {
@@ -165,7 +166,7 @@ test('a collapsed list keeps the step where the Pod stops, and the selected step
   expect(pickUnfolded(later, later[4]).map(({ step }) => step)).toEqual([8, 13, 21, 22]);
 });
 
-test('a Pod that stops in the edited step doesn’t count as making no difference', async () => {
+test('followEdit says so if the Pod doesn’t get past the edited step', async () => {
   expect(await follow(9, ...suggestedEditsOf(9))).toMatchObject({
     verdict: 'nginx is rejected.',
     later: [],
@@ -182,7 +183,7 @@ test.each<[string, number, TextEdit]>([
 });
 
 test.each(Array.from({ length: 22 }, (_, index) => index + 1))(
-  'a comment on step %i lists nothing',
+  'adding a comment to the program of step %i affects no later step',
   { tags: ['slow'] },
   async (step) => {
     expect(await follow(step, ['import ', '// A comment\nimport '])).toMatchObject({

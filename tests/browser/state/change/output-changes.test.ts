@@ -64,7 +64,7 @@ test.each([
     ['web-b Running'],
     ['added web-b Running', 'gone web-a Running', 'gone web-b Terminating'],
   ],
-])('a Pod in both outputs is compared with itself: %j becomes %j', (before, after, expected) => {
+])('diffLines pairs Pods’ rows by their full names when %j becomes %j', (before, after, expected) => {
   const row = (text: string): OutputLine => ({ key: text.replace(/web-\w/, 'web-…'), cells: [text] });
   const lines = diffLines(before.map(row), after.map(row));
   expect(lines.flatMap(({ change, cells }) => (change ? `${change} ${cells}` : []))).toEqual(expected);

@@ -9,7 +9,7 @@ const outcome = { words: 'nginx goes to **node-3**.', evidence: ['+ nginx … no
 const suggested = "run({ node: 'node-3' }); // Why not?";
 const output = 'nginx   Running   node-3';
 
-test('the suggested change gets its sentence, however it was typed', () => {
+test('describeSuggestedChange recognizes the suggested edit regardless of spacing, quotes and comments', () => {
   for (const code of [suggested, 'run({node:"node-3"});\n'])
     expect(describeSuggestedChange(outcome, suggested, { code, output })).toEqual([
       'With your change, ',
@@ -28,7 +28,7 @@ test.each([
   expect(describeSuggestedChange(outcome, suggested, ran)).toBeUndefined();
 });
 
-test('an exercise gets its outcome only if every check has passed', () => {
+test('describeExerciseResult only says “Solved” if every check passed', () => {
   const first = { passed: true, words: 'Fine.', outcome: 'it **works**.' };
   expect(describeExerciseResult([first])).toEqual(['Solved: ', 'it ', { mark: 'works' }, '.']);
   expect(describeExerciseResult([first, { passed: false, words: 'web is Pending. Find out why.' }])).toEqual([

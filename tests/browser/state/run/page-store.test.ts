@@ -25,7 +25,7 @@ const pods = async (store: PageStore): Promise<string> => (await kubectl(store, 
 
 afterEach(() => void vi.unstubAllGlobals());
 
-test('a run is pending, and only goes on the screen when its program has ended', async () => {
+test('PageStore marks a run as pending, and only shows it once its program has ended', async () => {
   const { store } = nodeStore();
   const ended = store.start(request(creating('ann')));
   expect([store.isPending.value, store.run.value]).toEqual([true, undefined]);
@@ -35,7 +35,7 @@ test('a run is pending, and only goes on the screen when its program has ended',
   expect(run.programEvents).toBe(run.events.length);
 });
 
-test('a program that fails before it has a cluster leaves the last run on the screen, and in the terminal', async () => {
+test('if a program fails before creating a cluster, the page and the terminal keep the previous run', async () => {
   const { store } = nodeStore();
   const good = await store.start(request(creating('ann')));
   await store.start(request("throw new Error('no');"));
@@ -44,7 +44,7 @@ test('a program that fails before it has a cluster leaves the last run on the sc
   expect(await pods(store)).toBe('pod/ann\n');
 });
 
-test('a run that the next one replaces never reaches the screen', async () => {
+test('a run that’s superseded by a newer one is never shown', async () => {
   const { store } = nodeStore();
   const shown: unknown[] = [];
   effect(() => void shown.push(store.run.value?.title));
@@ -54,7 +54,7 @@ test('a run that the next one replaces never reaches the screen', async () => {
   expect(shown).toEqual([undefined, 'second']);
 });
 
-test('the first commands share the page’s first run, and add to its trace', async () => {
+test('concurrent first commands start the page’s program only once, and extend its trace', async () => {
   const { store, started } = nodeStore();
   store.setClusterSource({ firstRun: () => request(creating('ann')) });
   expect(await Promise.all([pods(store), pods(store)])).toEqual(['pod/ann\n', 'pod/ann\n']);
@@ -115,7 +115,7 @@ test('a saved cluster that can’t be restored is replaced, and hasLostCluster i
   expect(store.hasLostCluster.value).toBe(true);
 });
 
-test('a new cluster has the time limit of the book’s programs, also after a reload', async () => {
+test('a new cluster uses BOOK_RUN_TIMEOUT_MS, even after a reload', async () => {
   let saved: SavedCluster | undefined;
   const storage = { read: () => saved, write: (cluster?: SavedCluster) => void (saved = cluster) };
   const first = nodeStore(storage);

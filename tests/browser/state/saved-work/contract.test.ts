@@ -176,7 +176,7 @@ describe.each(draftNames)('the history of %s', (name) => {
     expect(Object.keys(localStorage).join()).not.toContain('one-pod.story.');
   });
 
-  test('a submission is never saved', async () => {
+  test('a workshop participant’s submission is never saved in the viewer’s browser', async () => {
     draft.show(THEIRS, SUBMITTED);
     draft.allowRuns();
     draft.write(`${THEIRS} `, 'typed');
@@ -239,7 +239,7 @@ test('an imported Lab program gets no network, even if release 990543a0 dropped 
   expect([draft.origin.value.mayUseNetwork, draft.originOf(MINE)]).toEqual([false, OWN]);
 });
 
-test('the terminal’s files get no history, and an imported one gets a free name', async () => {
+test('terminal files have no history, and an imported file is renamed if its name is taken', async () => {
   const files = new PageFiles(localStorage);
   files.write('web.yaml', 'first');
   const file = await saveAsFile();
@@ -249,7 +249,7 @@ test('the terminal’s files get no history, and an imported one gets a free nam
   expect((await (await openTab()).contents()).revisions).toEqual([]);
 });
 
-test('texts that only last as long as the tab stay out of the work file', async () => {
+test('pasted manifests and the kubeconfig stay out of localStorage and the exported work file', async () => {
   storyPage().manifest.set('hunter2');
   saveRehearsalManifest('hunter2');
   new PageFiles(localStorage).write('~/.kube/config', 'hunter2');

@@ -3,7 +3,7 @@ import { mirroredOrigin } from '../../../../src/browser/state/saved-work/file-or
 import { FROM_OUTSIDE, OWN } from '../../../../src/browser/state/saved-work/origin.ts';
 import type { Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 
-test('a text that’s saved twice keeps the origin of its first revision', () => {
+test('if two revisions have the same text, mirroredOrigin returns the first one’s origin', () => {
   const unmarked: Revision = {
     cell: 'lab/cluster.ts',
     began: 0,

@@ -34,7 +34,9 @@ test.each([
   ['await onePod();\n//# file=cluster.yaml\n# await busyDay();', 'steps/score.ts'],
   ["display('http://*'); await  busyDay( )\r\n", 'workbench/score.ts'],
   ['function score( {\nawait busyDay();', 'workbench/score.ts'],
-])('%j opens in %s', (text, card) => expect(owningCardOf('steps/score.ts', text)).toBe(card));
+])('owningCardOf assigns the saved Score lesson %j to %s', (text, card) =>
+  expect(owningCardOf('steps/score.ts', text)).toBe(card),
+);
 
 test('a program saved by a workbench or an unrelated step never moves to another card', () => {
   expect(owningCardOf('workbench/score.ts', 'await onePod();')).toBe('workbench/score.ts');

@@ -24,7 +24,7 @@ test.each([
     "get pods -o jsonpath='{.items[0]}|{>}'",
     [{ kind: 'kubectl', line: "get pods -o jsonpath='{.items[0]}|{>}'" }],
   ],
-])('parses %s', (text, typed) => {
+])('the terminal parses the line “%s”', (text, typed) => {
   expect(readPasted(text)).toEqual(typed);
 });
 
@@ -38,7 +38,7 @@ test.each([
 });
 
 test.each(['ls', 'cat pod.yaml', 'watch kubectl get pods', './run.sh', 'kubectl get pod web-{0,1}'])(
-  '%s goes to the shell with a semicolon',
+  '%s is sent to the shell with a semicolon appended',
   (line) => {
     expect(readPasted(`${line} # a comment`)).toEqual([
       { kind: 'kubectl', line: `${line};`, isScript: true },
@@ -53,7 +53,7 @@ test('each pasted line is a command, unless a backslash continues it', () => {
   ]);
 });
 
-test('a here-document belongs to its command, also in an indented block', () => {
+test('a here-document is parsed as part of its command, even if the pasted block is indented', () => {
   const line = "kubectl apply -f - <<'EOF'\n$ kind: Pod\n  a: it's\nEOF";
   const typed = [
     { kind: 'kubectl', line, isScript: true, hasDocument: true },

@@ -9,7 +9,7 @@ function lineAfter(...commands: string[]): InputLine {
   return line;
 }
 
-test('Ctrl+R searches as you type, skips the same command, and Enter takes the match', () => {
+test('Ctrl+R searches the history incrementally and skips duplicates, and Enter accepts the match', () => {
   const line = lineAfter('get pods -A', 'get pods', 'top pods', 'get pods', 'get nodes');
   line.searchBack();
   expect(line.search.value?.found).toBeUndefined();

@@ -14,7 +14,7 @@ const screenOf = ({ log }: Terminal): string[] =>
     entry.kind === 'note' ? entry.text : `${entry.sign} ${entry.line}\n${entry.printed.value.text}`.trim(),
   );
 
-test('pasted lines go to the node between ssh and exit', async () => {
+test('pasted lines between `ssh` and `exit` run on the node', async () => {
   const terminal = newTerminal();
   await terminal.submit('ssh node-2\ncd /etc\nhostname\nexit\nget ns default -o name');
   expect(screenOf(terminal)).toEqual([
@@ -45,7 +45,7 @@ test('Tab completes the word before the caret, and keeps the rest of the line', 
   expect(terminal.line.text).toMatch(/^kubectl get namespaces +-o name$/);
 });
 
-test('Tab says if there’s nothing to complete, so that the focus can move on', async () => {
+test('complete() returns false if nothing matches, so that Tab can move the focus', async () => {
   const terminal = newTerminal();
   terminal.line.write('kubectl zzz');
   expect([await terminal.complete(11), terminal.line.text]).toEqual([false, 'kubectl zzz']);
@@ -101,10 +101,13 @@ test('help links to the official reference', async () => {
   );
 });
 
-test.each(['top nodes', 'kubectl top nodes | head -2'])('%s has one note, above the table', async (line) => {
-  const terminal = newTerminal();
-  await terminal.submit(line);
-  const [screen] = screenOf(terminal);
-  expect(screen).toMatch(/^.+\nkubectl top needs metrics-server, .+\nNAME +CPU/);
-  expect(screen?.match(/metrics-server/g)).toHaveLength(1);
-});
+test.each(['top nodes', 'kubectl top nodes | head -2'])(
+  '%s prints a single note about metrics-server, above the table',
+  async (line) => {
+    const terminal = newTerminal();
+    await terminal.submit(line);
+    const [screen] = screenOf(terminal);
+    expect(screen).toMatch(/^.+\nkubectl top needs metrics-server, .+\nNAME +CPU/);
+    expect(screen?.match(/metrics-server/g)).toHaveLength(1);
+  },
+);
