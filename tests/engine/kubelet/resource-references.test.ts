@@ -45,12 +45,12 @@ test.each([
   ['other', '256'],
   ['init', '64'],
   ['bare-init', '0'],
-])('a variable with the containerName "%s" is %s', async (name, value) => {
+])('a limits.memory variable with the containerName "%s" has the value %s', async (name, value) => {
   const cluster = await startPod([name], []);
   expect((await cluster.kubectl('exec web -- printenv V0')).stdout).toBe(`${value}\n`);
 });
 
-test("a file has the named container's limit, or else the node's, and ignores the Pod's", async () => {
+test('a limits.memory file has the container’s limit, and falls back to the node’s memory', async () => {
   const names = ['other', 'init', 'main', 'zero', 'bare-init'];
   const cluster = await startPod([], names);
   const node = await cluster.kubectl('get node node-1 -o jsonpath={.status.allocatable.memory}');
@@ -72,8 +72,11 @@ test('an unknown containerName in a variable keeps the container from being crea
 test.each([
   [['a'], 'container a not found'],
   [['a', 'b'], '[container a not found, container b not found]'],
-])('a volume for the unknown containers %j fails to mount', async (names, message) => {
-  expect(eventsAbout(await startPod([], names), 'Pod')).toContain(
-    `FailedMount: MountVolume.SetUp failed for volume "info" : ${message}`,
-  );
-});
+])(
+  'a downward API volume that refers to the unknown containers %j fails to mount',
+  async (names, message) => {
+    expect(eventsAbout(await startPod([], names), 'Pod')).toContain(
+      `FailedMount: MountVolume.SetUp failed for volume "info" : ${message}`,
+    );
+  },
+);

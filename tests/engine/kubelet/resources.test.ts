@@ -96,7 +96,7 @@ test.each([
   expect(cluster.pod('writer')?.status.message).toBe(message);
 });
 
-test("a memory limit isn't lowered until the memory is free", async () => {
+test('a resize to a lower memory limit waits until usage drops below it', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'app', {
     containers: [
@@ -149,7 +149,7 @@ test('stat says that a container has cgroup v2', async () => {
   );
 });
 
-test('an evicted Pod whose containers exit with 0 has succeeded', async () => {
+test('an evicted Pod gets the phase Succeeded if its containers exit with 0', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'writer', {
     containers: [

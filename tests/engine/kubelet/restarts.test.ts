@@ -102,7 +102,7 @@ test.each([
   },
 );
 
-test('a sidecar gets what is left of the grace period, and logs -f shows its signal', async () => {
+test('a sidecar gets SIGTERM with the rest of the grace period after a preStop hook', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'pair', {
     initContainers: [shellContainer('side', gracefulScript, { restartPolicy: 'Always' })],
@@ -116,7 +116,7 @@ test('a sidecar gets what is left of the grace period, and logs -f shows its sig
   expect(stops.map(({ data }) => data.request)).toMatchObject([{ timeout: '20' }, { timeout: '20' }]);
 });
 
-test('the previous log is gone when the next container has ended', async () => {
+test('logs --previous fails once the restarted container has exited too', async () => {
   const cluster = new Cluster({ nodes: 1 });
   await createPod(cluster, 'crash', { containers: [shellContainer('app', 'echo oops; sleep 5; exit 1')] });
   await cluster.sleep('10s');
@@ -126,7 +126,7 @@ test('the previous log is gone when the next container has ended', async () => {
   expect(await output(cluster, 'logs crash --previous')).toMatch(/^unable to retrieve container logs for /);
 });
 
-test('a kubelet that keeps two ended containers still has the previous log', async () => {
+test('with --maximum-dead-containers-per-container=2, logs --previous works after a second exit', async () => {
   const cluster = new Cluster({ nodes: 1 });
   const flags = 'KUBELET_KUBEADM_ARGS=--maximum-dead-containers-per-container=2';
   await cluster.ssh('node-1', `echo ${flags} > /var/lib/kubelet/kubeadm-flags.env`);

@@ -132,7 +132,7 @@ test('a volume that no container uses is not mounted, so its ConfigMap may be mi
   await cluster.until({ pod: 'web', phase: 'Running' });
 });
 
-test('a mounted ConfigMap changes a minute or so after the object, and a variable does not', async () => {
+test('a ConfigMap update reaches a mounted file, but not an environment variable', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('create configmap shop --from-literal color=blue');
   const env = [{ name: 'COLOR', valueFrom: { configMapKeyRef: { name: 'shop', key: 'color' } } }];

@@ -23,7 +23,7 @@ test.each([
   'head -c 100m /dev/zero | tail',
   'cat /dev/zero | tail',
   'dd if=/dev/zero of=/dev/null bs=100M count=1',
-])('%s gets the whole container killed', async (script) => {
+])('running %s gets the whole container OOM-killed', async (script) => {
   const pods = await new Pods().run('a', { resources });
   await pods.sh('a', script);
   await pods.cluster.sleep('5s');
@@ -34,7 +34,7 @@ test.each([
   expect(await pods.ssh('dmesg')).toMatch(/Memory cgroup out of memory: Killed process \d+ \(sleep\)/);
 });
 
-test('memory is free again when its process ends', async () => {
+test('memory.current drops back when a process exits', async () => {
   const pods = await new Pods().run('a', { resources });
   const script =
     'cd /sys/fs/cgroup; cat memory.current; for i in 1 2 3; do head -c 40m /dev/zero | tail; done; cat memory.current memory.peak';
@@ -70,7 +70,7 @@ test.each([
   expect(reserved.match(/10\.244\.[\d.]+/g)).toEqual([pods.cluster.pod('b')?.status.podIP]);
 });
 
-test('next to a container without a limit, only the container with a tiny limit fails', async () => {
+test('a tiny memory limit fails only its own container if another container has no limit', async () => {
   const containers = [
     { name: 'a', image: 'busybox', resources: tiny },
     { name: 'b', image: 'nginx' },
@@ -93,7 +93,7 @@ test('reading an endless line fails with an out-of-memory error', async () => {
   expect(await pods.sh('a', 'read line < /dev/zero')).toBe('sh: Cannot allocate memory');
 });
 
-test("cpu.weight follows runc's curve", () => {
+test('cpuWeight converts CPU shares with runc’s formula', () => {
   expect([2, 1024, 262_144].map(cpuWeight)).toEqual([1, 100, 10_000]);
   for (let shares = 3; shares < 262_144; shares += 97) {
     const bits = Math.log2(shares);

@@ -79,14 +79,14 @@ describe('a seccomp profile on the node', () => {
   });
 
   test.each(['{', 'null', '{"defaultAction":"SCMP_ACT_LOG","syscalls":[{}]}'])(
-    "can't be %s",
+    'fails to decode if it contains %s',
     async (text) => {
       expect(await (await withFile(text)).kubectl('get events')).toContain('decoding seccomp profile failed');
     },
   );
 });
 
-test('root in a user namespace is another user on the node, and only has power over its Pod', async () => {
+test('root in a user namespace maps to another UID on the node, and has no node-wide privileges', async () => {
   const pods = new Pods();
   for (const name of ['a', 'b'])
     await pods.run(name, { securityContext: add('SYS_ADMIN', 'SYS_TIME') }, { hostUsers: false });
@@ -135,7 +135,7 @@ describe('nginx', () => {
     expect(await pods.kubectl('logs web')).toContain(error);
   });
 
-  test("can't run twice in one Pod", async () => {
+  test('fails to bind port 80 if it runs twice in one Pod', async () => {
     const containers = ['a', 'b'].map((name) => ({ name, image: 'nginx' }));
     const pods = await new Pods().run('web', {}, { containers, restartPolicy: 'Never' });
     expect(await pods.kubectl('get pod web')).toMatch(/1\/2 +Error/);
@@ -145,7 +145,7 @@ describe('nginx', () => {
   });
 });
 
-test('a container sees its own processes, those of its Pod, or all on the node', async () => {
+test('shareProcessNamespace and hostPID decide which processes a container sees', async () => {
   const pods = await new Pods().run('own');
   await pods.run('pod', { securityContext: drop('KILL') }, { shareProcessNamespace: true });
   await pods.run('node', {}, { hostPID: true });

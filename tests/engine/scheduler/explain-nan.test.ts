@@ -27,7 +27,10 @@ test.each([
   ],
   ['100 / node.pods.length', '`node.pods.length` is 0', '100 / (node.pods.length || 1)'],
   ['node.labels.size', '`node.labels.size` is "', 'parseInt(node.labels.size)'],
-])('the score %s gets a hint that names the cause, and following it works', async (wrong, hint, fixed) => {
-  expect((await hintsFor(wrong))[0]).toContain(hint);
-  expect(await hintsFor(fixed)).toEqual([]);
-});
+])(
+  'the invalid score %s gets a hint with its cause, and the suggested fix works',
+  async (wrong, hint, fixed) => {
+    expect((await hintsFor(wrong))[0]).toContain(hint);
+    expect(await hintsFor(fixed)).toEqual([]);
+  },
+);

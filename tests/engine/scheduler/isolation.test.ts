@@ -147,7 +147,7 @@ test('a plugin can sort a Pod’s lists in a queueing hint, and after waitingPod
   expect([...sorted]).toEqual(['waiting', 'hint']);
 });
 
-test('setting a label is an error that says what to do', async () => {
+test('a plugin that sets a node’s label gets an error that suggests changing a copy', async () => {
   const readerError = vi.spyOn(host, 'readerError').mockImplementation(() => {});
   await placesWith(mutatingPlugin((_, { labels }) => Object.assign(labels, { disk: 'ssd' })));
   expect(describeError(readerError.mock.lastCall?.[1])).toMatch(/^TypeError: .*disk.*\n.*Change a copy/);
@@ -169,7 +169,7 @@ test('a plugin’s arguments can be spread, cloned and printed', async () => {
   expect(seen[0]).toEqual([2_000, 2_000, 2, 2_000, false]);
 });
 
-test('a plugin that joins a running cluster gets copies', async () => {
+test('a plugin that’s added to a running cluster can’t modify the scheduler’s nodes', async () => {
   const cluster = new Cluster();
   await cluster.sleep('1s');
   const plugin = mutatingPlugin((_, { allocatable }) => (allocatable.allowedPodNumber = 0));

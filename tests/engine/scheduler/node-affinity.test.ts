@@ -1,4 +1,7 @@
-/** The API server accepts any values in a preferred node affinity, but the scheduler has to parse them. */
+/**
+ * Tests invalid values in a preferred node affinity, which the API server accepts but the scheduler can't
+ * parse.
+ */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { preferring } from './preferring.ts';
@@ -31,7 +34,7 @@ test.for([
   },
 );
 
-test('a valid value works, and so does any value if only one node fits', async () => {
+test('a Pod is scheduled if its preferred affinity is valid, or if only one node fits', async () => {
   expect(await scheduledCondition(preferring('Gt', '16'))).toMatchObject({ status: 'True' });
   expect(await scheduledCondition(preferring('Gt', '16Gi'), 1)).toMatchObject({ status: 'True' });
 });

@@ -82,20 +82,23 @@ test('batching places identical Pods on the same nodes as a full search', async 
 });
 
 test.each<[string, { config?: object; second?: Partial<Pod['spec']>; waits?: boolean; room?: boolean }]>([
-  ['the default constraints of PodTopologySpread keep every pod from being signed', { config: {} }],
+  ['PodTopologySpread has its default constraints', { config: {} }],
   ['the second pod is different', { second: { nodeSelector: { 'kubernetes.io/os': 'linux' } } }],
   ['the ranking expires after half a second', { waits: true }],
   ['the previous node still has room', { room: true }],
-])('no hint: %s', async (_name, { config: caseConfig = config, second = {}, waits, room }) => {
-  const labels = { 'kubernetes.io/os': 'linux' };
-  const nodes = ['a', 'b', 'c'].map((name) => node(name, { labels }));
-  const bench = schedulingBench({ nodes, config: caseConfig, opportunisticBatching: true });
-  const make = room ? (name: string) => deepFreeze(pod(name, { cpu: '100m' })) : exclusivePod;
-  const first = await cycle(bench, make('first'));
-  assume(bench.context, first.queued, first.node ?? '');
-  if (waits) await bench.run(() => bench.context.sim.sleep('501ms'));
-  expect((await cycle(bench, make('second', second))).hinted).toBe(false);
-});
+])(
+  'the previous Pod’s node ranking isn’t reused when %s',
+  async (_name, { config: caseConfig = config, second = {}, waits, room }) => {
+    const labels = { 'kubernetes.io/os': 'linux' };
+    const nodes = ['a', 'b', 'c'].map((name) => node(name, { labels }));
+    const bench = schedulingBench({ nodes, config: caseConfig, opportunisticBatching: true });
+    const make = room ? (name: string) => deepFreeze(pod(name, { cpu: '100m' })) : exclusivePod;
+    const first = await cycle(bench, make('first'));
+    assume(bench.context, first.queued, first.node ?? '');
+    if (waits) await bench.run(() => bench.context.sim.sleep('501ms'));
+    expect((await cycle(bench, make('second', second))).hinted).toBe(false);
+  },
+);
 
 test('the second identical Pod is only tried on the ranking’s next node', async () => {
   const nodes = ['a', 'b', 'c'].map((name, index) => node(name, { cpu: String(8 - index) }));

@@ -61,13 +61,13 @@ test('a Pod is bound once every waiting Permit plugin has allowed it', async () 
 
 test.each<[string, AnyPlugin, Act, string]>([
   [
-    'one refusal is enough',
+    'a waiting Pod isn’t bound if one Permit plugin rejects it',
     waitingPlugin('Gate'),
     (handle) => waiting(handle)?.reject('Gate', 'not today'),
     '0/1 nodes are available: 1 not today.',
   ],
   [
-    'the shortest timeout ends the wait',
+    'a waiting Pod is rejected after the shortest Permit timeout',
     waitingPlugin('Gate', 0.7),
     () => {},
     '0/1 nodes are available: 1 rejected due to timeout after waiting 700ms at plugin Gate.',
@@ -78,7 +78,7 @@ test.each<[string, AnyPlugin, Act, string]>([
   expect(api.trace.ofKind('cycle.failed').map(({ data }) => data.message)).toEqual([message]);
 });
 
-test('a pod that is deleted while it waits leaves its node free', async () => {
+test('deleting a Pod that waits at Permit frees its reserved resources', async () => {
   const api = await run(waitingPlugin('Gate'), () => {}, true);
   expect(api.trace.ofKind('pod.bound')).toEqual([]);
   const next = pod('next', { cpu: '4' });

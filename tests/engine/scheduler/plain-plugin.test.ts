@@ -16,7 +16,7 @@ async function place(cluster: Cluster, pod: string, flags = ''): Promise<string 
   return cluster.pod(pod)?.spec.nodeName;
 }
 
-test("a plugin without a factory reads all nodes and its Pod's requests, also from a cloned state", async () => {
+test('a plugin can read all nodes and the Pod’s requests from a cloned CycleState', async () => {
   const seen: unknown[] = [];
   const cluster = clusterWith({
     name: 'Yours',
@@ -84,6 +84,6 @@ test.each([
   [() => ({ score: () => 0 }), 'must be an object'],
   [{ name: 'Yours', create() {} }, 'has to return an object'],
   [{ name: 'Yours', create: async () => ({}) }, "can't be async"],
-])('a factory of the wrong shape gets an error that shows the right one (%#)', async (plugin, message) => {
+])('a malformed plugin factory gets an error that explains the mistake (%#)', async (plugin, message) => {
   await expect(async () => place(clusterWith(plugin), 'a')).rejects.toThrow(message);
 });

@@ -136,9 +136,9 @@ test('a gated Pod is requeued only by its gating plugin’s events', () => {
 });
 
 test.each([
-  ['an event that helps', { resource: 'Node', action: 'Add' } as const, 'backoff'],
-  ['an event that does not', { resource: 'Node', action: 'Delete' } as const, 'unschedulable'],
-])('%s, arriving during a Pod’s cycle, decides its queue after a rejection', (_name, event, where) => {
+  ['a relevant event', { resource: 'Node', action: 'Add' } as const, 'backoff'],
+  ['an irrelevant event', { resource: 'Node', action: 'Delete' } as const, 'unschedulable'],
+])('if %s (%j) arrives during a failed cycle, the Pod goes to the %s queue', (_name, event, where) => {
   const queue = queueAt({ now: 0 });
   queue.add(pod('p'));
   const info = queue.pop();

@@ -61,7 +61,7 @@ test('a pod is bound by a POST to pods/binding, and the Scheduled event follows'
   expect(printView(api.scheduler.decision('nginx')?.view() ?? { kind: 'text', text: '' })).toMatchSnapshot();
 });
 
-test('the cause of every event of a cycle leads back to the move into activeQ', async () => {
+test('pod.bound’s chain of causes leads back through the cycle to queue.moved', async () => {
   const { trace } = await schedule({ nodes: [node('node-1'), node('node-2')] });
   const bound = trace.ofKind('pod.bound')[0];
   expect(trace.causes(bound?.id ?? 0).map(({ kind }) => kind)).toEqual([
@@ -76,7 +76,7 @@ test('the cause of every event of a cycle leads back to the move into activeQ', 
   ]);
 });
 
-test('a pod that fits nowhere gets the real message as an event and as a condition', async () => {
+test('an unschedulable Pod gets kube-scheduler’s message in an Event and in a condition', async () => {
   const api = await schedule({ nodes: [controlPlane, node('node-1')] }, [pod('big', { cpu: '5' })]);
   const message =
     '0/2 nodes are available: 1 Insufficient cpu, 1 node(s) had untolerated taint(s). no new claims to deallocate, preemption: 0/2 nodes are available: 2 Preemption is not helpful for scheduling.';
@@ -118,7 +118,7 @@ test('an unschedulable pod is retried when a node is added', async () => {
   expect(api.pod('big')?.spec.nodeName).toBe('node-2');
 });
 
-test('a more important pod preempts a less important one and gets its place', async () => {
+test('a high-priority Pod preempts a low-priority one, and is bound to its node', async () => {
   const api = fakeApi({ nodes: [node('node-1', { cpu: '2' })] });
   await api.run(async () => {
     await api.scheduler.start();
@@ -135,7 +135,7 @@ test('a more important pod preempts a less important one and gets its place', as
   });
 });
 
-test('a victim that waits to be bound goes back to the queue instead of being deleted', async () => {
+test('a preemption victim that’s waiting at Permit is requeued instead of deleted', async () => {
   const Gate: AnyPlugin = {
     name: 'Gate',
     permit: ({ metadata }) =>
@@ -177,7 +177,7 @@ test("a reader's weighted Score plugin picks the winner, and appears in the deci
   });
 });
 
-test('the score plugin of the book spreads pods over quiet nodes', async () => {
+test('a Score plugin that prefers emptier nodes spreads Pods across them', async () => {
   const api = await schedule(
     { nodes: [node('node-1', { cpu: '64' }), node('node-2')], score: [{ plugin: quiet, weight: 5 }] },
     [pod('a'), pod('b')],
@@ -218,7 +218,7 @@ const failures: [what: string, plugin: AnyPlugin, message: string][] = [
     'running Score plugins: plugin "X" failed with: score returned 0.5, but a score has to be a whole number. Use Math.round(…) or Math.floor(…)',
   ],
   [
-    'a text for a score',
+    'a string as a score',
     { name: 'X', score: () => 'high' as unknown as number },
     'running Score plugins: plugin "X" failed with: score returned "high", but a score has to be a whole number from 0 to 100',
   ],
@@ -248,7 +248,7 @@ const failures: [what: string, plugin: AnyPlugin, message: string][] = [
     'running "X" filter plugin: no map',
   ],
   [
-    'an error of the language',
+    'a filter that causes a TypeError',
     { name: 'X', filter: () => (undefined as unknown as { a: undefined }).a },
     'running "X" filter plugin: the plugin threw a TypeError',
   ],

@@ -7,7 +7,7 @@ import { referenceHeapRoot } from './reference-rules.ts';
 
 const totals = fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 1, maxLength: 40 });
 
-test('the winner has the highest total and is the root that heap.Init leaves', () => {
+test('selectHost picks the highest total, and breaks ties as Go’s heap.Init does', () => {
   fc.assert(
     fc.property(totals, (scores) => {
       const winner = selectHost(scores);
@@ -17,7 +17,7 @@ test('the winner has the highest total and is the root that heap.Init leaves', (
   );
 });
 
-test('selectHost picks the first node if all tie, but not always the first of the best', () => {
+test('selectHost picks the first node if all tie, but may pick a later one in a partial tie', () => {
   expect(selectHost([5, 5, 5])).toBe(0);
   expect(selectHost([1, 1, 2, 2, 2])).toBe(3);
 });

@@ -159,14 +159,14 @@ test('without a volume, preBind annotates the claim with the selected node', asy
 });
 
 test.each<[string, Options['later'], string]>([
-  ['the controller never binds it', undefined, 'binding volumes: context deadline exceeded'],
+  ['the controller never binds the claim', undefined, 'binding volumes: context deadline exceeded'],
   [
     'the pod is deleted',
     (objects) => objects.delete('pods default/web'),
     'binding volumes: pod does not exist any more: pod "web" not found',
   ],
   [
-    'provisioning failed, which takes the annotation back',
+    'a failed provisioning removes the selected-node annotation',
     (objects) =>
       objects.set('persistentvolumeclaims default/data', {
         ...claim,

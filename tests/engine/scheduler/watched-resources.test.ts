@@ -147,7 +147,7 @@ test('preemption by PriorityClass marks and deletes the victim, nominates the no
   });
 });
 
-test('a Service or an owner makes the default constraints spread the pods that it selects', async () => {
+test('the Pods of a Service or ReplicaSet are spread across zones by default', async () => {
   const zones = ['a', 'b'].map((zone) => ({ labels: { 'topology.kubernetes.io/zone': zone } }));
   const nodes = [node('node-1', { ...zones[0], cpu: '64' }), node('node-2', { ...zones[1], cpu: '4' })];
   const scheduleTwoPods = async (selecting?: object): Promise<(string | undefined)[]> => {

@@ -49,7 +49,12 @@ describe('whatIf shows how a change to one node affects the decision', () => {
       { node: 'node-7', labels: { gpu: 'yes' } },
       'node-7',
     ],
-    ['more cpu than anybody has', requests('6'), { node: 'node-5', allocatable: { cpu: '8' } }, 'node-5'],
+    [
+      'enough CPU for a Pod that fits nowhere else',
+      requests('6'),
+      { node: 'node-5', allocatable: { cpu: '8' } },
+      'node-5',
+    ],
   ])('%s', async (_, spec, change, winner) => {
     const cluster = await withPod(spec);
     const decision = await cluster.whatIf('web', change);
@@ -197,13 +202,13 @@ test.each<[string, string, NodeChange, string]>([
   ['an unknown Pod', 'nobody', { node: 'node-0' }, "The scheduler doesn't have a Pod default/nobody."],
   ['an unknown node', 'web', { node: 'node-99' }, "There's no node node-99. The nodes are node-0, node-"],
   [
-    'no quantity',
+    'an invalid quantity',
     'web',
     { node: 'node-0', allocatable: { cpu: 'much' } },
     'allocatable: cpu can\'t be "much". Use a quantity',
   ],
   [
-    'another field',
+    'an unknown field',
     'web',
     { node: 'node-0', ...({ capacity: {} } as object) },
     'change has an unknown option, capacity.',

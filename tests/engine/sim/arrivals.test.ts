@@ -5,7 +5,7 @@ import { seconds } from '../../../src/engine/sim/time.ts';
 const resolveAfter = <T>(ms: number, value: T): Promise<T> =>
   new Promise((resolve) => setTimeout(() => resolve(value), ms));
 
-test('sim.arrival pauses the simulated clock until the external promise resolves', async () => {
+test('waitForOutside pauses the simulated clock until the external promise resolves', async () => {
   const sim = new Simulation();
   const log: string[] = [];
   sim.spawn('another', async () => {
@@ -19,7 +19,7 @@ test('sim.arrival pauses the simulated clock until the external promise resolves
   expect(log).toEqual(['answer', 'at 0', `another at ${seconds(1)}`]);
 });
 
-test('sim.arrival delivers results in call order, even if a later one resolves first', async () => {
+test('waitForOutside delivers results in call order, even if a later one resolves first', async () => {
   const sim = new Simulation();
   const log: string[] = [];
   await sim.call('test', async () => {
@@ -34,7 +34,7 @@ test('sim.arrival delivers results in call order, even if a later one resolves f
   expect(log).toEqual(['slow', 'fast', 'slow at 1000', 'fast at 1000']);
 });
 
-test('the code that sim.arrival waits for can call into the simulation and advance its clock', async () => {
+test('the code that waitForOutside awaits can call into the simulation and advance its clock', async () => {
   const sim = new Simulation();
   const server = async (): Promise<string> => {
     await resolveAfter(5, undefined);
@@ -51,7 +51,7 @@ test('the code that sim.arrival waits for can call into the simulation and advan
   expect(sim.now).toBe(seconds(2));
 });
 
-test('with a real clock, time passes during sim.arrival, and a replay uses the recorded result', async () => {
+test('with a real clock, time passes during waitForOutside, and a replay uses the recorded result', async () => {
   const run = async (replay?: readonly Injection[]): Promise<readonly [string[], readonly Injection[]]> => {
     const startedAt = performance.now();
     let interrupt = (): void => {};

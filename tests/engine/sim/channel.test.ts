@@ -33,7 +33,7 @@ test('a receiver never starts if nothing is sent on its channel', async () => {
   expect(await runReceiver(() => {})).toEqual([]);
 });
 
-test('a receiver starts in the step that it was spawned in, and gets all messages in order', async () => {
+test('a receiver keeps the sim.step from when it was spawned, and gets all messages in order', async () => {
   const sendTwo = (channel: Channel<string>): void => {
     channel.send('one');
     channel.send('two');

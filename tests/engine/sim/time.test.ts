@@ -20,7 +20,7 @@ describe('durations', () => {
     ['1.5h', 5_400_000_000, '1h30m0s'],
     ['-1.25s', -1_250_000, '-1.25s'],
     ['315.5ms', 315_500, '315.5ms'],
-  ])('%s', (text, count, printed) => {
+  ])('%s is parsed as %i microseconds, and formatted as %s', (text, count, printed) => {
     expect(parseDuration(text)).toBe(count);
     expect(formatDuration(micros(count))).toBe(printed);
   });

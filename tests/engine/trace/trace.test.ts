@@ -84,7 +84,7 @@ describe('a trace', () => {
   });
 });
 
-it('there are 23 steps in five phases', () => {
+it('`steps` lists the book’s 23 steps in five phases', () => {
   expect(steps.map((step) => step.number)).toEqual(Array.from({ length: 23 }, (_, index) => index + 1));
   expect([...new Set(steps.map((step) => step.phase))]).toEqual([
     'client',

@@ -63,7 +63,7 @@ function withBash(): TestContainer {
   return container;
 }
 
-test.each(cases)('%s', async (script, stdout) => {
+test.each(cases)('bash prints the expected output for %s', async (script, stdout) => {
   expect(await withBash().run(['bash', '-c', script])).toMatchObject({ stdout, stderr: '' });
 });
 
@@ -78,7 +78,7 @@ test.each([
   expect(exitCode).toBe(2);
 });
 
-test("busybox's sh has patterns in [[ ]], but no arrays and no braces", async () => {
+test('busybox’s sh supports patterns in [[ ]], but not arrays or brace expansion', async () => {
   const container = withBash();
   expect((await container.sh('[[ ab == a* ]] && echo {1..2}')).stdout).toBe('{1..2}\n');
   expect((await container.sh('a=(1 2)')).stderr).toBe('sh: syntax error: unexpected "("\n');

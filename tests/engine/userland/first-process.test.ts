@@ -35,7 +35,7 @@ test.each([
   ['f() { sleep 99; }; f', false, false],
   ['eval sleep 99', false, false],
   ['env A=1 nohup sleep 99', true, true],
-])('%j', async (script, inBash, inBusybox) => {
+])('each shell leaves the expected program as PID 1 for the script %j', async (script, inBash, inBusybox) => {
   expect((await runAndDelete('debian', ['sh', '-c', script])).first).toBe('sh');
   expect((await runAndDelete('debian', ['bash', '-c', script])).first).toBe(inBash ? 'sleep' : 'bash');
   expect((await runAndDelete('busybox', ['sh', '-c', script])).first).toBe(inBusybox ? 'sleep' : 'sh');
@@ -53,6 +53,9 @@ test.each([
   ['node:22', ['node', '-e', server], true],
   ['node:22', ['node', '-e', `process.on('SIGTERM', () => process.exit()); ${server}`], false],
   ['node:22', ['tini', '--', 'node', '-e', server], false],
-])('in %s, %j uses up the grace period: %s', async (image, command, isSlow) => {
-  expect(await runAndDelete(image, command)).toMatchObject({ isSlow });
-});
+])(
+  'whether deleting a %s Pod that runs %j takes the whole grace period: %s',
+  async (image, command, isSlow) => {
+    expect(await runAndDelete(image, command)).toMatchObject({ isSlow });
+  },
+);

@@ -1,4 +1,4 @@
-/** What the images of well-known tutorials do when they run. */
+/** Tests the simulated programs in the images that popular tutorials use. */
 import { expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';
 

@@ -31,7 +31,7 @@ test.each([
   ['postgres', '32Mi', true],
   ['tomcat', '128Mi', true],
   ['nginx', '64Mi', false],
-])('%s with a limit of %s gets a note about memory: %s', async (image, memory, isNoted) => {
+])('whether %s with a memory limit of %s gets a "not simulated" note: %s', async (image, memory, isNoted) => {
   const env = ['MYSQL_ROOT_PASSWORD', 'POSTGRES_PASSWORD'].map((name) => ({ name, value: 'a' }));
   const text = await runAtPrompt({ containers: [{ name: 'a', image, env, ...limits({ memory }) }] });
   expect(text.includes("doesn't simulate how much memory")).toBe(isNoted);
@@ -40,7 +40,7 @@ test.each([
 test.each([
   [100, false],
   [2_000, true],
-])('writing %i MiB gets a note about full disks: %s', async (size, isNoted) => {
+])('whether writing %i MiB gets a note that full disks aren’t simulated: %s', async (size, isNoted) => {
   const text = await runAtPrompt({ containers: [shellContainer('a', `${fill('/a', size)}; sleep 1000`)] });
   expect(text.includes("doesn't simulate disks that fill up")).toBe(isNoted);
 });

@@ -1,4 +1,4 @@
-/** nginx in its official image: what its setup script does, and when it goes to the background. */
+/** Tests the official nginx image: its setup script (/docker-entrypoint.sh), and running as a daemon. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Cluster, type ConfigMap, host, type Pod } from '../../../src/engine/index.ts';
 
@@ -69,7 +69,7 @@ test.each([
   });
 });
 
-test('a directive on the command line needs its semicolon', async () => {
+test('nginx rejects a -g directive without a semicolon', async () => {
   const cluster = await startNginx({ args: ['nginx', '-g', 'daemon off'] });
   expect(cluster.pod('web')?.status.containerStatuses?.[0]?.state?.terminated?.exitCode).toBe(1);
   expect((await cluster.kubectl('logs web')).stdout).toContain(

@@ -53,7 +53,7 @@ test.each([
   [{ args: ['nginx', '-t', '-g', 'worker_procesess 2;'] }, 'the directive worker_procesess'],
   [limited('200Mi'), 'a CPU limit of 200Mi'],
   [limited('100Mi'), undefined],
-])('%j gets a note about %s', async (container, topic) => {
+])('the container %j gets a "not simulated" note only if one applies (%s)', async (container, topic) => {
   const notes: string[] = [];
   host.note = (text) => void notes.push(text);
   await startPod(container);

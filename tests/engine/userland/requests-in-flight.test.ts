@@ -38,22 +38,25 @@ test.each([
   ['delete pod api --wait=false', '-m 4', '000 28', [1, 4], 0],
   ['delete pod api --wait=false --grace-period 3', '', '000 52', [3, 4], 137],
   ['exec api -- nginx -s stop', '', '000 52', [0, 1], 0],
-])('after %s, curl %s gets %s', async (line, flags, answer, [least = 0, most = 0], exitCode) => {
-  const cluster = await withSilentBackend();
-  await createPod(cluster, 'api', proxy());
-  await cluster.until({ pod: 'api', phase: 'Running' });
-  const curl = `curl -so /dev/null ${flags} -w '%{http_code} %{exitcode}' ${cluster.pod('api')?.status.podIP}`;
-  await createPod(cluster, 'client', { containers: [withNginx(`${curl}; echo; sleep 100`)] });
-  await cluster.until({ pod: 'client', phase: 'Running' });
-  const began = cluster.now / 1e6;
-  await cluster.kubectl(line);
-  await cluster.sleep('15s');
-  const end = transitionsTo(cluster, 'exited').find(({ pod }) => pod === 'default/api');
-  expect(end?.exitCode).toBe(exitCode);
-  expect((end?.seconds ?? 0) - began).toBeGreaterThan(least);
-  expect((end?.seconds ?? 0) - began).toBeLessThan(most);
-  expect(await output(cluster, 'logs client')).toContain(answer);
-});
+])(
+  'after `%s` during a request, `curl %s` reports the HTTP status and exit code %s',
+  async (line, flags, answer, [least = 0, most = 0], exitCode) => {
+    const cluster = await withSilentBackend();
+    await createPod(cluster, 'api', proxy());
+    await cluster.until({ pod: 'api', phase: 'Running' });
+    const curl = `curl -so /dev/null ${flags} -w '%{http_code} %{exitcode}' ${cluster.pod('api')?.status.podIP}`;
+    await createPod(cluster, 'client', { containers: [withNginx(`${curl}; echo; sleep 100`)] });
+    await cluster.until({ pod: 'client', phase: 'Running' });
+    const began = cluster.now / 1e6;
+    await cluster.kubectl(line);
+    await cluster.sleep('15s');
+    const end = transitionsTo(cluster, 'exited').find(({ pod }) => pod === 'default/api');
+    expect(end?.exitCode).toBe(exitCode);
+    expect((end?.seconds ?? 0) - began).toBeGreaterThan(least);
+    expect((end?.seconds ?? 0) - began).toBeLessThan(most);
+    expect(await output(cluster, 'logs client')).toContain(answer);
+  },
+);
 
 test.each([
   ['wget -T 1 db & wget -T 1 db & wait', /timed out\n.*timed out/],
@@ -95,7 +98,7 @@ for (const [some, options] of fewThenSlow(
   1,
 ))
   test.each(some)(
-    'stopping and deleting things during requests and probes throws nothing, with seed %i',
+    'random outages and deletions during requests don’t crash the simulation (seed %i)',
     options,
     async (seed) => {
       const cluster = await withSilentBackend(seed);

@@ -27,7 +27,7 @@ test.each([
   ['# nothing\necho one # two\n', 'one\n'],
   ['echo one; exit 0; echo two', 'one\n'],
   ['while read name value; do echo "$value is $name"; done <<EOF\na 1\nb 2\nEOF', '1 is a\n2 is b\n'],
-])('%s', async (script, stdout) => {
+])('sh prints the expected output for %s', async (script, stdout) => {
   expect(await new TestContainer().sh(script)).toMatchObject({ stdout, stderr: '', exitCode: 0 });
 });
 
@@ -57,7 +57,7 @@ test.each([
   ['echo a; done', 'sh: syntax error: unexpected "done"\n', 2],
   ['cat /nope', "cat: can't open '/nope': No such file or directory\n", 1],
   ['echo x > /no/where', "sh: can't create /no/where: nonexistent directory\n", 1],
-])('%s fails', async (script, stderr, exitCode) => {
+])('%s fails with the expected message and exit code', async (script, stderr, exitCode) => {
   expect(await new TestContainer().sh(script)).toMatchObject({ stderr, exitCode });
 });
 
@@ -68,7 +68,7 @@ test('time passes while a script sleeps, also in the background', async () => {
   expect(at).toBeLessThan(3_100_000);
 });
 
-test('a loop that never waits still lets time pass', async () => {
+test('a busy loop doesn’t stop the simulated clock', async () => {
   const result = await new TestContainer().sh('while true; do :; done & sleep 2; kill $!; echo over');
   expect(result.stdout).toBe('over\n');
 });
