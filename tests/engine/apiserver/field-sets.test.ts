@@ -55,7 +55,7 @@ describe('sets', () => {
     );
   });
 
-  test('fieldsV1 reads back as it was written', () => {
+  test('a set survives a round trip through fieldsV1', () => {
     fc.assert(
       fc.property(set, (a) => {
         same(FieldSet.fromFieldsV1(JSON.parse(JSON.stringify(a.toFieldsV1()))), a);
@@ -100,8 +100,22 @@ describe('sets', () => {
 
 describe('compare', () => {
   test.each([
-    ['a leaf', spec({ nodeName: 'a' }), spec({ nodeName: 'b' }), [], ['.spec.nodeName'], []],
-    ['a new struct is a member, too', {}, spec({ nodeName: 'a' }), [], [], ['.spec', '.spec.nodeName']],
+    [
+      'a changed leaf is modified',
+      spec({ nodeName: 'a' }),
+      spec({ nodeName: 'b' }),
+      [],
+      ['.spec.nodeName'],
+      [],
+    ],
+    [
+      'a new struct is added along with its fields',
+      {},
+      spec({ nodeName: 'a' }),
+      [],
+      [],
+      ['.spec', '.spec.nodeName'],
+    ],
     [
       'a list that was null is not itself added',
       spec({ containers: null }),
@@ -111,7 +125,7 @@ describe('compare', () => {
       ['.spec.containers[name="a"]', '.spec.containers[name="a"].name'],
     ],
     [
-      'an item that is gone',
+      'a deleted list item is removed along with its fields',
       spec({ containers: [container('a'), container('b')] }),
       spec({ containers: [container('b')] }),
       ['.spec.containers[name="a"]', '.spec.containers[name="a"].name'],
@@ -143,7 +157,7 @@ describe('compare', () => {
       ['.metadata.labels.b'],
     ],
     [
-      'a set',
+      'a set is compared by value',
       { metadata: { finalizers: ['a/a'] } },
       { metadata: { finalizers: ['a/a', 'b/b'] } },
       [],
@@ -232,7 +246,7 @@ describe('merge', () => {
     );
   });
 
-  test('without() removes exactly the items in the set', () => {
+  test('removeFields removes exactly the items in the set', () => {
     fc.assert(
       fc.property(names, names, (live, gone) => {
         const value = spec({
@@ -280,19 +294,19 @@ test.each([
   ],
   ['an item without its key', spec({ volumes: [{}], hostAliases: [{ hostnames: [] }] }), undefined],
   [
-    'a key that has no default',
+    'a null item in a keyed list',
     spec({ topologySpreadConstraints: [null] }),
     '.spec.topologySpreadConstraints: element 0: associative list with keys may not have a null element',
   ],
-  ['a text for a map', { spec: 'x' }, '.spec: expected map, got &{x}'],
-  ['a text for a list', spec({ containers: 'x' }), '.spec.containers: expected list, got &{x}'],
+  ['a string instead of a map', { spec: 'x' }, '.spec: expected map, got &{x}'],
+  ['a string instead of a list', spec({ containers: 'x' }), '.spec.containers: expected list, got &{x}'],
   [
-    'a text for a number',
+    'a string instead of a number',
     spec({ priority: 'x' }),
     '.spec.priority: expected numeric (int or float), got string',
   ],
   [
-    'a number for a text',
+    'a number instead of a string',
     spec({ nodeName: 1 }),
     '.spec.nodeName: expected string, got &value.valueUnstructured{Value:1}',
   ],

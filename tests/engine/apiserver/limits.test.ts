@@ -53,7 +53,7 @@ test('with 10,000 Pods, the next one is refused, but other kinds still work', as
   expect(create.exitCode).toBe(0);
 });
 
-test("a generated name that's taken is generated again", async () => {
+test('generateName retries if the generated name is taken', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('create configmap a-bbbbb');
   const suffix = vi

@@ -50,10 +50,13 @@ test.each([
   ['ssh-auth', {}, /data\[ssh-privatekey\]: Required value/],
   ['tls', { 'tls.crt': 'x' }, /data\[tls\.key\]: Required value/],
   ['service-account-token', {}, /metadata\.annotations\[kubernetes\.io\/service-account\.name\]: Required/],
-])('a Secret of type %s needs its keys', async (type, stringData, message) => {
-  const { status, body } = await create('Secret', { type: `kubernetes.io/${type}`, stringData });
-  expect({ status, ...(body as object) }).toMatchObject({ status: 'Failure', message });
-});
+])(
+  'a Secret of type %s is rejected if a required key is missing or invalid',
+  async (type, stringData, message) => {
+    const { status, body } = await create('Secret', { type: `kubernetes.io/${type}`, stringData });
+    expect({ status, ...(body as object) }).toMatchObject({ status: 'Failure', message });
+  },
+);
 
 test('a TLS Secret with an invalid certificate gets a warning', async () => {
   const { headers } = await create('Secret', {

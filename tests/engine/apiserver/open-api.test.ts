@@ -101,7 +101,7 @@ test.each([
   expect((await get(path, accept)).status).toBe(status);
 });
 
-test('a custom resource is described by the schema of its definition', async () => {
+test('the OpenAPI documents include a custom resource’s paths and schema', async () => {
   const { sim, send } = testServer();
   const definition = {
     apiVersion: 'apiextensions.k8s.io/v1',

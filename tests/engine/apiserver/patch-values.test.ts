@@ -23,7 +23,7 @@ test.each([
   ['/spec/containers/-', container('containers')],
   ['/spec/initContainers', `[${container('initContainers')}]`],
   ['/spec/securityContext', 'Object.spec.securityContext{runAsUser: 1000}'],
-])('an object can be added at %s', async (path, value) => {
+])('a mutating policy can add a typed object at %s', async (path, value) => {
   expect(await runWith(path, value)).toBe('1000');
 });
 

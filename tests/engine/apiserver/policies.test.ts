@@ -179,7 +179,7 @@ describe('a mutating policy', () => {
       expect(body).toMatchObject({ metadata: { labels: { 'from-b': 'true', b: 'yes' } } });
     }));
 
-  test('has its change defaulted and seen by the plugins', () =>
+  test('can add a container, which then gets its defaults and the token mount', () =>
     inServer(async (server) => {
       const sidecar = "Object.spec.containers{name: 'proxy', image: 'envoy'}";
       await makePolicy(server, 'Mutating', 'p', {
@@ -207,7 +207,7 @@ describe('a mutating policy', () => {
       'Object{spec: Object.wrong{hostNetwork: true}}',
       'type mismatch: unexpected type name "Object.wrong", expected "Object.spec", which matches field name path from root Object type',
     ],
-  ])('%s is refused', (expression, message) =>
+  ])('denies the request if its expression is %s', (expression, message) =>
     inServer(async (server) => {
       await makePolicy(server, 'Mutating', 'p', { mutations: [apply(expression)] });
       expect((await create(server)).body).toMatchObject({
@@ -217,7 +217,7 @@ describe('a mutating policy', () => {
     }),
   );
 
-  test('a JSON patch whose test fails changes nothing', () =>
+  test('changes nothing if its JSON patch has a failing test operation', () =>
     inServer(async (server) => {
       const expression =
         "[JSONPatch{op: 'test', path: '/spec/restartPolicy', value: 'Never'}, JSONPatch{op: 'add', path: '/metadata/labels', value: {'a': 'b'}}]";

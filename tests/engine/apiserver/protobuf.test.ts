@@ -19,7 +19,7 @@ const sending = (bytes: Uint8Array | string) => ({
 const bytesOf = (object: KubeObject): Uint8Array => encodeObject(object) as Uint8Array;
 const message = (body: unknown): string => (body as { message: string }).message;
 
-describe('answers', () => {
+describe('responses', () => {
   test('an object and a list have the same content in protobuf and JSON', () =>
     run(async ({ send }) => {
       await send('POST', pods, pod('nginx'));
@@ -72,7 +72,7 @@ describe('answers', () => {
     }));
 });
 
-describe('bodies', () => {
+describe('request bodies', () => {
   test('a Pod is created the same from protobuf and JSON', () =>
     run(async ({ send }) => {
       const plain = await send('POST', pods, pod('json'));

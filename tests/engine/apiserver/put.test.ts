@@ -23,7 +23,7 @@ test('a PUT creates a missing Lease, but not a missing ConfigMap', () =>
     expect([status, (body as ApiStatus).message]).toEqual([404, 'configmaps "a" not found']);
   }));
 
-test('the uid in a PUT is a precondition', () =>
+test('a PUT with the wrong uid gets 409', () =>
   inServer(async ({ send }) => {
     const { uid } = ((await send('POST', leases, { metadata: { name: 'a' } })).body as KubeObject).metadata;
     const { status, body } = await send('PUT', `${leases}/a`, { metadata: { name: 'a', uid: 'b' } });
@@ -33,7 +33,7 @@ test('the uid in a PUT is a precondition', () =>
     );
   }));
 
-test('a Service keeps its address when its type changes, and gets and loses node ports', () =>
+test('changing a Service’s type adds or removes its node ports, and only ExternalName drops its cluster IP', () =>
   inServer(async ({ send }) => {
     const patch = async (spec: object) =>
       ((await send('PATCH', `${root}/services/a`, { spec }, merge)).body as Service).spec;

@@ -43,19 +43,22 @@ test('the trace has each call to the kubelet, its stream, and the log that was r
 test.each([
   ['stays off', false, 'i/o timeout'],
   ['comes back', true, 'unexpected EOF'],
-])('a node that loses power and %s sends no exit code', async (_name, comesBack, error) => {
-  const cluster = await running('nginx');
-  const command = cluster.kubectl(`exec app -- ${CLOCK}`);
-  await cluster.sleep('1500ms');
-  await cluster.stop('node-1');
-  await cluster.sleep('5s');
-  if (comesBack) await cluster.start('node-1');
-  expect(await command).toMatchObject({
-    stdout: 'tick\ntick\n',
-    stderr: expect.stringContaining(error),
-    exitCode: 1,
-  });
-});
+])(
+  'kubectl exec fails with a connection error if the node loses power and %s',
+  async (_name, comesBack, error) => {
+    const cluster = await running('nginx');
+    const command = cluster.kubectl(`exec app -- ${CLOCK}`);
+    await cluster.sleep('1500ms');
+    await cluster.stop('node-1');
+    await cluster.sleep('5s');
+    if (comesBack) await cluster.start('node-1');
+    expect(await command).toMatchObject({
+      stdout: 'tick\ntick\n',
+      stderr: expect.stringContaining(error),
+      exitCode: 1,
+    });
+  },
+);
 
 test('an exec stream survives if an unreachable node returns before the timeout', async () => {
   const cluster = await running('nginx');
@@ -95,7 +98,7 @@ test.each([
   ['registry.k8s.io/kube-scheduler:v1.36.4', 1],
   ['traefik/whoami', 1],
   ['gcr.io/distroless/static:debug', 0],
-])('in %s, a shell and its tools exit with %i', async (image, exitCode) => {
+])('in the image %s, kubectl exec of sh or ls exits with %i', async (image, exitCode) => {
   const cluster = await running(image);
   const stderr = expect.stringMatching(exitCode ? /not found in \$PATH|no such file/ : /^$/);
   for (const command of ['sh -c true', '/bin/sh -c true', 'ls'])

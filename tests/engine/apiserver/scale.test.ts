@@ -90,13 +90,16 @@ test.each([
   ['a policy', policy(WITH_LABEL, '{}'), { annotate: 1, scale: 0 }],
   ['a binding', policy('{}', WITH_LABEL), { annotate: 1, scale: 0 }],
   ['a webhook that exempts the workload', webhook('Validating', WITHOUT_LABEL), { annotate: 0, scale: 1 }],
-])('the objectSelector of %s sees a Scale without labels', async (_, stdin, exitCodes) => {
-  const cluster = new Cluster({ nodes: 1 });
-  await cluster.kubectl('create deployment shop --image=nginx --replicas=0');
-  await cluster.kubectl('create -f -', { stdin });
-  await cluster.sleep('3s');
-  expect({
-    annotate: (await cluster.kubectl('annotate deployment shop note=hello')).exitCode,
-    scale: (await cluster.kubectl('scale deployment shop --replicas=3')).exitCode,
-  }).toEqual(exitCodes);
-});
+])(
+  'on kubectl scale, the objectSelector of %s doesn’t see the Deployment’s labels',
+  async (_, stdin, exitCodes) => {
+    const cluster = new Cluster({ nodes: 1 });
+    await cluster.kubectl('create deployment shop --image=nginx --replicas=0');
+    await cluster.kubectl('create -f -', { stdin });
+    await cluster.sleep('3s');
+    expect({
+      annotate: (await cluster.kubectl('annotate deployment shop note=hello')).exitCode,
+      scale: (await cluster.kubectl('scale deployment shop --replicas=3')).exitCode,
+    }).toEqual(exitCodes);
+  },
+);

@@ -48,7 +48,7 @@ test('the API server posts the AdmissionReview, and applies the patch', async ()
   });
 });
 
-test('the run is the same however long the server takes', async () => {
+test('the trace is the same however long the webhook’s server takes', async () => {
   const texts: string[] = [];
   for (const ms of [0, 60]) {
     const slow = async (asked: ReceivedRequest) => {
@@ -65,7 +65,7 @@ test('the run is the same however long the server takes', async () => {
   expect(texts[1]).toBe(texts[0]);
 });
 
-test('rules and selectors decide what is sent', async () => {
+test('a webhook only receives requests that match its rules and objectSelector', async () => {
   await withServer(addTeam, async (url, asked) => {
     const objectSelector = { matchLabels: { team: 'none' } };
     const cluster = new Cluster({ admission: { mutating: [hook(url, { objectSelector })] } });
@@ -94,7 +94,7 @@ test.each([
   ['nothing listens', 'refused', 'dial tcp 127.0.0.1:PORT: connect: connection refused'],
   ['the connection breaks', 'closed', 'EOF'],
   ['the answer is late', 'late', 'context deadline exceeded'],
-])('if %s, the failurePolicy decides the outcome', async (_what, kind, message) => {
+])('a webhook’s failurePolicy decides the outcome if %s', async (_what, kind, message) => {
   const fail = (_asked: ReceivedRequest, response: ServerResponse) => {
     if (kind === 'closed') response.destroy();
   };
@@ -123,7 +123,7 @@ test.each([
     { patchType: 'JSONPatch', patch: 'e30=' },
     'cannot unmarshal object into Go value of type jsonpatch.Patch',
   ],
-])('an answer with %j is refused', async (response, message) => {
+])('a webhook response with %j fails the request', async (response, message) => {
   await withServer(
     (asked) => answer(asked, response),
     async (url) => {

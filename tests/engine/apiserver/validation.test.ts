@@ -40,19 +40,19 @@ test('a valid Pod has no errors', async () => {
 });
 
 test.each<[string, object, string[]]>([
-  ['a name', { name: 'Nginx' }, [`metadata.name: Invalid value: "Nginx": ${subdomain}`]],
+  ['an uppercase name', { name: 'Nginx' }, [`metadata.name: Invalid value: "Nginx": ${subdomain}`]],
   ['no name', { name: '' }, ['metadata.name: Required value: name or generateName is required']],
-  ['a key of a label', { labels: { '-a': '' } }, [`metadata.labels: Invalid value: "-a": name part ${word}`]],
+  ['a label key', { labels: { '-a': '' } }, [`metadata.labels: Invalid value: "-a": name part ${word}`]],
   [
-    'two slashes',
+    'a label key with two slashes',
     { labels: { 'a/b/c': '' } },
     [
       `metadata.labels: Invalid value: "a/b/c": a valid label key ${word} with an optional DNS subdomain prefix and '/' (e.g. 'example.com/MyName')`,
     ],
   ],
-  ['a label', { labels: { a: 'b c' } }, [`metadata.labels: Invalid value: "b c": ${value}`]],
+  ['a label value', { labels: { a: 'b c' } }, [`metadata.labels: Invalid value: "b c": ${value}`]],
   [
-    'a key of an annotation',
+    'an annotation key',
     { annotations: { 'ex_ample.com/a': '' } },
     [`metadata.annotations: Invalid value: "ex_ample.com/a": prefix part ${subdomain}`],
   ],
@@ -82,7 +82,7 @@ test.each<[string, object, string[]]>([
   ],
   ['no name', { name: '' }, [`${c}.name: Required value`]],
   ['a name with a dot', { name: 'a.b' }, [`${c}.name: Invalid value: "a.b": must not contain dots`]],
-  ['a name', { name: 'a_b' }, [`${c}.name: Invalid value: "a_b": ${label}`]],
+  ['a name with _', { name: 'a_b' }, [`${c}.name: Invalid value: "a_b": ${label}`]],
   [
     'a pull policy',
     { imagePullPolicy: 'always' },
@@ -104,7 +104,7 @@ test.each<[string, object, string[]]>([
     ],
   ],
   [
-    'a port of the host twice',
+    'a duplicate hostPort',
     {
       ports: [
         { containerPort: 1, hostPort: 8080 },
@@ -114,7 +114,7 @@ test.each<[string, object, string[]]>([
     [`${c}.ports[1].hostPort: Duplicate value: "TCP//8080"`],
   ],
   [
-    'a variable',
+    'an environment variable with = in its name',
     { env: [{ name: 'a=b' }] },
     [
       `${c}.env[0].name: Invalid value: "a=b": a valid environment variable name must consist only of printable ASCII characters other than '='`,
@@ -157,7 +157,7 @@ test.each<[string, object, string[]]>([
     [`${c}.livenessProbe: Required value: must specify a handler type`],
   ],
   [
-    'a probe of two kinds',
+    'a probe with two handlers',
     { livenessProbe: { httpGet: { port: 1 }, tcpSocket: { port: 1 } } },
     [`${c}.livenessProbe.tcpSocket: Forbidden: may not specify more than 1 handler type`],
   ],
@@ -170,7 +170,7 @@ test.each<[string, object, string[]]>([
 test.each<[string, object, string[]]>([
   ['no containers', { containers: [] }, ['spec.containers: Required value']],
   [
-    'a name twice',
+    'a duplicate container name',
     {
       containers: [
         { name: 'a', image: 'i' },
@@ -204,14 +204,14 @@ test.each<[string, object, string[]]>([
     ['spec.tolerations[0].operator: Invalid value: "x": value must be empty when `operator` is \'Exists\''],
   ],
   [
-    'an effect',
+    'an unknown toleration effect',
     { tolerations: [{ key: 'a', operator: 'Exists', effect: 'Evict' }] },
     [
       'spec.tolerations[0].effect: Unsupported value: "Evict": supported values: "NoSchedule", "PreferNoSchedule", "NoExecute"',
     ],
   ],
   [
-    'a volume twice',
+    'a duplicate volume name',
     { volumes: [{ name: 'v' }, { name: 'v' }] },
     ['spec.volumes[1].name: Duplicate value: "v"'],
   ],
@@ -221,7 +221,7 @@ test.each<[string, object, string[]]>([
     ['spec.volumes[0].hostPath: Forbidden: may not specify more than 1 volume type'],
   ],
   [
-    'gates of a bound Pod',
+    'nodeName with schedulingGates',
     { nodeName: 'n', schedulingGates: [{ name: 'a' }] },
     ['spec.nodeName: Forbidden: cannot be set until all schedulingGates have been cleared'],
   ],
@@ -286,7 +286,7 @@ test.each<[string, (pod: Pod) => void, string[]]>([
 /** These messages come from Kubernetes' source code, because no recording has them. */
 test.each<[string, object, string[]]>([
   [
-    'a field that a file cannot have',
+    'a fieldPath that volumes don’t support',
     { fieldRef: { fieldPath: 'spec.nodeName' } },
     [
       'fieldRef.fieldPath: Unsupported value: "spec.nodeName": supported values: "metadata.annotations", "metadata.labels", "metadata.name", "metadata.namespace", "metadata.uid"',

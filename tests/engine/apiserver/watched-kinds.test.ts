@@ -277,7 +277,7 @@ test.each(cells)('a %s has the expected table row', async (kind, input, row) => 
   expect(printed).toHaveLength(columns?.length ?? 0);
 });
 
-test('a write to the object keeps its status, and one to its status keeps the object', async () => {
+test('a patch to an object preserves its status, and a patch to /status preserves its spec', async () => {
   const { sim, send } = testServer();
   await sim.call('budget', async () => {
     const path = pathOf('PodDisruptionBudget');
@@ -332,7 +332,7 @@ test('a PersistentVolumeClaim without a StorageClass gets the default one', asyn
   });
 });
 
-test('a Service that is changed keeps its address', async () => {
+test('a PUT without a clusterIP keeps the Service’s existing one', async () => {
   const { sim, send } = testServer();
   await sim.call('service', async () => {
     const path = pathOf('Service');
@@ -344,7 +344,7 @@ test('a Service that is changed keeps its address', async () => {
 });
 
 describe('kubectl', () => {
-  test('knows the resources that discovery lists', () => {
+  test('has the same built-in resource types as the server’s discovery', () => {
     const discovery = new Discovery(builtInResources());
     const groups = [true, false].flatMap((core) => {
       const { items } = discovery.aggregated(core) as { items: Parameters<typeof servedTypes>[0] };

@@ -1,5 +1,6 @@
 /**
- * Strips an OpenAPI document's descriptions, and its shared parameters, whose names contain a hash of them.
+ * Strips an OpenAPI document's descriptions. Also strips its shared parameters, because each one's name has a
+ * hash that depends on its description.
  */
 export function withoutProse<T>(document: T): T {
   const text = JSON.stringify(document, (key, value) =>

@@ -94,14 +94,14 @@ describe('the trace of any program', () => {
       );
     });
 
-  check('numbers its events, and time never goes back', (events) => {
+  check('has consecutive event IDs, and timestamps that never decrease', (events) => {
     events.forEach(({ id, at }, index) => {
       expect(id).toBe(index + 1);
       expect(at).toBeGreaterThanOrEqual(events[index - 1]?.at ?? 0);
     });
   });
 
-  check('names as a cause only what came before', (events) => {
+  check('has each event’s cause before that event', (events) => {
     for (const { id, cause } of events) if (cause !== undefined) expect(cause).toBeLessThan(id);
     expect(events.filter(({ cause }) => cause !== undefined && cause < 1)).toEqual([]);
   });
@@ -137,7 +137,7 @@ describe('the trace of any program', () => {
   });
 });
 
-describe('the headline run', () => {
+describe('kubectl run nginx on a new cluster', () => {
   test('needs no part of the engine that loads on demand', async () => {
     const load = vi.spyOn(Simulation.prototype, 'load');
     try {
@@ -231,7 +231,7 @@ describe('options', () => {
       'a has an unknown option, cpus.',
     ],
     [
-      'a taint as kubectl takes it',
+      'a taint written as a string',
       { nodes: [{ name: 'a', taints: ['a=b:NoSchedule' as unknown as Taint] }] },
       'a: "a=b:NoSchedule" isn\'t a taint. Write { key',
     ],
@@ -364,7 +364,7 @@ describe('the Cluster API', () => {
   });
 });
 
-describe('a hook or plugin that waits', () => {
+describe('asynchronous hooks and plugins', () => {
   const hook = (review: MutatingHook['review']): MutatingHook => ({
     name: 'slow.example.com',
     rules: [{ operations: ['CREATE'], resources: ['pods'] }],
@@ -374,7 +374,7 @@ describe('a hook or plugin that waits', () => {
   test.each<[string, () => Promise<never>]>([
     ['a timer', () => new Promise((resolve) => setTimeout(resolve, 1_000))],
     ['a promise that never settles', () => new Promise(() => {})],
-  ])('for %s fails the write, with an error that names the hook', async (_name, review) => {
+  ])('a hook that awaits %s fails the write, with an error that names the hook', async (_name, review) => {
     const cluster = new Cluster({ admission: { mutating: [hook(review)] } });
     const { stderr, exitCode } = await cluster.kubectl('run nginx --image nginx');
     expect(exitCode).toBe(1);
@@ -382,7 +382,7 @@ describe('a hook or plugin that waits', () => {
     expect(cluster.pod('nginx')).toBeUndefined();
   });
 
-  test('with cluster.sleep succeeds, and advances simulated time', async () => {
+  test('a hook can await cluster.sleep, which advances simulated time', async () => {
     const cluster: Cluster = new Cluster({
       admission: {
         mutating: [
@@ -398,7 +398,7 @@ describe('a hook or plugin that waits', () => {
     expect(cluster.now).toBeGreaterThan(2_000_000);
   });
 
-  test('forever in Filter fails the scheduling cycle, and until names the plugin', async () => {
+  test('cluster.until fails with the name of a Filter plugin that never returns', async () => {
     const plugin = { name: 'Sleepy', filter: () => new Promise<never>(() => {}) };
     const cluster = new Cluster({ scheduler: { plugins: [{ plugin }] } });
     await cluster.kubectl('run nginx --image nginx');

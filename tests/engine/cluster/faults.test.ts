@@ -21,7 +21,7 @@ test('an unreachable registry causes ErrImagePull after 30 s, and the Pod runs o
   expect(secondsOfEvents(cluster, 'fault.ended')).toHaveLength(1);
 });
 
-test('a node that can’t pull pause says that the sandbox’s image is missing', async () => {
+test('a failed pull of the pause image is reported as a sandbox image error', async () => {
   const pause = 'registry.k8s.io/pause:3.10';
   const cluster = new Cluster({ nodes: 1, faults: [{ registry: 'registry.k8s.io' }] });
   await cluster.ssh('node-1', `crictl rmi ${pause}`);
@@ -70,7 +70,7 @@ test('a stopped scheduler starts no cycle until its fault is cleared', async () 
   expect(secondsOfEvents(cluster, 'cycle.started')[0]).toBeGreaterThanOrEqual(400);
 });
 
-test('a webhook that does not answer times out, and its failurePolicy decides', async () => {
+test('a webhook that times out fails the request, unless its failurePolicy is Ignore', async () => {
   const hook = (failurePolicy: 'Fail' | 'Ignore'): MutatingHook => ({
     name: 'add-team.example.com',
     rules: [{ operations: ['CREATE'], resources: ['pods'] }],

@@ -124,7 +124,7 @@ const others: Readonly<Record<string, string>> = {
   'RoleBinding.rbac.authorization.k8s.io': 'the API server decides by them',
 };
 
-test('every stored kind has a controller, a note, or a reason to need neither', () => {
+test('every stored kind has a controller, a “nothing acts on it” note, or a listed reason to need neither', () => {
   const stored = [...builtInResources()].flatMap(([version, resources]) =>
     resources
       .filter(({ name, verbs }) => !name.includes('/') && verbs.includes('create') && verbs.includes('list'))
@@ -146,7 +146,7 @@ test('a DeviceClass gets a note that devices aren’t allocated', async () => {
   );
 });
 
-test('a StorageClass for a missing driver gets a note about the stand-in', async () => {
+test('a StorageClass for a missing driver gets a note that a stand-in provisioner is used', async () => {
   const manifest =
     '{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: a}, provisioner: ebs.csi.aws.com}';
   expect(await runKubectl(new Cluster(), 'create -f -', manifest)).toContain(

@@ -233,7 +233,7 @@ describe('a static Pod', slow, () => {
     [writeManifest(`${nginx}, serviceAccountName: a`), 'static pods may not reference serviceaccounts'],
     [writeManifest(nginx, 'name: web, namespace: none'), 'Failed creating a mirror pod'],
     [`touch ${MANIFESTS}/empty`, "Object 'Kind' is missing"],
-  ])('the journal says what’s wrong after %s', async (line, logged) => {
+  ])('has its error logged in the kubelet’s journal after %s', async (line, logged) => {
     const { on, change } = newCluster();
     await change('node-1', line);
     expect(await on('node-1', 'journalctl -u kubelet')).toContain(logged);

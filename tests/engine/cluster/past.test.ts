@@ -23,7 +23,7 @@ async function runAndRecordReads() {
 const kubectlAt = async (cluster: Cluster, line: string, position: number): Promise<PromptAnswer> =>
   (await cluster.prompt({ kind: 'kubectl', line, at: position }, async () => 'go on')) as PromptAnswer;
 
-test('a read at an earlier moment prints what it printed then', async () => {
+test('kubectl get at an earlier moment of the run gives the same output as it did at that time', async () => {
   const { cluster, reads } = await runAndRecordReads();
   const events = cluster.trace.length;
   for (const { line, position, stdout } of reads)

@@ -34,7 +34,7 @@ spec: {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {request
     [`${EBS}, parameters: {csi.storage.k8s.io/fstype: xfs}`, ''],
     ['provisioner: efs.csi.aws.com', ''],
     ['provisioner: rancher.io/local-path', ''],
-  ])('with %s holds "%s"', async ([storageClass = '', names]) => {
+  ])('from a StorageClass with %s starts with the contents "%s"', async ([storageClass = '', names]) => {
     const pods = await runOn(storageClass, { volumeMounts: [{ name: 'data', mountPath: '/data' }] });
     expect(await pods.sh('db', 'ls /data')).toBe(names);
   });
@@ -46,17 +46,20 @@ spec: {storageClassName: disk, accessModes: [ReadWriteOnce], resources: {request
     ['mysql:5.7', 'the data directory has files in it', {}],
     ['mysql:5.7', 'ready for connections', { args: ['--ignore-db-dir=lost+found'] }],
     ['mysql:8.4', 'ready for connections', {}],
-  ])('makes %s log "%s" with %j', async ([image, log, { subPath, args, ...variables }]) => {
-    const mountPath = image.startsWith('mysql') ? '/var/lib/mysql' : PGDATA;
-    const env = Object.entries({ POSTGRES_PASSWORD: 'a', MYSQL_ROOT_PASSWORD: 'a', ...variables });
-    const pods = await runOn(EBS, {
-      image,
-      ...(args && { args }),
-      env: env.map(([name, value]) => ({ name, value })),
-      volumeMounts: [{ name: 'data', mountPath, ...(subPath && { subPath }) }],
-    });
-    expect(await pods.kubectl('logs db')).toContain(log);
-  });
+  ])(
+    'as the data directory of %s leads to the log message "%s" (options: %j)',
+    async ([image, log, { subPath, args, ...variables }]) => {
+      const mountPath = image.startsWith('mysql') ? '/var/lib/mysql' : PGDATA;
+      const env = Object.entries({ POSTGRES_PASSWORD: 'a', MYSQL_ROOT_PASSWORD: 'a', ...variables });
+      const pods = await runOn(EBS, {
+        image,
+        ...(args && { args }),
+        env: env.map(([name, value]) => ({ name, value })),
+        volumeMounts: [{ name: 'data', mountPath, ...(subPath && { subPath }) }],
+      });
+      expect(await pods.kubectl('logs db')).toContain(log);
+    },
+  );
 });
 
 test.for([

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Cluster, display, host } from '#engine';
 
-test('cluster.requests says who asked for what, and how the API server answered', async () => {
+test('cluster.requests lists the matching API requests, with their user, verb and status', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run nginx --image nginx');
   await cluster.until({ pod: 'nginx', phase: 'Running' });

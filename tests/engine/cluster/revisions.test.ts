@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 
 test.each([1, 3])(
-  'with %i etcd members, objects that are made on demand use up no revisions',
+  'with %i etcd members, lazily created built-in objects leave no gaps in the revisions',
   async (members) => {
     const cluster = new Cluster({ etcd: { members } });
     await cluster.kubectl('create configmap first');

@@ -76,7 +76,7 @@ const pod = (name: string, propagation: string): string =>
 const PROPAGATION =
   "This cluster doesn't simulate volumeMounts.mountPropagation in a container. Later mounts aren't shared between the node and the container.";
 
-test('the prompt shows a field’s note once, and not for a simulated value', async () => {
+test('the terminal warns about an unsimulated field value once, and not about a simulated one', async () => {
   const [cluster, printed] = [new Cluster(), collectNotes()];
   expect(await typeAtPrompt(cluster, 'create -f -', pod('a', 'None'))).toBe('');
   expect(await typeAtPrompt(cluster, 'create -f -', pod('b', 'HostToContainer'))).toBe(`${PROPAGATION}\n`);
@@ -84,7 +84,7 @@ test('the prompt shows a field’s note once, and not for a simulated value', as
   expect(printed).toEqual([]);
 });
 
-test('the prompt also shows a note from between two of its commands', async () => {
+test('a “not simulated” note raised between two commands is printed with the second', async () => {
   const [cluster, printed] = [new Cluster(), collectNotes()];
   await typeAtPrompt(cluster, 'run cache --image redis -- --maxmemory 1mb');
   await cluster.sleep('20s');
@@ -105,7 +105,7 @@ test.each([
     '{apiVersion: v1, kind: PersistentVolume, metadata: {name: a}, spec: {capacity: {storage: 1Gi}, accessModes: [ReadWriteMany], nfs: {server: a, path: /}}}',
     'nfs in a PersistentVolume',
   ],
-])("a program's output has the note for %s", async (stdin, expectedNote) => {
+])('a program gets a “not simulated” note when it creates %s', async (stdin, expectedNote) => {
   const printed = collectNotes();
   expect(await new Cluster().kubectl('create -f -', { stdin })).toMatchObject({ exitCode: 0, stderr: '' });
   expect(printed).toEqual([expect.stringContaining(expectedNote)]);
@@ -119,7 +119,7 @@ test.each([
     'sh -c \'echo "server { rewrite ^ /a; }" > /etc/nginx/conf.d/a.conf; nginx -t 2>&-\'',
     'the directive rewrite in nginx',
   ],
-])('%s gets only one note when it runs twice', async (command, expectedNote) => {
+])('%s gets only one “not simulated” note when it runs twice', async (command, expectedNote) => {
   const [cluster, printed] = [new Cluster(), collectNotes()];
   await cluster.kubectl('run nginx --image nginx');
   await cluster.until({ pod: 'nginx', phase: 'Running' });

@@ -16,7 +16,7 @@ test.each([
   [withSpec({ nodeSelector: { disk: 'floppy' } }), /Pending/],
   [withInit('true'), /1\/1 +Running/],
   [withInit('false'), /Init:Error/],
-])('a Pod with --image %s settles long before the deadline', async (flags, status) => {
+])('until({ settled: true }) returns within 20 s for a Pod with --image %s', async (flags, status) => {
   const cluster = new Cluster();
   await cluster.kubectl(`run nginx --image ${flags}`);
   await cluster.until({ pod: 'nginx', settled: true });
@@ -25,7 +25,7 @@ test.each([
   expect(stdout + stderr).toMatch(status);
 });
 
-test('a Pod that’s stuck without an error settles at the deadline', async () => {
+test('until({ settled: true }) returns at the deadline for a Pod that’s stuck without an error', async () => {
   const cluster = new Cluster();
   await cluster.run('nginx', { image: 'nginx' }, { schedulerName: 'missing' });
   const before = cluster.now;

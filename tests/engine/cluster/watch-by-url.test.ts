@@ -60,7 +60,7 @@ test("curl's time limit ends a watch, and keeps what has arrived", async () => {
   expect(exitCode).toBe(28);
 });
 
-test('cluster.request returns the lines when the watch has ended', async () => {
+test('cluster.request with watch=true returns the events as JSON lines once the watch ends', async () => {
   const cluster = await withConfigMap();
   const query = { watch: 'true', fieldSelector: 'metadata.name=w', timeoutSeconds: '2' };
   const { status, body } = await cluster.request({ method: 'GET', path: PATH, query });

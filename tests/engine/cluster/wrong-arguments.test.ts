@@ -48,7 +48,7 @@ const cluster = new Cluster();
 const call = async (target: object, method: string, ...values: unknown[]): Promise<unknown> =>
   (target as Untyped)[method]?.(...values);
 
-test('the error names the argument, and gives an example', async () => {
+test('the error for a wrong argument names the argument, and gives an example or a hint', async () => {
   await expect(call(cluster, 'kubectl', 42)).rejects.toThrow(
     "cluster.kubectl: command must be a string, but it's the number 42. For example: cluster.kubectl('get pods').",
   );

@@ -32,23 +32,27 @@ const ingress = (...rules: NonNullable<NetworkPolicySpec['ingress']>): Partial<N
  * `web`, from `default/api`, `shop/api` and another node. The last is for `web` to `default/api`.
  */
 test.each<[string, Partial<NetworkPolicySpec>, string]>([
-  ['nothing comes in', { policyTypes: ['Ingress'] }, '--- +'],
-  ['nothing goes out', { policyTypes: ['Egress'] }, '+++ -'],
-  ['a rule for everyone', ingress({}), '+++ +'],
-  ['Pods of the own namespace', ingress({ from: [api] }), '+-- +'],
-  ['all Pods of another', ingress({ from: [shop] }), '-+- +'],
-  ['these Pods of another', ingress({ from: [{ ...api, ...shop }] }), '-+- +'],
-  ['one or the other', ingress({ from: [api, shop] }), '++- +'],
+  ['Ingress without rules denies all incoming traffic', { policyTypes: ['Ingress'] }, '--- +'],
+  ['Egress without rules denies all outgoing traffic', { policyTypes: ['Egress'] }, '+++ -'],
+  ['an empty rule allows everything', ingress({}), '+++ +'],
+  ['a podSelector only matches in the policy’s namespace', ingress({ from: [api] }), '+-- +'],
+  ['a namespaceSelector allows that namespace’s Pods', ingress({ from: [shop] }), '-+- +'],
+  ['both selectors of one peer must match', ingress({ from: [{ ...api, ...shop }] }), '-+- +'],
+  ['either of two peers may match', ingress({ from: [api, shop] }), '++- +'],
   [
-    'a block',
+    'an ipBlock allows its CIDR, apart from the exceptions',
     ingress({ from: [{ ipBlock: { cidr: '10.244.0.0/16', except: ['10.244.2.0/24'] } }] }),
     '+-- +',
   ],
-  ['the port by number', ingress({ ports: [{ port: 80 }] }), '+++ +'],
-  ['the port by name', ingress({ ports: [{ port: 'http' }] }), '+++ +'],
-  ['a range of ports', ingress({ ports: [{ port: 8000, endPort: 9000 }] }), '--- +'],
-  ['another protocol', ingress({ ports: [{ protocol: 'UDP', port: 80 }] }), '--- +'],
-  ['other Pods', { podSelector: { matchLabels: { app: 'db' } }, policyTypes: ['Ingress'] }, '+++ +'],
+  ['a port can be allowed by number', ingress({ ports: [{ port: 80 }] }), '+++ +'],
+  ['a port can be allowed by name', ingress({ ports: [{ port: 'http' }] }), '+++ +'],
+  ['a port outside the range is denied', ingress({ ports: [{ port: 8000, endPort: 9000 }] }), '--- +'],
+  ['a UDP rule doesn’t allow TCP', ingress({ ports: [{ protocol: 'UDP', port: 80 }] }), '--- +'],
+  [
+    'a policy for other Pods has no effect',
+    { podSelector: { matchLabels: { app: 'db' } }, policyTypes: ['Ingress'] },
+    '+++ +',
+  ],
 ])('%s', (_, spec, expected) => {
   const policy = {
     apiVersion: 'networking.k8s.io/v1' as const,

@@ -105,7 +105,7 @@ test('ssh lists the nodes after an unknown name, and stops a command that never 
   expect(await pods.ssh('sleep infinity')).toContain('The command was stopped');
 });
 
-test('ssh works at the prompt', async () => {
+test('ssh in the terminal runs a command on a node, and rejects an unknown host', async () => {
   const pods = await new Pods().run('a');
   expect(await pods.kubectl('ssh node-1 crictl pods | cat')).toMatch(/Ready +a +default/);
   expect(await pods.kubectl('ssh node-9 ls | cat')).toContain('Could not resolve hostname node-9');

@@ -47,7 +47,7 @@ describe('a mount inside a read-only mount', () => {
     ],
     [{ volumeMounts: [files('/a')], workingDir: '/a/b' }, /mkdir \/a\/b: read-only file system$/],
     [{ volumeMounts: [files('/a'), { ...files('/a/b'), subPath: 'key' }] }, /not a directory$/],
-  ])('fails: %j', async (container, message) => {
+  ])('causes a StartError with %j', async (container, message) => {
     expect(terminatedStateOf(await runOnce(container))).toMatchObject({
       reason: 'StartError',
       message: expect.stringMatching(message),
@@ -60,7 +60,7 @@ describe('a mount inside a read-only mount', () => {
     { volumeMounts: [files('/a'), nested] },
     { volumeMounts: [files('/sys/fs/bpf')] },
     { volumeMounts: [nested], securityContext: { readOnlyRootFilesystem: true } },
-  ])('works: %j', async (container) => {
+  ])('lets the container start with %j', async (container) => {
     expect((await runOnce(container)).status('a')?.ready).toBe(true);
   });
 
@@ -101,7 +101,7 @@ describe("a script's shebang line", () => {
     ['debian', '#!/usr/bin/env bash\n[[ a == a ]] && echo hi', 0, 'hi'],
     ['debian', '#!/usr/bin/env -S bash -e\necho hi', 0, 'hi'],
     ['debian', '#!/bin/cat\nhi', 0, '#!/bin/cat\nhi'],
-  ])('%s runs %j', async (image, script, exitCode, log) => {
+  ])('in %s, the script %j exits with %i', async (image, script, exitCode, log) => {
     const pods = await runScript(image, script);
     expect([terminatedStateOf(pods)?.exitCode, await pods.kubectl('logs a')]).toEqual([exitCode, log]);
   });
@@ -169,7 +169,7 @@ test.each(['pod a', 'serviceaccount default'])(
   },
 );
 
-test('a bandwidth annotation gets a note', async () => {
+test('a bandwidth annotation gets a note that it isn’t simulated', async () => {
   const notes = collectNotes();
   const { cluster } = new Pods();
   await cluster.kubectl('run a --image nginx --annotations kubernetes.io/egress-bandwidth=10Mbps');
@@ -193,7 +193,7 @@ test('nginx without workers accepts connections, and never answers', async () =>
 });
 
 test.each(['/bin/sh', '/bin/bash', '/usr/bin/env bash'])(
-  'a script for %s runs in the terminal',
+  'a script that starts with #!%s runs in the terminal',
   async (line) => {
     const { stdout } = await typeAtPrompt(new Pods(), './a.sh;', { 'a.sh': `#!${line}\necho hi` });
     expect(stdout).toBe('hi\n');
