@@ -64,7 +64,7 @@ test("the API server's response matches the recording, including managedFields",
 });
 
 test.each(['pods', 'nodes', 'pod nginx -o json'])(
-  'get %s carries managedFields, whether kubectl prints them or not',
+  'the response to get %s includes managedFields, even if kubectl hides them',
   async (what) => {
     const { cluster } = await captureRunNginx();
     await cluster.sleep('5s');
@@ -123,7 +123,7 @@ test('a large body is split by HTTP/2 flow control, and the viewer gets only 300
   expect(wire.toJSON().note).toMatch(/^These are the first 300 of \d+ packets/);
 });
 
-test('a watch gets its events, and a PING after 30 seconds without one', async () => {
+test('the capture of a watch contains its events, and a PING after 30 idle seconds', async () => {
   const { cluster } = await captureRunNginx();
   await cluster.kubectl('get pods -w', { interruptAfter: '40s' });
   const wire = await cluster.wire();
@@ -138,7 +138,7 @@ test('the capture of logs -f contains the streamed log output', async () => {
   expect(responses(await cluster.wire()).at(-1)?.body).toBe(stdout);
 });
 
-test('a response of more than 128 KiB is compressed, unless kubectl says not to', async () => {
+test('a response over 128 KiB is gzipped, except with --disable-compression', async () => {
   const cluster = new Cluster();
   const data = { a: 'x'.repeat(140_000) };
   await cluster.create({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'big' }, data });

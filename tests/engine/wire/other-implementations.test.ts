@@ -48,7 +48,7 @@ function sharedSecret(privateKey: Uint8Array, ownShare: Uint8Array, otherShare: 
 }
 
 test.each([1, 2, 4_000_000_000])(
-  "with seed %i, kubectl's secret is enough to check the handshake and read the Pod",
+  "with seed %i, Node's crypto verifies the TLS handshake and decrypts the request",
   async (seed) => {
     const cluster = new Cluster({ seed });
     await cluster.kubectl('run mine --image nginx');

@@ -23,7 +23,7 @@ test("a proxy that only logs sees kubectl's requests and changes nothing", async
   );
 });
 
-test('a proxy delays a request', async () => {
+test('a proxy’s onRequest can delay a request', async () => {
   const { cluster, exitCode } = await runThrough((cluster) => ({ onRequest: () => cluster.sleep('2s') }));
   expect(exitCode).toBe(0);
   expect(
@@ -44,7 +44,7 @@ test('a proxy can change a request, and the capture still shows what kubectl sen
 test.each([
   ['onRequest', false],
   ['onResponse', true],
-])("when %s drops the connection, kubectl can't tell whether the Pod exists", async (hook, exists) => {
+])('when %s drops the connection, kubectl reports EOF (Pod created: %s)', async (hook, exists) => {
   const { cluster, pod, stderr, exitCode } = await runThrough(() => ({ [hook]: () => 'drop' }));
   expect([stderr, exitCode, pod !== undefined]).toEqual([
     'Unable to connect to the server: EOF\n',
@@ -87,7 +87,7 @@ test.each([
   ['throws', () => JSON.parse('{')],
   ['returns a number', () => 5],
   ['never returns', () => new Promise(() => {})],
-])('a proxy that %s closes the connection, and the error is reported', async (_, onRequest) => {
+])('if a proxy’s onRequest %s, the connection is closed and the error is reported', async (_, onRequest) => {
   const readerError = vi.spyOn(host, 'readerError');
   expect((await runThrough(() => ({ onRequest }) as ProxyOptions)).stderr).toContain('EOF');
   expect(readerError).toHaveBeenCalledWith('onRequest', expect.any(Error));

@@ -91,7 +91,7 @@ test.each([{}, { KUBECTL_REMOTE_COMMAND_WEBSOCKETS: 'false' }])(
   },
 );
 
-test('port-forward carries the requests to the local port, until one fails', async () => {
+test('port-forward tunnels local requests to the Pod, and closes after a refused connection', async () => {
   const cluster = await startNginx();
   await cluster.kubectl('port-forward nginx 8080:80 8081:81');
   const { stdout } = await cluster.kubectl('curl -s localhost:8080/ | cat');
@@ -119,7 +119,7 @@ test('Ctrl-C ends port-forward: the connection is closed, and so is the port', a
   expect((await cluster.kubectl('curl -s localhost:8080/ | cat')).stdout).toBe('');
 });
 
-test('a refused WebSocket is followed by a connection that asks for SPDY', async () => {
+test('exec falls back to SPDY after its WebSocket upgrade is refused', async () => {
   const cluster = new Cluster();
   await cluster.kubectl('run nginx --image nginx --overrides {\\"spec\\":{\\"schedulerName\\":\\"none\\"}}');
   await cluster.kubectl('exec nginx -- ls');

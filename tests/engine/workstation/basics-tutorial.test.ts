@@ -120,7 +120,7 @@ beforeAll(async () => {
 });
 
 test.each(tutorial.map(([line, prints], index) => [line, prints, index] as const))(
-  '%s',
+  'the tutorial’s command %s prints the expected output',
   (_line, prints, index) => {
     expect(printed[index]).toMatch(prints);
   },

@@ -1,5 +1,5 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: These are shell scripts.
-/** Several lines pasted at the prompt do what they do in bash. */
+/** Tests that multi-line text pasted at the prompt behaves as it does in bash. */
 import { expect, test } from 'vitest';
 import { TestPrompt } from './paste.ts';
 
@@ -28,6 +28,6 @@ test.each([
   ['cat pod.yaml | kubectl create -f /dev/stdin', 'pod/web created\n'],
   ['kubectl create -f po*', 'pod/web created\n'],
   ['kubectl logs <pod>\necho next', 'sh: syntax error: unexpected newline\nnext\n'],
-])('%j', async (text, prints) => {
+])('pasting %j prints %j', async (text, prints) => {
   expect(await new TestPrompt().paste(text)).toBe(prints);
 });

@@ -1,4 +1,4 @@
-/** Where the output of `kubectl exec -i` and `run -i` goes, when a line at the prompt redirects it. */
+/** Tests redirecting and piping the output of `kubectl exec -i` and `run -i` at the prompt. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
 

@@ -23,7 +23,7 @@ test.each([
   ['kubectl get ns nope |& grep -c NotFound', '1\n'],
   ['echo /w== | base64 -d > /dev/null && echo binary', 'binary\n'],
   [`kubectl get ns -o jsonpath='{.items[0].metadata.name}|$HOME'`, 'default|$HOME'],
-])('%s', async (line, stdout) => {
+])('the command line %s prints %j', async (line, stdout) => {
   expect((await new Cluster({ nodes: 1 }).kubectl(line)).stdout).toBe(stdout);
 });
 

@@ -55,7 +55,7 @@ test('minikube turns a node off and on', async () => {
     expect((await enterLine(cluster, line)).stderr).toContain('name one of the nodes');
 });
 
-test('ssh passes its input on, as a script or to a command', async () => {
+test('ssh forwards stdin to the remote shell or command', async () => {
   const cluster = new Cluster();
   expect((await enterLine(cluster, 'echo hostname | ssh node-2')).stdout).toBe('node-2\n');
   expect(
@@ -76,7 +76,7 @@ test('kubectl on a node reads and writes that node’s files, with the workstati
 });
 
 test.each(['/etc/hosts', '/tmp/new.txt'])(
-  'vi on a node saves %s, and the edit can be repeated',
+  'vi on a node saves %s, and the edit can be replayed',
   async (path) => {
     const [cluster, again] = [new Cluster(), new Cluster()];
     const line = `ssh node-1 sudo vi ${path}`;

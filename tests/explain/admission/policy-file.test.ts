@@ -1,4 +1,4 @@
-/** The file that a reader downloads has the policies that ran, as they were pasted. */
+/** Tests `buildPolicyFile`, which builds a downloadable file of the admission policies that a reader ran. */
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { buildPolicyFile } from '../../../src/explain/admission/policy-file.ts';
@@ -9,7 +9,7 @@ const inVersion = (version: string, object: object): object => ({
   apiVersion: `admissionregistration.k8s.io/${version}`,
 });
 
-test('buildPolicyFile keeps each policy’s API version, uses it for an added binding, and drops stray bindings', async () => {
+test('buildPolicyFile keeps API versions, adds missing bindings, and drops bindings without a policy', async () => {
   const stray = { ...binding({ policyName: 'gone' }), metadata: { name: 'stray' } };
   const policies = [
     inVersion('v1beta1', labelingPolicy()),

@@ -106,7 +106,7 @@ test.each([
   [22, 8, 'could be chance'],
   [23, 7, 'better'],
   [7, 23, 'worse'],
-])('the verdict for %i better days and %i worse ones is: %s', (wins, losses, verdict) => {
+])('verdictOf rates %i improved and %i worsened rounds out of 30 as: %s', (wins, losses, verdict) => {
   const after = Array.from({ length: 30 }, (_, day) => (day < wins ? 0 : day < wins + losses ? 2 : 1));
   expect(verdictOf(Array(30).fill(1), after)).toBe(verdict);
 });

@@ -67,7 +67,7 @@ test.for([
   ['Weight: 7', 'Weight: 700'],
   ['schedulerName: second', 'schedulerName: default-scheduler'],
   ['weight: 3', 'name: again'],
-])('%s → %s', async ([before = '', after = '']) => {
+])('changing “%s” to “%s” is reported as an error on that line', async ([before = '', after = '']) => {
   const line = validConfig.slice(0, validConfig.indexOf(before)).split('\n').length;
   const config = validConfig.replace(before, after);
   await expect(compare(config)).rejects.toMatchObject({ file: 'scheduler.yaml', line });

@@ -91,7 +91,7 @@ test('with an interval of 0s, all Pods are in the queue at once, so priority dec
 test.for<[string, object, string, RegExp]>([
   ['a bare Pod is gone', {}, 'pending', /preempted/],
   ['a DaemonSet’s Pod is gone', ownedBy('DaemonSet', 'low'), 'pending', /preempted/],
-  ['an owner’s Pod goes elsewhere', ownedBy('ReplicaSet', 'low'), '1', /^$/],
+  ['a ReplicaSet’s Pod is replaced on another node', ownedBy('ReplicaSet', 'low'), '1', /^$/],
 ])('after preemption, %s', async ([, metadata, place, reason]) => {
   const { days } = await compare({ days: 8 }, [
     node('a1'),
@@ -155,7 +155,7 @@ test.for<[string, Partial<AnyPlugin>, boolean]>([
 
 const HEAD = 'apiVersion: kubescheduler.config.k8s.io/v1\nkind: KubeSchedulerConfiguration\n';
 
-test('a Pod goes to the profile that it names, or else to the first', () => {
+test('a Pod uses the scheduler profile that it names, and falls back to the first profile', () => {
   const config = `${HEAD}profiles: [{schedulerName: a}, {schedulerName: b}]`;
   const profilesWith = (chosen?: string): string[] =>
     ['b', 'other'].map((schedulerName) =>
@@ -196,7 +196,7 @@ test.for<[string, string, number]>([
   await expect(compare(options)).rejects.not.toHaveProperty('file');
 });
 
-test('a configuration can be an object, and one that changes nothing counts as none', () => {
+test('a scheduler configuration can be an object, and is ignored if it only has defaults', () => {
   expect(new Rule({ config: { percentageOfNodesToScore: 50 } }).isConfigured).toBe(true);
   expect(new Rule({ config: `# Mine\n---\n${HEAD}` }).options).toEqual({ plugins: [] });
 });
@@ -208,7 +208,7 @@ test('hasPluginActed is true if a plugin from a factory has an untraced hook', a
   expect(days[0]?.with.hasPluginActed).toBe(true);
 });
 
-test('a profile that only a DaemonSet’s Pod names is unused', async () => {
+test('unusedProfiles includes a profile that only a DaemonSet’s Pod names', async () => {
   const daemon = pod('logs', { nodeName: 'a1', schedulerName: 'b' }, ownedBy('DaemonSet', 'logs'));
   const config = `${HEAD}profiles: [{schedulerName: a}, {schedulerName: b}]`;
   host.note = vi.fn();

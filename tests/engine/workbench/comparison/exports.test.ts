@@ -50,7 +50,7 @@ const scoring = (read: Score): Pick<ComparisonOptions, 'scheduler'> => {
   return { scheduler: { plugins: [{ plugin, weight: 9 }] } };
 };
 
-test('Pods arrive app by app if the file says where they run, and otherwise one by one', () => {
+test('planDay groups Pod arrivals by app if the Pods have a nodeName, and otherwise mixes the apps', () => {
   const ordersOf = (spec: object): string[] => {
     const workload = buildWorkload(readClusterFile(fileOf([node('a1'), ...replicas(spec)])));
     const letterOf = (index: number) => workload.pods[index]?.metadata.name?.[0];
@@ -135,7 +135,7 @@ test('no field is reported missing if exports keep it, it was added back, or the
   expect(results.map(({ missing }) => missing)).toEqual([undefined, undefined, undefined]);
 });
 
-test('a configuration that changes ImageLocality needs the nodes’ images', async () => {
+test('changing ImageLocality reports the nodes’ images as missing from an export', async () => {
   const missingWith = async (plugins: string, file = cluster) =>
     (await compare({ cluster: file, scheduler: { config: `${HEAD}profiles: [{ plugins: ${plugins} }]` } }))
       .missing;
@@ -193,7 +193,7 @@ test.for<[string, object[]]>([
 });
 
 test.for(['a List', 'documents'])(
-  'reading %s stops at the limit, and Pods that have ended don’t count',
+  'readClusterFile stops reading %s at the Pod limit, which excludes finished Pods',
   (form) => {
     const text = (phase: string, end: string): string => {
       const pods = Array.from(

@@ -99,7 +99,7 @@ test('a running Pod that no longer passes the filters stays on its node, and cou
   ]);
 });
 
-test('a running Pod doesn’t conflict with itself, and a Pod that stays on its node isn’t preempted', async () => {
+test('a running Pod doesn’t conflict with itself, and a Pod that’s pinned to its node isn’t preempted', async () => {
   const labelSelector = { matchLabels: { app: 'db' } };
   const alone = [{ labelSelector, topologyKey: 'kubernetes.io/hostname' }];
   const affinity = { podAntiAffinity: { requiredDuringSchedulingIgnoredDuringExecution: alone } };
@@ -159,7 +159,7 @@ test.for(['as it is', 'pasted'])(
 );
 
 test.for([0, 30_000])(
-  'what’s typed into the file reaches the plugin, with %i more characters',
+  'a plugin sees the cluster file’s custom fields, with %i characters of padding',
   async (padding) => {
     const images = [{ names: ['shop:1'], sizeBytes: 9e8 }];
     const template = {
@@ -184,7 +184,7 @@ test.for([0, 30_000])(
   },
 );
 
-test('an export keeps each Pod’s name, node and age, and writes its owner once', async () => {
+test('a shortened export keeps each Pod’s name, node and age, and lists each owner once', async () => {
   const at = (day: number) => ({ creationTimestamp: `2026-01-0${day}T00:00:00Z` });
   const daemon = (app: string, nodeName: string) =>
     pod(`${app}-${nodeName[1]}`, { nodeName }, ownedBy('DaemonSet', app));
@@ -259,7 +259,7 @@ const twoProfiles = `${head}profiles:\n  - schedulerName: default-scheduler\n  -
 const inConfigMap = (text: string): string =>
   `kind: ServiceAccount\n---\nkind: ConfigMap\ndata:\n  other: a\n  config.yaml: |\n${text.replace(/^(?=.)/gm, '    ')}`;
 
-test('a profile that no Pod names is reported, and can be tried on all of them', async () => {
+test('an unused scheduler profile is reported, and the `profile` option applies it to all Pods', async () => {
   const objects = [node('a1'), node('a2'), pod('a'), pod('b')];
   const scheduler = { config: inConfigMap(twoProfiles) };
   const [asked, tried] = [
@@ -359,15 +359,18 @@ test.for<[string, string, number]>([
   ['no longer reads `v1beta1`', inConfigMap(head.replace('/v1', '/v1beta1')), 7],
   ['unknown field', inConfigMap(`${head}profile: []\n`), 9],
   ["isn't valid YAML", `${head}a: b: c`, 3],
-])('a configuration is refused with “%s”', async ([message, config, line]) => {
-  host.files = { 'scheduler.yaml': config };
-  await expect(compare([node('a1'), pod('a')], { scheduler: { config } })).rejects.toMatchObject({
-    line,
-    message: expect.stringContaining(message),
-  });
-});
+])(
+  'an invalid scheduler configuration is rejected with “%s” and a line number',
+  async ([message, config, line]) => {
+    host.files = { 'scheduler.yaml': config };
+    await expect(compare([node('a1'), pod('a')], { scheduler: { config } })).rejects.toMatchObject({
+      line,
+      message: expect.stringContaining(message),
+    });
+  },
+);
 
-test('on 20 nodes, the results include those measured with kube-scheduler 1.34.3', {
+test('on 20 nodes, the simulated metrics cover the values measured with kube-scheduler 1.34.3', {
   tags: ['slow'],
 }, async () => {
   const cluster = readFileSync('tests/engine/workbench/comparison/twenty-nodes.yaml', 'utf8');

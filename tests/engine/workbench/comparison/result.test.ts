@@ -90,7 +90,7 @@ test('findExtraMetrics finds the fullest node by percentage, and returns the two
 });
 
 test.for(fewUnlessSoak([1, 2, 3, 4], 2))(
-  'a rule that only adds noise gets no finding (seed %i)',
+  'a plugin with random scores causes no significant change (seed %i)',
   { tags: ['slow'] },
   async (seed) => {
     const score = ({ metadata }: ReadonlyPod, { name, pods }: NodeInfo): number =>

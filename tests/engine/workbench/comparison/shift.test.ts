@@ -1,5 +1,6 @@
 /**
  * Tests `findShift`, which finds the node label that best describes where a scheduler change moved the Pods.
+ * A "day" is one round in which all Pods are scheduled from scratch.
  */
 import { expect, test } from 'vitest';
 import type { Comparison } from '#engine';

@@ -1,4 +1,7 @@
-/** A comparison comes to a verdict even if a plugin is random, or makes Pods preempt each other forever. */
+/**
+ * Tests that `compareSchedulers` finishes with repeatable results, even if a plugin is random or causes
+ * endless preemption. A "day" is one round in which all Pods are scheduled from scratch.
+ */
 import { expect, test } from 'vitest';
 import { type AnyPlugin, compareSchedulers, type PluginOrFactory, Status } from '#engine';
 import { fileOf, node, ownedBy, pod } from './objects.ts';

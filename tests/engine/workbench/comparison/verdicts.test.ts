@@ -1,5 +1,6 @@
 /**
- * Tests the figures (metrics), tables and notes of a scheduler comparison, using fake results. By default,
+ * Tests the figures (metrics), tables and notes of a scheduler comparison, using fake results. A "day" is one
+ * round of scheduling all Pods, and the two "sides" are without and with the reader's plugin. By default,
  * nodes 0 and 1 are in one zone, and nodes 2 and 3 in another.
  */
 import { expect, test } from 'vitest';
@@ -61,7 +62,7 @@ function buildComparison(before: string, after: string, options: Options = {}): 
   return { ...cluster, days: Array.from({ length: days }, day) };
 }
 
-test('a day’s figures leave out DaemonSets, and only count nodes in use', () => {
+test('computeFigures ignores DaemonSet Pods, and only adds up the cost of nodes in use', () => {
   const options = { apps: 'daemon daemon auth auth cart cart ml db db', prices: ['0.1', '0.2', 'free', '7'] };
   expect(buildComparison('33012ww2p', '', options).days[0]?.without.figures).toEqual({
     pending: 1,
@@ -79,11 +80,14 @@ test.for<[string, string, Options, string]>([
   ['0213', '0213', { zones: 'aaaa' }, 'pending nodes'],
   ['0213 021w', '0213', { prices: ['1'], own: [1, 1] }, 'pending waiting nodes zones cost own'],
   ['0213', '0213', { days: 0 }, 'pending nodes zones'],
-])('from %s to %s with %j, the table has: %s', ([before, after, options, figures]) => {
-  expect(buildSeries(buildComparison(before, after, options)).map(({ figure }) => figure)).toEqual(
-    figures.split(' '),
-  );
-});
+])(
+  'for placements from %s to %s with %j, the table has the metrics: %s',
+  ([before, after, options, figures]) => {
+    expect(buildSeries(buildComparison(before, after, options)).map(({ figure }) => figure)).toEqual(
+      figures.split(' '),
+    );
+  },
+);
 
 test('verdictOf doesn’t say “better” if a few large losses cancel out many small wins', () => {
   const after = (loss: number): number[] => [...Array(28).fill(0), loss, loss];
@@ -91,7 +95,7 @@ test('verdictOf doesn’t say “better” if a few large losses cancel out many
   expect(verdicts).toEqual(['better', 'could be chance', 'could be chance']);
 });
 
-test('shortNumber shows fewer decimals for larger numbers', () => {
+test('formatShortNumber shows fewer decimals for larger numbers', () => {
   const shown = [0.044, 0.16, 99.94, 100.4, 1234.5, -0.044, -250.2].map(formatShortNumber);
   expect(shown).toEqual(['0.04', '0.2', '99.9', '100', '1235', '-0.04', '-250']);
 });
@@ -118,8 +122,8 @@ test('the table has each side’s mean and range, and the verdict', () => {
     ['nodes in use', '3.5 (3–4)', '1.7 (1–2)', 'better', 'good'],
     ['apps in one zone', '0', '1.3 (1–2)', 'worse', 'bad'],
   ]);
-  // Unlike `buildFindingsView`, the table that saved programs print (`countsOf`) also counts an app whose second Pod
-  // has no node.
+  // Unlike `buildFindingsView`, `buildCountsView` (which saved programs print) counts an app as being in one
+  // zone if its second Pod has no node.
   const unfit = buildComparison('0202', '020p');
   expect([buildFindingsView, buildCountsView].map((view) => rowsOf(view(unfit))[2]?.[2])).toEqual(['0', '1']);
 });
@@ -152,7 +156,7 @@ test('ruleNameOf includes the plugin if it had an effect on any day', () => {
   expect(ruleNameOf({ ...buildComparison('0', '0'), isConfigured: true })).toBe('your changes');
 });
 
-test('the caption names the app that lacks a node, with its days on both sides', () => {
+test('the caption names an unscheduled app, and says how often that happens with and without the plugin', () => {
   const captionOf = (before: string, after: string) =>
     (buildFindingsView(buildComparison(before, after)) as { caption: string }).caption.replace(
       /^.*?\. ?/,

@@ -22,31 +22,31 @@ const owner = (kind: string, name: string, spec = {}, metadata = {}, podSpec = {
 
 test.for<[string, object[], string]>([
   ['a Deployment has one Pod by default', [owner('Deployment', 'web')], 'web-1'],
-  ['a StatefulSet counts from 0', [owner('StatefulSet', 'db', { replicas: 2 })], 'db-0 db-1'],
+  ['a StatefulSet’s Pods are numbered from 0', [owner('StatefulSet', 'db', { replicas: 2 })], 'db-0 db-1'],
   [
-    'a Job has its parallelism',
+    'a Job has as many Pods as its parallelism',
     [owner('Job', 'job', { parallelism: 2 }, { annotations: { a: 'b' } })],
     'job-1 job-2',
   ],
-  ['no replicas, no Pods', [owner('Deployment', 'web', { replicas: 0 }), pod('a')], 'a'],
+  ['a Deployment with 0 replicas has no Pods', [owner('Deployment', 'web', { replicas: 0 }), pod('a')], 'a'],
   [
-    'two owners with one name share its numbers',
+    'two workloads with the same name get distinct Pod names',
     [owner('Deployment', 'web'), owner('Job', 'web')],
     'web-1 web-2',
   ],
   ['a bare Pod keeps its name', [pod('web-1'), owner('Deployment', 'web')], 'web-1 web-2'],
   [
-    'an owner whose Pods are there makes no more',
+    'a workload whose Pods are in the file gets no extra Pods',
     [pod('x', {}, ownedBy('StatefulSet', 'db')), owner('StatefulSet', 'db', { replicas: 2 })],
     'x',
   ],
   [
-    'a Deployment’s ReplicaSet makes none',
+    'a Deployment’s ReplicaSet adds no extra Pods',
     [owner('Deployment', 'web'), owner('ReplicaSet', 'web-5d', {}, ownedBy('Deployment', 'web'))],
     'web-1',
   ],
   [
-    'listed Pods come first',
+    'the Pods in the one-pod/pods annotation come before generated ones',
     [owner('Deployment', 'web', { replicas: 3 }, { annotations: { 'one-pod/pods': ' x  a1\n \ny -\n' } })],
     'x y web-1',
   ],
@@ -99,7 +99,7 @@ test('a Pod has the owner and the labels that its controller would give it', () 
   ]);
 });
 
-test('a Pod’s app is its controller, or else a label, or else its name', () => {
+test('appOf uses the controller’s name, and falls back to a label and then the Pod’s name', () => {
   const ownerReferences = [
     { kind: 'Other', name: 'other' },
     { kind: 'Job', name: 'job', controller: true },
@@ -245,7 +245,7 @@ test.for<[string, string, number]>([
   ['whole number', deployment(`{replicas: -1, ${TEMPLATE}}`), 6],
   ['whole number', deployment(`{replicas: 1.5, ${TEMPLATE}}`), 6],
   ['5,000 Pods', `${deployment(`{replicas: 5000, ${TEMPLATE}}`)}\n---\n${fileOf([pod('a')])}`, 6],
-])('a file is refused with “%s”', ([message, text, line]) => {
+])('an invalid cluster file is rejected with “%s” and a line number', ([message, text, line]) => {
   expect(() => buildWorkload(readClusterFile(text))).toThrow(
     expect.objectContaining({ line, message: expect.stringContaining(message) }),
   );

@@ -68,7 +68,7 @@ test.for<[object, string]>([
   [object('Pod', 'a', { spec: { hostNetwork: 1 } }), '`spec.hostNetwork` should be true or false'],
   [object('Pod', 'a', { spec: { nodeName: [] } }), '`spec.nodeName` should be a single value'],
   [object('Pod', 'a', { spec: { overhead: { cpu: 'a' } } }), '`spec.overhead.cpu` should be a quantity'],
-])('%j is refused', ([wrong, message]) => {
+])('ClusterFile rejects the invalid object %j', ([wrong, message]) => {
   expect(() => fileOf('needed', object('Node', 'first'), wrong)).toThrow(
     expect.objectContaining({ line: 7, message: expect.stringContaining(message) }),
   );
@@ -77,7 +77,7 @@ test.for<[object, string]>([
 test.for([
   ['Node', 200],
   ['Pod', 5_000],
-] as const)('the limit for the kind %s is %i', ([kind, limit]) => {
+] as const)('ClusterFile limits the number of %s objects to %i', ([kind, limit]) => {
   const file = fileOf(
     'needed',
     object('Service', 'a'),

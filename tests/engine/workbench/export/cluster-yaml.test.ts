@@ -120,7 +120,7 @@ test('a DaemonSet loses the affinity that ties each Pod to its node, and keeps a
 test.for<[string, Pod[], string]>([
   ['a DaemonSet that skips a node', [agent('b')], 'agent-b b\n'],
   [
-    'a DaemonSet with an odd Pod',
+    'a DaemonSet with one differing Pod',
     [agent('a'), agent('b'), agent('c', { priority: 1 })],
     'agent-a a\nagent-b b\n',
   ],

@@ -39,7 +39,7 @@ const readers: Record<string, (text: string) => [unknown, number | undefined][]>
     inClusterFile(text + (text.startsWith('\ufffd') ? '\n\0' : '\n').repeat(30_000)),
 };
 
-describe.each(Object.entries(readers))('%s', (_, read) => {
+describe.each(Object.entries(readers))('the parser for %s', (_, read) => {
   test.for<[string, string, Record<string, number>]>([
     ['two documents', `${a}\n---\n${b}`, { a: 1, b: 10 }],
     ['empty documents and comments', `---\n# Mine\n--- # Next\n\n${a}\n---\n`, { a: 5 }],
@@ -105,7 +105,7 @@ describe.each(Object.entries(readers))('%s', (_, read) => {
     ['Line 3 has a comment', '{\n  "a": "http://b \\" //",\n  // Mine\n  "kind": "Pod"\n}', 3],
     ['Line 1 has a comment', `/* Mine */\n${json('a').replaceAll(':', ': ')}`, 1],
     ["isn't valid YAML", `# $ kubectl apply\n${a} // b\n  c: d: e`, 10],
-  ])('says “%s”', ([message, text, line]) => {
+  ])('rejects malformed text with “%s” and a line number', ([message, text, line]) => {
     expect(() => read(text)).toThrow(
       expect.objectContaining({ message: expect.stringContaining(message), line }),
     );
@@ -130,11 +130,11 @@ test.for([
   ['a:\n  b:\n    \u200bc: d', 'Line 3 has a zero-width space (U+200B)'],
   ['a:\u2003b', 'Line 1 has a special space (U+2003)'],
   ['{\n"a": "http://b",\n"c" "d": [}', "isn't valid YAML"],
-])('%j is refused', ([text = '', message]) => {
+])('readPasted rejects %j with “%s”', ([text = '', message]) => {
   expect(() => readPasted(text)).toThrow(message);
 });
 
-test('a no-break space in a value, and a comment that mentions ytt, are fine', () => {
+test('readPasted accepts a no-break space in a value, and ytt syntax inside a comment', () => {
   expect(readPasted('a: \u00a0b # #@ load(\nc:')[0]?.value).toEqual({ a: '\u00a0b', c: null });
   expect(readPasted('a: |\n  \u00a0b')[0]?.value).toEqual({ a: '\u00a0b' });
 });
@@ -165,7 +165,7 @@ test.for<[string, boolean]>([
   ['b: $c', false],
   ['$b: c', false],
   ['b:\n  cc: |-  \n    d\n    {{ e }}', false],
-])('next to a syntax error, %j is reported as a template: %s', ([text, isTemplate]) => {
+])('whether readPasted blames a syntax error on a template if the text has %j: %s', ([text, isTemplate]) => {
   expect(() => readPasted(`${text}\nz: [`)).toThrow(isTemplate ? 'template' : "isn't valid YAML");
 });
 

@@ -63,7 +63,7 @@ describe.each([
         )
         .join(''),
     }),
-  )('%s', async (_name, text) => {
+  )('%s is parsed into the expected objects', async (_name, text) => {
     expect(await read(text + end)).toEqual(objects);
   });
 
@@ -91,7 +91,7 @@ describe.each([
     await expect(read(text + end)).rejects.toThrow(message);
   });
 
-  test('a Pod isn’t cut where one of its fields looks like a document’s start or end', async () => {
+  test('keeps a Pod whole if its fields look like the start or end of a document', async () => {
     const pod = `kind: Pod
 metadata:
   name: a
@@ -136,7 +136,7 @@ test.for([
   expect([...file.objects.keys()]).toEqual(objects);
 });
 
-test('the API server’s compact PodList gives its kind to its items, and to no other list', async () => {
+test('a PodList’s kind is applied to its `items`, and its other arrays are ignored', async () => {
   const pod = { metadata: { name: 'a' } };
   expect(await read(JSON.stringify({ kind: 'PodList', items: [pod], other: [{}] }))).toEqual([
     { kind: 'Pod', ...pod },
@@ -166,7 +166,7 @@ test('text that isn’t YAML or JSON goes to the fallback reader, line by line',
   expect(lines).toEqual(['', 'Name: a', '  kind: b', 'end']);
 });
 
-test('copied lines lose what the terminal or the chat added', () => {
+test('copied lines are stripped of terminal and chat formatting', () => {
   expect(cleanLine('> \x1b[1ma:\u00a0b\u200b')).toBe('a: b');
   expect(plainLine('a\t&lt;“b”&#39;&amp;\tc')).toBe(`a       <"b"'&amp;      c`);
   expect(['$ k get pods', ' $ k get pods', 'kind: Pod'].map(isNoise)).toEqual([true, false, false]);

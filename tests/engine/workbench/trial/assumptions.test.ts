@@ -17,10 +17,15 @@ const expression = (operator: string) =>
   selecting({ matchExpressions: [{ key: 'a', operator, values: ['x', 'y'] }] });
 
 test.for<[string, object[], object[], string[]]>([
-  ['the first value of In', [expression('In')], [pod('a')], ['a=x, so we assumed that default']],
-  ['nothing for NotIn', [expression('NotIn')], [pod('a')], []],
   [
-    'the first namespaced object’s',
+    'assumes the first value of an In expression',
+    [expression('In')],
+    [pod('a')],
+    ['a=x, so we assumed that default'],
+  ],
+  ['assumes no label for a NotIn expression', [expression('NotIn')], [pod('a')], []],
+  [
+    'labels the namespace of the first namespaced object',
     [labels({ a: 'b' })],
     [
       object('ClusterRole rbac.authorization.k8s.io/v1', 'r'),
@@ -28,10 +33,25 @@ test.for<[string, object[], object[], string[]]>([
     ],
     ['a=b, so we assumed that kube-public'],
   ],
-  ['nothing if the file has namespaces', [labels({ a: 'b' })], [object('Namespace', 'shop'), pod('a')], []],
-  ['no other name', [labels({ 'kubernetes.io/metadata.name': 'prod', a: 'b' })], [pod('a')], []],
-  ['one value for each label', [labels({ a: 'b' }), labels({ a: 'c' }, 'c')], [pod('a')], ['a=b, so']],
-])('a trial assumes namespace labels to match a binding: %s', async ([, bindings, objects, notes]) => {
+  [
+    'assumes no label if the file has Namespaces',
+    [labels({ a: 'b' })],
+    [object('Namespace', 'shop'), pod('a')],
+    [],
+  ],
+  [
+    'doesn’t assume a different namespace name',
+    [labels({ 'kubernetes.io/metadata.name': 'prod', a: 'b' })],
+    [pod('a')],
+    [],
+  ],
+  [
+    'assumes only one value for each label',
+    [labels({ a: 'b' }), labels({ a: 'c' }, 'c')],
+    [pod('a')],
+    ['a=b, so'],
+  ],
+])('to match a binding’s namespaceSelector, a trial %s', async ([, bindings, objects, notes]) => {
   expect((await runTrial([denyPods, ...bindings], objects)).notes).toEqual(
     notes.map((each) => expect.stringContaining(each)),
   );
@@ -133,7 +153,7 @@ test.for<[string, object[], string]>([
   ['namespaced', [limit({ namespace: 'kube-public' })], 'denied'],
   ['namespaced', [limit(), binding({ paramRef })], 'denied'],
   ['namespaced', [limit(), binding({ paramRef: { ...paramRef, name: 'other' } })], 'not matched'],
-])('params of a custom kind are %s (%#)', async ([scope, others, result]) => {
+])('the assumed CRD for a policy’s params is %s (%#)', async ([scope, others, result]) => {
   const { rows, notes, cluster } = await runTrial([withParams, ...others], [pod('a')]);
   expect(rows.at(-1)).toBe(`Pod a: ${result}`);
   expect(notes[0]).toContain(`a ${scope} one`);

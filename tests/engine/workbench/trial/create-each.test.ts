@@ -1,5 +1,6 @@
 /**
- * Tests trials that create each object in a file. Each gets the admission policy's verdict, or "not tested".
+ * Tests admission trials, which send a create request for each object in a file. Each object gets the
+ * policy's verdict, or "not tested".
  */
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -195,7 +196,7 @@ test.each([
   ],
   [object('ConfigMap', 'a/b'), '', "may not contain '/'"],
 ])(
-  'an object that never gets to the rule is not tested, and the next one is (%#)',
+  'an invalid object is reported as not tested, and the trial continues (%#)',
   async (refused, by, reason) => {
     const { admissions } = await runTrial(denyAll, [refused, pod('b')]);
     expect(admissions).toMatchObject([
@@ -284,7 +285,7 @@ test('after a trial, scheduling resumes, and policies and RBAC apply to everyone
   expect((await cluster.kubectl('get pods --as jane')).stderr).toContain('Forbidden');
 });
 
-test('a policy that denies everything denies each object that gets to it', async () => {
+test('a deny-all policy denies every valid object in a random file', async () => {
   const makers: readonly (readonly [(name: string) => object, 'denied' | 'not tested'])[] = [
     [(name) => pod(name), 'denied'],
     [() => pod('nginx'), 'denied'],
@@ -327,7 +328,7 @@ test('a policy that denies everything denies each object that gets to it', async
   await fc.assert(property, { seed: 1, numRuns: 10 * Number(process.env['SOAK'] ?? 1) });
 });
 
-test('a workload has its Pods’ result if an exported Pod has their name, or if its own name is generated', async () => {
+test('a workload gets its Pods’ result despite generateName or a name clash with an exported Pod', async () => {
   const { rows } = await runTrial(
     [denyPods, binding({ validationActions: ['Warn', 'Audit'] })],
     [

@@ -129,7 +129,7 @@ describe('the guessed namespace of an object that has none', () => {
     ['size(object.metadata.namespace) < 10', GUESS],
     ["request.namespace in ['ops', 'ci']", 'denied, unless it goes to another namespace'],
     ["request.namespace != 'default'", 'denied, unless it goes to another namespace'],
-  ])('%s', async (expression, answer) => {
+  ])('with the validation `%s`, leads to the result “%s”', async (expression, answer) => {
     expect(await trialResults(policy(expression, pods, { variables }), [pod('a')])).toEqual([answer]);
   });
 

@@ -15,43 +15,51 @@ const needsTeam = policy('has(object.metadata.labels)', pods);
 const when = (expression: string): object => ({ matchConditions: [{ name: 'c', expression }] });
 
 test.for<[string, object[], string]>([
-  ['a label that leaves a namespace out', [denyAll, unlessTrusted], TRUSTED],
+  ['names a label that would exempt the namespace', [denyAll, unlessTrusted], TRUSTED],
   [
-    'a value that leaves it out',
+    'names the label values that would exempt the namespace',
     [denyAll, binding({ matchResources: selector('NotIn', 'env', 'dev', 'test') })],
     'denied, unless the namespace has `env=dev` or `env=test`',
   ],
   [
-    'nothing for a name that leaves it out',
+    'is omitted if namespaces are only exempted by name',
     [denyAll, binding({ matchResources: selector('NotIn', 'kubernetes.io/metadata.name', 'kube-system') })],
     'denied',
   ],
-  ['nothing if the Namespace is there', [denyAll, unlessTrusted, object('Namespace', 'shop')], 'denied'],
-  ['nothing for a pass', [policy('true', pods), unlessTrusted], 'allowed'],
-  ['nothing if another binding denies', [denyAll, unlessTrusted, renamed(binding(), 'c')], 'denied'],
   [
-    'the binding that denies, next to one that warns',
+    'is omitted if the file has the Namespace',
+    [denyAll, unlessTrusted, object('Namespace', 'shop')],
+    'denied',
+  ],
+  ['is omitted for an allowed object', [policy('true', pods), unlessTrusted], 'allowed'],
+  [
+    'is omitted if another binding always denies',
+    [denyAll, unlessTrusted, renamed(binding(), 'c')],
+    'denied',
+  ],
+  [
+    'is kept if another binding only warns',
     [denyAll, unlessTrusted, renamed(binding({ validationActions: ['Warn'] }), 'c')],
     TRUSTED,
   ],
-  ['nothing if a second policy is certain', [denyAll, unlessTrusted, renamed(denyAll, 'q')], 'denied'],
+  ['is omitted if a second policy always denies', [denyAll, unlessTrusted, renamed(denyAll, 'q')], 'denied'],
   [
-    'the guess of two policies',
+    'appears once if two policies depend on the same guess',
     [denyAll, unlessTrusted, renamed(policy("'trusted' in namespaceObject.metadata.labels", pods), 'q')],
     TRUSTED,
   ],
   [
-    'what a second policy’s pass depends on',
+    'is followed by the guess that let a second policy pass',
     [denyAll, unlessTrusted, renamed(policy("request.userInfo.username != 'bob'", pods), 'q')],
     `${TRUSTED}: the user`,
   ],
   [
-    'a match condition that held',
+    'mentions the user if a match condition reads the username',
     [policy('false', pods, when("request.userInfo.username != 'robot'"))],
     'denied, unless another user sends it',
   ],
   [
-    'a mutation that a selector skipped',
+    'names a mutating policy that a selector skipped',
     [
       needsTeam,
       labelingPolicy(undefined, {}, selector('In', 'inject', 'yes')),
@@ -60,12 +68,12 @@ test.for<[string, object[], string]>([
     'denied, unless the namespace has `inject=yes`, and m changes it',
   ],
   [
-    'a mutation that a condition skipped',
+    'names a mutating policy that a match condition skipped',
     [needsTeam, labelingPolicy(undefined, when("request.userInfo.username == 'robot'"))],
     'denied, unless another user sends it, and m changes it',
   ],
   [
-    'what a mutation read',
+    'names a namespace label that a mutating policy read',
     [
       policy("object.metadata.labels.team != 'none'", pods),
       labelingPolicy("namespaceObject.metadata.labels[?'team'].orValue('none')"),
@@ -73,16 +81,16 @@ test.for<[string, object[], string]>([
     'denied, unless the namespace has `team`',
   ],
   [
-    'it for a warning, too',
+    'is added to a warning',
     [denyAll, binding({ validationActions: ['Warn'], matchResources: selector('DoesNotExist', 'trusted') })],
     'warned, unless the namespace has `trusted`',
   ],
   [
-    'it for a change, too',
+    'is added to a mutation',
     [labelingPolicy(undefined, {}, selector('DoesNotExist', 'trusted'))],
     'changed, unless the namespace has `trusted`',
   ],
-])('a result’s “unless” clause names %s', async ([, policies, answer]) => {
+])('a result’s “unless” clause %s', async ([, policies, answer]) => {
   expect((await trialResults(policies, inShop)).at(-1)).toBe(answer);
 });
 

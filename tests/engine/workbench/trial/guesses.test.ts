@@ -107,7 +107,7 @@ describe('the user', () => {
       'depends: the permissions of system:serviceaccount:ci:a',
     ],
     ["authorizer.path('/version').check('get').allowed()", { user: 'jane' }, 'allowed'],
-  ])('%s with %j', async (expression, options, answer) => {
+  ])('in `%s`, with the options %j, leads to the result “%s”', async (expression, options, answer) => {
     expect(await trialResults(policy(expression, pods), [pod('a')], options)).toEqual([answer]);
   });
 

@@ -50,7 +50,7 @@ test.each([
     [policy('has(object.spec.hostPid)', rule('pods', '*', { apiGroups: [''], apiVersions: ['v1'] }))],
     "Type check: undefined field 'hostPid' in Pod.",
   ],
-])('a likely mistake gets a warning (%#)', async (policies, message) => {
+])('a likely mistake in policy.yaml gets a warning (%#)', async (policies, message) => {
   const { cluster } = await runTrial(policies, [pod('a')]);
   expect(
     cluster.trace.ofKind('manifest.noted').flatMap(({ data }) => (data.isWarning ? data.message : [])),
@@ -64,12 +64,15 @@ test.each([
   [[], [], 'objects.yaml', /has no objects/],
   [[], [{ kind: 'Pod' }], 'objects.yaml', /needs an `apiVersion` and a `kind`/],
   [[], [{ apiVersion: 'v1', kind: 'Pod' }], 'objects.yaml', /needs a `metadata.name`/],
-])('a file that can’t be used is an error (%#)', async (policies, objects, file, message) => {
-  await expect(runTrial(policies, objects)).rejects.toMatchObject({
-    file,
-    message: expect.stringMatching(message),
-  });
-});
+])(
+  'an unusable policy.yaml or objects.yaml is rejected with its file name (%#)',
+  async (policies, objects, file, message) => {
+    await expect(runTrial(policies, objects)).rejects.toMatchObject({
+      file,
+      message: expect.stringMatching(message),
+    });
+  },
+);
 
 test('a policy in objects.yaml applies to the other objects, or gets a note if there are none', async () => {
   expect((await runTrial([], [pod('a'), policy('false')])).rows).toEqual(['Pod a: denied']);

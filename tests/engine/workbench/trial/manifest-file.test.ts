@@ -31,7 +31,7 @@ test.for<[string, string, number]>([
   ['needs an `apiVersion` and a `kind`', `${POD}---\napiVersion: v1`, 5],
   ['needs a `metadata.name`', `${HEAD}metadata: {name: 7}`, 3],
   ['must be strings', `${HEAD}metadata: {name: a, namespace: 7}`, 3],
-])('a file is refused with “%s” (%#)', ([message, text, line]) => {
+])('parseManifests rejects an invalid file with “%s” and a line number (%#)', ([message, text, line]) => {
   expect(() => parseManifests('a.yaml', text)).toThrow(
     expect.objectContaining({ file: 'a.yaml', line, message: expect.stringContaining(message) }),
   );
@@ -40,7 +40,7 @@ test.for<[string, string, number]>([
 test.for([
   ['Kyverno', 'kind: ClusterPolicy\napiVersion: kyverno.io/v1'],
   ['Gatekeeper', 'kind: ConstraintTemplate\napiVersion: templates.gatekeeper.sh/v1'],
-])('%s’s policy can be read as an object, and is refused as a policy', ([tool, text]) => {
+])('a %s policy is parsed, but refuseForeignPolicy rejects it', ([tool, text]) => {
   const manifests = parseManifests('a.yaml', `${text}\nmetadata: {name: a}`);
   expect(() => manifests.map(refuseForeignPolicy)).toThrow(
     expect.objectContaining({ line: 2, message: expect.stringContaining(`is for ${tool}`) }),
@@ -82,7 +82,7 @@ test.for([
   [1, '12:1', 16],
   [2, '1:13', 17],
   [2, '1:15', 18],
-])('in expression %i, the position %s is on line %i', ([index, position, line]) => {
+])('a CEL error in expression %i at %s maps to line %i of the file', ([index, position, line]) => {
   const text = `ERROR: <input>:${position}: Oh no\n | more`;
   expect(parseCelIssues(text, policy, `spec.validations[${index}].expression`)).toEqual([
     { line, message: 'Oh no' },

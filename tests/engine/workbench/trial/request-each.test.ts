@@ -27,7 +27,7 @@ test('a deletion can be tested even if the policy would deny creating the object
   expect(output).toContain("pod/bad wasn't tested: We couldn't store it first");
 });
 
-test('the garbage collector deletes a workload’s Pods', async () => {
+test('deleting a workload also tests the garbage collector’s deletion of its Pods', async () => {
   const { admissions } = await runTrial(
     policy("!request.userInfo.username.endsWith(':generic-garbage-collector')", rule('pods', 'DELETE')),
     [workload('Deployment', 'a')],
@@ -89,19 +89,22 @@ test.each([
   ['portforward', "object.kind == 'PodPortForwardOptions'"],
   ['ephemeralcontainers', "object.spec.ephemeralContainers[0].image == 'busybox'"],
   ['eviction', "object.kind == 'Eviction'"],
-] as const)('%s goes to each Pod, and to a Pod of each workload', async (request, expression) => {
-  const { admissions } = await runTrial(
-    policy(`${expression} && request.name != 'b'`, rule(`pods/${request}`)),
-    [pod('a', { nodeName: 'node-1' }), pod('b'), workload('Deployment', 'c'), service('d')],
-    { request },
-  );
-  expect(admissions.map(({ kind, result, isAccepted }) => [kind, result, isAccepted])).toEqual([
-    ['Pod', 'allowed', true],
-    ['Pod', 'denied', false],
-    ['Deployment', 'allowed', true],
-    ['Service', 'not tested', false],
-  ]);
-});
+] as const)(
+  'the request type %s is sent for each Pod, and for one Pod of each workload',
+  async (request, expression) => {
+    const { admissions } = await runTrial(
+      policy(`${expression} && request.name != 'b'`, rule(`pods/${request}`)),
+      [pod('a', { nodeName: 'node-1' }), pod('b'), workload('Deployment', 'c'), service('d')],
+      { request },
+    );
+    expect(admissions.map(({ kind, result, isAccepted }) => [kind, result, isAccepted])).toEqual([
+      ['Pod', 'allowed', true],
+      ['Pod', 'denied', false],
+      ['Deployment', 'allowed', true],
+      ['Service', 'not tested', false],
+    ]);
+  },
+);
 
 describe('a custom user', () => {
   test('needs no permissions, even to create a role, but a policy’s authorizer check uses RBAC', async () => {
@@ -147,7 +150,7 @@ describe('the trace describes which requests a policy or webhook matches', () =>
     ['deployments/*', 'UPDATE', ['update', 'scale']],
     ['pods/*', 'UPDATE', ['update', 'ephemeralcontainers']],
     ['pods/status', '*', []],
-  ])('%s with %s', async (resources, operations, requests) => {
+  ])('for the resources %s and the operations %s', async (resources, operations, requests) => {
     expect(await ruleOf(policy('true', rule(resources, operations)), [service('a')])).toMatchObject({
       requests,
       readsUser: false,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { binding, object, pod, policy, rule, runTrial, workload } from './trial.ts';
 
-test('each result has its namespace and its request, and a Pod from a template is only a dry run', async () => {
+test('manifest.tried has each object’s namespace and request, and a template’s Pod isn’t stored', async () => {
   const { cluster } = await runTrial(policy('true'), [
     pod('a', {}, { namespace: 'shop' }),
     object('ClusterRole rbac.authorization.k8s.io/v1', 'b'),
