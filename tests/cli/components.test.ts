@@ -29,14 +29,17 @@ function decisionsIn(entries: readonly TransportEntry[]): string[] {
 test.each([
   ['scheduler', startScheduler, ['nginx node-1', 'picky Unschedulable', 'picky node-2']],
   ['kubelet', startKubelet, ['nginx Running', 'nginx Succeeded', 'nginx deleted']],
-] as const)('our %s makes the writes that the real API server accepted', async (name, start, decisions) => {
-  const entries: TransportEntry[] = loadRecording(name);
-  const sim = new Simulation();
-  const until = (at = 0) => sim.call('wait', () => sim.sleep(micros(at - sim.now)));
-  const replayed: TransportEntry[] = [];
-  await until(entries[0]?.at);
-  await start(sim, createRecordingTransport(sim, createReplayTransport(sim, entries), replayed));
-  await until((entries.at(-1)?.at ?? 0) + seconds(5));
-  expect(decisionsIn(entries)).toEqual(decisions);
-  expect(decisionsIn(replayed)).toEqual(decisions);
-});
+] as const)(
+  'our %s makes the same writes as in its recorded session with a real API server',
+  async (name, start, decisions) => {
+    const entries: TransportEntry[] = loadRecording(name);
+    const sim = new Simulation();
+    const until = (at = 0) => sim.call('wait', () => sim.sleep(micros(at - sim.now)));
+    const replayed: TransportEntry[] = [];
+    await until(entries[0]?.at);
+    await start(sim, createRecordingTransport(sim, createReplayTransport(sim, entries), replayed));
+    await until((entries.at(-1)?.at ?? 0) + seconds(5));
+    expect(decisionsIn(entries)).toEqual(decisions);
+    expect(decisionsIn(replayed)).toEqual(decisions);
+  },
+);

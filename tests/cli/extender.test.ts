@@ -91,7 +91,7 @@ describe('an extender that watches a cluster', () => {
     await expect.poll(() => JSON.stringify(extender.log)).toContain('counter.ts:12:');
   });
 
-  test('follows changes, also after a lost connection and after 410 Gone', async () => {
+  test('keeps its Pod cache up to date, even after a dropped watch or 410 Gone', async () => {
     expect(await scores()).toEqual([0, 1]);
     cluster.podEvent('ADDED', podOn('n1199', 'second'));
     await expect.poll(scores).toEqual([0, 3]);
@@ -123,7 +123,7 @@ describe('an extender without a kubeconfig', () => {
   });
   afterAll(() => extender.stop());
 
-  test("prints a scheduler configuration, rounds the scores, and warns about what's lost", async () => {
+  test('prints a working scheduler configuration, and warns that it sees no Pods and rounds scores', async () => {
     const cluster = new Cluster({ scheduler: { config: extender.printed } });
     await cluster.kubectl('run nginx --image nginx');
     await cluster.until({ pod: 'nginx', condition: 'PodScheduled' });

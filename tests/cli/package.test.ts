@@ -44,7 +44,7 @@ test('the package is under 2.6 MB without the book, and has no dependencies', ()
   ]);
 });
 
-test('npm can pack the installed copy again, to pass it on', async () => {
+test('npm pack works on an installed copy of the package', async () => {
   const pack = 'npm pack --dry-run --json ./node_modules/one-pod';
   const { exitCode, stdout, stderr } = await runToEnd('sh', ['-c', pack], { cwd: folder });
   expect(exitCode, stderr).toBe(0);
@@ -135,7 +135,7 @@ describe('trace', async () => {
     await cluster.until({ pod: 'nginx', phase: 'Running' });
     console.log('done');`;
 
-  test("prints the book's trace, also for a file that Windows saved as UTF-16", async () => {
+  test('prints the same trace as the engine, even for a UTF-16 file with CRLF line endings', async () => {
     const bytes = Buffer.from(`\uFEFF${program.replaceAll('\n', '\r\n')}`, 'utf16le');
     expect(await onePod('trace a.ts', bytes)).toEqual({
       stdout: `${cluster.trace}\n`,

@@ -29,7 +29,7 @@ const PLUGIN = fromWindows(`
 const named = (name: string) => ({ metadata: { name } });
 
 test.each(['score/plugin.ts', 'score.ts'])(
-  'the extender serves %s with its weight and a handle',
+  'the extender serves %s with its exported weight, and lets the plugin read the cluster',
   async (file) => {
     const { kubeconfig, close } = await startListWatchServer(
       { nodes: ['n0', 'n1', 'n2'].map(named), namespaces: [named('default')] },

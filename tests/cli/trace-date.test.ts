@@ -1,4 +1,4 @@
-/** A program that reads the time or draws random numbers can be repeated with `one-pod trace`. */
+/** Tests that `one-pod trace` is deterministic, even for a program that uses Date or Math.random. */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

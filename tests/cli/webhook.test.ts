@@ -9,7 +9,7 @@ import { objectsIn, type RunningService, readCellFile, runOnePod, startService }
 
 const exchanges = loadRecording('webhook');
 
-describe("the book's add-team.ts", () => {
+describe('one-pod webhook with the book’s add-team.ts', () => {
   let webhook: RunningService;
   beforeAll(async () => {
     webhook = await startService('webhook add-team.ts', { 'add-team.ts': readCellFile('gate/add-team.ts') });
@@ -94,7 +94,7 @@ describe('a hook that misbehaves', () => {
     status: { code: 500, message: expect.stringContaining(message) },
   });
 
-  test("gets the fields that Go leaves out, and can't patch if it's validating", async () => {
+  test('gets defaults for omitted request fields, and has its patch dropped if it’s validating', async () => {
     expect(await ask('fail')).toEqual({ uid: 'u', allowed: true, warnings: ['["",[]]'] });
   });
 

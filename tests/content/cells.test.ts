@@ -50,7 +50,7 @@ test('every program, except exercises and retired ones, suggests an edit and des
   expect(without.map(({ file }) => file)).toEqual([]);
 });
 
-describe('a program runs, and shows something else after the suggested change', () => {
+describe('a program runs, and its suggested change alters the output as the book says', () => {
   for (const [some, options] of fewThenSlow(placed, ({ file }) => file.startsWith('steps/')))
     test.each(some)('$file', options, async ({ file, opens, edits, outcome, evidence }) => {
       const original = await originalOf(file);

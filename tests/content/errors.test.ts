@@ -1,4 +1,4 @@
-/** Each program on the errors page shows the error that it's there for. */
+/** Checks that each example program on the errors page prints the error that it illustrates. */
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';

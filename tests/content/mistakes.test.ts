@@ -90,13 +90,17 @@ async function runWith(name: keyof typeof places, change: (rule: string) => stri
   return { feedback, line: error?.line, lines: rule.split('\n'), events: run.events };
 }
 
-test.for(mistakes)('%s: %j', { tags: ['slow'] }, async ([name, body, offset, message]) => {
-  const { feedback, line, lines } = await runWith(name, (rule) =>
-    rule.replace(/^( {4}.*\n)+/m, `${body.replace(/^ */gm, '    ')}\n`),
-  );
-  expect(feedback).toMatch(message);
-  expect(line && line - lines.findIndex((each) => each.startsWith(`  ${name}(`)) - 1).toBe(offset);
-});
+test.for(mistakes)(
+  '%s() with the body %j gets the expected feedback and line number',
+  { tags: ['slow'] },
+  async ([name, body, offset, message]) => {
+    const { feedback, line, lines } = await runWith(name, (rule) =>
+      rule.replace(/^( {4}.*\n)+/m, `${body.replace(/^ */gm, '    ')}\n`),
+    );
+    expect(feedback).toMatch(message);
+    expect(line && line - lines.findIndex((each) => each.startsWith(`  ${name}(`)) - 1).toBe(offset);
+  },
+);
 
 test.for([
   ['score', 'export const plugin', 'const plugin', 5, /doesn't export `plugin`.*write `export`/s],

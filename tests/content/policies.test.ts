@@ -61,7 +61,7 @@ test.each([
   'team-by-policy',
   'which-version/other-solution.yaml',
   'which-version/solution.yaml',
-])('%s lets you create, label and delete a good Pod', async (name) => {
+])('%s allows creating, labeling and deleting a compliant Pod', async (name) => {
   const cluster = await clusterOf(name);
   expect(await create(cluster, 'bare')).toBe(201);
   expect(await create(cluster, 'with-init', init(ALLOWED_IMAGE))).toBe(201);
@@ -69,14 +69,14 @@ test.each([
   expect(await errorOf(cluster, 'delete pod bare --wait=false')).toBe('');
 });
 
-test.each(['add-team', 'team-by-policy'])('%s gives a team to a Pod without labels', async (name) => {
+test.each(['add-team', 'team-by-policy'])('%s adds the team label to a Pod without labels', async (name) => {
   const cluster = await clusterOf(name);
   await create(cluster, 'bare');
   expect(cluster.pod('bare')?.metadata.labels).toEqual({ team: 'web' });
 });
 
 // Only the server's handler runs, because a real connection has time limits that a busy machine can miss.
-test('webhook-server gives a team to a Pod without labels', async () => {
+test('webhook-server adds the team label to a Pod without labels', async () => {
   // The temporary folder must be inside the project, so that the program can resolve '#engine'.
   const cache = resolve(import.meta.dirname, '../../.cache');
   mkdirSync(cache, { recursive: true });
@@ -108,14 +108,14 @@ test.each(['only-from-here', 'which-version/other-solution.yaml', 'which-version
   },
 );
 
-test('mirror/solution changes init containers, and names that only look like the mirror', async () => {
+test('mirror/solution rewrites an init container’s image, even if its host starts with the mirror’s name', async () => {
   const cluster = await clusterOf('mirror/solution');
   await create(cluster, 'with-init', init('mirror.example.com.test/busybox'));
   const [container] = cluster.pod('with-init')?.spec.initContainers ?? [];
   expect(container?.image).toBe('mirror.example.com/mirror.example.com.test/busybox');
 });
 
-test("less-patience keeps a Pod's own tolerations", async () => {
+test('the less-patience example preserves a Pod’s existing tolerations', async () => {
   const cluster = await clusterOf('less-patience');
   const toleration = { key: 'node.kubernetes.io/not-ready', operator: 'Exists' };
   await create(cluster, 'patient', { tolerations: [toleration] });
@@ -143,7 +143,7 @@ describe('the programs have the gaps that the book warns about', () => {
     expect(await create(await clusterOf('sidecar/solution'), 'logs', { containers })).toBe(422);
   });
 
-  test('keep-this-one misses evictions', async () => {
+  test('the keep-this-one example doesn’t block evictions', async () => {
     expect(await evict(await clusterOf('keep-this-one'), 'nginx')).toBe(201);
   });
 

@@ -1,4 +1,6 @@
-/** The questions at the end of each chapter. The build runs all of them, and fails if an output has changed. */
+/**
+ * Tests the questions at the end of each chapter. The build also runs them, and fails if an output changes.
+ */
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { findAwkwardPhrase } from '../../src/build/book/awkward-phrases.ts';

@@ -41,7 +41,7 @@ const create = (url: string, name: string, image: string, spec = {}) =>
     }),
   });
 
-test('our kubectl can run, apply, label, scale and replace', async () => {
+test('the downloaded control plane supports kubectl run, apply, label, scale and replace', async () => {
   const other = (name: string) => [
     `${name}.ts`,
     readPartVariant(`content/cells/small/${name}.ts`, 'other-solution'),
@@ -182,7 +182,7 @@ describe.runIf(process.platform !== 'win32')('with --docker', () => {
     });
   });
 
-  test('Docker only gets a name, an image and a port, which it may report late', async () => {
+  test('the kubelet doesn’t pass args or env to Docker, and waits for a port that’s published late', async () => {
     const { docker, options } = withFakeDocker();
     const { url, server } = await serveDownload(options);
     const warned = await kubectl(url, 'run web --image late --port 8080 --env A=b -- --privileged');

@@ -40,7 +40,7 @@ test('a finished Pod doesn’t count toward a node’s capacity', async () => {
   expect(printed.join().match(/(?<=default +)\w/g)).toEqual(['d', 'e', 'f']);
 });
 
-test('two ReplicaSets with the same selector stop only the controller', async () => {
+test('if two ReplicaSets fight over the same Pods, the driver stops the controller, and other Pods still run', async () => {
   const sets = [replicaSet('web', 1), replicaSet('shop', 2, { app: 'web' })];
   const cluster = await startCluster({ files: { 'sets.yaml': sets } });
   await cluster.type('kubectl create -f sets.yaml');

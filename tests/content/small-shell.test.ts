@@ -29,7 +29,7 @@ test.each([
   ['scale rs web --replicas 0; delete rs web', false, /deleted from default namespace$/],
   ['apply -f web.yaml', false, /unchanged.*set image/],
   ['taint node node-1 a=b:NoSchedule; taint node node-1 c=d:NoSchedule', false, /tainted/],
-])('%s', async (lines, hasFailed, expected) => {
+])('the shell gives the expected output and status for “%s”', async (lines, hasFailed, expected) => {
   const { printed = [], note, failed } = (await clusterAfter(lines.split('; '))).typed.at(-1) ?? {};
   expect([...printed, note?.words].join('')).toMatch(expected);
   expect(failed).toBe(hasFailed);

@@ -95,7 +95,7 @@ describe('our kubectl', () => {
     expect(await printed([RUN, RUN])).toMatch(/\(AlreadyExists\).*\n - kubectl: refused: AlreadyExists$/);
   });
 
-  test('a Pod waits for a node, and then for room', { tags: ['slow'] }, async () => {
+  test('a Pod stays Pending until a node exists and has room for it', { tags: ['slow'] }, async () => {
     const runs = ['a', 'b', 'c', 'd'].map((name) => `kubectl run ${name} --image nginx`);
     const look = 'kubectl get pod d --no-headers';
     const commands = ['start scheduler', ...runs, 'start kubelet big', look, 'kubectl delete pod a', look];

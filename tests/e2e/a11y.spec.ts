@@ -85,7 +85,7 @@ for (let first = 0; first < sampled.length; first += PAGES_PER_TEST) {
 }
 
 for (const [index, path] of representativePages.entries())
-  test(`axe finds nothing in /${path} at either width`, { tag: '@soak' }, async ({ page }) => {
+  test(`/${path} has no axe violations at desktop or phone width`, { tag: '@soak' }, async ({ page }) => {
     test.slow(); // A step has some thousand elements, and axe looks at each several times.
     const [onDesktop, onPhone] = schemesFor(index);
     await page.setViewportSize(desktop);
@@ -102,7 +102,7 @@ for (const [index, path] of representativePages.entries())
 for (const [index, path] of [...pages, ...stepPages]
   .filter((path) => !representativePages.includes(path))
   .entries())
-  test(`axe finds nothing in the text of /${path}`, { tag: '@soak' }, async ({ page }) => {
+  test(`the main content of /${path} has no axe violations`, { tag: '@soak' }, async ({ page }) => {
     await page.setViewportSize(index % 4 < 2 ? desktop : phone);
     await page.emulateMedia({ colorScheme: schemesFor(index)[0] });
     await page.goto(path);
@@ -116,7 +116,7 @@ const editors = (['monaco', 'codemirror'] as const).flatMap((editor) =>
 
 for (const [[editor, onDesktop, onPhone], details] of oneThenSoak(editors))
   test(
-    `axe finds nothing with a ${onDesktop} ${editor}, a result and kubectl open`,
+    `a step has no axe violations with ${editor}, a result and the terminal open (${onDesktop} theme)`,
     details,
     async ({ page }) => {
       await page.emulateMedia({ colorScheme: onDesktop });

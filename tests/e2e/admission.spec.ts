@@ -26,7 +26,7 @@ spec:
     message: A NodePort opens a port on <b>every</b> node of the cluster, so use an Ingress instead.
   - expression: '!object.spec.?externalIps.hasValue()'`;
 
-test('a validating policy is pasted, tried and downloaded', async ({ page }) => {
+test('the Validate workbench tests a pasted policy, and lets the reader download it', async ({ page }) => {
   const { card, closeUp } = await openWorkbench(page, 'validate');
   const panel = closeUp.locator('.close-up-panel');
   const hiddenPixels = (): Promise<number> =>

@@ -17,7 +17,7 @@ for (const [[name, options], details] of oneThenSoak(widths, 1))
   test.describe(name, details, () => {
     test.use(options);
 
-    test('a result says what a change did', async ({ page }) => {
+    test('a card’s result describes the effect of an edit', async ({ page }) => {
       await page.goto(scorePage);
       const card = cell(page, quietNodes);
       await revealCard(card);

@@ -31,7 +31,7 @@ test('the next and previous links connect the pages in reading order', () => {
   expect(readingOrder.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(readingOrder.slice(0, -1));
 });
 
-test('the short path leads from the story through six steps to the course', () => {
+test('the “short path” links lead from the title page through six steps to the control plane course', () => {
   const paths = ['pleg', 'first-request', 'deleting', 'coming-back', 'rollout', 'node-dies'].map(
     (name) => stepPages.find((path) => path.endsWith(`/${name}/`)) ?? name,
   );
@@ -45,7 +45,7 @@ test('the short path leads from the story through six steps to the course', () =
   }
 });
 
-test('each phase opens with a picture and the Pod before and after, also on the page with the whole book', () => {
+test('each phase’s opening has a picture and the Pod’s state before and after, including on /book/', () => {
   const openings = pages.filter((path) => path && stepPages.some((step) => step.startsWith(path)));
   const countIn = (path: string): number[] =>
     [/class="world-still"/g, />Before<\/dt>/g, />After<\/dt>/g].map(
@@ -55,7 +55,7 @@ test('each phase opens with a picture and the Pod before and after, also on the 
   expect(countIn('book/')).toEqual([6, 6, 6]);
 });
 
-test('each step has its ending right after Try it, also on the page with the whole book', () => {
+test('each step’s ending follows its “Try it” section, including on /book/', () => {
   for (const path of stepPages)
     expect(textOf(path).split('<h2 id="try-it"')[1]?.split('<h2 id=')[0], path).toContain(
       'class="step-ending"',
@@ -68,7 +68,7 @@ test('the epilogue names the statuses of a stuck Pod', () => {
     expect(textOf('6-epilogue/')).toMatch(new RegExp(`If stuck: <code[^>]*>${status}`));
 });
 
-test('the links after the last questions say where they lead', () => {
+test('the last questions page links to the control plane course and to the epilogue', () => {
   expect(textOf('7-life/questions/')).toMatch(/8-small\/"[^>]*>Next: build your own/);
   expect(textOf('7-life/questions/')).toMatch(/6-epilogue\/"[^>]*>all \d+ answers/);
 });

@@ -19,7 +19,7 @@ const dropFile = (card: Locator, yaml: string): Promise<void> =>
     element.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true }));
   }, yaml);
 
-test('the selected busy day survives an edit, and its Pods can be opened and closed by keyboard', async ({
+test('the Score workbench keeps the selected day after an edit, and opens Pod details by keyboard', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
@@ -75,7 +75,7 @@ test('the selected busy day survives an edit, and its Pods can be opened and clo
   });
 });
 
-test('a pasted cluster export is trimmed before it’s saved, its run can be stopped, and 201 nodes are rejected', async ({
+test('the Score workbench strips private data from a pasted cluster, limits its size, and can stop its run', async ({
   page,
   context,
 }) => {
@@ -132,7 +132,7 @@ test('a pasted Deployment isn’t trimmed, and “Copy link” asks first and ca
   expect(await card.evaluate(({ cell }: CellElement) => cell.text.value)).not.toContain('CANARY');
 });
 
-test('a program from an older version still works, starters ask before replacing it, and Undo restores it', async ({
+test('an older release’s program still runs, and replacing it with a starter needs consent and can be undone', async ({
   page,
 }) => {
   const { card, closeUp } = await openWorkbench(page, 'score');

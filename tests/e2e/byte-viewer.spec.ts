@@ -89,7 +89,7 @@ test('the byte viewer shows the step’s connection, and those of commands from 
 test.describe('on a phone', () => {
   test.use({ viewport: phone, hasTouch: true, colorScheme: 'dark' });
 
-  test('a tap chooses a message, a field or a byte', async ({ page }) => {
+  test('tapping selects a message, a field or a byte in the byte viewer', async ({ page }) => {
     await page.goto(STEP);
     await podMessage(page).tap();
     const viewer = viewerOf(page);

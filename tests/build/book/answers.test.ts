@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { bookSteps, stepFrontmatter } from '../../../src/build/book/steps.ts';
 
-test('each step has an answer of its own', () => {
+test('no two steps have the same `answer` in their frontmatter', () => {
   expect(new Set(bookSteps().map(({ answer }) => answer)).size).toBe(bookSteps().length);
 });
 

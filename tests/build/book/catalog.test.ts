@@ -54,7 +54,7 @@ test('an instructor’s agenda can still name every released ID', async () => {
   expect((await namedIds()).sort(), 'add a line for a new ID, but never change one').toEqual(released.sort());
 });
 
-test('each scene, stop and what-if has its own note', async () => {
+test('each story scene, animation stop and what-if has its own speaker note', async () => {
   const { scenes, steps } = await bookCatalog();
   for (const parts of [scenes, ...steps.map(({ stops }) => stops)])
     expect(new Set(parts.flatMap(({ notes }) => notes || [])).size).toBe(parts.length);
@@ -64,7 +64,7 @@ test('each scene, stop and what-if has its own note', async () => {
   );
 });
 
-test('each step has stops, and each task says what to do', async () => {
+test('in the workshop catalog, each step has animation stops, and each task has instructions', async () => {
   const { steps, tasks } = await bookCatalog();
   expect(steps.filter(({ stops }) => stops.length === 0)).toEqual([]);
   expect(tasks.filter(({ text }) => text === '')).toEqual([]);

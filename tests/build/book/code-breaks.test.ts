@@ -16,11 +16,11 @@ test.each([
   ['system:serviceaccount:ci:bot', 'system:·serviceaccount:·ci:·bot'],
   ['invocationsOf&lt;AdmissionPolicy&gt;', 'invocationsOf&lt;·AdmissionPolicy&gt;'],
   ['cluster.pod(name) is short', 'cluster.pod(name) is short'],
-])('%s', (code, expected) => {
+])('withBreaks marks where %s may wrap', (code, expected) => {
   expect(withBreaks(code).replaceAll('<wbr>', '·')).toBe(expected);
 });
 
-test('in a block, flags and the names of nodes stay whole', () => {
+test('withBlockBreaks prevents line breaks inside flags and node names', () => {
   expect(withBlockBreaks('<span class="a-1">drain node-1 --force; i--</span>')).toBe(
     '<span class="a-1">drain <span class="unbroken">node-1</span> <span class="unbroken">--force</span>; i--</span>',
   );
@@ -39,7 +39,7 @@ test.each([
   ['run --dry-run=client', 'run [--dry-run]=client'],
   ['--default-not-ready-toleration-seconds', '[--default-not-ready]-toleration-seconds'],
   ['<span class="unbroken">--image</span> --port', '[--image] [--port]'],
-])('on any page, the flags in %s stay whole', (code, expected) => {
+])('withWholeFlagsInCode prevents line breaks inside the flags of %s', (code, expected) => {
   const marked = withWholeFlagsInCode(`<one-pod-cell><code>${code}</code></one-pod-cell>`);
   expect(marked.replace(/<span class="unbroken">(.*?)<\/span>/g, '[$1]')).toBe(
     `<one-pod-cell><code>${expected}</code></one-pod-cell>`,

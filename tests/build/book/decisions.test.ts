@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 
-test('the index of the decisions links to each of them', () => {
+test('docs/decisions/README.md links to every decision record', () => {
   const index = readFileSync('docs/decisions/README.md', 'utf8');
   const missing = readdirSync('docs/decisions').filter(
     (name) => /^\d/.test(name) && !index.includes(`](${name})`),

@@ -12,7 +12,7 @@ test('the engine guide’s table lists each step once, each with a different fil
   expect(new Set(tour.map(({ file }) => file)).size).toBe(steps.length);
 });
 
-test('each file starts by saying which step it is', () => {
+test('each file in the engine guide starts with a comment that names its step', () => {
   const named = sources.map((text) => Number(/^\/\*\*\s+\* Step (\d+),/.exec(text)?.[1]));
   expect(named).toEqual(tour.map(({ step }) => step));
 });
@@ -21,12 +21,12 @@ test('the steps’ files have at most 4,000 lines in total', () => {
   expect(sources.join('').split('\n').length).toBeLessThanOrEqual(4_000);
 });
 
-test('a row with a function that its file lacks is an error', () => {
+test('readEngineTour throws if a row names a function that isn’t in its file', () => {
   const row = '| 14 Score | [scheduler/score.ts](scheduler/score.ts) | `syncPod` | Picks a node. |';
   expect(() => readEngineTour(row)).toThrow('step 14: scheduler/score.ts has no function syncPod');
 });
 
-test('the headline run loads at most 34,000 lines, and the documented sizes are within 500 lines', () => {
+test('`kubectl run nginx` loads at most 34,000 engine lines, and the documented line counts are within 500', () => {
   const loaded = execFileSync(process.execPath, ['tests/build/book/headline-modules.ts'], {
     encoding: 'utf8',
   }).split('\n');

@@ -45,6 +45,6 @@ test('no two words of the glossary share an id or a form', () => {
 test.each([
   ['- id: etcd\n  word: etcd\n  text: A store: for keys\n', /^content\/glossary\.yaml: .* at line 3/],
   ['- id: etcd\n  word: etcd\n  step: 10\n', /^content\/glossary\.yaml: .*\[0\]\.text/s],
-])('a mistake in the glossary is an error that says where it is', (yaml, message) => {
+])('parseGlossary throws an error with the mistake’s location', (yaml, message) => {
   expect(() => parseGlossary(yaml)).toThrow(message);
 });

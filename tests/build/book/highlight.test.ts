@@ -18,7 +18,7 @@ test('highlight wraps tokens in spans without changing the text', () => {
   );
 });
 
-test('Shiki colors a program with the same classes, and keeps its text', () => {
+test('highlightWithShiki uses the same CSS classes as highlight, and preserves the text', () => {
   const lines = highlightWithShiki('const pod = run("<b>"); // two\n\n  stop(1);').split('\n');
   expect(lines).toHaveLength(3);
   for (const [kind, text] of [

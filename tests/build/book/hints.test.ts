@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { backticksToHtml, parseHints } from '../../../src/build/book/hints.ts';
 
-test('hints are numbered lines, with code in backquotes', () => {
+test('hints are parsed from a numbered list, and backticks become <code>', () => {
   expect(parseHints('a/hints.md', '1. Look at `a < b`.\n2. Then <run>.\n').map(backticksToHtml)).toEqual([
     'Look at <code>a &lt; b</code>.',
     'Then &lt;run&gt;.',

@@ -44,7 +44,7 @@ test('claimsIn returns each claim’s ID and plain text', () => {
 });
 
 test.each(proseFiles())(
-  '%s: every fact is a claim, no sentence is too long, every word is known',
+  '%s: has no facts outside a <Claim>, overlong sentences or misspellings',
   async (file) => {
     expect(await checkWording(file)).toEqual([]);
   },

@@ -68,7 +68,7 @@ function findRegionsNotRun(program: string, steps: readonly BookStep[]): string[
     .sort();
 }
 
-test('the headline command runs what part one quotes', () => {
+test('`kubectl run nginx` executes the engine code that part one quotes, except for the listed regions', () => {
   expect(partOneSteps().flatMap(regionsIn).length).toBeGreaterThan(40);
   expect(
     findRegionsNotRun('prologue/headline.ts', partOneSteps()),
@@ -77,7 +77,7 @@ test('the headline command runs what part one quotes', () => {
 });
 
 test.each(bookSteps().filter(({ part }) => part === 2))(
-  '$name: the picture’s program runs what it quotes',
+  '$name: the step’s program executes the engine code that its text quotes',
   async (step) => {
     expect(regionsIn(step), `quote the engine in ${step.file}, with <Region>`).not.toEqual([]);
     const closeUp = await loadCloseUp(step.name);

@@ -1,4 +1,4 @@
-/** A checkout with Windows line endings gives the same book. */
+/** Tests that a checkout with Windows line endings builds the same book. */
 
 import { spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

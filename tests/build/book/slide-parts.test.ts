@@ -47,7 +47,7 @@ test('a step’s slide questions match its first <WhatIf>s, in order', () => {
   }
 });
 
-test('the text for a picture’s stop runs from its <Cue> to the next heading, without a <WhatIf>’s setup', () => {
+test('paragraphsByStop collects the text from a <Cue> to the next heading, without a <WhatIf>’s setup', () => {
   const text = [
     'Intro.',
     '<Cue stop="Pull" />',

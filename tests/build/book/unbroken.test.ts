@@ -1,4 +1,4 @@
-/** Names with a hyphen stay on one line, and nothing else in the text changes. */
+/** Tests `withUnbrokenNames`, which keeps hyphenated names such as node-1 from wrapping. */
 import { expect, test } from 'vitest';
 import { withUnbrokenNames } from '../../../src/build/book/unbroken.ts';
 
@@ -14,7 +14,7 @@ test('a number and its unit are joined by a no-break space', () => {
   );
 });
 
-test('long names can break, and programs and pictures stay as they are', () => {
+test('withUnbrokenNames leaves long names, code blocks, SVG and attributes unchanged', () => {
   for (const html of [
     '<code>--authorization-mode=Node,RBAC</code>',
     '<pre><code>--image</code></pre>',

@@ -22,6 +22,6 @@ test.each([
   '<one-pod-cell><p>A Pod</p></one-pod-cell>',
   '<svg><path d=""/><text>Pod</text></svg>',
   '<script>const html = "<p>Pod <code>a</code></p>";</script>',
-])('%s stays as it is', (html) => {
+])('withUntranslatedNames leaves %s unchanged', (html) => {
   expect(markNames(html)).toBe(html);
 });

@@ -8,7 +8,7 @@ function checkInTwoBundles(code: string): void {
 }
 
 test.for(['var Status = class {};', 'let next = 0;', 'const seen = /* @__PURE__ */ new WeakMap();'])(
-  'a module with `%s` fails the build if two bundles of a realm have it',
+  'a module with `%s` fails the build if it’s duplicated in two bundles that load together',
   (code) => expect(() => checkInTwoBundles(code)).toThrow('status.ts is in engine and in story.'),
 );
 

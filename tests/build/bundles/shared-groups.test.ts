@@ -9,7 +9,7 @@ const module = (id: string, kB: number, programs: string[], imports: string[] = 
   imports,
 });
 
-test('modules that the same programs need share a file, and the others stay by themselves', () => {
+test('groupModules groups modules that the same programs need, and leaves out unused ones', () => {
   const modules = [
     module('shell', 90, ['a']),
     module('get', 50, ['a', 'b']),
@@ -25,7 +25,7 @@ test('a small group merges into one that more programs use, unless that adds too
   expect(groupModules([module('get', 10, ['a', 'b']), small])).toEqual([['get'], ['label']]);
 });
 
-test('a small group doesn’t bring its imports to programs that don’t need them', () => {
+test('a small group isn’t merged where it would make programs download imports that they don’t need', () => {
   const modules = [
     module('shell', 90, ['a', 'c']),
     module('get', 50, ['a', 'b']),

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { offerPack } from '../../../src/build/integrations/workshop-pack.ts';
 
-test('a site without the zip says how to make it, and has no link to it', async () => {
+test('a site built without the workshop pack explains how to build it, instead of linking to it', async () => {
   const dist = mkdtempSync(join(tmpdir(), 'one-pod-dist-'));
   onTestFinished(() => rmSync(dist, { recursive: true }));
   const pages = ['workshop', 'offline'].map((name) => join(dist, name, 'index.html'));

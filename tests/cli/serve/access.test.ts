@@ -174,6 +174,6 @@ test.each([
   ['--host=', '--host needs a value'],
   ['--nodes=251', 'from 0 to 250'],
   ['--without=etcd', 'Choose from scheduler, controllers, nodes'],
-])('rejects %s', (flag, message) => {
+])('parseOptions rejects %s', (flag, message) => {
   expect(() => parseOptions([flag])).toThrow(message);
 });

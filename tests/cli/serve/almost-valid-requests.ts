@@ -35,7 +35,7 @@ function requestsFor(type: string, small: Readonly<Record<string, unknown>>): fc
 
 export const almostValidRequest = fc.oneof(
   ...Object.entries(smallObjects)
-    // These would make the server call other programs.
+    // Skip webhooks and APIServices, which would make the server call other programs.
     .filter(([type]) => !/Webhook|APIService/.test(type))
     .map(([type, small]) => requestsFor(type, small)),
 );

@@ -22,7 +22,7 @@ function captureOutput() {
   return { stream, shows: (part: string) => expect.poll(() => text, LONG_TIMEOUT).toContain(part) };
 }
 
-test('@kubernetes/client-node → our API server', async () => {
+test('@kubernetes/client-node can create, watch, exec and port-forward through our API server', async () => {
   const config = new KubeConfig();
   config.loadFromFile((await startTestServer()).kubeconfig);
   const api = config.makeApiClient(CoreV1Api);

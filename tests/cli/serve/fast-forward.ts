@@ -1,4 +1,4 @@
-/** The cluster of `one-pod serve` with a clock that can jump ahead, for runs that last hours. */
+/** Starts the cluster of `one-pod serve` with a clock that can jump ahead, to simulate hours quickly. */
 import { type ApiRequest, type ApiResponse, type Duration, parseDuration } from '#engine';
 import { resolveNodeOptions } from '../../../src/engine/cluster/initial-objects.ts';
 import { createInitialState } from '../../../src/engine/cluster/standalone/saved-state.ts';

@@ -36,7 +36,7 @@ test('client-go writes in protobuf, runs informers and becomes the leader', asyn
   });
 });
 
-test('kube-scheduler binds one Pod, and says why the other has no node', async () => {
+test('kube-scheduler binds a Pod that fits, and marks another as Unschedulable', async () => {
   const server = await startTestServer(['--without=scheduler']);
   await replay('kube-scheduler', server);
   expect((await server.admin.get<Pod>(`${PODS}/nginx`)).spec.nodeName).toBe('node-1');

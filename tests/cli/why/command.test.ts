@@ -22,7 +22,7 @@ beforeEach(() => {
 });
 
 describe.skipIf(process.platform === 'win32')('one-pod why', () => {
-  test('answers after one kubectl get', async () => {
+  test('explains a Pending Pod with a single kubectl get call', async () => {
     const { stdout, exitCode } = await why('cat all.json', 'pod/web-1 -n shop --context staging');
     expect(exitCode).toBe(0);
     expect(stdout).toContain('Ask for 4 CPUs instead of 5  → runs on a');

@@ -22,28 +22,28 @@ async function openPageWithBootingContainer() {
   void tryContainer(runtimes);
   const outcome = async () => {
     await vi.advanceTimersByTimeAsync(0);
-    const isBlamed = setItem.mock.calls.length > 0;
-    return { state: runtimes.automatic.value, isTornDown: client.booted[0]?.isTornDown, isBlamed };
+    const isFailureSaved = setItem.mock.calls.length > 0;
+    return { state: runtimes.automatic.value, isTornDown: client.booted[0]?.isTornDown, isFailureSaved };
   };
   return { client, runtimes, outcome, tryContainer, claimContainer };
 }
 
 test.each([false, true])(
-  'a container that boots too late is freed, unless a program has asked for it: %s',
+  'a WebContainer that boots too late is freed, unless a program has asked for it: %s',
   async (isClaimed) => {
     const { client, runtimes, outcome, claimContainer } = await openPageWithBootingContainer();
     await vi.advanceTimersByTimeAsync(61_000);
     if (isClaimed) claimContainer(runtimes);
     await client.finishBoot();
-    expect(await outcome()).toEqual({ state: 'failed', isTornDown: !isClaimed, isBlamed: true });
+    expect(await outcome()).toEqual({ state: 'failed', isTornDown: !isClaimed, isFailureSaved: true });
   },
 );
 
-test('after the reader’s endless loop, the container is replaced, and isn’t blamed', async () => {
+test('a WebContainer stuck in the reader’s endless loop is replaced, without recording a runtime failure', async () => {
   const { client, runtimes, outcome, tryContainer } = await openPageWithBootingContainer();
   await client.finishBoot();
   runtimes.node?.onStuck?.();
-  expect(await outcome()).toEqual({ state: 'untried', isTornDown: true, isBlamed: false });
+  expect(await outcome()).toEqual({ state: 'untried', isTornDown: true, isFailureSaved: false });
   void tryContainer(runtimes);
   await client.finishBoot();
   expect(runtimes.automatic.value).toMatchObject({ kind: 'webcontainer' });

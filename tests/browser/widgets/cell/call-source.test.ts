@@ -6,8 +6,8 @@ import type { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 const BOOK = 'console.log(1);';
 
 test.each([
-  ['never runs code that waits for Run', 'console.log(2);', true, 0],
-  ['runs the book’s program once, even next to such code', BOOK, true, 1],
+  ['never runs someone else’s code before the reader presses Run', 'console.log(2);', true, 0],
+  ['runs the book’s program once, even if the card holds someone else’s code', BOOK, true, 1],
   ['repeats the reader’s own program once if its worker is gone', 'console.log(2);', false, 1],
 ])('inspecting a plugin’s call %s', async (_, code, waitsForRun, times) => {
   const run = vi.fn(() => ({ ask: async () => ({ events: [] }) }));

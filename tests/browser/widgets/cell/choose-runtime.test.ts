@@ -29,7 +29,7 @@ async function waitingCard() {
   return { place, start, kind: store.runtimes.kind, notice: () => cell.notices.byName.value['runtime'] };
 }
 
-test('while a container boots, the card offers the sandbox, and switching back reuses that boot', async () => {
+test('while a WebContainer boots, the card offers the sandbox, and switching back reuses that boot', async () => {
   const { place, start, notice } = await waitingCard();
   expect(notice()).toMatchObject({
     message: expect.stringContaining('Starting a WebContainer.'),
@@ -44,7 +44,7 @@ test('while a container boots, the card offers the sandbox, and switching back r
   expect(client.booted).toHaveLength(1);
 });
 
-test('if the container doesn’t run programs, the card says so and goes back to the sandbox', async () => {
+test('if the WebContainer can’t run programs, the card says so and falls back to the sandbox', async () => {
   const { place, kind, notice } = await waitingCard();
   await client.finishBoot((container) => {
     container.answers = 'none';

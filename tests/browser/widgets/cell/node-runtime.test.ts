@@ -30,7 +30,7 @@ beforeEach(async () => {
 });
 afterEach(tearDownFakePage);
 
-test('a container that starts too late is offered for another run', async () => {
+test('if a WebContainer starts after its timeout, the card offers to rerun the program in it', async () => {
   const started = start('node:http');
   await vi.advanceTimersByTimeAsync(60_000);
   expect(await started).toBe(false);
@@ -87,7 +87,7 @@ test('a WebContainer error ends the installation of packages, and its message is
   expect(noticeText()).toContain('StackBlitz says: “The kernel is gone.”');
 });
 
-test('a reader who doesn’t want to wait gets a simulated server', async () => {
+test('skipping the wait for a WebContainer falls back to a simulated node:http server', async () => {
   const started = start('node:http');
   await vi.advanceTimersByTimeAsync(1_000);
   notice()?.actions?.[0]?.press();
@@ -95,7 +95,7 @@ test('a reader who doesn’t want to wait gets a simulated server', async () => 
   expect(noticeText()).toContain('This server is simulated');
 });
 
-test('after Run, typing also runs in the container, but never installs packages', async () => {
+test('after Run, edits also run in the WebContainer, but never trigger an npm install', async () => {
   const { prepareNode } = await import('../../../../src/browser/widgets/cell/node/node-runtime.tsx');
   const type = async (text: string) => {
     cell.draft.write(text, 'typed');

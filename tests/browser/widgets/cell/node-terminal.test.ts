@@ -24,14 +24,14 @@ async function serve(): Promise<{ failure?: string }> {
   return outcome;
 }
 
-test('a terminal whose program creates no cluster says so', async () => {
+test('serveProgram fails if the program creates no cluster within 30 seconds', async () => {
   const outcome = await serve();
   expect(outcome.failure).toBeUndefined();
   await vi.advanceTimersByTimeAsync(30_000);
   expect(outcome.failure).toContain('It didn’t create a cluster within 30 s.');
 });
 
-test('a terminal whose container breaks says why', async () => {
+test('serveProgram fails with the WebContainer’s error message if the container crashes', async () => {
   const outcome = await serve();
   client.booted[0]?.fail({ message: 'The kernel is gone' });
   await vi.advanceTimersByTimeAsync(0);

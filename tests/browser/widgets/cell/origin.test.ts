@@ -107,7 +107,7 @@ test.each([
   ['old-mark a, reload', 'nowhere'],
   ['old-link a, reload, run, reload', 'sandbox'],
   ['old-mark a, old-run a, reload', 'sandbox'],
-])('after %s, typing runs the card: %s', async (steps, expected) => {
+])('after the actions “%s”, an automatic rerun uses this runtime: %s', async (steps, expected) => {
   await openPage();
   for (const [name = '', who = ''] of steps.split(', ').map((step) => step.split(' ')))
     await (actions[name] ?? expect.unreachable)(who);
@@ -123,7 +123,7 @@ test('a card that was made from someone else’s run stays in the sandbox, even 
   expect(runtimeChoiceFor(cell)).toBe('sandbox');
 });
 
-test('choosing a starter example names the edited tab that it resets, and Undo restores its text and origin', async () => {
+test('choosing a starter example reports which edited tab it reset, and Undo restores that tab', async () => {
   const starter = { title: 'Other', tab: 'webhook.ts', files: { 'webhook.ts': '// Other.' } };
   await openPage({ ...readCard('workbench/mutate.ts'), starters: [starter] });
   const notice = () => cell.notices.byName.value['reset tabs'];

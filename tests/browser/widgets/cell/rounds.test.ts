@@ -19,7 +19,7 @@ test.each([
   ['a call that logged, before the drawn Pod’s', [call('a'), call('web'), call('b', LOGS)], 2],
   ['the drawn Pod’s call, if it logged too', [call('a', LOGS), call('web', LOGS)], 1],
   ['a failed call, before one that logged', [call('web', LOGS), call('a', { result: 'failed' })], 1],
-])('the panel opens on %s', (_, calls, index) => {
+])('by default, findCall selects %s', (_, calls, index) => {
   expect(findCall(groupIntoRounds(calls), undefined, 'web')?.index).toBe(index);
 });
 

@@ -30,7 +30,7 @@ test('the plugin or policy is the first tab, and the program is the last', () =>
   ]);
 });
 
-test('the slider adds a weight to a file that has none', () => {
+test('the weight slider adds `export const weight` to a plugin that has none', () => {
   const text = score.original.replace('export const weight = 3;', '');
   expect(readSettings(text, settings)).toMatchObject({ yourWeight: 3 });
   expect(withSettings(text, { yourWeight: 4 }, settings)).toBe(
@@ -42,13 +42,13 @@ test.each([
   ['export const weight = 2 * 2;', 'is set by your code'],
   ['const w = 2; export { w as weight };', 'is set by your code'],
   ['const weight = 2;', 'needs “export”'],
-])('the slider leaves %s alone', (line, reason) => {
+])('the weight slider is disabled, with a reason, for %s', (line, reason) => {
   const text = score.original.replace('export const weight = 3;', line);
   expect(describeMissingSettings(text, settings)['yourWeight']).toContain(reason);
   expect(withSettings(text, { yourWeight: 1 }, settings)).toBe(text);
 });
 
-test('a download’s files import each other, and can be dropped back', () => {
+test('a downloaded program’s files import each other, and dropping them on the card restores it', () => {
   const text = withSettings(score.original, { favorite: 'node-2', taintWeight: 1 }, settings);
   const zipped = Object.entries(unzipSync(zipProgram(buildCardProgram(score, text))));
   const files = Object.fromEntries(zipped.map(([name, bytes]) => [name, strFromU8(bytes)]));

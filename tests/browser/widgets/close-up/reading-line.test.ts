@@ -17,7 +17,7 @@ test.each([200, 450, 900])(
 );
 
 test.each([80, 450, 800])(
-  'a line that starts at %i px drifts to the middle without rewinding or jumping',
+  'a reading line that starts at %i px drifts to the middle without rewinding or jumping',
   (start) => {
     const line = new ReadingLine();
     line.startAt(start, 100);

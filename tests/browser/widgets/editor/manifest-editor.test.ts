@@ -26,8 +26,9 @@ describe.each([
   ['a file', (text: string) => text, 0],
   ['a file with a BOM and CRLF', (text: string) => `\ufeff${text.replaceAll('\n', '\r\n')}`, 0],
   ['a later document', (text: string) => `---\n# Nothing\n---\n${pod}---\n${text}---\n`, 12],
-])('mistakes in %s', (_name, fileOf, linesBefore) => {
-  test('a valid manifest has none', async () => expect(await findMistakes(fileOf(pod))).toEqual([]));
+])('findManifestMistakes in %s', (_name, fileOf, linesBefore) => {
+  test('reports nothing for a valid manifest', async () =>
+    expect(await findMistakes(fileOf(pod))).toEqual([]));
 
   test.each([
     [
@@ -69,7 +70,7 @@ describe.each([
     [`${pod}    workingDir: "/app\n    tty: true\n`, 9, 'This quote isn’t closed.'],
     [pod.replace('Pod', 'pod'), 2, 'There’s no kind “pod”. Did you mean “Pod”?'],
     [pod.replace('Pod', 'Deployment'), 1, 'Deployment needs “apiVersion: apps/v1”.'],
-  ])('%#: line $1, $2', async (text, line, expected) => {
+  ])('reports line $1 with the message $2 (%#)', async (text, line, expected) => {
     const mistakes = await findMistakes(fileOf(text));
     expect(mistakes).toEqual([expect.stringContaining(expected)]);
     expect(Number.parseInt(mistakes[0] ?? '', 10)).toBe(line + linesBefore);

@@ -68,7 +68,7 @@ test.each<[string, Host]>([
   expect(await (await browser.open('3-handoff/score/'))?.text()).toContain('Why');
 });
 
-test('a file that the host replaces isn’t saved, and is only retried after a delay, an update or “try again”', async () => {
+test('a file that the host replaces with other content isn’t cached, and isn’t retried on every visit', async () => {
   const missing = ['3-handoff/score/index.html', 'runtime/first-run.json'];
   const host = changing(/score|json/, () => htmlPage('Please accept our cookies'));
   browser.host = host;
@@ -98,7 +98,7 @@ test('a file that the host replaces isn’t saved, and is only retried after a d
   expect(await browser.message('try again')).toEqual(saved);
 });
 
-test('after an update from the first release, the book opens offline, and only HTML was downloaded again', async () => {
+test('updating from the first release’s service worker only downloads HTML, and still works offline', async () => {
   await browser.install(await built(book, { isReleased: true }));
   const newer = await built({ ...book, '3-handoff/score/index.html': htmlPage('Why node-2?') });
   browser.asked.length = 0;

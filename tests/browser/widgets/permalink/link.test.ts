@@ -71,31 +71,35 @@ describe('an invalid or malicious link gets a clear error', () => {
   test.each([
     ['of a later version', '#v2.z.abc', 'A newer version'],
     ['with nothing in it', '#v1.d.', 'is missing or has changed'],
-    ['in no packing', '#v1.x.abcd', 'is missing or has changed'],
-    ['of other letters', '#v1.d.<script>', 'is missing or has changed'],
+    ['with an unknown encoding', '#v1.x.abcd', 'is missing or has changed'],
+    ['with characters outside base64url', '#v1.d.<script>', 'is missing or has changed'],
     ['that is cut off', packed(Buffer.from(JSON.stringify(link))).slice(0, -8), 'is missing or has changed'],
-    ['that is no JSON', plain('cell'), 'is missing or has changed'],
+    ['that isn’t JSON', plain('cell'), 'is missing or has changed'],
     ['that is a list', plain([]), 'is missing or has changed'],
     ['without a cell', plain({ code: '' }), 'is missing or has changed'],
-    ['with a way out of the folder', plain({ cell: '../../etc/passwd' }), 'is missing or has changed'],
+    ['with path traversal in the cell', plain({ cell: '../../etc/passwd' }), 'is missing or has changed'],
     ['with a selector in the cell', plain({ cell: 'a"],body,[x="' }), 'is missing or has changed'],
-    ['with a text that is none', plain({ cell: 'a.ts', code: { length: 3 } }), 'is missing or has changed'],
+    [
+      'with code that isn’t a string',
+      plain({ cell: 'a.ts', code: { length: 3 } }),
+      'is missing or has changed',
+    ],
     [
       'with a seed that is a program',
       plain({ cell: 'a.ts', seed: '1;alert(1)' }),
       'is missing or has changed',
     ],
-    ['with a seed that is no whole number', plain({ cell: 'a.ts', seed: 1.5 }), 'is missing or has changed'],
-    ['with a runtime of its own', plain({ cell: 'a.ts', runtime: 'eval' }), 'is missing or has changed'],
+    ['with a fractional seed', plain({ cell: 'a.ts', seed: 1.5 }), 'is missing or has changed'],
+    ['with an unknown runtime', plain({ cell: 'a.ts', runtime: 'eval' }), 'is missing or has changed'],
     [
-      'with a step that is none',
+      'with an out-of-range step',
       plain({ cell: 'a.ts', place: { ...place, step: 24 } }),
       'is missing or has changed',
     ],
-    ['with half a place', plain({ cell: 'a.ts', place: { step: 1 } }), 'is missing or has changed'],
-    ['that is longer than any', `#v1.p.${'A'.repeat(70_000)}`, 'too long'],
-    ['that unpacks to a gigabyte’s like', packed(new Uint8Array(30_000_000)), 'too long'],
-  ])('%s', async (_what, hash, message) => {
+    ['with an incomplete bookmark', plain({ cell: 'a.ts', place: { step: 1 } }), 'is missing or has changed'],
+    ['that exceeds the length limit', `#v1.p.${'A'.repeat(70_000)}`, 'too long'],
+    ['that decompresses to 30 MB', packed(new Uint8Array(30_000_000)), 'too long'],
+  ])('a link %s', async (_what, hash, message) => {
     await expect(decodeLink(hash)).rejects.toThrow(message);
   });
 

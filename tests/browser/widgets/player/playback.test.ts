@@ -57,7 +57,7 @@ const captionsOf = ({ film }: PlayerPlayback): string[] =>
 const podsOf = ({ film }: PlayerPlayback): string[] | undefined =>
   film.value.stops.at(-1)?.census.pods.map(({ id }) => id);
 
-test('a new run plays from its start, and commands still go to its end', async () => {
+test('the player starts a new run from the beginning, while terminal commands still see its final state', async () => {
   const { store, playback } = await startPlayer();
   expect([playback.clock.time.value, playback.clock.isPlaying.value]).toEqual([0, true]);
   expect(store.moment.value).toBeUndefined();
@@ -77,7 +77,7 @@ test('a run that ended before the player opened is shown at its end, or at the s
   expect(playback.caption.value).toContain('node-1');
 });
 
-test('a clock that stops before the end sets the moment, and "Back to now" moves it to the end', async () => {
+test('pausing the player selects that moment of the run, and “Back to now” jumps to the end', async () => {
   const { store, playback } = await startPlayer();
   playback.clock.seek(1);
   const position = playback.film.value.stops[1]?.position;
@@ -103,7 +103,7 @@ test('any event can be selected, even one that doesn’t change the picture', as
   expect([store.moment.value, playback.position.value]).toEqual([undefined, length]);
 });
 
-test('a command that writes plays from where it began, and one that reads plays nothing', async () => {
+test('the player animates the effects of a command that writes, and nothing for a read-only one', async () => {
   const { store, playback } = await startPlayer();
   playOut();
   const before = captionsOf(playback);

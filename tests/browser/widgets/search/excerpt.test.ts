@@ -37,7 +37,7 @@ test('a long sentence is trimmed around the match, at word boundaries', () => {
   expect(parts.join('')).toMatch(/^… (?:one|two|three) .* (?:four|five) …$/);
 });
 
-test('a program is never an excerpt', () => {
+test('excerptOf skips text that looks like code', () => {
   const code = `${TEXT_BEGINS} const cluster = new Cluster(); Here's the Pod. It has a node.`;
   expect(excerptOf(code, ['cluster'])).toEqual(['It has a node.']);
 });
@@ -52,7 +52,7 @@ test('code blocks are never excerpts, even if an entry has nothing else', () => 
   expect(excerptOf(`${TEXT_BEGINS}. ${code}`, ['config'])).toEqual([]);
 });
 
-test('a definition is the first sentence, even if only a later one has the term', () => {
+test('a glossary entry’s excerpt is its first sentence, even if only a later one has the search term', () => {
   const entry = `namespace ${TEXT_BEGINS}. A group of objects. You choose a namespace with -n.`;
   expect(excerptOf(entry, ['namespace'], true)).toEqual(['A group of objects.']);
 });
