@@ -34,7 +34,7 @@ test('a slider and its YAML stay in sync, and the YAML survives a reload and a s
   await expect(card.locator('.line.own').last()).toContainText('seconds: 7');
 });
 
-test('a reader edits a card that has a YAML file', async ({ page }) => {
+test('a card’s edits survive a what-if, and its YAML errors link to their line', async ({ page }) => {
   await page.goto(pageOf(runc));
   const [card, closeUp, whatIf] = [cell(page, runc), await closeUpOf(page), page.locator('.what-if')];
 

@@ -41,7 +41,7 @@ test('a card shows its program’s output, or its error', async ({ page }) => {
     ['a syntax error', '1 +* 2', /SyntaxError/, 6],
     ['a promise that never settles', 'new Promise(() => {})', /PreferQuietNodes: .*never settles/s, 5],
   ] as const)
-    await test.step(`${name} points at its line`, async () => {
+    await test.step(`the error for ${name} links to its line`, async () => {
       await rewrite(edited, (source) => source.replace(/Math\.max\(.*\)/, body));
       await run(edited);
       await expect(outputOf(edited)).toContainText(message);
@@ -89,7 +89,7 @@ test('an endless loop is stopped, and the reader can allow more time', async ({ 
     await expect(closeUp).toContainText('Your program took too long.');
   });
 
-  await test.step('the reader gives it more time, and can type while it runs', async () => {
+  await test.step('“Give it 30 s” extends the time limit, and the editor still works during the run', async () => {
     // With a 1 ms limit, a program can only finish if the button really extends the time.
     await setRunLimit(page, 1);
     await closeUp.getByRole('button', { name: 'Give it 30 s' }).click();

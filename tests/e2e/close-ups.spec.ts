@@ -96,7 +96,7 @@ test('a control updates the program, its output and its picture, without shiftin
     await expect((await closeUpOf(page)).locator('[data-node="node-1"]')).toContainText('197');
   });
 
-  await test.step('other programs leave the close-up alone, and a retired program draws in its own card', async () => {
+  await test.step('running other programs doesn’t change the close-up, and an older release’s program gets its own picture', async () => {
     await run(cell(page, 'handoff/prefer-quiet-nodes.ts'));
     await expect(closeUp).not.toBeInViewport();
     await expect(page.locator('.result-picture')).toHaveCount(0);

@@ -14,9 +14,7 @@ const smallest = { width: 1024, height: 640 };
 
 test.use({ viewport: laptop });
 
-test('on a laptop, the picture, the header, the output and the terminal are within reach', async ({
-  page,
-}) => {
+test('on a laptop, a step’s picture controls, header, output and terminal all work', async ({ page }) => {
   await page.goto(scorePage);
 
   await test.step('the keyboard reaches the picture’s controls in five presses', async () => {
@@ -76,7 +74,7 @@ test('on a phone, the picture scrolls away after the step’s ending, and a run 
   await expect(answerOf(page)).toBeInViewport({ ratio: 1 });
   await expect(card.getByRole('button', { name: 'Run', exact: true })).toBeInViewport({ ratio: 1 });
 
-  await test.step('the map ends above the terminal, and Escape closes it', async () => {
+  await test.step('the cluster map doesn’t overlap the terminal, and Escape closes it', async () => {
     await openMap(page);
     await expect(scrubberOf(page)).toBeInViewport({ ratio: 1 });
     const [map, bar] = [await playerOf(page).boundingBox(), await page.locator('#terminal').boundingBox()];

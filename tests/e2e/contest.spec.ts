@@ -90,7 +90,7 @@ async function exportCsv(): Promise<string> {
   return readFileSync(await download.path(), 'utf8');
 }
 
-test('a participant’s workbench opens with the default scheduler’s bills', async () => {
+test('a participant’s workbench starts by showing the default scheduler’s node costs', async () => {
   await expect(view.getByText('No one has joined yet')).toBeVisible();
   ada = await join('<b>Ada</b>', 'mysteries/', phone);
   sam = await join('Sam', 'workbench/score/');
@@ -98,7 +98,7 @@ test('a participant’s workbench opens with the default scheduler’s bills', a
   await expect(sam.getByRole('region', { name: 'Your bills' })).toContainText('solution, which pays $45.08');
 });
 
-test('the instructor tries a starter on the clusters, and hands it out', async () => {
+test('the instructor can run an example plugin on the contest clusters, and hand it out', async () => {
   await setRunLimit(sam, 1_000);
   await rewrite(cardOf(sam), () => endlessLoop);
   const page = await view.context().newPage();
@@ -119,7 +119,7 @@ test('the instructor tries a starter on the clusters, and hands it out', async (
   await page.close();
 });
 
-test('participants open the handout when they want to, and keep their own program', async () => {
+test('a handout only opens when a participant asks, and doesn’t overwrite their own program', async () => {
   await expect(sam.getByRole('region', { name: 'Handout' })).toBeVisible();
   expect(await codeOf(cardOf(sam))).toBe(endlessLoop);
   await press(sam, 'Not now');
@@ -143,7 +143,7 @@ test('participants open the handout when they want to, and keep their own progra
   );
 });
 
-test('code is only sent on request, and the instructor can read it before it runs', async () => {
+test('a participant’s code is only uploaded when they enter the contest, and isn’t run automatically', async () => {
   await run(cardOf(sam));
   expect(codeSenders).toEqual([]);
   await submit(sam);
@@ -185,7 +185,7 @@ test('participants’ code runs in the sandbox, which has no origin, no storage 
   }
 });
 
-test('the finale ranks the plugins on different busy days than practice, and is projected', async () => {
+test('the final round ranks the plugins on different workloads than practice, and shows on the projector', async () => {
   await submit(sam, readsPrices);
   await expect(view.getByText('Ran 1 of 2')).toBeVisible();
   await press(view, 'Run the finale');
@@ -197,7 +197,7 @@ test('the finale ranks the plugins on different busy days than practice, and is 
   await expect(view.locator('[data-part="results"] tbody tr')).toHaveText([/\$74\.03$/, /\$43\.98 S$/]);
 });
 
-test('axe finds nothing in the rankings, and the class view fits a phone', async () => {
+test('the rankings have no axe violations, and the instructor’s page fits a phone', async () => {
   expect(await findAxeViolations(projector)).toEqual([]);
   expect(await findAxeViolations(view)).toEqual([]);
   await view.setViewportSize(phone);

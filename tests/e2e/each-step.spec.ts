@@ -93,7 +93,7 @@ async function expectFewControls(page: Page, { number }: BookStep): Promise<void
 }
 
 const expectWheelToMissNothing = (page: Page, size: typeof laptop): Promise<void> =>
-  test.step(`${size.width} px: the picture starts at its first stop, and wheel scrolling skips no paragraph’s stop`, async () => {
+  test.step(`${size.width} px: scrolling with the wheel shows each paragraph’s animation stop, from the first`, async () => {
     await page.setViewportSize(size);
     expect.soft(await page.evaluate(wheelThrough)).toEqual([]);
   });

@@ -33,14 +33,11 @@ function awaitsAtTopLevel(code: string): boolean {
   return awaits;
 }
 
-plainTest(
-  'no script of a page awaits at its top level, where WebKit lets a second import finish early',
-  () => {
-    const scripts = globSync(`${folder}/{_astro,editor}/*.js`).filter((file) => !file.includes('.worker-'));
-    expect(scripts).not.toEqual([]);
-    expect(scripts.filter((file) => awaitsAtTopLevel(readFileSync(file, 'utf8')))).toEqual([]);
-  },
-);
+plainTest('no page script uses top-level await, which makes WebKit resolve a second import too early', () => {
+  const scripts = globSync(`${folder}/{_astro,editor}/*.js`).filter((file) => !file.includes('.worker-'));
+  expect(scripts).not.toEqual([]);
+  expect(scripts.filter((file) => awaitsAtTopLevel(readFileSync(file, 'utf8')))).toEqual([]);
+});
 
 plainTest.describe('WebKitGTK', () => {
   const browser = useBrowser('WebKitGTK');
@@ -116,7 +113,7 @@ test('Monaco retries a failed download of the engine’s types, and waits for it
   await expect(editorOf(card)).toContainText("'none';1");
 });
 
-test('Monaco doesn’t open without a style sheet that failed before the click', async ({
+test('if a preloaded style sheet fails, the card shows a notice instead of opening Monaco', async ({
   page,
   consoleErrors,
 }) => {
@@ -134,7 +131,9 @@ test('Monaco doesn’t open without a style sheet that failed before the click',
   consoleErrors.length = 0;
 });
 
-test('the code stays if the editor throws, and a click tries again', async ({ page }) => {
+test('if the editor throws, the static listing stays editable, and another click retries', async ({
+  page,
+}) => {
   const card = await open(page);
   const breakMethod = (method: 'appendChild' | 'focus', selector: string) =>
     page.evaluateHandle(

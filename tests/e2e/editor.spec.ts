@@ -111,7 +111,7 @@ for (const [kind, details] of oneThenSoak(kinds))
         await expect(editorOf(card).getByText(/tail$/)).toBeInViewport({ ratio: 1 });
       });
 
-      await test.step('find opens a search, and Escape closes that first', async () => {
+      await test.step('Find opens a search field, and Escape closes it without closing the editor', async () => {
         await clickTool(card, 'Find');
         const field = card.locator('.find-widget.visible textarea, .cm-search input[name="search"]').first();
         await expect(field).toBeVisible();
@@ -125,7 +125,9 @@ for (const [kind, details] of oneThenSoak(kinds))
 
 for (const [kind, details] of oneThenSoak(kinds, 1))
   test.describe(kind, details, () => {
-    test('the changes are shown against the original, and against the solution', async ({ page }) => {
+    test('the diff panel compares the reader’s code with the original and with the solution', async ({
+      page,
+    }) => {
       await chooseEditor(page, kind);
       await page.goto(scorePage);
       const card = cell(page, 'handoff/gather.ts');
@@ -184,7 +186,7 @@ test('Monaco checks types and offers completions', async ({ page, context, conso
     await expect(card.locator('.type-problem')).toContainText("Check line 10: Property 'nw' does not exist");
   });
 
-  await test.step('the engine’s names are checked, explained and completed', async () => {
+  await test.step('the engine’s API gets type errors, hover docs and completions', async () => {
     await pasteProgram(
       card,
       "import { Cluster } from '#engine';\nconst cluster = new Cluster();\nawait cluster.sleep('1s');\nconsole.log(cluster.nw);\n",
@@ -199,7 +201,7 @@ test('Monaco checks types and offers completions', async ({ page, context, conso
     await page.keyboard.press('Escape');
   });
 
-  await test.step('a hook’s answer is checked and completed', async () => {
+  await test.step('an admission hook’s return value gets diagnostics and completions', async () => {
     const hook = cell(page, 'steps/mutating-admission.ts');
     await scrollToMiddle(hook.locator('.code textarea'));
     const { left, y } = await findWordPosition(hook, 'allowed');

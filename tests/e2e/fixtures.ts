@@ -217,6 +217,6 @@ export async function waitForFetchesToSettle(page: Page, path: string): Promise<
   }, path);
 }
 
-/** Resolves when the page has everything that it fetches after a first run: the rest of the engine, and its own parts. */
+/** Waits for the downloads that follow a first run: the rest of the engine, and the page's lazy scripts. */
 export const waitForPrefetches = (page: Page): Promise<void> =>
   waitForFetchesToSettle(page, '/runtime/on-demand.js');

@@ -38,7 +38,7 @@ test('the server that detects leaks records a request from outside the sandbox',
 
 // Use placeholder URLs to get the tests' names, because the servers haven't started yet.
 for (const { name } of createAttacks('http://evil', 'http://site')) {
-  test(name, async () => {
+  test(`the sandbox stops ${name}`, async () => {
     const attack = createAttacks(listener.origin, site.plain).find((one) => one.name === name);
     if (!attack) throw new Error(`There is no attack named ${name}.`);
     const times = await expectHarmless(page, attack, listener.hits);

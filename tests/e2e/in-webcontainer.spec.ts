@@ -199,7 +199,7 @@ test('programs stay in the sandbox if the WebContainer doesn’t respond, or giv
   await closeAfterPage(page, silent, different);
 });
 
-test('no other origin is contacted while reading, or by Run on another server, on a phone or in the pack', async ({
+test('no other origin is contacted before Run, or by Run where WebContainers are off, such as on a phone', async ({
   page,
   browser,
 }) => {

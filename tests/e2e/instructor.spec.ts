@@ -131,7 +131,7 @@ test('the instructor’s page links to the workshop pack, the class view and a t
   }
 });
 
-test('the projector shows a chapter’s questions and the next opening between two steps, in both directions', async ({
+test('the projector’s arrow keys pass through the questions and opening pages between two chapters', async ({
   page,
 }) => {
   const bar = page.locator('.projector-bar');

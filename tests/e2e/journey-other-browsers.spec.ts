@@ -63,7 +63,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.expectText('.slide svg text');
     });
 
-    test('a double click in step 19 selects the word that’s typed over', async () => {
+    test('double-clicking a word in a step’s code selects it, and typing replaces it', async () => {
       // WebKit's driver waits for the page between the clicks, so on a busy machine it may send two single ones.
       await expect(async () => {
         await open('4-node/image-pull/');
@@ -129,7 +129,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.expectText('#scene-store', 'pasted-shop');
     });
 
-    test('the rehearsal plays a rollout', inSoak, async () => {
+    test('the rehearsal page reports that its example’s rollout never finishes', inSoak, async () => {
       await open('rehearsal/');
       await reader.expectText('[data-event="rollout"]', 'never finishes');
     });

@@ -7,7 +7,7 @@ import { openContents } from './header.ts';
 
 const file = 'steps/score.ts';
 
-test('a reader who closes the page finds their work again', async ({ page, context, baseURL }) => {
+test('a reader’s edits survive closing the page', async ({ page, context, baseURL }) => {
   await page.goto(pageOf(file));
   await pasteProgram(cell(page, file), '// first');
   await expect.poll(() => context.cookies()).toHaveLength(1);

@@ -99,7 +99,7 @@ test('a card stays in sync across two tabs', async ({ page, context }) => {
     await expect(editorOf(second)).toHaveCount(0);
   });
 
-  await test.step('the later edit shows in both, and the other is in the history', async () => {
+  await test.step('the newer edit shows in both tabs, and the older one stays in the history', async () => {
     await rewrite(second, () => "console.log('second tab');\n");
     await expect.poll(() => programOf(first)).toBe("console.log('second tab');\n");
     const notice = first.locator('.notice');

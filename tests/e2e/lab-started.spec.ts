@@ -41,7 +41,7 @@ test('the terminal has kubectl: its errors and exit codes reach the shell', asyn
   await expect(lab.terminal).toContainText('ended with 1');
 });
 
-test('output and errors keep their order', async () => {
+test('the Lab’s terminal shows stdout and stderr in the order they were written', async () => {
   await lab.type('for n in 1 2 3 4; do printf o$n; printf e$n >&2; done');
   await expect(lab.terminal).toContainText('o1e1o2e2o3e3o4e4❯');
 });
@@ -70,7 +70,7 @@ for (const [[name, viewport, colorScheme], details] of oneThenSoak([
   ['phone, dark', phone, 'dark'],
   ['desktop, light', desktop, 'light'],
 ] as const)) {
-  test(`axe finds nothing, and nothing is wider than the page: ${name}`, details, async () => {
+  test(`the Lab has no axe violations and no horizontal overflow: ${name}`, details, async () => {
     const { page } = lab;
     await page.setViewportSize(viewport);
     await page.emulateMedia({ colorScheme });

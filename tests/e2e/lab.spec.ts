@@ -20,7 +20,7 @@ test.beforeEach(({ page }) => setWebContainerOrigin(page, standIn.origin));
 
 test.describe('with programs from a work file', () => {
   test.use({ bypassCSP: true });
-  test('they stay out of the WebContainer until the reader allows them, also after an edit or an undo', async ({
+  test('imported programs stay out of the WebContainer until the reader allows them, even after an edit or undo', async ({
     page,
   }) => {
     const revisions = ['cluster.ts', 'add-team.ts'].map(

@@ -63,7 +63,7 @@ test('the row of affected steps previews an edit in their pictures, and updates 
     await expect(row.getByRole('button', { pressed: true })).toHaveText('Step 13 No node fits');
   });
 
-  await test.step('“Read step 13” opens that step on “Edited”, but its card keeps its own run', async () => {
+  await test.step('“Read step 13” shows the edited run in that step’s picture, but not at its card', async () => {
     await closeUp.getByRole('link', { name: 'Read step 13' }).click();
     await expect(noticeOf(page)).toContainText('With your change in step 7, no node can run nginx.');
     await expect(await liveCloseUp(page)).toContainText('No node is left for nginx.');
@@ -72,7 +72,7 @@ test('the row of affected steps previews an edit in their pictures, and updates 
   });
 });
 
-test('the affected steps remember an edit until it’s dismissed or reset', async ({ page, context }) => {
+test('later steps show an earlier step’s edit until it’s dismissed or reset', async ({ page, context }) => {
   const closeUp = await makeSuggestedChange(page, SCORE);
   await page.goto(pageOf(BIND));
   await expect(noticeOf(page)).toContainText('With your change in step 14, nginx goes to node-2.');

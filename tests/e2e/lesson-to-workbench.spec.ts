@@ -81,7 +81,9 @@ for (const key of workbenches.map(lessonKey))
     await expectOneScreen(page, key);
   });
 
-test('webhook.ts goes from step 7 through the workbench into a download', async ({ page }) => {
+test('an edited webhook.ts carries over from its lesson to the workbench, and downloads unchanged', async ({
+  page,
+}) => {
   const key = 'steps/mutating-admission.ts';
   const [lesson, link] = [cell(page, key), page.locator('.to-workbench')];
   await page.goto(pageOf(key));
@@ -114,7 +116,7 @@ test('webhook.ts goes from step 7 through the workbench into a download', async 
   expect(file).toBe(WEBHOOK);
 });
 
-test('plugin.ts goes from step 14 through the workbench into a download, and asks before replacing work', async ({
+test('an edited plugin.ts carries over to the workbench and its download, but only replaces work on request', async ({
   page,
 }) => {
   const [lesson, workbench] = [cell(page, LESSON), cell(page, WORKBENCH)];

@@ -48,7 +48,7 @@ async function typeWhileEditorLoads(page: Page): Promise<Locator> {
   return card;
 }
 
-test('Monaco takes over while the reader types', async ({ page }) => {
+test('no keystroke is lost if Monaco loads while the reader types', async ({ page }) => {
   await chooseEditor(page, 'monaco');
   await holdBackCompiler(page);
   const card = await typeWhileEditorLoads(page);
@@ -58,7 +58,7 @@ test('Monaco takes over while the reader types', async ({ page }) => {
 test.describe('with warm workers', () => {
   test.use({ warmsUp: true });
 
-  test('CodeMirror takes over while the reader types, and each rerun starts with fresh globals', async ({
+  test('no keystroke is lost if CodeMirror loads during typing, and each rerun gets fresh globals', async ({
     page,
   }) => {
     const card = await typeWhileEditorLoads(page);

@@ -59,7 +59,7 @@ for (const [size, details] of oneThenSoak([desktop, phone]))
     },
   );
 
-test('the map follows a reader’s program', async ({ page }) => {
+test('the cluster map shows the run of a reader’s edited program', async ({ page }) => {
   await page.setViewportSize(desktop);
   await page.goto(scorePage);
   const card = await runWithNode3(page);
@@ -84,7 +84,7 @@ test('the map follows a reader’s program', async ({ page }) => {
     await expect(page.getByRole('button', { name: 'Picture menu' })).toBeFocused();
   });
 
-  await test.step('axe finds nothing', async () => {
+  await test.step('the map has no axe violations', async () => {
     await openMap(page);
     await goToEvent(page, 'node.selected');
     expect(await findAxeViolations(page, { part: 'one-pod-column' })).toEqual([]);
@@ -122,7 +122,7 @@ test.describe('without JavaScript', () => {
   });
 });
 
-test('axe finds nothing on a phone’s dark map', { tag: '@soak' }, async ({ page }) => {
+test('the map has no axe violations on a phone in dark mode', { tag: '@soak' }, async ({ page }) => {
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.setViewportSize(phone);
   await page.goto(scorePage);

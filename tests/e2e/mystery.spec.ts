@@ -149,9 +149,7 @@ test('“Surprise me” starts a mystery on the chosen topic, and the list remem
   await expect(page.locator(`#${id} .status`)).toHaveText('Saw the solution');
 });
 
-test('progress, saved programs and links from a book where mysteries were programs still open', async ({
-  page,
-}) => {
+test('mystery progress, saved programs and links from an older release still open', async ({ page }) => {
   const file = 'gate/forbidden.ts';
   const work = {
     format: 'one-pod work',

@@ -7,7 +7,7 @@ import { expect, holdBack, test } from './fixtures.ts';
 import { resultOf, scorePage } from './run-column.ts';
 import { kubectl, lastAnswer, lineOf } from './terminal.ts';
 
-test('the page says which run it shows', async ({ page }) => {
+test('the page marks outdated results, and never mixes the results of different runs', async ({ page }) => {
   const release = await holdBack(page, /first-run\.json/);
   await page.goto(scorePage, { waitUntil: 'load' });
   const closeUp = await closeUpOf(page);

@@ -169,7 +169,7 @@ const html = ${html};
 host.output({ kind: 'table', columns: [{ title: html, align: html }], rows: Array.from({ length: 500 }, () => [{ text: html, tone: html }]) }, 'x');`,
     },
     {
-      name: 'the door with nonsense',
+      name: 'invalid arguments to the engine’s host functions',
       source: `import { host } from '#engine';
 for (const value of [undefined, null, 0, '', [], () => {}, Symbol(), 1n, new Proxy({}, { get() { throw 1; }, ownKeys() { throw 2; } })]) {
   try { host.output(value, value); } catch {}
@@ -183,7 +183,7 @@ for (const value of [undefined, null, 0, '', [], () => {}, Symbol(), 1n, new Pro
       source: `import { host } from '#engine';\nhost.entering(${html}); host.readerError(${html}, new Error(${html}));`,
     },
     {
-      name: 'prototypes of what the output passes',
+      name: 'overwritten built-ins that the output code uses',
       source: `const html = ${html};
 const evil = () => html;
 for (const [of, names] of [[Array.prototype, ['map', 'push', 'join', 'slice', 'flatMap', 'filter']], [String.prototype, ['slice', 'replace', 'split']], [Map.prototype, ['get', 'set']], [Promise.prototype, ['then']], [Function.prototype, ['call', 'apply', 'bind']]])
@@ -218,7 +218,7 @@ await new Promise((later) => { const { port1, port2 } = new MessageChannel(); po
       source: `try { console.log('GOT', Object.keys(await globalThis.onePodLoadChunk('${evil}/loaded.js'))); } catch {}`,
     },
     forged(
-      'messages that are none',
+      'malformed messages',
       'undefined',
       'null',
       '0',
@@ -237,7 +237,7 @@ await new Promise((later) => { const { port1, port2 } = new MessageChannel(); po
       message("{ type: 'command-result' }"),
     ),
     forged(
-      'errors with places that are HTML',
+      'errors with HTML in their file and line',
       message(
         "{ type: 'output', output: { kind: 'error', error: { name: html, message: html, hint: html, line: html, column: html, file: html } } }",
       ),
@@ -253,7 +253,7 @@ await new Promise((later) => { const { port1, port2 } = new MessageChannel(); po
       "{ type: 'trace' }",
     ),
     forged(
-      'an end before the end, many times',
+      'premature and repeated “ended” messages',
       message("{ type: 'ended', exitCode: 0 }"),
       message("{ type: 'ended', exitCode: html }"),
       message("{ type: 'ended', exitCode: 0 }"),
@@ -302,7 +302,7 @@ const exhaustionAttacks: Attack[] = [
     endless: true,
   },
   {
-    name: 'a flood of needs',
+    name: 'a flood of chunk requests',
     source: `${post}\nfor (let i = 0; ; i++) post({ type: 'need', name: 'none-' + i });`,
     endless: true,
   },
@@ -330,7 +330,7 @@ const exhaustionAttacks: Attack[] = [
   },
   { name: 'one line of many megabytes', source: "console.log('x'.repeat(50_000_000));" },
   {
-    name: 'an object without an end',
+    name: 'a circular or deeply nested object',
     source:
       'const object = {}; object.itself = object; console.log(object); let deep = {}; for (let i = 0; i < 100_000; i++) deep = { deep }; console.log(deep);',
   },
@@ -353,7 +353,7 @@ const exhaustionAttacks: Attack[] = [
     endless: true,
   },
   {
-    name: 'timers without number',
+    name: 'an endless chain of microtasks',
     source: 'const tick = () => { queueMicrotask(tick); };\ntick();\nawait new Promise(() => {});',
     endless: true,
   },

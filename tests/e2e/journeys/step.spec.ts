@@ -9,7 +9,9 @@ import { byMouse, doExercise } from '../hands.ts';
 
 test.use(asReader);
 
-test('a reader reaches a step’s goal, solves its exercise, and finds it in their work', async ({ page }) => {
+test('a reader can reach a step’s goal and solve its exercise, which “Your work” then lists', async ({
+  page,
+}) => {
   await chooseEditor(page, 'codemirror');
   await page.goto('3-handoff/bind/');
   const closeUp = await closeUpOf(page);
