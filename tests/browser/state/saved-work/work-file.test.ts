@@ -36,13 +36,13 @@ test.each([
   ['an array', '[]', 'This book didn’t save this file'],
   ['a newer file', '{"format":"one-pod work","version":3}', 'A newer version of the book'],
   [
-    'a step that is none',
+    'a fractional step number',
     writeWorkFile({ ...contents, read: [{ step: 1.5, at: 4 }] }),
     'the list of steps you’ve read is incomplete',
   ],
   ['a file without its lists', '{"format":"one-pod work","version":1}', 'its lists are missing'],
   [
-    'a text that is no text',
+    'a program that isn’t a string',
     JSON.stringify({
       format: 'one-pod work',
       version: 1,
@@ -52,7 +52,7 @@ test.each([
     'program 2 of 2 is incomplete',
   ],
   [
-    'a time beyond all times',
+    'an out-of-range timestamp',
     JSON.stringify({
       format: 'one-pod work',
       version: 1,
@@ -61,6 +61,6 @@ test.each([
     }),
     'program 1 of 1 is incomplete',
   ],
-])('%s is rejected with an explanation', (_what, text, message) => {
+])('readWorkFile rejects %s with an explanation', (_what, text, message) => {
   expect(() => readWorkFile(text)).toThrow(message);
 });
