@@ -1,4 +1,6 @@
-/** The comparisons with recordings fail when the engine leaves something out or adds something. */
+/**
+ * Tests that comparisons with recordings of a real cluster detect missing or extra behavior in the engine.
+ */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import type { SystemCall } from '../../src/engine/runc/system-calls.ts';

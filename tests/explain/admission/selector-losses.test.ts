@@ -95,13 +95,13 @@ test('a new label can break a selector’s expression', async () => {
   ]);
 });
 
-test('a Service loses the Pods of its namespace that it selected', async () => {
+test('a Service is reported if a Pod in its namespace stops matching its selector', async () => {
   const pods = ['default', 'other'].map((namespace) => pod('a', {}, { namespace, labels: { app: 'web' } }));
   const services = [service('web', { selector: { app: 'web' } }), service('db', { selector: { app: 'db' } })];
   expect(await losses(renaming, ...pods, ...services, service('manual'))).toEqual(['Pod: web app']);
 });
 
-test('a hook that renames a label in a template must rename it in the Service, too', async () => {
+test('changing a template’s label is reported unless the hook also updates the Service’s selector', async () => {
   const objects = [workload('Deployment', 'web'), service('web', { selector: { app: 'web' } })];
   const rename: Parameters<typeof hookFor>[1] = ({ spec }) => {
     (spec.selector.matchLabels ?? spec.selector).app = 'new';

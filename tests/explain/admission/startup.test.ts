@@ -104,8 +104,16 @@ test.for<[string, MutatingHook, object, object?]>([
   ['a liveness probe on a closed port', probe('liveness', CLOSED), shows('restarts', { probe: 'liveness' })],
   ['a probe that begins late', probe('liveness', CLOSED, { initialDelaySeconds: 300 }), shows('restarts')],
   ['a probe that begins too late', probe('liveness', CLOSED, { initialDelaySeconds: 900 }), { why: 'slow' }],
-  ['a patient startup probe', probe('startup', CLOSED, { failureThreshold: 30 }), shows('restarts')],
-  ['a startup probe that outlasts us', probe('startup', CLOSED, { failureThreshold: 90 }), shows('unready')],
+  [
+    'a failing startup probe with a high failureThreshold',
+    probe('startup', CLOSED, { failureThreshold: 30 }),
+    shows('restarts'),
+  ],
+  [
+    'a startup probe that outlasts the check',
+    probe('startup', CLOSED, { failureThreshold: 90 }),
+    shows('unready'),
+  ],
   ['a missing page', probe('readiness', { httpGet: { path: '/up', port: 80 } }), fails('statuscode: 404')],
   ['a port without that name', probe('readiness', { tcpSocket: { port: 'web' } }), shows('unready')],
   ['a gRPC probe', probe('readiness', { grpc: { port: 80 } }), shows('unready', { probe: 'readiness' })],
@@ -115,7 +123,7 @@ test.for<[string, MutatingHook, object, object?]>([
   ['a probe for a file of the image', probe('readiness', exec('cat /etc/debconf.conf')), { why: 'command' }],
   ['a probe of another host', probe('readiness', { tcpSocket: { host: 'db', port: 1 } }), { why: 'cluster' }],
   ['a probe that passes', probe('liveness', OPEN), ran(2)],
-  ['a patient probe that passes', probe('startup', OPEN, { failureThreshold: 360 }), ran(2)],
+  ['a passing probe with a high failureThreshold', probe('startup', OPEN, { failureThreshold: 360 }), ran(2)],
   ['a late probe that passes', probe('readiness', OPEN, { initialDelaySeconds: 200 }), ran(4)],
   [
     'a slow probe that passes',
@@ -123,7 +131,7 @@ test.for<[string, MutatingHook, object, object?]>([
     { kind: 'quiet' },
   ],
   [
-    'a probe of a stand-in',
+    'a probe of an image that isn’t simulated',
     probe('liveness', CLOSED),
     { why: 'image' },
     { containers: [{ name: 'app', image: 'caddy' }] },
@@ -138,7 +146,7 @@ test.for<[string, MutatingHook, object, object?]>([
   ['an endless init container', init(sleeper('infinity')), shows('init')],
   ['a short init container', init(sleeper('5')), ran(2)],
   ['a long init container', init(sleeper('300')), ran(6)],
-  ['an init container that outlasts us', init(sleeper('1h')), { why: 'slow' }],
+  ['an init container that outlasts the check', init(sleeper('1h')), { why: 'slow' }],
   ['a native sidecar', init({ ...sleeper('infinity'), restartPolicy: 'Always' }), ran(2)],
   [
     'a native sidecar that probes nginx',
@@ -151,7 +159,7 @@ test.for<[string, MutatingHook, object, object?]>([
     addingSidecar({ image: 'alpine', command: ['sh', '-c', 'sleep 30'] }),
     shows('restarts'),
   ],
-  ['a sidecar that outlasts us', addingSidecar(sleeper('3600')), { why: 'slow' }],
+  ['a sidecar that outlasts the check', addingSidecar(sleeper('3600')), { why: 'slow' }],
   ['a sidecar in a Job', addingSidecar(sleeper('infinity')), shows('unfinished'), job(sleeper('150'))],
   [
     'a native sidecar in a Job',
@@ -168,15 +176,24 @@ test.for<[string, MutatingHook, object, object?]>([
   ],
   ['a failing postStart hook', inContainer({ lifecycle: { postStart: exec('false') } }), { kind: 'fails' }],
   [
-    'a postStart hook for our files',
+    'a postStart hook that reads a file of the image',
     inContainer({ lifecycle: { postStart: exec('cat /etc/debconf.conf') } }),
     { why: 'command' },
   ],
   ['a deadline', inSpec({ activeDeadlineSeconds: 200 }), shows('stopped', { reason: 'DeadlineExceeded' })],
-  ['millibytes', inContainer(memory('128m')), { kind: 'fails', limit: '128m' }],
-  ['millibytes for any image', inContainer(memory('128m')), { limit: '128m' }, job({ image: 'a.io/app' })],
-  ['bytes for a sidecar', addingSidecar({ image: 'a.io/log', ...memory('64') }), { limit: '64' }],
-  ['bytes for the whole Pod', inSpec(memory('512')), { limit: '512' }],
+  ['a memory limit in millibytes', inContainer(memory('128m')), { kind: 'fails', limit: '128m' }],
+  [
+    'a memory limit in millibytes for an unknown image',
+    inContainer(memory('128m')),
+    { limit: '128m' },
+    job({ image: 'a.io/app' }),
+  ],
+  [
+    'a sidecar’s memory limit without a unit',
+    addingSidecar({ image: 'a.io/log', ...memory('64') }),
+    { limit: '64' },
+  ],
+  ['a Pod-level memory limit without a unit', inSpec(memory('512')), { limit: '512' }],
   ['a small limit', inContainer(memory('64Mi')), { why: 'memory' }, job({ image: 'mongo' })],
   ['a usual limit', inContainer(memory('128Mi')), ran(2)],
   [
@@ -212,13 +229,13 @@ test('a workload is checked once, whether a hook changes its Pods or its templat
   expect(await check(inSpec(NON_ROOT, 'deployments'), deployment)).toMatchObject([fails('as root')]);
 });
 
-test('a policy’s change is checked, too', async () => {
+test('checkStartup detects a failure that a mutating policy causes', async () => {
   const expression = '[JSONPatch{op: "add", path: "/spec/securityContext/runAsNonRoot", value: true}]';
   const policy = labelingPolicy('', { mutations: [{ patchType: 'JSONPatch', jsonPatch: { expression } }] });
   expect(await startupsOf(await runTrial([policy], [pod('a')]))).toMatchObject([fails('as root')]);
 });
 
-test('a new label and a rejected Pod aren’t checked', async () => {
+test('startup isn’t checked for a label-only change or a rejected Pod', async () => {
   expect(await startupsOf(await runTrial([labelingPolicy()], [pod('a')]))).toEqual([]);
   expect(await check(inSpec({ ...NON_ROOT, hostname: '!' }), pod('a'), workload('Deployment', 'd'))).toEqual(
     [],

@@ -84,7 +84,7 @@ test('a headless Service can list a port that no container declares', () => {
   expect(findMismatches(objectsIn(nginxWith('ports: [{containerPort: 80}]'), headless))).toEqual([]);
 });
 
-test('a missing Secret gets a stand-in with the keys in use, even if another has a similar name', () => {
+test('fitCluster creates a missing Secret with the required keys, even if another has a similar name', () => {
   const reading = (name: string): string => `{name: A, valueFrom: {secretKeyRef: {name: ${name}, key: a}}}`;
   const objects = objectsIn(
     nginxWith(`env: [${reading('db-1')}, ${reading('db-2')}]`),
@@ -105,7 +105,7 @@ test('fitCluster spreads node pools over the given numbers of workers and zones'
   ).toEqual(['a zone-1', 'b zone-2', 'a zone-1', 'a zone-2']);
 });
 
-test('a field of the wrong type is left to the API server', () => {
+test('findMismatches and fitCluster ignore fields of the wrong type', () => {
   const fields = [
     'containers: x',
     'containers: [null]',

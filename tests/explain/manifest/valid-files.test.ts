@@ -1,8 +1,9 @@
 // @module-tag slow
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are a shell's variables
 /**
- * Checks that the rehearsal and the story accept manifests that work in a team's deployment pipeline, even
- * with placeholders, and reject those that kubectl rejects.
+ * Checks that the rehearsal (which tests a manifest against disruptions) and the title page's story accept
+ * manifests that work in a deployment pipeline, even with placeholders, and reject those that kubectl
+ * rejects.
  */
 import { expect, test } from 'vitest';
 import { adaptManifest } from '../../../src/explain/manifest/adapt.ts';
@@ -179,7 +180,7 @@ test('the error for a partial Deployment says that it may be a Kustomize patch',
   );
 });
 
-test('a custom resource is skipped, and named', async () => {
+test('a rehearsal skips a custom resource, and lists it among its assumptions', async () => {
   const { assumptions } = await quick(single() + object('gateway.networking.k8s.io/v1', 'HTTPRoute', {}));
   expect(assumptions).toContainEqual(expect.stringContaining('We skipped the HTTPRoute `web`'));
 });

@@ -25,7 +25,7 @@ test('an empty node’s caption says whether it lost a tie, was filtered out, or
   expect(await reasonsAfter(cluster, 'delete pod two')).toContain('Empty: its Pods are gone');
 });
 
-test('a node that scored lower says so', async () => {
+test('an empty node’s caption says when other nodes scored higher', async () => {
   const small = { name: 'b', cpu: '1', memory: '1Gi' };
   const cluster = new Cluster({ nodes: [{ name: 'a', cpu: '16', memory: '64Gi' }, small] });
   expect(await reasonsAfter(cluster, 'run one --image nginx')).toEqual(['Empty: others scored higher']);
@@ -39,15 +39,18 @@ test('an empty node has a reason, even if the scheduler never ran', async () => 
 test.for([
   ['run one --image nginx', '1s'],
   ['create configmap a', '20s'],
-] as const)('a run that was stopped early has its nodes from the start: %s', async ([line, span]) => {
-  const cluster = new Cluster({ nodes: [{ name: 'a' }, { name: 'b' }, tainted] });
-  await cluster.kubectl(line);
-  await cluster.sleep(span);
-  const [fleet] = fleetsAt({ events: cluster.trace.events, untraced: [] }, [0]);
-  expect(fleet?.nodes.map(({ name }) => name)).toEqual(['a', 'b', 'c']);
-});
+] as const)(
+  'fleetsAt lists all nodes at the start of a run that was stopped early: %s',
+  async ([line, span]) => {
+    const cluster = new Cluster({ nodes: [{ name: 'a' }, { name: 'b' }, tainted] });
+    await cluster.kubectl(line);
+    await cluster.sleep(span);
+    const [fleet] = fleetsAt({ events: cluster.trace.events, untraced: [] }, [0]);
+    expect(fleet?.nodes.map(({ name }) => name)).toEqual(['a', 'b', 'c']);
+  },
+);
 
-test('a node stops saying "Cordoned" when it’s uncordoned', async () => {
+test('a node’s caption stops mentioning the cordon after uncordon', async () => {
   const cluster = new Cluster({ nodes: 2 });
   await cluster.kubectl('cordon node-2');
   expect(await reasonsAfter(cluster, 'run one --image nginx')).toEqual(['Drained and cordoned']);

@@ -18,7 +18,7 @@ test.each([
   [pod('imagePullPolicy: Sometimes'), false],
   [pod('imagePullPolice: Never'), false],
   [pod('ports: [{containerPort: "80"}]'), false],
-])('%j is half typed: %s', async (yaml, expected) => {
+])('for the manifest %j, isHalfTyped is %s', async (yaml, expected) => {
   const { events } = await runText(joinFiles({ first, others: { 'pod.yaml': yaml } }));
   expect(isHalfTyped([], events)).toBe(expected);
 });

@@ -1,6 +1,6 @@
 /**
- * Tests `isLeanDay`, the scheduling goal for a busy day: all Pods fit, two nodes stay empty, and each app
- * with replicas is in two zones.
+ * Tests `isLeanDay`, which checks whether a round of scheduling meets an exercise's goal: all Pods fit, two
+ * nodes stay empty, and each app with replicas is in two zones.
  */
 import { expect, test } from 'vitest';
 import { computeFigures } from '../../../src/engine/workbench/comparison/figures.ts';
@@ -17,6 +17,6 @@ test.each<[string, boolean, Parameters<typeof computeFigures>[1]]>([
   ['only one empty node', false, [0, 2, 1]],
   ['a Pod that doesn’t fit', false, [0, 2, 'pending']],
   ['a Pod that’s held back', false, [0, 2, 'waiting']],
-])('a day with %s counts: %s', (_, counts, places) => {
+])('with %s, isLeanDay is %s', (_, counts, places) => {
   expect(isLeanDay(computeFigures(cluster, places))).toBe(counts);
 });

@@ -10,7 +10,7 @@ test.each([
   ['Never', 0, undefined],
   ['Never', 3, false],
 ])(
-  'with restartPolicy %s, exit code %i is a failure that restarts: %s',
+  'with restartPolicy %s and exit code %i, findPodFailure’s `restarts` is %s',
   async (policy, exitCode, restarts) => {
     const cluster = new Cluster();
     await cluster.kubectl(`run job --image busybox --restart ${policy} -- sh -c "exit ${exitCode}"`);

@@ -13,7 +13,7 @@ const marked = (text: string): number[] =>
 
 /** Test inputs by category. Each @@ stands for a password, and only lines with one may be flagged. */
 const withPasswords: Record<string, string[]> = {
-  'variables and flags with such a name': [
+  'variables and flags with a sensitive name': [
     'env:\n- name: DB_PASSWORD\n  value: @@\n- name: B\n  valueFrom:\n    secretKeyRef:\n      key: b\n      name: db\n- name: C\n  value: c',
     '  env:\n    - { name: TOKEN, value: @@ }\n    - { name: PASSWORD, valueFrom: { secretKeyRef: { name: a, key: b } } }',
     'env:\n  API_KEY: @@\n\n  B: b',
@@ -108,7 +108,7 @@ const withPasswords: Record<string, string[]> = {
 };
 
 describe.each(Object.entries(withPasswords))('%s', (_, cases) => {
-  test.each(cases)('%j', (pattern) => {
+  test.each(cases)('only the lines with a password are flagged in %j', (pattern) => {
     const text = pattern.replaceAll('@@', MARK);
     expect(flagged(text)).toEqual(marked(text));
   });
@@ -163,7 +163,7 @@ test.each([
     'UTF-16 that was read as UTF-8',
     (text: string) => Buffer.from(text.replaceAll('\n', '\r\n'), 'utf16le').toString(),
   ],
-])('%s gives the same lines', (_, save) => {
+])('findPasswordLines finds the same lines in a file with %s', (_, save) => {
   const text = readFileSync('tests/explain/sharing/deployment-with-env.yaml', 'utf8');
   expect(findPasswordLines(text).map((line) => line.text)).toContain('value: CANARY_ENV');
   expect(findPasswordLines(save(text))).toEqual(findPasswordLines(text));
@@ -206,6 +206,6 @@ test('a Secret’s data is flagged in a long line, even far from its kind', () =
   expect(flagged(`kind: ConfigMap\nb: {"kind":"Secret",${filler}"data":{"a":"${MARK}"}}`)).toEqual([2]);
 });
 
-test('a cleaned export has no such lines', async () => {
+test('no passwords are found in a cluster export after buildClusterYaml has cleaned it', async () => {
   expect(flagged((await buildClusterYaml([cloudExport(12, 60)])).yaml)).toEqual([]);
 });

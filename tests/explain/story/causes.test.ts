@@ -18,7 +18,7 @@ test.for([
     ...pastedInput(pod('containers: [{name: web, image: nginx, envFrom: [{secretRef: {name: tls}}]}]')),
     without: ['Secret'],
   },
-])('rewording the descriptions doesn’t change the rest of verdict %#', async (input) => {
+])('rewording the descriptions changes only the verdict’s text (%#)', async (input) => {
   const sentence = 'It is still running, exited with code 1, and secret "tls" not found.';
   const verdict = await verdictOf(input);
   vi.spyOn(words, 'describeStage').mockReturnValue([sentence, sentence, sentence]);

@@ -179,10 +179,13 @@ test('the story ends with the page that nginx serves, but has no page for an unk
 test.for([
   ['node-1', true],
   ['node-2', false],
-] as const)('a Pod that names %s is said to bypass the cordon on node-1: %s', async ([node, bypasses]) => {
-  const story = await tellStory(nginx, { interventions: ['cordon node-1', `assign ${node}`] });
-  expect(sceneText(story, 'bind').includes('bypasses your cordon')).toBe(bypasses);
-  expect(buildFrame(buildScript(story), 'image').labels.some(({ text }) => text === 'your cordon')).toBe(
-    bypasses,
-  );
-});
+] as const)(
+  'whether the story says that a Pod assigned to %s bypasses the cordon on node-1: %s',
+  async ([node, bypasses]) => {
+    const story = await tellStory(nginx, { interventions: ['cordon node-1', `assign ${node}`] });
+    expect(sceneText(story, 'bind').includes('bypasses your cordon')).toBe(bypasses);
+    expect(buildFrame(buildScript(story), 'image').labels.some(({ text }) => text === 'your cordon')).toBe(
+      bypasses,
+    );
+  },
+);

@@ -62,7 +62,7 @@ test('the scenes describe what the reader’s webhook and plugin changed', async
   expect(text).toContain("Your webhook's `log` followed");
 });
 
-test('a workbench’s plugin may be a factory, filter nodes, and have its own weight', async () => {
+test('the story supports a plugin factory with a filter and a custom weight', async () => {
   const factory: PluginFactory = {
     name: 'Yours',
     create: () => ({

@@ -153,7 +153,7 @@ describe('partial exports', () => {
     expect(text).toContain('kubectl get pods -A');
   });
 
-  test('on the page, a partial file is added, and a whole export replaces the last one', async () => {
+  test('a Session merges a partial export into the loaded cluster, and replaces it for a full export', async () => {
     const session = new Session(() => {});
     const add = (...objects: object[]) => session.read([new File([yamlOf(objects)], 'file')]);
     session.example();
@@ -165,7 +165,7 @@ describe('partial exports', () => {
 });
 
 describe('limits', () => {
-  test("the answer mentions that the real scheduler's message disagrees, and that an autoscaler is adding a node", async () => {
+  test('the answer mentions a conflicting scheduler message and an autoscaler’s scale-up', async () => {
     const event = {
       kind: 'Event',
       metadata: { name: 'e' },

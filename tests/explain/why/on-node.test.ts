@@ -30,10 +30,13 @@ test.each([
   ['FailedCreatePodSandBox', 'no runtime for "gvisor" is configured', 17],
   ['FailedCreatePodSandBox', 'failed to setup network for sandbox: no IP addresses available', 18],
   ['Pulling', 'Pulling image "nginx"', 19],
-])('ContainerCreating after %s (%s) is step %i', async (reason, quote, step) => {
-  const answer = await explain([creating, event(reason, 9, quote), event('FailedAttachVolume', 1)]);
-  expect(answer).toMatchObject({ step, notes: [{ quote }], doubts: [] });
-});
+])(
+  'a Pod in ContainerCreating with the event %s (%s) is stuck at the book’s step %i',
+  async (reason, quote, step) => {
+    const answer = await explain([creating, event(reason, 9, quote), event('FailedAttachVolume', 1)]);
+    expect(answer).toMatchObject({ step, notes: [{ quote }], doubts: [] });
+  },
+);
 
 test("events of an earlier Pod with the same name don't count", async () => {
   const answer = await explain([creating, event('Pulling', 1, '', 'old')]);

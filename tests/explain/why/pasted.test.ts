@@ -74,11 +74,11 @@ describe.each([
       'with tabs': text.replace(/ {2,}/g, '\t'),
       'in a frame': text.replace(/^.+$/gm, '│ $& │'),
     }),
-  )('gives the same rows when pasted %s', async (_how, pasted) =>
+  )('gives the same scheduling reasons when pasted %s', async (_how, pasted) =>
     expect(await rowsFor(pasted)).toEqual(ROWS),
   );
 
-  test('gives the same rows when wrapped at any column, or between words', async () => {
+  test('gives the same scheduling reasons when wrapped at any column, or between words', async () => {
     for (let width = 72; width < 180; width++) {
       const hard = hardWrap(text, width);
       const soft = text.replace(new RegExp(`^(?=.{${width + 1}}).*`, 'gm'), (line) =>

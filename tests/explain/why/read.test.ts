@@ -139,7 +139,7 @@ test('a comment in front of JSON is skipped', async () => {
   expect(contents(await readExport(`/* my\nPod */\n${json}`))).toEqual(contents(await readExport(json)));
 });
 
-test('kubectl describe gives the same rows as the export', async () => {
+test('kubectl describe output gives the same scheduling reasons as a YAML export', async () => {
   const cluster = new Cluster();
   await cluster.create(pod('db', { nodeName: 'node-1' }));
   await cluster.create(pod('web', { nodeSelector: { 'kubernetes.io/hostname': 'node-1' } }, '1500m'));

@@ -2,7 +2,7 @@ import type { OutputPiece, ProcessStream } from '../../../src/engine/api/client/
 import { Channel } from '../../../src/engine/sim/channel.ts';
 import type { Simulation } from '../../../src/engine/sim/simulation.ts';
 
-/** The stream of a process that has printed these texts and exited. */
+/** Returns the stream of a fake process that has printed `texts` and exited. */
 export function endedStream(sim: Simulation, texts: readonly string[] = [], error?: string): ProcessStream {
   const output = new Channel<OutputPiece>(sim, 'recorded stream');
   for (const text of texts) output.send({ stream: 'stdout', text });

@@ -70,7 +70,7 @@ test.each([
   [{ spec: { paused: null } }, true],
   [{ spec: { memory: null } }, false],
   [{ status: { phase: 'Running' } }, false],
-])('the goal condition “has: %j” is met: %s', (has, met) => {
+])('whether the sample object meets the goal condition “has: %j”: %s', (has, met) => {
   const object = {
     kind: 'Thing',
     metadata: {},
@@ -81,7 +81,7 @@ test.each([
   );
 });
 
-test('ssh reaches the machines of etcd’s members', async () => {
+test('ssh to an etcd member can stop etcd and check its status', async () => {
   const cluster = new engine.Cluster({ nodes: 1, etcd: { members: 3 } });
   const answer = async (line: string): Promise<string> => (await runLine(cluster, `ssh ${line}`)).output;
   await answer('etcd-2 systemctl stop etcd');

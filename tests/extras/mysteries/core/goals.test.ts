@@ -1,4 +1,7 @@
-/** Tests how a mystery's goals are evaluated, and which mistakes a playtest reports to the author. */
+/**
+ * Tests how the goals of a mystery (a troubleshooting exercise) are evaluated, and which mistakes a playtest
+ * reports to its author.
+ */
 import { describe, expect, test } from 'vitest';
 import { evaluateGoals } from '../../../../src/extras/mysteries/core/check.ts';
 import { playtestMystery } from '../../../../src/extras/mysteries/core/playtest.ts';
@@ -66,13 +69,13 @@ test.each([
   [['kubectl label configmap wanted other=1'], true],
   [['kubectl label configmap wanted rule-', 'kubectl label configmap wanted rule=kept'], false],
   [['kubectl get configmap wanted -o yaml > saved', 'kubectl replace --force -f saved'], false],
-])('after %j, an “always” goal is met: %s', async (lines, solved) => {
+])('whether an “always” goal is still met after %j: %s', async (lines, solved) => {
   const goal = [{ ...exists, always: { metadata: { labels: { rule: 'kept' } } } }];
   const setup = [FIX, 'kubectl label configmap wanted rule=kept'];
   expect(await isSolved(mystery({ setup, goal }), ...lines)).toBe(solved);
 });
 
-describe('the author', () => {
+describe('a mystery’s author', () => {
   const flawsOf = async (fields: object): Promise<string> =>
     (await playtestMystery(mystery(fields))).flaws.join('\n');
 

@@ -1,4 +1,7 @@
-/** Tests fixes that the mysteries' files don't list. Real fixes must pass, and mere workarounds must fail. */
+/**
+ * Tests fixes that the files of the mysteries (troubleshooting exercises) don't list. Real fixes must pass,
+ * and mere workarounds must fail.
+ */
 // @module-tag slow
 import { expect, test } from 'vitest';
 import { evaluateGoals } from '../../../../src/extras/mysteries/core/check.ts';

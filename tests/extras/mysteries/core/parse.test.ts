@@ -22,7 +22,7 @@ describe('a mystery file', () => {
 
   test.each([
     ['nothing', '# Later.\n', '1: This file is empty.'],
-    ['other bytes', new Uint8Array([0x89, 0x50, 0xc3]), '1: This file isn’t text.'],
+    ['binary data', new Uint8Array([0x89, 0x50, 0xc3]), '1: This file isn’t text.'],
     ['too many bytes', `# ${'é'.repeat(40_000)}`, '1: This file is too large.'],
     ['too many values', `a: [${'1,'.repeat(6_000)}]`, '1: A mystery can have 5000 values.'],
     ['too many levels', `${'['.repeat(20_000)}${']'.repeat(20_000)}`, '30 levels deep'],
@@ -45,7 +45,9 @@ describe('a mystery file', () => {
       '35: The manifests aren’t valid YAML',
     ],
     ['a list', '- 1', '1: A mystery should be a set of fields.'],
-  ])('is refused with %s', (_name, input, problem) => expect(problemsOf(input).join()).toContain(problem));
+  ])('is rejected if it contains %s', (_name, input, problem) =>
+    expect(problemsOf(input).join()).toContain(problem),
+  );
 
   test.each([
     ['format: 1', 'format: 2', '1: This mystery has format 2'],
@@ -87,7 +89,7 @@ test.each([
 });
 
 test.each(['1.30', '0644', '1e3', '0x1F', 'True', '12345678901234567890'])(
-  'the name %s keeps its spelling',
+  'the value %s in `names` isn’t reformatted as a number or boolean',
   (value) => {
     const storyOf = (text: string): string => buildVariant(parseOrThrow(text), 1).story;
     expect(storyOf(example.replace('shop, blog, wiki', value))).toContain(`\`${value}\``);

@@ -42,10 +42,10 @@ const expectedFaultText: Readonly<Record<string, RegExp>> = {
   'timed-out': /the connection is dropped/,
 };
 
-describe.each(mysteryIds)('%s', (id) => {
+describe.each(mysteryIds)('the mystery %s', (id) => {
   const mystery = bookMystery(id);
 
-  test('has two or three causes, each with hints, a step, a way to find it and a wrong fix, and a cheat', () => {
+  test('has two or three fully specified causes, and lists at least one cheat', () => {
     expect(mystery.kubeSystem).toBe(true);
     expect([2, 3]).toContain(seedsToCover(mystery));
     expect(mystery.causes.flatMap(({ cheats = [] }) => cheats)).not.toEqual([]);
@@ -57,7 +57,7 @@ describe.each(mysteryIds)('%s', (id) => {
 
   for (const seed of fewUnlessSoak(seeds, seedsToCover(mystery)))
     test(
-      `starts unsolved, shows and draws its cause, and only accepts the right fix with seed ${seed}`,
+      `passes its playtest and draws its cause, with seed ${seed}`,
       slowUnless(seed === 1 && quickMysteries.includes(id)),
       async () => {
         const variant = buildVariant(mystery, seed);

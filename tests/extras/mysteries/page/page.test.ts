@@ -1,4 +1,4 @@
-/** The parts of the mysteries' pages that don't need a browser. */
+/** Tests the parts of the pages for mysteries (troubleshooting exercises) that don't need a browser. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { type Facts, statusLagOf } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
@@ -26,7 +26,9 @@ describe('a mystery’s URL hash', () => {
     ['#never-up.', 'never-up', 1],
     ['#m1.d.ab%0Ac_/2', 'm1.d.abc_', 2],
     ['', '', 1],
-  ])('%s', (hash, name, seed) => expect(parseMysteryHash(hash)).toEqual({ name, seed }));
+  ])('%j is parsed as the name %j and the seed %i', (hash, name, seed) =>
+    expect(parseMysteryHash(hash)).toEqual({ name, seed }),
+  );
 
   test('round-trips a packed mystery file', async () => {
     const text = 'title: Größe ✓\n';

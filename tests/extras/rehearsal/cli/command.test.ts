@@ -18,7 +18,7 @@ const rehearse = (args: readonly string[], input = '') =>
     encoding: 'utf8',
   });
 
-test('rehearse reads a folder with UTF-16 and CRLF files, reports a finding’s line, and exits with 1', () => {
+test('rehearse reports a finding’s line and exits with 1, for a folder with a UTF-16 file', () => {
   writeFileSync(join(folder, 'app.yaml'), Buffer.from(`\ufeff${app().replaceAll('\n', '\r\n')}`, 'utf16le'));
   writeFileSync(join(folder, 'budget.yml'), budget({ minAvailable: 3 }));
   writeFileSync(join(folder, 'values.yaml'), 'replicas: 3\n');
@@ -109,7 +109,7 @@ test('--format github prints one workflow command per finding', () => {
   expect(lines.map((line) => line.split(' ')[0])).toEqual(['::error', '::notice', '::notice']);
 });
 
-test('an outage only fails with --fail-on', () => {
+test('an outage only causes exit code 1 with --fail-on outage', () => {
   const text = app({ spec: { replicas: 1, strategy: { type: 'Recreate' } } });
   expect([rehearse(['-'], text).status, rehearse(['-', '--fail-on', 'outage'], text).status]).toEqual([0, 1]);
 });

@@ -1,5 +1,8 @@
 // @module-tag slow
-/** Tests rehearsals of manifests with several workloads, and the input that a rehearsal rejects. */
+/**
+ * Tests rehearsals of manifests with several workloads, and the input that a rehearsal rejects. A rehearsal
+ * simulates an app's start, a rollout, a drain and a node's loss.
+ */
 import { expect, test } from 'vitest';
 import { splitIntoGroups } from '../../../../src/extras/rehearsal/core/groups.ts';
 import { buildPlan } from '../../../../src/extras/rehearsal/core/plan.ts';

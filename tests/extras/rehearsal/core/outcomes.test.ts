@@ -1,5 +1,8 @@
 // @module-tag slow
-/** Rehearses one manifest for each class of fault, and similar healthy ones. */
+/**
+ * Tests a rehearsal (a simulated start, rollout, drain and node loss) of one manifest for each class of
+ * fault, and of similar healthy ones.
+ */
 import { expect, test } from 'vitest';
 import { rehearse } from '../../../../src/extras/rehearsal/core/rehearse.ts';
 import {
@@ -47,8 +50,13 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
     'stuck null null null',
     ['ports'],
   ],
-  ['a budget that rounds up to all', app() + budget({ minAvailable: '70%' }), 'ok ok blocked ok', ['budget']],
-  ['a budget that leaves one', app() + budget({ minAvailable: '60%' }), 'ok ok ok ok', []],
+  [
+    'a budget that rounds up to all Pods',
+    app() + budget({ minAvailable: '70%' }),
+    'ok ok blocked ok',
+    ['budget'],
+  ],
+  ['a budget that allows one eviction', app() + budget({ minAvailable: '60%' }), 'ok ok ok ok', []],
   ['two budgets', app() + one + budget({ minAvailable: 1 }, 'other'), 'ok ok blocked ok', ['budgets']],
   [
     'a replacement without a node',
@@ -56,9 +64,9 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
     'ok ok blocked ok',
     ['budget'],
   ],
-  ['slow probes, with a budget', app({ container: slow, spec: { replicas: 2 } }) + one, 'ok ok ok ok', []],
+  ['slow probes and a budget', app({ container: slow, spec: { replicas: 2 } }) + one, 'ok ok ok ok', []],
   [
-    'slow probes, without one',
+    'slow probes and no budget',
     app({ container: slow, spec: { replicas: 2 } }),
     'ok ok outage ok',
     ['unprotected'],
@@ -66,7 +74,7 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
   ['minReadySeconds', app({ spec: { minReadySeconds: 200 } }) + one, 'ok ok ok ok', []],
   ['Recreate', app({ spec: { strategy: { type: 'Recreate' } } }) + one, 'ok outage ok ok', ['strategy']],
   [
-    'all may be unavailable',
+    'a rollout that may stop all Pods',
     app({ spec: { strategy: { rollingUpdate: { maxUnavailable: '100%' } } } }) + one,
     'ok outage ok ok',
     ['strategy'],
@@ -103,7 +111,7 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
     [],
   ],
   [
-    'no hook',
+    'no preStop hook',
     app({ container: { lifecycle: undefined, readinessProbe: undefined }, spec: { replicas: 2 } }) + one,
     'ok loses-requests loses-requests ok',
     ['race'],
@@ -115,7 +123,7 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
     [],
   ],
   [
-    'all on one node',
+    'all Pods on one node',
     app({ pod: together, spec: { replicas: 2 } }),
     'ok ok outage outage',
     ['unprotected', 'together'],
@@ -134,10 +142,13 @@ const cases: readonly (readonly [name: string, manifest: string, endings: string
   ['a bare Pod', object('v1', 'Pod', { containers: [server] }), 'ok null blocked never-recovers', ['bare']],
 ];
 
-test.for(cases)('%s', async ([, manifest, endings, ids]) => {
-  const report = await rehearseQuickly(manifest);
-  expect([endingsOf(report), idsOf(report)]).toEqual([endings, ids]);
-});
+test.for(cases)(
+  'a rehearsal has the expected outcomes for a manifest with %s',
+  async ([, manifest, endings, ids]) => {
+    const report = await rehearseQuickly(manifest);
+    expect([endingsOf(report), idsOf(report)]).toEqual([endings, ids]);
+  },
+);
 
 test('a rehearsal uses the setup’s node count, SIGTERM behavior and startup time', async () => {
   const manifest = app({ container: { ...hostPort, lifecycle: undefined } }) + one;

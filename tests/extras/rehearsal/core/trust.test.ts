@@ -1,5 +1,8 @@
 // @module-tag slow
-/** Tests that a rehearsal finds faults that a lucky run would hide, and never suggests a harmful fix. */
+/**
+ * Tests that a rehearsal (a simulated start, rollout, drain and node loss) finds faults that a lucky run
+ * would hide, and never suggests a harmful fix.
+ */
 import { describe, expect, test } from 'vitest';
 import { buildPlan } from '../../../../src/extras/rehearsal/core/plan.ts';
 import { rehearse } from '../../../../src/extras/rehearsal/core/rehearse.ts';
@@ -99,12 +102,17 @@ test.for<[string, string, string[], Partial<RehearsalSetup>?]>([
   ],
   ['the node’s own logs', mounting({ hostPath: { path: '/var/log' } }), []],
   [
-    'no listener in nginx',
+    'a slow-starting nginx without a readiness probe',
     probed({ image: 'nginx', readinessProbe: undefined, lifecycle: undefined }),
     ['outage early'],
     { startSeconds: 30 },
   ],
-  ['no listener', probed({ readinessProbe: undefined }), ['outage early'], { startSeconds: 30 }],
+  [
+    'a slow-starting app without a readiness probe',
+    probed({ readinessProbe: undefined }),
+    ['outage early'],
+    { startSeconds: 30 },
+  ],
   [
     'a probe that we cannot run',
     probed({ readinessProbe: { exec: { command: ['/ready'] } } }),
@@ -132,7 +140,7 @@ test.for<[string, string, string[], Partial<RehearsalSetup>?]>([
   ['a database without a volume', probed({ image: 'postgres:17' }), ['depends empty-database']],
   ['a database’s client', probed({ image: 'postgres:17', command: ['psql'] }), []],
   ['a claim from another file', mounting(disk), ['depends attached-elsewhere']],
-  ['that claim with Recreate', mounting(disk, recreate), []],
+  ['a claim from another file, with Recreate', mounting(disk, recreate), []],
   [
     'a class in an annotation',
     mounting(disk) +
@@ -147,7 +155,7 @@ test.for<[string, string, string[], Partial<RehearsalSetup>?]>([
   ['a Service that needs --namespace', inShop(probed({})), ['depends not-selected']],
   ['a claim that needs --namespace', mounting(disk) + inShop(claim()), ['depends claim']],
   ['a Service outside the namespace that’s created', shop + inShop(probed({})), ['fatal not-selected']],
-])('%s', async ([, text, findings, setup]) => {
+])('a rehearsal has the expected major findings for %s', async ([, text, findings, setup]) => {
   expect(majorFindings(await rehearseFirstWorkload(text, setup))).toEqual(findings);
 });
 

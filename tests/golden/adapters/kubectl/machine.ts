@@ -1,4 +1,4 @@
-/** The machine that the recordings were made on: its servers, certificates and caches. */
+/** Recreates the machine on which the real kubectl was recorded: its servers, certificates and caches. */
 import type { ApiResponse } from '../../../../src/engine/api/client/client.ts';
 import type { Machine } from '../../../../src/engine/kubectl/terminal/machine.ts';
 import { loadSharedResponse } from './recorded-server.ts';

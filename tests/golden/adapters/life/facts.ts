@@ -5,7 +5,7 @@ export interface Fact {
   /** What changed, such as `pod-1 ready`. */
   readonly subject: string;
   readonly value: string;
-  /** The Pod that it's about. */
+  /** The stable name of the Pod that changed, such as `pod-1`, or undefined for other objects. */
   readonly pod: string | undefined;
   readonly entry: TimelineEntry;
 }

@@ -1,4 +1,4 @@
-/** Runs a recorded command. */
+/** Runs a command from a recording of a real cluster on the engine. */
 import type { Cluster } from '#engine';
 import type { CommandResult } from '../../../../src/engine/kubectl/terminal/terminal.ts';
 import { commandsOf, type RecordedCommand, type Recording } from './recording.ts';

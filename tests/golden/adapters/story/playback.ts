@@ -134,7 +134,7 @@ const killsSingleProcesses = (recording: Recording): boolean =>
     return text.includes('memoryLimitInBytes') && !text.includes('memory.oom.group');
   });
 
-/** How much later than in the recording a command begins. */
+/** Returns how long to delay a command past its recorded start, to mimic kubectl's startup time. */
 function latenessMs({ at, ms = 0 }: Entry, recording: Recording, speed: Speed, random: RandomStream): number {
   if (speed === 'usual') return 0;
   const first = requestsOf(recording).find(

@@ -1,4 +1,4 @@
-/** The requests of a recorded connection, each with its response. */
+/** Groups a recorded connection's frames into HTTP requests and their responses. */
 import type { Header } from '../../../../src/engine/wire/http2/header-table.ts';
 import { framesOf } from './frames.ts';
 import { groupFrames, type RecordedConnection, type RecordedFrame } from './recording.ts';

@@ -13,7 +13,7 @@ type Files = Readonly<Record<string, string>>;
 
 const OBJECT_PATH = /^\/(api|apis\/[^/]+)\/[^/]+(\/namespaces\/[^/]+\/|\/(?!namespaces\/))[^/]+\/[^/]+$/;
 
-/** The values of each `--name=value` or `--name value`. */
+/** Returns the values of the named flags in `argv`, written as `--name=value` or `--name value`. */
 export function flagValuesOf(argv: readonly string[], ...names: readonly string[]): string[] {
   const words = argv.slice(0, argv.includes('--') ? argv.indexOf('--') : undefined);
   return words.flatMap((word, index) => {
