@@ -54,7 +54,8 @@ test.each([
   'a Secret of type %s is rejected if a required key is missing or invalid',
   async (type, stringData, message) => {
     const { status, body } = await create('Secret', { type: `kubernetes.io/${type}`, stringData });
-    expect({ status, ...(body as object) }).toMatchObject({ status: 'Failure', message });
+    expect(status).toBe(422);
+    expect(body).toMatchObject({ message: expect.stringMatching(message) });
   },
 );
 

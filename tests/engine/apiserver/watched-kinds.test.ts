@@ -358,7 +358,7 @@ describe('kubectl', () => {
     expect(sorted(resourceTypes)).toEqual(sorted(served));
   });
 
-  test('prints what every cluster is born with', async () => {
+  test('lists the default objects of a new cluster', async () => {
     const cluster = new Cluster({ nodes: 1 });
     const { stdout } = await cluster.kubectl('get svc,priorityclasses,pv,sc');
     expect(stdout).toMatchSnapshot();
