@@ -1,5 +1,10 @@
 import type { Pod } from './generated/core-v1.ts';
 import type { DeepReadonly } from './object.ts';
+import { compareQuantities, isQuantity } from './quantities.ts';
+
+/** Whether two quantities are equal, such as `1Ki` and `1024`. The Pod may not have been validated yet. */
+const isSameAmount = (a: string, b: string): boolean =>
+  isQuantity(a) && isQuantity(b) ? compareQuantities(a, b) === 0 : a === b;
 
 /**
  * Computes a Pod's QoS class. It's Guaranteed if every container has CPU and memory limits that equal its requests,
@@ -20,7 +25,9 @@ export function qosClass({ spec }: DeepReadonly<Pod>): string {
   const guaranteed = resources.every((entry) => {
     const limits = computed(entry?.limits);
     const requests = Object.fromEntries(computed(entry?.requests));
-    return limits.length === 2 && limits.every(([name, limit]) => (requests[name] ?? limit) === limit);
+    return (
+      limits.length === 2 && limits.every(([name, limit]) => isSameAmount(requests[name] ?? limit, limit))
+    );
   });
   return guaranteed ? 'Guaranteed' : 'Burstable';
 }
