@@ -110,6 +110,9 @@ export const Group = ({
 /** A value of a setting, and how the control shows it. */
 export type ControlOption = readonly [value: Setting, label: string];
 
+/** Returns options that are labeled with their own values. */
+export const optionsOf = (...values: string[]): ControlOption[] => values.map((value) => [value, value]);
+
 interface OptionsProps {
   readonly setting: string;
   readonly label: string;

@@ -3,13 +3,13 @@
  * state with the desired state, and writes to the API server.
  */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
+import { Choice, optionsOf, Switch } from '../kit/controls.tsx';
 import { Drawing } from './coming-back/drawing.tsx';
 import { type Facts, isDeleted, read, subjects } from './coming-back/facts.ts';
 import { settings } from './coming-back/settings.ts';
 import { stops } from './coming-back/stops.tsx';
 
-const actions = ['keep', 'delete', 'relabel'].map((action): ControlOption => [action, action]);
+const actions = optionsOf('keep', 'delete', 'relabel');
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/coming-back.ts',

@@ -1,14 +1,13 @@
 /** Step 1: the words of the command fly into the blanks of kubectl's template. */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
+import { Choice, optionsOf, Switch } from '../kit/controls.tsx';
 import { Drawing } from './command-line/drawing.tsx';
 import { type Facts, read, subjects } from './command-line/facts.ts';
 import { settings } from './command-line/settings.ts';
 import { findStopEvents } from './command-line/stop-events.ts';
 import { stops } from './command-line/stops.tsx';
 
-const optionsOf = (...values: string[]): ControlOption[] => values.map((value) => [value, value]);
 const countNginx = ({ lines }: Facts): number => lines.filter(({ text }) => text.includes('nginx')).length;
 const hasRunLabel = ({ lines }: Facts): boolean => lines.some(({ path }) => path === 'metadata.labels.run');
 const isCalledNginx = ({ words }: Facts): boolean =>

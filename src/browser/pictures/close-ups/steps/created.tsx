@@ -4,7 +4,7 @@
  */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, optionsOf, Switch } from '../kit/controls.tsx';
 import { Drawing } from './created/drawing.tsx';
 import { type Facts, read } from './created/facts.ts';
 import { settings } from './created/settings.ts';
@@ -12,7 +12,7 @@ import { findStopEvents } from './created/stop-events.ts';
 import { stops } from './created/stops.tsx';
 import { isPlainExit } from './node/plain-exit.ts';
 
-const images = ['nginx', 'ngnix'].map((image): ControlOption => [image, image]);
+const images = optionsOf('nginx', 'ngnix');
 const nodes: readonly ControlOption[] = [
   ['', 'none'],
   ['node-1', 'node-1'],

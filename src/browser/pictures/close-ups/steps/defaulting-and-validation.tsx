@@ -1,7 +1,7 @@
 /** Step 8: the API server fills in the Pod's missing lines, and then a gate checks it for mistakes. */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption } from '../kit/controls.tsx';
+import { Choice, type ControlOption, optionsOf } from '../kit/controls.tsx';
 import { Drawing } from './defaulting-and-validation/drawing.tsx';
 import { type Facts, read, subjects } from './defaulting-and-validation/facts.ts';
 import { settings } from './defaulting-and-validation/settings.ts';
@@ -9,7 +9,6 @@ import { findStopEvents } from './defaulting-and-validation/stop-events.ts';
 import { details, stops } from './defaulting-and-validation/stops.tsx';
 
 const NONE: ControlOption = ['', 'none'];
-const optionsOf = (...values: string[]): ControlOption[] => values.map((value) => [value, value]);
 
 const pullPolicyIn = ({ lines }: Facts) => lines.find(({ text }) => text.includes('imagePullPolicy:'));
 

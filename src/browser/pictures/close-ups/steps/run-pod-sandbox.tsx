@@ -1,6 +1,6 @@
 /** Step 17: pause keeps open the Linux namespaces that a Pod's containers share. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, optionsOf, Switch } from '../kit/controls.tsx';
 import { Drawing } from './run-pod-sandbox/drawing.tsx';
 import { type Facts, hasExited, hasOwnNetwork, read } from './run-pod-sandbox/facts.ts';
 import { settings } from './run-pod-sandbox/settings.ts';
@@ -8,7 +8,7 @@ import { findStopEvents } from './run-pod-sandbox/stop-events.ts';
 import { stops } from './run-pod-sandbox/stops.tsx';
 
 const victims = ['', 'nginx', 'pause'].map((name): ControlOption => [name, name || 'nothing']);
-const policies = ['Always', 'Never'].map((name): ControlOption => [name, name]);
+const policies = optionsOf('Always', 'Never');
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/run-pod-sandbox.ts',

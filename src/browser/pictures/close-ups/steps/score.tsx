@@ -2,7 +2,7 @@
 
 import { formatCount } from '../../../base/words/format-count.ts';
 import type { CloseUp } from '../close-up.ts';
-import { type ControlOption, Slider } from '../kit/controls.tsx';
+import { type ControlOption, optionsOf, Slider } from '../kit/controls.tsx';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
 import { describeSkippedScheduling } from './scheduling/skipped.ts';
 import { Drawing } from './score/drawing.tsx';
@@ -12,7 +12,7 @@ import { findStopEvents } from './score/stop-events.ts';
 import { stops } from './score/stops.tsx';
 
 export const weights = [1, 2, 3, 4].map((weight): ControlOption => [weight, `×${weight}`]);
-const favorites = ['none', 'node-1', 'node-2', 'node-3'].map((name): ControlOption => [name, name]);
+const favorites = optionsOf('none', 'node-1', 'node-2', 'node-3');
 
 const taintedWins = ({ nodes, winner }: Facts): boolean =>
   nodes.some(({ name, isTainted }) => isTainted && name === winner);

@@ -1,6 +1,6 @@
 /** Step 5's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice } from '../kit/controls.tsx';
+import { Choice, optionsOf } from '../kit/controls.tsx';
 import type { Facts } from '../steps/authentication/facts.ts';
 import { closeUp as current } from '../steps/authentication.tsx';
 
@@ -13,7 +13,7 @@ export const closeUp: CloseUp<Facts> = {
       <Choice
         setting="certificate"
         label="Certificate"
-        options={['valid', 'self-signed', 'expired', 'none'].map((each) => [each, each])}
+        options={optionsOf('valid', 'self-signed', 'expired', 'none')}
       />
       <Choice
         setting="token"

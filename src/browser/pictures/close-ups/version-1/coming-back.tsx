@@ -1,10 +1,10 @@
 /** Step 26's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
+import { Choice, optionsOf, Switch } from '../kit/controls.tsx';
 import type { Facts } from '../steps/coming-back/facts.ts';
 import { closeUp as current } from '../steps/coming-back.tsx';
 
-const actions: readonly ControlOption[] = ['keep', 'delete', 'relabel'].map((action) => [action, action]);
+const actions = optionsOf('keep', 'delete', 'relabel');
 
 export const closeUp: CloseUp<Facts> = {
   ...current,

@@ -1,10 +1,9 @@
 /** Step 1's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
+import { Choice, optionsOf, Switch } from '../kit/controls.tsx';
 import type { Facts } from '../steps/command-line/facts.ts';
 import { closeUp as current } from '../steps/command-line.tsx';
 
-const optionsOf = (...values: string[]): ControlOption[] => values.map((value) => [value, value]);
 const countNginx = ({ lines }: Facts): number => lines.filter(({ text }) => text.includes('nginx')).length;
 
 export const closeUp: CloseUp<Facts> = {

@@ -1,11 +1,11 @@
 /** Step 13's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption, Slider, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, optionsOf, Slider, Switch } from '../kit/controls.tsx';
 import { countNodes, type Facts } from '../steps/filter/facts.ts';
 import { shortNameOf } from '../steps/filter/stops.tsx';
 import { closeUp as current } from '../steps/filter.tsx';
 
-const disks = ['any', 'ssd', 'hdd'].map((disk): ControlOption => [disk, disk]);
+const disks = optionsOf('any', 'ssd', 'hdd');
 const requests: readonly ControlOption[] = [
   ['0', '0'],
   ['500m', '0.5'],

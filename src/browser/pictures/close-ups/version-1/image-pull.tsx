@@ -1,10 +1,10 @@
 /** Step 19's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type ControlOption } from '../kit/controls.tsx';
+import { Choice, type ControlOption, optionsOf } from '../kit/controls.tsx';
 import type { Facts } from '../steps/image-pull/facts.ts';
 import { closeUp as current } from '../steps/image-pull.tsx';
 
-const images = ['nginx', 'nginx:1.30', 'example.com/nginx'].map((image): ControlOption => [image, image]);
+const images = optionsOf('nginx', 'nginx:1.30', 'example.com/nginx');
 const stocks: readonly ControlOption[] = [
   [[], 'nothing'],
   [['nginx:latest'], 'nginx:latest'],
