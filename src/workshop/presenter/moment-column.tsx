@@ -59,8 +59,10 @@ export function MomentColumn({ teaching }: Props): VNode {
 }
 
 const Preview = ({ teaching }: Props): VNode => (
-  <div class="preview" data-blank={teaching.show.state.isBlank || undefined} inert>
-    <SlideView {...teaching.slideProps(true)} />
+  <div class="preview-area">
+    <div class="preview" data-blank={teaching.show.state.isBlank || undefined} inert>
+      <SlideView {...teaching.slideProps(true)} />
+    </div>
   </div>
 );
 
@@ -149,11 +151,11 @@ function Hints({
 }): VNode | null {
   const { hintsShown } = show;
   if (hints.length === 0) return null;
+  const nextHint = hints[hintsShown];
   return (
     <div class="presenter-hints">
       <p class="presenter-buttons">
-        <b>Hints</b>
-        {hintsShown < hints.length && (
+        {nextHint && (
           <Action shortcut="h" onClick={() => show.revealHint()}>
             Show hint {hintsShown + 1}
           </Action>
@@ -164,14 +166,18 @@ function Hints({
           </button>
         )}
       </p>
-      <ol>
-        {hints.map((hint, index) => (
-          <li key={index} data-shown={index < hintsShown || undefined}>
-            <TextWithCode of={hint.text} />
-            {hint.code && <pre translate={false}>{hint.code}</pre>}
-          </li>
-        ))}
-      </ol>
+      {nextHint && <Paragraphs text={nextHint.text} />}
+      <details>
+        <summary>All hints</summary>
+        <ol>
+          {hints.map((hint, index) => (
+            <li key={index}>
+              <TextWithCode of={hint.text} />
+              {hint.code && <pre translate={false}>{hint.code}</pre>}
+            </li>
+          ))}
+        </ol>
+      </details>
     </div>
   );
 }
