@@ -36,6 +36,13 @@ test('the default agenda has 35 minutes of tasks, and each slide has enough time
   expect(notes.filter((text, index) => !text || notes.indexOf(text) !== index)).toEqual([]);
 });
 
+test('each task of the default agenda has a hint with code, and a row with its answer', async () => {
+  const { rows } = await loadBookAgenda('hands-on');
+  const tasks = rows.flatMap((row) => (row.kind === 'task' ? row.task : []));
+  expect(tasks.filter(({ hints }) => !hints.some(({ code }) => code))).toEqual([]);
+  expect(rows.flatMap((row) => (row.kind === 'task-answer' ? row.task : []))).toEqual(tasks);
+});
+
 const namedIds = async (): Promise<string[]> =>
   listSubjects(await bookCatalog()).flatMap(({ verb, id, subject }) => [
     `${verb}: ${id}`,
