@@ -32,7 +32,7 @@ function readAgenda(input: Uint8Array | string, catalog: Catalog): ParsedAgenda 
   const entries = listSubjects(catalog);
   const mistakes: FieldMistake[] = [];
   const rows = rawRows.flatMap((row, index) => {
-    const resolved = checkPosition(rawRows, index) ?? resolveRow(row, rawRows.slice(0, index), entries);
+    const resolved = checkPosition(rawRows, index) ?? resolveRow(row, entries);
     if ('subject' in resolved) return buildRow(resolved, row);
     mistakes.push({ ...resolved, path: ['rows', index, ...resolved.path] });
     return [];

@@ -23,7 +23,7 @@ export const toCatalogQuestion = (
   { title, choices, answer }: CustomQuestion,
 ): CatalogQuestion => ({
   id,
-  key: id,
+  key: `questions/${id}`,
   title,
   commands: [],
   choices: choices.map((says, index) =>
@@ -34,13 +34,10 @@ export const toCatalogQuestion = (
   proof: [],
 });
 
-/** Converts a question for the class server, which only gets the answer once participants may see it. */
-export function toCustomQuestion(
-  { title, choices }: CatalogQuestion,
-  isAnswerShown: boolean,
-): CustomQuestion {
+/** Converts a question for the class server, which needs the answer to grade the votes. */
+export function toCustomQuestion({ title, choices }: CatalogQuestion): CustomQuestion {
   const right = choices.findIndex(({ isRight }) => isRight);
-  const answer = isAnswerShown ? { right, explanation: choices[right]?.because ?? '' } : undefined;
+  const answer = choices[right] && { right, explanation: choices[right].because };
   return { title, choices: choices.map(({ says }) => says), answer };
 }
 

@@ -18,12 +18,8 @@ import {
 export type ResolvedRow = Pick<SubjectEntry, 'subject' | 'title' | 'notes'>;
 
 /** Resolves a row, or returns its first mistake, with a path that starts at the row. */
-export function resolveRow(
-  row: RawAgendaRow,
-  earlierRows: readonly RawAgendaRow[],
-  entries: readonly SubjectEntry[],
-): ResolvedRow | FieldMistake {
-  const resolved = findMisplacedField(row) ?? resolveSubject(row, earlierRows, entries);
+export function resolveRow(row: RawAgendaRow, entries: readonly SubjectEntry[]): ResolvedRow | FieldMistake {
+  const resolved = findMisplacedField(row) ?? resolveSubject(row, entries);
   if ('message' in resolved) return resolved;
   return checkPartIds(row, resolved) ?? selectParts(row, resolved);
 }
@@ -45,11 +41,7 @@ function findMisplacedField({
   return undefined;
 }
 
-function resolveSubject(
-  row: RawAgendaRow,
-  earlierRows: readonly RawAgendaRow[],
-  entries: readonly SubjectEntry[],
-): ResolvedRow | FieldMistake {
+function resolveSubject(row: RawAgendaRow, entries: readonly SubjectEntry[]): ResolvedRow | FieldMistake {
   const [field, second] = KIND_FIELDS.filter((each) => row[each] !== undefined);
   if (!field)
     return {
@@ -65,7 +57,7 @@ function resolveSubject(
   if (field === 'say') return { subject: { kind: 'say', sentence: value }, title: value };
   if (field === 'slide')
     return { subject: { kind: 'markdown', markdown: value }, title: findTitle(value) || 'A slide' };
-  if (row.choices) return resolveCustomQuestion(row, earlierRows);
+  if (row.choices) return resolveCustomQuestion(row);
   const stepNumber = Number(/^(?:step[ -]*)?(\d+)$/i.exec(value)?.[1]);
   const entry = entries.find(
     ({ verb, id, subject }) =>
@@ -87,10 +79,7 @@ function describeUnknownId(verb: Verb, id: string, entries: readonly SubjectEntr
   return `${start} ${verb === 'ask' ? 'To ask your own question, add its “choices”.' : 'The IDs are listed below the editor.'}`;
 }
 
-function resolveCustomQuestion(
-  row: RawAgendaRow,
-  earlierRows: readonly RawAgendaRow[],
-): ResolvedRow | FieldMistake {
+function resolveCustomQuestion(row: RawAgendaRow): ResolvedRow | FieldMistake {
   const { ask: title = '', choices = [], answer, explanation = '' } = row;
   if (choices.length < CHOICES_MIN || choices.length > CHOICES_MAX)
     return mistakeAt(['choices'], `should have ${CHOICES_MIN} to ${CHOICES_MAX} items.`);
@@ -102,7 +91,9 @@ function resolveCustomQuestion(
       ['answer'],
       `should be a letter from A to ${letterOf(choices.length - 1)}, or the text of a choice.`,
     );
-  const question = toCatalogQuestion(deriveQuestionId(row, earlierRows), {
+  // The ID is public, so it mustn't depend on the answer.
+  const id = CUSTOM_ID_PREFIX + shortHash(JSON.stringify([title, choices]));
+  const question = toCatalogQuestion(id, {
     title,
     choices,
     answer: right === undefined ? undefined : { right, explanation },
@@ -115,17 +106,6 @@ const findChoice = (choices: readonly string[], answer: string): number =>
   choices.includes(answer)
     ? choices.indexOf(answer)
     : choices.findIndex((_, index) => letterOf(index) === answer.toUpperCase());
-
-/**
- * Derives the ID under which a custom question's votes are saved. Editing the question or its choices starts
- * a new vote, and so does asking it again in a later row. The ID is public, so it mustn't depend on the answer.
- */
-function deriveQuestionId(row: RawAgendaRow, earlierRows: readonly RawAgendaRow[]): string {
-  const wordingOf = ({ ask, choices }: RawAgendaRow): string => JSON.stringify([ask, choices]);
-  const wording = wordingOf(row);
-  const repeats = earlierRows.filter((each) => wordingOf(each) === wording).length;
-  return `${CUSTOM_ID_PREFIX}${shortHash(wording)}-${repeats}`;
-}
 
 function checkPartIds(row: RawAgendaRow, { subject }: ResolvedRow): FieldMistake | undefined {
   for (const field of PART_FIELDS) {

@@ -18,7 +18,8 @@ function subjectOf(row: AgendaRow): string {
 
 const isTextSlide = ({ kind }: AgendaRow): boolean => kind === 'say' || kind === 'markdown';
 
-const isCustomQuestion = (row: AgendaRow): boolean => row.kind === 'question' && isCustom(row.question);
+export const isCustomQuestion = (row: AgendaRow): boolean =>
+  row.kind === 'question' && isCustom(row.question);
 
 /** Whether rewording could turn one row into the other. That's never true for the book's own content. */
 const isRewordable = (...rows: [AgendaRow, AgendaRow]): boolean =>

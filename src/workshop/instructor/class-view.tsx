@@ -6,6 +6,7 @@ import type { VNode } from 'preact';
 import { ButtonsWithDeleteAll } from '../../browser/base/dom/delete-all.tsx';
 import { pageLesson } from '../client/lesson.ts';
 import { ChoiceForm } from './choice-form.tsx';
+import { CustomVotes } from './custom-votes.tsx';
 import type { ClassState, Instructor } from './instructor.ts';
 import { buildColumnGroups } from './results.ts';
 import { ResultsTable } from './results-table.tsx';
@@ -93,6 +94,7 @@ function RunningClass({ instructor, ...state }: ClassState & { readonly instruct
           Download a backup
         </button>
       </ButtonsWithDeleteAll>
+      {plan.customVotes.length > 0 && <CustomVotes questions={plan.customVotes} />}
       <RoomCode instructor={instructor} {...state} />
       <h2>What the class sees</h2>
       <p class="explanation">

@@ -1,5 +1,6 @@
 /** Draws who has solved what, who is still trying, who used the solution or gave a wrong answer, and each bill in the contest. */
 import type { VNode } from 'preact';
+import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import { countOfKind, kindOfKey } from '../../explain/progress-keys.ts';
 import { formatDollars } from '../participant/bill-text.ts';
 import { totalOf } from '../protocol/bill.ts';
@@ -53,7 +54,7 @@ export function ResultsTable({ groups, participants, submissions, rows, round }:
                 group.columns.map(({ cell, title }) => (
                   <th key={cell} scope="col" class={group.isAssigned ? 'assigned' : 'task'} title={title}>
                     <span>
-                      {title}
+                      <TextWithCode of={title} />
                       {cell === BILL_COLUMN.cell && when}
                     </span>
                   </th>

@@ -73,6 +73,7 @@ export function buildColumnGroups(
     ...groupByStep(isAssigned).map((group) => ({ ...group, isAssigned: true })),
     { title: 'The contest', columns: hasContest ? [BILL_COLUMN] : [], isAssigned: true },
     ...groupByStep((column) => hasResult(column) && !isAssigned(column)),
+    { title: 'Your questions', columns: plan.customVotes.filter(hasResult) },
     { title: 'Mysteries', columns: plan.mysteries.map(columnOf).filter(hasResult) },
     { title: 'Your mysteries', columns: instructorMysteries.map(columnOf) },
   ];
@@ -105,7 +106,7 @@ export function groupByVerdict(
 
 export function describeResults(plan: ClassPlan, participants: readonly Participant[]): string {
   if (participants.length === 0) return 'No one has joined yet.';
-  const tasks = indexTasks(plan, plan.own);
+  const tasks = indexTasks(plan, plan.own, plan.customVotes);
   // An unknown task must be one of the instructor's mysteries, whose file has been removed.
   const kinds = participants.flatMap(({ solved }) =>
     solved.map(({ cell }) => tasks.get(cell)?.kind ?? 'mystery'),

@@ -1,8 +1,9 @@
 /** Finds a presentation's current slide by its keys, and keeps it current when the agenda is edited. */
 import type { Agenda, AgendaRow } from '../agenda/agenda.ts';
-import { listSlideKeys, matchRows } from '../agenda/row-keys.ts';
+import { isCustomQuestion, listSlideKeys, matchRows } from '../agenda/row-keys.ts';
 import { buildSlides, type Slide } from '../agenda/slides.ts';
-import type { DeletedRow, ShowState } from './show-state.ts';
+import type { DeletedRow, RowProgress, ShowState } from './show-state.ts';
+import { voteIdOf } from './vote-id.ts';
 
 /** The key of a deleted row that's still on the projector. A similar row may now have its former key. */
 export const DELETED_ROW_KEY = 'deleted';
@@ -39,19 +40,23 @@ interface AgendaEdit {
   readonly after: Agenda;
 }
 
-/** Returns the state with the edited agenda's keys, so that the slide, hints and times stay with their rows. */
+/** Returns the state with the edited agenda's keys, so that each row keeps its slide, hints, time and vote. */
 export function followEdit(state: ShowState, { before, textBefore, after }: AgendaEdit): ShowState {
   const current = before.rows.find(({ key }) => key === state.row);
   if (!current) return state;
-  const matches = matchRows(before.rows, after.rows);
+  // Match a deleted row last, so that it can be pasted back, but isn't mistaken for a neighbor that's edited.
+  const oldRows = state.deletedRow
+    ? [...before.rows.filter((each) => each !== current), current]
+    : before.rows;
+  const matches = matchRows(oldRows, after.rows);
   const edited = matches.get(current.key);
   const row = edited?.key ?? DELETED_ROW_KEY;
   const progress = Object.fromEntries(
     before.rows.flatMap((old) => {
-      const [value, match] = [state.progress[old.key], matches.get(old.key)];
+      const match = matches.get(old.key);
       const key = old === current ? row : match?.key;
-      if (!value || !key) return [];
-      return [[key, match && isNewVote(old, match) ? { ...value, lastSlide: '' } : value]];
+      const hasProgress = old === current || old.key in state.progress;
+      return key && hasProgress ? [[key, carryOverProgress(state, old, match)]] : [];
     }),
   );
 
@@ -70,5 +75,23 @@ export function followEdit(state: ShowState, { before, textBefore, after }: Agen
   return { ...state, row, slide, progress, deletedRow: undefined };
 }
 
-const isNewVote = (before: AgendaRow, after: AgendaRow): boolean =>
-  before.kind === 'question' && after.kind === 'question' && before.question.key !== after.question.key;
+/** Returns a row's progress after an edit. `after` is undefined if the edit has deleted the row. */
+function carryOverProgress(
+  state: ShowState,
+  before: AgendaRow,
+  after: AgendaRow | undefined,
+): Partial<RowProgress> {
+  const progress = state.progress[before.key] ?? {};
+  if (!isCustomQuestion(before)) return progress;
+  if (after && isNewVote(before, after)) return { ...progress, lastSlide: '', voteId: undefined };
+  return { ...progress, voteId: voteIdOf(state, before.key) };
+}
+
+/** Whether an edit restarts a question's vote. New choices do, but rewording it or fixing its answer doesn't. */
+function isNewVote(before: AgendaRow, after: AgendaRow): boolean {
+  if (before.kind !== 'question' || after.kind !== 'question') return false;
+  if (before.question.id === after.question.id) return false;
+  // Different questions can have the same choices, such as Yes and No. So a new text only counts as rewording
+  // if the answer and explanation, which are part of `choices`, are unchanged.
+  return JSON.stringify(before.question.choices) !== JSON.stringify(after.question.choices);
+}

@@ -61,6 +61,8 @@ export interface RowProgress {
   readonly lastSlide?: string;
   /** Whether Next and Back pass over the row. */
   readonly isSkipped: boolean;
+  /** The ID that the vote on a custom question had before the agenda was edited. */
+  readonly voteId?: string | undefined;
 }
 
 /** Returns the state at an agenda's first slide. Preserves the edits and settings of an earlier state. */

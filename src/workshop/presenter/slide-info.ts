@@ -7,11 +7,12 @@ import { isCustom, toCustomQuestion } from '../agenda/questions.ts';
 import type { Slide } from '../agenda/slides.ts';
 import { formatOrdinal } from '../participant/bill-text.ts';
 import type { RoomMoment } from '../protocol/room.ts';
+import type { Slideshow } from './show.ts';
+import { voteIdOf } from './vote-id.ts';
 
-export function momentOf({ rows }: Agenda, slide: Slide, hintsShown = 0): RoomMoment {
+export function momentOf({ row, slide, hintsShown, state }: Slideshow): RoomMoment {
   const hints = hintsShown > 0 && { hintsShown };
-  const row = rows[slide.row];
-  switch (row?.kind) {
+  switch (row.kind) {
     case 'finale':
       // Once the ranking runs, it's too late to send a plugin.
       return slide.kind === 'last-call' ? { kind: 'finale', ...hints } : { kind: 'pause' };
@@ -25,12 +26,8 @@ export function momentOf({ rows }: Agenda, slide: Slide, hintsShown = 0): RoomMo
     case 'question': {
       const { question } = row;
       const isOpen = slide.kind !== 'answer';
-      return {
-        kind: 'question',
-        id: question.id,
-        isOpen,
-        ...(isCustom(question) && { custom: toCustomQuestion(question, !isOpen) }),
-      };
+      if (!isCustom(question)) return { kind: 'question', id: question.id, isOpen };
+      return { kind: 'question', id: voteIdOf(state, row.key), isOpen, custom: toCustomQuestion(question) };
     }
     default:
       return { kind: 'pause' };

@@ -43,12 +43,8 @@ export class TeachingSession {
     );
     setInterval(() => (this.now.value = Date.now()), 1000);
     const updateJson = computed(() => {
-      const { agenda, slide, state, hintsShown } = this.show;
-      return JSON.stringify({
-        moment: momentOf(agenda, slide, hintsShown),
-        browserId: state.browserId,
-        movedAt: state.movedAt,
-      });
+      const { browserId, movedAt } = this.show.state;
+      return JSON.stringify({ moment: momentOf(this.show), browserId, movedAt });
     });
     effect(() => instructor.value?.moveTo(JSON.parse(updateJson.value)));
     effect(() => {

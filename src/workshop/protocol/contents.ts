@@ -36,11 +36,24 @@ export interface ClassMystery {
   readonly difficulty: string;
 }
 
+/** A quiz or poll from the instructor's agenda, with the votes on it. */
+export interface CustomVote {
+  /** The key under which the question's votes and results are saved. */
+  readonly cell: string;
+  readonly title: string;
+  readonly choices: readonly string[];
+  /** The index of the right choice. Undefined for a poll. */
+  readonly right?: number | undefined;
+  /** The index of each voter's latest choice, by participant number. */
+  readonly votes: Readonly<Record<number, number>>;
+}
+
 /** Everything that the class view shows besides the results. */
 export interface ClassPlan extends ClassContents {
   readonly choice: ContentChoice;
   /** The instructor's own mysteries, including hidden ones. */
   readonly own: readonly ClassMystery[];
+  readonly customVotes: readonly CustomVote[];
   /**
    * Errors and warnings for the instructor's mystery files, as `mysteries/NAME.yaml:LINE:COLUMN: message`.
    */

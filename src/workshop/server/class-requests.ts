@@ -30,7 +30,7 @@
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Middleware } from '../../cli/site/site-server.ts';
-import type { ClassContents } from '../protocol/contents.ts';
+import type { ClassContents, ClassPlan } from '../protocol/contents.ts';
 import { isContestGoal, selectContestEntries } from '../protocol/contest-entries.ts';
 import { withoutCustomText } from '../protocol/room.ts';
 import { checkTextSize, SUBMISSIONS_MAX, TEXT_BYTES_MAX } from '../protocol/shared-code.ts';
@@ -317,10 +317,12 @@ export class ClassRequests implements Middleware {
   ): Record<string, () => ClassResponse> {
     const { store, catalog, lanAddresses, now = Date.now } = this.#options;
     const [course, room] = [this.#course, this.#room];
+    const readPlan = (): ClassPlan => course.plan(store.choice, store.votes.customVotes());
     return {
-      'PUT moment': () => withBody(body, moveSchema, ({ source, ...moment }) => room.move(moment, source)),
+      'PUT moment': () =>
+        withBody(body, moveSchema, ({ source, ...moment }) => room.move(moment, source, now())),
       'GET room': () => ({ status: 200, body: room.overview() }),
-      'GET plan': () => ({ status: 200, body: course.plan(store.choice) }),
+      'GET plan': () => ({ status: 200, body: readPlan() }),
       'PUT choice': () =>
         withBody(body, choiceSchema, (choice) => {
           store.saveChoice(course.normalizeChoice(choice));
@@ -335,7 +337,7 @@ export class ClassRequests implements Middleware {
         status: 200,
         body: buildResultsCsv(
           store.participants(),
-          course.tasks(),
+          readPlan(),
           store.code.submissions(),
           store.ranking.read(),
         ),

@@ -128,12 +128,12 @@ export class ClassStore {
   }
 
   /**
-   * Deletes all participants, handouts and rankings, and purges them from the file. Keeps the instructor's
-   * `choice`.
+   * Deletes all participants, handouts, custom questions and rankings, and purges them from the file. Keeps the
+   * instructor's `choice`.
    */
   deleteAll(): void {
     this.#database.exec(
-      "DELETE FROM participants; DELETE FROM handouts; DELETE FROM settings WHERE name IN ('round', 'finale', 'position'); VACUUM",
+      "DELETE FROM participants; DELETE FROM handouts; DELETE FROM settings WHERE name IN ('round', 'finale', 'position', 'questions'); VACUUM",
     );
   }
 

@@ -3,10 +3,10 @@
  */
 
 import { progressKey } from '../../explain/mystery-keys.ts';
-import type { ClassContents, ClassPlan } from '../protocol/contents.ts';
+import type { ClassContents, ClassPlan, CustomVote } from '../protocol/contents.ts';
 import type { ContentChoice, Lesson } from '../protocol/lesson.ts';
 import type { ClassCard, Handout } from '../protocol/shared-code.ts';
-import { type ClassTask, indexTasks } from '../protocol/tasks.ts';
+import { indexTasks } from '../protocol/tasks.ts';
 import { type InstructorMystery, isMysteryId, type MysteryFolder } from './mystery-folder.ts';
 
 export type MysterySource = Pick<MysteryFolder, 'all' | 'problems'> &
@@ -37,13 +37,9 @@ export class Course {
     return this.#visibleMysteries(choice).find((mystery) => mystery.id === id)?.text;
   }
 
-  plan(choice: ContentChoice): ClassPlan {
+  plan(choice: ContentChoice, customVotes: readonly CustomVote[]): ClassPlan {
     const own = this.#folder.all.map(({ id, title, difficulty }) => ({ id, title, difficulty }));
-    return { ...this.#book, choice, own, problems: this.#folder.problems };
-  }
-
-  tasks(): Map<string, ClassTask> {
-    return indexTasks(this.#book, this.#folder.all);
+    return { ...this.#book, choice, own, customVotes, problems: this.#folder.problems };
   }
 
   card(cell: string): ClassCard | undefined {
@@ -61,7 +57,8 @@ export class Course {
    */
   filterKnownTasks(cells: readonly string[]): string[] {
     const broken = (this.#folder.brokenIds ?? []).map(progressKey);
-    return [...new Set([...this.tasks().keys(), ...broken])].filter((cell) => cells.includes(cell));
+    const tasks = indexTasks(this.#book, this.#folder.all);
+    return [...new Set([...tasks.keys(), ...broken])].filter((cell) => cells.includes(cell));
   }
 
   /** The IDs of the mysteries among these cells that the class has no file for. */

@@ -1,13 +1,14 @@
 /**
  * Exports a class's results as CSV. A participant gets a line for each task that they solved, sent code for,
- * or whose solution they used, or one line if there's none. Each of their lines repeats their contest result.
+ * voted on, or whose solution they used, or one line if there's none. Each line repeats their contest result.
  */
 import { sumOfBills, totalOf } from '../protocol/bill.ts';
+import type { ClassPlan, CustomVote } from '../protocol/contents.ts';
 import { isContestGoal, isForContest, selectContestEntries } from '../protocol/contest-entries.ts';
 import type { Participant } from '../protocol/participant.ts';
 import { placeOf, rankedVerdict, type SavedRanking, type SavedRankings } from '../protocol/saved-ranking.ts';
 import type { Submission } from '../protocol/shared-code.ts';
-import type { ClassTask } from '../protocol/tasks.ts';
+import { type ClassTask, indexTasks } from '../protocol/tasks.ts';
 
 const COLUMNS = [
   ...(['number', 'name', 'joined', 'exercise', 'solved', 'used_solution', 'title', 'kind'] as const),
@@ -21,6 +22,7 @@ const COLUMNS = [
     'verdict',
     'books_solution',
     'stuck',
+    'vote',
   ] as const),
 ];
 type Line = Partial<Record<(typeof COLUMNS)[number], string | undefined>>;
@@ -31,10 +33,11 @@ type Line = Partial<Record<(typeof COLUMNS)[number], string | undefined>>;
  */
 export function buildResultsCsv(
   participants: readonly Participant[],
-  tasks: ReadonlyMap<string, ClassTask>,
+  plan: ClassPlan,
   submissions: readonly Submission[],
   { practice, finale }: SavedRankings,
 ): string {
+  const tasks = indexTasks(plan, plan.own, plan.customVotes);
   const ranking = finale.round ? finale : practice;
   const entries = ranking.entries ?? selectContestEntries(submissions);
   const lines = participants.flatMap((participant): Line[] => {
@@ -42,14 +45,20 @@ export function buildResultsCsv(
     const isTheirs = (submission: Submission): boolean => submission.participant === number;
     const entry = entries.find(isTheirs);
     const who = { number: String(number), name: escapeText(name), joined: formatTime(joined) };
-    const participantLines = buildTaskLines(participant, tasks, submissions.filter(isTheirs));
+    const participantLines = buildTaskLines(
+      participant,
+      tasks,
+      submissions.filter(isTheirs),
+      plan.customVotes,
+    );
     return (participantLines.length > 0 ? participantLines : [{}]).map((line) => ({
       ...who,
       ...line,
       ...(entry && buildContestColumns(entry, ranking)),
     }));
   });
-  const rows = [COLUMNS, ...lines.map((line) => COLUMNS.map((column) => line[column] ?? ''))];
+  const columns = COLUMNS.filter((column) => column !== 'vote' || plan.customVotes.length > 0);
+  const rows = [columns, ...lines.map((line) => columns.map((column) => line[column] ?? ''))];
   // The byte order mark tells Excel that this is UTF-8.
   return `\uFEFF${rows.map((cells) => cells.map(quoteField).join(',')).join('\r\n')}\r\n`;
 }
@@ -59,9 +68,10 @@ export function buildResultsCsv(
  * The contest never is, because it can't be solved.
  */
 function buildTaskLines(
-  { solved, usedSolutions }: Participant,
+  { number, solved, usedSolutions }: Participant,
   tasks: ReadonlyMap<string, ClassTask>,
   sent: readonly Submission[],
+  customVotes: readonly CustomVote[],
 ): Line[] {
   const solvedAt = new Map(solved.map(({ cell, at }) => [cell, formatTime(at)]));
   const stuck = new Map(
@@ -71,14 +81,23 @@ function buildTaskLines(
       )
       .map(({ task, verdict }) => [task, verdict || 'The code doesn’t solve it yet.']),
   );
-  return [...new Set([...solvedAt.keys(), ...usedSolutions, ...stuck.keys()])].map((cell) => ({
-    exercise: escapeText(cell),
-    solved: solvedAt.get(cell),
-    used_solution: yesOrNo(usedSolutions.includes(cell)),
-    title: escapeText(tasks.get(cell)?.title ?? ''),
-    kind: tasks.get(cell)?.kind,
-    stuck: escapeText(stuck.get(cell) ?? ''),
-  }));
+  const chosen = new Map(
+    customVotes.flatMap(({ cell, choices, votes }) => {
+      const choice = votes[number];
+      return choice === undefined ? [] : [[cell, choices[choice]]];
+    }),
+  );
+  return [...new Set([...solvedAt.keys(), ...usedSolutions, ...stuck.keys(), ...chosen.keys()])].map(
+    (cell) => ({
+      exercise: escapeText(cell),
+      solved: solvedAt.get(cell),
+      used_solution: yesOrNo(usedSolutions.includes(cell)),
+      title: escapeText(tasks.get(cell)?.title ?? ''),
+      kind: tasks.get(cell)?.kind,
+      stuck: escapeText(stuck.get(cell) ?? ''),
+      vote: escapeText(chosen.get(cell) ?? ''),
+    }),
+  );
 }
 
 /** Builds the contest's columns for one plugin. If the plugin failed, `verdict` has the error. */

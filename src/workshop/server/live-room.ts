@@ -3,7 +3,7 @@
  * and activities are only in memory, because the participants' pages resend them after a restart.
  */
 import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
-import { isCustom } from '../agenda/questions.ts';
+import { isCustom, isPoll } from '../agenda/questions.ts';
 import { isContestGoal, selectContestEntries } from '../protocol/contest-entries.ts';
 import type { ContentChoice } from '../protocol/lesson.ts';
 import type { Participant } from '../protocol/participant.ts';
@@ -61,12 +61,13 @@ export class LiveRoom {
     return { hiddenSteps, hiddenMysteries: hiddenMysteries.filter((id) => `mysteries/${id}` !== this.#task) };
   }
 
-  move(moment: RoomMoment, source: MomentSource | undefined): ClassResponse {
+  move(moment: RoomMoment, source: MomentSource | undefined, now: number): ClassResponse {
     if (!this.#position.accepts(moment, source))
       return errorResponse(409, 'The room follows another window.');
     if (!this.#rows.has(moment)) return errorResponse(400, 'The class has no such row.');
     saveIfPossible(() => this.#saveWhatWasShown());
     this.#position.set(moment, source);
+    saveIfPossible(() => this.#saveCustomQuestion(now));
     this.broadcast();
     return { status: 204 };
   }
@@ -77,6 +78,12 @@ export class LiveRoom {
     if (question?.answer) this.#store.votes.markAnswerSeen(question.key);
     // Hiding a mystery again would close it for those who are still working. A rehearsal leaves it hidden.
     if (this.#task?.startsWith('mysteries/') && this.#store.size > 0) this.#store.saveChoice(this.choice);
+  }
+
+  /** Saves the current question if it's from the instructor's agenda, so that the results can list it. */
+  #saveCustomQuestion(now: number): void {
+    const question = this.#rows.questionOf(this.moment);
+    if (question && isCustom(question)) this.#store.votes.saveCustomQuestion(question, now);
   }
 
   broadcast(): void {
@@ -113,8 +120,9 @@ export class LiveRoom {
     const chosen = question.choices[choice];
     if (!chosen) return errorResponse(400, 'The question has no such choice. The first choice is 0.');
     const vote = { participant, question: question.key, choice };
-    // The server doesn't know a custom question's answer yet, so it can't grade the vote.
-    if (isCustom(question)) this.#store.votes.save(vote);
+    // The database may have been locked or cleared since the room reached this question.
+    this.#saveCustomQuestion(now);
+    if (isPoll(question)) this.#store.votes.save(vote);
     else this.#store.votes.cast(vote, chosen.isRight, now);
     this.#streams.sendUpdates(this.#createSeatLookup(), participant);
     return { status: 204 };

@@ -133,10 +133,10 @@ test.each(['b', '1.30'])(
   },
 );
 
-test('a question gets a new ID if its choices change or it’s asked again, but not if its answer changes', () => {
+test('a question gets a new ID if its choices change, but not if its answer changes', () => {
   const poll = '{ ask: Which?, choices: [x, y], minutes: 1 }';
-  const ids = questionsOf(poll, poll, poll.replace('x, y', 'y, x')).map(({ id }) => id);
-  expect(new Set(ids).size).toBe(3);
+  const ids = questionsOf(poll, poll.replace('x, y', 'y, x')).map(({ id }) => id);
+  expect(new Set(ids).size).toBe(2);
   expect(questionsOf(poll.replace('minutes: 1', 'answer: A, notes: Wait., minutes: 2'))[0]?.id).toBe(ids[0]);
 });
 

@@ -13,6 +13,9 @@ const plan: ClassPlan = {
   ...contents,
   own: ['shop', 'later'].map((id) => ({ id, title: id, difficulty: 'easy' })),
   choice: { hiddenSteps: [2], hiddenMysteries: ['later'] },
+  customVotes: [
+    { cell: 'questions/custom/a', title: 'Which?', choices: ['x', 'y'], right: 0, votes: { 1: 0 } },
+  ],
   problems: [],
 };
 const ada = {
@@ -40,6 +43,12 @@ test('every result has a column, even if its step is hidden or its file was dele
     ['Removed', 'deleted'],
   ]);
   expect(describeResults(plan, [ada])).toBe('1 participant, 1 exercise and 2 mysteries solved');
+});
+
+test('a custom quiz has a column, and counts as a question', () => {
+  const voter = { ...ada, solved: [{ cell: 'questions/custom/a', at: 0 }] };
+  expect(titles([voter])).toContainEqual(['Your questions', 'Which?']);
+  expect(describeResults(plan, [voter])).toBe('1 participant, 1 question solved');
 });
 
 test('assigned tasks get the first columns, even if they have no results', () => {

@@ -55,15 +55,10 @@ const setRows = (show: Slideshow, rows: readonly string[]): void =>
 function editAgenda(show: Slideshow, { kind, pick }: Action, step: number): void {
   const rows = show.state.edited[show.file.id]?.split('\n').slice(3) ?? [];
   const at = (pick ?? Math.max(0, show.slide.row - 1)) % rows.length;
-  if (kind === 'insert')
-    rows.splice(
-      at,
-      0,
-      formatRow(ROWS[step % ROWS.length]?.replace('Who', `Who in team ${step}`), 100 + step),
-    );
+  if (kind === 'insert') rows.splice(at, 0, formatRow(ROWS[step % ROWS.length], 100 + step));
   if (kind === 'delete' && rows.length > 1) rows.splice(at, 1);
   if (kind === 'reorder') rows.splice(step % rows.length, 0, ...rows.splice(at, 1));
-  if (kind === 'reword') rows[at] = rows[at]?.replace('Coffee', `Coffee ${step}`) ?? '';
+  if (kind === 'reword') rows[at] = rows[at]?.replace(/Coffee|Who/, `$& ${step}`) ?? '';
   if (kind === 'edit choices') rows[at] = rows[at]?.replace('[Ada', `[Ada ${step}`) ?? '';
   setRows(show, rows);
 }
@@ -102,14 +97,14 @@ const placeOf = ({ row, slide, hintsShown }: Slideshow) => ({
   hintsShown,
 });
 
-const voteOf = ({ row }: Slideshow): string => (row.kind === 'question' ? row.question.key : '');
+const voteOf = (show: Slideshow): string => (show.row.kind === 'question' ? nameOf(momentOf(show)) : '');
 
 const nameOf = (moment: RoomMoment): string => `${moment.kind} ${'id' in moment ? moment.id : ''}`;
 
 /** Returns what a participant's device should show for this slideshow's current slide. */
-const expectedSeatOf = ({ agenda, slide }: Slideshow) => ({
-  row: nameOf(momentOf(agenda, slide)),
-  hasAnswer: slide.kind === 'answer',
+const expectedSeatOf = (show: Slideshow) => ({
+  row: nameOf(momentOf(show)),
+  hasAnswer: show.slide.kind === 'answer',
 });
 
 async function checkSequence(actions: readonly Action[]): Promise<void> {
@@ -141,8 +136,10 @@ async function checkSequence(actions: readonly Action[]): Promise<void> {
     const mayReplaceRow = deletedRow && action.kind === 'insert';
     const isNewVote = action.kind === 'edit choices' && voteOf(browser.show) !== vote;
     const expectedPlace = isNewVote ? { ...place, kind: 'question', part: 0 } : place;
-    if (!isMove && !mayReplaceRow && action.kind !== 'hint')
+    if (!isMove && !mayReplaceRow && action.kind !== 'hint') {
       expect(placeOf(browser.show)).toEqual(expectedPlace);
+      if (!isNewVote) expect(voteOf(browser.show)).toBe(vote);
+    }
 
     const { row, slide } = browser.show;
     if (slide.kind === 'answer') {

@@ -1,9 +1,11 @@
 import { signal } from '@preact/signals';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { elapsedMs, forecastEnd, secondsLeft } from '../../../src/workshop/presenter/schedule.ts';
 import { Slideshow } from '../../../src/workshop/presenter/show.ts';
 import { createInitialState } from '../../../src/workshop/presenter/show-state.ts';
 import { describeNextSlide, momentOf } from '../../../src/workshop/presenter/slide-info.ts';
+import { voteIdOf } from '../../../src/workshop/presenter/vote-id.ts';
+import { withRows } from '../agenda/agenda-text.ts';
 import { SMALL_AGENDA, smallCatalog } from '../agenda/small-catalog.ts';
 
 let show: Slideshow;
@@ -27,7 +29,7 @@ afterEach(() => void vi.useRealTimers());
 test('Next visits every slide with the expected label, and Back returns to the first', () => {
   const seen = [];
   for (let slide = show.move(1); slide; slide = show.move(1))
-    seen.push([describeNextSlide(show.agenda, slide), Object.values(momentOf(show.agenda, slide)).join(' ')]);
+    seen.push([describeNextSlide(show.agenda, slide), Object.values(momentOf(show)).join(' ')]);
   expect(seen).toEqual([
     ['Why node-1?', 'step score'],
     ['Winner', 'step score'],
@@ -189,4 +191,56 @@ test('a late class is advised to skip just enough optional rows, and Next and Ba
   expect([show.move(1)?.row, show.move(-1)?.row]).toEqual([3, 1]);
   show.goTo({ row: 2, part: 0 });
   expect(show.move(1)?.kind).toBe('votes');
+});
+
+describe('a custom question', () => {
+  const quiz = '{ ask: Which?, choices: [x, y], answer: y, explanation: So., notes: Private., minutes: 1 }';
+  const pause = '{ say: Coffee, minutes: 5 }';
+
+  beforeEach(() => {
+    edit(withRows(quiz, pause, quiz));
+    show.goTo({ row: 3, part: 2 });
+  });
+
+  test('is sent to the class server without its notes', () => {
+    expect(momentOf(show)).toEqual({
+      kind: 'question',
+      id: expect.stringMatching(/^custom\//),
+      isOpen: false,
+      custom: { title: 'Which?', choices: ['x', 'y'], answer: { right: 1, explanation: 'So.' } },
+    });
+  });
+
+  test('stays on screen after it’s deleted, even if the next question is reworded', () => {
+    const next = '{ ask: Next?, choices: [x, y], answer: x, minutes: 1 }';
+    const moment = momentOf(show);
+    for (const rows of [[quiz, next], [next], [next.replace('Next', 'Then')]])
+      edit(withRows(quiz, pause, ...rows));
+    expect(momentOf(show)).toEqual(moment);
+  });
+
+  test.each([
+    ['it’s reworded', [quiz, pause, quiz.replace('Which', 'What')]],
+    ['its answer is corrected', [quiz, pause, quiz.replace('answer: y', 'answer: x')]],
+    ['an earlier copy is deleted', [pause, quiz]],
+    ['a copy is pasted above it', [quiz, quiz, pause, quiz]],
+  ])('keeps its slide and its own vote when %s', (_, rows) => {
+    const id = voteIdOf(show.state, show.row.key);
+    edit(withRows(...rows));
+    expect(show.slide).toMatchObject({ kind: 'answer', row: rows.length });
+    expect(show.agenda.rows.filter(({ key }) => voteIdOf(show.state, key) === id)).toEqual([show.row]);
+  });
+
+  test.each([
+    ['its choices are edited', quiz.replace('[x', '[z')],
+    [
+      'another quiz with the same choices replaces it',
+      '{ ask: Why?, choices: [x, y], answer: x, minutes: 1 }',
+    ],
+  ])('starts a new vote when %s', (_, row) => {
+    const id = voteIdOf(show.state, show.row.key);
+    edit(withRows(quiz, pause, row));
+    expect(show.slide).toMatchObject({ kind: 'question', row: 3 });
+    expect(voteIdOf(show.state, show.row.key)).not.toBe(id);
+  });
 });

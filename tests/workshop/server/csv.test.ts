@@ -3,13 +3,14 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { CONTEST_CELL } from '../../../src/workshop/protocol/contest-entries.ts';
 import { NO_RANKINGS } from '../../../src/workshop/protocol/saved-ranking.ts';
-import { indexTasks } from '../../../src/workshop/protocol/tasks.ts';
 import { buildResultsCsv } from '../../../src/workshop/server/csv.ts';
 import { contents } from './small-book.ts';
 
+const choice = { hiddenSteps: [], hiddenMysteries: [] };
+const plan = { ...contents, choice, own: [], customVotes: [], problems: [] };
 const ada = { number: 1, name: 'Ada', joined: 0, solved: [], usedSolutions: [] };
 const lineOf = (name: string): string =>
-  buildResultsCsv([{ ...ada, name }], new Map(), [], NO_RANKINGS).split('\r\n')[1] ?? '';
+  buildResultsCsv([{ ...ada, name }], plan, [], NO_RANKINGS).split('\r\n')[1] ?? '';
 
 test('the CSV’s `stuck` column is filled for each unsolved task with a submission, except the contest', () => {
   const sent = [
@@ -31,7 +32,7 @@ test('the CSV’s `stuck` column is filled for each unsolved task with a submiss
     { ...ada, solved: [{ cell: 'goals/kubeconfig/1', at: 0 }] },
     { ...ada, number: 2 },
   ];
-  const lines = buildResultsCsv(people, indexTasks(contents, []), sent, NO_RANKINGS).trim().split('\r\n');
+  const lines = buildResultsCsv(people, plan, sent, NO_RANKINGS).trim().split('\r\n');
   expect(lines.slice(1).map((line) => line.replaceAll('1970-01-01T00:00:00.000Z', 'TIME'))).toEqual([
     '1,Ada,TIME,goals/kubeconfig/1,TIME,no,Reach prod.,goal,,,,,,,It pays no fines.,,',
     `1,Ada,TIME,client/robot.ts,,no,A robot,exercise,,,,,,,It pays no fines.,,"'=1+1"`,

@@ -242,7 +242,7 @@ describe('a vote', () => {
     const next = await follow(ada);
     expect(await next()).toEqual({
       moment: customVote,
-      question: { ...custom, key: customVote.id, commands: [] },
+      question: { ...custom, key: 'questions/custom/drink', commands: [] },
     });
     expect([await vote(''), await vote(ada)]).toEqual([401, 204]);
     expect((await next())?.vote).toBe(1);
@@ -250,7 +250,38 @@ describe('a vote', () => {
     await move({ ...customVote, isOpen: false, custom: quiz });
     expect((await next())?.question?.answer).toMatchObject({ right: 1, reasons: ['', 'It’s early.'] });
     expect(await vote(ada)).toBe(409);
-    expect(await get('participants')).toMatchObject([{ solved: [], usedSolutions: [] }]);
+  });
+
+  test('on a custom question is exported, and is graded again if the instructor changes the answer', async () => {
+    const { enter, move, ask } = await startRoom();
+    const setAnswer = (right: number) =>
+      move({ ...customVote, custom: { ...custom, answer: { right, explanation: '' } } });
+    /** Returns the CSV's lines from the column `solved` on, without empty fields. */
+    const exportLines = async (): Promise<string[]> => {
+      const csv = (await (await ask('GET', 'participants.csv')).text()).replace(/[\d-]+T[\d:.]+Z/g, 'solved');
+      return csv
+        .trim()
+        .split('\r\n')
+        .slice(1)
+        .map((line) => line.split(',').slice(4).filter(Boolean).join());
+    };
+    await setAnswer(1);
+    for (const choices of [[0], [0, 1]]) {
+      const token = await enter('');
+      for (const choice of choices) await ask('PUT', 'vote', token, { question: customVote.id, choice });
+    }
+    await move(robot);
+    expect(await exportLines()).toEqual([
+      'yes,Tea or coffee?,question,Tea',
+      'solved,yes,Tea or coffee?,question,Coffee',
+    ]);
+    await setAnswer(0);
+    expect(await exportLines()).toEqual([
+      'solved,no,Tea or coffee?,question,Tea',
+      'yes,Tea or coffee?,question,Coffee',
+    ]);
+    await move({ ...customVote, custom: { ...custom, title: 'Which?' } });
+    expect(await exportLines()).toEqual(['no,Which?,poll,Tea', 'no,Which?,poll,Coffee']);
   });
 
   test.for([
