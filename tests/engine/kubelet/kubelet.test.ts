@@ -41,10 +41,7 @@ describe('the kubelet, after kubectl run nginx --image nginx,', () => {
     await ran;
     const writes = recording.writes
       .filter(({ user }) => user === 'system:node:node-1')
-      .map(
-        ({ verb, resource, reason }) =>
-          `${verb} ${resource.replace('serviceaccounts/token', 'serviceaccounts/token')}${reason ? ` ${reason}` : ''}`,
-      );
+      .map(({ verb, resource, reason }) => `${verb} ${resource}${reason ? ` ${reason}` : ''}`);
     expect(node.server.writes).toEqual(writes);
   });
 

@@ -44,20 +44,17 @@ test('a pod is bound by a POST to pods/binding, and the Scheduled event follows'
       },
     },
   ]);
-  expect(api.trace.events.map(({ kind }) => kind)).toEqual(
-    [
-      'queue.moved',
-      'cycle.started',
-      'nodes.prefiltered',
-      'nodes.filtered',
-      'nodes.scored',
-      'node.selected',
-      'pod.assumed',
-      'queue.left',
-      'extension.called',
-      'pod.bound',
-    ].filter((kind) => kind !== 'nodes.prefiltered'),
-  );
+  expect(api.trace.events.map(({ kind }) => kind)).toEqual([
+    'queue.moved',
+    'cycle.started',
+    'nodes.filtered',
+    'nodes.scored',
+    'node.selected',
+    'pod.assumed',
+    'queue.left',
+    'extension.called',
+    'pod.bound',
+  ]);
   expect(printView(api.scheduler.decision('nginx')?.view() ?? { kind: 'text', text: '' })).toMatchSnapshot();
 });
 
