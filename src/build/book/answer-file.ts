@@ -1,4 +1,4 @@
-/** Builds a file of a task's answer, with the lines that a slide marks as changed. */
+/** Prepares one file of a workshop task's solution for the slides, which highlight its changed lines. */
 import { lineDiff } from '../../explain/object-text.ts';
 import type { AnswerFile } from '../../workshop/agenda/catalog.ts';
 

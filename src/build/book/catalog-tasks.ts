@@ -141,7 +141,8 @@ function clusterTasks(): CatalogTask[] {
 }
 
 /**
- * Returns a task for each mystery. Everyone plays the first variant, so that the hints and the answer fit.
+ * Returns a task for each mystery (a broken cluster to debug). A mystery has several variants, and a class
+ * always plays the first, so that the hints and the answer fit.
  */
 const mysteryTasks = (): CatalogTask[] =>
   bookMysteries().map(({ id, mystery }) => {

@@ -17,7 +17,7 @@ export const isRecordedClaimId = (id: string): boolean => /^[cm]\d\d$/.test(id);
 
 type Claim = Readonly<MdxJsxFlowElement | MdxJsxTextElement>;
 
-/** Returns the name of an MDX file's ledger: `post` for steps/post.mdx, and `client` for 1-client.mdx. */
+/** Returns an MDX file's section in content/ledger: `post` for steps/post.mdx, `client` for 1-client.mdx. */
 export const sectionOf = (file: string): string => basename(file, '.mdx').replace(/^\d+-/, '');
 
 export const claimParagraphs = defineMdastPlugin({

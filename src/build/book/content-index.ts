@@ -41,7 +41,7 @@ function cellsInDraft(name: string, text: string): readonly CellInText[] {
   try {
     return cellsOnPage({ name, text });
   } catch (error) {
-    // In `npm run dev`, a syntax error should only break the draft's own page.
+    // In `npm run dev`, a syntax error in an MDX file should only break that file's page.
     if (allowsDrafts) return [];
     throw error;
   }

@@ -1,4 +1,4 @@
-/** Loads the program and the close-up for a step's embeddable page, in versions 2 and later of its URL. */
+/** Loads the program and the close-up for a step's embeddable page. Version 1 embeds don't use this. */
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { loadEmbed } from '../../browser/pictures/close-ups/share/load-embed.ts';
 import { workbenchAfter, workbenchKey } from '../../explain/workbenches.ts';

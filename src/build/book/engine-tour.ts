@@ -5,7 +5,7 @@ export interface TourStop {
   readonly step: number;
   /** The source file, relative to src/engine. */
   readonly file: string;
-  /** The function or method to start with. */
+  /** The function or method where a reader should start reading this step's code. */
   readonly entry: string;
   readonly summary: string;
   /** The address of the function's first line, from the book's root. */

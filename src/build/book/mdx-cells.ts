@@ -11,10 +11,10 @@ export interface MdxCell {
   readonly file: string;
   /** An engine file that's shown instead of the program, relative to src/engine. */
   readonly opens: string | undefined;
-  /** The edits of the suggested change. `change` is its description, as HTML. */
+  /** The edits that the text suggests for the program. `change` describes them, as HTML. */
   readonly edits: readonly Edit[];
   readonly change: string;
-  /** The sentence about what the change does, and the text from the output that proves it. */
+  /** A sentence about the suggested edits' effect. `evidence` is text in the output that proves it. */
   readonly outcome: string | undefined;
   readonly evidence: readonly string[];
   /** The title of the exercise, if it is one. */
@@ -23,7 +23,7 @@ export interface MdxCell {
   readonly task?: string;
   /** About how long the exercise takes. */
   readonly minutes?: number | undefined;
-  /** The heading above it, or the title of the item under More that it's in. */
+  /** The heading above the cell, or the title of the collapsed `<More>` section that contains it. */
   readonly heading: string;
   readonly isRetired?: true;
 }

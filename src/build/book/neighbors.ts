@@ -7,7 +7,7 @@ export interface Neighbor {
   readonly title: string;
   /** The step's number, if the page is a step. */
   readonly number?: number;
-  /** The text of a Next link to this page. It overrides the previous page's `next`. */
+  /** The text of a Next link to this page. It overrides `next` in the previous page's frontmatter. */
   readonly teaser?: string;
 }
 

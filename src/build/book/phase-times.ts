@@ -4,9 +4,9 @@ import { positionOfStep } from './headline.ts';
 import type { BookStep } from './steps.ts';
 
 /**
- * Returns the start and end of a phase of the headline run, in milliseconds after Enter. It starts with its
- * first step's first event. It ends when the next phase starts, or at its last step's `moment` if that's
- * later.
+ * Returns the start and end of a phase (one chapter) of the headline run, in milliseconds after Enter. It
+ * starts with its first step's first event. It ends when the next phase starts, or at its last step's key
+ * event (`moment` in the frontmatter) if that's later.
  */
 export function phaseTimes(
   trace: readonly TraceEvent[],

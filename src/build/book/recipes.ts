@@ -1,9 +1,11 @@
-/** The reference's recipes. Each is a whole plugin.ts or webhook.ts in content/recipes, with a program that tries it. */
+/**
+ * Lists the API reference's examples. Each is a plugin or webhook in content/recipes, with a test program.
+ */
 import { prerender } from '../prerender/prerender.ts';
 import { readText } from './read-text.ts';
 
 export interface Recipe {
-  /** Its anchor, and the name of its program and its folder. */
+  /** The recipe's URL fragment, which is also the name of its program and its folder. */
   readonly id: string;
   readonly file: 'plugin.ts' | 'webhook.ts';
   readonly title: string;

@@ -14,7 +14,7 @@ const program = z.strictObject({ title: z.string().optional(), subject: z.string
 const table = z.record(z.string(), z.record(z.string(), z.union([z.string(), program])));
 
 export interface RetiredProgram {
-  /** The name that it was released under, such as `gate/majority.ts`. */
+  /** The program's path before it was retired, such as `gate/majority.ts`. Saved work uses it as a key. */
   readonly file: string;
   readonly title: string;
   readonly subject: string | undefined;

@@ -9,7 +9,7 @@ import { readText } from './read-text.ts';
 import type { BookStep } from './steps.ts';
 
 export interface BookSection {
-  /** The name of its file and of its ledger, such as `post`. */
+  /** The base name of the MDX file and of its evidence file in content/ledger, such as `post`. */
   readonly name: string;
   readonly title: string;
   /** The path of its page, such as `1-client/post/`. */

@@ -1,4 +1,4 @@
-/** The short path: the steps that a developer needs most, for someone who has only read the story. */
+/** Defines the "short path", a reading order with only the steps that an app developer needs most. */
 import { cellsIn } from './mdx-cells.ts';
 import { type BookStep, bookSteps } from './steps.ts';
 
@@ -12,7 +12,9 @@ export const shortPath = (): BookStep[] => bookSteps().filter(({ name }) => name
 /** Returns a step's URL with `?short-path`, which makes its Back and Next links follow the short path. */
 export const shortPathUrl = ({ path }: BookStep): string => `${path}?short-path`;
 
-/** How long these steps take, to the nearest five minutes. Only each step's "Your turn" counts, not the exercises under More. */
+/**
+ * Estimates the time for these steps, to the nearest five minutes. Counts only each step's first exercise.
+ */
 export function estimateMinutes(steps: readonly Pick<BookStep, 'text'>[]): {
   reading: number;
   exercises: number;

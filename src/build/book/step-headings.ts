@@ -1,7 +1,7 @@
 /**
  * The standard headings of a step, in their required order. Other headings may only come before them. A
- * heading can have a subtitle, as in `## Your turn: Keep them together`. Further exercises go under More, as
- * `<More title="Exercise: …">`.
+ * heading can have a subtitle, as in `## Your turn: Keep them together`. Further exercises go under `##
+ * More`, as `<More title="Exercise: …">`.
  */
 const headings = ['Try it', 'True or false?', 'Your turn', 'More'] as const;
 const required: readonly string[] = ['Try it', 'Your turn'];

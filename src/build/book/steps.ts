@@ -19,7 +19,7 @@ export const stepFrontmatter = z.strictObject({
   question: z.string().regex(/\?$/).max(60),
   /** The answer in one line, for the step's ending and the epilogue. */
   answer: z.string().regex(/\.$/).max(80),
-  /** Follows the answer at the end of the step, and says what the Pod still lacks. */
+  /** The text after `answer` at the end of the step. It says what the Pod still lacks. */
   afterward: z.string().min(1).optional(),
   /**
    * The stop that the picture shows at the step's ending. Set it if the last stop would be ahead of the text.
@@ -30,8 +30,8 @@ export const stepFrontmatter = z.strictObject({
   /** The text of the link to the next step. */
   next: z.string().min(1).max(100),
   /**
-   * The step's key event in the headline run. Its phase lasts at least until then. Steps in part two have
-   * none, because they come after that run.
+   * The step's key event in the headline run, which its chapter's time range has to include. Steps in part
+   * two have none, because they come after that run.
    */
   moment: z
     .strictObject({

@@ -27,12 +27,12 @@ export interface StillStory {
 export const prerenderStory = cacheUntilFilesChange(async (): Promise<StillStory> => {
   const built = { story: await exampleStory(plainPod.id), originals: switchPrograms() };
   const run = (): Promise<never> => Promise.reject(new Error("A still page doesn't run programs."));
-  const telling = new StoryStore(built.story, {
+  const storyStore = new StoryStore(built.story, {
     originals: built.originals,
     fetchPrebuilt: exampleStory,
     run,
   });
-  const page = createStoryPage(telling, {
+  const page = createStoryPage(storyStore, {
     titles: {},
     goTo() {},
     hasMoreText: signal(false),

@@ -7,10 +7,7 @@ import { claimsIn, sentencesIn } from './prose.ts';
 import { readText } from './read-text.ts';
 import { bookSteps } from './steps.ts';
 
-/**
- * Returns a message for each sentence that lacks evidence, and for each ledger entry that the text doesn't
- * use.
- */
+/** Returns a message for each sentence that lacks evidence, and for each unused entry in content/ledger. */
 export function findUnprovenFacts(file: string): string[] {
   if (!needsEvidence(file)) return [];
   const text = readText(file);

@@ -32,7 +32,7 @@ export interface BuiltAsset {
   name: string;
   bytes: number;
   brotliBytes: number;
-  /** Whether the first run of a cell needs it in the sandbox. */
+  /** When the sandbox downloads the file: before its first run, or only once it's needed. */
   loaded: 'at first' | 'on demand';
 }
 

@@ -4,10 +4,7 @@
  */
 import { useEffect, useRef } from 'preact/hooks';
 
-/**
- * The delay before a new live region is filled. A screen reader only notices changes in regions that it
- * knows.
- */
+/** The delay before a new live region is filled, so that screen readers have registered it by then. */
 const NOTICE_MS = 100;
 const REMOVE_AFTER_MS = 7_000;
 const DEBOUNCE_MS = 300;

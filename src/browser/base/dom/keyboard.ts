@@ -1,6 +1,6 @@
 /**
- * A phone's keyboard covers the page without resizing it. While it's open, `<html>` has `data-keyboard`, the heights
- * `--keyboard-block` and `--visible-block`, and `--visible-top`, where the visible part of the window begins.
+ * Tracks a phone's keyboard, which covers the page without resizing it. While it's open, `<html>` has
+ * `data-keyboard`, the heights `--keyboard-block` and `--visible-block`, and the offset `--visible-top`.
  */
 
 /** The smallest loss of height, in px, that counts as a keyboard. A browser's toolbars take less. */

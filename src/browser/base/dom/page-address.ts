@@ -1,4 +1,4 @@
-/** Adds `index.html` to a folder's address on disk. Without a server, the browser would list the folder's files. */
+/** Appends `index.html` to a folder's `file:` URL. Otherwise, the browser would list the folder's files. */
 export function addIndexHtml<Link extends Pick<URL, 'protocol' | 'pathname'>>(link: Link): Link {
   if (link.protocol === 'file:' && link.pathname.endsWith('/')) link.pathname += 'index.html';
   return link;

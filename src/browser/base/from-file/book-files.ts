@@ -1,6 +1,6 @@
 /**
- * The book's files for a page that was opened from a file. Such a page can't fetch or import anything, but it can run
- * ordinary scripts. So the build wraps each file in a script, below `from-file/files`.
+ * Loads the book's files on `file:` URLs. Pages there can't fetch or import anything, but they can run
+ * classic scripts. So the build wraps each file in a script, in `from-file/files`.
  */
 import { scripts } from 'virtual:book-scripts';
 import { ON_DEMAND, SEPARATE_PARTS } from '../../../runtime/assets.ts';
@@ -38,7 +38,7 @@ export async function fetchFile(address: URL | string): Promise<Response> {
 /** Runs one of the book's scripts, once. Returns undefined if that script needs a server. */
 export const runScript = (address: string): Promise<unknown> | undefined => scripts[pathOf(address)]?.();
 
-/** Stands in for the `import()` of a computed address. */
+/** Replaces `import()` calls whose URL is only known at run time. */
 export const importFile = (address: string): Promise<unknown> =>
   runScript(address) ?? Promise.reject(new Error(`${address} is no script that runs from a file.`));
 

@@ -1,4 +1,4 @@
-/** What the API server said no to, and why, in one sentence. */
+/** Describes in one sentence which request the API server rejected, and why. */
 import { kindOf, pluralKindOf } from './kind-names.ts';
 
 export interface VerbAndResource {

@@ -1,4 +1,4 @@
-/** The events of a run with Raft, each as one sentence. */
+/** Describes each trace event of etcd's Raft protocol in one sentence. */
 import type { EventData, TraceEvent } from '#engine';
 import { formatClusterTime } from '../../../runtime/format-time.ts';
 

@@ -1,4 +1,4 @@
-/** The names of kinds, for the resources that the API and etcd's keys use. */
+/** Turns resource names from API paths and etcd keys into kinds, such as `pods` into "Pod". */
 const kinds: Readonly<Record<string, string>> = {
   pods: 'Pod',
   minions: 'Node',
@@ -34,7 +34,7 @@ const kinds: Readonly<Record<string, string>> = {
   validatingadmissionpolicybindings: 'ValidatingAdmissionPolicyBinding',
 };
 
-/** `pods` is "Pod", and `pods/binding` is "Pod's binding". Kinds that aren't in the list are "object". */
+/** Returns a resource's kind: "Pod" for `pods`, "Pod's binding" for `pods/binding`, or else "object". */
 export function kindOf(resource: string): string {
   const [name = '', subresource] = resource.split('/');
   const kind = kinds[name] ?? 'object';

@@ -47,12 +47,12 @@ export async function importFromLesson(hash: string): Promise<void> {
     if (lesson === stored) await cell.write(merged.text, 'restored', savedOrigins(revisions).at(-1));
     else showUntilRun(cell, merged.text);
     const rest = merged.tab ? ` Any changes to ${program} stay on ${step}.` : '';
-    const words = `Your ${merged.tab ?? program} from ${step} came along.${rest}`;
+    const message = `Your ${merged.tab ?? program} from ${step} came along.${rest}`;
     showNotice({
       tone: 'plain',
       get message() {
         const { kind, waitsForRun } = cell.origin.value;
-        return kind === 'link' && waitsForRun ? `${words} Press Run to try it.` : words;
+        return kind === 'link' && waitsForRun ? `${message} Press Run to try it.` : message;
       },
     });
     // Close the notice when the import is undone or replaced. Closing it on typing would shift the editor.
@@ -85,14 +85,14 @@ export async function importFromLesson(hash: string): Promise<void> {
   // would remove the workbench's rule tab.
   if (isUntouched && (merged.tab || merged.text === lesson))
     return importLesson().then(() => cell.runs.settled());
-  let words = `This is your work from the workbench. Your ${merged.tab ?? program} on ${step} is different.`;
+  let message = `This is your work from the workbench. Your ${merged.tab ?? program} on ${step} is different.`;
   if (isUntouched)
-    words = `Your code on ${step} is a program in one file. It can run here in place of this one.`;
+    message = `Your code on ${step} is a program in one file. It can run here in place of this one.`;
   else if (!merged.tab || parseCard(cell.text.peek()).kind !== 'rule')
-    words += ' It replaces this whole program, and you can undo that.';
+    message += ' It replaces this whole program, and you can undo that.';
   showNotice({
     tone: 'plain',
-    message: words,
+    message,
     actions: [{ label: `Use the code from ${step}`, press: () => void importLesson() }],
   });
 }

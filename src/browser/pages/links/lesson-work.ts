@@ -28,7 +28,7 @@ export function mergeLessonWork(
   book: BookCard,
   { lesson, current }: LessonAndWorkbenchTexts,
 ): LessonWork {
-  // A lesson that was saved with "Busy day" turned on is already a complete workbench program.
+  // A lesson saved with the "Busy day" scheduler comparison on is already a whole workbench program.
   if (owningCardOf(lessonKey(workbench), lesson) === workbenchKey(workbench)) return { text: lesson };
   const { others, kind, ruleFile } = parseCard(lesson);
   const tab = workbench.name === 'validate' ? policyFileOf(lesson) : kind !== 'program' && ruleFile;

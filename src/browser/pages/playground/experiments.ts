@@ -1,6 +1,6 @@
 /**
- * Builds the terminal commands for the Playground's "Try" buttons, to suit the reader's cluster. Most of the
- * commands are shared with the rehearsal feature.
+ * Builds the terminal commands for the Playground's "Try" buttons, such as Scale and Drain, to suit the
+ * reader's cluster.
  */
 
 import type { KubeObject } from '#engine';

@@ -10,8 +10,8 @@ await cluster.sleep('0s');
 `;
 
 /**
- * Builds a program that creates a cluster with the options and objects that the story assumed for the
- * reader's manifest. They're embedded as JSON, so they can't inject code.
+ * Builds a program that recreates the cluster on which the title page's story ran the reader's manifest. The
+ * cluster's options and objects are embedded as JSON, so they can't inject code.
  */
 function buildProgramWithAssumptions({ options, objects }: PlaygroundManifest): string {
   const files = { 'assumed.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }) };

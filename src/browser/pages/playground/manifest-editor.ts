@@ -7,16 +7,16 @@ import { baseEditorTheme } from '../../widgets/editor/codemirror-base-theme.ts';
 import { manifestSupport } from '../../widgets/editor/yaml.ts';
 import type { PlaygroundController } from './playground-controller.ts';
 
-/** Replaces the contents of `parent` with an editor that stays in sync with `bench.text`. */
-export function showManifestEditor(bench: PlaygroundController, parent: HTMLElement): EditorView {
+/** Replaces the contents of `parent` with an editor that stays in sync with `controller.text`. */
+export function showManifestEditor(controller: PlaygroundController, parent: HTMLElement): EditorView {
   const apply = (): boolean => {
-    void bench.apply();
+    void controller.apply();
     return true;
   };
   parent.replaceChildren();
   const view = new EditorView({
     parent,
-    doc: bench.text.peek(),
+    doc: controller.text.peek(),
     extensions: [
       keymap.of(['Mod-Enter', 'Ctrl-Enter', 'Shift-Enter'].map((key) => ({ key, run: apply }))),
       keymap.of([...searchKeymap, ...historyKeymap, ...defaultKeymap]),
@@ -26,13 +26,14 @@ export function showManifestEditor(bench: PlaygroundController, parent: HTMLElem
       lineNumbers(),
       search({ top: true }),
       indentUnit.of('  '),
-      EditorView.contentAttributes.of({ tabindex: '0', 'aria-label': bench.name }),
+      EditorView.contentAttributes.of({ tabindex: '0', 'aria-label': controller.name }),
       EditorView.updateListener.of(({ docChanged, state }) => {
-        if (docChanged && !state.toText(bench.text.peek()).eq(state.doc)) bench.write(state.doc.toString());
+        if (docChanged && !state.toText(controller.text.peek()).eq(state.doc))
+          controller.write(state.doc.toString());
       }),
     ],
   });
-  bench.text.subscribe((text) => {
+  controller.text.subscribe((text) => {
     const { doc } = view.state;
     if (!view.state.toText(text).eq(doc))
       view.dispatch({ changes: { from: 0, to: doc.length, insert: text } });

@@ -44,24 +44,24 @@ export class PlaygroundElement extends HTMLElement {
       import('./manifest-editor.ts'),
     ]);
     if (!terminal) throw new Error("The terminal didn't load");
-    const bench = new PlaygroundController(terminal, brought ?? undefined);
-    this.#part('#yaml .label code').textContent = bench.name;
-    showManifestEditor(bench, this.#part('.manifest'));
-    addEventListener('storage', () => bench.reload());
-    bench.problem.subscribe((message) => (this.#part('.problem').textContent = message));
+    const controller = new PlaygroundController(terminal, brought ?? undefined);
+    this.#part('#yaml .label code').textContent = controller.name;
+    showManifestEditor(controller, this.#part('.manifest'));
+    addEventListener('storage', () => controller.reload());
+    controller.problem.subscribe((message) => (this.#part('.problem').textContent = message));
     const onPress = (selector: string, press: (button: HTMLElement) => Promise<void>): void => {
       for (const button of document.querySelectorAll<HTMLButtonElement>(selector)) {
         button.disabled = false;
         button.addEventListener('click', () => void press(button));
       }
     };
-    onPress('button.apply', () => bench.apply());
-    onPress('button.start-over', () => bench.startOver(emptyRun(brought)));
+    onPress('button.apply', () => controller.apply());
+    onPress('button.start-over', () => controller.startOver(emptyRun(brought)));
     onPress('button[data-experiment]', ({ dataset }) =>
-      bench.queueExperiment(dataset['experiment'] as Experiment),
+      controller.queueExperiment(dataset['experiment'] as Experiment),
     );
-    if (brought === null) bench.problem.value = "Your browser didn't keep your manifest. Paste it here.";
-    else if (brought && isNew) await bench.apply();
+    if (brought === null) controller.problem.value = "Your browser didn't keep your manifest. Paste it here.";
+    else if (brought && isNew) await controller.apply();
   }
 
   #part(selector: string): HTMLElement {

@@ -23,8 +23,8 @@ interface Props {
   readonly actions?: ChallengeActions;
   readonly canRun?: boolean;
   /**
-   * Whether the reader has typed commands. They could hide the challenge's problem, so the button that types
-   * the challenge's commands removes them, and its label warns of that.
+   * Whether the reader has typed any commands. If so, the button that enters the challenge's commands says
+   * "Start over": it deletes the reader's, which could hide the challenge's problem.
    */
   readonly hasCommands?: boolean;
 }

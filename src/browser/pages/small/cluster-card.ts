@@ -20,9 +20,7 @@ import {
 import { commandsIn, tabsIn, withCommands, withTabs } from './cluster-text.ts';
 import { ClusterWork, mayHaveIsolatedStorage, whenWorkChanges } from './cluster-work.ts';
 
-/**
- * How long a new run waits for the previous one to end before stopping it, which would lose its warm worker.
- */
+/** How long a new run waits for the previous one to end. Stopping that run costs a worker restart. */
 const PREVIOUS_RUN_WAIT_MS = 600;
 /** The debounce delay between a keystroke and a rerun. It can be short, because runs never overlap. */
 const DEBOUNCE_MS = 20;
@@ -51,10 +49,7 @@ export class ClusterCard {
     return this.#work.value?.sources ?? { book: tabsIn(this.cell.source.original), passed: {}, taken: {} };
   }
 
-  /**
-   * The card's text. If that's someone else's code that the reader hasn't run yet, the last trusted text
-   * instead.
-   */
+  /** The card's text, or the last trusted text while it shows someone else's code that hasn't been run. */
   get trustedText(): string {
     if (!this.cell.origin.value.waitsForRun) return this.cell.text.value;
     return this.#work.value?.trustedTextIn(this.cell.draft.history.value) ?? this.cell.source.original;
@@ -118,7 +113,8 @@ export class ClusterCard {
       this.#work.value = work;
       for (const [tab, answer] of Object.entries(work.sources.passed))
         draft.rememberOrigin(answer, work.originOfAnswer(tab));
-      // Revisions from earlier releases lack `waitsForRun`. They're untrusted if the notes have `beforeLink`.
+      // Revisions from earlier releases lack `waitsForRun`. Those releases set `notes.beforeLink` instead,
+      // while the saved text came from a link and hadn't been run.
       if (
         draft.savedText &&
         draft.history.peek().at(-1)?.waitsForRun === undefined &&

@@ -22,10 +22,7 @@ export interface ShownLog {
   readonly isStarting?: boolean;
 }
 
-/**
- * Returns `log` with `lines` as its commands. From the first one that differs, they're listed without
- * results.
- */
+/** Replaces the log's commands with `lines`. The first changed command and all later ones get no results. */
 function withPendingCommands(log: StoreLog, lines: readonly string[]): StoreLog {
   const differs = lines.findIndex((line, at) => line !== log.commands[at]?.line);
   const unchanged = log.commands.slice(0, differs < 0 ? lines.length : differs);

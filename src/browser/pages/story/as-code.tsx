@@ -6,7 +6,7 @@ import type { PageProps } from './page.ts';
 
 export function AsCode({ page }: PageProps): ComponentChildren {
   const { storyStore } = page;
-  const [isMissing, setMissing] = useState(false);
+  const [hasLoadFailed, setLoadFailed] = useState(false);
   const { programs } = storyStore.premise.peek();
   const extraFiles = switchNames.flatMap((name) =>
     programs[name] ? [[`${name}.ts`, programs[name].trimEnd()]] : [],
@@ -21,14 +21,14 @@ export function AsCode({ page }: PageProps): ComponentChildren {
     import('../../widgets/cell/custom-card.tsx').then(
       ({ openCard }) =>
         openCard({ program, isFromOutside, note: 'This is the run that you just saw. You can change it.' }),
-      () => setMissing(true),
+      () => setLoadFailed(true),
     );
   }, []);
   return (
     <>
       <h2 id="story-dialog">Your change, as code</h2>
       <div data-own-cards />
-      {isMissing && <pre>{text}</pre>}
+      {hasLoadFailed && <pre>{text}</pre>}
       <form method="dialog" class="actions">
         <button type="submit">Close</button>
       </form>

@@ -14,7 +14,7 @@ import { openManifest, startStory } from './first-screen.tsx';
 import { ProblemNote } from './inline-text.tsx';
 import type { PageProps, StoryPage } from './page.ts';
 
-/** A text field gets slow with more text than this. */
+/** The longest manifest that the text field shows. A longer one would make the field slow. */
 const EDITABLE_CHARS_MAX = 500_000;
 
 export function Dialogs({ page }: PageProps): ComponentChildren {

@@ -19,8 +19,7 @@ export function Invitation({ page, id }: PageProps & { readonly id: string }): C
   const scene = story.scenes.find((each) => each.id === id);
   const handles = useMemo(() => (scene ? handlesOf(script, scene) : []), [script, scene]);
   const done = story.interventions ?? [];
-  // Offer the first intervention that isn't on yet. The `watch` scene always offers its first, which stops
-  // and restarts the scheduler.
+  // Offer the first intervention that isn't active. The `watch` scene always offers to toggle the scheduler.
   const next = (scene?.kind !== 'watch' && handles.find(({ isOn }) => !isOn)) || handles[0];
   const isTouched = handles.some(({ isOn }) => isOn) || !done.every(isLasting);
   const box = useRef<HTMLDivElement>(null);

@@ -14,11 +14,11 @@ import type { StoryStore } from './story-store.ts';
 export interface StoryPage {
   readonly storyStore: StoryStore;
   /**
-   * The animation script of the story in the picture, including any intervention that only lasts for this
-   * scene.
+   * The animation script on screen. It includes temporary interventions: changes by the reader, such as
+   * stopping the scheduler, that only last for the current scene.
    */
   readonly script: ReadonlySignal<StoryScript>;
-  /** The animation script without such temporary interventions, which the other scenes use. */
+  /** The animation script without temporary interventions. All scenes but the current one use it. */
   readonly lastingScript: ReadonlySignal<StoryScript>;
   readonly clock: Clock;
   readonly dialog: Signal<'manifest' | 'document' | 'code' | undefined>;
@@ -79,16 +79,18 @@ function createTypedManifest(): TypedManifest {
 }
 
 export function createStoryPage(
-  telling: StoryStore,
+  storyStore: StoryStore,
   rest: Pick<StoryPage, 'titles' | 'goTo' | 'hasMoreText' | 'scrollToMoreText' | 'warmUp'>,
 ): StoryPage {
   const createDraft = (name: SwitchName): Draft =>
-    new Draft({ key: storyKey(name), original: textOfStoryFile(telling.originals[name]) });
-  const lastingScript = computed(() => buildScript(telling.story.value));
+    new Draft({ key: storyKey(name), original: textOfStoryFile(storyStore.originals[name]) });
+  const lastingScript = computed(() => buildScript(storyStore.story.value));
   return {
-    storyStore: telling,
+    storyStore,
     script: computed(() =>
-      telling.shown.value === telling.story.value ? lastingScript.value : buildScript(telling.shown.value),
+      storyStore.shown.value === storyStore.story.value
+        ? lastingScript.value
+        : buildScript(storyStore.shown.value),
     ),
     lastingScript,
     clock: createClock([]),

@@ -33,8 +33,8 @@ export async function runInSandbox(element: Element, premise: Premise): Promise<
   const errors = outputs.flatMap((output) =>
     output.kind === 'error' ? [toProgramError(output.error, premise)] : [],
   );
-  const told = readStoryOutput(outputs);
-  if (told || errors.some(({ program }) => program)) return { output: told, errors };
+  const storyResult = readStoryOutput(outputs);
+  if (storyResult || errors.some(({ program }) => program)) return { output: storyResult, errors };
   const quote = errors[0]?.message;
   const isTimeout = exitCode === exitCodes.timedOut;
   const message = isTimeout

@@ -67,7 +67,7 @@ function readKubectlOutput(
 function Stuck({ page, verdict }: PageProps & { readonly verdict: StoryVerdict }): ComponentChildren {
   const { storyStore } = page;
   const { input } = storyStore.premise.value;
-  const mend = verdict.obstacle !== 'rejection' && exampleOf(input)?.fixLabel;
+  const fixLabel = verdict.obstacle !== 'rejection' && exampleOf(input)?.fixLabel;
   return (
     <>
       <p>
@@ -78,13 +78,13 @@ function Stuck({ page, verdict }: PageProps & { readonly verdict: StoryVerdict }
         <InlineText text={`${verdict.text} ${verdict.fixes[0] ?? ''}`} />
       </p>
       <p class="actions">
-        {mend && (
+        {fixLabel && (
           <button
             type="button"
             class="main-button"
             onClick={() => storyStore.rerun({ input: plainPod.input })}
           >
-            {mend}
+            {fixLabel}
           </button>
         )}
         {input.manifest !== undefined && !exampleOf(input) && (

@@ -38,8 +38,7 @@ export class SceneScroller {
       signal,
     });
     const sizes = new ResizeObserver(() =>
-      // Correct the scroll position when a scene's height changes, such as when leaving it undoes an
-      // intervention.
+      // Correct the scroll position when a scene's height changes, such as when its text is updated.
       this.#autoScrollTimer === undefined ? this.#stayInPlace() : this.goTo(this.#destination),
     );
     for (const part of root.querySelectorAll('.scene, [data-part="run"]')) sizes.observe(part);

@@ -24,10 +24,7 @@ export function stepScene({ storyStore, goTo, scrollToMoreText }: StoryPage, by:
   return next;
 }
 
-/**
- * Returns the id of the scene to draw: the current one, or the one where an intervention stopped the run
- * earlier.
- */
+/** Returns the id of the current scene, or of the scene where the run got stuck if that comes earlier. */
 function findSceneToDraw({ storyStore }: StoryPage): string {
   const { scenes } = storyStore.shown.value;
   const id = storyStore.scene.value;

@@ -37,20 +37,20 @@ export class StoryElement extends HTMLElement {
       this.querySelector('script[type="application/json"]')?.textContent ?? '',
     ) as BuiltStory;
     const sections = [...this.querySelectorAll<HTMLElement>('.scene')];
-    const telling = new StoryStore(built.story, {
+    const storyStore = new StoryStore(built.story, {
       originals: built.originals,
       fetchPrebuilt: (name) => this.#fetchStory(name),
       run: async (premise) => (await loadSandbox()).runInSandbox(this, premise),
     });
-    const scroller = new SceneScroller(this, telling.scene, signal);
-    const page = createStoryPage(telling, {
+    const scroller = new SceneScroller(this, storyStore.scene, signal);
+    const page = createStoryPage(storyStore, {
       titles: Object.fromEntries(
         sections.map((each) => [each.dataset['scene'], each.querySelector('h2')?.textContent]),
       ),
       // The timeout lets the new story render before the page scrolls.
       goTo: (scene, focusesNext) =>
         setTimeout(() => {
-          scroller.goTo(telling.route.peek().includes(scene) || scene === 'onward' ? scene : 'send');
+          scroller.goTo(storyStore.route.peek().includes(scene) || scene === 'onward' ? scene : 'send');
           if (focusesNext)
             setTimeout(() => this.querySelector<HTMLElement>('[data-next]')?.focus({ preventScroll: true }));
         }),
@@ -65,14 +65,14 @@ export class StoryElement extends HTMLElement {
     this.#draw(page, sections);
     signal.addEventListener(
       'abort',
-      effect(() => showSections(telling.story.value, sections)),
+      effect(() => showSections(storyStore.story.value, sections)),
     );
     signal.addEventListener(
       'abort',
-      effect(() => this.setAttribute('data-at', telling.scene.value)),
+      effect(() => this.setAttribute('data-at', storyStore.scene.value)),
     );
-    // Preload the engine once the reader leaves the title, because the first scene's intervention needs it.
-    const hasBegun = computed(() => telling.scene.value !== 'title');
+    // Preload the engine once the reader leaves the title, because the first scene has a button that runs it.
+    const hasBegun = computed(() => storyStore.scene.value !== 'title');
     signal.addEventListener(
       'abort',
       effect(() => void (hasBegun.value && page.warmUp())),

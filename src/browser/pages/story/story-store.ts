@@ -7,11 +7,12 @@ import type { StoryResult } from '../../../explain/story/show.ts';
 import type { Story } from '../../../explain/story/story.ts';
 import { exampleOf, plainPod, prebuiltStoryName, type SwitchName, switchNames } from './examples.ts';
 
-/** The source of each program that's switched on. */
+/** The source code of the webhook and the scoring plugin. Each is undefined while it's switched off. */
 export type StoryPrograms = { readonly [name in SwitchName]?: string | undefined };
 
 /**
- * Everything that determines a story: the command or manifest, the reader's code, and their interventions.
+ * Everything that determines a story: the command or manifest, the reader's code, and their interventions
+ * (actions on the cluster, such as stopping the scheduler).
  */
 export interface Premise {
   readonly input: StoryInput;

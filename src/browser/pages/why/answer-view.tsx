@@ -7,10 +7,7 @@ import { count } from '../../../explain/words.ts';
 import { Command } from './command.tsx';
 import { Sentence } from './sentence.tsx';
 
-/**
- * The most boxes in a row, where a box normally stands for one node. With more nodes, each stands for
- * several.
- */
+/** The most node icons in a row. If a row has more nodes than this, each icon stands for several. */
 const BOXES_MAX = 15;
 
 interface AnswerViewProps {
