@@ -12,8 +12,8 @@ const ZONAL_DISKS =
   /^(ebs\.csi\.|pd\.csi\.|disk\.csi\.|diskplugin\.csi\.|cinder\.csi\.|blockvolume\.csi\.|vpc\.block\.csi\.|csi\.(hetzner|scaleway)\.)/;
 
 /**
- * Whether it's a cloud's driver that creates each disk in one zone. False if the StorageClass's `parameters`
- * ask for a replicated disk.
+ * Whether a CSI driver belongs to a cloud that creates each disk in one zone. False if the StorageClass's
+ * `parameters` ask for a replicated disk.
  */
 export const isZonalDriver = (driver: string, parameters: Readonly<Record<string, string>> = {}): boolean =>
   ZONAL_DISKS.test(driver) && !Object.values(parameters).some((value) => /_ZRS$|^regional-pd$/i.test(value));

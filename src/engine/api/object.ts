@@ -108,7 +108,7 @@ export function deepEqual(a: unknown, b: unknown): boolean {
   return true;
 }
 
-/** Kept separate for speed: inlining this function makes `deepEqual` slower. */
+/** Whether two arrays are deeply equal. Inlining this function makes `deepEqual` slower. */
 const itemsEqual = (a: readonly unknown[], b: readonly unknown[]): boolean =>
   a.length === b.length && a.every((item, index) => deepEqual(item, b[index]));
 

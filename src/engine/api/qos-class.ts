@@ -13,18 +13,18 @@ const isSameAmount = (a: string, b: string): boolean =>
  */
 export function qosClass({ spec }: DeepReadonly<Pod>): string {
   const containers = [...(spec.containers ?? []), ...(spec.initContainers ?? [])];
-  const computed = (list: Readonly<Record<string, string>> | undefined): [string, string][] =>
+  const cpuAndMemory = (list: Readonly<Record<string, string>> | undefined): [string, string][] =>
     Object.entries(list ?? {}).filter(
       ([name, value]) => (name === 'cpu' || name === 'memory') && !/^[+-]?0*\.?0*\D*$/.test(value),
     );
   const resources = spec.resources ? [spec.resources] : containers.map((container) => container.resources);
-  const any = resources.some(
-    (entry) => computed(entry?.requests).length + computed(entry?.limits).length > 0,
+  const hasResources = resources.some(
+    (entry) => cpuAndMemory(entry?.requests).length + cpuAndMemory(entry?.limits).length > 0,
   );
-  if (!any) return 'BestEffort';
+  if (!hasResources) return 'BestEffort';
   const guaranteed = resources.every((entry) => {
-    const limits = computed(entry?.limits);
-    const requests = Object.fromEntries(computed(entry?.requests));
+    const limits = cpuAndMemory(entry?.limits);
+    const requests = Object.fromEntries(cpuAndMemory(entry?.requests));
     return (
       limits.length === 2 && limits.every(([name, limit]) => isSameAmount(requests[name] ?? limit, limit))
     );

@@ -70,7 +70,7 @@ function localTimeOf(change: string, year: number): number {
   return (civilDate(day).month === month ? day : day - 7) * DAY + secondsIn(time);
 }
 
-/** The weekday of a day that's counted from 1970. Sunday is 0. */
+/** Returns the weekday (0 is Sunday) for a number of days since January 1, 1970. */
 export const weekdayOf = (day: number): number => (day + 4) % 7;
 
 /** Converts hours such as `2` or `-5:30` to seconds. */

@@ -61,7 +61,7 @@ export class Informer<T extends KubeObject> {
     } catch (error) {
       if (!(error instanceof StatusError)) throw error;
       this.#connecting = this.#sim.spawn(`informer ${this.#path}`, async () => {
-        // The inherited cause may mean "don't trace". Clear it so that the retries appear in the trace.
+        // Clear the inherited `sim.cause`, which may turn tracing off, so that the retries are traced.
         this.#sim.cause = undefined;
         await retryWithBackoff(this.#sim, this.#client.userAgent, () => this.#connect());
       });

@@ -48,7 +48,7 @@ export async function send(
   }
 }
 
-/** Yields the pieces of a body, and closes it if the reader stops early. */
+/** Yields the pieces of a body, and then closes the body, even if the caller stops early. */
 export async function* readChunks(
   body: OpenBody,
   read: OpenBody['read'] = body.read,

@@ -1,4 +1,4 @@
-/** Decodes a reader's file. PowerShell saves UTF-16, and old editors on Windows save Latin-1. */
+/** Decodes a user's text file as UTF-8, UTF-16 (PowerShell) or Windows-1252 (old Windows editors). */
 
 /** Declared here because the engine is compiled without the types of Node.js or the DOM. */
 declare const TextDecoder: new (

@@ -54,9 +54,9 @@ const rotated = (word: number, by: number): number => (word >>> by) | (word << (
 function messageScheduleWord(i: number): number {
   const a = words[i - 15] as number;
   const b = words[i - 2] as number;
-  const small = rotated(a, 7) ^ rotated(a, 18) ^ (a >>> 3);
-  const large = rotated(b, 17) ^ rotated(b, 19) ^ (b >>> 10);
-  return ((words[i - 16] as number) + small + (words[i - 7] as number) + large) | 0;
+  const sigma0 = rotated(a, 7) ^ rotated(a, 18) ^ (a >>> 3);
+  const sigma1 = rotated(b, 17) ^ rotated(b, 19) ^ (b >>> 10);
+  return ((words[i - 16] as number) + sigma0 + (words[i - 7] as number) + sigma1) | 0;
 }
 
 /** Mixes the block in `words` into `hash`. */
@@ -76,6 +76,6 @@ function compress(): void {
     b = a;
     a = (first + second) | 0;
   }
-  const rounded = [a, b, c, d, e, f, g, h];
-  for (let i = 0; i < 8; i++) hash[i] = ((hash[i] as number) + (rounded[i] as number)) | 0;
+  const working = [a, b, c, d, e, f, g, h];
+  for (let i = 0; i < 8; i++) hash[i] = ((hash[i] as number) + (working[i] as number)) | 0;
 }

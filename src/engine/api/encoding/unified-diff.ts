@@ -4,8 +4,8 @@
  */
 const CONTEXT = 3;
 /**
- * In a new text of at least this many lines, a line that makes up over 1% of it can extend a match, but not
- * start one.
+ * If the new text has at least this many lines, its frequent lines (each over 1% of the text) can extend a
+ * run of equal lines, but can't start one.
  */
 const LONG_TEXT_LINES = 200;
 

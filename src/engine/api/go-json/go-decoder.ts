@@ -154,7 +154,7 @@ class Decoder {
     return undefined;
   }
 
-  /** Throws instead of saving the error for later. Go does the same when a type's own decoder fails. */
+  /** Throws a type error right away, as Go does for types with a custom decoder, such as Time. */
   #throwMismatch(value: unknown, type: string, what = jsonKind(value)): never {
     throw this.#typeError(type, what);
   }

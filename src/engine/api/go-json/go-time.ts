@@ -24,7 +24,7 @@ const dateAndTime: Elements = [
 
 const zone: Elements = [['Z07:00', /^(?:Z|[+-]\d{2}:\d{2})/]];
 
-/** The time formats. Key 0: a fraction of a second is optional. Key 6: six decimal places are required. */
+/** The time formats, by their required decimal places. With 0, a fraction of a second is optional. */
 const layouts: Readonly<Record<0 | 6, Elements>> = {
   0: [...dateAndTime, ['05', /^\d{2}(?:[.,]\d+)?/], ...zone],
   6: [...dateAndTime, ['05', /^\d{2}/], ['.000000', /^[.,]\d{6}/], ...zone],

@@ -1,4 +1,4 @@
-/** Recognizes a key by the colon after it. A key must fit on one line, and have at most 1,024 characters. */
+/** Recognizes a YAML key by the colon after it. A key must fit on one line, in 1,024 characters. */
 import type { Position } from './position.ts';
 import { skipSpace, skipToken, tokenAt, type YamlToken } from './scanner.ts';
 

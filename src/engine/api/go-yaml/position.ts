@@ -1,7 +1,7 @@
 /** A position in a YAML text, which can only move forward. */
 import { ParseError } from '../go-json/json-values.ts';
 
-/** Replaces a part of the text, so that a YAML 1.2 parser reads it as go-yaml does. */
+/** A replacement in the text, which makes a YAML 1.2 parser read it as go-yaml (YAML 1.1) does. */
 export type Edit = readonly [at: number, length: number, text: string];
 
 const documentMark = /(?:---|\.\.\.)(?![^ \t\n])/y;
@@ -41,7 +41,7 @@ export class Position {
     return this.column === 0 && this.peek(documentMark) !== '';
   }
 
-  /** Whether white space or the end of the text is this many characters ahead. */
+  /** Whether the character `offset` places ahead is white space, or is outside the text. */
   isBlank(offset = 0): boolean {
     return ' \t\n'.includes(this.text[this.at + offset] ?? ' ');
   }
@@ -71,7 +71,7 @@ export class Position {
     this.edits.push([this.at, 0, text]);
   }
 
-  /** Indents a line inside brackets or quotes past its block. YAML 1.2 requires that, but YAML 1.1 doesn't. */
+  /** Indents a line in brackets or quotes beyond column `indent`, as YAML 1.2 (but not 1.1) requires. */
   indentPast(indent: number): void {
     const spaces = this.peek(/ */y).length;
     if (spaces <= indent && this.text[this.at + spaces] !== '\n')

@@ -1,5 +1,6 @@
 /**
- * Moves a position past a scalar, in each of YAML's three styles. The `yaml` package reads the value later.
+ * Moves a position past a scalar, in each of YAML's three styles. The `yaml` package reads the value later,
+ * as YAML 1.2, so we record edits where that differs from go-yaml.
  * `indent` is the column of the surrounding list or map, or -1 if there's none.
  */
 import type { Position } from './position.ts';
@@ -65,7 +66,7 @@ export function skipBlockScalar(here: Position, indent: number): void {
   if (digit === '0') here.fail('found an indentation indicator equal to 0');
   here.consume(/[ \t]*(?:#[^\n]*)?/y);
   if (!here.isBlank()) here.fail('did not find expected comment or line break');
-  // Without a digit, the margin is the widest indentation up to the first line with text.
+  // Without a digit, as in `|2`, the margin is the widest indentation up to the first line with text.
   let margin = digit ? Math.max(indent, 0) + Number(digit) : undefined;
   let widest = Math.max(indent + 1, 1);
   while (here.consumeLineBreak()) {

@@ -1,6 +1,6 @@
 /**
  * Identifies and skips the tokens of a YAML text, with go-yaml's error messages. grammar.ts checks their
- * order.
+ * order. A YAML 1.2 parser reads the text later, so we insert spaces where it would differ from go-yaml.
  */
 import type { Position } from './position.ts';
 import { skipBlockScalar, skipPlain, skipQuoted } from './scalar-extent.ts';

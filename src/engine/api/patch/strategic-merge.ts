@@ -147,7 +147,10 @@ function mergeSlice(
   return normalizeElementOrder(current, plain, original, mergeKey);
 }
 
-/** Sorts `merged`. Items listed in `patchOrder` follow that order. The rest are placed by `serverOrder`. */
+/**
+ * Sorts a merged list. Items that the patch mentions follow the patch's order. The rest keep their order from
+ * the stored list (`serverOrder`).
+ */
 function normalizeElementOrder(
   merged: readonly unknown[],
   patchOrder: readonly unknown[],

@@ -1,7 +1,7 @@
 /**
- * Converts the messages that have a special form in JSON, such as times and quantities. A zero time has no fields.
- * Source: k8s.io/apimachinery/pkg/apis/meta/v1/{time,micro_time}_proto.go, pkg/api/resource/quantity_proto.go,
- * pkg/util/intstr, pkg/runtime/extension.go.
+ * Converts the protobuf messages that have a special form in JSON, such as times and quantities.
+ * Source: k8s.io/apimachinery/pkg/apis/meta/v1/{time,micro_time}_proto.go,
+ * pkg/api/resource/quantity_proto.go, pkg/util/intstr, pkg/runtime/extension.go.
  */
 import { EPOCH_SECONDS, micros, parseRfc3339, rfc3339 } from '../../sim/time.ts';
 import { fromUtf8 } from '../encoding/base64-text.ts';
@@ -11,7 +11,7 @@ import { utf8 } from '../encoding/utf8.ts';
 type Fields = Readonly<Record<string, unknown>>;
 
 interface JsonForm {
-  /** The fields of the message, or undefined if it has none. */
+  /** Converts JSON to the message's fields. Returns undefined if there are none, as for a zero time. */
   fields(json: unknown): Fields | undefined;
   json(fields: Fields): unknown;
 }
@@ -33,7 +33,7 @@ const time = (
 const whole = (seconds: number): string => rfc3339(micros((seconds - EPOCH_SECONDS) * 1_000_000));
 const fraction = (text: string): string => (/\.(\d+)/.exec(text)?.[1] ?? '').slice(0, 6).padEnd(6, '0');
 
-/** The form of a message whose only field holds JSON as bytes. */
+/** Builds the converter for a message whose only field, `name`, holds JSON as bytes. */
 const rawJson = (name: string): JsonForm => ({
   fields: (json) =>
     json === undefined || json === null ? undefined : { [name]: utf8(JSON.stringify(json)) },

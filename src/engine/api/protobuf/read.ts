@@ -10,7 +10,7 @@ export interface WireField {
   readonly valueOffset: number;
   readonly end: number;
   readonly number: number;
-  /** 0 is a varint, 1 is eight bytes, 2 is a length followed by that many bytes, and 5 is four bytes. */
+  /** The encoding: 0 is a varint, 1 is eight bytes, 2 is length-prefixed bytes, and 5 is four bytes. */
   readonly wireType: number;
   /** The field's description, or undefined if the schema doesn't know its number. */
   readonly field?: MessageField;
@@ -24,7 +24,7 @@ export interface WireField {
 export interface ReadObject {
   readonly apiVersion: string;
   readonly kind: string;
-  /** The envelope's fields. The object's own fields are inside the field `raw`. */
+  /** The fields of the wrapper message (`runtime.Unknown`). The object's own fields are inside `raw`. */
   readonly fields: readonly WireField[];
   readonly object: KubeObject;
 }

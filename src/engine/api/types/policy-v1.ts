@@ -1,4 +1,4 @@
-/** policy/v1. Source: k8s.io/api/policy/v1, 1.36.4. */
+/** The PodDisruptionBudget type. Source: k8s.io/api/policy/v1, 1.36.4. */
 
 import type { Condition, LabelSelector } from '../generated/core-v1.ts';
 import type { IntOrString, ObjectMeta, Time } from '../object.ts';

@@ -1,4 +1,4 @@
-/** scheduling.k8s.io/v1. Source: k8s.io/api/scheduling/v1, 1.36.4. */
+/** The PriorityClass type. Source: k8s.io/api/scheduling/v1, 1.36.4. */
 import type { ObjectMeta } from '../object.ts';
 
 /** Maps a name, which Pods use as their `priorityClassName`, to a priority. */

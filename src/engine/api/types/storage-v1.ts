@@ -15,7 +15,7 @@ export interface StorageClass {
   reclaimPolicy?: string;
   mountOptions?: string[];
   allowVolumeExpansion?: boolean;
-  /** Whether a claim is bound right away, or only when the first Pod uses it. */
+  /** Whether a PersistentVolumeClaim is bound right away, or only when the first Pod uses it. */
   volumeBindingMode?: 'Immediate' | 'WaitForFirstConsumer';
   /** Where volumes can be provisioned. One of the terms has to match. By default, there's no restriction. */
   allowedTopologies?: TopologySelectorTerm[];

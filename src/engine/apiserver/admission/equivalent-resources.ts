@@ -18,12 +18,12 @@ type Stored = DeepReadonly<KubeObject> | undefined;
 export function matchedAs(
   attributes: AdmissionAttributes,
   matchPolicy: string,
-  isNamed: (attributes: AdmissionAttributes) => boolean,
+  matchesRules: (attributes: AdmissionAttributes) => boolean,
 ): AdmissionAttributes | undefined {
-  if (isNamed(attributes)) return attributes.subresource === 'scale' ? asScale(attributes) : attributes;
+  if (matchesRules(attributes)) return attributes.subresource === 'scale' ? asScale(attributes) : attributes;
   const original = findResource(attributes.resource);
   if (matchPolicy === 'Exact' || attributes.subresource !== '' || !original) return undefined;
-  const other = equivalents(original).find((each) => isNamed({ ...attributes, resource: each }));
+  const other = equivalents(original).find((each) => matchesRules({ ...attributes, resource: each }));
   if (!other) return undefined;
   return {
     ...attributes,

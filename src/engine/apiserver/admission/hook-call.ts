@@ -1,4 +1,4 @@
-/** Turns a reader's hook into a Webhook. Hooks with their own server are called by served-webhook.ts. */
+/** Wraps a custom admission hook as a Webhook. served-webhook.ts calls those that have a server. */
 
 import { jsonKind } from '../../api/go-json/go-decoder.ts';
 import { deepCopy, type KubeObject } from '../../api/object.ts';
@@ -20,7 +20,8 @@ type HookFunction = MutatingHook<KubeObject> | ValidatingHook<KubeObject>;
 export type AnyHook = HookFunction | MutatingWebhook | ValidatingWebhook;
 
 /**
- * An admission context with callbacks that the workbench's trials set, to learn which fields a rule needs.
+ * An admission context with callbacks that record which fields a hook or policy reads. They're set by the
+ * workbench, the page where readers test their hooks and policies.
  */
 export interface WatchedContext extends AdmissionContext {
   watchReview?: (hook: string, review: AdmissionRequest<KubeObject>) => AdmissionRequest<KubeObject>;

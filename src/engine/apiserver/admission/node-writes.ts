@@ -20,7 +20,7 @@ export function checkNodeWrite(attributes: MutableAttributes): void {
   if (objection) throw refused(attributes, objection);
 }
 
-/** Returns an error if a kubelet changes more of a claim than the progress of a resize, and '' otherwise. */
+/** Returns an error if a kubelet changes more of a PVC than its resize status, and '' otherwise. */
 function claimObjection({ object, oldObject }: MutableAttributes, node: string): string {
   const [before, after] = ([oldObject, object] as PersistentVolumeClaim[]).map((claim) => {
     const { resourceVersion: _, managedFields: __, ...metadata } = claim.metadata;

@@ -12,7 +12,8 @@ export type Draft<T> = T extends readonly (infer E)[]
     : T;
 
 /**
- * The key under which an object can supply its own draft. The workbench uses it to record what a hook reads.
+ * The key under which an object can supply the writable copy that `patched` edits. The page for testing
+ * custom hooks uses it to record which fields a hook reads.
  */
 export const DRAFT: unique symbol = Symbol();
 

@@ -3,7 +3,7 @@ import { StatusError } from '../../api/status.ts';
 import type { AdmissionContext } from '../../plugin-api/admission/admission.ts';
 import { host } from '../../sim/host.ts';
 
-/** A StatusError is returned unchanged. Any other error is treated like a panic in the real server. */
+/** Traces a plugin's error. Returns a StatusError as is, and turns others into a Go panic's 500. */
 export function refusedBy(name: string, error: unknown, context: AdmissionContext): StatusError {
   if (error instanceof StatusError) {
     const { message } = error;

@@ -1,6 +1,4 @@
-/**
- * Explains what's wrong with the response of a reader's hook, and what to return instead. Loads on demand.
- */
+/** Explains what's wrong with a custom admission hook's response, and how to fix it. Loads on demand. */
 import { nearest } from '../../api/validation/spelling.ts';
 
 const FIELDS = ['allowed', 'patch', 'status', 'warnings', 'auditAnnotations'];

@@ -1,4 +1,4 @@
-/** Calls a reader's hook that runs in its own server. The hook gets the same JSON as in Kubernetes. */
+/** Calls a custom admission hook that runs in its own server, with the same JSON as in Kubernetes. */
 import { callLocalServer, describeCallFailure, readBody } from '../../api/client/local-server.ts';
 import type { KubeObject } from '../../api/object.ts';
 import type { AdmissionContext } from '../../plugin-api/admission/admission.ts';

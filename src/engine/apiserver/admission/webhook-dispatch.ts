@@ -247,7 +247,7 @@ async function applyPatch(
       `admission webhook "${hook}" attempted to modify the object, which is not supported for this operation`,
     );
   const { sim } = context.server;
-  // The patch may turn the object into a kind of another API group.
+  // Load all Go types, because the patch may turn the object into a kind of another API group.
   if (patch.some((operation) => operation?.path === '' || operation?.path === '/apiVersion'))
     await sim.load(() => import('../../api/go-types/other-tables.ts'));
   const kind = { ...resource, kind: before.kind };

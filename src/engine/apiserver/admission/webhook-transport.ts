@@ -1,5 +1,5 @@
 /**
- * Posts a review to the server that a `clientConfig` names, for admission and for conversion.
+ * Posts an AdmissionReview or a ConversionReview to the server in a webhook's `clientConfig`.
  * Source: k8s.io/apiserver/pkg/util/webhook/client.go; k8s.io/client-go/rest/request.go.
  */
 
@@ -46,7 +46,7 @@ export async function postReview<Review>(
     backend?.spec?.type === 'ExternalName' || backend?.spec?.ports?.some((each) => each.port === port);
   if (backend && !hasPort)
     fail(`no service port ${port} found for service ${goQuote(backend.metadata.name ?? '')}`);
-  // If the reader hasn't supplied simulated servers, call a webhook on this machine over real HTTPS.
+  // If the cluster has no simulated webhook servers, call a webhook on this machine over real HTTPS.
   if (servers.length === 0 && caBundle && isReachable(url)) {
     const tls = { caData: caBundle };
     const answer = await callLocalServer(sim, { name, url, body: review, timeoutSeconds, tls });
@@ -79,8 +79,8 @@ function targetOf({ url, service }: WebhookClientConfig): { address: string; pat
 }
 
 /**
- * Whether a Service selects a ready Pod. If it doesn't, kube-proxy refuses the connection. A Service without a
- * selector is served from outside the cluster. Source: k8s.io/apiserver/pkg/util/proxy `ResolveCluster`.
+ * Whether a Service selects a ready Pod. If it doesn't, kube-proxy refuses the connection. Also true without
+ * a selector, for a server outside the cluster. Source: k8s.io/apiserver/pkg/util/proxy `ResolveCluster`.
  */
 function isServed({ metadata, spec }: Service, server: AdmissionContext['server']): boolean {
   if (!spec?.selector) return true;

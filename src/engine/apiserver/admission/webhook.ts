@@ -1,5 +1,5 @@
 /**
- * The common form of a reader's hook and of a webhook in a stored configuration.
+ * The interface shared by custom admission hooks and by the webhooks in stored configurations.
  * Source: k8s.io/apiserver/pkg/admission/plugin/webhook/accessors.go.
  */
 
@@ -18,7 +18,7 @@ export const TIMEOUT_SECONDS_DEFAULT = 10;
 
 export interface Webhook extends Selectors {
   readonly name: string;
-  /** The name of the webhook's configuration. For a reader's hook, it's the hook's own name. */
+  /** The name of the webhook's configuration. For a custom hook, it's the hook's own name. */
   readonly configuration: string;
   readonly rules?: readonly HookRule[];
   /** How `rules` match API versions: `Exact`, or `Equivalent` (the default). */
@@ -52,7 +52,7 @@ export class CallFailed extends Error {
 /** The result of a call, or undefined if the webhook never answers. */
 type HookResult<T> = { readonly value: T } | { readonly error: unknown } | undefined;
 
-/** Runs a reader's function as if it were a webhook's server. */
+/** Runs a function from the user's program as if it were a webhook's server. */
 export const callReaderCode = <T>(
   sim: Simulation,
   hook: string,

@@ -134,7 +134,7 @@ function requirementsOf(selector: SelectorAttributes | undefined): {
   return { fieldSelector, broken: fieldSelector.length < all.length };
 }
 
-/** nonResourceAttributes with Go's field names, as error messages show them. */
+/** Converts nonResourceAttributes to Go's field names, which error messages show. */
 const withGoFieldNames = ({ path = '', verb = '' }) => ({ Path: path, Verb: verb });
 
 function specErrors({ spec }: Review, namesUser: boolean): readonly ReasonCause[] {

@@ -43,7 +43,7 @@ const SIGNATURE_BYTES = 256;
 export class TokenIssuer {
   readonly #sim: Simulation;
   readonly #random: RandomStream;
-  /** The signing key. By default, it's derived from the cluster's seed. */
+  /** The signing key. By default, it's derived from the simulation's random seed. */
   key: readonly number[] | undefined;
 
   constructor(sim: Simulation) {

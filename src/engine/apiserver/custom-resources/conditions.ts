@@ -7,7 +7,7 @@ import type {
 } from '../../api/generated/apiextensions-v1.ts';
 import { type DeepReadonly, deepCopy } from '../../api/object.ts';
 
-/** The finalizer that keeps a definition until its objects are gone. */
+/** The finalizer that keeps a CustomResourceDefinition until its custom resources are deleted. */
 export const CLEANUP_FINALIZER = 'customresourcecleanup.apiextensions.k8s.io';
 
 export const isConditionTrue = ({ status }: DeepReadonly<CustomResourceDefinition>, type: string): boolean =>

@@ -1,6 +1,6 @@
 /**
- * Storage for one version of a custom resource whose definition has a conversion webhook. Handlers give and get objects
- * in that version, and etcd holds them in the storage version.
+ * Storage for one version of a custom resource whose definition has a conversion webhook. It converts between
+ * that version, which request handlers use, and the storage version in etcd.
  * Source: k8s.io/apiextensions-apiserver/pkg/apiserver/customresource_handler.go `getOrCreateServingInfoFor`.
  */
 

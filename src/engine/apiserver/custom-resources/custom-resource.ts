@@ -1,5 +1,5 @@
 /**
- * One version of a custom resource, served like the built-in kinds.
+ * Builds the `Resource` for one version of a custom resource, so it's served like a built-in kind.
  * Source: k8s.io/apiextensions-apiserver/pkg/{apiserver/customresource_handler.go,registry/customresource}.
  */
 

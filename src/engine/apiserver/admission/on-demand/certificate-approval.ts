@@ -1,5 +1,5 @@
 /**
- * To approve a CertificateSigningRequest, you also need the permission to approve for its signer.
+ * Rejects a CertificateSigningRequest's approval unless the user may `approve` for its signer.
  * Source: plugin/pkg/admission/certificates/approval, 1.36.4.
  */
 import { type AdmissionPlugin, concerns } from '#engine';

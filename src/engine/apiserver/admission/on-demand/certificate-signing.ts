@@ -1,5 +1,5 @@
 /**
- * To change the status of a CertificateSigningRequest, you also need the permission to sign for its signer.
+ * Rejects a change to a CertificateSigningRequest's status unless the user may `sign` for its signer.
  * Source: plugin/pkg/admission/certificates/signing, 1.36.4.
  */
 import { type AdmissionPlugin, concerns, deepEqual } from '#engine';

@@ -1,5 +1,5 @@
 /**
- * Adds the default StorageClass to claims that don't name one.
+ * Adds the default StorageClass to PersistentVolumeClaims that don't name one.
  * Source: plugin/pkg/admission/storage/storageclass/setdefault, 1.36.4.
  */
 import {

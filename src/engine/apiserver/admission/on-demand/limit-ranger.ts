@@ -1,6 +1,6 @@
 /**
- * Fills in the default requests and limits from the namespace's LimitRanges, and rejects Pods and claims that
- * are outside their bounds.
+ * Fills in the default requests and limits from the namespace's LimitRanges, and rejects Pods and
+ * PersistentVolumeClaims that are outside their bounds.
  * Source: plugin/pkg/admission/limitranger/admission.go, 1.36.4.
  */
 import {

@@ -1,5 +1,5 @@
 /**
- * A claim can only grow if it's bound, and if its StorageClass allows that.
+ * Lets a PersistentVolumeClaim grow only if it's bound and its StorageClass allows expansion.
  * Source: plugin/pkg/admission/storage/persistentvolume/resize, 1.36.4.
  */
 import {

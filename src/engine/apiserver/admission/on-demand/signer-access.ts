@@ -6,7 +6,7 @@ import { type AdmissionAttributes, type AdmissionContext, refused } from '#engin
 import type { CertificateSigningRequest } from '../../../api/generated/certificates-v1.ts';
 import { buildPermissionCheck } from '../../authorization.ts';
 
-/** Rejects the request unless a rule allows the verb for its signer, or for all signers of the domain: `example.com/*`. */
+/** Throws a 403 unless the user may use `verb` on the signer, or on its domain (`example.com/*`). */
 export function checkSigner(verb: string, attributes: AdmissionAttributes, context: AdmissionContext): void {
   const signer = (attributes.oldObject as CertificateSigningRequest).spec?.signerName ?? '';
   const check = buildPermissionCheck(attributes.user, {

@@ -1,6 +1,6 @@
 /**
- * Gives new volumes, claims and VolumeAttributesClasses a finalizer. The controller manager removes it when they're deleted
- * and no longer used.
+ * Adds a finalizer to new PersistentVolumes, PersistentVolumeClaims and VolumeAttributesClasses. The
+ * controller manager removes it when they're deleted and no longer used.
  * Source: plugin/pkg/admission/storage/storageobjectinuseprotection, 1.36.4.
  */
 import { type AdmissionPlugin, concerns } from '#engine';

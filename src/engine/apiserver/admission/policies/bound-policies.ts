@@ -69,7 +69,10 @@ export function invocationsOf<P extends Policy>(
   return invocations;
 }
 
-/** Policies don't apply to other policies and their bindings, or to token and access reviews. */
+/**
+ * Whether policies skip this request. They don't apply to policies and their bindings, or to token and access
+ * reviews.
+ */
 function isExempt({ resource: { group, resource } }: AdmissionAttributes): boolean {
   if (group === POLICY_GROUP) return resource.includes('admissionpolic');
   return group === 'authentication.k8s.io' || group === 'authorization.k8s.io';

@@ -1,4 +1,4 @@
-/** Records which fields a policy's expressions read, so that a picture can show the reason for a verdict. */
+/** Records which fields an admission policy reads, to show why it allowed or denied a request. */
 import type { AuthorizationCheck, Authorize } from '../../../cel/kubernetes/authorizer.ts';
 import { CelMap, type CelValue, Opaque } from '../../../cel/values.ts';
 import type { EventData } from '../../../trace/events.ts';

@@ -39,7 +39,7 @@ export interface CompiledMutation {
 
 type ObjectKind = Pick<ExpectedKind, 'group' | 'version' | 'kind'>;
 
-/** A mutation failed. The policy's failurePolicy decides whether the request fails, too. */
+/** Thrown when a mutation fails. The policy's failurePolicy decides whether the request fails, too. */
 export class MutationFailed extends Error {
   readonly unapplied: PatchOperation | undefined;
 

@@ -19,8 +19,8 @@ interface Decision {
 const UNKNOWN = new CelError('unknown value');
 
 /**
- * Gives `watchReads` a function that evaluates the expressions again with some fields unknown, and returns
- * whether the result is the same. Only the workbench's policy tests (trials) set `watchReads`.
+ * Passes the `watchReads` callback a function that evaluates the expressions again with some fields unknown,
+ * and returns whether the result is the same. Only the page for testing policies sets the callback.
  */
 export function offerReevaluation(
   { watchReads }: WatchedContext,
