@@ -16,7 +16,7 @@ const chapter = z.strictObject({
   short: z.string().min(1).max(16),
   /** One sentence, for the contents and for search engines. */
   summary: z.string().min(1).max(200),
-  /** Whether each fact in it, and in its steps, has to be a `<Claim>`. */
+  /** Whether each fact in the chapter and its steps has to be a `<Claim>` with evidence. */
   needsEvidence: z.boolean().default(false),
   opening: openingFrontmatter.optional(),
   /**

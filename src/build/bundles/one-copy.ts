@@ -18,10 +18,7 @@ function hasClassesOrState(code: string): boolean {
   });
 }
 
-/**
- * Throws if two of these bundles contain the same module with classes or state. Pass bundles that run in one
- * realm.
- */
+/** Throws if two of these bundles, which run in one thread, have the same module with classes or state. */
 export function assertNoDuplicateModules(
   bundles: readonly (readonly [string, Pick<OutputChunk, 'modules'>])[],
 ): void {

@@ -121,7 +121,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
   ],
 };
 
-/** Every page needs these, so they're in the first group. */
+/** Matches Preact and Vite's preload helper. Every page needs them, so they go in the first group. */
 const LIBRARIES = /preload-helper|node_modules\/@?preact\//;
 
 export const scriptGroups: CodeSplittingGroup[] = Object.entries(filesByGroup).map(([name, files]) => ({

@@ -50,7 +50,7 @@ export class PageStyles {
     for (const file of files) this.#parts.add(file);
     const css = files.map((file) => readFileSync(file, 'utf8')).join('');
     const path = `_astro/styles.${createHash('sha256').update(css).digest('hex').slice(0, 8)}.css`;
-    // Other links can give the same rules, and `npm start` may already be serving that file.
+    // Don't rewrite an existing sheet with the same content, because `npm start` may already be serving it.
     if (!existsSync(join(this.#folder, path))) writeFileSync(join(this.#folder, path), css);
     this.#onWritten(path);
     return path;

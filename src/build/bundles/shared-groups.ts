@@ -5,7 +5,7 @@ export interface EngineModule {
   /** The module's size before minification. */
   readonly bytes: number;
   readonly imports: readonly string[];
-  /** The programs that need it. They also need its imports. */
+  /** The programs that load this module, and therefore also its imports. */
   readonly programs: readonly string[];
 }
 
@@ -15,8 +15,8 @@ interface Group {
 }
 
 /**
- * A smaller group is merged into one that more programs load, if possible, because each file costs a request,
- * a blob and an import.
+ * The size below which a group is merged, if possible, into one that more programs load. Each extra file
+ * costs a request, a blob and an import.
  */
 const SMALL_BYTES = 30_000;
 /**

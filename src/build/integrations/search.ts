@@ -1,6 +1,6 @@
 /**
- * Makes pagefind's search index from the built pages. Each step, item under More, glossary term and export is an entry.
- * The search field and its results are our own, because pagefind's are larger and don't look like the book.
+ * Builds Pagefind's search index from the built pages. Each step, `<More>` section, glossary term and export
+ * is an entry. We use our own search UI, because Pagefind's is larger and doesn't look like the book.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';

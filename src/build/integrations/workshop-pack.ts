@@ -1,4 +1,4 @@
-/** Puts the workshop pack next to the book, and links to it from the pages that offer it. */
+/** Adds the workshop pack (a zip of the book with a server) to the site, and links to it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';

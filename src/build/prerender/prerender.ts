@@ -19,7 +19,7 @@ import { loadPrerenderEngine, type PrerenderEngine } from './prerender-engine.ts
 import { runInNode } from './prerender-node.ts';
 import { runInThread, type ThreadRun } from './prerender-threads.ts';
 
-/** Longer than the time limit in the browser, so that a busy machine doesn't fail the build. */
+/** A program's time limit. It's longer than in the browser, so that a busy machine doesn't fail the build. */
 const TIMEOUT_MS = 30_000;
 
 export interface Prerendered {

@@ -13,14 +13,14 @@ import { UserError } from '../user-error.ts';
 import type { Connection } from './connection.ts';
 import { type Collection, Reflector } from './reflector.ts';
 
-/** How far our watches may be behind the scheduler's. */
+/** How long to wait for our watches to see an object that kube-scheduler already knows. */
 const WATCH_LAG_MS = 100;
-/** How long a binding may take before we go on without it. */
+/** How long to wait for the previous Pod to be bound before handling the next one. */
 const BINDING_MS = 1_000;
 
 export class ClusterView {
   readonly cache = new SchedulerCache();
-  /** Undefined if there's no cluster to watch. */
+  /** The connection to the API server, or undefined if there's no cluster to watch. */
   connection: Connection | undefined;
   readonly #reflectors = new Map<ListedResource, Pick<Reflector<KubeObject>, 'store' | 'connected'>>();
   /** The error for each resource that our user may not list. */

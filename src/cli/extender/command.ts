@@ -33,11 +33,11 @@ ${addressHelp(PORT)}
 ${installHelp}
   --quiet             serve without printing the configuration`;
 
-/** Enough for 5,000 whole nodes of 13 kB each. */
+/** The size limit of a request body. It's enough for 5,000 Node objects of 13 kB each. */
 const BODY_BYTES_MAX = 64 * 1024 * 1024;
-/** A little less than the scheduler waits, so that it gets our answer. */
+/** The time limit for a plugin call. It's just below kube-scheduler's timeout, so our error gets there. */
 const TIMEOUT_MS = TIMEOUT_SECONDS * 1_000 - 200;
-/** In kube-scheduler's configuration, a plugin's weight is an int32. */
+/** The largest plugin weight. In kube-scheduler's configuration, a weight is an int32. */
 const WEIGHT_MAX = 2 ** 31 - 1;
 
 type Thread = ProgramThread<PluginCall, RouteResponse>;

@@ -7,7 +7,7 @@ import type { PluginSettings } from './plugins.ts';
 
 export const PORT = 8888;
 
-/** kube-scheduler's default for an extender. */
+/** How long kube-scheduler waits for the extender's response. This is its default `httpTimeout`. */
 export const TIMEOUT_SECONDS = 5;
 
 export interface Endpoint {

@@ -16,7 +16,9 @@ import { UserError } from '../user-error.ts';
 import type { ClusterView } from './cluster-view.ts';
 import type { ParsedExtenderArgs } from './extender-args.ts';
 
-/** Source: k8s.io/kube-scheduler/extender/v1, `MaxExtenderPriority`. */
+/**
+ * The highest score that an extender can give (`MaxExtenderPriority` in k8s.io/kube-scheduler/extender/v1).
+ */
 const MAX_EXTENDER_PRIORITY = 10;
 
 /** The scheduler's attempt to place one Pod. */

@@ -6,7 +6,7 @@ import type { ClientCertificate, IdentifyCaller } from '../../runtime/bridge/cal
 import { decodeLikeKubectl } from '../../runtime/bridge/decoded-text.ts';
 import { UserError } from '../user-error.ts';
 
-/** Users by the hash of their token, so the time of a lookup says nothing about a token. */
+/** Users, keyed by the hash of their token, so that a lookup's timing can't leak a token. */
 export type StaticTokens = ReadonlyMap<string, ClientCertificate>;
 
 const hashOf = (token: string): string => createHash('sha256').update(token).digest('hex');

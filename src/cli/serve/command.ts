@@ -12,7 +12,7 @@ export { help } from './options.ts';
 
 export async function run(args: string[]): Promise<void> {
   const options = parseOptions(args);
-  // Much faster than the engine's default, which also has to work in browsers.
+  // Yield with `setImmediate`, which is much faster than the engine's browser-compatible default.
   host.macrotask = () => setImmediate();
   host.readerError = (name, error) =>
     console.error(`${name}: ${error instanceof Error ? error.message : error}`);

@@ -6,7 +6,7 @@ import { parsePort, parseWholeNumber } from '../arguments.ts';
 import { UsageError } from '../user-error.ts';
 
 const COMPONENTS = ['scheduler', 'controllers', 'nodes'];
-/** All nodes have their address in one /24 network. */
+/** The limit for `--nodes`. All nodes need an address in the same /24 network. */
 const NODES_MAX = 250;
 
 export const help = `Usage: one-pod serve [OPTIONS]

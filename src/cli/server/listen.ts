@@ -39,9 +39,9 @@ export const defaultLimits = {
 export type ServerLimits = Readonly<typeof defaultLimits>;
 
 export interface ListenOptions {
-  /** The default is 127.0.0.1. */
+  /** The address to listen on. The default is 127.0.0.1. */
   readonly host?: string | undefined;
-  /** 0 picks a free port. */
+  /** The port to listen on, or 0 for any free port. */
   readonly port: number;
   /** With TLS, the server speaks HTTP/2 as well as HTTP/1.1. */
   readonly tls?: TlsOptions | undefined;
@@ -135,7 +135,8 @@ function createLimitedServer(tls: TlsOptions | undefined, limits: ServerLimits):
         noDelay: true,
         handshakeTimeout: limits.headersMs,
         settings: { maxConcurrentStreams: limits.streams },
-        // In megabytes. With Node's 10, one large response makes the connection refuse other requests.
+        // In megabytes. With Node's default of 10, one large response makes the connection refuse other
+        // requests.
         maxSessionMemory: 256,
       }).on('session', (session) => closeWhenIdle(session, limits))
     : createServer();

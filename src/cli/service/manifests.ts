@@ -22,7 +22,9 @@ export const installHelp = `\
   --name NAME         the name in the manifests (default: the file's name)
   --namespace NAME    an existing namespace to use (default: create one-pod-NAME)`;
 
-/** `kubectl apply` copies an object into an annotation, which can have 256 KiB. */
+/**
+ * The size limit of a program's ConfigMap. `kubectl apply` copies it into an annotation (256 KiB at most).
+ */
 const PROGRAM_BYTES_MAX = 250_000;
 const PREFIX = 'one-pod-';
 
@@ -75,7 +77,7 @@ export function toYaml(comments: readonly string[], objects: readonly object[]):
   );
 }
 
-/** Meets the `restricted` Pod Security level. */
+/** A container's security settings, which meet the `restricted` Pod Security level. */
 export const securityContext = {
   runAsNonRoot: true,
   runAsUser: 1000,

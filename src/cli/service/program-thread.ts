@@ -14,7 +14,7 @@ import {
   type ThreadReply,
 } from './thread-messages.ts';
 
-/** After a call has timed out, the thread has this long to show that it isn't stuck. */
+/** How long the thread has to answer the ping that follows a timed-out call, before it's replaced. */
 const STUCK_MS = 1_000;
 const CALLS_MAX = 1_000;
 
@@ -29,7 +29,7 @@ export class ProgramThread<Input, Output> {
   readonly #data: ThreadData<unknown>;
   readonly #calls = new Map<number, OpenCall<Input, Output>>();
   #fail: (error: unknown) => void = () => {};
-  /** Undefined while a thread is starting. */
+  /** The current worker, or undefined while one is starting. */
   #worker: Worker | undefined;
   #stuckTimer: NodeJS.Timeout | undefined;
   #lastId = STARTUP_REPLY_ID;

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 export interface BookFileInfo {
   readonly bytes: number;
-  /** Changes when the file does. */
+  /** A string that changes with the file's content, for ETags and cache keys. */
   readonly version: string;
 }
 

@@ -22,7 +22,7 @@ ${installHelp}
   --validating        treat exported hooks as validating instead of mutating
   --quiet             serve without printing the manifests`;
 
-/** A review has the old and the new object, and the API server allows 3 MiB for each. */
+/** The size limit of a request body. An AdmissionReview has two objects of up to 3 MiB each. */
 const BODY_BYTES_MAX = 7 * 1024 * 1024;
 
 export async function run(args: string[]): Promise<void> {

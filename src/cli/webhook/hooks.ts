@@ -93,7 +93,7 @@ function settingsOf(hook: Hook, mutates: boolean): HookSettings {
     path: `/${mutates ? 'mutate' : 'validate'}/${name}`,
     failurePolicy,
     timeoutSeconds,
-    // Kubernetes doesn't accept `Some` or `Unknown` in new configurations, so callHook rejects those dry runs itself.
+    // Kubernetes doesn't accept `Some` or `Unknown` here, so `callHook` rejects dry runs for such hooks.
     sideEffects: sideEffects === 'None' ? 'None' : 'NoneOnDryRun',
     namespaceSelector: hook.namespaceSelector,
     objectSelector: hook.objectSelector,

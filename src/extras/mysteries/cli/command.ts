@@ -1,4 +1,4 @@
-/** `one-pod mystery`: checks a mystery's file, and plays it for its author. */
+/** `one-pod mystery`: validates and playtests a mystery, a YAML file that describes a broken cluster. */
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { parseArgs, stripVTControlCharacters } from 'node:util';

@@ -1,4 +1,4 @@
-/** Plays a mystery's seeds in a thread, with the time limit that the page has. */
+/** Playtests a mystery's variants in a worker thread, with the same time limit as in the browser. */
 import { Worker } from 'node:worker_threads';
 import { UserError } from '../../../cli/user-error.ts';
 import { MYSTERY_TIMEOUT_MS, TOO_MUCH_WORK } from '../core/limits.ts';

@@ -34,7 +34,7 @@ export interface MysteryVerdict {
   readonly solved: boolean;
   /** One verdict per goal, in the order of the mystery's file. */
   readonly goals: readonly GoalVerdict[];
-  /** How long the copy took to reach the goal. The reader's cluster will take about as long. */
+  /** The simulated time until the goals were met on the copy. The reader's cluster takes about as long. */
   readonly waited: Micros;
 }
 
@@ -91,8 +91,8 @@ export async function checkMystery(
 }
 
 /**
- * Checks all goals, waiting up to the mystery's `patience`. This changes the cluster, so only use it on a
- * disposable one.
+ * Checks all goals, and retries until the mystery's timeout (`patience`). This changes the cluster, so only
+ * use it on a disposable one.
  */
 export async function evaluateGoals(
   started: StartedMystery,

@@ -1,6 +1,6 @@
 /**
- * Sets a mystery up. This file is part of a program that runs in the sandbox (program.ts), so it imports no values
- * except from '#engine'.
+ * Creates a mystery's broken cluster. This file is part of a program that runs in the sandbox (program.ts),
+ * so it imports no values except from '#engine'.
  */
 import { Cluster, type ClusterOptions, type Duration, type Fault, host, type NodeOptions } from '#engine';
 import type { MysteryGoal, SetupStep } from './format.ts';
@@ -18,7 +18,7 @@ export interface StartedMystery {
   readonly symptom: readonly ExecutedCommand[];
   /** For each goal, its `unchanged` fields as they were after the setup. */
   readonly before: readonly (string | undefined)[];
-  /** The files and variables that the setup has left on the workstation. */
+  /** The files and environment variables that the setup has left on the reader's simulated computer. */
   readonly workstation: Workstation;
   /** How many events the trace had before the reader's first command. */
   readonly handedOverAt: number;
@@ -30,8 +30,8 @@ export interface Workstation {
 }
 
 /**
- * Creates the cluster, and runs the mystery's setup and symptom. If the setup fails, rejects with a message
- * for the author.
+ * Creates the cluster, and runs the mystery's `setup` and `symptom` commands. If the setup fails, rejects
+ * with a message for the author.
  */
 export async function startMystery(variant: MysteryVariant): Promise<StartedMystery> {
   // A webhook in a mystery must never reach a server on this machine.

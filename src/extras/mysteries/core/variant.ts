@@ -52,7 +52,7 @@ function pickValues(names: Mystery['names'], seed: number): Map<string, string> 
   return values;
 }
 
-/** FNV-1a, without the low bits, which hardly mix. */
+/** Returns the FNV-1a hash of a text, without its low 8 bits, which are poorly distributed. */
 function hash(text: string): number {
   let sum = 0x811c9dc5;
   for (const char of text) sum = Math.imul(sum ^ char.charCodeAt(0), 0x01000193);

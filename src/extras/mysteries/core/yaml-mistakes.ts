@@ -47,8 +47,8 @@ export function findAccidentalComments(document: Document, text: string): Offset
 }
 
 /**
- * Returns the first YAML syntax error in the manifests (or undefined) for each seed, until all causes are
- * covered.
+ * Checks the manifests' syntax with enough seeds to pick every cause of the mystery. Returns each seed's
+ * first error, or undefined if it has none.
  */
 export function findManifestErrors(
   mystery: Mystery,

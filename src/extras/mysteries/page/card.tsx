@@ -1,11 +1,11 @@
-/** A mystery in the list. */
+/** Renders one entry in the list of mysteries (broken clusters to repair). */
 import type { ComponentChildren } from 'preact';
 import { TextWithCode } from '../../../browser/base/code/text-with-code.tsx';
 import { topicTitles } from '../core/topics.ts';
 import type { MysteryVariant } from '../core/variant.ts';
 import { formatMysteryHash } from './address.ts';
 
-/** What the list shows of a mystery. The story is that of variant 1, which the link opens. */
+/** The fields that the list shows. `story` depends on the seed, and is given for seed 1. */
 export interface MysterySummary
   extends Pick<MysteryVariant, 'title' | 'story' | 'difficulty' | 'topic' | 'last'> {
   readonly id: string;
@@ -26,7 +26,7 @@ export const summaryOf = (
 export interface MysteryProgress {
   readonly isSolved: boolean;
   readonly sawSolution: boolean;
-  /** The variant that the reader has started and not finished. */
+  /** The seed of the game that the reader has started and not finished, if any. */
   readonly unfinishedSeed: number | undefined;
 }
 

@@ -17,7 +17,7 @@ interface Props {
   /** The step's name, such as `filter`. */
   readonly name: string;
   readonly variant: MysteryVariant;
-  /** Which of the variant's causes it shows. */
+  /** The index in `variant.causes` of the fault to show. */
   readonly index: number;
 }
 
