@@ -224,7 +224,7 @@ async function findMore(context: RequestContext): Promise<Resource | undefined> 
   return (await context.server.sim.load(importMoreKinds)).findMore(context);
 }
 
-/** Finds the request's resource, and rejects methods that the resource doesn't support. */
+/** Resolves the request's resource and subresource. Throws a 404 or 405 for a wrong path or method. */
 async function route(
   { info, request: { typed, query = {} }, server }: RequestContext,
   known: Resource | undefined,

@@ -118,7 +118,7 @@ export interface Resource<T extends KubeObject = KubeObject>
   prepareForCreate?(draft: T, now: Time, warn: (text: string) => void, defaulted: DeepReadonly<T>): void;
   /** Adds the defaults that a real server only fills in when it reads a new object back from etcd. */
   asRead?(object: DeepReadonly<T>): T;
-  /** Undoes `asRead`, which gives the new object as a real etcd holds it. */
+  /** Removes the defaults that `asRead` adds, to get the new object as a real etcd holds it. */
   asCreated?(object: DeepReadonly<T>): T;
   /** Allocates unique values, such as a Service's IP address. Throws a StatusError if one is taken. */
   allocate?(draft: T, server: Server, old?: DeepReadonly<T>): void;

@@ -1,4 +1,7 @@
-/** How a Table shows custom resources. Source: k8s.io/apiextensions-apiserver/pkg/registry/customresource/tableconvertor. */
+/**
+ * Builds the columns that `kubectl get` shows for a custom resource.
+ * Source: k8s.io/apiextensions-apiserver/pkg/registry/customresource/tableconvertor.
+ */
 
 import type { CustomResourceDefinitionVersion } from '../../api/generated/apiextensions-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';

@@ -1,6 +1,7 @@
 /**
- * How large the values of a schema can be, for estimating what its rules cost. If a schema sets no limit, the limit is
- * what fits in a request. Source: k8s.io/apiserver/pkg/cel/common/schemas.go, pkg/cel/limits.go.
+ * Computes the maximum sizes of a custom resource's values, to estimate the cost of its CEL rules. Without a
+ * limit in the schema, it's what fits in a request. Source: k8s.io/apiserver/pkg/cel/common/schemas.go,
+ * pkg/cel/limits.go.
  */
 import type { SizeAt } from '../../cel/estimate.ts';
 import { fieldOf, unescapeField } from './cel-schema.ts';
@@ -55,7 +56,8 @@ function stepInto(schema: Schema, name: string): Schema | undefined {
 }
 
 /**
- * Returns a function that gives the maximum size at a path. A path's first name, such as `self`, is `root`.
+ * Returns a function that gives the maximum size of the value at a path, such as `['self', 'ports']`. `root`
+ * is the schema of the path's first element.
  */
 export const createSizeEstimator =
   (root: Schema): SizeAt =>

@@ -88,7 +88,7 @@ function validateListsAndRules(object: Custom, old: Custom | undefined, schema: 
   validateListTypes(old, schema, '', before);
   if (before.causes.length === 0) validateListTypes(object, schema, '', errors);
   if (!hasRules(schema)) return errors.causes;
-  // These errors skip the CEL rules, which rely on the schema's types and size limits.
+  // Skip the CEL rules after these errors, because the rules rely on the schema's types and limits.
   const blocking = /(NotSupported|Required|TooLong|TooMany|TypeInvalid)$/;
   if (errors.causes.some(({ reason = '' }) => blocking.test(reason))) {
     const why =

@@ -44,8 +44,8 @@ export function checkBodySize(request: ApiRequest): void {
 }
 
 /**
- * Decodes a request's body into a draft, and reads the options in its query. Unknown and duplicate fields cause a
- * warning or an error, depending on `fieldValidation`. Throws a StatusError.
+ * Decodes a request's body into a mutable object (`draft`), and reads the options in its query. Unknown and
+ * duplicate fields cause a warning or an error, depending on `fieldValidation`. Throws a StatusError.
  */
 export function decodeBody(
   request: ApiRequest,

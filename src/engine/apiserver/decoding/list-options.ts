@@ -24,7 +24,7 @@ export function checkListOptions(query: Readonly<Record<string, string>>, watchi
         forbid(field, `${field} is forbidden for watch unless sendInitialEvents is provided`);
       if (!isNotOlder) errors.notSupported(field, match, ['NotOlderThan']);
     }
-    // A watch without a revision asks for initial events, which implies a resourceVersionMatch.
+    // A watch without a resourceVersion asks for initial events, which implies a resourceVersionMatch.
     if (match || (initial === undefined && (resourceVersion || '0') === '0')) forbidContinue();
   } else {
     if (match) {

@@ -90,8 +90,8 @@ const reference = new RegExp(
 );
 
 /**
- * The default imagePullPolicy is `Always` if the tag is `latest`, or if the image has neither a tag nor a digest.
- * Source: pkg/util/parsers.
+ * Returns the default imagePullPolicy: `Always` if the tag is `latest`, or if the image has neither a tag nor
+ * a digest. Source: pkg/util/parsers.
  */
 function pullPolicy(image: string): 'Always' | 'IfNotPresent' {
   const part = reference.exec(image);

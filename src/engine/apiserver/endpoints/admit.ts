@@ -52,8 +52,8 @@ export async function admit(
 }
 
 /**
- * Checks two lists that admission may have edited: ownerReferences (drops duplicates) and managedFields.
- * Returns the data from the draft's managedFields if that list is valid, or else `ownership`.
+ * Drops duplicate ownerReferences, and checks the managedFields, which admission may have edited. Returns who
+ * manages each field: the object's managedFields if they're set and valid, or else `ownership`.
  */
 export async function checkMetadataLists(
   { server, warnings }: RequestContext,
@@ -66,7 +66,7 @@ export async function checkMetadataLists(
   return lists.checkMetadataLists(draft, ownership, warnings);
 }
 
-/** Decoding loses a field's empty `[]` or `{}`. This puts that value back into the field's validation error. */
+/** Makes validation errors show an empty `[]` or `{}` that the client sent, which decoding drops. */
 export const restoreEmptyValues = async (
   { server, request }: RequestContext,
   causes: readonly ReasonCause[],

@@ -24,7 +24,7 @@ export async function deleteOne(context: RequestContext, resource: Resource): Ha
   await server.sim.sleep(OBJECT_MICROS);
   resource.validateDelete?.(info.name);
   const object = await context.storage.get(resource, info.namespace, info.name);
-  // A namespace is only deleted if it's still the one that was read.
+  // For a Namespace, require the uid that we just read, in case it's recreated in the meantime.
   const preconditions = { uid: object.metadata.uid as string, ...options.preconditions };
   const isNamespace = resource.kind === 'Namespace' && !resource.group;
   if (isNamespace) checkNamespace(resource, object, preconditions);

@@ -11,7 +11,7 @@ const ETCD_BYTES_MAX = 1_572_864;
 /** The largest request that etcd's gRPC client will send. */
 const GRPC_BYTES_MAX = 2_097_152;
 
-/** Real Kubernetes doesn't have these limits. They keep a typo in `--replicas` from using up your memory. */
+/** The simulator's own limits, which keep a typo in `--replicas` from using up your memory. */
 const PODS_MAX = 10_000;
 const OBJECTS_PER_KIND_MAX = 100_000;
 

@@ -6,7 +6,7 @@ import { conflict, type StatusError } from '../../api/status.ts';
 import { storageKey } from '../storage/storage.ts';
 import type { StoredResource } from '../storage/stored-resource.ts';
 
-/** The 409 for an object that has another uid or resourceVersion. `actual` is empty if there's no object. */
+/** Builds the 409 for a uid or resourceVersion mismatch. `actual` is empty if there's no object. */
 export function preconditionFailed(
   resource: StoredResource,
   { namespace, name }: { readonly namespace: string; readonly name: string },

@@ -33,7 +33,7 @@ export async function review(
   const causes = validate?.(object) ?? [];
   context.step = STEP.defaultingAndValidation;
   context.emit('object.validated', { causes });
-  // The real server's message has no kind here either.
+  // Leave the kind out of the message, as the real server does.
   if (causes.length > 0) throw invalid({ group: resource.group, kind: '' }, '', causes);
   await context.server.admission.validate({ ...admissionAttributes, object }, context);
   return { status: 201, body: context.codec.finished(await answer(context, object), resource) };

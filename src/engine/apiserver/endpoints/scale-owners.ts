@@ -21,7 +21,7 @@ import { parseConfiguration, yamlReaderFor } from './apply.ts';
 import { checkNames } from './draft.ts';
 import { type Scaling, scaleKind, scaleOf } from './scale-of.ts';
 
-/** Returns the Scale that a request asks for. A server-side apply also returns the object's new ownership. */
+/** Returns the Scale that a request asks for. For server-side apply, also returns the new field owners. */
 export type NextScale = (
   current: KubeObject,
   ownership: Ownership | undefined,

@@ -42,7 +42,7 @@ export async function answerScale(
   if (info.verb === 'create') throw methodNotAllowed();
   const [next, options] =
     info.verb === 'update' ? preparePut(context, resource) : await preparePatch(context, resource, scaling);
-  // Clear the Accept header so that `write` returns the plain object instead of a Table.
+  // Clear the Accept header so that `updateObject` returns the plain object instead of a Table.
   const plain = { ...context, request: { ...request, headers: { ...request.headers, accept: '' } } };
   const { body } = await updateObject(plain, resource, resource, options, (current, before) => {
     const { scale, ownership } = next(current, before);

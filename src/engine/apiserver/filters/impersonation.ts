@@ -1,6 +1,7 @@
 /**
- * Handles `Impersonate-*` headers. Each mode checks different permissions. The mode that last worked for a
- * user is tried first. If all modes fail, the client gets the first mode's error.
+ * Handles `Impersonate-*` headers. There are several modes of impersonation (`modes`), which need different
+ * permissions. The mode that last worked for a user is tried first. If all fail, the client gets the first
+ * error.
  * Source: k8s.io/apiserver/pkg/endpoints/filters/impersonation, 1.36.4 (constrained impersonation, KEP 5284).
  */
 import type { ApiRequest } from '../../api/client/client.ts';
@@ -18,7 +19,7 @@ import { decodePathSegment } from '../request/request-info.ts';
 
 const GROUP = 'authentication.k8s.io';
 const NODE_NAME = 'authentication.kubernetes.io/node-name';
-/** With this many groups or extras, first check for the permission to impersonate all of them. */
+/** With at least this many groups or extras (`Impersonate-Extra-*`), try the `*` permission first. */
 const WILDCARD_CHECK_THRESHOLD = 4;
 
 interface Mode {
@@ -160,7 +161,10 @@ function passes(check: Check, asked: AuthorizerAttributes): boolean {
   }
 }
 
-/** In `associated-node` mode, hides the values of the extras, so the decision is the same on every node. */
+/**
+ * Returns the requesting user as the authorizers see it. In `associated-node` mode, only the keys of the
+ * user's extras remain, so that the decision is the same on every node.
+ */
 function requestorAs(mode: Mode, user: UserInfo): UserInfo {
   if (mode.name !== 'associated-node') return user;
   const keys = Object.keys(user.extra ?? {}).sort();

@@ -1,6 +1,7 @@
 /**
- * Server-side apply of a configuration. Source: k8s.io/apimachinery/pkg/util/managedfields/internal, 1.36.4:
- * versioncheck.go, structuredmerge.go, skipnonapplied.go, lastappliedmanager.go, conflict.go.
+ * Implements server-side apply. The "configuration" is the partial object that the client sends.
+ * Source: k8s.io/apimachinery/pkg/util/managedfields/internal, 1.36.4: versioncheck.go, structuredmerge.go,
+ * skipnonapplied.go, lastappliedmanager.go, conflict.go.
  */
 import type { DeepReadonly, KubeObject, ManagedFieldsEntry } from '../../api/object.ts';
 import { badRequest, type ReasonCause, StatusError } from '../../api/status.ts';

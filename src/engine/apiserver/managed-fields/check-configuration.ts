@@ -1,6 +1,6 @@
 /**
- * Checks an applied configuration for unknown fields, wrong types and ambiguous list items. Source:
- * sigs.k8s.io/structured-merge-diff/v6/typed/validate.go.
+ * Checks the object sent in a server-side apply (the configuration) for unknown fields, wrong types and
+ * ambiguous list items. Source: sigs.k8s.io/structured-merge-diff/v6/typed/validate.go.
  */
 
 import { goSyntax, goText, goType } from '../../api/encoding/go-values.ts';

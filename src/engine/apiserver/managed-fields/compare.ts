@@ -28,7 +28,7 @@ export function compare(schema: Schema, before: unknown, after: unknown): Compar
       compareAt(field, left, right, [...path, fieldElement(key)]);
   }
 
-  /** Items with the same key count as one item, because there's no way to tell which of them changed. */
+  /** Compares two lists. Items with the same key count as one, because we can't tell which changed. */
   function compareLists(schema: Schema, before: unknown, after: unknown, path: FieldPath): void {
     const [left, right] = [itemsByElement(schema, listOf(before)), itemsByElement(schema, listOf(after))];
     const items = itemSchema(schema);

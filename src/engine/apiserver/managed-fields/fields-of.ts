@@ -40,7 +40,7 @@ function insertFields(schema: Schema, value: unknown, path: FieldPath, set: Fiel
   }
 }
 
-/** Adds the declared struct fields that have members under them to the set. */
+/** Adds each path's parents to the set if they're struct fields: `.spec` for `.spec.replicas`. */
 export const withNamedFields = (set: FieldSet, schema: Schema): FieldSet =>
   set.withMembers((path) => {
     const last = path.at(-1) ?? '';

@@ -1,5 +1,5 @@
 /**
- * Merges a configuration into an object, and removes fields from an object.
+ * Merges the object sent in a server-side apply (the configuration) into a stored object, and removes fields.
  * Source: sigs.k8s.io/structured-merge-diff/v6/typed/merge.go, remove.go.
  */
 import { setOwn } from '../../api/own-value.ts';
@@ -68,7 +68,7 @@ function mergeLists(schema: Schema, object: unknown, configuration: unknown): un
         r++;
         continue;
       }
-      // Both lists have this item, but the configuration puts another shared item first.
+      // Skip this item for now. Both lists have it, but the configuration puts another shared item first.
       if (configItems.has(element) && shared[0] !== undefined && shared[0] !== element) {
         l++;
         continue;

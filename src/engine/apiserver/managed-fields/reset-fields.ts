@@ -1,5 +1,6 @@
 /**
- * The fields that a write ignores, so that the writer doesn't come to own them. `*` matches any item.
+ * Lists the fields that a write ignores, such as `spec` in a write to `/status`, so that managedFields
+ * doesn't make the writer their owner. In a path, `f:` marks a field, and `*` matches any list item.
  * Source: `GetResetFields` and `GetResetFieldsFilter` of the strategies in pkg/registry.
  */
 

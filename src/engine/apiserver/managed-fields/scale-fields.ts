@@ -20,7 +20,7 @@ const scaleReplicas: ReplicasField = { apiVersion: 'autoscaling/v1', replicasPat
 export const scaleFields = (entries: ManagedFieldsEntries, parent: ReplicasField): ManagedFieldsEntry[] =>
   encodeManagedFields({ managers: replicasOwners(entries, parent, scaleReplicas), times: new Map() });
 
-/** The object's managedFields after a write to its Scale, which decides who owns the number of replicas. */
+/** Returns the object's managedFields, with the replica count's owners copied from its Scale. */
 export function parentFields(
   entries: ManagedFieldsEntries,
   scale: ManagedFieldsEntries,

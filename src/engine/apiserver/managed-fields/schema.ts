@@ -1,6 +1,6 @@
 /**
- * Describes how field tracking splits a value into fields: which parts are atomic, and which keys identify
- * list items. It's derived from the API's Go types.
+ * Describes how managedFields splits a value into fields: which parts are atomic, and which keys identify
+ * list items. This schema is derived from the API's Go types.
  * Source: k8s.io/kube-openapi/pkg/schemaconv, sigs.k8s.io/structured-merge-diff/v6/typed.
  */
 
@@ -83,7 +83,7 @@ function schemaOfField({ type, atomic, listMapKeys, mergeKey }: GoField): Schema
 const isAtomic = (type: GoType): boolean =>
   type.kind === 'struct' ? type.atomic : type.kind === 'list' || type.kind === 'any';
 
-/** The path element that identifies a list item. Throws an Error if the item has no usable key. */
+/** Returns a list item's path element, such as `k:{"name":"web"}`. Throws if it has no usable key. */
 export function itemElement(schema: Schema, item: unknown): string {
   const { keys } = schema;
   if (keys.length === 0) {

@@ -1,6 +1,6 @@
 /**
- * Computes field ownership after a write, and the result of applying a configuration.
- * Source: sigs.k8s.io/structured-merge-diff/v6/merge/update.go.
+ * Computes which manager (client) owns each field after a write, and merges the object sent in a server-side
+ * apply (the configuration). Source: sigs.k8s.io/structured-merge-diff/v6/merge/update.go.
  */
 import { deepEqual } from '../../api/object.ts';
 import { type Comparison, compare, filterComparison } from './compare.ts';

@@ -25,7 +25,7 @@ export function withManagedFields(
   return Object.freeze({ ...object, metadata: Object.freeze({ ...object.metadata, managedFields }) });
 }
 
-/** Whether two ownerships of an object are equal, ignoring timestamps. */
+/** Whether `one` and `other` give the object the same managedFields, ignoring timestamps. */
 export const sameOwners = (
   resource: Resource,
   object: DeepReadonly<KubeObject>,

@@ -28,7 +28,7 @@ export function encodeResponse(
   if (apiVersion === undefined || kind === undefined) return { plain, encoded: plain };
   const bytes = encodeObject({ ...(plain.body as object), apiVersion, kind });
   if (bytes) return { plain, encoded: withBody(type, plain, bytes) };
-  // A custom resource has no protobuf form, so the client gets its second choice.
+  // A custom resource has no protobuf form, so fall back to JSON if the client accepts that.
   if (kind !== 'Table' && /application\/json|\*\/\*/.test(request.headers?.accept ?? ''))
     return { plain, encoded: plain };
   const what = `object *v1.${kind} does not implement the protobuf marshalling interface`;

@@ -77,7 +77,7 @@ for (const group of parameterTable.slice(1).split('\n=')) {
     words.map(([name = '', type = '']) => ({ name, in: 'query', type })),
   );
 }
-/** The query parameters of an action or a subresource. */
+/** Returns the query parameters of an action such as `list`, or a subresource such as `pods/log`. */
 export const parametersOf = (name: string): readonly Parameter[] => parameterGroups.get(name) ?? [];
 
 function textParameter(name: string, place: Parameter['in'], description: string): Parameter {

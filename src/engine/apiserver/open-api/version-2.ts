@@ -102,7 +102,7 @@ function hashOf(text: string): string {
   return base64OfBytes(bytes).replaceAll('+', '-').replaceAll('/', '_');
 }
 
-/** Converts a schema to OpenAPI v2, which has no `default` or `oneOf` here. */
+/** Converts a v3 schema to v2. Drops `default`, and replaces `oneOf` with the type `string`. */
 function inVersion2(schema: Schema): Schema {
   const entries = Object.entries(schema).flatMap(([key, value]): [string, unknown][] => {
     if (key === 'default') return [];

@@ -41,7 +41,7 @@ export const selfSubjectRulesReviews: Resource<SelfSubjectRulesReview> = {
   },
 };
 
-/** Tells a kubelet or a webhook whose token it was given. Source: pkg/registry/authentication/tokenreview. */
+/** Finds the user that a bearer token belongs to. Source: pkg/registry/authentication/tokenreview. */
 export const tokenReviews: Resource<TokenReview> = {
   ...reviewKind('authentication.k8s.io', 'tokenreviews'),
   async answer(context, review) {

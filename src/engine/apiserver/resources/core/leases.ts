@@ -10,7 +10,7 @@ export const leases: Resource<Lease> = {
   singular: 'lease',
   namespaced: true,
   allowUnconditionalUpdate: false,
-  // These two fields need the CoordinatedLeaderElection feature gate, which is off.
+  // Drop two fields that need the CoordinatedLeaderElection feature gate, which is off.
   canonicalize: ({ spec }) => {
     delete spec?.strategy;
     delete spec?.preferredHolder;

@@ -43,7 +43,10 @@ export function tableOf(kind: string): TablePrinter {
   return policyTable('Validations', 'validations');
 }
 
-/** Shows a missing namespace as `*`, because a binding doesn't say whether its parameter is namespaced. */
+/**
+ * Formats a policy binding's paramRef. A missing namespace is `*`, because the binding doesn't say whether
+ * its parameter is namespaced.
+ */
 function paramRefText(ref: DeepReadonly<ParamRef> | undefined): string {
   if (ref?.name) return `${ref.namespace || '*'}/${ref.name}`;
   return ref?.selector ? selectorGoString(ref.selector) : '<unset>';
