@@ -4,7 +4,7 @@ import { SandboxError } from './failure.ts';
 /** Returns the text of a built file, such as `engine.js`. A runtime may ask for a file again, so a loader should cache it. */
 export type LoadAsset = (name: string) => Promise<string>;
 
-/** This file has everything that a first run needs, as texts by file name. */
+/** The name of the JSON bundle with everything that a first run needs, as texts by file name. */
 export const FIRST_RUN = 'first-run.json';
 
 /**
@@ -103,8 +103,8 @@ export async function prefetchEngine(load: LoadAsset): Promise<void> {
 }
 
 /**
- * Adds the version of the runtime that this page was built with. The page's policy only allows that version's frame, so a
- * file that the browser cached before an update wouldn't run.
+ * Adds the runtime's version to a URL, to bypass stale caches. The page's Content-Security-Policy only allows
+ * the sandbox script that it was built with, so an older one wouldn't run.
  */
 function withVersion(url: URL): URL {
   const version = globalThis.document?.querySelector<HTMLMetaElement>('meta[name="runtime"]')?.content;

@@ -25,7 +25,9 @@ interface Outgoing extends Writable {
 /** The default of kube-apiserver's `--request-timeout`. */
 const REQUEST_TIMEOUT_MS = 60_000;
 
-/** A client that's this far behind is disconnected. A watcher then starts again from the last event it has seen. */
+/**
+ * The most unsent data to buffer before a client is disconnected. A watcher then resumes from its last event.
+ */
 export const UNREAD_BYTES_MAX = 64 * 1024 * 1024;
 const BATCH_EVENTS = 64;
 

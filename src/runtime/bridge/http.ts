@@ -16,7 +16,7 @@ import { wallClock } from './wall-clock.ts';
 export const DEFAULT_PORT = 8080;
 
 export interface ListenOptions {
-  /** Default 8080; 0 takes a free one. */
+  /** The port to listen on, or 0 for any free port. The default is 8080. */
   readonly port?: number;
   /** A loopback address. The default is 127.0.0.1. */
   readonly host?: '127.0.0.1' | '::1' | 'localhost';

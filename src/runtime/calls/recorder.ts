@@ -1,6 +1,6 @@
 /**
  * Records the calls of a program's plugins and hooks, and holds them in the worker until the page asks for
- * one. It only has the calls of the last cluster, or of each busy day in the last comparison of schedulers.
+ * one. It only has the calls of the last cluster, or of each "day" (round) of the last scheduler comparison.
  */
 import type { AnyPlugin } from '../../engine/plugin-api/scheduling/framework.ts';
 import type { CallLabel, CallRecorder } from '../../engine/sim/call-recorder.ts';

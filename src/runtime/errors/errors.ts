@@ -90,7 +90,7 @@ export function cellErrorFrom(thrown: unknown, locate: LocateFile): CellError {
     return { ...error, file: String(thrown.file), line: Number(thrown.line) || 1, column: 1 };
   if (typeof thrown.hint === 'string') error.hint = thrown.hint;
   if (typeof thrown.expected === 'string') error.expected = thrown.expected;
-  // A failed call into the engine is the engine's error. If the reader's code isn't involved, it's a bug.
+  // `calledAt` marks a failed call into the engine. A cause with no frame in the reader's files is our bug.
   if (thrown.calledAt !== undefined) error.kind = 'engine';
   if (thrown.cause instanceof Error && positionOf(thrown.cause.stack, locate).file === undefined)
     error.hint ??= "This is a bug in the book's engine, not in your program.";

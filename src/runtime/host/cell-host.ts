@@ -51,12 +51,12 @@ const PROGRESS_MS = 100;
 /** A simulation that hasn't taken a step for this long counts as waiting. */
 const SIMULATING_MS = 300;
 /**
- * How often the page gets the cluster's time. The real clock is slow to read, so it's only checked every few
- * moves.
+ * How often the page gets the simulated time. The real clock is slow to read, so it's only checked once in
+ * `MOVES_PER_CHECK` advances of the simulated clock.
  */
 const CLOCK_MS = 200;
 const MOVES_PER_CHECK = 16;
-/** How many `entering` messages are sent unthrottled. After that, they're at least 1 ms apart. */
+/** How many `entering` messages (which name the hook about to run) are sent before throttling starts. */
 const ENTERINGS_AT_ONCE = 1_000;
 /**
  * The minimum gap between `entering` messages doubles after this many, to stay below the frame's message

@@ -5,14 +5,14 @@ import type { RunMessage } from '../protocol.ts';
 /** How many events a page gets without asking for more. */
 export const EVENTS_UNASKED = 20_000;
 /**
- * The extra events allowed per object sent from a file, and the overall cap. The page's table needs a row for
- * each object.
+ * The extra events to send for each object in an admission trial, and the overall cap. The page needs them to
+ * show every object's result.
  */
 const [EVENTS_PER_MANIFEST, EVENTS_WITH_MANIFESTS] = [300, 170_000];
 /** A batch is posted when it is this old or this long, and always when a program or a command ends. */
 const BATCH_MS = 50;
 const BATCH_EVENTS = 500;
-/** Up to this many untraced writes come with a program's last events, so that a close-up needn't wait for them. */
+/** The most untraced writes (etcd writes without an event) to include in the last batch, saving a request. */
 const UNTRACED_UNASKED = 200;
 
 export class TraceSender {

@@ -30,7 +30,7 @@ export interface GameState {
   /** The result of the latest check, or undefined until the first has finished. */
   readonly verdict?: MysteryVerdict | undefined;
   readonly isChecking: boolean;
-  /** The mystery was solved or given up on this visit. */
+  /** Whether the mystery was solved or given up on this visit, rather than an earlier one. */
   readonly hasJustEnded: boolean;
   /** An error message for the reader. */
   readonly error?: string | undefined;

@@ -64,8 +64,7 @@ export async function runUntilSymptom(store: PageStore, variant: MysteryVariant)
 const runInBackground = ({ runtimes }: PageStore, program: Program, outputs: Output[]): RunningProgram =>
   runtimes.sandbox.run(program, {
     timeoutMs: MYSTERY_TIMEOUT_MS,
-    // Reuse is safe, because a mystery and its commands are only data. A new worker would take several times
-    // as long.
+    // Reuse the worker for speed. That's safe, because a mystery and its commands are data, not code.
     reusesWorker: true,
     onMessage: (message) => message.type === 'output' && outputs.push(message.output),
   });

@@ -13,7 +13,7 @@ import { MysteryEditor } from './own-mystery.ts';
 
 export class MysteryEditorElement extends HTMLElement {
   connectedCallback(): void {
-    // The build has put the example here, for readers without JavaScript.
+    // Start from the example YAML, which the build puts in a `<pre>` for readers without JavaScript.
     const own = new MysteryEditor(this.querySelector('pre')?.textContent ?? '');
     void whileOpening(pageWork().then((work) => own.draft.open(work)));
     this.replaceChildren();

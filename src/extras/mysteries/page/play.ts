@@ -13,7 +13,7 @@ export class MysteryPlayer {
   readonly game: Signal<Game | undefined> = signal();
   /** Why the mystery couldn't be opened. */
   readonly error: Signal<string | undefined> = signal();
-  /** How many addresses this page has opened. */
+  /** The number of calls to `open`. A call uses it to notice that a newer one has started. */
   visits = 0;
   readonly #store: PageStore;
   readonly #catalog: MysteryCatalog;

@@ -1,4 +1,4 @@
-/** `one-pod rehearse`: rehearses a manifest, and prints the findings. */
+/** `one-pod rehearse`: simulates a rollout, a drain and a node loss for a manifest, and prints findings. */
 import { parseArgs } from 'node:util';
 import { parseChoice, parseWholeNumber } from '../../../cli/arguments.ts';
 import { projectUrls } from '../../../cli/project-urls.ts';

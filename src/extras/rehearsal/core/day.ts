@@ -36,7 +36,9 @@ import { findUnnoticedFault } from './unnoticed-faults.ts';
 export interface DayEntry {
   readonly key: string;
   readonly result: EventResult;
-  /** How the run ended, even if the result says that we can't tell. */
+  /**
+   * The outcome in the simulation. Unlike `result.ending`, it's set even if it may not hold for the real app.
+   */
   readonly observed?: EventOutcome;
   readonly faults: readonly RehearsalFault[];
 }

@@ -27,8 +27,8 @@ type EventPlayer = (
 ) => Promise<void>;
 
 /**
- * Waits after a node dies, in seconds. Kubernetes notices after 50, evicts the Pods 300 later by default, and
- * releases their quota about 6 minutes after that.
+ * Delays after a node dies, in seconds, with some margin. Kubernetes notices after 50, evicts the Pods 300
+ * later by default, and releases their quota about 6 minutes after that.
  */
 const DETECTION_SECONDS = 60;
 const DEFAULT_TOLERATION_SECONDS = 300;
@@ -67,13 +67,13 @@ export function describeWhyNoRollout({ kind, workload }: RehearsedWorkload): str
 
 /** Rates a completed event by its effect on requests: `ok`, `loses-requests` or `outage`. */
 function rateAvailability(stage: RehearsalStage, subject: RehearsedWorkload): EventOutcome {
-  const takes = stage.snapshotsOf(subject);
-  if (microsWhile(takes, hasOutage) > 0) return 'outage';
+  const snapshots = stage.snapshotsOf(subject);
+  if (microsWhile(snapshots, hasOutage) > 0) return 'outage';
   // Don't blame this event for a Service that never worked. The `start` event has already reported that.
-  const hasWorked = takes[0] && !hasDeadRoute(takes[0].fleet);
-  if (hasWorked && stage.plan.setup.startSeconds > 0 && microsWhile(takes, hasNoListener) > 0)
+  const hasWorked = snapshots[0] && !hasDeadRoute(snapshots[0].fleet);
+  if (hasWorked && stage.plan.setup.startSeconds > 0 && microsWhile(snapshots, hasNoListener) > 0)
     return 'outage';
-  return hasWorked && microsWhile(takes, hasDeadRoute) > 0 ? 'loses-requests' : 'ok';
+  return hasWorked && microsWhile(snapshots, hasDeadRoute) > 0 ? 'loses-requests' : 'ok';
 }
 
 export const playRollout: EventPlayer = async (stage, subjects, onEnding) => {
@@ -91,7 +91,7 @@ export const playDrain: EventPlayer = async (stage, subjects, onEnding) => {
   const [first] = subjects;
   for (const { name } of first ? stage.fleetOf(first).nodes : []) {
     const commands = drainCommands(name);
-    // A replacement that tolerates the cordon may come back to this node, so only the first Pods count.
+    // Only wait for the Pods that are on the node now. A replacement that tolerates the cordon may come back.
     const here = [...open].flatMap((each) => (each.kind === 'DaemonSet' ? [] : stage.fleetOf(each).pods));
     const toEvict = new Set(here.filter(({ node }) => node === name).map(({ uid }) => uid));
     const left = (each: RehearsedWorkload): number =>

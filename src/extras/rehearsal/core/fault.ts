@@ -11,8 +11,8 @@ export interface RehearsalFault extends Pick<Finding, 'id' | 'rank' | 'title' | 
   /** The manifest fields involved. The one that's most to blame comes last. */
   readonly places: readonly FieldPlace[];
   readonly remedies: readonly Remedy[];
-  /** Set if more Pods might avoid the fault. If there's a `budget`, any Pods that it selects would do. */
+  /** Set if more Pods might avoid the fault. They can be any that `budget` selects, if that's set. */
   readonly needsMorePods?: { readonly budget?: PodDisruptionBudget } | undefined;
-  /** The name of a budget that would have prevented the outage, if it selected any Pod. */
+  /** The name of a PodDisruptionBudget that selects no Pod, and so didn't prevent the outage. */
   readonly idleBudget?: string | undefined;
 }

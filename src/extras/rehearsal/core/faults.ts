@@ -1,5 +1,6 @@
 /**
- * Diagnoses an event that ended badly: finds the cause, the manifest fields behind it, and possible remedies.
+ * Diagnoses an event that ended badly, such as a stuck rollout: finds the cause, the manifest fields behind
+ * it, and possible remedies.
  */
 import type { PodDisruptionBudget } from '#engine';
 import { labelSelector } from '../../../engine/api/selectors.ts';
@@ -110,8 +111,8 @@ export function findMismatchWarnings({
   const blamed = ending === 'unreachable' ? deadEndOf(stage, subject) : cause;
   return mismatches.flatMap((each, index) => {
     const owner = subjects.find(({ document }) => document === each.workload) ?? subjects[0];
-    // Report a budget's mismatch (step 28) with the drain, unless the drain's outage already names that
-    // budget.
+    // Report a PodDisruptionBudget's mismatch (step 28) with the drain, unless the drain's outage already
+    // names that budget.
     const isDue = each.step === 28 ? event === 'drain' && ending !== 'outage' : event === 'start';
     if (owner !== subject || !isDue || each.blame !== 'mistake' || each.places === blamed?.places) return [];
     return { ...faultFrom(each, 'depends'), id: `${each.kind} ${code(index)}` };
@@ -209,7 +210,7 @@ function diagnoseRolloutOutage(played: PlayedEvent): RehearsalFault {
   const isSingle = played.stage.desiredReplicas(subject) === 1;
   const hasPort =
     subject.services.length > 0 || subject.containers.some(({ container }) => container.ports?.length);
-  // A Pod with a disk or a device has to stop first, and one without a port has no clients.
+  // Treat the outage as minor if it's unavoidable (a disk or a device) or affects no clients (no port).
   if (isSingle && (sharesFolder(subject) || remedies.deviceOf(subject) || !hasPort))
     return quietFault('one replica', 'With one replica, it has an outage whenever its Pod has to go.');
   return {

@@ -43,7 +43,7 @@ export function splitIntoGroups(plan: RehearsalPlan): RehearsalPlan[] {
   const references = templates.map(referencesOf);
   // An admission policy can have any object as its parameter, so with one, `usersOf` excludes nothing.
   const hasPolicy = objects.some(({ kind }) => /AdmissionPolicy$/.test(kind));
-  /** The workloads that need an object. Undefined if every group gets it. */
+  /** Returns the workloads that need an object, or undefined if the object belongs in every group. */
   const usersOf = (object: KubeObject): readonly WorkloadTemplate[] | undefined => {
     if (hasPolicy) return undefined;
     if (isCustomResource(object) || INERT_KINDS.test(object.kind)) return [];
@@ -108,7 +108,7 @@ function coveredWorkloads(
   for (const [budget, document] of findWellFormed<PodDisruptionBudget>(objects, 'PodDisruptionBudget')) {
     const { selector } = budget.spec ?? {};
     const selected = inSameNamespace(budget).filter((each) => maySelect(selector, each));
-    // A budget that selects nothing may be meant for any group.
+    // Leave out a PodDisruptionBudget that selects nothing, so that every group gets it.
     if (selected.length > 0 || findCustomPodOwner(budget, selector?.matchLabels ?? {}, objects))
       covered.set(document, selected);
   }
@@ -118,7 +118,7 @@ function coveredWorkloads(
   return covered;
 }
 
-/** The sets of workloads that have the same claim, host port or name. */
+/** Groups the workloads that have the same PersistentVolumeClaim, host port or name. */
 function groupBySharedResource(templates: readonly WorkloadTemplate[]): WorkloadTemplate[][] {
   const users = new Map<string, WorkloadTemplate[]>();
   const claims = templates.flatMap(claimsOf);

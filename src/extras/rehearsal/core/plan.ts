@@ -47,7 +47,7 @@ export interface RehearsedWorkload extends WorkloadTemplate {
   readonly key: string;
   readonly kind: string;
   readonly name: string;
-  /** The Services that select it, or that are meant to. Each has its document's index. */
+  /** The Services that select the workload, or are meant to, each with its index in the manifest. */
   readonly services: readonly (readonly [Service, number])[];
   /** The keys of the workloads that answer its requests while it's down, as the stable Pods do for a canary. */
   readonly peers: readonly string[];

@@ -44,7 +44,7 @@ const GROUP_REMEDIES_MAX = 6;
 const REMEDIES_MAX = 20;
 
 export interface RehearsalOptions {
-  /** Skips the run with the other app, and the search for fixes. */
+  /** Whether to skip steps 3 and 4: the run with a different app, and the search for fixes. */
   readonly isQuick?: boolean | undefined;
   onProgress?(report: RehearsalReport): void;
   /** Called many times a second, with a status such as "Trying a fix: a rollout". */
@@ -226,13 +226,13 @@ function buildFindings(
 ): Finding[] {
   const sightings = entries.flatMap(({ key, result: { event, ending }, faults }) => {
     const second = other && entryIn(other, key, event);
-    // An outage that the other app avoids is only a warning, unless the reader has said how slowly theirs starts.
+    // Downgrade an outage to a warning if the other app avoids it, unless the user set a startup time.
     const isAvoidable =
       setup.startSeconds === 0 &&
       ending === 'outage' &&
       second?.result.ending &&
       severityOf(second.result.ending) < severityOf(ending);
-    // What only hurts the other app, such as an impatient liveness probe, is a warning too.
+    // Also warn about faults that only the other app has, such as a liveness probe that gives up too soon.
     const risks =
       ending && !isFatal(ending) && second && severityOf(second.result.ending) > severityOf(ending)
         ? second.faults.filter(({ rank }) => rank === 'fatal' || rank === 'outage')

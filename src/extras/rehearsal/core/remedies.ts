@@ -1,6 +1,6 @@
 /**
- * Candidate fixes for a manifest. None is shown until all four events have run with it. A simulation can't
- * reveal every harm, such as corrupt data, so each remedy is only offered where it's safe.
+ * Candidate fixes for a manifest. None is shown until the whole rehearsal has been rerun with it. A
+ * simulation can't reveal every harm, such as corrupt data, so each remedy is only offered where it's safe.
  */
 import type { Service } from '../../../engine/api/generated/core-v1.ts';
 import { labelSelector } from '../../../engine/api/selectors.ts';
@@ -19,7 +19,10 @@ export interface Remedy {
   readonly edits: readonly ManifestEdit[];
   /** An object to append to the manifest as a new document. */
   readonly adds?: object;
-  /** The worst ending that counts as fixed. By default, it's `loses-requests`, which is a finding of its own. */
+  /**
+   * The worst outcome that still counts as fixed. The default is `loses-requests`, which is reported
+   * separately.
+   */
   readonly settlesFor?: EventOutcome;
 }
 
@@ -135,7 +138,7 @@ export function addSecondReplica(subject: RehearsedWorkload): Remedy[] {
 }
 
 export function allowOneDisruption(subject: RehearsedWorkload, budget: number): Remedy[] {
-  // The budget may be all that protects an only Pod, a Pod's data on its node, or a quorum of two.
+  // Don't loosen a PodDisruptionBudget that may protect a single replica, node-local data or a quorum of two.
   if (subject.nodeData || fewestReplicas(subject) < (subject.kind === 'StatefulSet' ? 3 : 2)) return [];
   return [
     {
@@ -229,7 +232,7 @@ export function targetProbedPort(
 }
 
 export function addPreStopSleep({ containers, spec, at }: RehearsedWorkload): Remedy {
-  // Every container waits, or a database proxy would be gone while the app still answers.
+  // Add the sleep to every container. Otherwise, a database proxy could stop while the app still needs it.
   const hooks = containers
     .filter(({ isInit, container }) => !isInit && !container.lifecycle?.preStop)
     .map(({ place }) => ({

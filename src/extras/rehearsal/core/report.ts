@@ -103,7 +103,7 @@ export interface ManifestLine {
 export interface Fix {
   readonly title: string;
   readonly cost: string;
-  /** Each line starts with `+` or `-`. */
+  /** The changed lines, each starting with `+` or `-`. */
   readonly diff: readonly string[];
   /** The whole manifest, with the fix. */
   readonly manifest: string;
@@ -137,7 +137,7 @@ export interface WorkloadReport {
   /** The name of the workload's first Service that isn't headless. */
   readonly service: string | undefined;
   readonly results: readonly EventResult[];
-  /** The most urgent comes first. */
+  /** The findings, with the most urgent first. */
   readonly findings: readonly Finding[];
   /** Sentences about what we assumed or didn't check, such as requests. It may be empty. */
   readonly unchecked: string;
@@ -145,7 +145,7 @@ export interface WorkloadReport {
 
 export interface RehearsalReport {
   readonly setup: RehearsalSetup;
-  /** In the manifest's order. */
+  /** One report per workload, in the manifest's order. */
   readonly workloads: readonly WorkloadReport[];
   readonly assumptions: readonly string[];
   /** The phase that the rehearsal is in. The report is partial until `done`. */

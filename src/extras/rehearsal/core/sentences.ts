@@ -1,4 +1,4 @@
-/** Each event's verdict, in one sentence. */
+/** Describes the outcome of a rehearsed event, such as a rollout or a drain, in one sentence. */
 
 import { count } from '../../../explain/words.ts';
 import { formatClusterTime } from '../../../runtime/format-time.ts';
@@ -44,7 +44,7 @@ export function describeOutcome({ event, ending, snapshots, stage, subject }: Pl
     default:
   }
   if (event === 'start') {
-    const { micros = 0 } = snapshots.find((take) => readyPods(take.fleet).length >= wanted) ?? {};
+    const { micros = 0 } = snapshots.find((snapshot) => readyPods(snapshot.fleet).length >= wanted) ?? {};
     return `${['The Pod is', 'Both Pods are'][wanted - 1] ?? `All ${wanted} Pods are`} ready in ${formatClusterTime(micros)}.`;
   }
   if (event === 'node-loss') {
@@ -57,7 +57,7 @@ export function describeOutcome({ event, ending, snapshots, stage, subject }: Pl
       : `Other Pods stay ready, and ${end}.`;
   }
   if (event === 'drain' && subject.kind === 'DaemonSet') return "A drain leaves a DaemonSet's Pods alone.";
-  const fewest = Math.min(...snapshots.map((take) => readyPods(take.fleet).length));
+  const fewest = Math.min(...snapshots.map((snapshot) => readyPods(snapshot.fleet).length));
   if (fewest === 0 && subject.peers.length > 0)
     return "It finishes, and the Service's other Pods answer meanwhile.";
   return `It finishes, with at least ${count(fewest, 'Pod')} ready throughout.`;

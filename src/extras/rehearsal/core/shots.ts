@@ -65,12 +65,12 @@ function evidenceOf(
   idleBudget: string | undefined,
 ): Pick<Shot, 'evidence'> {
   if (ending !== 'outage') return {};
-  const take =
+  const snapshot =
     snapshots.find(({ fleet }) => hasOutage(fleet)) ?? snapshots.find(({ fleet }) => hasNoListener(fleet));
-  if (!take) return {};
-  if (!hasOutage(take.fleet))
-    return { evidence: { fleet: take.fleet, words: 'Ready, but not listening yet' } };
-  const { nodes, pods } = take.fleet;
+  if (!snapshot) return {};
+  if (!hasOutage(snapshot.fleet))
+    return { evidence: { fleet: snapshot.fleet, words: 'Ready, but not listening yet' } };
+  const { nodes, pods } = snapshot.fleet;
   const dead = nodes.find(({ isDown }) => isDown)?.name;
   const isSingle = pods.filter(({ state }) => state === 'stopping' || state === 'ready').length === 1;
   const words = dead
@@ -78,7 +78,7 @@ function evidenceOf(
     : event === 'drain'
       ? 'The last ready Pod was evicted'
       : `The old ${isSingle ? 'Pod' : 'Pods'} stopped first`;
-  return { evidence: { fleet: take.fleet, words, idleBudget } };
+  return { evidence: { fleet: snapshot.fleet, words, idleBudget } };
 }
 
 export function buildShots(played: PlayedEvent, sentence: string, fault: RehearsalFault | undefined): Shot[] {
@@ -110,9 +110,9 @@ export function buildShots(played: PlayedEvent, sentence: string, fault: Rehears
       deadEnd: played.ending === 'unreachable' ? fault?.title.replace(/`|\.$/g, '') : undefined,
     },
   ].flatMap(({ index, ...shot }) => {
-    const [take, past] = [snapshots[index], snapshots.slice(0, index + 1)];
+    const [snapshot, past] = [snapshots[index], snapshots.slice(0, index + 1)];
     const failedMicros = hasRequests ? microsWhile(past, losesRequests) : undefined;
     const outageMicros = event === 'start' ? 0 : microsWhile(past, hasOutage);
-    return take ? [{ ...shot, ...take, failedMicros, outageMicros }] : [];
+    return snapshot ? [{ ...shot, ...snapshot, failedMicros, outageMicros }] : [];
   });
 }

@@ -1,4 +1,4 @@
-/** Faults that show in a run, but don't change an event's ending. */
+/** Finds faults that don't change whether a start or a rollout succeeds, such as a slow preStop hook. */
 import { workloadKey } from '../../../explain/questions/fleet.ts';
 import { missingRequestIn } from '../../../explain/why/messages/clues.ts';
 import { code } from '../../../explain/words.ts';
@@ -43,14 +43,14 @@ function findAutoscalerWithoutRequests({
 function findSlowHook({ stage, subject, snapshots }: PlayedEvent): RehearsalFault | undefined {
   const grace = subject.spec.terminationGracePeriodSeconds ?? 30;
   const hooked = subject.containers.filter(({ container }) => container.lifecycle?.preStop);
-  const take = snapshots.find(({ fleet }) => fleet.pods.some(({ state }) => state === 'stopping'));
-  const pod = take?.fleet.pods.find(({ state }) => state === 'stopping');
+  const snapshot = snapshots.find(({ fleet }) => fleet.pods.some(({ state }) => state === 'stopping'));
+  const pod = snapshot?.fleet.pods.find(({ state }) => state === 'stopping');
   const began = stage.cluster.now - (snapshots.at(-1)?.micros ?? 0);
   const late = hooked.find(({ container }) => {
     const signal = stage.cluster.trace
       .ofKind('container.signaled')
       .find(({ data }) => data.pod === pod?.key && data.container === container.name);
-    return signal && take && signal.at - began - take.micros >= grace * 1e6;
+    return signal && snapshot && signal.at - began - snapshot.micros >= grace * 1e6;
   });
   if (!late) return undefined;
   const sleep = Number(

@@ -111,7 +111,10 @@ export class RehearsalStage {
     return { ...this.watch.fleet(key), hasReadyPeers };
   }
 
-  /** The name of a container that a probe has killed while it was starting. Without a readiness probe, it looks ready. */
+  /**
+   * Returns the name of a container that a probe killed during startup, if any. Its Pod can still look ready
+   * if it has no readiness probe.
+   */
   killedByProbe(subject: RehearsedWorkload): string | undefined {
     if (this.plan.setup.startSeconds === 0) return undefined;
     const uids = this.podsOf(subject).map(({ metadata }) => metadata.uid);

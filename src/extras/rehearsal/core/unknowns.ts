@@ -28,7 +28,7 @@ const placementCauses: readonly Cause['kind'][] = [
 ];
 const referenceCauses: readonly Cause['kind'][] = ['no object', 'no key', 'not admitted', 'claim'];
 
-/** A sentence about what a failure depends on, if we can't know it. */
+/** Describes the unknown factor that a failure depends on, such as the nodes' size, or returns undefined. */
 export function describeUnknownFactor(played: PlayedEvent, fault: RehearsalFault): string | undefined {
   const custom = customResourceBehind(played, fault);
   if (custom)
@@ -43,7 +43,7 @@ export function describeUnknownFactor(played: PlayedEvent, fault: RehearsalFault
     return 'It depends on the size of your nodes.';
   if (!cause || ending !== 'stuck') return undefined;
   if (cause.blame === 'not simulated') return "It depends on something that we don't simulate.";
-  // No image has a program called `npm start`, but any other name may be right.
+  // A missing program may exist in the real image, unless its name has a space, as in `npm start`.
   const isProgramUnknown = cause.kind === 'no program' && !cause.clues[0]?.value?.includes(' ');
   if (cause.step === 19 || isProgramUnknown) return "It depends on your image, which we don't have.";
   const isMissing = event === 'start' && cause.blame === 'missing' && !placementCauses.includes(cause.kind);
@@ -81,14 +81,14 @@ export function withNodeCount(
   fault: RehearsalFault,
 ): RehearsalFault {
   const { setup, subjects } = stage.plan;
-  // A DaemonSet grows with the cluster, and a Pod that names its nodes has no use for others.
+  // More nodes don't help a DaemonSet, which grows with the cluster, or a Pod that's pinned to its nodes.
   const { nodeName, nodeSelector, affinity } = subject.spec;
   const required = [nodeSelector, affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution];
   const isPinned =
     subject.kind === 'DaemonSet' ||
     nodeName ||
     /kubernetes\.io\/hostname"(?!,"operator":"NotIn)/.test(JSON.stringify(required));
-  // Another node in a disk's zone helps in a drain. A dead node keeps its disk either way.
+  // For a zonal disk, more nodes only help in a drain. After a node dies, the disk stays attached to it.
   const lacksNode =
     cause?.kind === 'volumePlace'
       ? event === 'drain'

@@ -30,7 +30,7 @@ function findHostPathFault({
 }: PlayedEvent): RehearsalFault | undefined {
   const nodes = new Set(snapshots.flatMap(({ fleet }) => fleet.pods.flatMap(({ node }) => node ?? [])));
   if (!nodeData || nodes.size < 2) return undefined;
-  // All our nodes get the labels that a Pod asks for, but only one of the reader's may have them.
+  // A Pod that selects nodes by label may never move: all simulated nodes match, but maybe only one real one.
   const picksNodes =
     Object.keys(spec.nodeSelector ?? {}).some((key) => !/kubernetes\.io\/(?:os|arch)$/.test(key)) ||
     spec.affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution;
@@ -46,7 +46,7 @@ function findHostPathFault({
 }
 
 function findEmptyDatabaseFault({ subject }: PlayedEvent): RehearsalFault | undefined {
-  // With a `command`, the image is often only there for a client such as `psql`.
+  // Skip containers with a `command`, which often only use the image for a client such as `psql`.
   const database = subject.containers.find(
     ({ container: { image = '', command }, isInit }) => !isInit && !command && DURABLE_DATABASES.test(image),
   );

@@ -23,8 +23,8 @@ const isWritten = ({ containers }: WorkloadTemplate, volume: string): boolean =>
   );
 
 /**
- * Whether the Pods have a claim, or write to another shared volume. Two such Pods can pass the rehearsal and
- * still corrupt their data.
+ * Whether the Pods have a PersistentVolumeClaim, or write to another shared volume. Two such Pods can pass
+ * the rehearsal and still corrupt their data.
  */
 export const sharesFolder = (template: WorkloadTemplate): boolean =>
   (template.spec.volumes ?? []).some(

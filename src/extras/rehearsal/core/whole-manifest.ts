@@ -1,4 +1,7 @@
-/** Applies the whole manifest once, to see that it's valid, and that its groups fit into one cluster. */
+/**
+ * Applies the whole manifest once, to check that it's valid and fits into one cluster. The rest of the
+ * rehearsal gives each group of related workloads a separate cluster.
+ */
 import { BadInput } from '../../../explain/manifest/bad-input.ts';
 import { describeSkipped, isCustomResource } from '../../../explain/manifest/kinds.ts';
 import { templatesOf } from '../../../explain/manifest/templates.ts';

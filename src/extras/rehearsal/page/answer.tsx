@@ -1,4 +1,4 @@
-/** Shows a rehearsal's results: a row for each of the four events, and the findings of the selected one. */
+/** Shows a rehearsal's results: a row per event (such as a drain), and the selected event's findings. */
 import type { ComponentChildren, ComponentProps } from 'preact';
 import { Sentence } from '../../../browser/pages/why/sentence.tsx';
 import { Badge } from '../../../browser/pictures/shapes/process.tsx';

@@ -1,4 +1,4 @@
-/** What a reader can change: the manifest, and the assumptions. */
+/** The rehearsal page's controls: the manifest, the app's assumed behavior, and the number of nodes. */
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { Sentence } from '../../../browser/pages/why/sentence.tsx';

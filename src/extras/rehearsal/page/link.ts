@@ -27,8 +27,8 @@ interface EncodedLink {
 }
 
 /**
- * Creates a link after the usual check before sharing. Returns undefined if the reader cancels, and rejects
- * with a LinkError if the link would be too long.
+ * Creates a link, after asking for the reader's consent if needed. Returns undefined if they cancel, and
+ * rejects with a LinkError if the link would be too long.
  */
 export async function shareRehearsal(link: RehearsalLink): Promise<EncodedLink | undefined> {
   const [{ confirmAndShare }, { input }] = await Promise.all([

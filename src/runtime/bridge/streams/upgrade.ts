@@ -10,7 +10,7 @@ import { forwardOverSpdy, forwardOverWebSocket } from './port-forward.ts';
 import { commandOverSpdy, commandOverWebSocket } from './remote-command.ts';
 import { StreamSession } from './session.ts';
 
-/** kubectl port-forward speaks SPDY inside a WebSocket. */
+/** The WebSocket subprotocol in which `kubectl port-forward` tunnels SPDY. */
 const TUNNEL = 'SPDY/3.1+portforward.k8s.io';
 const MESSAGE_BYTES_MAX = 4 << 20;
 /** How long a client has to read the rest of the output. */

@@ -12,7 +12,7 @@ export interface Disk {
 
 export interface FileLine {
   readonly file: string;
-  /** Counted from 1. */
+  /** The line number, counted from 1. */
   readonly line: number;
 }
 
