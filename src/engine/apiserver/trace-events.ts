@@ -87,7 +87,7 @@ export interface ApiServerEvents {
     readonly message: string;
     readonly isWarning: boolean;
   };
-  /** A hook has called a method of the simulated cluster. */
+  /** A custom admission hook has called a method of the simulated cluster. */
   'hook.queried': { readonly hook: string; readonly call: string };
   /**
    * A webhook or policy was skipped, because it doesn't match the request or has no params. Mismatches aren't
@@ -134,7 +134,7 @@ export interface ApiServerEvents {
     /** The patch exactly as the webhook returned it. `patch` is its effect on the object. */
     readonly returned?: readonly PatchOperation[];
   };
-  /** A mutating plugin was disabled, or a reader's plugin left the object unchanged. */
+  /** A mutating plugin was disabled, or a custom plugin left the object unchanged. */
   'admission.passed': { readonly request: RequestId; readonly plugin: string; readonly isDisabled: boolean };
   /** A webhook or policy has changed the object, so the mutating plugins run a second time. */
   'admission.reinvoked': { readonly request: RequestId };
@@ -157,7 +157,7 @@ export interface ApiServerEvents {
   'object.validated': {
     readonly request: RequestId;
     readonly causes: readonly ReasonCause[];
-    /** The reader's validating hooks and plugins, which only run if the object is valid. */
+    /** The custom validating hooks and plugins, which only run if the object is valid. */
     readonly ownChecks?: readonly { readonly plugin: string; readonly hook?: string }[];
   };
   'admission.validated': {

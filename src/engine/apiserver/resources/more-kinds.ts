@@ -121,7 +121,7 @@ class MoreKinds {
 
   /** Starts caching a kind on its first use, and creates its bootstrap objects. */
   #initialize(resource: Resource): void {
-    // A kind that answers its own requests isn't stored.
+    // Skip kinds that are never stored, such as TokenReview and ComponentStatus.
     if (resource.answer || resource.connect || this.#initialized.has(resource)) return;
     this.#initialized.add(resource);
     const { sim, storage } = this.#server;

@@ -81,7 +81,7 @@ export function validateAnnotations(
   if (size > ANNOTATIONS_BYTES_MAX) errors.tooLong(field, ANNOTATIONS_BYTES_MAX);
 }
 
-/** Counts the bytes without encoding the text, which would be slow for a huge annotation. */
+/** Counts a text's UTF-8 bytes without encoding it, which would be slow for a huge annotation. */
 function utf8Length(text: string): number {
   let bytes = 0;
   for (const character of text) {

@@ -233,12 +233,12 @@ const portsOf = (spec: OldSpec): readonly number[] => [
   ...(spec?.healthCheckNodePort ? [spec.healthCheckNodePort] : []),
 ];
 
-/** The node port that another port with the same number asks for. */
+/** Finds the nodePort of any entry in `spec.ports` with the same port number. */
 const findRequestedNodePort = ({ port }: ServicePort, { ports }: ServiceSpec): number | undefined =>
   ports?.find((other) => other.port === port && other.nodePort)?.nodePort;
 
 /**
- * When the type changes, this drops the old type's fields, unless the update changes them too.
+ * When a Service's type changes, drops the old type's fields, unless the update changes them too.
  * Source: `dropTypeDependentFields`.
  */
 function dropTypeDependentFields(draft: Service, spec: ServiceSpec, old: DeepReadonly<ServiceSpec>): void {

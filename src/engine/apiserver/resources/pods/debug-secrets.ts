@@ -1,5 +1,6 @@
 /**
- * A service account that limits its Pods to the Secrets it lists also limits their ephemeral containers.
+ * Rejects ephemeral containers that use a Secret that the Pod's service account doesn't list, if the account
+ * enforces its list.
  * Source: plugin/pkg/admission/serviceaccount `limitEphemeralContainerSecretReferences`, 1.36.4.
  */
 

@@ -74,7 +74,7 @@ export class NodeLink {
     if (sim.outages.has('kube-apiserver')) return this.end({ lost: 'kube-apiserver' });
     if (isStopped('kubelet')) this.#lost ??= 'kubelet';
     if (isStopped('containerd') && this.#options.needsRuntime) this.#lost ??= 'containerd';
-    // A node without power or network can't even close the connection.
+    // An unreachable node can't close the connection, so wait for the timeout.
     if (this.isUnreachable) {
       this.#stopWaiting ??= sim.after(this.#options.timeout, () => {
         sim.spawn('a silent stream', async () => this.end({ lost: 'node' }));

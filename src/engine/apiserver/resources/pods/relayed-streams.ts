@@ -1,4 +1,7 @@
-/** Passes a kubelet's stream on to the client. Source: the recordings in golden/recordings/streams. */
+/**
+ * Relays log, exec, attach and port-forward streams from a kubelet to the client.
+ * Source: the recordings of a real cluster in golden/recordings/streams.
+ */
 
 import { apiServerAddress } from '../../../api/client/client.ts';
 import type {

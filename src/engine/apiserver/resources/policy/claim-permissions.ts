@@ -33,7 +33,7 @@ export async function confirmPermissions(
     if (why) errors.forbidden('status.allocation', `${rule}: ${why}`);
   }
   const verbs = [
-    ...(isOnItsNode(context, status) ? [`associated-node:${verb}`] : []),
+    ...(isOnAllocatedNode(context, status) ? [`associated-node:${verb}`] : []),
     `arbitrary-node:${verb}`,
   ];
   for (const name of status.allocation ? changedDrivers(status, before) : []) {
@@ -70,7 +70,7 @@ function changedDrivers(status: Status, before: Status): readonly string[] {
 }
 
 /** Whether the user is the service account of a Pod on the one node that the claim is allocated to. */
-function isOnItsNode({ user }: RequestContext, { allocation }: Status): boolean {
+function isOnAllocatedNode({ user }: RequestContext, { allocation }: Status): boolean {
   const values = user.extra?.['authentication.kubernetes.io/node-name'];
   const onlyThere = [{ matchFields: [{ key: 'metadata.name', operator: 'In', values }] }];
   return (

@@ -1,4 +1,7 @@
-/** Formats the access modes and storage class of volumes and claims, for `kubectl get`. Source: pkg/apis/core/helper/helpers.go. */
+/**
+ * Formats the access modes and storage class of PersistentVolumes and their claims, for `kubectl get`.
+ * Source: pkg/apis/core/helper/helpers.go.
+ */
 import type { ObjectMeta } from '../../../api/object.ts';
 
 export const shortModes: Readonly<Record<string, string>> = {

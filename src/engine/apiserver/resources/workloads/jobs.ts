@@ -70,7 +70,7 @@ export const jobs: Resource<Job> = {
   }),
 };
 
-/** Gives a Job without labels the labels of its Pod template. They share one object. */
+/** Gives a Job without labels its Pod template's labels, as the same object rather than a copy. */
 function inheritTemplateLabels({ metadata, spec }: Job): void {
   const { labels } = spec?.template.metadata ?? {};
   if (labels && Object.keys(metadata.labels ?? {}).length === 0) metadata.labels = labels;

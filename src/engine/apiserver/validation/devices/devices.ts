@@ -1,4 +1,4 @@
-/** Validates device classes and claims. Source: pkg/apis/resource/validation. */
+/** Validates DeviceClasses, ResourceClaims and their templates. Source: pkg/apis/resource/validation. */
 
 import type {
   DeviceClass,

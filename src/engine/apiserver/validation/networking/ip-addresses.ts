@@ -10,7 +10,7 @@ function parseLeniently(text: string): { readonly address: Address; readonly has
   try {
     return { address: parseAddress(plain), hasZeros: plain !== text };
   } catch {
-    // The caller reports this with its own message.
+    // The caller reports an invalid address with its own message.
     return undefined;
   }
 }
