@@ -9,7 +9,7 @@ export interface Card extends CardFiles {
   /**
    * - `rule`: the program only tries out the plugin or hook in `ruleFile`.
    * - `mixed`: the program imports that file, and also has a plugin or hook of its own.
-   * - `program`: the program does without such a file, as older work does.
+   * - `program`: the program imports no such file, as in drafts that older releases saved.
    */
   readonly kind: 'rule' | 'mixed' | 'program';
   /** plugin.ts or webhook.ts, even if the program doesn't import it. */

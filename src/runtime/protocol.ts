@@ -88,7 +88,7 @@ export type RunMessage =
       clusters?: number;
       untraced?: readonly UntracedWrite[];
     }
-  /** The program has finished a part of its work, such as one of 30 days. The page may draw the events so far. */
+  /** The program finished a unit of work, such as one round of a comparison. The page may draw it now. */
   | { type: 'checkpoint' }
   | { type: 'answer'; id: number; answer: TraceAnswer }
   /** The built-in plugins that the program replaced in its last Cluster. */
@@ -120,7 +120,7 @@ export const BOOK_RUN_TIMEOUT_MS = 30_000;
 /** The time limit for programs that need Node.js, which wait for real servers. */
 export const NODE_RUN_TIMEOUT_MS = 30_000;
 
-/** How long a simulation that makes progress may go on, if the reader can stop it. */
+/** The extended time limit for a simulation that's still making progress, and that the reader can stop. */
 export const PATIENCE_MS = 120_000;
 
 /** Each checkpoint restarts a program's limits, up to this many times. */
@@ -156,7 +156,7 @@ export interface TraceAnswer {
 
 /** Asks for the list of a plugin's or hook's calls. With an `index` into that list, it asks for one call's details. */
 export interface CallQuestion {
-  /** Which busy day of a comparison, counting from 1. It's clamped to the last day. */
+  /** Which round ("day") of a scheduler comparison, counting from 1. It's clamped to the last one. */
   day?: number | undefined;
   index?: number;
 }

@@ -7,7 +7,7 @@ import { createHash } from 'node:crypto';
 import { PROBE } from '../../runtime/sandbox/blocking-directive.ts';
 import { inlineScript } from '../../runtime/sandbox/frame-document.ts';
 
-/** The origins of WebContainers' frames. They only load when the reader starts a WebContainer. */
+/** The origins of WebContainers' frames. A page only loads them when it starts a WebContainer. */
 const WEBCONTAINERS = 'https://stackblitz.com https://*.webcontainer-api.io';
 
 interface Exceptions {

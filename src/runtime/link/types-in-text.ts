@@ -1,6 +1,6 @@
 /**
- * Finds a program's types, so that the page can run it without a parser. The build writes the result into the page,
- * as alternating gaps and lengths in characters.
+ * Finds a program's type annotations, so that the page can strip them without a parser. The result is a list
+ * of alternating gaps and lengths in characters: `5,8` for `let a: number`.
  */
 import { parse } from 'sucrase/dist/parser/index.js';
 import type { Token } from 'sucrase/dist/parser/tokenizer/index.js';

@@ -4,7 +4,7 @@ import type { Program } from '../protocol.ts';
 import { scanCode } from '../scan-code.ts';
 import { type LinkedModule, resolve } from './linked-module.ts';
 
-/** Where the types of a program are, as types-in-text.ts writes them. */
+/** The positions of each file's type annotations, as alternating gaps and lengths (see types-in-text.ts). */
 export type TypesByFile = Readonly<Record<string, string>>;
 
 /** Returns the program's modules in the same order as `link`: dependencies first, and the entry last. */

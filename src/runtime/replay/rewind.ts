@@ -1,6 +1,6 @@
 /**
- * Lets a command change the past. It repeats the run up to an event, drops the rest, and waits for the terminal
- * (docs/decisions/043-fork.md).
+ * Rewinds a run, so that a terminal command can run at an earlier moment. It replays the run up to an event,
+ * drops the rest, and waits for the terminal (docs/decisions/043-fork.md).
  */
 
 import type { Cluster, Host } from '#engine';

@@ -80,7 +80,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
   /** The cluster's last reported time, and when that report arrived. */
   let clusterTime = 0;
   let clusterTimeAt = Number.NEGATIVE_INFINITY;
-  /** When the program, its last checkpoint or the command began, and how much time its progress has added. */
+  /** When the program, its last checkpoint or the command began, and the extra time granted since then. */
   let [beganAt, addedMs] = [0, 0];
   /**
    * Corrects `looping` to `simulating` if the cluster's clock moved recently. A busy thread can't report that

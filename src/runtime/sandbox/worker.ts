@@ -46,8 +46,8 @@ interface Waiting {
 }
 
 /**
- * How many times the worker runs `kubectl run nginx` to warm up. Halving a run's time again would take about
- * 30.
+ * How many times the worker runs `kubectl run nginx` to warm up the JIT compiler. More runs gain little: it
+ * would take about 30 to double the speed again.
  */
 const WARM_UP_RUNS = 2;
 /**
@@ -168,7 +168,7 @@ async function warmUp(Cluster: typeof import('#engine').Cluster): Promise<void> 
       await cluster.until({ pod: 'nginx', phase: 'Running' });
     }
   } catch {
-    // The reader's run meets the same error, and reports it.
+    // Ignore the error. The reader's run will hit it too, and report it.
   }
 }
 

@@ -54,7 +54,7 @@ function start(
     host.send = null;
   }
   Error.stackTraceLimit = 50;
-  // Node's warnings are about the engine's files, and would look like the program's own.
+  // Silence Node's warnings. They're about the engine's files, but would seem to come from the program.
   process.removeAllListeners('warning');
   process.on('uncaughtException', cellHost.fail);
   process.on('unhandledRejection', cellHost.fail);

@@ -20,9 +20,9 @@ export interface NodeRunner {
   subscribe(run: number, receive: (message: NodeRunMessage) => void): void;
   unsubscribe(run: number): void;
   send(message: ToNode): void;
-  /** Ends all its runs. */
+  /** Ends all of this runner's programs. */
   kill(): void;
-  /** Resolves if it can't run any more programs. */
+  /** Resolves when the runner's process has exited, so that it can't run any more programs. */
   readonly exit: Promise<ProcessExit>;
 }
 

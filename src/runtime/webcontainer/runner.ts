@@ -1,6 +1,6 @@
 /**
- * The fast path's process, which runs all programs of a page: `node engine/runner.js`. Each program gets a thread of its
- * own (thread.ts), so that a loop doesn't block this one. The next thread is ready before it's needed.
+ * The process that fast-path.ts starts for all programs of a page: `node engine/runner.js`. Each program gets
+ * a worker thread (thread.ts), so that an endless loop can't block the others. A spare thread starts early.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';

@@ -19,7 +19,7 @@ console.log('${SELF_TEST_PRINTS}');`;
 /** Runs the test program. Resolves to an error message, or to undefined on success. */
 export async function selfTest(
   container: WebContainer,
-  path: NodeRunner,
+  runner: NodeRunner,
   { run, timeoutMs }: { readonly run: number; readonly timeoutMs: number },
 ): Promise<string | undefined> {
   let timer: ReturnType<typeof setTimeout> | undefined;
@@ -28,8 +28,8 @@ export async function selfTest(
     const exited = ({ exitCode, printed }: ProcessExit): void =>
       resolve(`Node.js exited with code ${exitCode}. ${printed}`.trim());
     timer = setTimeout(resolve, timeoutMs, `Node.js didn’t answer within ${timeoutMs / 1000} s.`);
-    void path.exit.then(exited);
-    path.subscribe(run, (received) => {
+    void runner.exit.then(exited);
+    runner.subscribe(run, (received) => {
       if (received.type === 'exited') exited(received);
       if (received.type !== 'message') return;
       if (received.message.type === 'ended') resolve(problem);
@@ -41,12 +41,12 @@ export async function selfTest(
     const start = { type: 'run', run, files: [ENTRY], entry: ENTRY, isBeside: false } as const;
     const padded = { ...start, padding: 'x'.repeat(LONG) };
     container.mount(fileTree({ [`${folderOf(run)}/${ENTRY}`]: SELF_TEST_PROGRAM })).then(
-      () => path.send(padded),
+      () => runner.send(padded),
       (error: unknown) => resolve(`Its files couldn’t be written: ${error}`),
     );
   });
   clearTimeout(timer);
-  path.send({ type: 'kill', run });
-  path.unsubscribe(run);
+  runner.send({ type: 'kill', run });
+  runner.unsubscribe(run);
   return failure;
 }

@@ -24,7 +24,7 @@ import { selfTest } from './self-test.ts';
 
 /** A run that posts more messages than this is stopped. The sandbox has the same limit. */
 const MESSAGES_MAX = 5_000;
-/** A program that isn't looping answers within this time. */
+/** How long a program has to answer a ping before it counts as stuck in a loop. */
 const PING_MS = 500;
 /** How long the fast path gets to run its self-test. */
 const SELF_TEST_MS = 10_000;
@@ -52,7 +52,7 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
   /** Resolves when Node.js has been told to kill the runs that were stopped. */
   let stopping: Promise<unknown> = Promise.resolve();
 
-  const workingPath = async (container: WebContainer, forget: () => void): Promise<NodeRunner> => {
+  const startWorkingRunner = async (container: WebContainer, forget: () => void): Promise<NodeRunner> => {
     if (whyPlain === undefined) {
       const fast = startFastPath(container, () => {
         forget();
@@ -71,7 +71,7 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
   const boot = async (): Promise<{ container: WebContainer; path: NodeRunner }> => {
     const container = await projectContainer(options, ['engine', 'runner']);
     if (node?.container !== container) {
-      const started = { container, path: workingPath(container, () => forget()) };
+      const started = { container, path: startWorkingRunner(container, () => forget()) };
       node = started;
       const forget = (): void => {
         if (node === started) node = undefined;
@@ -85,14 +85,14 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
   const run = (program: Program, runOptions: RunOptions): RunningProgram => {
     const id = ++runs;
     const folder = folderOf(id);
-    let process: NodeRunner | undefined;
+    let runner: NodeRunner | undefined;
     let started = false;
     let over = false;
     let late: ReturnType<typeof setTimeout> | undefined;
     let pong: (activity: Activity) => void = () => {};
-    const kill = (): void => process?.send({ type: 'kill', run: id });
+    const kill = (): void => runner?.send({ type: 'kill', run: id });
     const state = createRunState(program, runOptions, {
-      command: (command, request) => process?.send({ type: 'command', run: id, id: command, request }),
+      command: (command, request) => runner?.send({ type: 'command', run: id, id: command, request }),
       stop() {
         over = true;
         clearTimeout(late);
@@ -106,7 +106,7 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
         });
         stopping = Promise.all([stopping, killed]);
         setTimeout(() => pong('looping'), PING_MS);
-        process?.send({ type: 'ping', run: id });
+        runner?.send({ type: 'ping', run: id });
       },
       end: kill,
     });
@@ -123,7 +123,7 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
       // Wait for stopped programs to be killed, since they may still listen on the same ports.
       if (needsNode(program.files)) await stopping;
       if (over) return;
-      process = path;
+      runner = path;
       late = setTimeout(() => {
         fail(`Node.js didn’t start your program within ${START_MS / 1000} s. Run it again.`);
         // Discard this runner, so that the next run starts a new one with a self-test.
@@ -131,20 +131,20 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
         node = undefined;
       }, START_MS);
       const receive = createReceiver(state, kill, (activity) => pong(activity));
-      process.subscribe(id, (message) => {
+      runner.subscribe(id, (message) => {
         started = true;
         clearTimeout(late);
         receive(message);
         if (message.type !== 'exited') return;
         live.delete(state.run);
-        process?.unsubscribe(id);
+        runner?.unsubscribe(id);
         void container.fs.rm(folder, { recursive: true, force: true }).catch(() => {});
       });
       const files = Object.entries(program.files).map(([file, text]) => [`${folder}/${file}`, text] as const);
       await container.mount(fileTree(Object.fromEntries(files)));
-      if (over) return process.unsubscribe(id);
+      if (over) return runner.unsubscribe(id);
       const { isBeside = false, isLikeSandbox = false } = runOptions;
-      process.send({
+      runner.send({
         type: 'run',
         run: id,
         files: Object.keys(program.files),
@@ -152,7 +152,7 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
         isBeside,
         isLikeSandbox,
       });
-      const { exitCode, printed } = await process.exit;
+      const { exitCode, printed } = await runner.exit;
       fail(`Node.js exited with code ${exitCode}, and your program stopped.`, printed);
     };
     begin().catch((error: Error) => fail(error.message));

@@ -12,7 +12,7 @@ import {
 } from '../protocol.ts';
 import { watchTerminal } from './terminal-watch.ts';
 
-/** A simulation reports its progress several times a second. After this long without any, the sandbox starts too. */
+/** How long the container may be silent before the sandbox starts too. Runs report several times a second. */
 const SILENT_MS = 3_000;
 
 /**

@@ -16,7 +16,7 @@ import { acquireWorker, postToWorker, releaseWorker, sendChunk, warmSpare } from
  * output.
  */
 const MESSAGES_MAX = 5_000;
-/** A worker that isn't busy answers within this time. */
+/** How long a worker has to answer a ping before it counts as stuck in a loop. */
 const PING_MS = 400;
 /**
  * How long to delay starting a spare worker after a run from typing or a control. The page is busy drawing
@@ -40,7 +40,7 @@ interface WorkerRun {
   /** See `RunOptions.reusesWorker`. */
   isReusable: boolean;
   pong?: (activity: Activity) => void;
-  /** Later messages wait for this while the frame looks for a syntax error's position. */
+  /** Pending while the frame locates a syntax error. Later messages wait for it, to stay in order. */
   held?: Promise<void>;
 }
 

@@ -9,7 +9,7 @@ declare const WORKER_SCRIPT: string;
 
 /** A worker is replaced after this many programs, because it never frees their modules and clusters. */
 const PROGRAMS_PER_WORKER = 100;
-/** A worker that hasn't reset itself within this time is still busy. */
+/** How long a worker has to reset itself before it's terminated instead of reused. */
 const RESET_MS = 500;
 
 /**
