@@ -6,8 +6,8 @@ import type { Plugin } from 'rolldown';
 export const LOADED_MODULES = 'onePodLoadedModules';
 
 /**
- * A bundler plugin that makes each engine module add its path, such as `src/engine/kubectl/delete.ts`, to the
- * `LOADED_MODULES` array when it's evaluated.
+ * A bundler plugin that makes each engine module add its path, such as `src/engine/kubectl/cmd/delete.ts`, to
+ * the `LOADED_MODULES` array when it's evaluated.
  */
 export const listLoadedModules = (root: string): Plugin => ({
   name: 'loaded-modules',
