@@ -27,7 +27,7 @@ const absent: Operand = { type: DYN, size: 0, itemSize: 0, literal: undefined };
 export const UINT64_MAX: number = Number(0xffff_ffff_ffff_ffffn);
 const ADDRESS_BYTES = 16;
 const FORMAT_PATTERN_LENGTH = 128;
-/** Types whose values take one step to compare. */
+/** The types for which `==` has a fixed cost of 1. */
 const smallTypes = ['net.IP', 'net.CIDR', 'kubernetes.Quantity', 'kubernetes.Semver'];
 
 /** Multiplies two costs or sizes. Zero times Infinity gives zero instead of NaN. */

@@ -16,7 +16,7 @@ export class MacroError extends Error {
   }
 }
 
-/** Gives ids to the nodes that a macro makes. */
+/** Allocates IDs for the syntax tree nodes that a macro generates. */
 export interface NodeFactory {
   /** Allocates a node ID with the same source position as the node `at`. */
   id(at: number): number;

@@ -28,7 +28,7 @@ export function overload(
   if (name === undefined || args === undefined || result === undefined)
     throw new Error(`not a signature: ${signature}`);
   const argumentTypes = [receiver, args].filter(Boolean).join(', ');
-  // A list of arguments has the same syntax as the parameters of a type.
+  // Reuse the type parser: an argument list has the same syntax as a type's parameters, as in `map(K, V)`.
   const types = argumentTypes ? parseType(`arguments(${argumentTypes})`).parameters : [];
   return { name, id, isMember: receiver !== undefined, args: types, result: parseType(result), call };
 }

@@ -208,7 +208,7 @@ export function isEqual(a: CelValue, b: CelValue): boolean {
   return a instanceof Opaque && b instanceof Opaque && a.equals(b);
 }
 
-/** Lists whose order doesn't count when they're compared with another: Kubernetes' list types `set` and `map`. */
+/** The lists whose order is ignored by `==`: those whose `x-kubernetes-list-type` is `set` or `map`. */
 export const unorderedLists: WeakSet<readonly CelValue[]> = new WeakSet();
 
 function isSameList(a: readonly CelValue[], b: readonly CelValue[]): boolean {

@@ -24,7 +24,7 @@ export const apiServerSwitch = ({ sim, network, kubelets }: ClusterParts): Compo
     for (const close of openWatches(sim)) close();
   },
   start() {
-    // Connections are refused until both kube-apiserver and its machine are back.
+    // Keep refusing connections if another fault, such as a stopped machine, still keeps the API server down.
     if (!sim.outages.has('kube-apiserver')) network.refusal = undefined;
   },
 });

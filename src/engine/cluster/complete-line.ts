@@ -8,7 +8,7 @@ import { absolutePath, nodeAt } from '../linux/files.ts';
 import { logins, ROOT_HOME } from '../linux/ssh-client.ts';
 import type { Simulation } from '../sim/simulation.ts';
 
-/** What completion can look at: the cluster, and the user's files and environment variables. */
+/** The data that tab completion uses: the cluster, and the user's files and environment variables. */
 export interface CompletionContext extends Required<Pick<CommandOptions, 'files' | 'env'>> {
   readonly sim: Simulation;
   readonly objects: ObjectLister;
@@ -71,6 +71,6 @@ async function currentNamespace({ files, env }: CompletionContext): Promise<stri
     const entry = configs.flatMap(({ contexts }) => contexts ?? []).find(({ name }) => name === current);
     return entry?.context?.namespace || kubeconfig.namespace;
   } catch {
-    return kubeconfig.namespace; // The next command says what's wrong with the file.
+    return kubeconfig.namespace; // kubectl reports the invalid kubeconfig when the user runs a command.
   }
 }

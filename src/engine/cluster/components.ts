@@ -41,7 +41,7 @@ export class Components implements ClusterParts {
   /** The error that kept the cluster from starting, if any. */
   #startupError: unknown;
 
-  /** Throws an Error if an option is wrong. */
+  /** Builds the components without starting them. Throws an Error if an option is invalid. */
   constructor(options: ClusterOptions) {
     const { admission = {}, authorizers = [], scheduler = {}, images = {}, standIns = {} } = options;
     const nodes = resolveNodeOptions(options.nodes, images, options.nodeLabels);

@@ -36,11 +36,11 @@ export function startControllers(
       for (const write of pendingWrites.splice(0)) manager.written(...write);
     });
   };
-  // Controllers load when the trace shows a relevant etcd write. Report the initial Nodes, which aren't traced.
+  // The initial Nodes aren't in the trace, so report them here if they need a controller.
   if (nodes.some(needsControllers)) notifyWrite(NODES);
   const names = new Set(nodes.map(({ name }) => name));
   trace.subscribe(({ kind, data }) => {
-    // Controllers only load after an etcd write. They must react to this fault, so fake a Node write.
+    // Fake a Node write to load the node controllers, which must react if a node or its kubelet goes down.
     if (
       kind === 'fault.began' &&
       ('node' in data || ('component' in data && !/^(kube|etcd)-/.test(data.component)))

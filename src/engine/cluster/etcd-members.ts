@@ -1,4 +1,4 @@
-/** Starts Raft when a cluster first needs it: for the option `etcd`, for `cluster.etcd`, or to stop a member. */
+/** Starts etcd's Raft members on first use: by the `etcd` option, by `cluster.etcd`, or to stop a member. */
 import type { EtcdControls } from '../etcd/members/controls.ts';
 import type { Operator } from '../etcd/members/operator.ts';
 import { runningMembers } from '../etcd/members/running.ts';

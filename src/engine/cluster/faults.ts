@@ -33,7 +33,7 @@ export interface FaultEvents {
   'fault.ended': Fault;
 }
 
-/** The names that a fault adds to `sim.outages`. */
+/** The names of the parts that a fault makes unreachable, such as `kubelet/node-1`, for `sim.outages`. */
 function outagesOf(fault: Fault): string[] {
   if ('node' in fault)
     return [`kubelet/${fault.node}`, `containerd/${fault.node}`, `kube-proxy/${fault.node}`];
@@ -42,7 +42,9 @@ function outagesOf(fault: Fault): string[] {
   return 'registry' in fault ? [`registry ${fault.registry}`] : [`webhook ${fault.hook}`];
 }
 
-/** The step of the book that a fault blocks. */
+/**
+ * The textbook step (lesson) that a fault's trace events belong to, such as the image pull for a registry.
+ */
 function stepOf(fault: Fault): Step {
   if ('node' in fault) return 16;
   return 'registry' in fault ? 19 : 7;

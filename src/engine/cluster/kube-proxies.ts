@@ -1,6 +1,6 @@
 /**
- * Starts a kube-proxy on each node. This happens when the first Service is written, so that the rules lag behind the
- * Service as on a real cluster. It also happens when a container first needs the rules.
+ * Starts a kube-proxy on each node. This happens when the first Service is written, so that the iptables
+ * rules lag behind the Service as on a real cluster, or when a container first needs those rules.
  */
 import { ApiClient } from '../api/client/client.ts';
 import { nodeNameOf, runtimes } from '../containerd/tasks/task.ts';

@@ -1,6 +1,6 @@
 /**
- * A new cluster has no metrics-server, like a real one, so `kubectl top` fails. The prompt installs it the first time
- * that a reader types `top`.
+ * Like a real cluster, a new one has no metrics-server, so `kubectl top` fails. The textbook's kubectl prompt
+ * installs metrics-server the first time that a reader types `top`.
  */
 import type { Trace } from '../trace/trace.ts';
 

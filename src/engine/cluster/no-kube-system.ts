@@ -11,7 +11,7 @@ const READS_WORKLOADS =
 const IN_KUBE_SYSTEM = /(^| )(-A|--all-namespaces|(-n|--namespace)[ =]?kube-system)(?=$|[ ;|])/;
 const READS_ADD_ON = /\b(get|describe|edit)\b.*\b(coredns|kube-dns|kube-proxy)\b/;
 
-/** Whether a line looks for something that kubeadm would have put on the cluster. */
+/** Whether a command looks for something that kubeadm installs, such as `get pods -n kube-system`. */
 export const looksAtKubeSystem = (line: string): boolean =>
   (IN_KUBE_SYSTEM.test(line) && (READS_WORKLOADS.test(line) || READS_ADD_ON.test(line))) ||
   line.includes('/etc/kubernetes');

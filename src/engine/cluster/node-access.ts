@@ -1,4 +1,4 @@
-/** Looks at a node directly, without going through the API server. */
+/** Implements the Cluster's `ssh`, `layers` and `checkNetwork`, which reach a node without the API server. */
 import { checkNetwork as check } from '../cni/check.ts';
 import { containerLayers, type Layers } from '../containerd/images/layers.ts';
 import { runOnNode } from '../containerd/node/node-shell.ts';

@@ -15,10 +15,7 @@ import type { ClusterParts, ComponentSwitch } from './parts.ts';
 const NO_SOCKET =
   'connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"';
 
-/**
- * The entry in `sim.outages` for a stopped component. An entry without the suffix means that it's
- * disconnected.
- */
+/** The name in `sim.outages` for a stopped component. The plain name there means disconnected instead. */
 const stopped = (name: string): string => `${name} stopped`;
 
 export function* nodeSwitches({ sim, kubelets }: ClusterParts): Iterable<[string, ComponentSwitch]> {

@@ -62,7 +62,7 @@ async function startNetwork(sim: Simulation, network: Network): Promise<ClusterN
   // A node that's cut off can't start its kube-proxy until it's back.
   for (const [node, start] of startKubeProxies(sim, network))
     if (!sim.outages.has(`kube-proxy/${node}`)) await sim.join(start);
-  // The cluster has no roles for CoreDNS and the network's agent, so they read with the rights of an administrator.
+  // The cluster has no RBAC roles for CoreDNS or the NetworkPolicy agent (kindnet), so they read as an admin.
   const agent = new ApiClient(
     network.connectInstantly('kindnet', { commonName: 'kindnet', organizations: ['system:masters'] }),
     'kindnet',

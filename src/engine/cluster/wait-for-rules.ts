@@ -12,7 +12,7 @@ export const RULES_WAIT = '2s';
 const CONNECTS = /\b(curl|wget|nc|exec|run|iptables-save)\b/;
 const SERVICE_KEY = /^\/registry\/(services\/specs|endpointslices)\//;
 
-/** Whether a line may connect to a Service, and a Service or an EndpointSlice has only just changed. */
+/** Whether a command may connect to a Service, within 1.5 s of a change to a Service or an EndpointSlice. */
 export function shouldWaitForKubeProxy(
   line: string,
   { events }: Pick<Trace, 'events'>,
@@ -27,7 +27,7 @@ export function shouldWaitForKubeProxy(
 
 const ASKS_KUBELET = /\b(logs|exec|attach|cp|port-forward)\b/;
 
-/** Whether a line may connect to a kubelet, and one has only just started. */
+/** Whether a command such as `logs` may connect to a kubelet, within 2 s of any kubelet's start. */
 export function shouldWaitForKubelet(line: string, { events }: Pick<Trace, 'events'>, now: Micros): boolean {
   const start = ASKS_KUBELET.test(line) && events.findLast(({ kind }) => kind === 'kubelet.started');
   return Boolean(start && now - start.at < seconds(2));

@@ -1,4 +1,7 @@
-/** The namespaces, veth pairs and routes that ptp has set up on a node. Source: containernetworking/plugins 1.9.1. */
+/**
+ * The namespaces, veth pairs and routes that the ptp CNI plugin sets up. Source: containernetworking/plugins
+ * 1.9.1.
+ */
 import {
   addressValue,
   DEFAULT_ROUTE,
@@ -9,7 +12,7 @@ import {
 } from '../linux/network-stack.ts';
 import type { CniResult, CniState } from './plugin.ts';
 
-/** The router of the network between the nodes. */
+/** The address of the nodes' default gateway. */
 export const NODE_GATEWAY = '172.18.0.1';
 
 export interface NodeNetwork {
@@ -66,7 +69,7 @@ function connect(host: NetworkStack, { interfaces = [], ips = [], routes = [] }:
 export const subnetOf = (address: string): string =>
   address.replace(/[^/]+/, formatIpv4(addressValue(address) - (addressValue(address) % rangeSize(address))));
 
-/** Finds the Pod address and port that portmap forwards a TCP `hostPort` to. */
+/** Finds the Pod address and port that the portmap plugin forwards a TCP `hostPort` to. */
 export function forwardedPort(
   { portMaps }: CniState,
   port: number,

@@ -54,11 +54,11 @@ export type CniPlugins = Readonly<Record<string, CniPlugin>>;
 /** The state that plugins keep on a node. */
 export interface CniState {
   readonly nodeAddress: string;
-  /** Files under host-local's data directory: address to container id. */
+  /** The files in the host-local plugin's data directory, which map each assigned IP to a container id. */
   readonly leases: Map<string, string>;
   /**
-   * The results of ptp whose veth pairs haven't been built yet, by container id. node-network.ts builds them
-   * lazily.
+   * The ptp plugin's results whose veth pairs haven't been built yet, by container id. node-network.ts builds
+   * the pairs lazily.
    */
   readonly newPairs: Map<string, CniResult>;
   /** The configuration that the portmap plugin received, by container id. */

@@ -9,7 +9,9 @@ export const structDiff = (name: string, before: unknown, after: unknown): strin
     JSON.stringify(goStruct(name, after), null, 1),
   );
 
-/** Restores the empty lists and maps in `sent` that decoding dropped, because Go's diff shows them. */
+/**
+ * Returns `decoded` plus the empty lists and maps that decoding dropped from `sent`. Go's diff shows them.
+ */
 export function restoreEmptyCollections(decoded: unknown, sent: unknown): unknown {
   if (typeof sent !== 'object' || sent === null) return decoded;
   if (decoded === undefined) return Object.keys(sent).length === 0 ? sent : undefined;

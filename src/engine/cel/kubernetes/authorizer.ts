@@ -62,7 +62,7 @@ type Decision = Opaque<AuthorizationDecision>;
 export const resourceCheckValue = (context: AuthorizerContext, check: ResourceCheck): Resource =>
   new Opaque(RESOURCE_CHECK_TYPE, { ...context, check });
 
-/** A method that returns a copy of a resource check with one field set. */
+/** Declares a CEL method, such as `.namespace('a')`, that copies a resource check and sets one field. */
 const setter = (id: string, field: keyof ResourceCheck): Overload =>
   overload(id, `(${R}).${field}(string): ${R}`, ({ value }: Resource, text: string) =>
     resourceCheckValue(value, { ...value.check, [field]: text }),

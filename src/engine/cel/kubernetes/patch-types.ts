@@ -44,7 +44,9 @@ export const jsonPatch: readonly Overload[] = [
 const goType = (value: CelValue): string =>
   typeof value === 'bigint' ? 'int64' : typeof value === 'number' ? 'float64' : typeof value;
 
-/** Returns an error for each object whose type name doesn't match its path. `spec` needs `Object.spec{…}`. */
+/**
+ * Returns an error for each object whose type name isn't its path, such as a `spec` that's not `Object.spec`.
+ */
 export function typeNameErrors(value: CelValue, path: string): readonly string[] {
   if (Array.isArray(value)) return value.flatMap((each: CelValue) => typeNameErrors(each, path));
   if (!(value instanceof CelMap)) return [];

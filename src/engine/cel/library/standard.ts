@@ -64,7 +64,7 @@ const sizes: readonly Overload[] = Object.entries(sizedTypes).flatMap(([kind, ty
   overload(`${kind}_size`, `(${type}).size(): int`, size),
 ]);
 
-/** Adds or subtracts two values that are each a timestamp or a duration. */
+/** Declares an overload of `+` or `-` whose operands are each a timestamp or a duration. */
 function timeOperator(name: 'add' | 'subtract', left: string, right: string, result: string): Overload {
   const inRange = result === 'duration' ? durationInRange : timestampInRange;
   const signature = `_${name === 'add' ? '+' : '-'}_(${left}, ${right}): ${result}`;

@@ -1,6 +1,7 @@
 /**
- * The flags that the real programs have. Any other flag keeps a program from starting.
- * Source: `--help` of the API server and the kubelet 1.36.4, of the other Kubernetes programs 1.34.3, and etcd 3.6.8.
+ * The command-line flags that each real component accepts. Any other flag keeps it from starting.
+ * Source: `--help` of the API server and kubelet 1.36.4, the other Kubernetes programs 1.34.3, and etcd
+ * 3.6.8.
  */
 
 export const knownFlags = {

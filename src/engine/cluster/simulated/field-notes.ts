@@ -1,4 +1,4 @@
-/** Finds the fields of an object that this cluster doesn't simulate. */
+/** Builds a note for the user about each field of an object that this cluster doesn't simulate. */
 import { isJsonObject, type KubeObject } from '../../api/object.ts';
 import { quantityValue } from '../../api/quantities.ts';
 import { notSimulated } from '../../sim/notes.ts';

@@ -28,8 +28,8 @@ export async function compactPeriodically({ sim, requestTotals }: ApiServer, etc
 }
 
 /**
- * Deletes the restored Events after an hour, unless they've changed, because their etcd leases aren't saved.
- * As in a real etcd, a restart resets their time to live.
+ * Deletes the Events from a saved state after an hour, unless they've changed. Their etcd leases aren't
+ * saved, so they wouldn't expire otherwise. As in a real etcd, a restart resets their time to live.
  */
 export async function expireSavedEvents(sim: Simulation, etcd: Etcd, { writes }: SavedState): Promise<void> {
   await sim.sleep('1h');

@@ -16,7 +16,7 @@ import { Trace } from '../../trace/trace.ts';
 import { initialObjects } from '../initial-objects.ts';
 import type { NodeOptions } from '../node-options.ts';
 
-/** One write to etcd. Without an object, it's a deletion. */
+/** One write to etcd. `object` is undefined for a deletion. */
 export interface SavedWrite {
   readonly key: string;
   readonly revision: number;

@@ -29,6 +29,6 @@ export const volumesOf = ({ reference }: RegistryImage): readonly string[] =>
 export const workingDirectoryOf = ({ reference }: RegistryImage): string | undefined =>
   ownValue(workingDirectories, reference.repository);
 
-/** The parent path of the folders that a Dockerfile declares with `VOLUME`. It's deleted with the container. */
+/** The directory on the node that holds a container's `VOLUME` folders. It's deleted with the container. */
 export const volumesDirectory = (containerId: string): string =>
   `/var/lib/containerd/io.containerd.grpc.v1.cri/containers/${containerId}/volumes`;

@@ -24,7 +24,7 @@ import { installPathOf, lacksShell, mayHaveProgram, onlyProgram, programsOf } fr
 import { addNginx, nginxScripts } from './nginx-layers.ts';
 import type { RegistryImage } from './registry.ts';
 
-/** The tools that an unknown image is assumed to have, because people often look for them. */
+/** The tools to add to an image whose full program list we don't know, because people often try them. */
 const likelyTools = 'curl wget ps ping nc nslookup dig host ip ifconfig netstat ss node sysctl'.split(' ');
 
 /**

@@ -100,7 +100,7 @@ export function isStandIn(image: string): boolean {
     : isKnownApp(reference));
 }
 
-/** Whether the engine knows the image's files, but can't run its own program. */
+/** Whether the image is in registry.ts's catalog, but a placeholder runs instead of its main program. */
 export const hasStandInProgram = (reference: ImageReference): boolean =>
   Object.hasOwn(standInPrograms, originalOf(reference).repository);
 

@@ -47,7 +47,7 @@ export class Layers implements Displayable {
 const summarize = ([first = '(not modeled)', ...others]: readonly string[]): string =>
   others.length > 0 ? `${first} and ${others.length} more` : first;
 
-/** Lists each path on a line, but sums up a folder that has more than four of them. */
+/** Returns one line per path. More than four paths in a folder become one line: `/tmp/a and 4 more`. */
 const collapseLargeFolders = (paths: readonly string[]): string[] =>
   [...new Set(paths.map(parentOf))].flatMap((folder) => {
     const inside = paths.filter((path) => parentOf(path) === folder);

@@ -1,4 +1,4 @@
-/** Reads from the trace how the nodes pulled an image. */
+/** Implements `cluster.pulls`, which lists the nodes' registry requests for an image, based on the trace. */
 
 import { formatReference, parseReference } from '../../api/image-reference.ts';
 import type { Displayable, TableCell, View } from '../../display/display.ts';

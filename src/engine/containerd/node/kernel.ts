@@ -71,7 +71,7 @@ function podCgroup({ sim }: Node, sandbox: Sandbox): Cgroup {
   return cgroup;
 }
 
-/** The sandboxes and containers that have a process. */
+/** Lists a node's ready sandboxes and running containers. */
 export const runningOn = ({ sandboxes, tasks }: Node): (Sandbox | Task)[] =>
   [...sandboxes.values(), ...tasks.values()].filter(
     ({ state }) => state === 'SANDBOX_READY' || state === 'CONTAINER_RUNNING',

@@ -32,7 +32,9 @@ const INIT: Daemon = { line: '/sbin/init', cgroup: '/init.scope', pid: 1, since:
 /** How far a shim's PID is below its pause process's. `runc create` uses the PIDs in between. */
 const PIDS_BEFORE_PAUSE = 8;
 
-/** Starts or ends the node's own processes to match its state. Start the containers' processes first. */
+/**
+ * Starts or ends systemd, the services and the shims as needed. Call it after starting containers' processes.
+ */
 export function runNodeProcesses(node: Node, wake: WakeServers): void {
   const { daemons } = kernelOf(node);
   const start = (daemon: Daemon, onExit?: () => Promise<void>): LinuxProcess =>

@@ -1,4 +1,4 @@
-/** Reads the flags of a node's tools. A flag can have several names, and can be given several times. */
+/** Parses the flags of a node's tools, such as crictl. A flag can have aliases, and can be repeated. */
 import { UsageError } from '../../userland/options.ts';
 import { describeUnsimulated } from '../../userland/unsimulated.ts';
 

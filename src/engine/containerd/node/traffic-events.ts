@@ -45,7 +45,7 @@ export class TrafficEvents {
     this.#emitDns('dns.answered', STEP.cniAdd, { client: this.#pod, name, tried, addresses }, ASIDE);
   }
 
-  /** Opens a connection with `connect`, and records how that ended. */
+  /** Opens a connection with `connect`, and traces the outcome, such as `answered` or `refused`. */
   async traceConnection(
     { to, port }: Pick<Traffic, 'to' | 'port'>,
     route: ServiceRoute | undefined,

@@ -78,7 +78,9 @@ export function warnOfOverhead(overhead: Readonly<Record<string, Quantity>>, war
     warnOfFraction(overhead, resource, 'spec.overhead', warn);
 }
 
-/** Warns about a seccomp annotation that should be a field. Pass `''` as `container` to check the Pod's. */
+/**
+ * Warns about a seccomp annotation that should be a field. `container` is `''` for the Pod-level annotation.
+ */
 export function warnOfSeccomp(
   annotations: Annotations,
   context: DeepReadonly<Pick<SecurityContext, 'seccompProfile'>> | undefined,

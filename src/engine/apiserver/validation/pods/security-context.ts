@@ -48,7 +48,7 @@ export function validatePodSecurityContext(spec: DeepReadonly<PodSpec>, errors: 
   validateWindowsOptions(context.windowsOptions, `${at}.windowsOptions`, errors);
   validateAppArmor(context.appArmorProfile, `${at}.appArmorProfile`, errors);
   errors.oneOf(`${at}.supplementalGroupsPolicy`, context.supplementalGroupsPolicy, ['Merge', 'Strict']);
-  // Other policies need a feature gate that's off.
+  // The other SELinux change policy, `MountOption`, needs a feature gate that's off.
   errors.oneOf(`${at}.seLinuxChangePolicy`, context.seLinuxChangePolicy, ['Recursive']);
 }
 

@@ -1,4 +1,4 @@
-/** Warnings about the Pods that a template makes. Source: pkg/api/pod/warnings.go `GetWarningsForPodTemplate`. */
+/** Warnings about a workload's Pod template. Source: pkg/api/pod/warnings.go `GetWarningsForPodTemplate`. */
 
 import type { JobSpec } from '../../../api/generated/batch-v1.ts';
 import type { Pod } from '../../../api/generated/core-v1.ts';

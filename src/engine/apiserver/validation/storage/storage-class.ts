@@ -31,7 +31,7 @@ type Topologies = NonNullable<DeepReadonly<StorageClass>['allowedTopologies']>;
 
 /** Validates `allowedTopologies`, and rejects duplicate terms. Source: `validateAllowedTopologies`. */
 function validateTopologies(terms: Topologies, errors: ErrorList): void {
-  // Like the real server, start with one empty entry per term. An empty term counts as a duplicate of each.
+  // Like the real server, start with one empty entry per term, so an empty term is reported as a duplicate.
   const seen: unknown[] = terms.map(() => ({}));
   eachItem(terms, 'allowedTopologies', ({ matchLabelExpressions = [] }, at) => {
     const field = `${at}.matchLabelExpressions`;

@@ -31,7 +31,7 @@ export function validateClaimStatus({ status }: PersistentVolumeClaim, errors: E
       validateNotNegative(`status.allocatedResources[${name}]`, amount, errors);
 }
 
-/** Returns whether the name is valid. */
+/** Validates a resource name, such as `storage`, and returns whether it's valid. */
 function validateName(name: string, field: string, errors: ErrorList): boolean {
   const before = errors.causes.length;
   errors.allInvalid(field, name, qualifiedNameErrors(name));

@@ -1,4 +1,7 @@
-/** The checks that volumes and claims share: access modes, classes and sizes. Source: pkg/apis/core/validation. */
+/**
+ * The checks that PersistentVolumes and their claims share, such as access modes. Source:
+ * pkg/apis/core/validation.
+ */
 
 import type { Quantity } from '../../../api/object.ts';
 import { compareQuantities, quantityValue } from '../../../api/quantities.ts';

@@ -113,7 +113,7 @@ function validateSecretRef(
   else errors.allInvalid(`${field}.name`, name, dnsSubdomainErrors(name));
 }
 
-/** Checks the name of an ephemeral volume's claim, which joins the names of the Pod and the volume. */
+/** Checks the name of the PersistentVolumeClaim generated for an ephemeral volume: `<pod>-<volume>`. */
 function validateClaimName(podName: string, volumeName: string, field: string, errors: ErrorList): void {
   if (!podName || !volumeName) return;
   const claimName = `${podName}-${volumeName}`;
