@@ -16,7 +16,7 @@ export interface MemberChange {
 
 export type Request =
   | Write
-  /** A member answers a serializable read from its own copy, which may be out of date. */
+  /** A read. If it's `serializable`, the member answers from its own copy, which may be out of date. */
   | { readonly type: 'range'; readonly range: RangeRequest; readonly serializable?: boolean | undefined }
   | { readonly type: 'leaseKeepAlive'; readonly lease: number }
   | { readonly type: 'moveLeader'; readonly member: string };

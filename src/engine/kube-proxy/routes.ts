@@ -1,5 +1,5 @@
 /**
- * What a node's kernel does with the rules when a TCP connection opens. kube-proxy isn't involved.
+ * Routes a new TCP connection as a node's kernel does, using the Service rules that kube-proxy wrote.
  * Source: pkg/proxy/iptables/proxier.go, 1.36.4.
  */
 import { perSimulation } from '../sim/per-simulation.ts';

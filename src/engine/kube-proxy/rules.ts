@@ -1,4 +1,4 @@
-/** Works out a node's rules from the Services and EndpointSlices. Source: pkg/proxy/topology.go, 1.36.4. */
+/** Computes kube-proxy's rules from Services and EndpointSlices. Source: pkg/proxy/topology.go, 1.36.4. */
 
 import type { Service } from '../api/generated/core-v1.ts';
 import type { Endpoint, EndpointSlice } from '../api/generated/discovery-v1.ts';

@@ -29,7 +29,7 @@ export class Files {
     return this.#texts.has(absolutePath(path));
   }
 
-  /** Throws a CommandError if the file doesn't exist. */
+  /** Returns a file's text. Throws a CommandError if the file doesn't exist. */
   read(path: string): string {
     const text = this.#texts.get(absolutePath(path));
     if (text === undefined) throw new CommandError(`open ${path}: no such file or directory`);

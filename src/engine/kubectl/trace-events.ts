@@ -12,12 +12,12 @@ export interface KubectlEvents {
     readonly cluster: string;
     /** Whether the discovery cache already knows this server. */
     readonly isCached: boolean;
-    /** The files in the order in which they were read. Left out for the administrator's own kubeconfig. */
+    /** The kubeconfig files, in the order in which they were read. Omitted for the default kubeconfig. */
     readonly files?: readonly KubeconfigFile[];
   };
-  /** None of the files has the context that `--context` or `current-context` names. */
+  /** No kubeconfig file has the context that `--context` or `current-context` names. */
   'context.missing': { readonly context: string; readonly files: readonly KubeconfigFile[] };
-  /** The context's user has no credentials, so kubectl asks for a name instead of calling the server. */
+  /** The context's user has no credentials, so kubectl prompts for a username instead of connecting. */
   'credentials.missing': {
     readonly context: string;
     readonly cluster: string;

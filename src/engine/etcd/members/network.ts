@@ -28,7 +28,7 @@ interface Envelope {
   readonly type: MessageType;
 }
 
-/** The network between the members. */
+/** The simulated network between etcd's members, which can drop, delay and duplicate messages. */
 export class PeerNetwork<Message extends Envelope> {
   quality: LinkQuality = reliable;
   /** The links that are cut, by `linkName`. */

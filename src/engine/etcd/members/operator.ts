@@ -126,8 +126,8 @@ export class Operator implements Omit<EtcdControls, keyof EtcdFaults> {
   }
 
   /**
-   * Changes the membership. etcd responds as soon as the joint configuration is committed, so this also waits
-   * for the entry that ends it.
+   * Changes the membership. etcd responds once Raft's joint configuration (old and new voters together) is
+   * committed, so this also waits until only the new voters remain.
    */
   async #changeMembership(change: MemberChange): Promise<void> {
     const deadline = this.#sim.now + COMMAND_TIMEOUT;

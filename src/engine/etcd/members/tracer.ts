@@ -17,8 +17,8 @@ const TAIL_ENTRIES = 5;
 type MemberState = EventData['raft.state'];
 
 /**
- * Emits the members' Raft trace events. It's also their clock, so that a timer's callback inherits the trace
- * cause from the code that set the timer.
+ * Emits the Raft trace events of etcd's members. It's also their clock, so that the events in a timer's
+ * callback have the same cause as the code that set the timer.
  */
 export class Tracer implements Clock {
   /** Each member's last `raft.state`. */

@@ -151,7 +151,7 @@ async function applyOne(session: Session, manifest: Manifest, dryRun: DryRun): P
   if (!current) {
     const body = withoutNulls(withLastApplied(object));
     const created = dryRun === 'client' ? body : await createFromManifest(session, manifest, body, dryRun);
-    // The answer to a Binding is a Status. The Pod is bound, but the real kubectl fails to read that answer.
+    // Creating a Binding returns a Status. The Pod is bound, but the real kubectl fails on that response.
     if (created.kind === 'Status' && created.apiVersion === 'v1')
       throw new CommandError('object does not implement the Object interfaces');
     return { object: created, outcome: 'created' };

@@ -30,7 +30,7 @@ export function lastApplied({ metadata }: KubeObject): KubeObject | undefined {
   return text === undefined ? undefined : (parseJsonOrThrow(text) as KubeObject);
 }
 
-/** Like `withLastApplied`, but the fields keep the order of the object's Go struct. */
+/** Adds the last-applied annotation like `withLastApplied`, but keeps the field order instead of sorting. */
 export function typedWithLastApplied(object: Json): Json {
   const { kind, apiVersion, metadata, ...rest } = object as Json & KubeObject;
   const annotations = { ...metadata.annotations, [LAST_APPLIED]: `${goJson(object, '', false)}\n` };

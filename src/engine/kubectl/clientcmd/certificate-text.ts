@@ -34,7 +34,7 @@ const attributes = (name: string, key: string): string[] =>
 
 export const isPem = (text: string): boolean => text.includes('-----BEGIN CERTIFICATE-----');
 
-/** The common name in the line `subject=`. */
+/** Returns the common name (CN) from a certificate's `subject=` line. */
 export const subjectOf = (text: string): string | undefined =>
   attributes(/^subject *=(.+)$/m.exec(text)?.[1] ?? '', 'CN')[0];
 

@@ -49,8 +49,8 @@ export async function loadChangeableConfig(session: Session): Promise<Changeable
       const { currentContext } = changed;
       if (currentContext !== config.currentContext)
         change(currentContext ? target : fileWith((each) => each.currentContext), () => ({ currentContext }));
-      // A merged config has no `kept` fields, so this command has set the preferences. They're omitted unless
-      // `colors` is true.
+      // `kept` holds the preferences. Merging kubeconfigs drops it, so if it's here, this command has set
+      // them. They're only written if `colors` is true.
       if (changed.kept) {
         const { preferences } = changed.kept;
         const hasPreferences = (each: Config) => each.kept?.preferences;

@@ -34,7 +34,7 @@ export function buildIdentity(
   const impersonated = impersonationHeaders(user);
   if (!server.startsWith('https://')) return impersonated;
   const authorization = authorizationOf(user, files);
-  // If the environment has no default context, its certificate is the fallback credential.
+  // If the simulator's built-in kubeconfig has no context, fall back to its client certificate.
   const { context, certificate } = session.environment.kubeconfig;
   const hasCredentials =
     user['client-certificate'] || user['client-certificate-data'] || user.exec || (!context && certificate);

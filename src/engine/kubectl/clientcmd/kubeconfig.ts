@@ -68,5 +68,5 @@ export const kubeconfig: Kubeconfig & { readonly certificate: ClientCertificate 
   certificate: { commonName: 'kubernetes-admin', organizations: ['system:masters'] },
 };
 
-/** Inside a Pod, this folder takes the place of a kubeconfig file. */
+/** The folder with a Pod's service account credentials, which kubectl uses in place of a kubeconfig. */
 export const SERVICE_ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';

@@ -201,7 +201,7 @@ const nodeCommands = ['cordon', 'uncordon', 'drain', 'top node'];
 const scalable = ['deployments', 'replicasets', 'replicationcontrollers', 'statefulsets'];
 const withPods = ['cronjobs', 'daemonsets', 'deployments', 'jobs', 'pods', 'replicasets', 'statefulsets'];
 
-/** Commands that only work on some kinds. */
+/** The resource types to suggest, for each command that only works on some types. */
 const kindsByCommand: Readonly<Record<string, readonly string[]>> = {
   autoscale: scalable,
   'rollout …': ['daemonsets', 'deployments', 'statefulsets'],

@@ -263,8 +263,8 @@ function withProperty(config: Config, property: string, value: string | undefine
   if (list === 'users' && value !== undefined && /\.exec\.\w+$/.test(rest))
     throw new CommandError(`unable to parse one or more field values of ${property}`);
   if (list === 'users') checkImpersonation(config.users.get(name), rest, value);
-  // kubectl calls these fields `act-as…`. It takes `NAME.as` for the name of an unknown user, and changes
-  // nothing.
+  // Here, kubectl calls the impersonation fields `act-as…`. So it reads `users.jane.as` as an unknown user
+  // called `jane.as`, and unsets nothing.
   if (value === undefined && /^as(-|$)/.test(field)) return config;
   if (dot < 0 || !(value === undefined || isBoolean || textFields[list].test(field)))
     throw new CommandError(`can't set a map to a value: ${property}`);

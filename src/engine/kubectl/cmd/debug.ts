@@ -141,7 +141,7 @@ function containerFrom(session: Session, name: string, program: readonly string[
   };
 }
 
-/** The security context of each profile. The default, `general`, lets the container trace other processes. */
+/** The security context for each `--profile`. The default, `general`, allows tracing other processes. */
 const profiles: Readonly<Record<string, object | undefined>> = {
   legacy: undefined,
   baseline: undefined,
@@ -197,7 +197,7 @@ async function debugByEphemeralContainer(
 async function debugByCopy(session: Session, { metadata, spec }: Pod, program: readonly string[]) {
   const { flags } = session;
   const requestedName = flags.get('container');
-  // The profile removes labels and probes from the copy, but only if there's a debug container.
+  // kubectl removes labels and probes from the Pod's copy, but only if there's a debug container.
   const hasDebugContainer =
     flags.get('image') !== '' || spec.containers.some(({ name }) => name === requestedName);
   if (!hasDebugContainer && !flags.changed('set-image'))

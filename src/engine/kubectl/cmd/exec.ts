@@ -79,13 +79,16 @@ const lacksTerminal = (session: Session): boolean =>
 const isInteractive = (session: Session): boolean =>
   session.flags.on('stdin') && hasTerminal(session) && session.environment.terminal?.types === true;
 
-/** While a person types, stderr joins stdout to keep the lines in order, unless a shell has separated the two. */
+/**
+ * Picks the stream for errors. Interactive sessions use stdout to keep the lines in order, unless the shell
+ * redirects stdout and stderr separately.
+ */
 const errorOutput = (session: Session): 'stdout' | 'stderr' =>
   isInteractive(session) && !session.environment.splitsOutput ? 'stdout' : 'stderr';
 
 const NO_TTY = 'Unable to use a TTY - input is not a terminal or the right kind of file\n';
 
-/** Shows the program's output until it ends. */
+/** Shows the output of the container's program until it ends, and forwards any typed input to it. */
 async function follow(session: Session, stream: ProcessStream): Promise<void> {
   if (isInteractive(session)) forwardTypedInput(session, stream);
   await showStream(session, stream, (text, to) => {

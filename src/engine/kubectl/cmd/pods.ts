@@ -1,4 +1,4 @@
-/** Facts about a Pod or its owner that several commands need. */
+/** Helpers for a Pod's API path, phase and controller, which several commands share. */
 
 import type { Pod } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';

@@ -71,7 +71,7 @@ async function follow(
         if (event.type === 'DELETED') throw new CommandError('object has been deleted');
         if (event.type !== 'ADDED' && event.type !== 'MODIFIED') continue;
         const { resourceVersion = '' } = event.object.metadata;
-        // A new watch starts by repeating the last version of the previous watch.
+        // Skip a version that's already been printed. A restarted watch sends the current object again.
         if (resourceVersion !== '' && resourceVersion === seen) continue;
         seen = resourceVersion;
         const { text, done } = progressOf(event.object as never, session.flags.int('revision'));

@@ -1,4 +1,4 @@
-/** `kubectl version`. Reports the same client build as the real kubectl that made our recordings. */
+/** `kubectl version`. Reports the same client build as the real kubectl that the tests compare with. */
 
 import { goJson } from '../../api/encoding/go-values.ts';
 import { toYaml } from '../../api/encoding/yaml.ts';

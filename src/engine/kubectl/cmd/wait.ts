@@ -216,7 +216,7 @@ async function waitUntilMet(
   return watchUntil(session, subject, deadline, isMet, () => "doesn't meet the condition");
 }
 
-/** Waits until the object is deleted. A new object with the same name doesn't count. */
+/** Waits until the object is deleted, or replaced by a new one with the same name. */
 export async function waitUntilGone(
   session: Session,
   subject: Subject,

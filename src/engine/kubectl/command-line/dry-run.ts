@@ -15,7 +15,7 @@ export const dryRunNote: Readonly<Record<DryRun, string>> = {
 
 /** Reads `--dry-run`, including its deprecated forms. Source: `cmdutil.GetDryRunStrategy`. */
 export function parseDryRun(session: Session): DryRun {
-  // A command that doesn't have the flag always writes.
+  // Default to `none` here, because some commands don't define `--dry-run` at all.
   const value = session.flags.changed('dry-run') ? session.flags.get('dry-run') : 'none';
   if (value === 'none' || value === 'client' || value === 'server') return value;
   const truth = parseGoBool(value);

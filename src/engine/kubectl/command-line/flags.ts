@@ -15,7 +15,7 @@ export interface FlagSpec {
   readonly initial?: string;
   /** The value to use when the flag is typed without `=VALUE`, as in a plain `--dry-run`. */
   readonly bare?: string;
-  /** What `--help` and Tab say about the flag. The default is the entry for its name in help/flag-notes.ts. */
+  /** The description for `--help` and Tab completion. Defaults to the entry in help/flag-notes.ts. */
   readonly note?: string;
   /** The default as `--help` prints it, if that doesn't follow from `kind` and `initial`. */
   readonly shownInitial?: string;

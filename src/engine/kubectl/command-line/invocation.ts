@@ -1,4 +1,6 @@
-/** Finds the verb in a command line, and parses its flags. Source: k8s.io/kubectl/pkg/cmd/cmd.go. */
+/**
+ * Finds a command line's verb, such as `get`, and parses its flags. Source: k8s.io/kubectl/pkg/cmd/cmd.go.
+ */
 
 import { goJson } from '../../api/encoding/go-values.ts';
 import { StatusError } from '../../api/status.ts';

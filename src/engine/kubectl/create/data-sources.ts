@@ -81,7 +81,7 @@ function readFileSource(session: Session, source: string): [string, string][] {
   return below.map(([name, text]) => [name.slice(folder.length), text]);
 }
 
-/** Reads one of the files that the command can see. */
+/** Reads a local file. Throws a CommandError if it doesn't exist. */
 export function readSourceFile({ environment }: Session, name: string): string {
   const files = new Files(environment.files);
   if (!files.has(name)) throw new CommandError(`error reading ${name}: no such file or directory`);

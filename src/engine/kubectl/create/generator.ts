@@ -1,4 +1,4 @@
-/** A generator has the flags of one `kubectl create KIND` command, and builds the object from them. */
+/** Types and helpers for generators, which build the object of a `kubectl create KIND` from its flags. */
 
 import '../../api/go-types/other-tables.ts';
 import { DecodeError, decodeAs } from '../../api/go-json/go-decoder.ts';

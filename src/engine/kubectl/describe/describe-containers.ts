@@ -149,7 +149,7 @@ function probeText(probe: Probe): string {
   if (probe.exec) return `exec [${(probe.exec.command ?? []).join(' ')}] ${attributes}`;
   if (probe.httpGet) {
     const { scheme = 'HTTP', host = '', port, path = '' } = probe.httpGet;
-    // Go treats a query as part of the path, and escapes it.
+    // Escape any query string too, because kubectl treats it as part of the URL's path.
     const segments = path.replace(/^(?=[^/])/, '/').split('/');
     const rest = segments.map(escapePathSegment).join('/');
     return `http-get ${scheme.toLowerCase()}://${host.includes(':') ? `[${host}]` : host}:${port}${rest} ${attributes}`;

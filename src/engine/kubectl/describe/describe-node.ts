@@ -110,7 +110,7 @@ async function writeLease(description: ObjectDescription, name: string): Promise
   }
 }
 
-/** How many pools of devices are shown. */
+/** The maximum number of ResourceSlice device pools to list. */
 const POOLS_MAX = 10;
 
 function writeResourceSlices({ text }: ObjectDescription, slices: readonly ResourceSlice[]): void {

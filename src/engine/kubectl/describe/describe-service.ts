@@ -73,7 +73,7 @@ export function formatEndpoints(slices: readonly EndpointSlice[], portName: stri
   });
   const ready = all.filter(({ isReady }) => isReady);
   const shown = ready.slice(0, ENDPOINTS_SHOWN_MAX);
-  // Even an endpoint that isn't ready makes kubectl say that there are more.
+  // As in kubectl, a remaining endpoint counts here even if it isn't ready, which can print `+ 0 more...`.
   const hasMore = shown.length === ENDPOINTS_SHOWN_MAX && shown.at(-1) !== all.at(-1);
   const addresses = shown.map(({ address }) => address).join(',');
   return hasMore ? `${addresses} + ${ready.length - shown.length} more...` : addresses;

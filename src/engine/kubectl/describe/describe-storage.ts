@@ -1,4 +1,7 @@
-/** `kubectl describe` for volumes, claims and storage classes. Source: k8s.io/kubectl/pkg/describe/describe.go. */
+/**
+ * `kubectl describe` for PersistentVolumes, their claims and StorageClasses. Source:
+ * k8s.io/kubectl/pkg/describe/describe.go.
+ */
 
 import { isDefaultClass } from '../../api/default-class.ts';
 import type {

@@ -40,7 +40,7 @@ function writeClaimTemplate(text: TabbedText, ephemeral: NonNullable<Volume['eph
   const pairs = new TabbedText({ aligned: false });
   writeLabels(pairs, 'Labels', metadata?.labels);
   writeAnnotations(pairs, metadata?.annotations);
-  // kubectl indents each piece of these lines, so the values are indented, too.
+  // kubectl indents both the title and the value on these lines.
   for (const line of pairs.toString().trimEnd().split('\n')) text.line(2, line.replace(/\t(?! )/, '\t    '));
   text.fields(2, { Capacity: '', 'Access Modes': '', VolumeMode: spec?.volumeMode ?? '' });
   if (!spec?.dataSource) return;
@@ -125,7 +125,7 @@ function externalSourceOf(volume: Volume): object | undefined {
       ReadOnly: readOnly,
     });
   }
-  // A PersistentVolume's source has no name.
+  // An empty name means that the source is from a PersistentVolume, not from a Pod.
   if (!iscsi) return driverSourceOf(volume, volume.name === '');
   return sourceFields('ISCSI', {
     TargetPortal: iscsi.targetPortal,

@@ -1,4 +1,4 @@
-/** What a Pod as a whole requests, or is limited to. Source: k8s.io/component-helpers/resource/helpers.go. */
+/** Adds up a Pod's resource requests and limits. Source: k8s.io/component-helpers/resource/helpers.go. */
 
 import type { Pod } from '../../api/generated/core-v1.ts';
 import type { Quantity } from '../../api/object.ts';

@@ -15,7 +15,7 @@ const HEADER = `# Please edit the object below. Lines beginning with a '#' will 
 #
 `;
 
-/** The comment above the objects. */
+/** Formats the YAML comment at the top of the file: instructions, and any errors from the last save. */
 export const formatEditHeader = (reasons: readonly EditReason[]): string =>
   HEADER + reasons.map(reasonText).join('');
 

@@ -23,7 +23,7 @@ async function fetchOnce<T>(session: Session, url: string, mediaType: string): P
       accept: mediaType,
       client: 'discovery',
     });
-    // The index is JSON that's sent as plain text.
+    // Parse the list of documents at `/openapi/v3` here, because it's JSON that's sent as plain text.
     known.set(url, typeof body === 'string' && body.startsWith('{') ? JSON.parse(body) : body);
   }
   return known.get(url) as T;

@@ -35,7 +35,7 @@ const VENDOR_EXTENSION = 31;
 export class Definitions {
   readonly #messages: ReadonlyMap<string, Uint8Array>;
 
-  /** Throws a CommandError if the response isn't protobuf. */
+  /** Indexes the document's definitions by name. Throws a CommandError if it isn't protobuf. */
   constructor(document: unknown) {
     try {
       if (!(document instanceof Uint8Array)) throw new ProtobufError();

@@ -1,4 +1,4 @@
-/** Describes a command's flags for `--help` and for Tab, from the declarations that the command parses them with. */
+/** Describes a command's flags for `--help` and Tab completion, based on its `FlagSpecs`. */
 import type { Simulation } from '../../sim/simulation.ts';
 import type { FlagKind, FlagSpec, FlagSpecs } from '../command-line/flags.ts';
 import { globalFlags } from '../command-line/global-flags.ts';

@@ -1,4 +1,4 @@
-/** Paths into an object as Kustomize writes them: `spec/containers/image`. A path leads through every item of a list. */
+/** Follows Kustomize's field paths, such as `spec/containers/image`. At a list, a path visits every item. */
 
 import { isJsonObject } from '../../api/object.ts';
 

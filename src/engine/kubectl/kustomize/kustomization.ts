@@ -161,7 +161,7 @@ function check(value: unknown, example: unknown, path: string): void {
   if (typeof example !== 'object' || example === null) return;
   const fields = new Map(Object.entries(example));
   for (const [key, each] of Object.entries(value as object)) {
-    // A field with nothing after its colon counts as missing.
+    // Treat a null field, such as a bare `resources:` in YAML, as missing.
     if (each === null && !Array.isArray(value) && !fields.has('*')) {
       delete (value as Record<string, unknown>)[key];
       continue;

@@ -1,6 +1,6 @@
 /**
- * Go's templates, as far as people use them to print objects: fields, variables, `range`, `if`, `with`, named templates,
- * pipelines and the functions that kubectl has.
+ * Runs Go templates for `-o go-template`. Supports fields, variables, `range`, `if`, `with`, named templates,
+ * pipelines and kubectl's functions.
  * Source: text/template; k8s.io/cli-runtime/pkg/printers/template.go.
  */
 
@@ -53,7 +53,7 @@ function lengthOf(value: unknown): number {
   return typeof value === 'string' ? value.length : Object.keys(value).length;
 }
 
-/** `print` puts a space between two values if neither is a string. */
+/** The template function `print`, which puts a space between two values if neither is a string. */
 const sprint = (...args: unknown[]): string =>
   args
     .map(
@@ -151,7 +151,7 @@ class TemplateCall {
   #variables: Readonly<Record<string, { value: unknown }>>;
   /** A pending `break` or `continue`. Nodes are skipped until the innermost `range` handles it. */
   #jump: 'break' | 'continue' | undefined;
-  /** Where the current action starts. */
+  /** The offset of the current `{{…}}` action in the template's text, for error messages. */
   #at = 0;
 
   constructor(context: TemplateContext, name: string, data: unknown, depth: number) {

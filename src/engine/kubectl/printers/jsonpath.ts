@@ -47,7 +47,7 @@ export class JsonPath {
     this.#allowMissingKeys = options.allowMissingKeys;
   }
 
-  /** The values that each part of the template finds. */
+  /** Evaluates the template on an object, and returns a list of values for each part of the template. */
   find(object: unknown): unknown[][] {
     return this.#run(this.#nodes, object);
   }

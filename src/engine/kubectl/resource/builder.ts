@@ -26,13 +26,13 @@ export interface ResourceInfo {
 
 export interface ResourceInfos {
   readonly infos: readonly ResourceInfo[];
-  /** The errors of the objects that couldn't be read. The verb still handles the other objects. */
+  /** The errors of the objects that couldn't be read. The command still handles the other objects. */
   readonly errors: Error[];
   /** Whether the command names exactly one object, in which case the output can leave out its name. */
   readonly single: boolean;
 }
 
-/** `-f`, `-k` and `-R`, for verbs that don't create anything. */
+/** The flags `-f`, `-k` and `-R`, for commands that read manifests without `--validate`. */
 export const fileFlags: FlagSpecs = {
   filename: { kind: 'strings', short: 'f' },
   kustomize: { kind: 'string', short: 'k' },

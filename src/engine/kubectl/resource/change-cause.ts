@@ -6,7 +6,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import type { Session } from '../session.ts';
 
-/** `kubectl rollout history` shows this annotation. */
+/** The annotation that holds the command line. `kubectl rollout history` shows it. */
 export const CHANGE_CAUSE = 'kubernetes.io/change-cause';
 
 /** With `--record`, adds the change-cause annotation to an object or a merge patch. */

@@ -1,5 +1,5 @@
 /**
- * Discovery for a server that only lists its groups, so each version takes another request.
+ * Legacy API discovery, which fetches each API version's resource types with a separate request.
  * Source: k8s.io/client-go/discovery/cached/memory/memcache.go, `refreshLocked`.
  */
 import { formatLogValue, klog } from '../errors/klog.ts';

@@ -1,4 +1,4 @@
-/** Reads JSON that comes from a person or another program. */
+/** Parses JSON input, such as a flag's value or a server's response, with Go's error messages. */
 
 import { parseJson } from '../../api/go-json/json-text.ts';
 import { ParseError } from '../../api/go-json/json-values.ts';

@@ -35,7 +35,7 @@ export async function checkServer(session: Session): Promise<ApiResponse | undef
   const url = parseServer(server);
   if (!/^https?$/.test(url.scheme))
     throw new TransportError(`unsupported protocol scheme ${quote(url.scheme)}`);
-  // This happens when a token was pasted with a line break.
+  // Reject a line break in the header, which can come from a badly pasted token.
   if (/[\r\n]/.test(headers?.authorization ?? ''))
     throw new TransportError('net/http: invalid header field value for "Authorization"');
   if (proxy) await dialTcp(session, parseServer(proxy), 'proxyconnect tcp: ');
@@ -88,8 +88,8 @@ function certificateError(
       ? `cannot validate certificate for ${host} because it doesn't contain any IP SANs`
       : `certificate is not valid for any names, but wanted to match ${host}`;
   if (!alike.includes(host.toLowerCase())) return `certificate is valid for ${alike.join(', ')}, not ${host}`;
-  // Only the book's plain-text certificates (`subject=CN=…`) are parsed. For real PEM, use the machine's
-  // roots.
+  // Only the simulator's plain-text certificates (`subject=CN=…`) are parsed. For real PEM, use the root CAs
+  // that the simulated machine trusts.
   const trusted = authority && !isPem(authority) ? [subjectOf(authority)] : machineOf(session).roots;
   return trusted.includes(issuer) ? undefined : 'certificate signed by unknown authority';
 }

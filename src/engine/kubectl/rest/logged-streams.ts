@@ -1,4 +1,4 @@
-/** Adds everything that passes through the stream of an exec, attach or port-forward to the stream's log. */
+/** Records the data that's sent and received during a `kubectl exec`, `attach` or `port-forward`. */
 import type { PortForwarder, ProcessStream } from '../../api/client/pod-streams.ts';
 import { isStream, logStreamEvent, type StreamEvent } from '../../api/client/stream-log.ts';
 import type { Simulation } from '../../sim/simulation.ts';

@@ -20,7 +20,7 @@ import { parseServer } from './server-url.ts';
 /** How many bytes of a body are logged at each `-v` level. Higher levels have no limit. */
 const BODY_BYTES_MAX: Readonly<Record<number, number>> = { 8: 1_024, 9: 10_240 };
 
-/** The transport adds these headers after the request is logged. */
+/** Matches the headers to leave out of the log, because Go's transport only adds them after logging. */
 const transportHeaders = /^(Accept-Encoding|Kubectl-\w+|Connection|Upgrade|Sec-Websocket-(Key|Version)):/;
 
 /** Logs a request. Returns a function to call with the response, or with nothing if the request failed. */
@@ -62,7 +62,7 @@ export function logRetry(session: Session, request: ApiRequest, delay: Micros, a
 }
 
 export function logRequestBody(session: Session, request: KubectlRequest, sent: ApiRequest): void {
-  // A request that switches protocols doesn't go through the REST client.
+  // Skip protocol upgrades, as in `kubectl exec`. They bypass client-go's REST client, which logs bodies.
   if (sent.headers?.upgrade) return;
   logBody(session, request, 'Request Body', sent.bodyBytes ?? requestBody(sent) ?? '');
 }
