@@ -54,7 +54,7 @@ export interface ContainerdEvents {
     /** The container's log at this moment, unless its file is missing. */
     readonly log?: LogSummary;
   };
-  /** A command from `exec.started` has ended. That event is this one's cause. */
+  /** An extra command in a container has ended. This event's `cause` is the matching `exec.started`. */
   'exec.finished': {
     readonly pod: string;
     readonly container: string;
@@ -99,7 +99,7 @@ export interface ContainerdEvents {
     readonly node: string;
     readonly to: string;
     readonly port: number;
-    /** The Service whose rule matched, and the endpoint that the rule picked. */
+    /** The Service whose kube-proxy rule matched. `endpoint` is the backend that the rule picked. */
     readonly service?: string;
     readonly endpoint?: { readonly address: string; readonly port: number; readonly pod?: string };
     readonly sentAt: Micros;

@@ -1,4 +1,7 @@
-/** A cache that forgets the key that was set longest ago. Source: client-go tools/record, `maxLruCacheEntries`. */
+/**
+ * A size-limited Map that evicts the least recently set key. Source: client-go tools/record,
+ * `maxLruCacheEntries`.
+ */
 const KEYS_MAX = 4_096;
 
 export class BoundedMap<V> extends Map<string, V> {

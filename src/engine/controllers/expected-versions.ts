@@ -27,7 +27,7 @@ export class ExpectedVersions {
     this.#expected.set(objectKey(object), { owner, version: Number.POSITIVE_INFINITY });
   }
 
-  /** Notes that a version has reached the cache. Returns whether the controller was expecting it. */
+  /** Records that this version of an object is in the cache. Returns whether a write to it was pending. */
   observe(object: KubeObject): boolean {
     const key = objectKey(object);
     const expected = this.#expected.get(key);

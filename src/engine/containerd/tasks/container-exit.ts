@@ -43,7 +43,7 @@ export function recordExit(node: Node, task: Task, exitCode: number): void {
   endIdleShim(node, task.sandbox);
 }
 
-/** Stops a sandbox's shim process once pause and all of its containers have exited. */
+/** Stops a sandbox's shim (its containers' parent process) once `pause` and all containers have exited. */
 function endIdleShim(node: Node, sandbox: Sandbox): void {
   if (!sandbox.shim || sandbox.state === 'SANDBOX_READY') return;
   if (tasksIn(node, sandbox).every(({ state }) => state !== 'CONTAINER_RUNNING'))

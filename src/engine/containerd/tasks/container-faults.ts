@@ -47,7 +47,7 @@ export function haltContainerd(node: Node): void {
   for (const { abortStop } of node.tasks.values()) abortStop?.();
 }
 
-/** Restarts containerd, which asks the shims what's still running. Source: core/runtime/v2/shim_load.go. */
+/** Restarts containerd, which checks which containers still run. Source: core/runtime/v2/shim_load.go. */
 export async function recoverContainerd(node: Node): Promise<void> {
   node.stoppedAt = undefined;
   for (const { log, processes } of node.tasks.values()) if (processes?.exitCode === undefined) log?.resume();

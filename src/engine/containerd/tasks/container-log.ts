@@ -135,7 +135,7 @@ function entriesOf(line: string, lastTag: 'F' | 'P'): string[] {
   return [...parts, `${lastTag} ${rest}`];
 }
 
-/** Takes partial entries from the start of a line, until the rest is short enough. */
+/** Splits `P` (partial) entries off the start of a line, until at most `restBytesMax` bytes are left. */
 function splitLine(line: string, restBytesMax: number): { parts: string[]; rest: string } {
   const parts: string[] = [];
   let rest = line;

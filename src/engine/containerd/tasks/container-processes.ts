@@ -91,7 +91,9 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
   return group;
 }
 
-/** Starts pause, which waits for a signal. The Pod's containers join its namespaces. */
+/**
+ * Starts a sandbox's `pause` process, which idles until a signal. The Pod's containers join its namespaces.
+ */
 function runPause(node: Node, sandbox: Sandbox): ProcessGroup {
   if (sandbox.processes) return sandbox.processes;
   const files = new MountNamespace(node.sim, directory(), true);
@@ -123,8 +125,8 @@ export async function runToEnd(process: LinuxProcess): Promise<number> {
     if (process === group.main) await process.sleep(timeLeft());
     return status;
   });
-  // An exec'd process waits after it exits. It then keeps its exit code even if it stops the container, as
-  // `nginx -s quit` does.
+  // For an exec'd process, wait out the minimum lifetime after it exits. It then keeps its exit code even if
+  // it stops the container, as `nginx -s quit` does.
   if (process !== group.main) await sim.sleep(timeLeft());
   return exitCode;
 }

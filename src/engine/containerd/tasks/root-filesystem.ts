@@ -82,7 +82,7 @@ function withMountError<T>(prefix: string, calls: () => T): T {
   }
 }
 
-/** The first missing part of a path, such as `/run/secrets/kubernetes.io`, if it's inside a read-only volume. */
+/** Returns the first missing part of `path` if it's in a read-only volume, where runc can't create it. */
 function blockedPath(
   files: MountNamespace,
   path: string,

@@ -24,7 +24,7 @@ import { micros, rfc3339, seconds } from '../../sim/time.ts';
 const YEAR = seconds(365 * 24 * 3600);
 /** Certificates are backdated by this much, because clocks may differ. */
 const BACKDATE = seconds(5 * 60);
-/** Backdating doesn't shorten a certificate that's valid for less than this. */
+/** A lifetime below this counts from now. A longer one counts from the backdated start. */
 const SHORT = seconds(8 * 3600);
 
 const SERIAL_BYTES = 16;

@@ -1,6 +1,6 @@
 /**
- * Makes the certificates of approved CertificateSigningRequests. Requests for other signers than Kubernetes' own are left
- * to programs such as cert-manager. Source: pkg/controller/certificates/signer, 1.36.4.
+ * Issues certificates for approved CertificateSigningRequests. Requests for third-party signers are left to
+ * programs such as cert-manager. Source: pkg/controller/certificates/signer, 1.36.4.
  */
 import { base64 } from '../../api/encoding/base64.ts';
 import {

@@ -13,7 +13,7 @@ export const deploymentCondition = (status: DeploymentStatus | undefined, type: 
 export const withoutCondition = (conditions: readonly DeploymentCondition[], type: string) =>
   conditions.filter((condition) => condition.type !== type);
 
-/** Returns the conditions with this one added last. If its status and reason are unchanged, so is the list. */
+/** Adds or replaces a condition, and puts it last. Does nothing if its status and reason are unchanged. */
 export function setCondition(
   conditions: DeploymentCondition[] = [],
   condition: Pick<DeploymentCondition, 'type' | 'status' | 'reason' | 'message'> &

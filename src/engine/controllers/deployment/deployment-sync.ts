@@ -11,8 +11,8 @@ export class DeploymentSync {
   readonly context: ControllerContext;
   readonly queue: WorkQueue;
   /**
-   * A draft of the Deployment. It keeps its original resourceVersion, so a second write in the same sync is rejected,
-   * and the Deployment is synced again.
+   * A mutable copy of the Deployment. It keeps its original resourceVersion, so a second write in the same
+   * sync is rejected, and the Deployment is synced again.
    */
   readonly deployment: Deployment;
   /** The Deployment's ReplicaSets, as they were at the start of this sync. */
@@ -29,14 +29,14 @@ export class DeploymentSync {
     return this.deployment.spec?.replicas ?? 1;
   }
 
-  /** Sets a condition in the draft. */
+  /** Sets a condition in `this.deployment`, without writing it to the API server. */
   setCondition(condition: Pick<DeploymentCondition, 'type' | 'status' | 'reason' | 'message'>): void {
     const status = (this.deployment.status ??= {});
     status.conditions = setCondition(status.conditions, condition, this.context.sim.now);
   }
 
   async updateStatus(): Promise<void> {
-    // Send a copy, because a request's body is frozen and the sync keeps changing the draft.
+    // Send a copy, because a request's body is frozen and the sync keeps changing `this.deployment`.
     const sent = deepCopy<Deployment>(this.deployment);
     await this.context.client.update(`${pathOf(sent)}/status`, sent);
   }

@@ -69,7 +69,7 @@ const endpointFieldsOf = (pod: Pod): unknown => {
   return [metadata.labels ?? {}, spec.hostname, spec.subdomain, isDeleted, isReady(pod), status.podIPs ?? []];
 };
 
-/** Whether the Pod has an address and may still use it. */
+/** Whether the Pod has an IP address, and hasn't succeeded or failed. */
 export const hasEndpoint = (pod: Pod): boolean => !isTerminal(pod) && Boolean(pod.status.podIP);
 
 /**

@@ -40,7 +40,7 @@ export function startController(context: ControllerContext): void {
   const control = new PodControl(context);
   const expectations = new Expectations(sim);
   const failures = new Map<string, BackoffRecord>();
-  /** The uids of Pods whose tracking finalizer is being removed. */
+  /** The UIDs of Pods whose tracking finalizer, which keeps a Pod until it's counted, is being removed. */
   const removing = new Set<string>();
   /** The uids of Jobs that have finished, although the informer's cache may not show that yet. */
   const finished = new Set<string>();
@@ -261,7 +261,7 @@ export function startController(context: ControllerContext): void {
   }
 }
 
-/** With restartPolicy OnFailure, container restarts count toward the Job's backoffLimit. */
+/** Whether container restarts have reached the Job's backoffLimit. They only count with `OnFailure`. */
 function hasRestartedTooOften({ spec }: Job, pods: readonly Pod[]): boolean {
   if (spec?.template.spec?.restartPolicy !== 'OnFailure') return false;
   const restarts = pods

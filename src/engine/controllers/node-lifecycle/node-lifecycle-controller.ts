@@ -128,7 +128,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
       events.event(pod, 'Warning', 'NodeNotReady', 'Node is not ready');
   }
 
-  /** Gives the node the NoExecute taint, as soon as its zone allows that. */
+  /** Adds the NoExecute taint that evicts an unready node's Pods, unless its zone's rate limit forbids it. */
   async function evict(name: string): Promise<void> {
     const node = nodes.get(name);
     const status = node && readyConditionOf(node)?.status;

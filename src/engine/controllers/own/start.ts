@@ -31,8 +31,8 @@ export async function startOwnControllers(
   const { sim, trace, options } = cluster;
   const { controllers = [] } = options;
   const watchdog = startNodeWatchdog();
-  // Count trace events as signs of life, because a big cluster can keep the thread busy while a reconcile
-  // waits.
+  // Tell the watchdog, which detects endless loops, about each trace event. A big cluster can keep the thread
+  // busy while a reconcile waits, which would otherwise look like a hang.
   if (watchdog) trace.subscribe(watchdog.heartbeat);
   const ready: OwnController[] = [];
   for (const [index, first] of controllers.entries()) {

@@ -9,7 +9,7 @@ export interface Reconcile {
 }
 
 export interface ControllerEvents {
-  /** A change has put the key into the queue. */
+  /** A change to a watched object has added `key` to the controller's work queue. */
   'reconcile.queued': Reconcile & {
     readonly change: {
       readonly type: 'ADDED' | 'MODIFIED' | 'DELETED';

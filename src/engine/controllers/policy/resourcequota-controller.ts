@@ -107,7 +107,7 @@ export function startController(context: ControllerContext): void {
 const sorted = (list: Readonly<ResourceList>): ResourceList =>
   Object.fromEntries(Object.entries(list).sort(([a], [b]) => (a < b ? -1 : 1)));
 
-/** Whether both lists have the same amounts, however they're written. */
+/** Whether both lists have equal quantities in any notation, such as `1` and `1000m`. */
 function hasSameQuantities(a: Readonly<ResourceList>, b: Readonly<ResourceList> | undefined): boolean {
   const names = Object.keys(a);
   return (

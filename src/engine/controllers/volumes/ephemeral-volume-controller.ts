@@ -1,6 +1,6 @@
 /**
- * Creates the claims of generic ephemeral volumes. They belong to their Pod, so the garbage collector deletes them with it.
- * Source: pkg/controller/volume/ephemeral/controller.go, 1.36.4.
+ * Creates a PersistentVolumeClaim for each generic ephemeral volume. Its Pod owns it, so both are deleted
+ * together. Source: pkg/controller/volume/ephemeral/controller.go, 1.36.4.
  */
 
 import type { PersistentVolumeClaim, Pod, Volume } from '../../api/generated/core-v1.ts';

@@ -1,5 +1,5 @@
 /**
- * Manages the finalizers that delay the deletion of a volume or a claim while it's in use. Also adds the
+ * Manages the finalizers that delay deleting a PersistentVolume or its claim while it's in use. Also adds the
  * finalizer to objects that were created without it. Source: pkg/controller/volume/protectionutil, 1.36.4.
  */
 import type { ApiClient } from '../../api/client/client.ts';

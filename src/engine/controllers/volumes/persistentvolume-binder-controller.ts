@@ -1,6 +1,6 @@
 /**
- * Finds a volume for each claim, or asks for a new one if the claim has a StorageClass. Claims whose class waits for the
- * first consumer are left to the scheduler. When a claim is deleted, its volume is kept, deleted or used again.
+ * Binds each PersistentVolumeClaim to a volume, or requests a new one from its StorageClass. With
+ * `WaitForFirstConsumer`, the scheduler picks a node first. Also reclaims the volumes of deleted claims.
  * Source: pkg/controller/volume/persistentvolume/pv_controller.go, 1.36.4.
  */
 

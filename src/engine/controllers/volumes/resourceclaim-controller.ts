@@ -15,7 +15,7 @@ import { Retry } from '../work-queue.ts';
 
 const API = '/apis/resource.k8s.io/v1';
 const POD_CLAIM = 'resource.kubernetes.io/pod-claim-name';
-/** The longest `generateName` that leaves room for the random suffix in a name of 63 characters. */
+/** The length limit for a claim's `generateName`. With the random suffix, the name fits in 63 characters. */
 const PREFIX_MAX = 57;
 
 export function startController({ client, events, watch, queue }: ControllerContext): void {

@@ -1,6 +1,6 @@
 /**
- * Binds and unbinds volumes and claims. Each refers to the other, and there are no transactions, so the
- * volume is written first. If a write fails, the next sync continues from there.
+ * Binds and unbinds PersistentVolumes and their claims. Each refers to the other, and there are no
+ * transactions, so the volume is written first. If a write fails, the next sync continues from there.
  * Source: pkg/controller/volume/persistentvolume/pv_controller.go, 1.36.4.
  */
 

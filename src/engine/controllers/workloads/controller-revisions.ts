@@ -104,7 +104,7 @@ export async function createRevision(
   }
 }
 
-/** Deletes the oldest versions that aren't in use when there are more than the limit. */
+/** Deletes the oldest unused ControllerRevisions, so that at most `limit` unused ones remain. */
 export async function truncateHistory(
   client: ApiClient,
   revisions: readonly ControllerRevision[],

@@ -1,6 +1,6 @@
 /**
  * Builds, creates and deletes a StatefulSet's Pods. A Pod's ordinal, such as the 0 in `web-0`, determines its
- * stable name, hostname and claims.
+ * stable name, hostname and PersistentVolumeClaims.
  * Source: pkg/controller/statefulset, stateful_set_utils.go and stateful_pod_control.go, 1.36.4.
  */
 

@@ -43,8 +43,8 @@ interface Revisions {
 /** A StatefulSet's Pods, split into those that it should have and those to delete. */
 interface Members {
   /**
-   * The desired Pods in order of ordinal, including those that this sync may create. The list is cut short if
-   * more than that are missing.
+   * The desired Pods in order of ordinal, including some that don't exist yet. The list is shorter than
+   * `spec.replicas` if more Pods are missing than one sync may create.
    */
   readonly replicas: readonly Pod[];
   /** The Pods whose ordinals are out of range, highest first. */

@@ -87,7 +87,7 @@ export class EtcdCluster {
     startupTimers = undefined;
   }
 
-  /** The members, according to the last committed change. */
+  /** The voting and non-voting members, as of the last committed membership change. */
   get conf(): ConfState {
     return this.#conf;
   }

@@ -3,7 +3,7 @@ import type { EtcdFaults } from './controls.ts';
 import type { EtcdCluster } from './etcd-cluster.ts';
 import { linkName, reliable } from './network.ts';
 
-/** Creates the fault methods. Each one checks its arguments before it changes anything. */
+/** Creates the methods that break and repair etcd, such as `crash`. Each checks its arguments first. */
 export function createEtcdFaults(cluster: EtcdCluster): EtcdFaults<void> {
   const { network } = cluster;
   const link = (from: string, to: string): string => {

@@ -4,7 +4,7 @@ import { majorityOf } from '../../raft/quorum.ts';
 import { EtcdError } from '../key-value-store.ts';
 import type { MemberChange } from '../requests.ts';
 
-/** How much of the leader's log a learner needs before it may vote. */
+/** The share of the leader's Raft log that a learner (a non-voting member) needs before it's promoted. */
 const READY_SHARE = 0.9;
 
 interface Peers {
