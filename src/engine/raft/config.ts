@@ -8,8 +8,9 @@ export interface RaftConfig<State> {
   /** How many MsgApp a follower may leave unanswered before the leader waits. */
   readonly maxInflightMsgs: number;
   /**
-   * How a leader makes sure that it's still the leader before a read. `ReadOnlySafe` asks a majority each time.
-   * `ReadOnlyLeaseBased` relies on their last answers, which is only safe if all members tick at the same speed.
+   * How a leader confirms that it still leads before a read. `ReadOnlySafe` asks a majority each time.
+   * `ReadOnlyLeaseBased` trusts recent heartbeat replies, which is only safe if all members tick equally
+   * fast.
    */
   readonly readOnlyOption: 'ReadOnlySafe' | 'ReadOnlyLeaseBased';
   /** A random integer from 0 to `bound - 1`. */

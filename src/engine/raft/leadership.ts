@@ -4,14 +4,14 @@ import type { ConfState, EntryId, HeartbeatContext, MessageBody, Proposal } from
 import { Progress } from './progress.ts';
 import { hasQuorum, isJoint, isVoter, membersOf, quorumValue } from './quorum.ts';
 
-/** Members don't tick at the same instant, so a lease ends this many ticks before a follower could vote again. */
+/** The leader's lease (see `#hasLease`) ends this many ticks early, because members don't tick in sync. */
 const LEASE_MARGIN_TICKS = 2;
 
 type Send<Data, State> = (to: string, body: MessageBody<Data, State>) => void;
 
 /** What a member knows and does while it's the leader. It lasts for one term. */
 export class Leadership<Data, State> {
-  /** The progress of each member, including the leader. */
+  /** How much of the log each member has replicated, including the leader itself. */
   readonly progress: Map<string, Progress> = new Map();
   readonly #config: RaftConfig<State>;
   readonly #term: number;
@@ -62,7 +62,7 @@ export class Leadership<Data, State> {
     return true;
   }
 
-  /** Changes the members, through a joint configuration if the voters differ. Returns false during another change. */
+  /** Proposes new members, via joint consensus if the voters change. Returns false if it can't do so now. */
   proposeConfChange({ voters, learners }: Omit<ConfState, 'votersOutgoing'>, data?: Data): boolean {
     const { conf, isConfCommitted } = this.#log;
     const isSettled = isConfCommitted && !isJoint(conf) && this.#hasCommittedInTerm && !this.#transfer;

@@ -3,7 +3,7 @@
 /** Who belongs to the cluster. */
 export interface ConfState {
   readonly voters: readonly string[];
-  /** The previous voters, during a change. Until it's over, each decision needs a majority of both groups. */
+  /** The old voters during a membership change, when decisions need a majority of both old and new voters. */
   readonly votersOutgoing: readonly string[];
   /** Members that get the log, but don't count toward a majority. */
   readonly learners: readonly string[];

@@ -1,11 +1,11 @@
 import type { HeartbeatContext } from './messages.ts';
 
 export type ReplicationState =
-  /** The leader doesn't know where the logs match, so it sends one MsgApp and waits. */
+  /** The leader doesn't know where the logs match, so it sends one append message (MsgApp) and waits. */
   | { readonly state: 'StateProbe'; sent: boolean }
   /** The leader sends without waiting. `inflights` has the last index of each unanswered MsgApp. */
   | { readonly state: 'StateReplicate'; readonly inflights: number[] }
-  /** A snapshot up to `index` has been on its way since the leader's `tick`. */
+  /** The leader sent a snapshot of the log up to `index` at time `tick`, and waits for the reply. */
   | { readonly state: 'StateSnapshot'; readonly index: number; readonly tick: number };
 
 /** What a leader knows about one member. Invariant: match < next. */

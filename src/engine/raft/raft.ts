@@ -44,13 +44,13 @@ export class Raft<Data, State> {
   #electionElapsed = 0;
   /** How many more ticks this member ignores vote requests for, because it recently heard from a leader. */
   #ticksUntilVoting: number;
-  /** The HardState of the last Ready. */
+  /** The term, vote and commit index that `ready()` last returned for saving. */
   #saved: HardState;
   #awaitsAdvance = false;
   #unsavedSnapshot: Snapshot<State> | undefined;
   readonly #messages: Message<Data, State>[] = [];
   readonly #messagesAfterSync: Message<Data, State>[] = [];
-  /** The member's own votes and acknowledgments. They count once the Ready that saves them is done. */
+  /** The member's votes and acknowledgments to itself. They only count once its state is on disk. */
   readonly #ownMessages: Message<Data, State>[] = [];
   #ownMessagesSyncing: Message<Data, State>[] = [];
   readonly #readStates: ReadState[] = [];
@@ -62,7 +62,7 @@ export class Raft<Data, State> {
     this.#term = persisted.hardState.term;
     this.#vote = persisted.hardState.vote;
     this.#saved = this.hardState;
-    // Don't vote right after a restart: a leader's lease may rely on a heartbeat answered before it.
+    // Don't vote right after a restart: a leader's lease may rely on our last heartbeat reply.
     this.#ticksUntilVoting = config.readOnlyOption === 'ReadOnlyLeaseBased' ? config.electionTick : 0;
     this.#resetElectionTimer();
   }
@@ -105,15 +105,15 @@ export class Raft<Data, State> {
   campaign({ transfer = false }: { readonly transfer?: boolean } = {}): void {
     if (this.leadership) return;
     const { log, id } = this;
-    // The others may still need this member to commit the entry that removes it.
+    // A removed voter may still campaign until the entry that removes it is committed.
     const isNeeded = isVoter(log.conf, id) || isVoter(log.confAt(log.committed), id);
     if (isNeeded) this.#askForVotes(transfer ? 'candidate' : 'pre-candidate', transfer);
     else this.#becomeFollower(this.#term);
   }
 
   /**
-   * Proposes an entry, by way of the leader. Returns false if the proposal was dropped. Even after true, it
-   * can get lost.
+   * Proposes an entry, forwarding it to the leader if needed. Returns false if the proposal was dropped. An
+   * accepted proposal can still get lost.
    */
   propose(data: Data): boolean {
     const { lead, leadership } = this;

@@ -7,7 +7,7 @@ const KILL_MICROS = millis(5);
 const DELETE_MICROS = millis(9);
 const EXEC_MICROS = millis(34);
 
-/** Runs a command that only takes time. containerd simulates its effect. */
+/** Records a runc command and waits for `span`. The command's effect is simulated in containerd. */
 const run = (runc: Runc, id: string, argv: string[], span: Micros): Promise<void> =>
   runc.run(id, argv, span, async () => {
     await runc.sim.sleep(span);

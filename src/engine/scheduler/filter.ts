@@ -24,7 +24,7 @@ const MIN_FEASIBLE_NODES_PERCENTAGE_TO_FIND = 5;
 export interface Filtered {
   readonly feasible: NodeInfo[];
   readonly diagnosis: Diagnosis;
-  /** A node to try first: the runner-up for an identical Pod just before (see opportunistic-batch.ts). */
+  /** The node to try first: the runner-up for the previous, identical Pod (see opportunistic-batch.ts). */
   readonly hint?: string | undefined;
   /** How many nodes were looked at. */
   readonly processed?: number;

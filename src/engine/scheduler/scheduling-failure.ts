@@ -21,7 +21,7 @@ import type { ScheduleResult, SchedulingContext, SearchContext } from './schedul
 
 const NO_NODES_MESSAGE = 'no nodes available to schedule pods';
 
-/** An assumed Pod, its node, and the state of its scheduling cycle. */
+/** A Pod that's assumed (placed in the cache, but not yet bound), its node, and its cycle's state. */
 type Placement = readonly [pod: ReadonlyPod, node: string, state: CycleState];
 
 /** Handles a rejection by a Reserve or Permit plugin. */

@@ -40,7 +40,7 @@ export interface SchedulerEvents {
   'cycle.started': {
     readonly pod: string;
     readonly attempt: number;
-    /** The plugins and extenders that don't have the name of a built-in plugin, if there are any. */
+    /** The names of any custom plugins and extenders, except plugins that replace a built-in one. */
     readonly custom?: readonly string[];
   };
   'nodes.prefiltered': {

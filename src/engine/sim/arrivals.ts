@@ -11,7 +11,7 @@ interface Arrival {
   arrived?: { readonly value: unknown };
 }
 
-/** An arrival as it's recorded while the simulation follows a real clock. */
+/** An arrival that was saved for replay. Arrivals are only saved while the simulation runs in real time. */
 export interface RecordedArrival {
   readonly id: number;
   readonly value: unknown;

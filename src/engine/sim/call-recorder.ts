@@ -1,6 +1,6 @@
 /**
- * The interface for reporting calls of custom plugins and hooks, so that a page can show them. They aren't in
- * the trace.
+ * Types for recording calls to custom plugins and admission hooks, so that a page can show them. These calls
+ * aren't in the trace.
  */
 
 export interface CallLabel {
@@ -10,7 +10,7 @@ export interface CallLabel {
   readonly method: string;
   /** The name of the Pod or other object that the call is about. */
   readonly object: string;
-  /** The node's name for `filter` and `score`, and otherwise the object's. */
+  /** Identifies the call's input: the node's name for `filter` and `score`, or else the object's name. */
   readonly input: string;
 }
 
@@ -23,11 +23,13 @@ export interface CallRecorder {
   record<T>(label: CallLabel, copyArguments: () => object, call: () => T): T;
   /** Returns a scheduler plugin that acts like this one, and records its calls. */
   wrapPlugin<Plugin extends { readonly name: string }>(plugin: Plugin): Plugin;
-  /** Attributes the next `host.readerError` to this call, instead of to the most recent one. */
+  /**
+   * Attributes the next `host.readerError` to the call with this `callee` and `input`, not the latest call.
+   */
   blame(callee: string, input: string): void;
   /**
-   * Sets the day (a round of a scheduler comparison, from 1) that later calls belong to. Without a day, they
-   * aren't saved.
+   * Sets the day (a round of a scheduler comparison, from 1) that later calls belong to. After `setDay()`
+   * without an argument, calls aren't saved.
    */
   setDay(day?: number): void;
 }

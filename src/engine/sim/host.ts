@@ -64,7 +64,7 @@ export const host = {
   dateReadAt: undefined as number | undefined,
   hasClusterDate: false,
   hasSeededRandom: false,
-  /** Creates seeded random numbers for the sandbox's worker, which would otherwise need its own copy of that code. */
+  /** Creates a seeded generator. The worker that runs programs uses this to avoid bundling RandomStream. */
   randomStream: (seed: number): RandomStream => new RandomStream(seed, 'program'),
   /** Sends a real HTTP request. Leave it undefined to use node-http.ts. Set it to null to turn sending off. */
   send: undefined as ((request: HttpRequest) => Promise<HttpAnswer>) | null | undefined,

@@ -1,6 +1,7 @@
 /**
- * Ends a Node.js process whose thread is stuck in a reader's controller, and says where. Only another thread can notice
- * that. The page and the build run programs in workers, which they stop themselves.
+ * Exits Node.js with an error if a reader's controller is stuck in an infinite loop. A second thread watches
+ * for that. The website and the build don't need this, because they run programs in workers that they can
+ * stop.
  */
 
 /** Tracks when a reader's code starts running, and when it returns. */
@@ -31,7 +32,7 @@ declare const process:
 const node = typeof process === 'undefined' ? undefined : process;
 
 const STUCK_SECONDS = 5;
-/** The longest name that fits in the shared memory, after a heartbeat counter and the name's length. */
+/** The longest controller name that fits in the shared memory: `[heartbeat count, name length, …name]`. */
 const NAME_MAX = 100;
 
 /** The watchdog thread's code. It stops the stuck thread through the inspector, except in a debugger. */
@@ -65,7 +66,8 @@ let watchdog: Watchdog | undefined;
 
 /** Starts the watchdog on the first call. Returns undefined outside the main thread of Node.js. */
 export function startNodeWatchdog(): Watchdog | undefined {
-  // A WebContainer may have neither threads nor an inspector. Its page stops the process.
+  // A WebContainer (Node.js in a browser) may lack threads and an inspector. There, the page stops the
+  // process.
   if (node?.versions?.webcontainer) return undefined;
   const threads = node?.getBuiltinModule?.('node:worker_threads') as Threads | undefined;
   if (watchdog || !threads?.isMainThread) return watchdog;

@@ -5,7 +5,7 @@ import { type PerSimulation, perSimulation } from './per-simulation.ts';
 export class Notes {
   readonly #reportedTopics = new Set<string>();
 
-  /** The notes that the interactive prompt hasn't shown yet. Undefined until it runs its first command. */
+  /** The notes that the interactive prompt hasn't shown yet. Undefined before the prompt's first command. */
   #forPrompt: string[] | undefined;
   #isPrompting = false;
 

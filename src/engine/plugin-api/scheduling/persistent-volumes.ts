@@ -1,5 +1,5 @@
 /**
- * Matches claims with volumes. The scheduler and the volume controller share these rules.
+ * Matches PersistentVolumeClaims with PersistentVolumes, for both the scheduler and the volume controller.
  * Source: k8s.io/component-helpers/storage/volume, helpers.go and pv_helpers.go, 1.36.4.
  */
 

@@ -1,6 +1,6 @@
 /**
- * A Pod's signature is made of the fields that the plugins look at. Pods with equal signatures get the same answers
- * from all plugins.
+ * Builds the fragments of a Pod's signature, which consists of the fields that scheduler plugins read. Pods
+ * with equal signatures get the same results from all plugins.
  * Source: k8s.io/kube-scheduler/framework, signers.go, 1.36.4.
  */
 

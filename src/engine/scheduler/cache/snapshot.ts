@@ -12,7 +12,7 @@ export class Snapshot {
   #list: NodeInfo[] = [];
   /** The nodes' names, in order. The array is replaced whenever the order changes. */
   names: readonly string[] = [];
-  /** Goes up when the node order changes or `changes` gets too long. Caches of node data then start over. */
+  /** A version that goes up when the node order changes or `changes` is cleared. It invalidates caches. */
   order = 0;
   /** A log of the nodes that have changed, as indexes into `list`. The oldest change is first. */
   readonly changes: number[] = [];

@@ -20,7 +20,7 @@ const KIND = 'KubeSchedulerConfiguration';
 /** The real scheduler's error messages name this place in its source. */
 const SCHEME = 'pkg/scheduler/apis/config/scheme/scheme.go:29';
 
-/** Loads an object, whose `kind` and `apiVersion` are optional. Throws the real scheduler's errors. */
+/** Loads a configuration object (`kind` and `apiVersion` are optional). Throws if it's invalid. */
 export const loadConfiguration = (source: SchedulerConfiguration = {}): CompleteConfiguration =>
   completeConfiguration({ apiVersion: API_VERSION, kind: KIND, ...deepCopy(source) }, JSON.stringify(source));
 

@@ -118,7 +118,9 @@ function checkSet({ sets, created, fail }: Draft, [point, type, method]: Point):
   }
 }
 
-/** The order at an extension point: overrides of MultiPoint, then MultiPoint, then the other plugins. */
+/**
+ * Orders an extension point's plugins: enabled both there and at MultiPoint, only at MultiPoint, only there.
+ */
 function orderAt({ sets, created, fail }: Draft, [point, type, method]: Point): string[] {
   const { enabled = [], disabled = [] } = sets[point];
   const explicit = enabled.map(({ name }) => name);

@@ -1,4 +1,4 @@
-/** Reads a scheduler's configuration and sets up its extenders. Most runs have neither. */
+/** Loads a scheduler's configuration and sets up its extenders. This module is loaded on demand. */
 import type { Simulation } from '../../sim/simulation.ts';
 import type { Extenders } from '../extenders/extenders.ts';
 import { loadConfiguration } from './configuration.ts';

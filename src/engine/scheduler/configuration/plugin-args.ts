@@ -12,7 +12,7 @@ import { type AddedAffinity, validateAddedAffinity } from './added-affinity.ts';
 import { durationNanos, printDuration } from './duration.ts';
 import { type Json, structs } from './schema.ts';
 
-/** The kind of a plugin's arguments in the schema, if it has any. */
+/** The name of the struct in schema.ts for a plugin's arguments, such as `v1.NodeAffinityArgs`, if any. */
 export const argsStructOf = (plugin: string): string | undefined =>
   `v1.${plugin}Args` in structs ? `v1.${plugin}Args` : undefined;
 

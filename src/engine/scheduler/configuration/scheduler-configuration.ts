@@ -1,4 +1,4 @@
-/** kubescheduler.config.k8s.io/v1. Source: k8s.io/kube-scheduler/config/v1/types.go, 1.36.4. */
+/** The types of a KubeSchedulerConfiguration. Source: k8s.io/kube-scheduler/config/v1/types.go, 1.36.4. */
 import type { TlsConfig } from '../../sim/http.ts';
 
 /** The keys of a profile's `plugins`: the extension points, and `multiPoint`. */

@@ -1,5 +1,5 @@
 /**
- * What the scheduler and an extender send each other. The names are capitalized in the JSON, too.
+ * The JSON bodies that the scheduler and an extender exchange. The capitalized field names are intended.
  * Source: k8s.io/kube-scheduler/extender/v1/types.go, 1.36.4.
  */
 import type { Node, Pod } from '../../api/generated/core-v1.ts';

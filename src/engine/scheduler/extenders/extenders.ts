@@ -125,7 +125,7 @@ export class Extenders {
     return { nodes: scores.nodes, plugins, totals, lots };
   }
 
-  /** Returns the candidates that all extenders accept, or an Error status if a required extender fails. */
+  /** Returns the preemption candidates that all extenders accept, or an Error if a required one fails. */
   async preempt(
     pod: ReadonlyPod,
     candidates: readonly PreemptionCandidate[],

@@ -4,7 +4,7 @@ import type { Snapshot } from '../cache/snapshot.ts';
 import { PerNodeCache } from './kept-by-node.ts';
 import { RecentlyUsed } from './recently-used.ts';
 
-/** Implements `handle.tally` without a cache, by calling `count` on every node. */
+/** Implements `handle.tally`, with which plugins count Pods across nodes. This version has no cache. */
 export function countAllNodes<T>({ start, count }: Omit<Tally<T>, 'key'>, nodes: readonly NodeInfo[]): T {
   const counts = start();
   for (const node of nodes) count(counts, node, 1);

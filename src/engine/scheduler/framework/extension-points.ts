@@ -6,7 +6,7 @@ export interface ProfilePlugin {
   readonly plugin: AnyPlugin;
   readonly weight: number;
   readonly builtIn: boolean;
-  /** The Handle behind the forwarding handle that a custom plugin's factory receives. */
+  /** The Handle that a custom plugin's calls are forwarded to. `isolatedPlugin` replaces its methods. */
   readonly handle?: Handle;
 }
 

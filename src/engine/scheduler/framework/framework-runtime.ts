@@ -462,8 +462,8 @@ export class Framework {
   async #normalize(plugin: AnyPlugin, scoring: Scoring, raw: Float64Array): Promise<Float64Array | Status> {
     const { pod, nodes, state } = scoring;
     if (!plugin.normalizeScore) return raw;
-    // Where possible, pass each distinct score to the plugin only once. Otherwise, the dummy range of 0 to 1
-    // turns off the shortcut for all-equal scores.
+    // With `byValue`, pass each distinct score to the plugin only once. Without it, use a dummy range, so
+    // that the `least === most` shortcuts below never apply.
     const byValue = this.#fastPath?.normalizesByValue(plugin) ?? false;
     const { least, most } = byValue ? rangeOf(raw) : { least: 0, most: 1 };
     const entryOf = byValue && least !== most ? new Map<number, PluginNodeScore>() : undefined;

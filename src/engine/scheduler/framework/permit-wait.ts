@@ -4,10 +4,10 @@ import { Status } from '../../plugin-api/scheduling/status.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { type Duration, formatDuration, micros, parseDuration, seconds } from '../../sim/time.ts';
 
-/** The longest that a Permit plugin may let a pod wait. */
+/** The longest that a Permit plugin may make a Pod wait. */
 const TIMEOUT_MICROS_MAX = seconds(15 * 60);
 
-/** A pod whose binding waits for Permit plugins. */
+/** A Pod whose binding waits for Permit plugins to allow it. */
 export class PermitWait {
   readonly pod: ReadonlyPod;
   readonly #sim: Simulation;

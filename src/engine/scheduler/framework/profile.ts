@@ -85,8 +85,8 @@ export const registeredEvents = (
   );
 
 /**
- * Wraps a custom plugin's hint to deep-copy its arguments. Hints run outside any scheduling cycle, so they
- * can't use the per-cycle copies.
+ * Wraps a custom plugin's queueing hint so that it gets deep copies of its arguments. Hints run outside
+ * scheduling cycles, so they can't use isolation/copies.ts.
  */
 function withCopies({ hint, ...event }: ClusterEventWithHint): ClusterEventWithHint {
   return hint ? { ...event, hint: (...objects) => hint(...deepCopy(objects)) } : event;
@@ -133,8 +133,8 @@ export function checkOrder(schedulerName: string, order: PluginOrder): void {
 }
 
 /**
- * Throws if the weights before any Score plugin add up to less than 0. kube-scheduler reports that as an
- * overflow.
+ * Throws if the running total of the Score plugins' weights is negative before the last one is added.
+ * kube-scheduler reports that as an overflow.
  */
 export function checkWeights(schedulerName: string, plugins: Iterable<ProfilePlugin>): void {
   let total = 0;

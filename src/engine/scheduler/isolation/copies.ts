@@ -38,7 +38,7 @@ export class Copies {
   cycle = 0;
   /** The fields that the plugin has used in this cycle. */
   #used: Field[] = [];
-  /** The copies that outlast a cycle, by their originals. */
+  /** Maps each original object to its copy, for the copies that are reused across cycles. */
   readonly #cache = new WeakMap<object, object>();
 
   readonly of = <T>(value: T): T =>

@@ -24,7 +24,7 @@ export interface IsolatedPlugin extends AnyPlugin {
 
 /**
  * Wraps a custom plugin so that its methods receive copies of their arguments.
- * @param factoryHandle The handle behind the plugin's factory. Its methods are replaced to return copies.
+ * @param factoryHandle The Handle that the plugin's factory uses. It's changed in place to return copies.
  */
 export function isolatedPlugin(plugin: AnyPlugin, factoryHandle?: Handle): IsolatedPlugin {
   const copies = new Copies();

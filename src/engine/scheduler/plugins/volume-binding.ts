@@ -45,7 +45,7 @@ const waitingForController = 'waiting for ephemeral volume controller to create'
 const reasonUnbound = 'pod has unbound immediate PersistentVolumeClaims';
 
 interface BindingState {
-  /** Undefined if the Pod doesn't have claims. */
+  /** The Pod's PersistentVolumeClaims, or undefined if it has none. */
   readonly claims?: PodClaims;
   readonly byNode: Map<string, PodVolumes>;
   allBound: boolean;

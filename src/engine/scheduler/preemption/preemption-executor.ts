@@ -1,4 +1,6 @@
-/** Deletes a preemption's victims. Source: framework/preemption/executor.go, 1.36.4. */
+/**
+ * Deletes the Pods that preemption has picked (victims). Source: framework/preemption/executor.go, 1.36.4.
+ */
 import type { ApiClient } from '../../api/client/client.ts';
 import { objectKey } from '../../api/object.ts';
 import { StatusError } from '../../api/status.ts';

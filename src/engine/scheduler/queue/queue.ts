@@ -46,7 +46,7 @@ export interface QueuedPodInfo extends QueuedPod {
   unschedulableCount: number;
   consecutiveErrors: number;
   backoffEnds: number | undefined;
-  /** The time of the last forced retry. A retry is forced after five minutes of being unschedulable. */
+  /** When the Pod was last retried just because it had been unschedulable for five minutes. */
   flushedAt: number | undefined;
   /** The plugins that rejected the Pod in its last attempt. */
   unschedulablePlugins: Set<string>;

@@ -271,6 +271,6 @@ const versionOf = ({ metadata }: Volume | Claim): bigint => BigInt(metadata.reso
 
 const isNewer = (a: Volume | Claim, b: Volume | Claim): boolean => versionOf(a) > versionOf(b);
 
-/** The type `VolumeBinder` is the interface of all binders. The value is the ClaimBinder class. */
+/** Exports `VolumeBinder` as both an interface and a constructor, which creates a ClaimBinder. */
 export type VolumeBinder = VolumeBinderInterface;
 export const VolumeBinder: new (handle: Handle, bindTimeoutSeconds: number) => VolumeBinder = ClaimBinder;
