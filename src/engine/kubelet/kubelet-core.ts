@@ -28,8 +28,8 @@ export interface KubeletOptions {
 /** The Pods that a kubelet runs from files. See static-pods/static-pods.ts. */
 export interface StaticPodSource {
   /**
-   * Whether `pod` is a static Pod or the mirror Pod of one. If so, this also brings the mirror Pod up to
-   * date.
+   * Whether `pod` is a static Pod or its mirror Pod (its copy in the API server). If so, this also queues an
+   * update of the mirror Pod.
    */
   mirrors(pod: ReadonlyPod): boolean;
 }

@@ -120,8 +120,8 @@ export class Kubelet implements WorkerContext {
   }
 
   /**
-   * Starts PLEG and the sync loop, unless they're already running. They work without the API server, and are
-   * all that static Pods need.
+   * Starts the sync loop and PLEG, which polls the runtime for container changes, unless they're already
+   * running. They work without the API server, and are all that static Pods need.
    */
   startSyncLoop(): void {
     const { name, updates } = this;
@@ -159,7 +159,7 @@ export class Kubelet implements WorkerContext {
       return;
     }
     const { operation, pod } = update;
-    // A mirror Pod only shows a static Pod in the API server. Unlike the static Pod, it has a resourceVersion.
+    // Don't run a mirror Pod, the API server's copy of a static Pod. Only the copy has a resourceVersion.
     if (pod.metadata.resourceVersion && this.staticPods?.mirrors(pod)) return;
     const uid = pod.metadata.uid ?? '';
     sim.step = operation === 'RECONCILE' && pod.status.phase !== 'Pending' ? STEP.statusPatch : STEP.syncPod;

@@ -90,7 +90,7 @@ export class PodWorker implements ManagedPod {
     try {
       const acted = await syncPod(this.#context, this, isFirst);
       this.#wasIdle = !acted;
-      // `syncPod` may have changed the textbook step (1 to 23). Restore the step, except in the first sync.
+      // Restore the textbook step that trace events are tagged with, except after the first sync.
       if (!isFirst) sim.step = step;
       emit('sync.finished', { pod });
       this.#changedAt = acted && (await pleg.relist(this.uid)) ? -1 : sim.now;

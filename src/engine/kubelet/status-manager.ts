@@ -28,7 +28,7 @@ interface Entry {
   readonly version: number;
   /** The textbook step (1 to 23) that this status update belongs to. */
   readonly step: Step | undefined;
-  /** All containers have exited and been cleaned up, so the Pod can be deleted from the API server. */
+  /** Whether all containers have exited and been cleaned up, so that the Pod object can be deleted. */
   readonly finished: boolean;
 }
 

@@ -33,14 +33,14 @@ export class Cgroup {
   /** The number of processes that the OOM killer has killed in this cgroup and its descendants. */
   oomKills = 0;
   readonly #sim: Simulation;
-  /** This cgroup, and those above it. */
+  /** This cgroup and its ancestors, from nearest to farthest. */
   readonly #lineage: readonly Cgroup[];
   readonly #settings = new Map<string, string>();
   #ooms = 0;
   #groupKills = 0;
   #peak = 0;
   #cpuTime = 0;
-  /** The CPU time that programs have asked for, and that the limit hasn't allowed yet. */
+  /** The backlog of CPU time, in microseconds, that programs want but `cpu.max` hasn't allowed yet. */
   #owed = 0;
   #busyCores = 0;
   #busySince: Micros;

@@ -3,7 +3,7 @@ import type { LinuxProcess } from './process.ts';
 
 /**
  * The program in a Kubernetes component's image. Returns its exit status, or undefined to fall back to the
- * generic stand-in program.
+ * placeholder program for images that aren't simulated.
  */
 export type ComponentProgram = (
   process: LinuxProcess,

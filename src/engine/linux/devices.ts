@@ -119,7 +119,7 @@ export function rawDisk(minor: number, bytes: number): Device {
 }
 
 function driver(sim: Simulation, nodeName: string, path: string | undefined): Partial<Device> {
-  // Reading takes time, so a program that never stops reading doesn't stop the clock.
+  // Each read takes a simulated millisecond. Otherwise, an endless read loop would freeze the simulation.
   const endless = (next: () => string) => (): Input => ({
     read: (wait) => wait<string>(`${path}`, (wake) => sim.after(millis(1), () => wake(next()))),
   });

@@ -10,7 +10,7 @@ const written = perSimulation(() => ({ bytes: 0 }));
 
 /**
  * Counts a write to a disk.
- * @param isOverfull Whether the volume now holds more than its claim's size.
+ * @param isOverfull Whether a PersistentVolume now holds more than its capacity.
  */
 export function countWrite(sim: Simulation, bytes: number, isOverfull: boolean): void {
   if ((written(sim).bytes += bytes) < NOTICEABLE_BYTES && !isOverfull) return;

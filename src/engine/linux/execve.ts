@@ -23,7 +23,7 @@ export function interpreterOf(script: string): [path: string, ...argument: strin
   return argument === undefined ? [path] : [path, argument];
 }
 
-/** Why a program can't be run. `strings` are its arguments, and its variables as `NAME=value`. */
+/** Returns the error code if a program can't run. `strings` are its arguments and `NAME=value` variables. */
 export function execveError(
   program: FileNode | undefined,
   strings: readonly string[],

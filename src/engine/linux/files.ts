@@ -39,7 +39,7 @@ export interface Directory extends Inode {
   readonly entries: Map<string, FileNode>;
   /** How many bytes the directory can hold. It's only set for the root of a tmpfs. */
   readonly capacity?: number;
-  /** The size of the disk, for the root of a claim's volume. It isn't enforced. */
+  /** The disk's size, if this is the root of a PersistentVolume. It isn't enforced. */
   diskBytes?: number;
   /** Deletes an entry. Only directories with computed contents have this method (see `liveDirectory`). */
   remove?(name: string): void;

@@ -67,7 +67,7 @@ export const LOOPBACK = '127.0.0.1';
 export interface ServiceRoute {
   /** The Service's namespace and name, such as `default/web`. */
   readonly service: string;
-  /** Undefined if the Service has no endpoints. */
+  /** The address that the connection is forwarded to. Undefined if the Service has no usable endpoint. */
   readonly endpoint: { readonly address: string; readonly port: number; readonly pod?: string } | undefined;
   /** Whether the packets are dropped, because a traffic policy asks for an endpoint on a node that has none. */
   readonly drops?: boolean;

@@ -1,4 +1,4 @@
-/** Ties each request to its server and its client, so that each side notices when the other one goes away. */
+/** Tracks a server's unanswered HTTP requests, and ends them if the server exits or the client gives up. */
 import type { Simulation } from '../sim/simulation.ts';
 import { type Micros, micros, seconds } from '../sim/time.ts';
 import { ConnectionError, type HttpRequest, type HttpResponse } from './network.ts';
@@ -63,7 +63,7 @@ export class OpenRequests {
         this.#open.delete(open);
         if (this.#open.size === 0) this.#whenIdle?.();
       }
-      // A machine that has lost its power doesn't close its connections.
+      // If the node is powered off, it can't reset the connection, so the client times out instead.
       if (!sim.outages.has(`containerd/${server.group.nodeName}`)) throw new ConnectionError('reset');
       await wait<void>('an answer', (end) => sim.after(SILENCE_MICROS, () => end(undefined)));
       throw new ConnectionError('timeout');

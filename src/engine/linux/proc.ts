@@ -1,4 +1,6 @@
-/** The files in /proc, as a group of processes sees them. Source: proc(5), proc_pid_status(5). */
+/**
+ * Generates /proc as one container's processes (a ProcessGroup) see it. Source: proc(5), proc_pid_status(5).
+ */
 
 import { everyCapability, isCapable } from './credentials.ts';
 import { device } from './devices.ts';

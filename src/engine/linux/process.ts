@@ -49,7 +49,7 @@ export interface HealthyApp {
   hasSkipped?: boolean;
 }
 
-/** What the processes of a container share. */
+/** The state that a container's processes share, such as namespaces. It isn't a POSIX process group. */
 export class ProcessGroup {
   readonly sim: Simulation;
   readonly files: MountNamespace;
@@ -76,8 +76,8 @@ export class ProcessGroup {
   /** What `dmesg` shows on this machine. */
   readonly kernelLog: string[];
   /**
-   * The clock of a lazily started server, while it replays the time since its container started. Its sleeps
-   * return at once until it reaches the present, or waits for something else.
+   * The clock of a server that the simulator only started on first use, while it replays the time since its
+   * container started. Its sleeps return at once until it reaches the present, or waits for something else.
    */
   catchingUp: Micros | undefined;
   /**
@@ -403,7 +403,7 @@ export class LinuxProcess {
     }
   }
 
-  /** Adds a note that blames an error on the simulator, unless the real program could have hit it too. */
+  /** Tells the reader that an error comes from the simulator, unless the real program could hit it too. */
   noteFailure(error: unknown): void {
     if (error instanceof Errno || error instanceof BrokenPipe) return;
     const name = error instanceof Error ? error.name : 'Error';

@@ -24,7 +24,7 @@ export interface Login {
   variables: ReadonlyMap<string, string>;
   /** The number of nested shells, such as from `sudo -i`. Each needs its own `exit`. */
   innerShells: number;
-  /** The user has typed `exit`. */
+  /** Whether the user has logged out with `exit`. */
   hasEnded: boolean;
 }
 

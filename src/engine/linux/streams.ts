@@ -59,7 +59,7 @@ export class BrokenPipe extends Error {
   override readonly name = 'BrokenPipe';
 }
 
-/** How much a pipe holds before its writer has to wait. */
+/** How many characters a pipe buffers before its writer blocks. */
 const PIPE_LENGTH_MAX = 65_536;
 
 export class Pipe implements Input, Output {

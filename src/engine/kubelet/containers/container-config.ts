@@ -98,8 +98,8 @@ export async function generateContainerConfig(
 }
 
 /**
- * A Pod gets environment variables for a Service if the Service has a cluster IP and is in the Pod's namespace.
- * Skips the `kubernetes` Service, because every container gets `KUBERNETES_SERVICE_HOST` and the like anyway.
+ * Whether a Pod gets environment variables for a Service, which must have a cluster IP and be in the Pod's
+ * namespace. Excludes `kubernetes`, because every container gets that Service's variables anyway.
  */
 const isLinkedTo =
   (pod: ReadonlyPod) =>

@@ -9,7 +9,7 @@
  */
 const entry = /[ \t]*(?:#.*|([^=\s](?:[^=\n]*[^=\s])?)=(?:'([^']*)'[ \t]*(?:#.*)?|[ \t].*))?(?:\n|$)/gy;
 
-/** The variable's first value, or '' if it has none. Undefined if a line before it is malformed. */
+/** Returns the first value of `key`, '' if it has none, or undefined if an earlier line is malformed. */
 export function readEnvFileValue(text: string, key: string): string | undefined {
   let read = 0;
   for (const [whole, name, value = ''] of text.matchAll(entry)) {

@@ -89,7 +89,8 @@ function oomScoreAdj(
   const share = rest / (spec.containers.length + (spec.initContainers?.length ?? 0));
   const counted = Math.max(requested(container), least) + share;
   const capacity = quantityValue(node?.status.capacity?.memory ?? '1P');
-  // The bounds keep a Burstable Pod between a Guaranteed one that uses all memory (3) and BestEffort (1,000).
+  // Clamp the score, so that the kernel kills a Burstable Pod after BestEffort ones (1,000), but no later
+  // than a Guaranteed one that uses all of the node's memory (-997 + 1,000 = 3).
   return clamp(1_000 - Math.floor((1_000 * counted) / capacity), 3, 999);
 }
 

@@ -20,7 +20,7 @@ import { StartError } from './start-error.ts';
  */
 export const RETRY_MICROS: Micros = seconds(10);
 const RETRY_MICROS_MAX = seconds(60);
-/** How often the kubelet's sync loop checks which Pods are due for a sync. */
+/** How often the kubelet checks which Pods are due for a sync, which matches their containers to the spec. */
 const TICK_MICROS = seconds(1);
 
 /** The reason to report for a failure in textbook step 19 (inspect the image) or 20 (create the container). */

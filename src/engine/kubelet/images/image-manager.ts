@@ -14,7 +14,7 @@ export class ImageManager {
   /** The credentials that each private image was pulled with, by the image's id. A real kubelet stores them on disk. */
   pulledWith: Map<string, Set<string>> = new Map();
   readonly #context: WorkerContext;
-  /** Images are pulled one at a time, because `serializeImagePulls` is on by default. */
+  /** The lock that allows one pull at a time, because `serializeImagePulls` is on by default. */
   readonly #pulling: Mutex;
 
   constructor(context: WorkerContext) {
@@ -22,7 +22,10 @@ export class ImageManager {
     this.#pulling = new Mutex(context.sim);
   }
 
-  /** Returns the image's id. Rejects with a StartError: ErrImagePull, ImagePullBackOff or ErrImageNeverPull. */
+  /**
+   * Pulls a container's image if needed, and returns its id. Rejects with a StartError such as ErrImagePull,
+   * ImagePullBackOff or ErrImageNeverPull.
+   */
   async ensure(
     { pod, pullBackOffs }: Worker,
     container: ReadonlyContainer,

@@ -13,7 +13,7 @@ import type { WorkerContext } from '../worker-context.ts';
 
 interface Credential {
   readonly auth: { readonly username: string; readonly password: string };
-  /** The values that identify the credential: its content, and the uid of its Secret, in case the password changes. */
+  /** The credential's identifiers: `user:password`, and its Secret's uid, which survives a new password. */
   readonly marks: readonly string[];
 }
 

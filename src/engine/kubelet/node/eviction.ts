@@ -62,7 +62,8 @@ const statsOf = ({ uid }: Worker, stats: Stats): Stats =>
   stats.filter(({ attributes }) => attributes.labels['io.kubernetes.pod.uid'] === uid);
 
 /**
- * Sorts Pods for eviction. Those that use more than they requested come first, by priority and then by their excess.
+ * Sorts Pods for eviction: first those that use more memory than they requested, then by lowest priority, and
+ * then by the largest excess.
  */
 const rankForEviction = (workers: readonly Worker[], stats: Stats): Worker[] =>
   workers

@@ -16,8 +16,8 @@ import type { WorkerContext } from '../worker-context.ts';
 /** How many containers of each name are kept: the newest, and one for `kubectl logs --previous`. */
 const CONTAINERS_TO_KEEP = 2;
 /**
- * The delay before an orphaned Pod's cgroup is destroyed. By then, its first container has received the stop
- * signal.
+ * The delay before destroying the cgroup of a Pod that was deleted while the kubelet was down. By then, its
+ * first container has received the stop signal.
  */
 const DESTROY_MICROS = millis(7);
 
@@ -67,7 +67,7 @@ function podOf(labels: Readonly<Record<string, string>>): Pod {
 
 /**
  * Stops the containers of Pods that were deleted while the kubelet was down. A kubelet that has just started
- * also passes `destroyCgroup`, which leaves them no time to shut down.
+ * also passes `destroyCgroup`, which kills the containers before they can shut down.
  */
 export async function stopOrphans(context: WorkerContext, destroyCgroup?: DestroyCgroup): Promise<void> {
   const { sim, cri, pleg, events } = context;

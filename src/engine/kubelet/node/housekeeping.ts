@@ -27,7 +27,7 @@ export function startHousekeeping(context: WorkerContext): void {
   };
   every('5s', 'runtime status', () => checkNetwork(context));
   every('10s', 'heartbeat', createHeartbeat(context));
-  // A random offset keeps the eviction checks from coinciding with PLEG's polls of the runtime.
+  // A random offset keeps eviction checks from coinciding with the once-a-second polls of the runtime.
   const offset = millis(sim.random(`${context.name} evictions`).below(1_000));
   every('10s', 'eviction manager', createEvictionCheck(context), offset);
   every('60s', 'garbage collector', () => collectGarbage(context), '50s');
@@ -43,7 +43,7 @@ export function startHousekeeping(context: WorkerContext): void {
   });
 }
 
-/** Maps a stored status to the kubelet's status that it matched, so that the two aren't compared again. */
+/** Caches which of the kubelet's Pod statuses matched the API server's, to avoid comparing them again. */
 type AgreedStatuses = WeakMap<object, object>;
 
 /** Writes a status again if someone else has changed it. Source: status_manager.go (`needsReconcile`), 1.36.4. */
@@ -53,7 +53,7 @@ function correctStatuses({ workers, statuses, podInformer }: WorkerContext, agre
     const local = statuses.get(pod);
     if (!stored || isTerminal(stored.phase) || agreed.get(stored) === local) continue;
     const patch = createStatusPatch(stored, mergePodStatus(stored, local));
-    // The order of the conditions doesn't matter.
+    // Ignore a patch that only reorders the conditions (`$setElementOrder`).
     if (Object.keys(patch).some((key) => !key.startsWith('$'))) statuses.retry(uid);
     else agreed.set(stored, local);
   }

@@ -70,6 +70,6 @@ async function replaceLog(
   entries.delete(name);
   entries.set(rotated, log);
   await reopen();
-  // A container that has just exited gets no new file, so it keeps the old one.
+  // If the runtime created no new log, because the container has just exited, undo the rotation.
   if (!entries.has(name) && entries.delete(rotated)) entries.set(name, log);
 }

@@ -5,7 +5,10 @@ import { StatusError } from '../../api/status.ts';
 import { formatDuration, micros, rfc3339, seconds } from '../../sim/time.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
-/** The node stops being Ready if the runtime, or PLEG, is silent for this long. */
+/**
+ * How long polls of the runtime may fail before the node reports that the runtime is down, and before it also
+ * reports PLEG (the Pod lifecycle event generator, which polls) as unhealthy.
+ */
 const RUNTIME_MICROS_MAX = seconds(30);
 const PLEG_MICROS_MAX = seconds(180);
 

@@ -15,9 +15,9 @@ import { createLeaseRenewer } from './lease-renewal.ts';
 import { checkNetwork, nodeConditionsOf, recordConditionEvent, reportNode } from './node-status.ts';
 
 /**
- * A startup hook that the cluster option `kubeSystem` installs. `read` waits until the kubelet's files allow
- * it to start, and returns a function that starts the static Pods. That function only resolves if the kubelet
- * knows the API server's address.
+ * A startup hook that the cluster option `kubeSystem` installs. `read` waits until the kubelet's
+ * configuration files are valid, and returns a function that starts the static Pods. That function only
+ * resolves if the kubelet knows the API server's address.
  */
 export const kubeletFiles: PerSimulation<{
   read?: (kubelet: Kubelet, hasRebooted: boolean) => Promise<() => Promise<void>>;

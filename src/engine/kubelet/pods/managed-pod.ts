@@ -4,7 +4,7 @@ import type { Probes } from '../prober/probes.ts';
 import type { Worker } from '../worker-context.ts';
 import type { Allocation } from './resize.ts';
 
-/** What a Pod's worker remembers from one sync to the next. */
+/** The state that a Pod's worker keeps between syncs. A sync makes the containers match the Pod's spec. */
 export interface ManagedPod extends Worker {
   /** When the kubelet first saw the Pod, in RFC 3339. */
   readonly firstSeen: string;

@@ -34,7 +34,7 @@ export async function terminatePod(context: WorkerContext, worker: ManagedPod): 
   // Take a snapshot, because a sync ignores changes to the Pod that arrive while it runs.
   const podSnapshot = worker.allocation.pod;
   reportStatus(context, worker, podSnapshot);
-  // Read this before stopping, so that an init container that exits with 0 on its stop signal doesn't count.
+  // Read this before stopping, because an init container that exits with 0 on SIGTERM would look complete.
   const wasInitialized = isConditionTrue(statuses.get(worker.pod), 'Initialized');
   const { metadata, spec } = worker.pod;
   const isEvicted = worker.ending?.reason === 'Evicted';
@@ -97,7 +97,7 @@ async function stop(
   for (;;) {
     try {
       await killPod(context, pod, graceSeconds);
-      // An evicted pod's containers are removed as soon as PLEG sees them end, which can be before the last status.
+      // Remove an evicted Pod's exited containers now. A real kubelet may do so before it reports the status.
       const { containers } = pleg.status(pod.metadata.uid ?? '');
       const exited = containers.filter(({ state }) => state === 'CONTAINER_EXITED');
       if (isEvicted) await removeContainers(context, exited);

@@ -110,7 +110,7 @@ export class ProbeWorker {
     const { sim, random } = this.#context;
     sim.step = STEP.statusPatch;
     const period = seconds(this.#probe.periodSeconds ?? 10);
-    // This keeps a kubelet that has just started from running all probes at once.
+    // Add a random delay, so that a kubelet that has just restarted doesn't run all probes at once.
     if (sim.now - restartTimeOf(this.#context) < period) await sim.sleep(micros(random.below(period)));
     for (let next = sim.now; await this.#check(); ) {
       next = Math.max(next + period, sim.now) as typeof next;

@@ -24,7 +24,9 @@ import { resourceMetrics } from './resource-metrics.ts';
 
 type ServerResponse = ReturnType<KubeletServer>;
 
-/** Answers a request. The trace shows the work in step 21, where containers run. */
+/**
+ * Answers a request. Its trace events belong to the textbook's step 21, which is about running containers.
+ */
 export const serve = (context: WorkerContext, request: KubeletRequest): ServerResponse =>
   context.sim.inStep(STEP.runc, () => handleRequest(context, request));
 

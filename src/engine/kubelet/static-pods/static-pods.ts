@@ -30,7 +30,7 @@ interface Manifest {
 
 /** How often the files are checked for changes. A real kubelet uses inotify instead. */
 const POLL_INTERVAL = '1s';
-/** A real kubelet also rereads all files every 20 seconds, and logs their errors again. */
+/** The number of polls between repeats of a file's errors. A real kubelet rereads all files every 20 s. */
 const POLLS_PER_REREAD = 20;
 
 export class StaticPods implements StaticPodSource {

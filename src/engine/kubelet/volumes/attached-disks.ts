@@ -1,7 +1,8 @@
 /**
- * The kubelet's half of attaching a disk. It lists the disk in its Node's `volumesInUse`, so that the controller won't
- * detach it, and waits until it appears in `volumesAttached`.
- * Source: pkg/kubelet/volumemanager, and `VerifyControllerAttachedVolume` in pkg/volume/util/operationexecutor, 1.36.4.
+ * The kubelet's part in attaching a disk. It lists the disk in its Node's `volumesInUse`, so that the
+ * attach/detach controller won't detach it, and waits until the disk appears in `volumesAttached`.
+ * Source: pkg/kubelet/volumemanager, and `VerifyControllerAttachedVolume` in
+ * pkg/volume/util/operationexecutor, 1.36.4.
  */
 
 import { attachableName } from '../../api/attachable-volumes.ts';
@@ -15,8 +16,8 @@ import { StartError } from '../containers/start-error.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
 /**
- * The disks that each Pod uses, keyed by the Pod's set in `volumes.mounted`. They count as in use until the
- * kubelet drops that set.
+ * The disks that each Pod uses. The key is the Pod's Set of volume names in `volumes.mounted`, so the disks
+ * count as in use until the kubelet unmounts the Pod's volumes.
  */
 const disksOf = new WeakMap<object, readonly string[]>();
 

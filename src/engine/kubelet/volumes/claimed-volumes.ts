@@ -68,7 +68,7 @@ export async function setUpClaim(
     return;
   }
   const disk = localPath ? systemDisk(sim, nodeName) : diskOf(sim, 'storage');
-  // Readers can't add a device to a node, so one is created when a volume names it.
+  // Create the block device on first use, because there's no other way to add one to a simulated node.
   const allDevices = makeDirectories(diskOf(sim, 'storage'), '/dev').entries;
   const device =
     nodeAt(disk, path) ?? place(disk, path, rawDisk((allDevices.size + 1) * MINORS_PER_DISK, bytes));

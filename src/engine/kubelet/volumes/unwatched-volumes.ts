@@ -50,7 +50,7 @@ export function checkObjectsWatched(
   return false;
 }
 
-/** Tries a Pod's volumes again and again, for as long as the Pod waits for the node's network. */
+/** Simulates the failing mount attempts of a Pod that waits for the node's network, with their Events. */
 export function mountWithoutNetwork(context: WorkerContext, worker: Worker): void {
   const { sim, name, volumes } = context;
   const { pod, uid } = worker;

@@ -1,6 +1,6 @@
 /**
- * How much of a ResourceQuota an object uses. For a Pod, that's what it requests, and for a claim, its
- * storage. Other objects count as one.
+ * Calculates how much of a ResourceQuota an object uses, such as a Pod's requests and limits, a
+ * PersistentVolumeClaim's storage, or a Service's node ports. Most other objects just count as one.
  * Source: pkg/quota/v1/evaluator/core, k8s.io/apiserver/pkg/quota/v1/generic, 1.36.4.
  */
 

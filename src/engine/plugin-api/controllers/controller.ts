@@ -1,4 +1,7 @@
-/** The API for your own controllers, which controllers/own runs. Source: sigs.k8s.io/controller-runtime. */
+/**
+ * The API for custom controllers. The code in controllers/own/ runs them. Source:
+ * sigs.k8s.io/controller-runtime.
+ */
 
 import type { CronJob, Job } from '../../api/generated/batch-v1.ts';
 import type {

@@ -1,4 +1,7 @@
-/** All built-in roles and bindings. They load when a request reads roles, or the core policy denies it. */
+/**
+ * All built-in roles and bindings. A cluster starts with only a core subset. This file loads when a request
+ * reads roles, or when that subset doesn't allow a request.
+ */
 import type { ClusterRole, PolicyRule, Role, RoleBinding } from '../../../api/types/rbac-v1.ts';
 import { AGGREGATE, parseBootstrapPolicy } from './bootstrap-policy.ts';
 import { policy } from './generated/policy.ts';
