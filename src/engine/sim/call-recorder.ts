@@ -29,7 +29,7 @@ export interface CallRecorder {
   blame(callee: string, input: string): void;
   /**
    * Sets the day (a round of a scheduler comparison, from 1) that later calls belong to. After `setDay()`
-   * without an argument, calls aren't saved.
+   * without an argument, calls aren't saved. Use 0 outside a comparison.
    */
   setDay(day?: number): void;
 }

@@ -70,7 +70,7 @@ export class Process {
   resuming: (() => void) | undefined;
   /** How many timers from `Simulation.timer` this process has pending. */
   timers = 0;
-  /** Whether the process is blocked because its custom code awaits one of those timers. */
+  /** Whether the process is blocked because a custom plugin or hook awaits a `Simulation.timer`. */
   awaitsTimer = false;
   #whenEnded: (() => void)[] = [];
 
@@ -140,7 +140,10 @@ const ARRIVALS = 'arrivals';
 
 interface OutsideCall {
   readonly name: string;
-  /** True if the call began during a wait for an outside result. The clock may then move despite the wait. */
+  /**
+   * Whether an outside result was pending when this call began. If so, the clock moves without waiting for
+   * it.
+   */
   readonly meanwhile: boolean | undefined;
   /** An Error whose stack shows which line of code led to `Simulation.call`. */
   readonly madeAt: Error;
@@ -269,8 +272,8 @@ export class Simulation {
   }
 
   /**
-   * Like `sleep`, but for custom code, which may go on without awaiting the result, as in `timer('2s').then(…)`.
-   * The calling process only blocks once it turns out to be waiting. See `#unstick`.
+   * Like `sleep`, but for custom code, which may not await the result, as in `timer('2s').then(…)`. The
+   * calling process is only marked as blocked if it does await it. See `#unstick`.
    */
   timer(span: Duration): Promise<void> {
     const length = parseDuration(span);

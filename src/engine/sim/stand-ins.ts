@@ -25,7 +25,9 @@ export interface StandInOptions {
   readonly hostPaths?: Readonly<Record<string, string>>;
   /** Whether an empty folder takes the place of a volume that needs a driver or a server. */
   readonly volumes?: boolean;
-  /** Whether the webhooks in stored configurations allow every request without being called. */
+  /**
+   * Whether admission webhooks that are registered through the API allow every request without being called.
+   */
   readonly webhooks?: boolean;
 }
 

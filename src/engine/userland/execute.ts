@@ -1,4 +1,4 @@
-/** Finds the program that a process names, and runs it. */
+/** Finds the simulated program for a process's command line, and runs it. */
 
 import { ownValue } from '../api/own-value.ts';
 import { componentPrograms } from '../linux/component-programs.ts';
@@ -177,8 +177,8 @@ async function runStandIn(
   const component = componentPrograms(process.sim).get(process.group.image.repository);
   const running = process === main && component?.(process, args);
   if (running) return running;
-  // Exit successfully if the app is meant to finish, as in a Job, or if a script captures the output and so
-  // waits for the end.
+  // Exit with 0 if the app is meant to finish, as in a Job. Do the same if a script captures its output, as
+  // in `$(app)`, because the script would otherwise wait forever.
   if (app && rootAncestorOf(process) === main && (app.finishes || process.output !== main.output)) {
     app.hasSkipped = true;
     return 0;
@@ -204,11 +204,11 @@ const rootAncestorOf = (process: LinuxProcess): LinuxProcess =>
 const isServer = (process: LinuxProcess, main: LinuxProcess | undefined): boolean =>
   main !== undefined && (process === main || process.parent === main || process.output === main.output);
 
-/** The entrypoint of an unknown image. Many images have none, so arguments that start with a command run as one. */
+/** Runs an unknown image's entrypoint. Many images have none, so if `args` is a known command, runs that. */
 function standInEntrypoint(process: LinuxProcess, args: readonly string[]): Promise<number> {
   const [first = ''] = args;
   const path = first && findExecutable(process, first);
-  // The web servers need files that only their own images have.
+  // Exclude nginx and httpd, because they need files that only their own images have.
   if (!path && Object.hasOwn(programs, first) && !/nginx|httpd/.test(first))
     return runAndReportErrors(process, programs[first] as Program, args.slice(1));
   const node = path ? process.files.find(path).node : undefined;

@@ -1,6 +1,4 @@
-/**
- * The `diff` command. `defaultFormat` applies without `-u`: it's unified for busybox, and normal on a node.
- */
+/** The `diff` command. Without `-u`, it prints `defaultFormat`: busybox uses unified, and GNU uses normal. */
 
 import { unifiedDiff } from '../api/encoding/unified-diff.ts';
 import type { LinuxProcess } from '../linux/process.ts';

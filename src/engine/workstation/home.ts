@@ -1,4 +1,4 @@
-/** Converts between a command's `files` option and the workstation's file system. */
+/** Converts between a command's `files` option and the file system of the machine where kubectl runs. */
 import { setOwn } from '../api/own-value.ts';
 import type { CommandOptions } from '../kubectl/terminal/terminal.ts';
 import {

@@ -51,7 +51,7 @@ const IN_OBJECT = 2;
 export const identity: JqFilter = { kind: 'identity' };
 const literal = (value: unknown): JqFilter => ({ kind: 'literal', value });
 
-/** The filter for a word such as `.name`. */
+/** Builds the filter for a field access token, such as `.name`. */
 const fieldOf = (of: JqFilter, word: string): JqFilter => ({
   kind: 'field',
   of,
@@ -115,7 +115,7 @@ class Parser {
     return left;
   }
 
-  /** Reads a filter and the word that closes it. */
+  /** Parses a filter, and consumes the token that closes it, such as `)`. */
   #until(closer: string): JqFilter {
     const filter = this.filter();
     this.#expect(closer);

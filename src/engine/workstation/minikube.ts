@@ -1,4 +1,4 @@
-/** The few commands of minikube that make sense when there's a cluster already. */
+/** A minimal `minikube` for a cluster that's already running: start, status, ip, service and node. */
 import { ConnectionError } from '../linux/network.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 import { clusterNetworkOf } from './network.ts';

@@ -60,7 +60,7 @@ export function workstationNetwork(sim: Simulation, onError?: (text: string) => 
         return { ...localListener, ...(http && { http: (request, wait) => http(fromHere(request), wait) }) };
       const network = await clusterNetworkOf(sim);
       if (isLocal(address)) throw new ConnectionError('refused');
-      // The addresses of Pods and Services only mean something in the cluster.
+      // Pod and Service IPs (10.x.x.x) aren't reachable from outside the cluster.
       const isInside = address.startsWith('10.');
       const apiServer = isInside ? undefined : network.apiServerAt(address, port);
       if (apiServer) return apiServer;

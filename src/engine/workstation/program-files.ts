@@ -1,4 +1,4 @@
-/** The YAML files next to a program. A page hands them over in `host.files`, and Node.js reads them from the disk. */
+/** Loads the YAML files next to a program: from `host.files` in a browser, or from the disk in Node.js. */
 import { fileText } from '../api/encoding/file-text.ts';
 import { host } from '../sim/host.ts';
 
@@ -45,7 +45,7 @@ function ifReadable<Item>(read: () => Item[]): Item[] {
   try {
     return read();
   } catch {
-    // Most programs have no such files. If one needs a file that's missing, kubectl or `readFile` says so.
+    // Ignore the error: most programs have no subfolder, and kubectl or `readFile` reports a missing file.
     return [];
   }
 }

@@ -67,7 +67,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
   const { sim, files: inputFiles, env = {}, stdin = '', terminal, interruptAfter, ...others } = environment;
   const { kubeconfig } = environment;
   const files: Record<string, string> = {
-    // kubectl knows the administrator's kubeconfig without reading it. Other programs need the file.
+    // The simulated kubectl has its kubeconfig built in. Create the file for lines like `cat ~/.kube/config`.
     ...(kubeconfig.context &&
       line.includes('.kube') && { [kubeconfig.path]: toYaml(configObject(buildDefaultConfig(kubeconfig))) }),
     ...inputFiles,
@@ -177,7 +177,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
         });
   const runner = new Shell(shell, 'sh');
   for (const [name, value] of Object.entries(env).filter(isElement)) if (value) runner.set(name, value);
-  // `$?` is from the last shell line, unless a kubectl command has run on its own since.
+  // Initialize `$?` from the previous shell line, or from a later kubectl command that ran without a shell.
   const lastCommand = () => environment.trace.events.findLast((event) => event.kind === 'command.finished');
   const [command, before] = [lastCommand(), history(sim).last];
   runner.status = (before?.commandId === command?.id ? before?.exitCode : command?.data.exitCode) ?? 0;

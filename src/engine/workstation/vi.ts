@@ -36,7 +36,7 @@ export async function vi(
     return process.fail(`${editor} needs a terminal. In a program, use sed -i or cat > ${file}.`);
   const written = saved;
   const writeError = written === text ? undefined : errnoOf(() => process.files.write(path, user, written));
-  // The editor has closed, so the text would be lost if it weren't printed.
+  // Print the unsaved text, because the editor has already closed and the text would be lost.
   if (writeError)
     return process.fail(`${editor}: can't write ${file}: ${writeError.message}. Your text was:\n${written}`);
   return 0;

@@ -13,7 +13,7 @@ export function parseByteSize(text: string): number {
   return Number(count) * (units[unit] ?? 1);
 }
 
-/** Copies until the input ends, or up to a limit. Returns how much it has copied. */
+/** Copies `input` to `output` until it ends, or up to `limit` characters. Returns the number copied. */
 export async function copy(
   { wait }: LinuxProcess,
   input: Input,

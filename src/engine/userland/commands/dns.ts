@@ -1,4 +1,4 @@
-/** Programs that look up names. Source: busybox 1.35, bind 9.18, glibc's getent. */
+/** DNS lookup commands: nslookup, dig, host and getent. Source: busybox 1.35, bind 9.18, glibc's getent. */
 import { type DnsRecord, isIpv4, type RecordType, reverseName } from '../../api/dns.ts';
 import type { DnsResult } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';

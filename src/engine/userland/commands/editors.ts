@@ -26,7 +26,7 @@ export const sed: Program = async (process, typed) => {
   const script = expressions.length > 1 ? expressions.join('\n') : (flags.get('e') ?? operands[0] ?? '');
   const files = flags.has('e') ? operands : operands.slice(1);
   const extended = flags.has('E') || flags.has('r');
-  // A range remembers where it began, so each file gets its own edits.
+  // Parse the script again for each file, because line ranges such as `2,/end/` are stateful.
   const edits = (): Edit[] =>
     (script.match(ONE_EDIT) ?? [])
       .filter((text) => text.trim())
@@ -68,7 +68,7 @@ function applyEdits(text: string, edits: readonly Edit[], isQuiet: boolean): str
 const ADDRESS = String.raw`\d+|\$|\/(?:\\.|[^/])*\/`;
 const COMMAND = new RegExp(String.raw`^(${ADDRESS})?(?:,(${ADDRESS}|\+\d+))?\s*(!?)\s*(.*)$`, 's');
 
-/** Selects the lines that match an address, or those in each range from one address to the other. */
+/** Builds the line filter for a sed address, such as `3` or `/re/`, or for a range, such as `3,/re/`. */
 function selectorOf(from: string, to: string | undefined, extended: boolean): Edit['applies'] {
   const matcherOf = (address: string): Edit['applies'] => {
     if (!address.startsWith('/'))
@@ -79,13 +79,13 @@ function selectorOf(from: string, to: string | undefined, extended: boolean): Ed
   const starts = matcherOf(from);
   if (to === undefined) return starts;
   const ends = matcherOf(to);
-  // `0,/re/` is open before the first line, so it can end there.
+  // The range `0,/re/` starts before line 1, so a match on line 1 can end it.
   let startedAt = from === '0' ? 0 : undefined;
   return (line, number, last) => {
     if (startedAt === undefined && !starts(line, number, last)) return false;
     startedAt ??= number;
     const lastNumber = Number(to) + (to.startsWith('+') ? startedAt : 0);
-    // A pattern isn't tried on the line that starts the range.
+    // The end pattern isn't tested against the line that starts the range.
     if (Number.isNaN(lastNumber) ? number > startedAt && ends(line, number, last) : number >= lastNumber)
       startedAt = undefined;
     return true;

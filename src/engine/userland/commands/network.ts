@@ -28,7 +28,7 @@ interface RequestOptions {
   readonly trustsServer: boolean;
   /** How long the client waits before it gives up. */
   readonly timeoutSeconds: number;
-  /** A shorter limit for opening the connection. */
+  /** The timeout for just opening the connection, as in `curl --connect-timeout`. */
   readonly connectSeconds?: number;
   /** Whether the DNS lookup is exempt from the timeout. */
   readonly dnsIgnoresTimeout?: true;
@@ -389,7 +389,7 @@ export const ping: Program = async (process, args) => {
   const address = await resolveHost(process, host);
   if (address === undefined) return process.fail(`ping: bad address '${host}'`);
   await process.print(`PING ${host} (${address}): 56 data bytes\n`);
-  // The ping in the busybox image only knows raw sockets.
+  // The busybox image's ping only uses raw sockets, which need CAP_NET_RAW.
   if (errnoOf(() => openPingSocket(process, process.group.image.repository === 'library/busybox')))
     return process.fail('ping: permission denied (are you root?)');
   const count = Number(flags.get('c') ?? Number.POSITIVE_INFINITY);

@@ -45,7 +45,7 @@ function dialectOf(process: LinuxProcess, name: string): Dialect {
   return WITH_DASH.test(process.group.image.repository) ? 'dash' : 'bash';
 }
 
-/** Runs each line as soon as it's complete. With a terminal, it shows a prompt. */
+/** Runs an interactive shell, which reads commands from standard input. Only shows a prompt on a terminal. */
 async function interact(process: LinuxProcess, runner: Shell, name: string): Promise<number> {
   for (let script = ''; ; ) {
     if (process.isTerminal(0)) await process.print(script ? '> ' : prompt(process, name));

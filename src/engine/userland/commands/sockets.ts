@@ -1,4 +1,4 @@
-/** Programs that list the sockets that listen. Source: busybox 1.37 (netstat), iproute2 6.15 (ss). */
+/** Commands that list listening sockets. Source: busybox 1.37 (netstat), iproute2 6.15 (ss). */
 import { ANY_PORT } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { readOptions } from '../options.ts';

@@ -17,9 +17,9 @@ type AppResponse = string | Partial<HttpResponse>;
 
 interface App {
   readonly port: number;
-  /** The environment variable that changes its port. */
+  /** The environment variable that overrides `port`. */
   readonly portVariable?: string;
-  /** Where the real program reads its configuration, which this one ignores. */
+  /** The path of the real app's configuration. The simulated app ignores it. */
   readonly configuration?: string;
   /** The command-line flags that are simulated. Any other flag triggers a "not simulated" note. */
   readonly flags?: readonly string[];
@@ -77,7 +77,7 @@ const httpd: App = {
   },
 };
 
-/** Healthy for 10 seconds, and then failing. This is Kubernetes' example of an HTTP liveness probe. */
+/** An app that starts failing after 10 seconds, from Kubernetes' example of an HTTP liveness probe. */
 const liveness: App = {
   port: 8080,
   answer: ({ group, startedAt }) => {
@@ -99,7 +99,7 @@ const apps: Readonly<Record<string, App>> = {
   'google-samples/node-hello': { port: 8080, lacksHandler: true, answer: () => 'Hello Kubernetes!' },
   'e2e-test-images/agnhost': agnhost,
   'library/httpd': httpd,
-  // Each request computes a million square roots.
+  // The real image computes a million square roots per request.
   'hpa-example': { port: 80, work: millis(10), answer: () => 'OK!' },
   'dgkanatsios/simpleapp': hostnameOnly(8080),
   serve_hostname: hostnameOnly(9376),

@@ -34,7 +34,7 @@ const mysqlAdmin: Program = async (process, args) => {
   return process.fail(`mysqladmin: connect to server at '${host}' failed`);
 };
 
-/** A client that runs one statement. The databases here have no tables, so they only know `SELECT 1`. */
+/** Creates an SQL client that runs the statement given with `option`. Only `SELECT <number>` is supported. */
 const sqlClient =
   (option: readonly [string, string], port: number, show: (value: string) => string): Program =>
   async (process, args) => {

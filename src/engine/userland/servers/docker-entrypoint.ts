@@ -1,4 +1,6 @@
-/** The last line of the official images' `docker-entrypoint.sh`, which is `exec "$@"`. Source: their repositories. */
+/**
+ * Simulates `exec "$@"`, which ends the official images' `docker-entrypoint.sh`. Source: their repositories.
+ */
 
 import { ownValue } from '../../api/own-value.ts';
 import type { LinuxProcess } from '../../linux/process.ts';

@@ -50,7 +50,7 @@ export const simulatedDirectives: readonly string[] = [
 const HARMLESS =
   /^(user|error_log|types|use|multi_accept|charset|sendfile|gzip(_.*)?|tcp_no(delay|push)|keepalive(_timeout|_requests)?|worker_(connections|rlimit_nofile)|.*_temp_path|.*_hash_.*|.*_buffer.*|proxy_(http_version|send_timeout|redirect))$/;
 
-/** The blocks in which a directive may appear. The first match counts. */
+/** The blocks in which each directive may appear. The first pattern that matches its name applies. */
 const contexts: readonly (readonly [RegExp, string])[] = [
   [/^(worker_connections|use|multi_accept)$/, 'events'],
   [/^(daemon|pid|user|events|http|worker_.*)$/, 'main'],

@@ -13,8 +13,8 @@ export const dockerEntrypoint: Program = async (process, args) => {
 };
 
 /**
- * Implementations of the image's setup scripts, whose files are empty here. Its two other scripts do nothing
- * by default.
+ * Implements the image's setup scripts, whose simulated files are empty. The image's two other scripts do
+ * nothing by default.
  */
 const imageScripts: Readonly<Record<string, (process: LinuxProcess) => Promise<void>>> = {
   [`${FOLDER}/10-listen-on-ipv6-by-default.sh`]: listenOnIpv6,
@@ -24,7 +24,7 @@ const imageScripts: Readonly<Record<string, (process: LinuxProcess) => Promise<v
 async function runScripts(process: LinuxProcess): Promise<void> {
   const { files, user } = process;
   const log = (text: string): Promise<void> => logSetup(process, `/docker-entrypoint.sh: ${text}`);
-  // Links don't count, so a ConfigMap that's mounted over the whole folder makes it look empty.
+  // The real script ignores symlinks, so a ConfigMap mounted over the whole folder makes it look empty.
   if (!files.exists(FOLDER) || !files.list(FOLDER, user).some(([, { kind }]) => kind === 'file'))
     return log(`No files found in ${FOLDER}/, skipping configuration`);
   await log(`${FOLDER}/ is not empty, will attempt to perform configuration`);

@@ -69,8 +69,8 @@ export async function forwardToUpstream(
 ): Promise<HttpResponse | { readonly status: number; readonly error: string }> {
   let failure = { status: 502, error: 'no live upstreams while connecting to upstream' };
   const first = upstream.turn++ % upstream.servers.length;
-  // Tell apart errors from `wait`, which abort the request, and upstream errors, after which the next server
-  // is tried.
+  // Track whether `wait` failed. That aborts the request, whereas after an upstream's error, nginx tries the
+  // next server.
   let isAbandoned = false;
   const watched: Wait = (waitsFor, register) =>
     wait(waitsFor, register).catch((error: unknown) => {

@@ -1,6 +1,6 @@
 /**
- * How nginx answers a request. It picks a `server` and a `location`, and then returns a text, asks another server, or
- * reads a file. Source: nginx 1.30, ngx_http_core_module.
+ * Handles an HTTP request as nginx does: picks a `server` and a `location`, and then runs `return` or
+ * `proxy_pass`, or serves a file. Source: nginx 1.30, ngx_http_core_module.
  */
 
 import { ownValue } from '../../api/own-value.ts';
@@ -42,7 +42,7 @@ interface Scope extends Exchange {
   readonly uri: string;
   readonly location: Directive | undefined;
   readonly variables: Readonly<Record<string, string>>;
-  /** The directives with this name, from the innermost block that has any. */
+  /** Returns the values of each directive with this name, from the innermost block that has any. */
   inherited(name: string): readonly (readonly string[])[];
 }
 

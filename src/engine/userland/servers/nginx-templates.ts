@@ -1,5 +1,5 @@
 /**
- * How nginx's image fills in configuration files: it copies templates and puts in the values of variables.
+ * Generates nginx's configuration files from templates, by substituting environment variables.
  * Source: nginx/docker-nginx, entrypoint/20-envsubst-on-templates.sh.
  */
 import { Errno, parentOf } from '../../linux/files.ts';

@@ -26,7 +26,7 @@ export const unknownServer: Program = async (process) => {
     app.hasServed = true;
     return runHealthyServer(process, app.ports.length > 0 ? app.ports : [ANY_PORT]);
   }
-  // Skip the warning for the image's own entrypoint, because the interactive prompt already shows one.
+  // Don't report the image's default entrypoint as unsimulated, because the interactive prompt already does.
   if (process.name !== (ownValue(standInPrograms, repository) ?? '/stand-in'))
     process.notSimulated(
       `the program ${process.name}`,

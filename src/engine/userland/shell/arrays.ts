@@ -1,6 +1,6 @@
 /**
- * bash's arrays, which are stored among the shell's other variables. `a[1]` is the variable of that name, and `a[0]` is
- * `a` itself. An associative array also has the variable `a[]`.
+ * Implements bash's arrays on top of plain variables. Element 1 of `a` is stored as a variable named `a[1]`,
+ * and element 0 as `a`. A variable named `a[]` marks the array as associative.
  */
 import { evaluateArithmetic } from './arithmetic.ts';
 
@@ -32,7 +32,7 @@ export function keysOf(shell: ShellVariables, name: string): string[] {
 export const endOf = (shell: ShellVariables, name: string): number =>
   Number(keysOf(shell, name).at(-1) ?? -1) + 1;
 
-/** The variable that `a`, `a[i + 1]` or `a[-1]` stands for. */
+/** Resolves a reference to the name of the variable that stores it: `a[i + 1]` is `a[3]` if `i` is 2. */
 export function variableOf(shell: ShellVariables, reference: string): string {
   const [, name, subscript = ''] = /^(\w+)\[(.+)\]$/s.exec(reference) ?? [];
   if (name === undefined) return reference;

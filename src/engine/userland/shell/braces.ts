@@ -2,7 +2,7 @@
 import { ExpansionError, type Word, type WordPart } from './syntax.ts';
 
 const WORDS_MAX = 100_000;
-/** The first pair of braces with a list or a sequence, and no other pair inside. */
+/** Matches a list such as `{a,b}` or a sequence such as `{1..5}`, with no nested braces. */
 const BRACES = /\{([^{}]*,[^{}]*|-?\d+\.\.-?\d+(?:\.\.-?\d+)?|[a-zA-Z]\.\.[a-zA-Z])\}/;
 /** Matches a pair of braces that may contain one more level of braces, such as `{a,{b,c}}`. */
 const NESTED = /\{((?:[^{}]|\{[^{}]*\})*)\}/g;

@@ -230,8 +230,8 @@ async function trap(shell: ShellState, args: readonly string[]): Promise<number>
       handlers.set(number, script ? () => shell.queueTrap(number) : SIG_IGN);
     }
   }
-  // bash handles SIGTERM if it has an EXIT trap to run. So SIGTERM then stops it even as PID 1, unlike other
-  // shells.
+  // With an EXIT trap, bash installs a SIGTERM handler. PID 1 only gets signals that it handles, so SIGTERM
+  // can then stop bash as PID 1, but not the other shells.
   if (shell.dialect === 'bash' && !shell.traps.has(SIGTERM)) {
     if (shell.traps.get(0)) shell.process.handlers.set(SIGTERM, () => shell.exitOn(SIGTERM));
     else shell.process.handlers.delete(SIGTERM);

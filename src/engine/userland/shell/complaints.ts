@@ -1,4 +1,6 @@
-/** What each shell says if it can't start a script or a program. Source: dash 0.5, bash 5.2, busybox's ash. */
+/**
+ * Each shell's errors for a script or program that won't start. Source: dash 0.5, bash 5.2, busybox's ash.
+ */
 import type { Errno } from '../../linux/errno.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import type { Dialect } from './syntax.ts';

@@ -1,4 +1,4 @@
-/** One test inside `[[ … ]]`. Source: the manual of bash, "Conditional Constructs". */
+/** Evaluates the tests inside `[[ … ]]`. Source: the manual of bash, "Conditional Constructs". */
 import { test } from '../test-expression.ts';
 import { calculate, setArray, variableOf } from './arrays.ts';
 import { expandPattern, expandRegex, expandText } from './expansion.ts';

@@ -5,7 +5,9 @@
  */
 import type { Dialect, ListItem, ShellCommand } from './syntax.ts';
 
-/** The commands that replace the shell if they're reached, and if no trap is set. */
+/**
+ * Returns the script's final commands, which the shell would `exec` instead of forking, unless a trap is set.
+ */
 export function findImplicitExecs(
   text: string,
   script: ShellCommand,
@@ -13,7 +15,7 @@ export function findImplicitExecs(
 ): readonly ShellCommand[] {
   // Debian's dash always waits for its child.
   if (dialect === 'dash') return [];
-  // A shell reads one line at a time, so it only knows that a line is the last if nothing follows it.
+  // A trailing blank line or comment prevents the `exec`, because the shell reads one line at a time.
   const body = dialect === 'bash' ? text.replace(/\n$/, '') : text;
   if (/\n\s*(#.*)?$/.test(body)) return [];
   if (dialect === 'ash') return lastInAsh(script);

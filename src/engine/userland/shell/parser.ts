@@ -22,7 +22,7 @@ const BASH_ASSIGNMENT = /[A-Za-z_]\w*(?=(?:\[[^\n=]*\])?\+?=)/y;
 /** The arguments of these commands are read like assignments. */
 const DECLARATIONS = ['declare', 'export', 'local', 'readonly', 'typeset'];
 
-/** `2>&1`, which `|&` is short for. */
+/** The redirection `2>&1`. `a |& b` is short for `a 2>&1 | b`. */
 const errorsToOutput: Redirect = {
   descriptor: 2,
   operator: '>&',
@@ -45,7 +45,7 @@ export function parseScript(text: string, dialect: Dialect): ShellCommand {
   return script;
 }
 
-/** What a shell reads after one prompt. It takes several lines if it has a loop or a here-document, for example. */
+/** One complete command typed at a prompt. A loop or a here-document can make it span several lines. */
 export interface CommandLine {
   /** The parsed command, or undefined if the line has a syntax error. */
   readonly command: ShellCommand | undefined;

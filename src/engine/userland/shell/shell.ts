@@ -54,7 +54,7 @@ export class Shell implements ShellState {
   #implicitExecs: readonly ShellCommand[] = [];
   /** The nesting depth of conditions, such as the test of an `if`. Inside one, `set -e` doesn't apply. */
   #inCondition = 0;
-  /** How many calls of functions are in progress. */
+  /** The nesting depth of shell function calls. */
   #depth = 0;
 
   constructor(
@@ -500,7 +500,7 @@ export class Shell implements ShellState {
   }
 }
 
-/** Returns the status of `body`, or the status with which a builtin such as `exit` has left it. */
+/** Runs `body` and returns its exit status, even if it ends early through `exit` or a fatal error. */
 async function runUntilExit(body: () => Promise<number>): Promise<number> {
   try {
     return await body();

@@ -39,7 +39,7 @@ export interface ShellState extends ExpansionContext {
   positional: readonly string[];
   /** The last command's exit status (`$?`). */
   readonly status: number;
-  /** Removes a variable until the current function returns. */
+  /** Makes a variable local: unsets it now, and restores its value when the current function returns. */
   makeLocal(name: string): void;
   /** Runs a script in this shell. */
   evaluate(text: string): Promise<number>;

@@ -67,7 +67,7 @@ export type ShellCommand =
       readonly assignments: readonly Assignment[];
       readonly words: readonly Word[];
       readonly redirects: readonly Redirect[];
-      /** The arrays in `declare -a name=(a b)`, which get their elements after the command. */
+      /** The array assignments in `declare -a name=(a b)`. They're performed after `declare` has run. */
       readonly arrays: readonly Assignment[];
     }
   /** `[[ … ]]`. Its body joins tests with `&&`, `||` and `!`. */

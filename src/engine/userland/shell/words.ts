@@ -3,13 +3,13 @@ import { type Dialect, type ShellCommand, ShellSyntaxError, type Word, type Word
 
 const NAME = /[A-Za-z_]\w*/y;
 const SPECIAL = /[0-9@*#?$!-]/y;
-/** What follows a name in `${…}`. */
+/** Matches the operator after the name in `${…}`, such as `:-` or `%%`. */
 const OPERATOR = /:?[-=?+]|%%?|##?/y;
 const NON_POSIX_OPERATOR = /:|\/[/#%]?|\^\^?|,,?/y;
 /** What ends an unquoted word. */
 const DELIMITERS = ' \t\n;&|<>()';
 
-/** A script's text, and how far it has been read. */
+/** A cursor over a script's text, with methods that parse the word at position `at`. */
 export class WordReader {
   readonly text: string;
   readonly dialect: Dialect;

@@ -72,7 +72,8 @@ export async function capture(
       sim.now,
       random('WebSocket'),
     );
-  // Usually, kubectl just exits. It only closes the connection itself if it can't use it anymore.
+  // kubectl usually just exits. It only closes TLS first after a WebSocket, a shutdown (HTTP/2) or a
+  // cancellation (HTTP/1.1).
   const givesUp =
     upgrade?.request.method === 'GET' || steps.some(({ kind }) => kind === (isHttp2 ? 'shutdown' : 'cancel'));
   const doneAt = log.exchanges.at(-1)?.replies.at(-1)?.[0] ?? exit.at;

@@ -69,7 +69,7 @@ function requestStep(request: ApiRequest, log: ConnectionLog): RequestStep {
     target: requestTarget(request),
     headers: toHeaderPairs({ ...defaults, ...request.headers, ...request.repeatedHeaders, ...versions }),
     body: request.bodyBytes ?? bytesOf(requestBody(request) ?? ''),
-    // Only `kubectl --raw` streams its body, and only it sends a body without a content type.
+    // Only `kubectl --raw` streams its request body. Recognize it by the missing content type.
     isStreamed: log.client === 'kubectl' && Boolean(request.bodyText) && !request.headers?.['content-type'],
   };
 }

@@ -1,4 +1,4 @@
-/** Bytes with labels. Each protocol builds its messages from these parts, so every byte belongs to a named field. */
+/** Helpers that build protocol messages from labeled fields, so that a viewer can explain every byte. */
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { utf8 } from '../../api/encoding/utf8.ts';
 import { byteRow } from '../../display/byte-row.ts';
@@ -9,7 +9,7 @@ export type Side = 'client' | 'server';
 
 export const peerOf = (side: Side): Side => (side === 'client' ? 'server' : 'client');
 
-/** The bytes from `start` up to `end`, and what they mean. The fields inside it follow it, with a greater `depth`. */
+/** A labeled byte range (`end` is exclusive). Nested fields follow their parent, with a greater `depth`. */
 export interface Field {
   readonly start: number;
   readonly end: number;

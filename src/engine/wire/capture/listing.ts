@@ -13,7 +13,7 @@ export interface Captured extends Handshake, Pick<Listing, 'connection' | 'conne
 
 export interface Listing {
   readonly connection: number;
-  /** All connections of the run that have bytes, each with the command that opened it. */
+  /** All connections that the viewer can show. `title` is the command or request that opened each one. */
   readonly connections: readonly {
     readonly id: number;
     readonly title: string;
@@ -56,8 +56,8 @@ export function buildListing({ connection, connections, keyLog, packets, records
   const listed = packets.slice(0, PACKETS_LISTED);
   const messages: ListedMessage[] = [];
   let next = 0;
-  // The bytes of already listed TLS records that later packets carry. If it's negative, a new record starts
-  // in this packet.
+  // How many bytes of the last listed TLS record are still to come. It goes negative when a packet contains
+  // the start of another record.
   let pendingBytes = 0;
   let isStream = false;
   for (const [index, packet] of listed.entries()) {

@@ -71,7 +71,7 @@ function extensionOf(bytes: Uint8Array, whole: DerValue): Extension {
   };
 }
 
-/** The name of an object identifier, or of the algorithm that begins with one. */
+/** Returns the name of an OID or of an AlgorithmIdentifier's OID, or the dotted number if it's unknown. */
 export function identifier(bytes: Uint8Array, value: DerValue): string {
   const number = objectIdentifier(contentOf(bytes, value.parts[0] ?? value));
   return identifierNames[number] ?? number;

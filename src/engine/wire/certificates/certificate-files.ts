@@ -1,6 +1,6 @@
 /**
- * Generates the cluster's certificates and keys from the random seed, on demand. The API server's and the
- * administrator's have the same names and lengths as on the real cluster that we recorded.
+ * Generates the cluster's certificates and keys from the random seed, on demand. `apiserver.crt` and
+ * `admin.crt` have the same names and lengths as on the real cluster that we recorded.
  */
 import { hexToBytes } from '@noble/hashes/utils.js';
 import type { ClientCertificate } from '../../api/client/client.ts';
@@ -63,7 +63,7 @@ const templates: Readonly<Record<string, Template>> = {
   'ca.crt': authority,
   'apiserver.crt': server,
   'admin.crt': client({ commonName: 'kubernetes-admin', organizations: ['system:masters'] }),
-  // The authority of another cluster, which has the same name.
+  // Another cluster's CA, with the same name as this cluster's but a different key.
   'other-ca.crt': { ...authority, key: 'other-ca', signer: 'other-ca' },
   'expired.crt': { ...server, ...pastValidity },
   'impostor.crt': { ...server, issuer: 'stranger', key: 'impostor', signer: 'stranger' },

@@ -1,4 +1,4 @@
-/** A certificate's bytes, field by field. */
+/** Labels each field in a DER certificate's bytes, for display. */
 import { contentOf, type DerValue } from '../../api/encoding/der.ts';
 import type { Field, LabeledBytes } from '../capture/fields.ts';
 import {

@@ -1,4 +1,6 @@
-/** A client's check of the server's certificate. Runs skip it, unless there's a proxy or the client trusts another CA. */
+/**
+ * Verifies the API server's certificate. Only used if there's a proxy, or if the client trusts another CA.
+ */
 import { TransportError } from '../../api/client/transport-error.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { rfc3339 } from '../../sim/time.ts';

@@ -38,7 +38,7 @@ export interface OutsideRequest {
 export type OutsideAnswer =
   | { readonly type: 'response'; readonly response: ApiResponse }
   | { readonly type: 'opened'; readonly contentType: string }
-  /** `frame` is the event in protobuf, if the client has asked for that. */
+  /** A watch event. `frame` is its protobuf encoding, if the client asked for protobuf. */
   | { readonly type: 'event'; readonly event: WatchEvent; readonly frame?: Uint8Array | undefined }
   | StreamOutput
   | { readonly type: 'closed' };
@@ -115,7 +115,7 @@ export class OutsideClients {
     if (message.type === 'input') return this.#open.get(message.id)?.handleInput?.(message.input);
     if (message.type === 'end') {
       for (const watch of this.#open.values()) watch?.stop();
-      await this.#sim.sleep('0s'); // Until each watch has said that it is closed.
+      await this.#sim.sleep('0s'); // Yield, so that each watch can send its `closed` message.
       for (const id of this.#receivers.keys()) this.#answer(id, { type: 'closed' });
       return this.#end();
     }

@@ -1,4 +1,7 @@
-/** Puts back the managedFields that the engine leaves out of responses when a client wouldn't print them (decision 003). */
+/**
+ * Restores `managedFields` in captured responses. The engine omits them when a client wouldn't print them
+ * (see decision 003 in docs/decisions).
+ */
 import { deepFreeze, type KubeObject } from '../../api/object.ts';
 import { afterWrite } from '../../apiserver/managed-fields/tracking.ts';
 import { withManagedFields } from '../../apiserver/managed-fields/view.ts';

@@ -182,7 +182,7 @@ function readSetting(reader: FrameReader): void {
   reader.parts.push(field(name, bytes, String(value)));
 }
 
-/** Checks the header of one frame, and then hands out the rest piece by piece. */
+/** Parses and validates one frame's header, and then acts as a cursor over its payload. */
 class FrameReader {
   readonly start: number;
   readonly type: string;

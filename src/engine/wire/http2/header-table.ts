@@ -1,4 +1,4 @@
-/** The headers that HPACK can replace with a number (RFC 7541, section 2.3): 61 fixed ones, then the latest sent. */
+/** HPACK's table of indexed headers (RFC 7541, section 2.3): 61 static entries, then recently sent ones. */
 import { bytesOf } from '../capture/fields.ts';
 
 export type Header = readonly [name: string, value: string];

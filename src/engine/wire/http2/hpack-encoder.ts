@@ -6,11 +6,11 @@ import { huffmanEncode } from './huffman.ts';
 export interface HpackOptions {
   readonly tableSize?: number;
   readonly huffman?: 'if shorter' | 'always' | 'never';
-  /** Which entry stands for a name that's in the static table more than once. */
+  /** Which index to use for a name with several entries in the static table, such as `:method`. */
   readonly repeatedName?: 'last' | 'first';
 }
 
-/** Whether a new header goes into the table. `never` also forbids proxies to add it to theirs. */
+/** Whether to add a new header to the dynamic table. `never` also forbids proxies to index it. */
 export type Indexing = 'incremental' | 'without' | 'never';
 
 export class HpackEncoder {

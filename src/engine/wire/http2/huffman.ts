@@ -1,6 +1,8 @@
 /** The Huffman code of HPACK (RFC 7541, appendix B). Common characters take five bits, and rare ones up to 30. */
 
-/** The length of each byte's code, as a digit in base 36. The code is canonical, so the lengths define it. */
+/**
+ * Each byte's code length in bits, as a base-36 digit. A canonical Huffman code is defined by its lengths.
+ */
 const LENGTHS =
   'dnsssssssoussussssssssusssssssss6aacd68baa8b8666555666666678f6ca' +
   'd67777777777777777777777878djde6f56565666577666567655677777fbeds' +

@@ -20,7 +20,7 @@ const CANCEL = 5;
 /** The zlib stream header, which includes the ID of SPDY's preset dictionary. */
 const ZLIB_HEADER = Uint8Array.of(0x78, 0xf9, 0xe3, 0xc6, 0xa7, 0xc2);
 
-/** Puts a frame on the connection, as it is or in a WebSocket message. */
+/** Wraps a SPDY frame for sending, either directly or inside a WebSocket message. */
 export type Carrier = (at: number, from: Side, name: string, frame: LabeledBytes) => Write;
 
 export class SpdySession {
@@ -32,7 +32,7 @@ export class SpdySession {
     this.#carrier = carrier;
   }
 
-  /** The client opens a stream, and the server accepts it. Returns its number. */
+  /** Opens a stream with the client's SYN_STREAM and the server's SYN_REPLY. Returns the stream's ID. */
   open(at: number, headers: Readonly<Record<string, string>>): number {
     const isFirst = this.#streams === 0;
     const stream = 2 * this.#streams++ + 1;

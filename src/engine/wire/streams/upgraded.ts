@@ -68,7 +68,7 @@ export function buildUpgradedTraffic(
   if (forwards) {
     forwardPorts(steps, spdy);
     const close = last && isWebSocket ? [frames.control(last.at, 'client', 'close')] : [];
-    // The port stays open after the command has returned to the prompt.
+    // Ignore `exit`, because a port-forward keeps running in the background after its command returns.
     const ending: ConnectionEnd = last ? { at: last.at, by: 'client', notifies: true } : { at: now };
     return { writes: [response, ...spdy.writes, ...close], ending };
   }

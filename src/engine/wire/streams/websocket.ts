@@ -18,7 +18,7 @@ import type { Header } from '../http2/header-table.ts';
 const ACCEPT_SUFFIX = '258EAFA5-E914-47DA-95CA-C5AB0DC85B11';
 const opcodes = { binary: 2, close: 8, ping: 9, pong: 10 } as const;
 const [FINAL, MASKED] = [0x80, 0x80];
-/** In place of a length, this says that the length is in the next two bytes. */
+/** The special payload length which means that the real length is in the next two bytes. */
 const LONG = 126;
 const NORMAL_CLOSURE = 1000;
 

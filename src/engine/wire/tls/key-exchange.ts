@@ -1,4 +1,4 @@
-/** How the two sides get the same secret without sending it: X25519, alone or together with ML-KEM. */
+/** The TLS key exchange, which gives both sides a shared secret. It uses X25519, alone or with ML-KEM. */
 import { x25519 } from '@noble/curves/ed25519.js';
 import type { RandomStream } from '../../sim/random.ts';
 import { concat, randomBytes } from '../capture/fields.ts';
