@@ -28,8 +28,8 @@ interface Change {
 /** The history of one autoscaler's proposals and scalings. */
 export class ScalingLimits {
   #proposals: Change[];
-  #ups: Change[] = [];
-  #downs: Change[] = [];
+  /** How many replicas each scaling added. The number is negative for a scale-down. */
+  readonly #scalings: Change[] = [];
 
   constructor(current: number, now: Micros) {
     this.#proposals = [{ at: now, replicas: current }];
@@ -43,7 +43,9 @@ export class ScalingLimits {
     const recent = this.#proposals
       .filter(({ at }) => at > now - seconds(grows ? up : down))
       .map(({ replicas }) => replicas);
-    const stable = (grows ? Math.min : Math.max)(proposed, ...recent);
+    let stable = (grows ? Math.min : Math.max)(proposed, ...recent);
+    // With `behavior`, an earlier proposal can hold a change back, but can't reverse its direction.
+    if (behavior) stable = (grows ? Math.max : Math.min)(current, stable);
     this.#proposals = this.#proposals.filter(({ at }) => at >= now - seconds(Math.max(up, down)));
     this.#proposals.push({ at: now, replicas: proposed });
     const stabilized = grows ? 'ScaleUpStabilized' : 'ScaleDownStabilized';
@@ -51,7 +53,7 @@ export class ScalingLimits {
   }
 
   recordScaling(from: number, to: number, now: Micros): void {
-    (to > from ? this.#ups : this.#downs).push({ at: now, replicas: Math.abs(to - from) });
+    this.#scalings.push({ at: now, replicas: to - from });
   }
 
   #withinRange(
@@ -61,10 +63,10 @@ export class ScalingLimits {
     now: Micros,
   ): Omit<LimitedReplicas, 'stabilized'> {
     const upMax = behavior
-      ? Math.max(current, computePolicyLimit(current, this.#ups, behavior.scaleUp, 1, now))
+      ? Math.max(current, computePolicyLimit(current, this.#scalings, behavior.scaleUp, 1, now))
       : Math.max(2 * current, 4);
     const downMin = behavior
-      ? Math.min(current, computePolicyLimit(current, this.#downs, behavior.scaleDown, -1, now))
+      ? Math.min(current, computePolicyLimit(current, this.#scalings, behavior.scaleDown, -1, now))
       : 0;
     const max = Math.min(maxReplicas, upMax);
     const min = Math.max(minReplicas, downMin);
@@ -89,7 +91,7 @@ function computePolicyLimit(
     const changed = changes
       .filter(({ at }) => at > now - seconds(periodSeconds))
       .reduce((sum, { replicas }) => sum + replicas, 0);
-    const start = current - direction * changed;
+    const start = current - changed;
     if (type === 'Pods') return start + direction * value;
     const share = start * (1 + (direction * value) / 100);
     return direction > 0 ? Math.ceil(share) : Math.floor(share);
