@@ -90,7 +90,7 @@ async function untilScaled(session: Session, info: ResourceInfo, replicas: numbe
   const deadline = createWaitDeadline(session, session.flags.micros('timeout'));
   for (;;) {
     const { spec, status } = await session.request<Scale>({ method: 'GET', path: scalePath(info) });
-    if (spec.replicas !== replicas || status.replicas === replicas) return;
+    if ((spec.replicas ?? 0) !== replicas || status.replicas === replicas) return;
     if (sim.now + seconds(1) > deadline.until)
       throw deadline.timeoutError(
         `${info.type.plural}/${info.name} has ${status.replicas} of ${replicas} Pods`,
