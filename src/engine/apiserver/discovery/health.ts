@@ -1,6 +1,7 @@
 /** Serves /healthz, /livez and /readyz. Source: k8s.io/apiserver/pkg/server/healthz. */
 import type { ApiRequest } from '../../api/client/client.ts';
 import { goQuote } from '../../api/encoding/go-quote.ts';
+import { ownValue } from '../../api/own-value.ts';
 import { runningMembers } from '../../etcd/members/running.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 
@@ -41,7 +42,7 @@ export async function answerHealthCheck(
   sim: Simulation,
 ): Promise<{ readonly status: number; readonly body: string } | undefined> {
   const [, kind = '', ...rest] = path.split('/');
-  const checks = healthChecks[kind];
+  const checks = ownValue(healthChecks, kind);
   if (!checks) return undefined;
   const check = rest.join('/');
   if (check !== '' && !checks.includes(check)) return undefined;
