@@ -6,6 +6,9 @@
 import { utf8 } from '../api/encoding/utf8.ts';
 import { CelMap, type CelValue, Opaque, Optional, sizeOf } from './values.ts';
 
+/** The cost at which an evaluation is canceled. Source: k8s.io/apiserver/pkg/apis/cel/config.go. */
+export const PER_CALL_LIMIT = 1_000_000;
+
 export const LIST_COST = 10;
 export const MAP_COST = 30;
 export const STRUCT_COST = 40;

@@ -6,7 +6,7 @@
 import type { Call, Comprehension, Expression, ListElement, NodeOf } from './ast.ts';
 import { type CelType, namedTypes } from './cel-type.ts';
 import type { CheckedExpression } from './check.ts';
-import { callCost, LIST_COST, MAP_COST, STRUCT_COST } from './cost.ts';
+import { callCost, LIST_COST, MAP_COST, PER_CALL_LIMIT, STRUCT_COST } from './cost.ts';
 import type { Environment } from './environment.ts';
 import { compileRegex } from './library/regex.ts';
 import type { Overload } from './overload.ts';
@@ -36,9 +36,6 @@ export interface Evaluation {
 export interface Program {
   evaluate(activation: Activation): Evaluation;
 }
-
-/** The cost at which an evaluation is canceled. Source: k8s.io/apiserver/pkg/apis/cel/config.go. */
-const PER_CALL_LIMIT = 1_000_000;
 
 /** Plans how to run an expression. Throws a CelError if a constant part can't be computed. */
 export function createProgram(checked: CheckedExpression, environment: Environment): Program {

@@ -70,6 +70,14 @@ describe('a validating policy', () => {
       );
     }));
 
+  test('exceeds the CEL cost limit with a range that’s too long for an array', () =>
+    inServer(async (server) => {
+      const expression = 'lists.range(5000000000).size() > 0';
+      await makePolicy(server, 'Validating', 'p', { validations: [{ expression }] });
+      const { body } = await create(server);
+      expect(body).toMatchObject({ message: expect.stringContaining('actual cost limit exceeded') });
+    }));
+
   test('only evaluates a variable when it’s used', () =>
     inServer(async (server) => {
       await makePolicy(server, 'Validating', 'p', {

@@ -4,6 +4,7 @@
  * k8s.io/apiserver/pkg/cel/library/lists.go, 1.36.4.
  */
 import { parseType } from '../cel-type.ts';
+import { PER_CALL_LIMIT } from '../cost.ts';
 import { toInt, toUint } from '../integers.ts';
 import { type Overload, overload } from '../overload.ts';
 import {
@@ -114,7 +115,8 @@ export const lists: readonly Overload[] = [
   overload('list_flatten', '(list(list(T))).flatten(): list(T)', flatten),
   overload('list_flatten_int', '(list(dyn)).flatten(int): list(dyn)', flatten),
   overload('lists_range', 'lists.range(int): list(int)', (size: bigint) =>
-    Array.from({ length: Math.max(0, Number(size)) }, (_, index) => BigInt(index)),
+    // Each item costs 1, so the evaluation is canceled before anything can read a list that was cut short.
+    Array.from({ length: Math.min(Math.max(0, Number(size)), PER_CALL_LIMIT) }, (_, index) => BigInt(index)),
   ),
   overload('list_reverse', '(list(T)).reverse(): list(T)', (list: CelList) => list.toReversed()),
   overload('list_distinct', '(list(T)).distinct(): list(T)', (list: CelList) =>
