@@ -9,6 +9,10 @@ test.each([
   ['echo "a  b" \'$HOME\' $HOME', 'a  b $HOME /root\n'],
   [`x=5; echo $((x * 2 + 1)) \${x}px \${y:-none} \${#x}`, '11 5px none 1\n'],
   ['for i in 1 2 3; do echo $i; done', '1\n2\n3\n'],
+  [
+    'n=0; echo $((n && 8 / n)) $((1 || (n = 5))) $((n ? 8 / n : 7)) $((1 ? (n += 1) : (n += 10))) $n',
+    '0 1 7 1 1\n',
+  ],
   ['i=0; while [ $i -lt 3 ]; do i=$((i+1)); [ $i = 2 ] && continue; echo $i; done', '1\n3\n'],
   ['if test -f /etc/hostname; then echo yes; else echo no; fi', 'yes\n'],
   ['case nginx-1 in web*) echo web;; nginx*|httpd) echo server;; esac', 'server\n'],

@@ -54,6 +54,8 @@ export function evaluateArithmetic(expression: string, variables: Variables): nu
 class Expression {
   readonly #tokens: string[];
   readonly #variables: Variables;
+  /** True inside an operand that's parsed but not evaluated, such as the right side of `0 && n++`. */
+  #isSkipping = false;
 
   constructor(tokens: string[], variables: Variables) {
     this.#tokens = tokens;
@@ -65,6 +67,7 @@ class Expression {
     if (/^[A-Za-z_]/.test(name) && /^(?:[-+*/%&|^]|<<|>>)?=$/.test(operator)) {
       this.#tokens.splice(0, 2);
       const right = this.assignment();
+      if (this.#isSkipping) return 0;
       const value = operator === '=' ? right : calculate(operator.slice(0, -1), this.#value(name), right);
       this.#variables.set(name, String(value));
       return value;
@@ -76,9 +79,9 @@ class Expression {
     const condition = this.#binary(0);
     if (this.#tokens[0] !== '?') return condition;
     this.#tokens.shift();
-    const yes = this.assignment();
+    const yes = this.#skipIf(condition === 0, () => this.assignment());
     this.#expect(':');
-    const no = this.assignment();
+    const no = this.#skipIf(condition !== 0, () => this.assignment());
     return condition ? yes : no;
   }
 
@@ -88,9 +91,19 @@ class Expression {
     let left = this.#binary(level + 1);
     while (Object.hasOwn(operators, this.#tokens[0] ?? '')) {
       const operator = this.#tokens.shift() as string;
-      left = calculate(operator, left, this.#binary(level + 1));
+      const shortCircuits = operator === (left ? '||' : '&&');
+      const right = this.#skipIf(shortCircuits, () => this.#binary(level + 1));
+      if (!this.#isSkipping) left = calculate(operator, left, right);
     }
     return left;
+  }
+
+  #skipIf(shouldSkip: boolean, readOperand: () => number): number {
+    const wasSkipping = this.#isSkipping;
+    this.#isSkipping ||= shouldSkip;
+    const value = readOperand();
+    this.#isSkipping = wasSkipping;
+    return value;
   }
 
   #unary(): number {
@@ -116,12 +129,14 @@ class Expression {
   }
 
   #step(name: string, operator: string): number {
+    if (this.#isSkipping) return 0;
     const value = this.#value(name) + (operator === '++' ? 1 : -1);
     this.#variables.set(name, String(value));
     return value;
   }
 
   #value(name: string): number {
+    if (this.#isSkipping) return 0;
     const text = this.#variables.get(name).trim();
     if (/^(0|-?[1-9]\d*)?$/.test(text)) return Number(text);
     // A variable's value can itself be an expression. Evaluate it, but reject a reference back to this
