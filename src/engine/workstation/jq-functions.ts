@@ -153,7 +153,9 @@ export const functions: Readonly<Record<string, Function>> = {
   ltrimstr: (input, part) =>
     typeof input === 'string' && input.startsWith(String(part)) ? input.slice(String(part).length) : input,
   rtrimstr: (input, part) =>
-    typeof input === 'string' && input.endsWith(String(part)) ? input.slice(0, -String(part).length) : input,
+    typeof input === 'string' && input.endsWith(String(part))
+      ? input.slice(0, input.length - String(part).length)
+      : input,
   split: (input, separator) => String(input).split(String(separator)),
   join: (input, separator) => row(input, textOf, String(separator)),
   test: (input, pattern, flags = '') => regExp(pattern, String(flags ?? '')).test(String(input)),

@@ -23,6 +23,7 @@ test('common jq filters print the same as jq 1.7', async () => {
     [`'.items[0] | if .size >= 3 then "big" else "small" end'`, '"big"\n'],
     [`-c 'del(.items[].labels, .items[0])'`, '{"items":[{"name":"db","size":1}]}\n'],
     [`-c '.items[1] | .labels.app = .name | .size += 1'`, '{"name":"db","size":2,"labels":{"app":"db"}}\n'],
+    [`-r '.items[0].name | rtrimstr(""), rtrimstr("b")'`, 'web\nwe\n'],
     [`-c '.items[] |= .name'`, '{"items":["web","db"]}\n'],
     [`'reduce .items[] as $item (0; . + $item.size)'`, '4\n'],
     [
