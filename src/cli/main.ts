@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /** The `one-pod` command. It loads a subcommand and runs it, and prints the user's mistakes without a stack trace. */
 import manifest from '../../package.json' with { type: 'json' };
-import { MIN_NODE_VERSION } from '../runtime/node-version.ts';
+import { findRequiredUpgrade } from '../runtime/node-version.ts';
 import { UsageError, UserError } from './user-error.ts';
 
 interface Command {
@@ -70,10 +70,9 @@ async function main([name = '--help', ...args]: readonly string[]): Promise<numb
     console.error(`one-pod: There's no command "${name}".\n\n${help}`);
     return 2;
   }
-  if (process.versions.node.localeCompare(MIN_NODE_VERSION, 'en', { numeric: true }) < 0) {
-    console.error(
-      `one-pod needs Node.js ${MIN_NODE_VERSION} or later, but this is ${process.versions.node}.`,
-    );
+  const upgrade = findRequiredUpgrade(process.versions.node);
+  if (upgrade) {
+    console.error(`one-pod needs Node.js ${upgrade} or later, but this is ${process.versions.node}.`);
     return 1;
   }
   try {
