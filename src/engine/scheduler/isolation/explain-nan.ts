@@ -1,7 +1,7 @@
 /** Explains why custom code returned NaN or Infinity, by calling it again and recording the values that it reads. */
 import type { AnyPlugin, ScorePlugin } from '../../plugin-api/scheduling/framework.ts';
 import { isolatedPlugin } from './isolated-plugin.ts';
-import { detectMisread } from './misread-amounts.ts';
+import { detectMisread, formatAccess } from './misread-amounts.ts';
 
 /** Each value that the code read, by its expression, such as `node.labels['price']`. */
 type Reads = Map<string, unknown>;
@@ -84,9 +84,4 @@ function recordReads(value: unknown, path: string, reads: Reads): unknown {
         : member;
     },
   });
-}
-
-function formatAccess(key: string): string {
-  if (/^\d+$/.test(key)) return `[${key}]`;
-  return /^\w+$/.test(key) ? `.${key}` : `['${key}']`;
 }

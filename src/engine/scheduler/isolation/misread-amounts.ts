@@ -20,8 +20,13 @@ export function detectMisread(
   within = '',
 ): { read: string; instead: string } | undefined {
   if (!RESOURCE.test(key) && !isScalarResource(key)) return undefined;
-  const access = /^\w+$/.test(key) ? `.${key}` : `['${key}']`;
-  return { read: amounts + within + access, instead: correctExpression(amounts, key) };
+  return { read: amounts + within + formatAccess(key), instead: correctExpression(amounts, key) };
+}
+
+/** Formats a property access as code, such as `.cpu`, `[0]` or `['nvidia.com/gpu']`. */
+export function formatAccess(key: string): string {
+  if (/^\d+$/.test(key)) return `[${key}]`;
+  return /^\w+$/.test(key) ? `.${key}` : `['${key}']`;
 }
 
 function correctExpression(amounts: string, key: string): string {
