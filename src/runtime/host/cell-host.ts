@@ -86,7 +86,8 @@ export function startCellHost(options: CellHostOptions): CellHost {
   };
   host.traceCreated = (created) => trace.follow(created);
   const describeError = (thrown: unknown): CellError =>
-    withCallerHint(cellErrorFrom(thrown, locate), wholeHost.simulation?.running);
+    // A controller's error arrives after its simulated process has ended, so `thrownIn` names that process.
+    withCallerHint(cellErrorFrom(thrown, locate), Object(thrown).thrownIn ?? wholeHost.simulation?.running);
   host.readerError = createReaderErrorHandler(output, calls, describeError);
   const progress = createProgressReporter(post, options.now, trace);
   const entering = announceEntering(post, options.now, () => {

@@ -42,10 +42,11 @@ const forbidden = {
 export function forbidGlobals(): void {
   for (const [name, { message, hint }] of Object.entries(forbidden)) {
     if (!(name in globalThis)) continue;
-    // Create the error inside the function, so that its stack points to the program's call.
-    const value = () => {
+    // This isn't an arrow function, because `new WebSocket(…)` has to reach the error too.
+    function value(): never {
+      // Create the error inside the function, so that its stack points to the program's call.
       throw new CellException({ name: 'NotAvailable', message: message(name), hint });
-    };
+    }
     Object.defineProperty(globalThis, name, {
       value,
       configurable: true,

@@ -27,12 +27,12 @@ export const isStaleCacheError = (error: Error): boolean =>
  * Asks the host to show an error at the line of the reader's code. In plain Node.js, prints the error
  * instead.
  */
-export function reportControllerError(
-  name: string,
-  { name: type, message, stack = '' }: Error,
-  hint: string,
-): void {
-  host.readerError(name, Object.assign(new Error(message), { name: type, stack, hint }));
+export function reportControllerError(name: string, error: Error, hint: string): void {
+  const { name: type, message, stack = '' } = error;
+  // The host's error for a global such as `setTimeout` has a better hint, which says what to write instead.
+  if (type === 'NotAvailable')
+    host.readerError(name, Object.assign(error, { thrownIn: `controller/${name}` }));
+  else host.readerError(name, Object.assign(new Error(message), { name: type, stack, hint }));
   if (host.readerError !== ignoreReaderError) return;
   const readerFrame = stack.split('\n').find((line) => /^\s+at .*:\d+/.test(line) && !isEngineFrame(line));
   printInNode(`${name}: ${type}: ${message}\n${readerFrame ? `${readerFrame}\n` : ''}${hint}`);
