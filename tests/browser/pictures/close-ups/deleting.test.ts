@@ -112,3 +112,8 @@ test('the last caption says that a sidecar had to wait for its signal', async ()
   );
   expect(caption).toBe('The sidecar log got SIGTERM last, after 30\u00a0s. SIGKILL came 2\u00a0s later.');
 });
+
+test('the caption of a forced deletion doesn’t claim that there’s a deadline', async () => {
+  const { at } = await play(closeUp, (program) => program.replace('delete -f pod.yaml', '$& --force'));
+  expect(at('Delete').caption).toBe('With no grace period, the API server doesn’t wait for the kubelet.');
+});

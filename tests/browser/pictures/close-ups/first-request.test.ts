@@ -102,3 +102,20 @@ test.for<[string, (program: string) => string]>([
 ])('the last caption names an unusual cause: %s', async ([cause, edit]) => {
   expect((await play(closeUp, edit)).caption).toContain(cause);
 });
+
+test('with publishNotReadyAddresses, the caption doesn’t claim that the Pods are ready', async () => {
+  const { at } = await play(closeUp, withServiceField('publishNotReadyAddresses: true'));
+  expect(at('List').caption).toContain('whatever their probes say');
+});
+
+test('the last caption names the traffic distribution that keeps requests on the client’s node', async () => {
+  const { caption } = await play(closeUp, (program) =>
+    withServiceField('trafficDistribution: PreferSameNode')(program).replace(
+      'nodeName: node-2',
+      'nodeName: node-1',
+    ),
+  );
+  expect(caption).toBe(
+    'One Pod answers the 12 requests. With PreferSameNode, the rules only use nearby Pods.',
+  );
+});

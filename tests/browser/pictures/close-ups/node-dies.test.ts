@@ -128,3 +128,29 @@ test('scaling the Deployment after the Pod was replaced gets its own final capti
   expect(at('Evict').caption).toBe('Time’s up, so a controller deletes the Pod.');
   expect(caption).toBe('The run ends with 4 Pods really running. node-1 is NotReady.');
 });
+
+test.each([
+  ['kube-controller-manager', '1s', 'nothing marks node-1 NotReady'],
+  ['kube-controller-manager', '70s', 'nothing evicts the Pods on node-1'],
+  ['registry', '1s', 'but its status is'],
+])('if %s stops %s after the node, the last caption says “%s”', async (component, delay, words) => {
+  const { caption } = await play(closeUp, (program) =>
+    program.replace(
+      /await cluster.setFaults.*/,
+      `$& await cluster.sleep('${delay}'); await cluster.stop('${component}');`,
+    ),
+  );
+  expect(caption).toContain(words);
+});
+
+test('the picture follows the evicted Pod, even if an older Pod tolerates the taint forever', async () => {
+  const overrides = JSON.stringify({ spec: { nodeName: 'node-1', tolerations: [{ operator: 'Exists' }] } });
+  const command = JSON.stringify(`run agent --image nginx --overrides '${overrides}'`);
+  const { facts, stops } = await play(closeUp, (program) =>
+    program
+      .replace(/new Cluster.*/, `$& await cluster.kubectl(${command});`)
+      .replace('--replicas 2', '--replicas 4'),
+  );
+  expect(facts.tolerationSeconds).toBe(300);
+  expect(stops).toContain('Replace');
+});

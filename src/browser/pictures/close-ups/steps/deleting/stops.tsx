@@ -10,11 +10,14 @@ export function stops(facts: Facts): Stop[] {
     { name: 'Pod', caption: `You’re about to delete a Pod called ${pod}.` },
     {
       name: 'Delete',
-      caption: (
-        <>
-          The API server only sets <Name tone="server">a deadline</Name>.
-        </>
-      ),
+      caption:
+        graceSeconds === 0 && goneAt !== undefined && goneAt < 1000 ? (
+          'With no grace period, the API server doesn’t wait for the kubelet.'
+        ) : (
+          <>
+            The API server only sets <Name tone="server">a deadline</Name>.
+          </>
+        ),
       shows: graceSeconds,
       seconds: 1.4,
     },

@@ -54,6 +54,10 @@ export interface Facts {
   readonly backends: readonly Backend[];
   /** Whether the selector matches any Pod, even one that has no address yet. */
   readonly hasSelectedPods: boolean;
+  /** Whether `publishNotReadyAddresses` lists every Pod as ready. */
+  readonly ignoresReadiness: boolean;
+  /** The Service's `trafficDistribution`, such as `PreferSameNode`. */
+  readonly distribution?: string | undefined;
   /** The Service's rules on `node`. Undefined if kube-proxy hasn't written any. */
   readonly rules: NodeRules | undefined;
   /** Whether a request reached the Service through another address, such as a node port. */
@@ -140,6 +144,8 @@ export function read(run: Run, subject: string): Facts | undefined {
         namespace === service.metadata.namespace &&
         Object.entries(selector).every(([key, value]) => labels?.[key] === value),
     ),
+    ignoresReadiness: service.spec?.publishNotReadyAddresses === true,
+    distribution: service.spec?.trafficDistribution,
     rules: rule && summarizeRule(rule),
     hasOtherTraffic: ofKind(run.events, 'traffic.sent').some(
       ({ data }) => data.service === keyOf(service) && data.to !== clusterIP,

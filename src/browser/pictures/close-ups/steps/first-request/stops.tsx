@@ -52,9 +52,11 @@ function describeService({ service, requests, unknownName, hasEarlier, hasOtherT
     : `No client has used ${service} yet.`;
 }
 
-function describeList({ backends, selector, hasSelectedPods }: Facts): string {
+function describeList({ backends, selector, hasSelectedPods, ignoresReadiness }: Facts): string {
   const ready = backends.filter(({ isReady }) => isReady).length;
   if (!selector) return 'The Service has no selector, so no controller looks for its Pods.';
+  if (backends.length > 0 && ignoresReadiness)
+    return 'A controller lists its Pods as ready, whatever their probes say.';
   if (backends.length > 0) return `A controller lists its Pods: ${ready} of ${backends.length} are ready.`;
   return hasSelectedPods
     ? `Pods match the selector ${selector}, but none of them is on the list.`
@@ -165,8 +167,10 @@ function describeAllRequests(facts: Facts): ComponentChildren {
   );
 }
 
-function describeChoice({ rules, node, total: { pods } }: Facts): string {
+function describeChoice({ rules, node, backends, distribution, total: { pods } }: Facts): string {
   if (rules?.isSticky && pods === 1) return 'Session affinity keeps the client with its first Pod.';
   if (rules?.isLocal) return `The traffic policy only allows Pods on ${node}.`;
+  if (distribution && backends.some(({ isReady, isInRules }) => isReady && !isInRules))
+    return `With ${distribution}, the rules only use nearby Pods.`;
   return `Rules on the client’s node swap in ${pods === 1 ? 'its address' : 'their addresses'}.`;
 }

@@ -39,6 +39,7 @@ export interface OutageSnapshot {
   /** The number of Pods with a running container, across all nodes. */
   readonly running: number;
   readonly isApiServerOff: boolean;
+  readonly isControllerManagerOff: boolean;
 }
 
 export interface Facts {
@@ -94,13 +95,23 @@ const evictingTaintsOf = (node: Node | undefined): string[] =>
 
 const keyOf = ({ metadata }: Pod): string => `${metadata.namespace}/${metadata.name}`;
 
+/** Lists the failed node's Pods. Those that are never evicted, such as a DaemonSet's, come last. */
+function listAffectedPods(run: Run, node: string, fault: Fault): Pod[] {
+  const remaining = objectsOf<Pod>(run, 'Pod').filter(({ metadata }) => !metadata.deletionTimestamp);
+  const stays = (pod: Pod): number =>
+    Number(remaining.some(({ metadata }) => metadata.uid === pod.metadata.uid));
+  return objectsOf<Pod>(run, 'Pod', fault.id)
+    .filter(({ spec }) => spec.nodeName === node)
+    .sort((a, b) => stays(a) - stays(b));
+}
+
 export function read(run: Run, node: string): Facts | undefined {
   const fault = lastFault(run, node);
   if (!fault) return undefined;
   const since = (event: TraceEvent | undefined): number | undefined => event && msOf(event) - msOf(fault);
   const later = run.events.slice(fault.id);
   const writes = ofKind(later, 'etcd.put');
-  const pod = objectsOf<Pod>(run, 'Pod', fault.id).find(({ spec }) => spec.nodeName === node);
+  const pod = listAffectedPods(run, node, fault)[0];
 
   const end = since(later.at(-1)) ?? 0;
   const taintedAt = since(
@@ -172,10 +183,7 @@ function createSnapshotReader(
 ): (name: OutageSnapshot['name'], at: number) => OutageSnapshot {
   const [before, after] = [objectsOf<Pod>(whole, 'Pod', fault.id), objectsOf<Pod>(whole, 'Pod')];
   const oldUids = new Set(before.map(({ metadata }) => metadata.uid));
-  const isOnFailed = ({ spec }: Pod): number => Number(spec.nodeName === failed);
-  const keys = [
-    ...new Set([...before.toSorted((a, b) => isOnFailed(b) - isOnFailed(a)), ...after].map(keyOf)),
-  ];
+  const keys = [...new Set([...listAffectedPods(whole, failed, fault), ...before, ...after].map(keyOf))];
   const numberOf = (key: string): number => (keys.includes(key) ? keys.indexOf(key) + 1 : keys.push(key));
   // The neighbor is the node that ends up with the newest Pod, or else the last one.
   const other = [...nodeNames(whole), ...after.map(({ spec }) => spec.nodeName)].findLast(
@@ -217,6 +225,7 @@ function createSnapshotReader(
         .filter(({ metadata, spec }) => !spec.nodeName && !oldUids.has(metadata.uid))
         .map((pod) => numberOf(keyOf(pod))),
       running: podsOf(running).length,
+      isControllerManagerOff: isOff(run, 'kube-controller-manager'),
       isApiServerOff: isOff(run, 'kube-apiserver') || isOff(run, 'control-plane'),
     };
   };

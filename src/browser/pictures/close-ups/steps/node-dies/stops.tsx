@@ -45,14 +45,16 @@ function describeSnapshot(facts: Facts, snapshot: OutageSnapshot): ComponentChil
   const { tolerationSeconds, taintedAt, evictedAt, evictionCause, forcedRemoval, snapshots } = facts;
   const earlyCause = evictionCause && evictionCause.kind !== 'timeout' && formatCause(evictionCause);
   const { name, pods, running, failure } = snapshot.nodes[0];
-  const hasNewPod = snapshot.nodes.some((node, index) =>
-    node.pods.some(({ number }) => !snapshots[0].nodes[index]?.pods.some((old) => old.number === number)),
+  const newPods = snapshot.nodes.flatMap((node, index) =>
+    node.pods.filter(({ number }) => !snapshots[0].nodes[index]?.pods.some((old) => old.number === number)),
   );
   const isLast = snapshot === snapshots.at(-1);
   if (snapshot.isApiServerOff)
     return name === 'control-plane' && failure === 'power'
       ? 'The API server stops with its machine. Pods on other nodes keep running.'
       : `The API server is off, so its record of ${name} can’t change.`;
+  if (isLast && snapshot.isControllerManagerOff && failure && evictedAt === undefined)
+    return `The controller manager is off, so nothing ${taintedAt === undefined ? `marks ${name} NotReady` : `evicts the Pods on ${name}`}.`;
   switch (snapshot.name) {
     case 'Before':
       return 'Each kubelet sends a heartbeat every 10\u00a0seconds.';
@@ -79,7 +81,9 @@ function describeSnapshot(facts: Facts, snapshot: OutageSnapshot): ComponentChil
         : 'Time’s up, so a controller deletes the Pod.';
     case 'Replace':
       if (snapshot.pending.length > 0) return describePending(snapshot.pending.length, evictedAt ?? 0);
-      if (!hasNewPod) return 'No new Pod takes the old one’s place.';
+      if (!newPods[0]) return 'No new Pod takes the old one’s place.';
+      if (isLast && newPods.every(({ status }) => status !== 'Running'))
+        return `A replacement is created after ${formatMinutesAndSeconds(evictedAt ?? 0)}, but its status is ${newPods[0].status}.`;
       if (earlyCause)
         return `${earlyCause} gets the Pod replaced after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`;
       if (!failure) return `A replacement starts after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`;
