@@ -1,11 +1,11 @@
 /** Recognizes simple commands in a container, a probe or a lifecycle hook. */
 
-/** Joins a command into one line, and strips a leading `sh -c`, `/bin/` or `/usr/bin/`. */
+/** Joins a command into one line, and strips a prefix such as `sh -c`, `bash -ec exec` or `/usr/bin/`. */
 export const normalizeCommand = (command: readonly string[]): string =>
   command
     .join(' ')
     .trim()
-    .replace(/^(?:\/bin\/)?sh -c /, '')
+    .replace(/^(?:(?:\/usr)?\/bin\/)?(?:a|ba|da)?sh (?:-[elux]+ )*-[elux]*c[elux]* (?:-- )?(?:exec )?/, '')
     .replace(/^(?:\/usr)?\/bin\//, '');
 
 const SECONDS: Readonly<Record<string, number>> = { m: 60, h: 3_600, d: 86_400 };

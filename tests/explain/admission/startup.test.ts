@@ -256,6 +256,7 @@ test.for(['mutate', 'validate'])('the sample Pods of %s run without a hook', asy
 
 test.for<[string, MutatingHook, object]>([
   ['a server', adding('nginx:1.30'), shows('unfinished', { container: 'extra' })],
+  ['an init container that never exits', init({ image: 'nginx' }), shows('init')],
   [
     'an endless loop',
     addingSidecar({ image: 'a.io/log', command: ['sh', '-c', 'while true; do date; sleep 5; done'] }),
@@ -284,6 +285,8 @@ test.for<[string, string, object, object]>([
   ],
   ['/usr/sbin', 'nginx', { configMap: { name: 'a' } }, { hiddenProgram: '/usr/sbin/nginx' }],
   ['/usr/local/bin', 'nginx', { emptyDir: {} }, ran(2)],
+  ['/usr/bin', 'nginx', { emptyDir: {} }, { hiddenProgram: '/usr/bin/sh' }],
+  ['/bin', 'nginx:alpine', { emptyDir: {} }, { hiddenProgram: '/bin/sh' }],
   ['/opt/tools', 'redis', { emptyDir: {} }, ran(2)],
   ['/usr/local/bin', 'redis', { hostPath: { path: '/opt' } }, { why: 'data' }],
 ])(

@@ -26,7 +26,7 @@ export function AdmissionFinding({ table, paste }: Props): VNode {
   const [alarm, ...others] = describePodProblems(table, startups);
   const asides = [...others, ...describeSideEffects(table), ...reads];
   return (
-    <Finding headline={alarm ?? describeTrialOutcome(outcome)}>
+    <Finding headline={alarm ?? describeUndone(table) ?? describeTrialOutcome(outcome)}>
       {alarm && outcome.groups.some(isObjection) && <p>{describeTrialOutcome(outcome)}</p>}
       {asides.length > 0 && <p>{renderInlineCode(asides.join(' '))}</p>}
       <p class="caveat">
@@ -38,6 +38,12 @@ export function AdmissionFinding({ table, paste }: Props): VNode {
       </p>
     </Finding>
   );
+}
+
+/** Returns the headline for a rule whose changes never reach a stored object. */
+function describeUndone({ changes, undoneFields, outcome }: TrialTable): string | undefined {
+  if (changes.length > 0 || undoneFields.length === 0 || outcome.groups.some(isObjection)) return undefined;
+  return `The changes from your ${outcome.ruleNoun} are undone before anything is stored.`;
 }
 
 const NO_ERROR = 'The API server accepts the change, so `kubectl apply` shows no error.';

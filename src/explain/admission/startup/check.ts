@@ -6,7 +6,7 @@
  * 3. Otherwise, needs.ts lists what the change asks of the reader's cluster.
  *
  * Two failures follow from the spec, even if the Pod has unknown parts: a mount that hides a known image's
- * program, and a container that never exits in a Job.
+ * program, and a container that never exits, in a Job or among the init containers.
  *
  * No result promises that a Pod works, because real programs fail in many ways that ours don't.
  */
@@ -14,7 +14,7 @@ import { type Container, display, type Pod, readFile } from '#engine';
 import { deepEqual } from '../../../engine/api/object.ts';
 import { quantityValue } from '../../../engine/api/quantities.ts';
 import { type ChangedPod, containersOf, type ProvidedObject } from './changed-pods.ts';
-import { findEndlessAddition, neverExits } from './endless-containers.ts';
+import { findEndlessAddition, findEndlessInitAddition, neverExits } from './endless-containers.ts';
 import { lowestLimitIn, type StartFailure } from './failures.ts';
 import { findHiddenProgram } from './hidden-programs.ts';
 import {
@@ -72,6 +72,9 @@ export async function checkStartup(
       ? { kind: 'unknown', why: unknown }
       : await compareStartups(change);
   if (verdict.kind === 'fails') return verdict;
+  const endlessInit = findEndlessInitAddition(change);
+  if (endlessInit)
+    return { kind: 'fails', symptom: 'init', container: endlessInit, reason: 'Init', message: '' };
   const endlessContainer = findEndlessAddition(change);
   if (endlessContainer && change.isJob && !change.before.spec.containers.some(neverExits))
     return {

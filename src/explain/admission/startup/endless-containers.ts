@@ -1,15 +1,23 @@
-/** Recognizes containers that never exit, which keep a Job from finishing whatever else its Pod runs. */
+/** Recognizes containers that never exit, which keep a Job from finishing, or any Pod in Init. */
 import type { Container } from '#engine';
 import { parseReference } from '../../../engine/api/image-reference.ts';
+import { mayHaveProgram } from '../../../engine/containerd/images/image-programs.ts';
+import { Registry } from '../../../engine/containerd/images/registry.ts';
+import { baseName } from '../../../engine/linux/files.ts';
 import { normalizeCommand, sleepSecondsOf } from '../../manifest/commands.ts';
 import type { ChangedPod } from './changed-pods.ts';
 import { hasKnownImage } from './known.ts';
 
 const SERVER_IMAGE = /^library\/(?:nginx|httpd|redis|memcached|mongo|caddy|traefik)$/;
 const PAUSE_IMAGE = /^registry\.k8s\.io\/pause(?::|$)/;
-/** Matches `tail -F`, which even waits for a missing file, and an infinite shell loop. */
-const ENDLESS_COMMAND =
-  /^tail (?:-n ?\S+ )?-F [^\s;&|]+$|^while (?:true|:)[;\n](?!.*\b(?:break|exit|exec|kill)\b).*\bdone;?$/s;
+const ENDLESS_COMMANDS = [
+  // With -F, tail even waits for a missing file.
+  /^tail (?:-n ?\S+ )?-F [^\s;&|]+$/,
+  /^while (?:true|:|sleep \d+) ?[;\n](?!.*\b(?:break|exit|exec|kill)\b).*\bdone;?$/s,
+  /^nginx -g ['"]?daemon off;['"]?$/,
+];
+/** Matches the messages that a script prints before its main command, as in `echo ready; sleep infinity`. */
+const LEADING_ECHOES = /^(?:echo [^;&|\n]*(?:;|&&|\n)\s*)+(?:exec )?/;
 
 /** Returns the name of a container that mutating admission added to `containers`, and that never exits. */
 export function findEndlessAddition({ before, after }: ChangedPod): string | undefined {
@@ -21,11 +29,28 @@ export function findEndlessAddition({ before, after }: ChangedPod): string | und
   )?.name;
 }
 
+/** Returns the name of an added init container that never exits, and isn't a sidecar. */
+export const findEndlessInitAddition = ({ before, after }: ChangedPod): string | undefined =>
+  after.spec.initContainers?.find(
+    (container) =>
+      container.restartPolicy !== 'Always' &&
+      neverExits(container) &&
+      !before.spec.initContainers?.some(({ name }) => name === container.name),
+  )?.name;
+
 export function neverExits(container: Container): boolean {
   const { image = '', command = [], args = [] } = container;
   // An unknown image's entrypoint could do anything with its arguments.
   if (command.length === 0 && !hasKnownImage(container)) return PAUSE_IMAGE.test(image);
   const words = [...command, ...args];
   if (words.length === 0) return SERVER_IMAGE.test(parseReference(image).repository);
-  return sleepSecondsOf(words) === Number.POSITIVE_INFINITY || ENDLESS_COMMAND.test(normalizeCommand(words));
+  // A container fails at once if its image lacks the program, as busybox lacks bash.
+  const program = `/bin/${baseName(words[0] ?? '')}`;
+  if (hasKnownImage(container) && !mayHaveProgram(new Registry().image(parseReference(image)), program))
+    return false;
+  const line = normalizeCommand(words).replace(LEADING_ECHOES, '');
+  return (
+    sleepSecondsOf([line]) === Number.POSITIVE_INFINITY ||
+    ENDLESS_COMMANDS.some((pattern) => pattern.test(line))
+  );
 }

@@ -3,9 +3,14 @@ import type { Container, Pod } from '#engine';
 import { parseReference } from '../../../engine/api/image-reference.ts';
 import { installPathOf, programsOf } from '../../../engine/containerd/images/image-programs.ts';
 import { Registry } from '../../../engine/containerd/images/registry.ts';
+import { baseName } from '../../../engine/linux/files.ts';
 import { type ChangedPod, containersOf } from './changed-pods.ts';
 import type { StartFailure } from './failures.ts';
 import { hasKnownImage } from './known.ts';
+
+/** Matches the entrypoints of known images that are shell scripts. */
+const SCRIPT = /entrypoint\.sh$|^httpd-foreground$/;
+const SYSTEM_PROGRAM = /^(?:\/bin\/)?(?:sh|bash|sleep)$/;
 
 /** Returns the failure of the first container whose program is only hidden after mutating admission. */
 export function findHiddenProgram({ before, after }: ChangedPod): StartFailure | undefined {
@@ -29,13 +34,19 @@ function listHiddenPrograms(pod: Pod): StartFailure[] {
     });
 }
 
-/** Returns the paths of the image's own programs that a container starts with: its entrypoint and its server. */
+/** Returns the paths of the programs that a container starts with: its shell, entrypoint and server. */
 function listStartPrograms({ image: name = '', command, args }: Container): string[] {
   const image = new Registry().image(parseReference(name));
   const { entrypoint = [], cmd = [] } = image.settings;
-  return (command ? [command[0]] : [entrypoint[0], (args ?? cmd)[0]]).flatMap((program = '') =>
-    programsOf(image).own.includes(program) ? (installPathOf(program) ?? []) : [],
-  );
+  const { own, system } = programsOf(image);
+  // In Debian, /bin is a link to /usr/bin, so a mount at either path hides the same files.
+  const systemPaths = (program: string): string[] =>
+    (system === 'debian' ? ['/bin', '/usr/bin'] : ['/bin']).map((folder) => `${folder}/${baseName(program)}`);
+  return (command ? [command[0]] : [entrypoint[0], (args ?? cmd)[0]]).flatMap((program = '') => {
+    if (SYSTEM_PROGRAM.test(program)) return systemPaths(program);
+    const shell = !command && SCRIPT.test(program) ? systemPaths('sh') : [];
+    return shell.concat(own.includes(program) ? (installPathOf(program) ?? []) : []);
+  });
 }
 
 /** Whether a volume might bring its own copy of the programs that it hides from `container`. */

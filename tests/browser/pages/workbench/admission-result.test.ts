@@ -42,7 +42,7 @@ test.for<[string, string, string[]]>([
   [
     'a server as an init container',
     "(spec.initContainers ??= []).push({ name: 'proxy', image: 'nginx:1.30' });",
-    ['With your hook, 7 Pods stay in Init.', 'Stays in Init. The container proxy never exits'],
+    ['With your hook, 10 Pods stay in Init.', 'Stays in Init. The container proxy never exits'],
   ],
   [
     'a probe on a closed port',
@@ -62,6 +62,11 @@ test.for<[string, string, string[]]>([
     'replaced init containers',
     'spec.initContainers = [];',
     ['With your hook, 1 Pod loses the container “setup”.', 'Loses the container setup'],
+  ],
+  [
+    'a change that’s undone',
+    "if (metadata.name === 'plain') spec.tolerations = [];",
+    ['The changes from your hook are undone before anything is stored.'],
   ],
   [
     'a new label',

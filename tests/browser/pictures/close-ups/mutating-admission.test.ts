@@ -168,3 +168,19 @@ test.each([
 ])('the final picture shows the YAML lines that the webhook adds with %s', async (line, lines) => {
   expect((await adding(line)).at('Done').text).toMatch(lines);
 });
+
+test.each([
+  ['delete spec.priority;', 'removed priority, but that was undone.'],
+  ['delete spec.dnsPolicy;', 'removed dnsPolicy, but that was undone.'],
+  ["spec.tolerations = [{ key: 'spot' }];", 'added the toleration spot, and added the label team=web.'],
+])('after “%s”, the last caption describes the stored Pod', async (line, effect) => {
+  expect((await adding(line)).caption).toBe(`Your webhook ${effect}`);
+});
+
+test('the caption mentions a removed drop list, even if the hook also adds a capability', async () => {
+  const setting = (name: string, capabilities: string): string =>
+    hook(name, patch(`pod.spec.containers[0].securityContext = { capabilities: ${capabilities} }`));
+  const hooks = [setting('a.io', "{ drop: ['ALL'] }"), setting('b.io', "{ add: ['KILL'] }")];
+  const { at } = draw(closeUp, await runWith(`{ admission: { mutating: [${hooks}] } }`));
+  expect(at('b.io').caption).toBe('b.io stopped dropping all capabilities, and added the capability KILL.');
+});

@@ -4,7 +4,7 @@ import { deepEqual } from '../../../../../engine/api/object.ts';
 import { ofKind } from '../../../../../explain/questions/run.ts';
 
 export interface PodChange {
-  readonly verb: 'added' | 'removed' | 'dropped' | 'set' | 'changed';
+  readonly verb: 'added' | 'removed' | 'dropped' | 'stopped dropping' | 'set' | 'changed';
   /**
    * The kind of thing that changed, such as `container` or `label`. Empty for a plain field, such as `image`.
    */
@@ -53,6 +53,17 @@ export function changesIn(events: readonly TraceEvent[]): PodChange[] {
   );
 }
 
+/** Lists the mutations in these events that are still in `stored`, the object's final version. */
+export function findLastingChanges(events: readonly TraceEvent[], stored: unknown): PodChange[] {
+  const remaining = ofKind(events, 'admission.mutated').flatMap(({ data }) =>
+    compare(data.before, stored, ''),
+  );
+  return changesIn(events).filter(
+    ({ verb, noun, name }) =>
+      verb === 'changed' || remaining.some((each) => each.noun === noun && each.name === name),
+  );
+}
+
 function compare(before: unknown, after: unknown, field: string): PodChange[] {
   const [old, now] = [entriesOf(before), entriesOf(after)];
   const noun = nouns.get(field) ?? '';
@@ -76,13 +87,22 @@ interface Capabilities {
 
 /** Describes capabilities by their effect, because adding an item to `drop` takes a capability away. */
 function compareCapabilities(before: Capabilities, after: Capabilities): PodChange[] {
-  const newItems = (list: keyof Capabilities, verb: PodChange['verb']): PodChange[] =>
-    (after[list] ?? [])
-      .filter((name) => !before[list]?.includes(name))
+  const listMissing = (
+    verb: PodChange['verb'],
+    names?: readonly string[],
+    others?: readonly string[],
+  ): PodChange[] =>
+    (names ?? [])
+      .filter((name) => !others?.includes(name) && !others?.includes('ALL'))
       .map((name) =>
         name === 'ALL' ? { verb, noun: '', name: 'all capabilities' } : { verb, noun: 'capability', name },
       );
-  const changes = [...newItems('drop', 'dropped'), ...newItems('add', 'added')];
+  const changes = [
+    ...listMissing('stopped dropping', before.drop, after.drop),
+    ...listMissing('dropped', after.drop, before.drop),
+    ...listMissing('added', after.add, before.add),
+    ...listMissing('removed', before.add, after.add),
+  ];
   return changes.length > 0 ? changes : [{ verb: 'changed', noun: '', name: 'capabilities' }];
 }
 

@@ -5,7 +5,7 @@
 import type { EventData, TraceEvent } from '#engine';
 import { adviceFor, clusterUseWarning } from '../../../../../explain/admission/advice.ts';
 import { coverageOf, type TrialCoverage } from '../../../../../explain/admission/coverage.ts';
-import { findLostSettings } from '../../../../../explain/admission/lost-settings.ts';
+import { findLostMetadata, findLostSettings } from '../../../../../explain/admission/lost-settings.ts';
 import { type TrialTally, tallyResults } from '../../../../../explain/admission/outcome.ts';
 import {
   findSelectorLosses,
@@ -34,7 +34,7 @@ import {
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { isSampleObject } from './book-objects.ts';
 import { describeFilledValues, describeRuleReads } from './caveat-messages.ts';
-import { changesIn, describeChange } from './changes.ts';
+import { describeChange, findLastingChanges } from './changes.ts';
 import { buildMarkedLines, type MarkedLine, rootOf } from './marked-lines.ts';
 import { findSharedChanges, findUndoneFields, type SharedChange } from './shared-changes.ts';
 
@@ -273,7 +273,7 @@ function buildObjectRow(title: string, admission: Admission): ObjectRow {
     name: title.slice(kind.length + 1),
     names: namesIn(decided),
     pod,
-    lostSettings: pod && findLostSettings(pod),
+    lostSettings: [...(pod ? findLostSettings(pod) : []), ...findLostMetadata(admission)],
   };
 }
 
@@ -333,11 +333,7 @@ function plainAnswerOf(
 
 /** Describes the changes of one call that are still in the stored object. */
 function describeLastingChanges(call: TraceEvent<'admission.mutated'>, admission: Admission): string {
-  const stored = changesIn([{ ...call, data: { ...call.data, object: storedObjectOf(admission) } }]);
-  const lasting = changesIn([call]).filter(
-    ({ verb, noun, name }) =>
-      verb === 'changed' || stored.some((each) => each.noun === noun && each.name === name),
-  );
+  const lasting = findLastingChanges([call], storedObjectOf(admission));
   return lasting.map(describeChange).join(', ') || 'made a change that was undone';
 }
 

@@ -13,7 +13,7 @@ import { linesOf } from '../../../../../explain/questions/lines.ts';
 import { podCreationEventsOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { podVersions } from '../../../../../explain/questions/versions.ts';
-import { changesIn, type PodChange } from '../admission/changes.ts';
+import { changesIn, describeChange, findLastingChanges, type PodChange } from '../admission/changes.ts';
 import { buildLineHistory, TOKEN_PATH, type TrackedLine } from './line-history.ts';
 
 /** The plugins that change an ordinary Pod. Others are drawn when they change or reject it. */
@@ -27,6 +27,8 @@ export interface Mutator {
   readonly written: readonly [number, number];
   /** What the mutator changed in each round. */
   readonly changes: readonly [PodChange[], PodChange[]];
+  /** The descriptions of the changes that a default or a later mutator reverted. */
+  readonly undone: readonly string[];
   /** The indexes of the Pod versions that this mutator produced. */
   readonly versions: readonly number[];
 }
@@ -91,6 +93,7 @@ export function read(run: Run, pod: string): Facts | undefined {
           .reduce((sum, version) => sum + linesWritten(version), 0);
       const changesInRound = (isSecond: boolean): PodChange[] =>
         changesIn(mutatorCalls.filter(({ id }) => id > secondRound === isSecond));
+      const lasting = findLastingChanges(mutatorCalls, versions.at(-1)?.object).map(describeChange);
       return {
         name,
         kind: kindOf(name, plugin),
@@ -100,6 +103,9 @@ export function read(run: Run, pod: string): Facts | undefined {
             : outcomeOf(mutatorCalls, isRejected && mutatorCalls.at(-1) === last),
         written: [inRound(false), inRound(true)],
         changes: [changesInRound(false), changesInRound(true)],
+        undone: changesIn(mutatorCalls)
+          .map(describeChange)
+          .filter((change) => !lasting.includes(change)),
         versions: producedVersions,
       };
     });

@@ -3,7 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
-import { Name } from '../../kit/text.tsx';
+import { Name, truncateToWidth } from '../../kit/text.tsx';
+import { describeChange } from '../admission/changes.ts';
 import { BOOK_CHANGE, describeMutation, summarizeChanges } from './change-names.ts';
 import { type Facts, FIRST_MUTATOR_STOP, hasEmptyMount, type Mutator } from './facts.ts';
 import { linesAt } from './line-history.ts';
@@ -136,9 +137,15 @@ function describeResult(facts: Facts, last: number): ComponentChildren {
   );
 }
 
-const describeEffect = ({ outcome, changes }: Mutator): string =>
-  summarizeChanges(changes.flat()) ??
-  (outcome === 'ignored' ? 'failed, and was ignored' : 'returned no changes');
+/** Describes the changes that last. If none of the reader's changes does, says that they were undone. */
+function describeEffect({ outcome, changes, undone }: Mutator): string {
+  const lasting = summarizeChanges(
+    changes.flat().filter((change) => !undone.includes(describeChange(change))),
+  );
+  if (undone[0] && (!lasting || lasting === BOOK_CHANGE))
+    return `${truncateToWidth(undone[0], 400)}, but that was undone`;
+  return lasting ?? (outcome === 'ignored' ? 'failed, and was ignored' : 'returned no changes');
+}
 
 function describeToken({ lines, mutators }: Facts, last: number): ComponentChildren {
   const mount = linesAt(lines, last).find(({ tokenOf }) => tokenOf);
