@@ -25,8 +25,16 @@ const tools: ReadonlyMap<string, Tool> = new Map(
   }),
 );
 
+const isStartingContainer = ({ tasks }: Node): boolean =>
+  [...tasks.values()].some(({ state }) => state === 'CONTAINER_CREATED');
+
 export async function executeOnNode(node: Node, process: LinuxProcess): Promise<number> {
   const tool = tools.get(process.command);
+  if (['ps', 'pgrep'].includes(process.command) && isStartingContainer(node))
+    process.notSimulated(
+      "runc's own processes",
+      'While a container starts, a real node also lists runc init.',
+    );
   if (!tool && !isUnsimulated(process)) return execute(process);
   if (!tool)
     return process.fail(
