@@ -1,4 +1,10 @@
-/** Decides whether a terminal command changes the cluster, or only looks at it. */
+/**
+ * Decides from the trace whether a terminal command changes the cluster, or only looks at it. For changes
+ * inside a node or a container, see linux/remote-changes.ts.
+ */
+
+import { findCommand } from '../kubectl/command-line/command-path.ts';
+import { splitShellWords } from '../kubectl/command-line/shell-words.ts';
 import type { TraceEvent } from '../trace/events.ts';
 import type { Trace } from '../trace/trace.ts';
 
@@ -16,47 +22,24 @@ function findRequest(trace: Trace, id: number, after: number): TraceEvent | unde
   return undefined;
 }
 
-/** Whether a command line would have changed an object, but kubectl didn't find the object. */
-export const missesItsObject = (line: string, output: string): boolean =>
-  /(^|\b(kubectl|k) )(annotate|debug|delete|edit|expose|label|patch|replace|scale|set) /.test(line) &&
-  /NotFound|No resources found/.test(output);
+/** Matches the kubectl commands that look up an object before they write. */
+const READS_BEFORE_WRITING =
+  /^(annotate|autoscale|debug|delete|edit|expose|label|patch|replace|rollout (pause|restart|resume|undo)|scale|set)\b/;
 
-/** Whether a line opens a local port, which only works for as long as its cluster keeps running. */
-export const opensLocalPort = (line: string): boolean =>
-  /(^|\s)port-forward\s|(^|kubectl )proxy\b/.test(line);
+/** Whether a kubectl command in the trace would have changed an object, but didn't find the object. */
+export const missesItsObject = (trace: Trace): boolean =>
+  trace
+    .ofKind('command.finished')
+    .some(
+      ({ data: { line, stdout, stderr } }) =>
+        READS_BEFORE_WRITING.test(commandNameOf(line)) && /NotFound|No resources found/.test(stdout + stderr),
+    );
 
-/** Matches the command lines that change a machine's files, processes or network. */
-const CHANGING_COMMANDS = [
-  /^(chmod|chown|cp|dd|fallocate|kill|killall|ln|mkdir|mv|nano|pkill|reboot|rm|rmdir|tee|touch|truncate|vim?)( |$)/,
-  /^sed( .*)? -i/,
-  /^tar -?[a-z]*x/,
-  /^find .* -delete/,
-  /^nginx .*-s /,
-  /^sysctl .*=/,
-  /^(systemctl|service|crictl)( .*)? (daemon-reload|disable|enable|kill|mask|pull|restart|rm[ip]?|start|stopp?|unmask)( |$)/,
-  /^ip .* (add|del|delete|flush|replace|set)( |$)/,
-];
+/** Whether a kubectl command in the trace opens a local port, which only works while its cluster keeps running. */
+export const opensLocalPort = (trace: Trace): boolean =>
+  trace
+    .ofKind('command.started')
+    .some(({ data }) => ['port-forward', 'proxy'].includes(commandNameOf(data.line)));
 
-/** Matches the start of a command that runs another command, such as `sudo` or `sh -c`. */
-const WRAPPER = /^((sudo|xargs|do|then|else|(ba)?sh)( -\S+)*|(crictl|ip netns) exec( -\S+)* \S+) /;
-
-/**
- * Whether a line changes a node or a container, through `ssh`, `kubectl exec` or `kubectl cp`. Most of these
- * changes leave no event in the trace, so this looks at the text.
- * @param input what was typed into the container
- */
-export function changesMachine(line: string, input = ''): boolean {
-  if (/\bcp \S+ \S+:/.test(line)) return true;
-  const [, remote] = /\b(?:ssh(?: -S login| -\S+)* \S+|exec .*? --) (.*)/s.exec(line) ?? [];
-  if (remote === undefined) return false;
-  // An unquoted redirection writes to the workstation, which isn't part of the cluster.
-  const quoted = /['"].*['"]/s.exec(remote)?.[0] ?? '';
-  if (/>\s*(?!\/dev\/)[~./a-z]/i.test(`${quoted}\n${input}`)) return true;
-  const commands = `${remote}\n${input}`.replace(/['"\\]/g, '').split(/[;|&(\n]/);
-  return commands.some((command) => isChangingCommand(command.trim()));
-}
-
-const isChangingCommand = (command: string): boolean =>
-  WRAPPER.test(command)
-    ? isChangingCommand(command.replace(WRAPPER, ''))
-    : CHANGING_COMMANDS.some((pattern) => pattern.test(command));
+/** Returns the name of a kubectl command, such as `delete` for `kubectl -n default delete pod nginx`. */
+const commandNameOf = (line: string): string => findCommand(splitShellWords(line)?.slice(1) ?? []).name;

@@ -25,7 +25,7 @@ import { formatDuration, type Micros } from '../sim/time.ts';
 import { Trace } from '../trace/trace.ts';
 import { Network } from '../wire/dial-tcp-tls.ts';
 import { runInShell } from '../workstation/shell.ts';
-import { changesMachine, missesItsObject, opensLocalPort } from './command-changes.ts';
+import { missesItsObject, opensLocalPort } from './command-changes.ts';
 import { needsMetricsServer } from './metrics-on-demand.ts';
 import { provideNetwork } from './provide-network.ts';
 
@@ -44,10 +44,7 @@ export async function kubectlInThePast(
   const server = new ApiServer({ sim, trace, etcd, admission, aggregatedRoles: true });
   const network = new Network(sim, trace, server);
   let usedNetwork = false;
-  let forks =
-    changesMachine(line, options.stdin) ||
-    opensLocalPort(line) ||
-    needsMetricsServer(line, { events: record.events.slice(0, position) });
+  let forks = needsMetricsServer(line, { events: record.events.slice(0, position) });
   let needsRunningCluster = false;
   const onUnanswerable = (): void => {
     needsRunningCluster = true;
@@ -92,7 +89,7 @@ export async function kubectlInThePast(
   });
   // A changed kubeconfig or an open port has to last for the next commands.
   forks ||= result?.files?.[kubeconfig.path] !== undefined || localPorts(sim).size > 0;
-  forks ||= result !== undefined && missesItsObject(line, result.stdout + result.stderr);
+  forks ||= opensLocalPort(trace) || missesItsObject(trace);
   const needs =
     !forks && (usedNetwork || needsRunningCluster) ? { forks: true, needsRunningCluster: true } : { forks };
   if (result && !usedNetwork && localPorts(sim).size === 0) return { ...result, ...needs };

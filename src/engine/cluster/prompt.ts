@@ -5,11 +5,12 @@ import type { CommandResult } from '../kubectl/kubectl.ts';
 import { backgroundErrors } from '../kubectl/terminal/local-ports.ts';
 import type { CommandOptions, CommandProgress, Terminal } from '../kubectl/terminal/terminal.ts';
 import { componentPrograms } from '../linux/component-programs.ts';
+import { remoteChanges } from '../linux/remote-changes.ts';
 import { notesOf } from '../sim/notes.ts';
 import { standInsOf } from '../sim/stand-ins.ts';
 import { type Micros, parseDuration, seconds } from '../sim/time.ts';
 import type { Trace } from '../trace/trace.ts';
-import { changesMachine, hasChangeSince } from './command-changes.ts';
+import { hasChangeSince } from './command-changes.ts';
 import type { CompletionContext } from './complete-line.ts';
 import { describeNewIdleKinds } from './idle-kinds.ts';
 import { METRICS_NOTE, METRICS_WAIT, metricsManifest, needsMetricsServer } from './metrics-on-demand.ts';
@@ -101,7 +102,17 @@ export async function answerPrompt(
   let typed: string | undefined;
   const intro = needsMetrics ? METRICS_NOTE : '';
   let pendingIntro = intro;
+  const changesBefore = remoteChanges(context.sim).count;
+  const hasChangedMachine = (): boolean => remoteChanges(context.sim).count > changesBefore;
+  let needsRepeating = false;
   const onProgress: Terminal['pace'] = async (progress) => {
+    // After a change to a paused cluster, the page repeats the command on a running one. Stop early, so that
+    // the reader doesn't have to edit a file or watch a stream twice.
+    const isInteractive = progress.reads || typed !== undefined;
+    if (pausesCluster && !isInteractive && (progress.opens || hasChangedMachine())) {
+      needsRepeating = true;
+      return 'interrupt';
+    }
     const stderr = pendingIntro + progress.stderr;
     pendingIntro = '';
     const verdict = await pace({ ...progress, stderr });
@@ -133,7 +144,7 @@ export async function answerPrompt(
   const hasPassedTime = resume?.() === false;
   const hasChangedCluster =
     request.kind === 'kubectl' &&
-    (needsMetrics || hasChangeSince(trace, before) || changesMachine(line, typed ?? request.stdin));
+    (needsMetrics || needsRepeating || hasChangedMachine() || hasChangeSince(trace, before));
   const sentences =
     request.kind === 'kubectl'
       ? [

@@ -17,6 +17,8 @@ export interface User {
   readonly hostId?: number;
   /** The user id that commands such as `whoami` see after `unshare --user`. */
   readonly appearsAs?: number;
+  /** Called when one of the user's processes changes the machine, such as by writing a file. */
+  readonly onChange?: () => void;
 }
 
 /** A rule of a seccomp profile. If it has `args`, it only applies to calls with matching arguments. */

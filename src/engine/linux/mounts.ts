@@ -145,6 +145,7 @@ export class MountNamespace {
     if (node.kind === 'device') return checkDeviceAccess(node, user).output?.() ?? { write: () => {} };
     if (node.kind !== 'file') throw new Errno('EISDIR');
     if (!append) {
+      user.onChange?.();
       writeText(node, '', this.#sim.now, false);
       this.#free(node);
     }
@@ -154,6 +155,7 @@ export class MountNamespace {
     const write = (text: string): void => {
       used += text.length;
       if (capacity !== undefined && used > capacity) throw new Errno('ENOSPC');
+      user.onChange?.();
       writeText(node, text, this.#sim.now);
       if (capacity === undefined) return countWrite(this.#sim, text.length, used > (diskBytes ?? used));
       this.#charged.set(node, (this.#charged.get(node) ?? 0) + text.length);
@@ -167,6 +169,7 @@ export class MountNamespace {
     // This method is synchronous, so whatever a device can't accept without blocking is dropped.
     if (node.kind === 'device') return void this.create(path, user).write(text, () => new Promise(() => {}));
     if (node.kind !== 'file') throw new Errno('EISDIR');
+    user.onChange?.();
     writeText(node, text, this.#sim.now, false);
   }
 
@@ -216,6 +219,7 @@ export class MountNamespace {
     const { path: real, node } = this.find(path);
     this.#checkWritable(real);
     if (!isCapable(user, 'FOWNER') && node.uid !== user.uid) throw new Errno('EPERM');
+    user.onChange?.();
     return node;
   }
 
@@ -231,6 +235,7 @@ export class MountNamespace {
       (uid ?? node.uid) === node.uid &&
       [node.gid, user.gid, ...user.groups].includes(gid ?? node.gid);
     checkSystemCall(user, 'chown', isOwn ? undefined : 'CHOWN');
+    if ((uid ?? node.uid) !== node.uid || (gid ?? node.gid) !== node.gid) user.onChange?.();
     node.uid = uid ?? node.uid;
     node.gid = gid ?? node.gid;
   }
@@ -264,6 +269,7 @@ export class MountNamespace {
     if (node.kind !== 'directory') throw new Errno('ENOTDIR');
     this.#checkWritable(real);
     if (!hasPermission(node, user, WRITE)) throw new Errno('EACCES');
+    user.onChange?.();
     return node;
   }
 

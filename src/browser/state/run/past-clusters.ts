@@ -45,16 +45,29 @@ export class PastClusters {
     const fromTrace = await realm.command({ ...request, at: moment.position }, pace);
     if (!fromTrace.needsRunningCluster) return fromTrace;
     this.#isBusy = true;
+    try {
+      return await this.#commandInCopy(moment, request, pace);
+    } catch (error) {
+      this.discard();
+      throw error;
+    } finally {
+      this.#isBusy = false;
+    }
+  }
+
+  async #commandInCopy(moment: PastMoment, request: KubectlCommand, pace?: Pace): Promise<CommandResult> {
+    const loginBefore = this.#login;
     const previous = this.#copy?.realm;
     const copy = this.#copyAt(moment);
     const cd = copy === previous ? undefined : this.takeLoginCommand();
     if (cd) await copy.command({ ...cd, pausesCluster: true });
     const result = await copy.command({ ...request, pausesCluster: true }, pace);
-    this.#isBusy = false;
-    this.#login = result.login;
+    const forks = result.hasChangedCluster === true;
+    // The caller repeats a command that forks, which has to start in the same working directory again.
+    this.#login = forks ? loginBefore : result.login;
     const hasDied = result.startedAt === undefined;
-    if (hasDied || result.hasPassedTime || result.hasChangedCluster) this.discard();
-    return { ...result, forks: result.hasChangedCluster === true };
+    if (hasDied || result.hasPassedTime || forks) this.discard();
+    return { ...result, forks };
   }
 
   /**

@@ -35,8 +35,10 @@ const forEachId = <T>(
     const all = itemsOf(node);
     const ids = parsedFlags.has('all') ? [...all.keys()] : parsedFlags.operands;
     if (ids.length === 0 && !parsedFlags.has('all')) throw new UsageError('ID cannot be empty');
-    for (const id of ids)
+    for (const id of ids) {
       await process.print(`${await act(findByIdPrefix(node, all, id), node, parsedFlags, process)}${id}\n`);
+      process.user.onChange?.();
+    }
     return '';
   },
 });
@@ -80,8 +82,9 @@ const commands: ReadonlyMap<string, CrictlCommand> = new Map(
     }),
     pull: {
       flags: '',
-      async run(node, { operands: [name] }) {
+      async run(node, { operands: [name] }, process) {
         if (!name) throw new UsageError('image name cannot be empty');
+        process.user.onChange?.();
         return `Image is up to date for ${(await pullImage(node.images, name)).config.digest}\n`;
       },
     },

@@ -4,6 +4,7 @@ import { superuser } from '../../linux/credentials.ts';
 import { errnoOf } from '../../linux/errno.ts';
 import { procOf } from '../../linux/proc.ts';
 import { LinuxProcess } from '../../linux/process.ts';
+import { asRemoteUser } from '../../linux/remote-changes.ts';
 import { SIGINT } from '../../linux/signals.ts';
 import { type Login, newLogin, type SshClient } from '../../linux/ssh-client.ts';
 import { StringOutput } from '../../linux/streams.ts';
@@ -51,7 +52,13 @@ export async function runOnNode(
     : { output, errors };
   const shell = new LinuxProcess(
     group,
-    { argv: ['bash'], environment: new Map(environment), cwd, user: superuser, ...streams },
+    {
+      argv: ['bash'],
+      environment: new Map(environment),
+      cwd,
+      user: asRemoteUser(sim, superuser),
+      ...streams,
+    },
     kernelOf(node).daemons.get('init'),
   );
   client?.onInterrupt(() => shell.signal(SIGINT));

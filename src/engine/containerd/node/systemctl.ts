@@ -30,7 +30,8 @@ type UnitCommand = (call: Call, unit: string) => Promise<number>;
 
 const startStopCommand =
   (...verbs: readonly ('start' | 'stop')[]): UnitCommand =>
-  async ({ node }, unit) => {
+  async ({ node, process }, unit) => {
+    process.user.onChange?.();
     for (const verb of verbs) await startOrStopUnit(node, verb, unit);
     startAllProcesses(node);
     return 0;
@@ -39,6 +40,7 @@ const startStopCommand =
 const enableCommand =
   (isWanted: boolean): UnitCommand =>
   async (call, unit) => {
+    call.process.user.onChange?.();
     const message = setEnabled(nodeFiles(call.node), unit, isWanted);
     if (message && !call.flags.has('quiet')) await call.process.printError(message);
     return call.flags.has('now') ? startStopCommand(isWanted ? 'start' : 'stop')(call, unit) : 0;
@@ -99,7 +101,10 @@ export async function systemctl(node: Node, process: LinuxProcess, args: readonl
   startAllProcesses(node);
   const call = { node, process, flags };
   const [verb = 'list-units', ...names] = flags.operands;
-  if (verb.startsWith('daemon-re')) serviceOf(node, 'kubelet')?.reload?.();
+  if (verb.startsWith('daemon-re')) {
+    process.user.onChange?.();
+    serviceOf(node, 'kubelet')?.reload?.();
+  }
   if (['daemon-reload', 'daemon-reexec', 'reset-failed'].includes(verb)) return 0;
   if (verb === 'list-units' || verb === 'list-unit-files') return list(call, verb, names);
   if (verb === 'status' && names.length === 0)

@@ -10,6 +10,7 @@ import { type LogSummary, parseLogLines, summaryOf } from '../../linux/log-files
 import { ConnectionError, type Listener, LOOPBACK, portForwardUrls } from '../../linux/network.ts';
 import { LinuxProcess, type ProcessOptions } from '../../linux/process.ts';
 import { openTerminal } from '../../linux/pseudo-terminal.ts';
+import { asRemoteUser } from '../../linux/remote-changes.ts';
 import { type Output, StringOutput } from '../../linux/streams.ts';
 import { exec as runcExec } from '../../runc/rare-commands.ts';
 import { Channel } from '../../sim/channel.ts';
@@ -82,6 +83,7 @@ export async function exec(
       stream.end(undefined);
       return stream;
     }
+    process.user = asRemoteUser(node.sim, process.user);
     if (tty) process.environment.set('TERM', 'xterm');
     stream.close = () => process.signal(1); // SIGHUP
     const cause = node.emit('exec.started', { ...withLog(node, task), command: cmd });

@@ -48,7 +48,10 @@ export const ip: Program = async (process, args) => {
     ),
     words,
     brief: args.some((word) => word.startsWith('-br')),
-    mayChange: () => checkSystemCall(process.user, 'sendmsg', 'NET_ADMIN'),
+    mayChange: () => {
+      checkSystemCall(process.user, 'sendmsg', 'NET_ADMIN');
+      process.user.onChange?.();
+    },
   };
   try {
     if (!subcommand) throw unsupported();

@@ -33,6 +33,7 @@ export const hostname: Program = async (process, args) => {
     process,
     () => {
       checkSystemCall(user, 'sethostname', 'SYS_ADMIN');
+      user.onChange?.();
       group.uts.hostname = name;
     },
     ({ message }) =>
@@ -55,6 +56,7 @@ export const mount: Program = async (process, args) => {
     process,
     () => {
       checkSystemCall(process.user, 'mount', 'SYS_ADMIN');
+      process.user.onChange?.();
       const { path } = files.find(process.path(target));
       const disk = nodeAt(files.root, process.path(source));
       if (options.includes('remount')) files.remount(path, readOnly);
@@ -77,6 +79,7 @@ export const umount: Program = (process, args) =>
     readOptions(args, 'lf').operands,
     (_, path) => {
       checkSystemCall(process.user, 'umount2', 'SYS_ADMIN');
+      process.user.onChange?.();
       process.files.unmount(path);
     },
     (operand, { message }) => `can't unmount ${operand}: ${message}`,

@@ -168,7 +168,10 @@ function sendSignal({ group, user }: LinuxProcess, pid: number, signal: number):
   const target = group.processes.get(pid);
   if (!target) throw new Errno('ESRCH');
   checkSystemCall(user, 'kill', target.seenBy(group).uid === user.uid ? undefined : 'KILL');
-  if (signal > 0 && (pid !== 1 || signal !== 9)) target.signal(signal);
+  if (signal > 0 && (pid !== 1 || signal !== 9)) {
+    user.onChange?.();
+    target.signal(signal);
+  }
 }
 
 /** Creates `pkill` (if `kills` is true) or `pgrep`. Both match processes by a substring of their name. */

@@ -92,6 +92,7 @@ async function sendToMaster(process: LinuxProcess, order: string): Promise<numbe
   if (signal === undefined) return process.fail(`nginx: invalid option: "-s ${order}"`);
   await logOf(process)('notice', 'signal process started');
   const masterPid = Number(process.files.read(pidFile(process), process.user));
+  process.user.onChange?.();
   process.group.processes.get(masterPid)?.signal(signal);
   return 0;
 }

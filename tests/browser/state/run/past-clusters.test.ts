@@ -54,6 +54,7 @@ test('read-only commands see the node at the picture’s moment, even when repea
     expect(await type('logs nginx')).toContain('is waiting to start: ContainerCreating');
     expect(await type('ssh node-1 crictl ps -a;')).toMatch(/Created +nginx/);
   }
+  expect(await type('ssh node-1 ps -ef;')).toContain('a real node also lists runc init');
   scrollTo(at.started);
   expect(await type('ssh node-1 crictl ps;')).toMatch(/Running +nginx/);
   expect(await type('get pods')).toContain('ContainerCreating');
@@ -86,7 +87,7 @@ test('an ssh session keeps its working directory after scrolling, and when a com
   await type("ssh -S login node-1 'cd /etc';");
   scrollTo(at.started);
   expect(await type('ssh -S login node-1 pwd;')).toBe('/etc\n');
-  await type("ssh -S login node-1 'touch note';");
+  await type("ssh -S login node-1 'touch note; cd /tmp';");
   expect(await type('ssh node-1 ls /etc/note;')).toBe('/etc/note\n');
 });
 
@@ -108,6 +109,13 @@ test('if the Pod isn’t stored yet in the picture, a command that writes runs a
   expect(await openLesson(at.built).type('label pod nginx a=b -o jsonpath={.status.phase}')).toBe('Running');
 });
 
+test.each(['-n default delete pod nginx', 'verb=delete; kubectl $verb pod nginx'])(
+  '`%s` deletes a Pod that the picture hasn’t stored yet',
+  async (line) => {
+    expect(await openLesson(at.built).type(line)).toContain('"nginx" deleted');
+  },
+);
+
 test.each([
   ['ssh node-1 sudo systemctl stop kubelet;', true],
   ["ssh node-1 'echo hi > /tmp/a';", true],
@@ -116,6 +124,24 @@ test.each([
   ['config set-context --current --namespace kube-system', true],
   ["ssh node-1 'journalctl -u kubelet 2>/dev/null | grep kill';", false],
   ['ssh node-1 ip route > routes.txt', false],
+  ['exec nginx -- /bin/sh -c "rm /etc/nginx/nginx.conf"', true],
+  ['echo hi > a.txt; kubectl cp -c nginx a.txt nginx:/tmp/a.txt', true],
+  ['echo "touch /tmp/a" | kubectl exec -i nginx -- sh', true],
+  ['exec nginx -- curl -so /tmp/page localhost', true],
+  ['exec nginx -- nginx -s reload', true],
+  ['exec nginx -- sh -c "kill 1"', true],
+  ["ssh node-1 'crictl stop $(crictl ps -q)';", true],
+  ['ssh node-1 ip route del 10.244.1.2;', true],
+  ['ssh node-1 sysctl -w net.ipv4.ip_unprivileged_port_start=80;', true],
+  ['ssh node-1 vi /etc/hosts;', true],
+  ['-n default port-forward nginx 8080:80 &', true],
+  ['exec nginx -- grep "<h1>Welcome" /usr/share/nginx/html/index.html', false],
+  ['exec nginx -- cat /etc/hosts | tee hosts.txt', false],
+  ['exec nginx -- nginx -T', false],
+  ['exec nginx -- curl -s localhost', false],
+  ['exec nginx -- rm /missing', false],
+  ['cp nginx:/etc/hosts hosts.txt', false],
+  ['ssh node-1 systemctl status kubelet;', false],
   ['auth can-i create pods', false],
 ])('whether `%s` counts as changing the cluster: %s', async (line, isChange) => {
   const { store, type } = openLesson(at.end);
