@@ -1,13 +1,9 @@
 /**
- * The store: the page's last run. Input calls its actions, and views draw from its signals.
- *
- * A run starts as `latest`. When its program has ended and has created a cluster, it also becomes `run`, which the
- * picture draws and the terminal talks to. So after a syntax error, `latest` has the error and `run` is unchanged.
- * A program with checkpoints becomes `run` at the first one, while it's still pending.
+ * The page's store. Input calls its actions, and views draw from its signals. RunStore has the runs, and this
+ * file decides which cluster a terminal command goes to, and at which moment of its run.
  */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Completions } from '#engine';
-import { hasUnreadableFile, isHalfTyped } from '../../../explain/questions/half-typed.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import {
   BOOK_RUN_TIMEOUT_MS,
@@ -15,18 +11,14 @@ import {
   exitCodes,
   type Pace,
   type RunningProgram,
-  type TraceAnswer,
-  type TraceQuestion,
 } from '../../../runtime/protocol.ts';
 import { type BookRun, BookRunCache } from './book-run.ts';
-import { LiveRun, type Replay, type RunCommand } from './live-run.ts';
+import type { RunCommand } from './live-run.ts';
 import { PastClusters, type PastMoment } from './past-clusters.ts';
-import { firstError, type Moment, type PageRun, type PictureMoment, type RunRequest } from './run.ts';
+import { firstError, type PageRun, type PictureMoment, type RunRequest } from './run.ts';
+import { RunStore } from './run-store.ts';
 import type { Runtimes } from './runtimes.ts';
 import type { ClusterStorage } from './saved-cluster.ts';
-
-/** Which run the page shows: the reader's ("Edited") or the book's ("Original"). */
-export type ComparisonSide = 'yours' | 'without';
 
 const NEW_CLUSTER = "import { Cluster } from '#engine';\n\nconst cluster = new Cluster();\n";
 
@@ -50,36 +42,20 @@ const EMPTY_CLUSTER: ClusterSource = {
   }),
 };
 
-export class PageStore {
-  readonly runtimes: Runtimes;
+export class PageStore extends RunStore {
   readonly #storage: ClusterStorage | undefined;
-  readonly #bookRuns = new BookRunCache();
   readonly #pictureRuns = new BookRunCache();
   readonly #past: PastClusters;
   readonly #hasJumpedToEnd = signal(false);
   readonly #isClusterChanged = signal(false);
   /** The shell variables that were set at an earlier moment, where no cluster remembers them. */
   #pastVariables: CommandResult['env'];
-  readonly #latest = signal<LiveRun | undefined>(undefined);
-  readonly #shown = signal<LiveRun | undefined>(undefined);
-  readonly #without = signal<BookRun | undefined>(undefined);
   readonly #answer = signal<CommandResult | undefined>(undefined);
   #source = EMPTY_CLUSTER;
-  #runsStarted = 0;
   #opening: Promise<void> | undefined;
 
-  /** The run that started last. It may be pending, or have failed before it created a cluster. */
-  readonly latest: ReadonlySignal<PageRun | undefined> = computed(() => this.#latest.value?.state.value);
-  /** The run on the screen. Undefined while the page still shows what the build drew. */
-  readonly run: ReadonlySignal<PageRun | undefined> = computed(() => this.#shown.value?.state.value);
-  readonly isPending: ReadonlySignal<boolean> = computed(() => this.latest.value?.status === 'pending');
-  /** The same program without the reader's change, once `compare` has run it. */
-  readonly without: ReadonlySignal<BookRun | undefined> = this.#without;
   /** The result of the last terminal command. */
   readonly answer: ReadonlySignal<CommandResult | undefined> = this.#answer;
-  readonly side = signal<ComparisonSide>('yours');
-  /** The earlier moment that the reader has moved to, or undefined at the end of the run. */
-  readonly moment = signal<Moment | undefined>(undefined);
   /** Whether the map of the whole cluster is open, covering the step's picture. */
   readonly isMapOpen = signal(false);
   /** The moment that a step's picture shows. Undefined if the picture doesn't follow a Pod. */
@@ -100,7 +76,7 @@ export class PageStore {
 
   /** @param storage saves the terminal's cluster across reloads */
   constructor(runtimes: Runtimes, storage?: ClusterStorage) {
-    this.runtimes = runtimes;
+    super(runtimes);
     this.#storage = storage;
     this.#past = new PastClusters(runtimes.sandbox);
     const saved = storage?.read();
@@ -113,70 +89,15 @@ export class PageStore {
     this.#source = source;
   }
 
-  /** Runs a program in place of the last one. Resolves when it has ended, and never rejects. */
-  start(request: RunRequest): Promise<PageRun> {
-    const { from = 0, cell, runtime } = request;
-    // End the old program first, because its servers would block the ports.
-    if (runtime) this.end();
+  override start(request: RunRequest): Promise<PageRun> {
     this.#forgetCluster();
-    const commands = [...(this.run.peek()?.typed ?? [])];
-    const fork =
-      cell?.original && from > 0 ? { original: cell.original, position: from, commands } : undefined;
-    return this.#launch(request, { fork });
-  }
-
-  /**
-   * Starts a run, and shows it once it has a cluster.
-   * @param keepsMoment leaves `moment` unchanged, for a run that repeats the one on the screen
-   */
-  async #launch(request: RunRequest, replay: Replay, keepsMoment = false): Promise<PageRun> {
-    const before = this.#shown.peek();
-    if (this.#latest.peek() !== before || this.isPending.peek()) this.#latest.peek()?.kill();
-    const isReplay = replay.fork !== undefined || replay.stretches !== undefined;
-    const runtime = (!isReplay && (request.runtime ?? request.container)) || this.runtimes.sandbox;
-    // The old cluster stays alive until there's a new one, because the program may never get that far.
-    const onCluster = (): void => {
-      if (request.trigger !== 'typing') before?.kill();
-    };
-    const live = new LiveRun(++this.#runsStarted, request, runtime, replay, onCluster);
-    // Subscribing shows the run in the same update in which it stops being pending.
-    const unsubscribe = live.state.subscribe(({ status, clusters, outputs, events }) => {
-      if (clusters === 0 || this.#latest.peek() !== live || this.#shown.peek() === live) return;
-      const isCutShort = status === 'failed' || status === 'stopped';
-      const mayKeepLastRun = request.trigger === 'typing' && !hasUnreadableFile(events);
-      if (mayKeepLastRun && (isCutShort || isHalfTyped(outputs, events))) return;
-      before?.kill();
-      this.#shown.value = live;
-      this.#without.value = undefined;
-      this.side.value = 'yours';
-      if (!keepsMoment) this.moment.value = undefined;
-    });
-    this.#latest.value = live;
-    const run = await live.ended;
-    unsubscribe();
-    // Kill a run that isn't shown, unless it has a cluster and an error. The reader can then still inspect
-    // the calls of their half-typed plugin or hook.
-    if (this.#shown.peek() !== live && (run.clusters === 0 || !firstError(run))) live.kill();
-    return run;
-  }
-
-  /**
-   * Returns the handle to the program of the run with this ID, or undefined if newer runs have replaced it.
-   */
-  realmOf(id: number | undefined): RunningProgram | undefined {
-    return [this.#latest.peek(), this.#shown.peek()].find((live) => live?.state.peek().id === id)?.realm;
+    return super.start(request);
   }
 
   /** Stops the program that's running, or else the command. */
   stop(): void {
     if (this.#past.isBusy && !this.isPending.peek()) this.#past.discard();
-    else (this.isPending.peek() ? this.#latest : this.#shown).peek()?.kill();
-  }
-
-  /** Kills the running programs, to free their ports or to switch runtimes. The picture stays. */
-  end(): void {
-    this.#latest.peek()?.kill();
-    this.#shown.peek()?.kill();
+    else (this.isPending.peek() ? this.latestLive : this.shownLive).peek()?.kill();
   }
 
   /** Whether there's a saved cluster, such as from before a reload, that `open` could restore. */
@@ -186,15 +107,15 @@ export class PageStore {
 
   /** Makes sure that there's a cluster: the current one, the one from before a reload, or the page's first run. */
   async open(): Promise<void> {
-    await this.#settled();
-    const shown = this.#shown.peek();
+    await this.waitForRun();
+    const shown = this.shownLive.peek();
     if (shown && !this.moment.peek() && this.#source.isOutdated?.(shown.state.peek())) this.#forgetCluster();
     else if (shown?.isKilled === false) return;
     this.#opening ??= this.#openFirstRun().finally(() => {
       this.#opening = undefined;
     });
     await this.#opening;
-    await this.#settled();
+    await this.waitForRun();
   }
 
   #forgetCluster(): void {
@@ -213,8 +134,8 @@ export class PageStore {
       this.#hasJumpedToEnd.value = false;
       if (!this.#isClusterChanged.peek()) return;
       this.#forgetCluster();
-      this.#shown.peek()?.kill();
-      this.#shown.value = undefined;
+      this.shownLive.peek()?.kill();
+      this.shownLive.value = undefined;
     });
   }
 
@@ -227,28 +148,24 @@ export class PageStore {
     return this.#pictureRuns.getOrRun(program, this.runtimes.sandbox);
   }
 
-  async #settled(): Promise<void> {
-    while (this.isPending.peek()) await this.#latest.peek()?.ended;
-  }
-
   async #openFirstRun(): Promise<void> {
     const saved = this.moment.peek() ? undefined : this.#storage?.read();
     if (saved) {
       const { stretches, clusters, programEvents, leftAt, ...request } = saved;
-      const { id, status } = await this.#launch(
+      const { id, status } = await this.launch(
         { ...request, trigger: 'terminal' },
         { stretches, clusters, programEvents },
       );
-      const live = this.#latest.peek();
+      const live = this.latestLive.peek();
       if (live?.state.peek().id !== id) return;
       live.caughtUpAt = leftAt;
       if (status === 'done') return;
       this.#forgetCluster();
       this.hasLostCluster.value = true;
     }
-    const started = this.#runsStarted;
+    const started = this.runsStarted;
     const request = await this.#source.firstRun();
-    if (started === this.#runsStarted) await this.#launch(request, {}, !this.#shown.peek());
+    if (started === this.runsStarted) await this.launch(request, {}, !this.shownLive.peek());
   }
 
   /** Runs a command at the moment on the screen. A command that changes the past forks the run there first. */
@@ -256,7 +173,7 @@ export class PageStore {
     const env = this.#pastVariables;
     const request = env && typed.kind === 'kubectl' ? { ...typed, env } : typed;
     // Wait for the run that a control has started, because it moves the picture's moment.
-    await this.#settled();
+    await this.waitForRun();
     const picture = this.isAtPicture.peek() && this.pictureMoment.peek();
     const result = await (picture
       ? this.#commandAtPicture(picture, request, pace)
@@ -283,7 +200,7 @@ export class PageStore {
     if (result && !result.forks) return result;
     // Before the Pod is stored, continue from the run's end, because the program might never get to create it.
     const title = `${firstRun.title}, continued from ${isStored ? 'the picture’s moment' : 'the end of its run'}`;
-    const { status } = await this.#launch(
+    const { status } = await this.launch(
       { ...firstRun, trigger: 'terminal', title, titleBeforeFork: firstRun.title },
       isStored ? replay : {},
     );
@@ -296,17 +213,8 @@ export class PageStore {
     await this.open();
     const position = this.run.peek()?.events.length ?? 0;
     const result = (await this.#commandInPast(request, pace)) ?? (await this.#commandNow(request, pace));
-    const shouldRetry = result.exitCode !== exitCodes.ok && (await this.#recover(position));
+    const shouldRetry = result.exitCode !== exitCodes.ok && (await this.recover(position));
     return shouldRetry ? this.#commandInRun(request, pace) : result;
-  }
-
-  /** If the run's WebContainer is gone, this repeats the run and its commands in the sandbox, and resolves with true. */
-  async #recover(position: number): Promise<boolean> {
-    const live = this.#shown.peek();
-    const { container, ranIn, status } = live?.state.peek() ?? {};
-    if (!live || !container || ranIn === 'sandbox' || status !== 'done') return false;
-    const isAlive = await live.realm.ask({ from: 0, to: 0 });
-    return !isAlive && !live.isKilled && !live.realm.isOutOfTime && this.fork({ position });
   }
 
   /**
@@ -316,8 +224,8 @@ export class PageStore {
   async #commandInPast(request: RunCommand, pace?: Pace): Promise<CommandResult | undefined> {
     if (request.kind !== 'kubectl') return undefined;
     const moment = this.moment.peek();
-    const without = this.side.peek() === 'without' ? this.#without.peek() : undefined;
-    const live = this.#shown.peek();
+    const without = this.side.peek() === 'without' ? this.without.peek() : undefined;
+    const live = this.shownLive.peek();
     if (!live) return undefined;
     const { program, cell, clusters, runtime = this.runtimes.sandbox } = live.state.peek();
     // Only the sandbox can repeat a run up to a moment.
@@ -344,7 +252,7 @@ export class PageStore {
   }
 
   async #commandNow(request: RunCommand, pace?: Pace): Promise<CommandResult> {
-    const live = this.#shown.peek();
+    const live = this.shownLive.peek();
     if (!live)
       return refusal(firstError(this.latest.peek())?.message ?? "The program didn't create a cluster.");
     batch(() => {
@@ -355,11 +263,11 @@ export class PageStore {
     const cd = this.#past.takeLoginCommand();
     if (cd) await live.command(cd);
     const result = await live.command(request, pace);
-    if (result.hasChangedCluster && this.#shown.peek() === live) this.#isClusterChanged.value = true;
+    if (result.hasChangedCluster && this.shownLive.peek() === live) this.#isClusterChanged.value = true;
     const { title, titleBeforeFork, isClusterTitle } = live.state.peek();
     const { program, cell, clusters, programEvents, stretches, typed, events, runtime, timeoutMs } =
       live.state.peek();
-    if (!runtime && this.#latest.peek() === live)
+    if (!runtime && this.latestLive.peek() === live)
       this.#storage?.write({
         program,
         title,
@@ -376,47 +284,10 @@ export class PageStore {
     return result;
   }
 
-  /**
-   * Repeats the run up to a moment, and drops what came after it. False if the run doesn't get there again.
-   * Without a `time`, the run keeps its title, and the page keeps its moment.
-   */
-  async fork({ position, time }: { readonly position: number; readonly time?: string }): Promise<boolean> {
-    const live = this.#shown.peek();
-    if (!live) return false;
-    const {
-      program,
-      title,
-      titleBeforeFork = title,
-      isClusterTitle,
-      cell,
-      clusters,
-      programEvents,
-      timeoutMs,
-      runtime,
-    } = live.state.peek();
-    const request: RunRequest = {
-      program,
-      trigger: 'terminal',
-      title: time ? `${titleBeforeFork}, changed at ${time}` : title,
-      titleBeforeFork,
-      isClusterTitle,
-      cell: cell && { key: cell.key, code: cell.code },
-      timeoutMs,
-      runtime,
-    };
-    const replay = {
-      fork: live.replay.fork,
-      stretches: live.segmentsUpTo(position),
-      clusters,
-      programEvents,
-    };
-    return (await this.#launch(request, replay, !time)).status === 'done';
-  }
-
   /** Lets the cluster's clock catch up with the reader's, unless they're looking at an earlier moment. */
   async passTime(): Promise<void> {
     const isInPast = this.moment.peek() !== undefined || this.isAtPicture.peek();
-    if (!isInPast && !this.isPending.peek()) await this.#shown.peek()?.catchUp();
+    if (!isInPast && !this.isPending.peek()) await this.shownLive.peek()?.catchUp();
   }
 
   /** Returns the tab completions for a command line. */
@@ -424,30 +295,7 @@ export class PageStore {
     if (this.isAtPicture.peek())
       return (await this.#runInBackground(await this.#source.firstRun()))?.realm.complete(line, files);
     await this.open();
-    return this.#shown.peek()?.realm.complete(line, files);
-  }
-
-  /** Fetches the next batch of events. A long run only sends its first events automatically. */
-  async loadMore(): Promise<void> {
-    await this.#shown.peek()?.loadMore();
-  }
-
-  /** Asks the run for a part of its trace, or for the bytes of a connection. */
-  async ask(question: TraceQuestion): Promise<TraceAnswer | undefined> {
-    const answer = await this.#shown.peek()?.realm.ask(question);
-    return !answer && (await this.#recover(this.run.peek()?.events.length ?? 0))
-      ? this.ask(question)
-      : answer;
-  }
-
-  /** Runs the program on the screen without the reader's change, and puts the result into `without`. */
-  async compare(): Promise<BookRun | undefined> {
-    const live = this.#shown.peek();
-    const { cell, runtime = this.runtimes.sandbox } = live?.state.peek() ?? {};
-    const without = cell?.original && (await this.#bookRuns.getOrRun(cell.original, runtime));
-    if (this.#shown.peek() !== live) return undefined;
-    this.#without.value = without;
-    return without;
+    return this.shownLive.peek()?.realm.complete(line, files);
   }
 }
 

@@ -12,8 +12,9 @@ import { type Clock, createClock, type Display } from '../../pictures/clock/cloc
 import { type ClusterChange, describeChanges, isNoise } from '../../pictures/world/run/changes.ts';
 import { buildFilm, type Film, positionAt, timeAt } from '../../pictures/world/run/film.ts';
 import { summarizeChange } from '../../state/change/change-summary.ts';
-import type { ComparisonSide, PageStore } from '../../state/run/page-store.ts';
+import type { PageStore } from '../../state/run/page-store.ts';
 import type { Moment } from '../../state/run/run.ts';
+import type { ComparisonSide } from '../../state/run/run-store.ts';
 
 /** After a command in a long run, more events load automatically until the page has this many. */
 const AUTO_LOAD_EVENTS_MAX = 200_000;

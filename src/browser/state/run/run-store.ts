@@ -1,0 +1,172 @@
+/**
+ * Starts programs, and holds the run that the page shows. PageStore adds the terminal's commands to this.
+ *
+ * A run starts as `latest`. When its program has ended and has created a cluster, it also becomes `run`, which the
+ * picture draws and the terminal talks to. So after a syntax error, `latest` has the error and `run` is unchanged.
+ * A program with checkpoints becomes `run` at the first one, while it's still pending.
+ */
+import { computed, type ReadonlySignal, signal } from '@preact/signals';
+import { hasUnreadableFile, isHalfTyped } from '../../../explain/questions/half-typed.ts';
+import type { RunningProgram, TraceAnswer, TraceQuestion } from '../../../runtime/protocol.ts';
+import { type BookRun, BookRunCache } from './book-run.ts';
+import { LiveRun, type Replay } from './live-run.ts';
+import { firstError, type Moment, type PageRun, type RunRequest } from './run.ts';
+import type { Runtimes } from './runtimes.ts';
+
+/** Which run the page shows: the reader's ("Edited") or the book's ("Original"). */
+export type ComparisonSide = 'yours' | 'without';
+
+export class RunStore {
+  readonly runtimes: Runtimes;
+  protected readonly latestLive = signal<LiveRun | undefined>(undefined);
+  protected readonly shownLive = signal<LiveRun | undefined>(undefined);
+  protected runsStarted = 0;
+  readonly #bookRuns = new BookRunCache();
+  readonly #without = signal<BookRun | undefined>(undefined);
+
+  /** The run that started last. It may be pending, or have failed before it created a cluster. */
+  readonly latest: ReadonlySignal<PageRun | undefined> = computed(() => this.latestLive.value?.state.value);
+  /** The run on the screen. Undefined while the page still shows what the build drew. */
+  readonly run: ReadonlySignal<PageRun | undefined> = computed(() => this.shownLive.value?.state.value);
+  readonly isPending: ReadonlySignal<boolean> = computed(() => this.latest.value?.status === 'pending');
+  /** The same program without the reader's change, once `compare` has run it. */
+  readonly without: ReadonlySignal<BookRun | undefined> = this.#without;
+  readonly side = signal<ComparisonSide>('yours');
+  /** The earlier moment that the reader has moved to, or undefined at the end of the run. */
+  readonly moment = signal<Moment | undefined>(undefined);
+
+  constructor(runtimes: Runtimes) {
+    this.runtimes = runtimes;
+  }
+
+  /** Runs a program in place of the last one. Resolves when it has ended, and never rejects. */
+  start(request: RunRequest): Promise<PageRun> {
+    const { from = 0, cell, runtime } = request;
+    // End the old program first, because its servers would block the ports.
+    if (runtime) this.end();
+    const commands = [...(this.run.peek()?.typed ?? [])];
+    const fork =
+      cell?.original && from > 0 ? { original: cell.original, position: from, commands } : undefined;
+    return this.launch(request, { fork });
+  }
+
+  /**
+   * Starts a run, and shows it once it has a cluster.
+   * @param keepsMoment leaves `moment` unchanged, for a run that repeats the one on the screen
+   */
+  protected async launch(request: RunRequest, replay: Replay, keepsMoment = false): Promise<PageRun> {
+    const before = this.shownLive.peek();
+    if (this.latestLive.peek() !== before || this.isPending.peek()) this.latestLive.peek()?.kill();
+    const isReplay = replay.fork !== undefined || replay.stretches !== undefined;
+    const runtime = (!isReplay && (request.runtime ?? request.container)) || this.runtimes.sandbox;
+    // The old cluster stays alive until there's a new one, because the program may never get that far.
+    const onCluster = (): void => {
+      if (request.trigger !== 'typing') before?.kill();
+    };
+    const live = new LiveRun(++this.runsStarted, request, runtime, replay, onCluster);
+    // Subscribing shows the run in the same update in which it stops being pending.
+    const unsubscribe = live.state.subscribe(({ status, clusters, outputs, events }) => {
+      if (clusters === 0 || this.latestLive.peek() !== live || this.shownLive.peek() === live) return;
+      const isCutShort = status === 'failed' || status === 'stopped';
+      const mayKeepLastRun = request.trigger === 'typing' && !hasUnreadableFile(events);
+      if (mayKeepLastRun && (isCutShort || isHalfTyped(outputs, events))) return;
+      before?.kill();
+      this.shownLive.value = live;
+      this.#without.value = undefined;
+      this.side.value = 'yours';
+      if (!keepsMoment) this.moment.value = undefined;
+    });
+    this.latestLive.value = live;
+    const run = await live.ended;
+    unsubscribe();
+    // Kill a run that isn't shown, unless it has a cluster and an error. The reader can then still inspect
+    // the calls of their half-typed plugin or hook.
+    if (this.shownLive.peek() !== live && (run.clusters === 0 || !firstError(run))) live.kill();
+    return run;
+  }
+
+  /**
+   * Returns the handle to the program of the run with this ID, or undefined if newer runs have replaced it.
+   */
+  realmOf(id: number | undefined): RunningProgram | undefined {
+    return [this.latestLive.peek(), this.shownLive.peek()].find((live) => live?.state.peek().id === id)
+      ?.realm;
+  }
+
+  /** Kills the running programs, to free their ports or to switch runtimes. The picture stays. */
+  end(): void {
+    this.latestLive.peek()?.kill();
+    this.shownLive.peek()?.kill();
+  }
+
+  protected async waitForRun(): Promise<void> {
+    while (this.isPending.peek()) await this.latestLive.peek()?.ended;
+  }
+
+  /**
+   * Repeats the run up to a moment, and drops what came after it. False if the run doesn't get there again.
+   * Without a `time`, the run keeps its title, and the page keeps its moment.
+   */
+  async fork({ position, time }: { readonly position: number; readonly time?: string }): Promise<boolean> {
+    const live = this.shownLive.peek();
+    if (!live) return false;
+    const {
+      program,
+      title,
+      titleBeforeFork = title,
+      isClusterTitle,
+      cell,
+      clusters,
+      programEvents,
+      timeoutMs,
+      runtime,
+    } = live.state.peek();
+    const request: RunRequest = {
+      program,
+      trigger: 'terminal',
+      title: time ? `${titleBeforeFork}, changed at ${time}` : title,
+      titleBeforeFork,
+      isClusterTitle,
+      cell: cell && { key: cell.key, code: cell.code },
+      timeoutMs,
+      runtime,
+    };
+    const replay = {
+      fork: live.replay.fork,
+      stretches: live.segmentsUpTo(position),
+      clusters,
+      programEvents,
+    };
+    return (await this.launch(request, replay, !time)).status === 'done';
+  }
+
+  /** If the run's WebContainer is gone, this repeats the run and its commands in the sandbox, and resolves with true. */
+  protected async recover(position: number): Promise<boolean> {
+    const live = this.shownLive.peek();
+    const { container, ranIn, status } = live?.state.peek() ?? {};
+    if (!live || !container || ranIn === 'sandbox' || status !== 'done') return false;
+    const isAlive = await live.realm.ask({ from: 0, to: 0 });
+    return !isAlive && !live.isKilled && !live.realm.isOutOfTime && this.fork({ position });
+  }
+
+  /** Fetches the next batch of events. A long run only sends its first events automatically. */
+  async loadMore(): Promise<void> {
+    await this.shownLive.peek()?.loadMore();
+  }
+
+  /** Asks the run for a part of its trace, or for the bytes of a connection. */
+  async ask(question: TraceQuestion): Promise<TraceAnswer | undefined> {
+    const answer = await this.shownLive.peek()?.realm.ask(question);
+    return !answer && (await this.recover(this.run.peek()?.events.length ?? 0)) ? this.ask(question) : answer;
+  }
+
+  /** Runs the program on the screen without the reader's change, and puts the result into `without`. */
+  async compare(): Promise<BookRun | undefined> {
+    const live = this.shownLive.peek();
+    const { cell, runtime = this.runtimes.sandbox } = live?.state.peek() ?? {};
+    const without = cell?.original && (await this.#bookRuns.getOrRun(cell.original, runtime));
+    if (this.shownLive.peek() !== live) return undefined;
+    this.#without.value = without;
+    return without;
+  }
+}
