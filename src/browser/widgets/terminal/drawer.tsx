@@ -21,11 +21,20 @@ interface Props {
   readonly place: TerminalLayout;
   readonly view: Signal<DrawerView>;
   readonly moment?: PictureMoment | undefined;
+  /** Whether commands answer at `moment`. If they don't, their output may differ from the Pod's status. */
+  readonly isAtPicture?: boolean;
   readonly podDocument?: ComponentChildren;
   readonly children?: ComponentChildren;
 }
 
-export function Drawer({ place, view, moment, podDocument, children }: Props): ComponentChildren {
+export function Drawer({
+  place,
+  view,
+  moment,
+  isAtPicture,
+  podDocument,
+  children,
+}: Props): ComponentChildren {
   const isOpen = view.value !== undefined;
   const showsPod = view.value === 'pod';
   const status = useRef<HTMLButtonElement>(null);
@@ -106,7 +115,7 @@ export function Drawer({ place, view, moment, podDocument, children }: Props): C
           ref={status}
           onClick={() => (view.value = showsPod ? undefined : 'pod')}
         >
-          {moment.when ? `${moment.when}: ` : <span class="now">At this moment: </span>}
+          {view.value === 'terminal' && !isAtPicture ? 'In the picture: ' : renderTimeLabel(moment)}
           <b>{moment.status}</b>
         </button>
       )}
@@ -148,6 +157,14 @@ export function Drawer({ place, view, moment, podDocument, children }: Props): C
       </div>
     </section>
   );
+}
+
+/** The length of the longest status that fits on one line after "At this moment", on a laptop's screen. */
+const SHORT_STATUS_MAX = 42;
+
+function renderTimeLabel({ when, status }: PictureMoment): ComponentChildren {
+  if (when) return `${when}: `;
+  return status.length <= SHORT_STATUS_MAX && <span class="now">At this moment: </span>;
 }
 
 interface ResizeHandleProps {

@@ -28,13 +28,14 @@ export class TerminalElement extends HTMLElement {
 
   connectedCallback(): void {
     const options = this.#options;
-    const { pictureMoment, isMapOpen } = storeOf(this);
+    const { pictureMoment, isAtPicture, isMapOpen } = storeOf(this);
     if (options.startsOpen && !narrow.matches) this.#view.value = 'terminal';
     const Frame = (): ComponentChildren => (
       <Drawer
         place={options.place}
         view={this.#view}
         moment={isMapOpen.value ? undefined : pictureMoment.value}
+        isAtPicture={isAtPicture.value}
         podDocument={this.#podDocument.value}
       >
         {this.#body.value}
