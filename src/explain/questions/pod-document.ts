@@ -1,7 +1,8 @@
 /** Prints a Pod as it was at one position in a run, with each line's author and the step that teaches it. */
 import type { Pod, TraceEvent } from '#engine';
 import { asKubectlShowsIt, linesOf, type PodLine } from './lines.ts';
-import { findCreateRequest, isManifestOf, runUpTo } from './pod-moment.ts';
+import { isManifestOf, listPodManifests } from './pod-manifests.ts';
+import { findCreateRequest, runUpTo } from './pod-moment.ts';
 import { causesOf, ofKind, type Run } from './run.ts';
 import { admittedVersions, clientOf, type PodVersion, storedVersion, writesOf } from './versions.ts';
 
@@ -37,9 +38,9 @@ export function readPodDocument(whole: Run, pod: string, position: number): PodD
   const [sent] = ofKind(request.length > 0 ? request : findCreateRequest(whole, pod), 'request.sent');
   const file = sent && findSourceFile(whole, sent);
   // Only look at the latest command, because an earlier one may have built the Pod for a dry run.
-  const latest = run.events.slice(ofKind(run.events, 'command.started').at(-1)?.id);
-  const built = ofKind(latest, 'object.built').findLast(({ data }) => isManifestOf(data.object, pod));
-  const manifest = request.length > 0 || file ? sent?.data.body : built?.data.object;
+  const latest = run.events.slice(run.events.findLastIndex(({ kind }) => kind === 'command.started'));
+  const built = listPodManifests({ ...run, events: latest }).findLast((each) => isManifestOf(each, pod));
+  const manifest = request.length > 0 || file ? sent?.data.body : built?.object;
   const versions: PodVersion[] = [
     ...(manifest ? [{ object: manifest, author: clientOf(request), event: 0 }] : []),
     ...admittedVersions(request),

@@ -1,8 +1,9 @@
 /** Finds where a Pod is at one position in a run, from the reader's laptop to its node. */
-import type { KubeObject, Pod, TraceEvent } from '#engine';
+import type { Pod, TraceEvent } from '#engine';
 import { columnsOf } from './pod-columns.ts';
+import { isManifestOf, listPodManifests } from './pod-manifests.ts';
 import { podCreationEventsOf } from './requests.ts';
-import { aboutPod, nameOf, ofKind, ofRequest, PODS, type Run } from './run.ts';
+import { aboutPod, ofKind, ofRequest, PODS, type Run } from './run.ts';
 
 /** How far a Pod that isn't in etcd has come. `failed` means that the API server had an error of its own. */
 export type UnstoredStage = 'unsent' | 'sent' | 'received' | 'rejected' | 'failed' | 'dry run' | 'deleted';
@@ -49,18 +50,10 @@ export function locatePod(run: Run, pod: string): PodWhereabouts {
 
 /** Returns the events of the last request to create a Pod, even if the API server hasn't decoded it. */
 export function findCreateRequest(run: Run, pod: string): TraceEvent[] {
-  const sent = ofKind(run.events, 'request.sent').findLast(
-    ({ data }) => data.method === 'POST' && isManifestOf(data.body, pod),
+  const sent = listPodManifests(run).findLast(
+    (manifest) => manifest.request !== undefined && isManifestOf(manifest, pod),
   );
-  return sent ? ofRequest(run, sent.data.request) : podCreationEventsOf(run, pod);
-}
-
-/** Whether an object that a client has built is this Pod. Its name may still have to be generated. */
-export function isManifestOf(object: unknown, pod: string): boolean {
-  const { kind, metadata: { name, generateName } = {} } = (object ?? {}) as Partial<KubeObject>;
-  return (
-    kind === 'Pod' && (!name && generateName ? nameOf(pod).startsWith(generateName) : name === nameOf(pod))
-  );
+  return sent?.request === undefined ? podCreationEventsOf(run, pod) : ofRequest(run, sent.request);
 }
 
 function findUnreportedState(run: Run, pod: string, { spec, status }: Pod): StoredPodState['unreported'] {

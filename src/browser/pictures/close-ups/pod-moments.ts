@@ -2,7 +2,7 @@
  * Says where the Pod is at each stop of a picture. The build does this for the book's own runs, so a page
  * only loads this file once the reader has made a run of their own.
  */
-import type { KubeObject } from '#engine';
+import { choosePod, listPodManifests } from '../../../explain/questions/pod-manifests.ts';
 import {
   locatePod,
   type PodWhereabouts,
@@ -10,7 +10,7 @@ import {
   type UnstoredStage,
 } from '../../../explain/questions/pod-moment.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
-import { nameOf, ofKind, type Run } from '../../../explain/questions/run.ts';
+import { nameOf, type Run } from '../../../explain/questions/run.ts';
 import type { PodMoment } from '../../state/run/run.ts';
 import { BUSY_DAY, type CloseUp } from './close-up.ts';
 import { type Scene, stopsOf } from './scene.ts';
@@ -23,7 +23,9 @@ import type { StopEvent } from './stop-events.ts';
 export function readPodMoments(closeUp: CloseUp, scene: Scene, run: Run): PodMoment[] {
   const { subject, facts } = scene;
   if (!closeUp.findStopEvents || subject === undefined || scene.subjects.includes(BUSY_DAY)) return [];
-  const pod = findFollowedPod(run, subject);
+  // Include the Pods that the API server never decoded, such as after a failed handshake.
+  const manifests = listPodManifests(run).filter(({ isPrefix }) => !isPrefix);
+  const pod = choosePod([...podsOf(run), ...manifests.map((each) => each.pod)], subject);
   if (!pod) return [];
   const momentAt = ({ id: position, when }: StopEvent): PodMoment => {
     const whereabouts = locatePod(runUpTo(run, position), pod);
@@ -37,18 +39,6 @@ export function readPodMoments(closeUp: CloseUp, scene: Scene, run: Run): PodMom
     if (!isMissed) event = events[name] ?? event;
     return momentAt(event);
   });
-}
-
-/** Returns the picture's Pod. If the picture is about a command or a request, that's nginx, or else the first Pod. */
-function findFollowedPod(run: Run, subject: string): string | undefined {
-  // Include the Pods that the API server never decoded, such as after a failed handshake.
-  const manifests = ofKind(run.events, 'object.built', 'request.sent').flatMap(({ kind, data }) => {
-    const object = (kind === 'object.built' ? data.object : data.body) as Partial<KubeObject> | undefined;
-    const { namespace = 'default', name } = object?.metadata ?? {};
-    return object?.kind === 'Pod' && name ? `${namespace}/${name}` : [];
-  });
-  const pods = [...podsOf(run), ...manifests];
-  return pods.includes(subject) ? subject : (pods.find((pod) => nameOf(pod) === 'nginx') ?? pods[0]);
 }
 
 const unstoredPhrases: Readonly<Record<UnstoredStage, string>> = {

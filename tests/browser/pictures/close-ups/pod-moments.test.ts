@@ -5,11 +5,15 @@ import type { Cluster, PromptAnswer } from '#engine';
 import { readPodMoments } from '../../../../src/browser/pictures/close-ups/pod-moments.ts';
 import { buildScene, stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { type Settings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { parseTerminalCommand } from '../../../../src/browser/state/terminal/command-lines.ts';
+import { buildCardProgram } from '../../../../src/browser/widgets/cell/source.ts';
+import { readCard } from '../../../../src/build/book/card-files.ts';
 import { bookSteps } from '../../../../src/build/book/steps.ts';
 import { closeUpOf } from '../../../../src/build/book/still-close-up.ts';
 import { whatIfsIn } from '../../../../src/build/book/what-ifs.ts';
 import { readPodDocument } from '../../../../src/explain/questions/pod-document.ts';
 import { runText } from '../../../content/run-cell.ts';
+import { nodeStore } from '../../state/run/node-sandbox.ts';
 import { programOf } from './play.ts';
 
 async function visitStops(step: string, settings: Settings = {}) {
@@ -74,3 +78,32 @@ test('readPodDocument names the Pod’s file, and attributes nodeName to the sch
     step: 15,
   });
 });
+
+/** What each step's text promises about the commands that it suggests, in order. */
+const suggestedOutputs: Readonly<Record<string, readonly RegExp[]>> = {
+  created: [/nginx +0\/1 +Pending/],
+  bind: [/Pending +0 +\S+( +<none>){4}/],
+  'run-pod-sandbox': [/^\d+\n$/],
+  runc: [/Running +nginx/, /nginx +0\/1 +ContainerCreating/],
+};
+
+test.each(bookSteps().filter(({ text }) => text.includes('try-command')))(
+  'the commands that $name suggests print what its text says, at their paragraph’s stop',
+  async ({ name, number, text }) => {
+    const { moments } = await visitStops(name);
+    const closeUp = await closeUpOf(name);
+    const program = buildCardProgram(readCard(closeUp.program), programOf(closeUp));
+    const { store } = nodeStore();
+    store.setClusterSource({ firstRun: () => ({ program, trigger: 'page', title: name }) });
+    const outputs: string[] = [];
+    for (const match of text.matchAll(/class="try-command">`(.+?)`/g)) {
+      const cue = [...text.slice(0, match.index).matchAll(/<Cue stop="(.+?)"/g)].at(-1)?.[1];
+      const moment = moments.find(({ stop }) => stop === cue);
+      store.pictureMoment.value = moment && { ...moment, step: number, section: 'lesson' };
+      const command = parseTerminalCommand(match[1] ?? '');
+      if (command.kind === 'kubectl') outputs.push((await store.command(command)).stdout);
+      expect(store.isAtPicture.value).toBe(true);
+    }
+    expect(outputs).toEqual(suggestedOutputs[name]?.map((pattern) => expect.stringMatching(pattern)));
+  },
+);

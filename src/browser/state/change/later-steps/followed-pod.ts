@@ -1,6 +1,7 @@
 /** Chooses the Pod to follow in an edited run, and the Pod of the original run to compare it with. */
 import type { Pod } from '#engine';
 import { deepEqual } from '../../../../engine/api/object.ts';
+import { choosePod, listPodManifests } from '../../../../explain/questions/pod-manifests.ts';
 import { type PodCreate, podCreates, podCreationEventsOf } from '../../../../explain/questions/requests.ts';
 import { ofKind, type Run } from '../../../../explain/questions/run.ts';
 
@@ -9,12 +10,11 @@ const NGINX = 'default/nginx';
 /** Lists the requests to create a Pod, including those that the API server refused before decoding. */
 export function listPodRequests(run: Run): PodCreate[] {
   const decoded = podCreates(run);
-  const refused = ofKind(run.events, 'request.sent').flatMap(({ data: { method, path, body, request } }) => {
-    const namespace = method === 'POST' && /namespaces\/([^/]+)\/pods(?:\?|$)/.exec(path)?.[1];
-    const name = (body as Partial<Pod> | undefined)?.metadata?.name;
-    if (!namespace || !name || decoded.some((each) => each.request === request)) return [];
-    return { pod: `${namespace}/${name}`, request };
-  });
+  const refused = listPodManifests(run).flatMap(({ pod, isPrefix, request }) =>
+    request === undefined || isPrefix || decoded.some((each) => each.request === request)
+      ? []
+      : { pod, request },
+  );
   return [...decoded, ...refused].sort((a, b) => a.request - b.request);
 }
 
@@ -29,7 +29,7 @@ export function findFollowedPod(run: Run, subject: string, original: Run): strin
   if (pods.includes(subject)) return subject;
   const shared = listPods(original).filter((pod) => pods.includes(pod));
   const changed = shared.find((pod) => !deepEqual(sentSpecOf(run, pod), sentSpecOf(original, pod)));
-  return changed ?? (pods.includes(NGINX) ? NGINX : pods[0]);
+  return changed ?? choosePod(pods, subject);
 }
 
 /** Returns the original run's Pod with the same name. A new or renamed Pod is compared with nginx. */

@@ -50,6 +50,8 @@ export interface Facts {
   readonly listed: readonly ListedNode[];
 }
 
+type Burst = [SchedulingCycle, ...SchedulingCycle[]];
+
 const BURST_MICROS = 50_000;
 const MAX_ATTEMPTS = 3;
 const MAX_NODES = 3;
@@ -58,8 +60,8 @@ const MAX_NODES = 3;
  * Groups scheduling cycles that are close in time, so they can be drawn together. Each group starts with a
  * cycle that found a node.
  */
-export function groupIntoBursts(run: Run): [SchedulingCycle, ...SchedulingCycle[]][] {
-  const bursts: [SchedulingCycle, ...SchedulingCycle[]][] = [];
+function groupIntoBursts(run: Run): Burst[] {
+  const bursts: Burst[] = [];
   for (const cycle of readCycles(run)) {
     const last = bursts.at(-1);
     if (last && last.length < MAX_ATTEMPTS && cycle.started.at - last[0].started.at < BURST_MICROS)
@@ -71,8 +73,11 @@ export function groupIntoBursts(run: Run): [SchedulingCycle, ...SchedulingCycle[
 
 export const subjects = (run: Run): string[] => [...new Set(groupIntoBursts(run).map(([{ pod }]) => pod))];
 
+export const findBurst = (run: Run, pod: string): Burst | undefined =>
+  groupIntoBursts(run).findLast(([first]) => first.pod === pod);
+
 export function read(run: Run, pod: string): Facts | undefined {
-  const burst = groupIntoBursts(run).findLast(([first]) => first.pod === pod);
+  const burst = findBurst(run, pod);
   if (!burst) return undefined;
   const [first, ...others] = burst;
   const node = ofKind(first.events, 'pod.assumed')[0]?.data.node ?? '';
@@ -101,14 +106,32 @@ export function read(run: Run, pod: string): Facts | undefined {
   };
 }
 
-function readAttempt(
-  run: Run,
-  { pod, started, events, filtered, failed }: SchedulingCycle,
-  node: string,
-  zero: number,
-): Attempt {
-  const timeOf = (event?: { at: number }): number | undefined => event && (event.at - zero) / 1000;
+interface AttemptEvents {
+  readonly assumed?: TraceEvent<'pod.assumed'>;
+  readonly sent?: TraceEvent | undefined;
+  readonly stored?: TraceEvent<'etcd.put'> | undefined;
+}
+
+/** Finds the events in which a cycle's Pod was assumed, and in which its Binding was sent and stored. */
+export function findAttemptEvents(run: Run, { pod, events, failed }: SchedulingCycle): AttemptEvents {
   const [assumed] = ofKind(events, 'pod.assumed');
+  if (!assumed) return {};
+  const isInAttempt = ({ id }: { id: number }): boolean => id > assumed.id && (!failed || id < failed.id);
+  const path = `/namespaces/${pod.replace('/', '/pods/')}/binding`;
+  const sent = ofKind(run.events, 'request.sent').find(
+    (event) => isInAttempt(event) && event.data.path.endsWith(path),
+  );
+  const stored = writesOf(run, pod).find((write) => isInAttempt(write) && nodeIn(write));
+  return { assumed, sent, stored };
+}
+
+const nodeIn = (write?: TraceEvent<'etcd.put'>): string | undefined =>
+  (write?.data.value as Pod | undefined)?.spec.nodeName;
+
+function readAttempt(run: Run, cycle: SchedulingCycle, node: string, zero: number): Attempt {
+  const { pod, started, filtered, failed } = cycle;
+  const timeOf = (event?: { at: number }): number | undefined => event && (event.at - zero) / 1000;
+  const { assumed, sent, stored } = findAttemptEvents(run, cycle);
   const refused = filtered?.data.refused.find((each) => each.node === node);
   const decision = {
     pod: nameOf(pod),
@@ -119,14 +142,6 @@ function readAttempt(
     refusal: refused?.reasons.join(', '),
   };
   if (!assumed) return decision;
-  const isInAttempt = ({ id }: { id: number }): boolean => id > assumed.id && (!failed || id < failed.id);
-  const path = `/namespaces/${pod.replace('/', '/pods/')}/binding`;
-  const sent = ofKind(run.events, 'request.sent').find(
-    (event) => isInAttempt(event) && event.data.path.endsWith(path),
-  );
-  const nodeIn = (write?: { data: { value: unknown } }) =>
-    (write?.data.value as Pod | undefined)?.spec.nodeName;
-  const stored = writesOf(run, pod).find((write) => isInAttempt(write) && nodeIn(write));
   return {
     ...decision,
     node: assumed.data.node,

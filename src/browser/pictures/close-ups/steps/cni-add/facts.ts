@@ -70,6 +70,16 @@ function rangeOf(events: readonly TraceEvent[]): string | undefined {
 export const findDrawnCall = (run: Run, pod: string): CriCall | undefined =>
   criCallsFor(run, pod, 'RunPodSandbox').findLast((each) => each.answer ?? readPodVeth(each));
 
+/** Returns the last packet that the Pod's own node sent to the Pod's address, after the sandbox was requested. */
+export const findDrawnPacket = (
+  run: Run,
+  { called }: CriCall,
+  cable: PodVeth | undefined,
+): TraceEvent<'packet.sent'> | undefined =>
+  ofKind(run.events, 'packet.sent').findLast(
+    (event) => event.id > called.id && nodeOf(event) === nodeOf(called) && event.data.to === cable?.address,
+  );
+
 export function read(whole: Run, pod: string): Facts | undefined {
   const run = truncateAtDeletion(whole, pod);
   const call = findDrawnCall(run, pod);
@@ -81,9 +91,7 @@ export function read(whole: Run, pod: string): Facts | undefined {
   const failed = answers.find(({ error }) => error);
   const cable = failed ? undefined : readPodVeth(call);
   const node = nodeOf(call.called);
-  const sent = ofKind(run.events, 'packet.sent').findLast(
-    (event) => event.id > call.called.id && nodeOf(event) === node && event.data.to === cable?.address,
-  );
+  const sent = findDrawnPacket(run, call, cable);
   const isRunning = (id: string): boolean => containerStateOf(run, id, sent?.id)?.state === 'running';
   const created = containersOf(run, pod);
   const running = created.filter(({ data }) => isRunning(data.id)).map(({ data }) => data.container);

@@ -1,7 +1,7 @@
 import { truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { earlier, justBefore, later, type StopEvents } from '../../stop-events.ts';
-import { type Facts, findDrawnCall } from './facts.ts';
+import { type Facts, findDrawnCall, findDrawnPacket } from './facts.ts';
 
 export function findStopEvents(run: Run, pod: string, { cable, failure }: Facts): StopEvents {
   const untilDeletion = truncateAtDeletion(run, pod);
@@ -9,9 +9,7 @@ export function findStopEvents(run: Run, pod: string, { cable, failure }: Facts)
   if (!call) return {};
   const [firstPlugin] = ofKind(call.events, 'cni.called');
   const answers = ofKind(call.events, 'cni.answered');
-  const packet = ofKind(untilDeletion.events, 'packet.sent').findLast(
-    ({ data }) => data.to === cable?.address,
-  );
+  const packet = findDrawnPacket(untilDeletion, call, cable);
   return {
     Empty: earlier(justBefore(firstPlugin) ?? call.called),
     Plugin: firstPlugin,

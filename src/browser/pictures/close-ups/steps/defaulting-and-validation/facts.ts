@@ -46,13 +46,13 @@ export const isAboutResources = ({ field }: ValidationMistake): boolean =>
   field.includes('containers[0].resources');
 
 export const subjects = (run: Run): string[] => [
-  ...new Set([...podsOf(run), ...readUndecodablePods(run).keys()]),
+  ...new Set([...podsOf(run), ...findUndecodablePods(run).keys()]),
 ];
 
 export function read(run: Run, pod: string): Facts | undefined {
   const request = podCreationEventsOf(run, pod);
   const [defaulted] = ofKind(request, 'object.defaulted');
-  if (!defaulted) return readUndecodablePods(run).get(pod);
+  if (!defaulted) return readUndecodablePod(run, pod);
   const [validated] = ofKind(request, 'object.validated');
   const end = (validated ?? request.at(-1) ?? defaulted).id;
   const versions = podVersions(run, pod).filter(({ event }) => event <= end);
@@ -78,28 +78,38 @@ export function read(run: Run, pod: string): Facts | undefined {
   };
 }
 
-/** Returns facts for the Pods that the API server couldn't decode (status 400), keyed by `namespace/name`. */
-function readUndecodablePods(run: Run): Map<string, Facts> {
-  const pods = new Map<string, Facts>();
+interface UndecodablePod {
+  readonly body: unknown;
+  readonly refusal: TraceEvent<'response.sent'>;
+}
+
+/** Finds the Pods that the API server couldn't decode (status 400), keyed by `namespace/name`. */
+export function findUndecodablePods(run: Run): Map<string, UndecodablePod> {
+  const pods = new Map<string, UndecodablePod>();
   for (const { received, events } of readRequests(run)) {
     const namespace = /namespaces\/([^/]+)\/pods(?:\?|$)/.exec(received.data.path)?.[1];
-    const { status, message = '' } = ofKind(events, 'response.sent')[0]?.data ?? {};
+    const [refusal] = ofKind(events, 'response.sent');
     const sent = run.events[(received.cause ?? 0) - 1];
-    if (!namespace || status !== 400 || sent?.kind !== 'request.sent') continue;
+    if (!namespace || refusal?.data.status !== 400 || sent?.kind !== 'request.sent') continue;
     const { body } = sent.data;
     const pod = (body as Partial<Pod> | undefined)?.metadata?.name;
-    if (typeof pod !== 'string') continue;
-    const amounts = (list: List): ResourceAmounts =>
-      amountsOf(listOf(body, list), listOf(body, list), listOf(body, list));
-    pods.set(`${namespace}/${pod}`, {
-      pod,
-      lines: buildSpecLines(body, body),
-      limits: amounts('limits'),
-      requests: amounts('requests'),
-      unreadable: message,
-    });
+    if (typeof pod === 'string') pods.set(`${namespace}/${pod}`, { body, refusal });
   }
   return pods;
+}
+
+function readUndecodablePod(run: Run, pod: string): Facts | undefined {
+  const { body, refusal } = findUndecodablePods(run).get(pod) ?? {};
+  if (!refusal) return undefined;
+  const amounts = (list: List): ResourceAmounts =>
+    amountsOf(listOf(body, list), listOf(body, list), listOf(body, list));
+  return {
+    pod: nameOf(pod),
+    lines: buildSpecLines(body, body),
+    limits: amounts('limits'),
+    requests: amounts('requests'),
+    unreadable: refusal.data.message ?? '',
+  };
 }
 
 type List = 'limits' | 'requests';

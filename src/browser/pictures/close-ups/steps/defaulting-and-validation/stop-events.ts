@@ -3,12 +3,13 @@ import { podCreationEventsOf } from '../../../../../explain/questions/requests.t
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { earlier, endOfGate, justBefore, later, type StopEvents } from '../../stop-events.ts';
+import { findUndecodablePods } from './facts.ts';
 
 export function findStopEvents(run: Run, pod: string): StopEvents {
   const request = podCreationEventsOf(run, pod);
   const [defaulted] = ofKind(request, 'object.defaulted');
   if (!defaulted) {
-    const refusal = ofKind(run.events, 'response.sent').findLast(({ data }) => data.status === 400);
+    const refusal = findUndecodablePods(run).get(pod)?.refusal;
     return { Sent: earlier(justBefore(refusal)), Read: refusal };
   }
   const bound = writesOf(run, pod).find(

@@ -51,10 +51,16 @@ export function subjects(run: Run): string[] {
   return all.length > 1 ? all.slice(1) : all;
 }
 
-export function read(run: Run, subject: string): Facts | undefined {
+/** Returns the previous command, if there is one, followed by the command that `subject` names. */
+export function findDrawnCommands(run: Run, subject: string): Command[] {
   const commands = commandsWith(run, 'request.sent');
   const index = commands.findIndex((each) => each.subject === subject);
-  return index < 0 ? undefined : { calls: commands.slice(Math.max(index - 1, 0), index + 1).map(readCall) };
+  return commands.slice(Math.max(index - 1, 0), index + 1);
+}
+
+export function read(run: Run, subject: string): Facts | undefined {
+  const calls = findDrawnCommands(run, subject).map(readCall);
+  return calls.length > 0 ? { calls } : undefined;
 }
 
 function readCall({ line, events }: Command): KubectlCall {

@@ -1,14 +1,9 @@
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { justBefore, later, type StopEvents } from '../../stop-events.ts';
-import { commandsWith } from '../client/commands.ts';
-import { DISCOVERY_PATH } from './facts.ts';
+import { DISCOVERY_PATH, findDrawnCommands } from './facts.ts';
 
 export function findStopEvents(run: Run, command: string): StopEvents {
-  const commands = commandsWith(run, 'request.sent');
-  const index = commands.findIndex(({ subject }) => subject === command);
-  const [first = [], second = []] = commands
-    .slice(Math.max(index - 1, 0), index + 1)
-    .map(({ events }) => events);
+  const [first = [], second = []] = findDrawnCommands(run, command).map(({ events }) => events);
   const sent = ofKind(first, 'request.sent');
   const replies = ofKind(first, 'response.received');
   const discovery = sent.findLast(({ data }) => DISCOVERY_PATH.test(data.path));

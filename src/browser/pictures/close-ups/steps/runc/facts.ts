@@ -1,6 +1,6 @@
 /** What the trace says about runc's work on a Pod's newest container: what it set up, and how far it got. */
 
-import type { Pod } from '#engine';
+import type { Pod, TraceEvent } from '#engine';
 import {
   containerStateOf,
   containersOf,
@@ -20,7 +20,7 @@ export type RuncStage = (typeof stages)[number];
  * The system call that proves that each stage is done. Searching `$PATH` leaves no call in the trace, so that
  * stage uses the opening of exec.fifo, which only follows a successful search.
  */
-export const proofs: Readonly<Record<RuncStage, RegExp>> = {
+const proofs: Readonly<Record<RuncStage, RegExp>> = {
   cgroup: /cgroup\.procs/,
   namespaces: /^unshare/,
   root: /^pivot_root/,
@@ -62,6 +62,28 @@ export interface Facts {
   readonly lastLogLine?: string | undefined;
 }
 
+interface RuncWork {
+  readonly container: TraceEvent<'container.state'>;
+  /** The result of `runc create`. */
+  readonly answer: TraceEvent<'runc.answered'>;
+  readonly calls: readonly TraceEvent<'runc.syscall'>[];
+}
+
+/** Finds the events of the Pod's newest container for which `runc create` has ended. */
+export function findRuncWork(run: Run, pod: string, containerName?: string): RuncWork | undefined {
+  const answers = ofKind(run.events, 'runc.answered').filter(({ data }) => data.operation === 'create');
+  const answerFor = (id: string) => answers.find(({ data }) => data.container === id);
+  const container = containersOf(run, pod, containerName).findLast(({ data }) => answerFor(data.id));
+  const answer = container && answerFor(container.data.id);
+  if (!container || !answer) return undefined;
+  const calls = ofKind(run.events, 'runc.syscall').filter(({ data }) => data.container === container.data.id);
+  return { container, answer, calls };
+}
+
+/** Returns the system call that proves that a stage is done. */
+export const findProof = ({ calls }: RuncWork, stage: RuncStage): TraceEvent | undefined =>
+  calls.find(({ data }) => proofs[stage].test(data.call));
+
 export function read(
   whole: Run,
   pod: string,
@@ -69,15 +91,12 @@ export function read(
   containerName?: string,
 ): Facts | undefined {
   const run = truncateAtDeletion(whole, pod);
-  const answers = ofKind(run.events, 'runc.answered').filter(({ data }) => data.operation === 'create');
-  const answerFor = (id: string) => answers.find(({ data }) => data.container === id);
-  const container = containersOf(run, pod, containerName).findLast(({ data }) => answerFor(data.id));
-  if (!container) return undefined;
+  const work = findRuncWork(run, pod, containerName);
+  const spec = work && specOf(run, work.container.data.id);
+  if (!work || !spec) return undefined;
+  const { container, answer, calls } = work;
   const { id } = container.data;
-  const [spec, answer] = [specOf(run, id), answerFor(id)];
-  if (!spec || !answer) return undefined;
-  const calls = ofKind(run.events, 'runc.syscall').filter(({ data }) => data.container === id);
-  const done = stages.filter((stage) => calls.some(({ data }) => proofs[stage].test(data.call)));
+  const done = stages.filter((stage) => findProof(work, stage));
   const stage = answer.data.exitCode === 0 ? undefined : stages.find((each) => !done.includes(each));
   const { process, linux, annotations } = spec;
   const { quota = 0, period } = linux.resources.cpu;

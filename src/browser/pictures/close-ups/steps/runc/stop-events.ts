@@ -1,30 +1,20 @@
-import { containersOf } from '../../../../../explain/questions/containers.ts';
 import { truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import type { StopEvents } from '../../stop-events.ts';
-import { type Facts, proofs, stages } from './facts.ts';
+import { type Facts, findProof, findRuncWork, stages } from './facts.ts';
 import { stopNames } from './stops.tsx';
 
 export function findStopEvents(run: Run, pod: string, { container }: Facts): StopEvents {
-  const { events } = truncateAtDeletion(run, pod);
-  const containers = containersOf(run, pod, container).map(({ data }) => data.id);
-  const id = ofKind(events, 'runc.answered').findLast(
-    ({ data }) => data.operation === 'create' && containers.includes(data.container),
-  )?.data.container;
-  const calls = ofKind(events, 'runc.called', 'runc.syscall', 'runc.answered').filter(
-    ({ data }) => data.container === id,
-  );
-  const changes = stages.map((stage) => [
-    stopNames[stage],
-    ofKind(calls, 'runc.syscall').find(({ data }) => proofs[stage].test(data.call)),
-  ]);
-  const [created] = ofKind(calls, 'runc.answered');
-  const lastState = ofKind(events, 'container.state').findLast(({ data }) => data.id === id);
+  const untilDeletion = truncateAtDeletion(run, pod);
+  const work = findRuncWork(untilDeletion, pod, container);
+  if (!work) return {};
+  const { events } = untilDeletion;
+  const { id } = work.container.data;
   return {
-    Process: calls[0],
-    ...Object.fromEntries(changes),
-    Wait: created,
-    Start: lastState,
+    Process: ofKind(events, 'runc.called').find(({ data }) => data.container === id),
+    ...Object.fromEntries(stages.map((stage) => [stopNames[stage], findProof(work, stage)])),
+    Wait: work.answer,
+    Start: ofKind(events, 'container.state').findLast(({ data }) => data.id === id),
     // The error only shows in `kubectl describe` once the kubelet has reported it.
     Error: events.at(-1),
   };
