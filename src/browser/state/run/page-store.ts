@@ -130,6 +130,7 @@ export class PageStore extends RunStore {
 
   /** Makes commands in a lesson answer at the picture's moment again, and discards their changes. */
   returnToPicture(): void {
+    this.#past.resumeLogin(this.#answer.peek()?.login);
     batch(() => {
       this.#hasJumpedToEnd.value = false;
       if (!this.#isClusterChanged.peek()) return;
@@ -206,7 +207,7 @@ export class PageStore extends RunStore {
     );
     if (isStored && status !== 'done') return refusal(CANT_GO_BACK);
     this.#isClusterChanged.value = true;
-    return this.#commandNow(withInputOf(request, result), pace);
+    return this.#repeatNow(request, result, pace);
   }
 
   async #commandInRun(request: RunCommand, pace?: Pace): Promise<CommandResult> {
@@ -246,9 +247,19 @@ export class PageStore extends RunStore {
     const replay = { fork: live.replay.fork, clusters, stretches: live.segmentsUpTo(position) };
     const result = await readAt(live.realm, { program, position, replay });
     if (!result.forks || !canRepeat) return result;
-    return (await this.fork(moment))
-      ? this.#commandNow(withInputOf(request, result), pace)
-      : refusal(CANT_GO_BACK);
+    return (await this.fork(moment)) ? this.#repeatNow(request, result, pace) : refusal(CANT_GO_BACK);
+  }
+
+  /** Repeats a command on the page's run, after its first attempt has shown that it changes the cluster. */
+  async #repeatNow(
+    request: RunCommand,
+    attempt: CommandResult | undefined,
+    pace?: Pace,
+  ): Promise<CommandResult> {
+    if (request.kind !== 'kubectl' || attempt?.stdin === undefined) return this.#commandNow(request, pace);
+    // Replay what the reader typed into a container. Keep the output that they saw, because a replay has no TTY.
+    const result = await this.#commandNow({ ...request, stdin: attempt.stdin }, pace);
+    return { ...result, screen: attempt.screen ?? attempt.stdout + attempt.stderr };
   }
 
   async #commandNow(request: RunCommand, pace?: Pace): Promise<CommandResult> {
@@ -300,10 +311,6 @@ export class PageStore extends RunStore {
 }
 
 const CANT_GO_BACK = "This run can't go back to that moment. Run its program again.";
-
-/** Adds what the reader typed into a container to a request, so that repeating it doesn't ask again. */
-const withInputOf = (request: RunCommand, result: CommandResult | undefined): RunCommand =>
-  request.kind === 'kubectl' && result?.stdin !== undefined ? { ...request, stdin: result.stdin } : request;
 
 const refusal = (message: string): CommandResult => ({
   stdout: '',

@@ -81,6 +81,12 @@ export class PastClusters {
     return folder ? { kind: 'kubectl', line: `ssh -S login ${host} 'cd ${folder}';` } : undefined;
   }
 
+  /** Makes the next command continue an ssh session from another cluster, in the same working directory. */
+  resumeLogin(login: CommandResult['login']): void {
+    this.discard();
+    this.#login = login;
+  }
+
   /** Whether a command is running in the hidden copy. */
   get isBusy(): boolean {
     return this.#isBusy;

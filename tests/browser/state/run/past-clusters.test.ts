@@ -83,12 +83,14 @@ test('a shell variable survives scrolling to another moment', async () => {
 });
 
 test('an ssh session keeps its working directory after scrolling, and when a command changes the cluster', async () => {
-  const { scrollTo, type } = openLesson(at.scored);
+  const { store, scrollTo, type } = openLesson(at.scored);
   await type("ssh -S login node-1 'cd /etc';");
   scrollTo(at.started);
   expect(await type('ssh -S login node-1 pwd;')).toBe('/etc\n');
   await type("ssh -S login node-1 'touch note; cd /tmp';");
-  expect(await type('ssh node-1 ls /etc/note;')).toBe('/etc/note\n');
+  expect(await type('ssh -S login node-1 ls /etc/note;')).toBe('/etc/note\n');
+  store.returnToPicture();
+  expect(await type('ssh -S login node-1 pwd;')).toBe('/tmp\n');
 });
 
 test('a changed cluster survives scrolling and a reload, until the reader returns to the picture', async () => {
