@@ -49,6 +49,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
   progress: ['browser/state/saved-work/note-progress.ts', 'browser/widgets/reading/steps-read.ts'],
   questions: [
     'browser/pictures/close-ups/stop-events.ts',
+    'explain/questions/containers.ts',
     'explain/questions/pod-state.ts',
     'explain/questions/requests.ts',
     'explain/questions/versions.ts',
@@ -102,7 +103,11 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'engine/api/selectors.ts',
     'engine/display/date-words.ts',
   ],
-  scheduling: ['browser/pictures/close-ups/steps/scheduling/cpu.ts', 'explain/questions/scheduling.ts'],
+  scheduling: [
+    'browser/pictures/close-ups/steps/scheduling/cpu.ts',
+    'browser/pictures/close-ups/steps/scheduling/skipped.ts',
+    'explain/questions/scheduling.ts',
+  ],
   comparison: ['engine/workbench/comparison/figures.ts', 'explain/questions/comparison.ts'],
   changes: [
     'browser/base/words/describe-api-error.ts',
