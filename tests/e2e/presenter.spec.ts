@@ -136,6 +136,7 @@ test('Page Down on the presenter’s page moves a class through the whole defaul
   await test.step('the finale reveals the winner, and the participant saves their work', async () => {
     await pageDownTo('Run the finale');
     await expect(slide().getByRole('rowheader', { name: 'Not revealed yet' })).toBeVisible();
+    await expect(next()).toContainText('Reveal 1st place');
     await pageDownTo('Reveal 1st place');
     await expect(slide()).toContainText('1st place: Ada');
     await pageDownTo('Take it home');
@@ -157,12 +158,12 @@ test('revisiting the contest’s finale doesn’t run it again, and slides survi
   await expect(slide()).toContainText('Last call');
   await expect(next()).toContainText('Show the final ranking');
   await projector.keyboard.press('PageDown');
-  await expect(next()).toContainText('Reveal 3rd place');
+  await expect(next()).toContainText('Reveal 1st place');
   await pageDownTo('Reveal 1st place');
   await expect(slide()).toContainText('1st place: Ada');
   await projector.reload();
   await whenReady(projector);
-  await expect(slide()).toContainText(/finale.*Ada/s);
+  await expect(slide()).toContainText('1st place: Ada');
 
   await test.step('“Start over” asks for confirmation, and a clicker’s keys blank and restore the projector', async () => {
     await presenter.getByRole('button', { name: 'Start over' }).click();

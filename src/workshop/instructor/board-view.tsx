@@ -5,14 +5,15 @@ import { formatDollars } from '../participant/bill-text.ts';
 import { contestClusters } from '../participant/contest.ts';
 import { totalOf } from '../protocol/bill.ts';
 import { BillBar, BillLegend, fullBarAmount } from './bill-bar.tsx';
-import { type Board, type BoardRow, receiveBoard } from './board.ts';
+import { type Board, type BoardRow, describePlace, receiveBoard } from './board.ts';
 import './board.css';
 
 interface Props {
   readonly board: Board | undefined;
   /** How many of the top places to keep secret. */
   readonly hiddenPlaces?: number;
-  readonly headline?: string;
+  /** The place to name in the headline, and to highlight in the table. */
+  readonly announcedPlace?: number;
 }
 
 /** Draws the leaderboard that the presenter broadcasts. */
@@ -22,7 +23,7 @@ export function ReceivedBoard(): VNode {
   return <BoardView board={board} />;
 }
 
-export function BoardView({ board, hiddenPlaces = 0, headline = 'The lowest bill wins' }: Props): VNode {
+export function BoardView({ board, hiddenPlaces = 0, announcedPlace = 0 }: Props): VNode {
   const defaultRow = board?.rows.find(({ isDefault }) => isDefault);
   if (!board || !defaultRow)
     return (
@@ -38,9 +39,13 @@ export function BoardView({ board, hiddenPlaces = 0, headline = 'The lowest bill
   );
   return (
     <div data-part="board">
-      <h1>
-        {headline} <small>{isFinale ? 'The finale, on 30 other days' : 'Practice'}</small>
-      </h1>
+      {announcedPlace > 0 ? (
+        <h1 class="announced">{describePlace(board, announcedPlace)}</h1>
+      ) : (
+        <h1>
+          The lowest bill wins <small>{isFinale ? 'The finale, on 30 other days' : 'Practice'}</small>
+        </h1>
+      )}
       <table aria-label="Ranking">
         <thead>
           <tr>
@@ -59,7 +64,7 @@ export function BoardView({ board, hiddenPlaces = 0, headline = 'The lowest bill
             row.place && row.place <= hiddenPlaces ? (
               <HiddenRow key={at} />
             ) : (
-              <BillRow key={at} row={row} full={full} />
+              <BillRow key={at} row={row} full={full} isAnnounced={row.place === announcedPlace} />
             ),
           )}
         </tbody>
@@ -82,10 +87,17 @@ const HiddenRow = (): VNode => (
   </tr>
 );
 
-function BillRow({ row, full }: { readonly row: BoardRow; readonly full: number }): VNode {
+interface BillRowProps {
+  readonly row: BoardRow;
+  /** The amount that fills a whole bar. */
+  readonly full: number;
+  readonly isAnnounced: boolean;
+}
+
+function BillRow({ row, full, isAnnounced }: BillRowProps): VNode {
   const { name, place, isDefault, badge, bill, bills } = row;
   return (
-    <tr class={isDefault ? 'default' : undefined}>
+    <tr class={isDefault ? 'default' : undefined} data-announced={isAnnounced || undefined}>
       <td>{place}</td>
       <th scope="row">{name}</th>
       <td>

@@ -11,6 +11,7 @@ import type { Participant } from '../protocol/participant.ts';
 import type { Room } from '../protocol/room.ts';
 import { NO_RANKINGS, type SavedRankings } from '../protocol/saved-ranking.ts';
 import type { Submission, WithText } from '../protocol/shared-code.ts';
+import { buildBoard } from './board.ts';
 import { MomentSender, type MomentUpdate } from './moment-sender.ts';
 import type { Ranking, RankingRow } from './ranking.ts';
 import { describeResults, filterStillInClass, formatParticipantName } from './results.ts';
@@ -74,6 +75,14 @@ export class Instructor {
     return this.ranking.buildRows(
       entries ? filterStillInClass(entries, participants) : selectContestEntries(submissions),
     );
+  }
+
+  /** The places in the finale, such as 1, 1 and 3 after a tie. Undefined until every plugin has run. */
+  get finalPlaces(): number[] | undefined {
+    const rows = this.contestRows;
+    if (!rows.some(({ submission }) => submission)) return [];
+    const board = buildBoard(rows, this.ranking.round);
+    return board?.isFinale && board.isComplete ? rows.flatMap(({ place }) => place ?? []) : undefined;
   }
 
   /**

@@ -45,7 +45,7 @@ export function MomentColumn({ teaching }: Props): VNode {
         <button
           type="button"
           class="main-button"
-          aria-disabled={nextLabel === undefined}
+          aria-disabled={nextLabel === undefined || teaching.isWaitingForFinale}
           onClick={() => teaching.next()}
         >
           <span>

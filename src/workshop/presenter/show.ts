@@ -22,6 +22,7 @@ type Store = Pick<SharedState, 'value' | 'change'>;
 export class Slideshow {
   readonly catalog: ReadonlySignal<Catalog>;
   readonly #store: Store;
+  readonly #isEmpty: (slide: Slide) => boolean;
   readonly #file = computed(() => {
     const { agendas } = this.catalog.value;
     return agendas.find(({ id }) => id === this.state.agenda) ?? (agendas[0] as BookAgenda);
@@ -36,9 +37,15 @@ export class Slideshow {
   readonly #slides = computed(() => buildSlides(this.agenda));
   readonly #index = computed(() => findSlideIndex(this.agenda, this.state));
 
-  constructor(catalog: ReadonlySignal<Catalog>, store: Store) {
+  /** @param isEmpty whether a slide has nothing to show, such as a place in the finale that no one took */
+  constructor(
+    catalog: ReadonlySignal<Catalog>,
+    store: Store,
+    isEmpty: (slide: Slide) => boolean = () => false,
+  ) {
     this.catalog = catalog;
     this.#store = store;
+    this.#isEmpty = isEmpty;
   }
 
   get state(): ShowState {
@@ -81,16 +88,15 @@ export class Slideshow {
     return task?.answer.length ? task : undefined;
   }
 
-  /** Returns the slide that Next (1) or Back (-1) leads to, passing over skipped rows. */
+  /** Returns the slide that Next (1) or Back (-1) leads to, passing over skipped rows and empty slides. */
   neighbor(by: -1 | 1): Slide | undefined {
     const [slides, index] = [this.#slides.value, this.#index.value];
-    if (by === 1)
-      return slides
-        .slice(index + 1)
-        .find(({ row }) => !progressOf(this.state, this.agenda.rows[row]?.key ?? '').isSkipped);
-    return slides
-      .slice(0, index)
-      .findLast((slide) => slide.row === this.slide.row || this.#canReturnTo(slide));
+    const candidates = (by === 1 ? slides.slice(index + 1) : slides.slice(0, index)).filter(
+      (slide) => !this.#isEmpty(slide),
+    );
+    return by === 1
+      ? candidates.find(({ row }) => !progressOf(this.state, this.agenda.rows[row]?.key ?? '').isSkipped)
+      : candidates.findLast((slide) => slide.row === this.slide.row || this.#canReturnTo(slide));
   }
 
   /**

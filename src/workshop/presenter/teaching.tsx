@@ -40,6 +40,8 @@ export class TeachingSession {
     this.show = new Slideshow(
       computed(() => withMysteries(catalog, JSON.parse(mysteriesJson.value))),
       this.shared,
+      (slide) =>
+        slide.kind === 'podium' && this.connectedInstructor?.finalPlaces?.includes(slide.place) === false,
     );
     setInterval(() => (this.now.value = Date.now()), 1000);
     const updateJson = computed(() => {
@@ -59,11 +61,21 @@ export class TeachingSession {
     return instructor?.state.value && instructor;
   }
 
+  /** Whether Next has to wait, because it would reveal a place before all of the finale's plugins have run. */
+  get isWaitingForFinale(): boolean {
+    const { show, connectedInstructor: instructor } = this;
+    if (show.state.overlay || show.state.isBlank || show.neighbor(1)?.kind !== 'podium') return false;
+    // After an error, the results may never come, and the slides must keep working.
+    if (!instructor || instructor.error.value || instructor.ranking.error.value) return false;
+    return instructor.finalPlaces === undefined;
+  }
+
   /**
    * Goes to the next slide, and runs the plugins if it's a ranking. Reaching that slide in any other way
    * (Back, a reload, a click on a row) doesn't run them.
    */
   next(): void {
+    if (this.isWaitingForFinale) return;
     const slide = this.show.move(1);
     if (slide?.kind === 'ranking') void this.connectedInstructor?.rank(slide.isFinale);
   }
@@ -73,6 +85,7 @@ export class TeachingSession {
     const { show } = this;
     if (show.state.isBlank) return 'Show the slide again';
     if (show.state.overlay) return show.answerPage(1) ? 'The answer’s next page' : 'Back to the slide';
+    if (this.isWaitingForFinale) return 'The winners, once every plugin has run';
     const slide = show.neighbor(1);
     return slide && (this.#describeRankingAction(slide) ?? describeNextSlide(show.agenda, slide));
   }

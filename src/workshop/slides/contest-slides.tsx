@@ -5,7 +5,6 @@
 import type { VNode } from 'preact';
 import { taskOf } from '../agenda/slide-task.ts';
 import { PODIUM_PLACES } from '../agenda/slides.ts';
-import { describePlace } from '../instructor/board.ts';
 import { BoardView, ReceivedBoard } from '../instructor/board-view.tsx';
 import { formatOrdinal } from '../participant/bill-text.ts';
 import { Paragraphs, SlideFrame } from './slide-frame.tsx';
@@ -71,7 +70,7 @@ export function PodiumSlide(props: SlideProps & { readonly place: number }): VNo
   if (!board?.isFinale || !board.isComplete) return <RankingSlide {...props} isFinale />;
   return (
     <SlideFrame of={props} look="ranking">
-      <BoardView board={board} hiddenPlaces={place - 1} headline={describePlace(board, place)} />
+      <BoardView board={board} hiddenPlaces={place - 1} announcedPlace={place} />
     </SlideFrame>
   );
 }

@@ -8,6 +8,7 @@ import { Instructor } from '../../../src/workshop/instructor/instructor.ts';
 import { Ranking } from '../../../src/workshop/instructor/ranking.ts';
 import type { Slideshow } from '../../../src/workshop/presenter/show.ts';
 import { TeachingSession } from '../../../src/workshop/presenter/teaching.tsx';
+import { CONTEST_CELL } from '../../../src/workshop/protocol/contest-entries.ts';
 import type { Seat } from '../../../src/workshop/protocol/room.ts';
 import { ClassRequests } from '../../../src/workshop/server/class-requests.ts';
 import { ClassStore } from '../../../src/workshop/server/class-store.ts';
@@ -38,6 +39,22 @@ export class FakeServer {
     });
     vi.stubGlobal('fetch', (url: URL, init: RequestInit) => this.#answer(requests, url, init));
     await sendClassRequest('POST', 'stream', this.#token, {});
+  }
+
+  /** Starts a finale with one plugin for each total bill. A plugin without a total hasn't run yet. */
+  setFinale(totals: readonly (number | undefined)[]): void {
+    const { code, ranking } = this.#store;
+    const billsOf = (nodes: number) => [{ nodes, pods: 0, zones: 0 }];
+    const round = { isFinale: true, isBooksCluster: true, digests: '', bills: billsOf(100) };
+    for (const _ of totals)
+      code.submit(this.#store.join('', 0).number, CONTEST_CELL, '// A plugin', 0, {
+        task: '',
+        verdict: '',
+        purpose: 'answer',
+      });
+    ranking.startFinale(round, code.submissions());
+    const results = totals.flatMap((total, index) => (total ? [[index + 1, { bills: billsOf(total) }]] : []));
+    ranking.write({ round, results: Object.fromEntries(results) });
   }
 
   async #answer(
@@ -77,6 +94,11 @@ export class FakeBrowser {
   get show(): Slideshow {
     this.#stubGlobals();
     return this.#teaching.show;
+  }
+
+  pressNext(): void {
+    this.#stubGlobals();
+    this.#teaching.next();
   }
 
   get warnsThatItIsIgnored(): boolean {
