@@ -14,6 +14,8 @@ import { findWarnings } from './warnings.ts';
 export interface ParsedAgenda {
   readonly agenda: Agenda;
   readonly warnings: readonly YamlProblem[];
+  /** The line of the file on which each row starts. An `end` row that the file leaves out has none. */
+  readonly firstLines: readonly number[];
   /** Returns the index of the agenda's row that a line of the file belongs to. Lines count from 1. */
   rowAtLine(line: number): number;
 }
@@ -47,6 +49,7 @@ function readAgenda(input: Uint8Array | string, catalog: Catalog): ParsedAgenda 
   return {
     agenda: { title, about, rows: withRowKeys(withStartTimes(rows)) },
     warnings: findWarnings(file),
+    firstLines,
     rowAtLine: (line) =>
       Math.max(
         0,

@@ -42,6 +42,8 @@ const LINE_CHARS_MAX = 1_000;
 
 /** Replaces a rejected file's problems with the typos that caused them, if there are any. */
 export function explainTypos(text: string, problems: readonly YamlProblem[]): readonly YamlProblem[] {
+  const unindented = findUnindentedCode(text);
+  if (unindented) return [unindented];
   const lines = withoutQuotedText(text);
   const dashless = findRowsWithoutDash(lines);
   const causes = lines.flatMap((source, index) => {
@@ -53,6 +55,23 @@ export function explainTypos(text: string, problems: readonly YamlProblem[]): re
     return message ? { line, column: source.search(/\S/) + 1, message } : [];
   });
   return causes.length > 0 ? causes : problems;
+}
+
+/** Finds the first line of a Markdown code block that's indented less than its fence, as after pasting. */
+function findUnindentedCode(text: string): YamlProblem | undefined {
+  /** The indentation of the open fence, or 0 outside of a code block. */
+  let fenceIndent = 0;
+  for (const [index, line] of text.split('\n').entries()) {
+    const indent = line.search(/\S/);
+    if (indent >= 0 && indent < fenceIndent)
+      return {
+        line: index + 1,
+        column: indent + 1,
+        message: 'Indent this code at least as far as the ``` above it, and end it with another ```.',
+      };
+    if (/^ *```[^`]*$/.test(line)) fenceIndent = fenceIndent ? 0 : indent;
+  }
+  return undefined;
 }
 
 /** Splits YAML into lines, and empties its quoted strings and block scalars, in which any text is valid. */

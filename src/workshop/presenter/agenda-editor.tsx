@@ -23,7 +23,8 @@ export function AgendaEditor({ show, own, onClose }: AgendaEditorProps): VNode {
   const problems = own.problems.value;
   const parsed = own.parsed.value;
   const warnings = parsed?.warnings ?? [];
-  const [line, setLine] = useState(1);
+  const [startLine] = useState(parsed?.firstLines[show.slide.row] ?? 1);
+  const [line, setLine] = useState(startLine);
   const save = (): void => downloadAs(new Blob([draft.text.value], { type: 'text/yaml' }), `${file.id}.yaml`);
   const verdict =
     problems.length > 0
@@ -59,6 +60,7 @@ export function AgendaEditor({ show, own, onClose }: AgendaEditorProps): VNode {
         label="The agenda’s YAML"
         status={own.openError.value || verdict}
         problems={[...problems, ...warnings]}
+        startLine={startLine}
         onCursor={setLine}
       />
       <RowPreview parsed={parsed} line={line} catalog={show.catalog.value} />

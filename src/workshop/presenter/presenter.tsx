@@ -119,6 +119,7 @@ function Presenter({ teaching, view, editableAgendas }: PresenterProps): VNode {
             <AgendaColumn show={show} onEdit={() => (view.value = 'edit')} />
             {LoadedEditor ? (
               <LoadedEditor
+                key={show.file.id}
                 show={show}
                 own={editableAgendas.get(show.file.id) as EditableAgenda}
                 onClose={() => (view.value = 'present')}

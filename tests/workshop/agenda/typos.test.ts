@@ -35,3 +35,8 @@ test('valid text that looks like a typo doesn’t hide the real mistake', () => 
   );
   expect(problemsOf(text)).toEqual(['4: “minutes” is missing.']);
 });
+
+test('the error for an unindented manifest in a slide advises indenting it', () => {
+  const text = `${withRows('minutes: 1\nslide: |\n  ```yaml\n  apiVersion: v1')}kind: Pod\n\`\`\`\n`;
+  expect(problemsOf(text)).toEqual([expect.stringMatching(/^8: Indent this code/)]);
+});

@@ -5,6 +5,7 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { YamlProblem } from '../../../explain/yaml-file/file-format.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
+import { indentPastedCode } from './indent-paste.ts';
 import { yamlSupport } from './yaml.ts';
 
 interface FieldProps {
@@ -12,15 +13,24 @@ interface FieldProps {
   readonly label: string;
   readonly status: string;
   readonly problems: readonly YamlProblem[];
+  /** The line that the cursor starts on, counted from 1. */
+  readonly startLine?: number;
   /** Called with the cursor's line, counted from 1, after each edit or move. */
   onCursor?(line: number): void;
 }
 
-export function YamlField({ draft, label, status, problems, onCursor }: FieldProps): VNode {
+export function YamlField({ draft, label, status, problems, startLine, onCursor }: FieldProps): VNode {
   const field = useRef<HTMLDivElement>(null);
   const editor = useRef<EditorView | undefined>(undefined);
   useLayoutEffect(() => {
     const view = (editor.current = openEditor(draft, label, field.current as HTMLElement, onCursor));
+    if (startLine) {
+      const { from } = view.state.doc.line(Math.min(startLine, view.state.doc.lines));
+      view.dispatch({
+        selection: { anchor: from },
+        effects: EditorView.scrollIntoView(from, { y: 'center' }),
+      });
+    }
     const unsubscribe = draft.text.subscribe((text) => {
       const { doc } = view.state;
       if (!view.state.toText(text).eq(doc))
@@ -30,7 +40,7 @@ export function YamlField({ draft, label, status, problems, onCursor }: FieldPro
       unsubscribe();
       view.destroy();
     };
-  }, [draft, label, onCursor]);
+  }, [draft, label, startLine, onCursor]);
   return (
     <div class="yaml-field">
       <div class="field" ref={field} />
@@ -92,6 +102,9 @@ const openEditor = (
       history(),
       lineNumbers(),
       keymap.of([...historyKeymap, ...defaultKeymap]),
+      EditorView.clipboardInputFilter.of((text, state) =>
+        indentPastedCode(text, state.sliceDoc(0, state.selection.main.from)),
+      ),
       EditorView.contentAttributes.of({ tabindex: '0', 'aria-label': label }),
       EditorView.updateListener.of(({ docChanged, selectionSet, state }) => {
         if (docChanged && !state.toText(draft.text.peek()).eq(state.doc))
