@@ -72,6 +72,8 @@ export interface CatalogQuestion {
   readonly title: string;
   /** The path of the question's page. Undefined for a question that an agenda defines. */
   readonly path?: string;
+  /** Code to show below the title. Only a question that an agenda defines can have it. */
+  readonly code?: string | undefined;
   readonly commands: readonly PrintedCommand[];
   readonly choices: readonly CatalogChoice[];
   /** The commands that prove the right choice. */

@@ -24,6 +24,14 @@ function listAllTokens(markdown: string): MarkedToken[] {
 export const hasImage = (markdown: string): boolean =>
   listAllTokens(markdown).some(({ type }) => type === 'image');
 
+/** Separates a question's code blocks from its title, which is the rest of its text. */
+export function splitOffCode(text: string): { title: string; code?: string } {
+  const blocks = parseMarkdown(text).filter(({ type }) => type !== 'space');
+  const code = blocks.flatMap((block) => (block.type === 'code' ? block.text : [])).join('\n\n');
+  const title = blocks.flatMap(({ type, raw }) => (type === 'code' ? [] : raw.trim())).join(' ');
+  return code && title ? { title, code } : { title: text };
+}
+
 /** Returns the first heading, or else the first line of text. Backticks are the only markup that stays. */
 export function findTitle(markdown: string): string | undefined {
   const tokens = listAllTokens(markdown);

@@ -12,6 +12,7 @@ export const QUESTION_CHARS_MAX = 500;
 /** A question that an agenda defines. Without an answer, it's a poll. */
 export interface CustomQuestion {
   readonly title: string;
+  readonly code?: string | undefined;
   readonly choices: readonly string[];
   /** `right` is the index of the right choice. */
   readonly answer?: { readonly right: number; readonly explanation: string } | undefined;
@@ -20,11 +21,12 @@ export interface CustomQuestion {
 /** Converts a custom question to the type of the book's questions, so that the same code handles both. */
 export const toCatalogQuestion = (
   id: string,
-  { title, choices, answer }: CustomQuestion,
+  { title, code, choices, answer }: CustomQuestion,
 ): CatalogQuestion => ({
   id,
   key: `questions/${id}`,
   title,
+  code,
   commands: [],
   choices: choices.map((says, index) =>
     index === answer?.right
@@ -35,10 +37,10 @@ export const toCatalogQuestion = (
 });
 
 /** Converts a question for the class server, which needs the answer to grade the votes. */
-export function toCustomQuestion({ title, choices }: CatalogQuestion): CustomQuestion {
+export function toCustomQuestion({ title, code, choices }: CatalogQuestion): CustomQuestion {
   const right = choices.findIndex(({ isRight }) => isRight);
   const answer = choices[right] && { right, explanation: choices[right].because };
-  return { title, choices: choices.map(({ says }) => says), answer };
+  return { title, code, choices: choices.map(({ says }) => says), answer };
 }
 
 export const isCustom = ({ id }: { readonly id: string }): boolean => id.startsWith(CUSTOM_ID_PREFIX);

@@ -4,7 +4,7 @@ import { nearest } from '../../engine/api/validation/spelling.ts';
 import type { FieldMistake } from '../../explain/yaml-file/file-format.ts';
 import { mistakeAt } from '../../explain/yaml-file/schema-mistakes.ts';
 import { KIND_FIELDS, type RawAgendaRow } from './format.ts';
-import { findTitle } from './markdown.ts';
+import { findTitle, splitOffCode } from './markdown.ts';
 import { CHOICES_MAX, CHOICES_MIN, CUSTOM_ID_PREFIX, letterOf, toCatalogQuestion } from './questions.ts';
 import {
   lastSentenceOf,
@@ -80,7 +80,7 @@ function describeUnknownId(verb: Verb, id: string, entries: readonly SubjectEntr
 }
 
 function resolveCustomQuestion(row: RawAgendaRow): ResolvedRow | FieldMistake {
-  const { ask: title = '', choices = [], answer, explanation = '' } = row;
+  const { ask = '', choices = [], answer, explanation = '' } = row;
   if (choices.length < CHOICES_MIN || choices.length > CHOICES_MAX)
     return mistakeAt(['choices'], `should have ${CHOICES_MIN} to ${CHOICES_MAX} items.`);
   const repeated = choices.findIndex((choice, index) => choices.indexOf(choice) < index);
@@ -92,13 +92,13 @@ function resolveCustomQuestion(row: RawAgendaRow): ResolvedRow | FieldMistake {
       `should be a letter from A to ${letterOf(choices.length - 1)}, or the text of a choice.`,
     );
   // The ID is public, so it mustn't depend on the answer.
-  const id = CUSTOM_ID_PREFIX + shortHash(JSON.stringify([title, choices]));
+  const id = CUSTOM_ID_PREFIX + shortHash(JSON.stringify([ask, choices]));
   const question = toCatalogQuestion(id, {
-    title,
+    ...splitOffCode(ask),
     choices,
     answer: right === undefined ? undefined : { right, explanation },
   });
-  return { subject: { kind: 'question', question }, title: lastSentenceOf(title) };
+  return { subject: { kind: 'question', question }, title: lastSentenceOf(question.title) };
 }
 
 /** Returns the index of the choice with this text, or else with this letter, or -1. */

@@ -17,7 +17,7 @@ interface Props {
 }
 
 export function Vote({ id, question, attendance }: Props): VNode {
-  const { title, commands, choices, answer } = question;
+  const { title, code, commands, choices, answer } = question;
   const vote = attendance.seat.value?.vote;
   const ballot =
     !answer && attendance.pendingVote.value?.question === id ? attendance.pendingVote.value : undefined;
@@ -36,6 +36,11 @@ export function Vote({ id, question, attendance }: Props): VNode {
       <SheetTitle>
         <TextWithCode of={title} />
       </SheetTitle>
+      {code && (
+        <div class="class-transcript" translate={false} tabIndex={0}>
+          <pre>{code}</pre>
+        </div>
+      )}
       <Transcript commands={commands} />
       <div class="class-choices">
         {choices.map((label, index) => (

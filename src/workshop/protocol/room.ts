@@ -64,7 +64,7 @@ export interface Seat {
 /** A link to the page for an agenda row: the story, a step or a task. */
 export type RowLink = Pick<CatalogTask, 'title' | 'path' | 'key' | 'cell'>;
 
-export interface AskedQuestion extends Pick<CatalogQuestion, 'key' | 'title' | 'commands'> {
+export interface AskedQuestion extends Pick<CatalogQuestion, 'key' | 'title' | 'code' | 'commands'> {
   readonly choices: readonly string[];
   /** The correct answer and its explanation. Undefined while voting is open. */
   readonly answer?: {

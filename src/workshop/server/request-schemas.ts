@@ -63,6 +63,7 @@ const questionText = z.string().max(QUESTION_CHARS_MAX);
 const customQuestion = z
   .object({
     title: questionText,
+    code: questionText.optional(),
     choices: z.array(questionText).min(CHOICES_MIN).max(CHOICES_MAX),
     answer: z.object({ right: z.int().min(0), explanation: questionText }).optional(),
   })

@@ -87,7 +87,7 @@ export class RowLookup {
 }
 
 function toAskedQuestion(
-  { key, title, commands, choices, proof }: CatalogQuestion,
+  { key, title, code, commands, choices, proof }: CatalogQuestion,
   isOpen: boolean,
 ): AskedQuestion {
   const answer = {
@@ -98,6 +98,7 @@ function toAskedQuestion(
   return {
     key,
     title,
+    code,
     commands,
     choices: choices.map(({ says }) => says),
     ...(!isOpen && answer.right >= 0 && { answer }),

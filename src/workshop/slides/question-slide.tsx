@@ -17,6 +17,11 @@ export function QuestionSlide(props: SlideProps & { readonly question: CatalogQu
   return (
     <SlideFrame of={props} look="question" status={!isAnswered && <Status {...props} />}>
       <Title text={question.title} />
+      {!isAnswered && question.code && (
+        <pre class="slide-terminal" translate={false}>
+          {question.code}
+        </pre>
+      )}
       {!isAnswered && question.commands.length > 0 && <Transcript commands={question.commands} />}
       <ol class="slide-choices">
         {question.choices.map(({ says, isRight }, index) => (

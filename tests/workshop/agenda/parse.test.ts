@@ -140,6 +140,11 @@ test('a question gets a new ID if its choices change, but not if its answer chan
   expect(questionsOf(poll.replace('minutes: 1', 'answer: A, notes: Wait., minutes: 2'))[0]?.id).toBe(ids[0]);
 });
 
+test('a code block in a question is separated from its title, and keeps its indentation', () => {
+  const row = 'ask: |\n  Is `a` valid?\n  ```yaml\n  a:\n    b: 1\n  ```\nchoices: [x, y]\nminutes: 1';
+  expect(questionsOf(row)).toMatchObject([{ title: 'Is `a` valid?', code: 'a:\n  b: 1' }]);
+});
+
 test('rowAtLine finds the row that a line belongs to', () => {
   const { rowAtLine } = parseValid(withRows('say: One\nminutes: 1', '{ say: Two, minutes: 1 }'));
   expect([1, 4, 5, 6, 7].map(rowAtLine)).toEqual([0, 1, 1, 2, 2]);

@@ -16,7 +16,7 @@ const QUESTION = 'questions/1-client/typo';
 const [WRONG, RIGHT] = [0, 1];
 const open: RoomMoment = { kind: 'question', id: 'typo', isOpen: true };
 const closed: RoomMoment = { ...open, isOpen: false };
-const custom = { title: 'Tea or coffee?', choices: ['Tea', 'Coffee'] };
+const custom = { title: 'Tea or coffee?', code: 'cups: 1', choices: ['Tea', 'Coffee'] };
 const customVote = { kind: 'question', id: 'custom/drink', isOpen: true } as const;
 const robot: RoomMoment = { kind: 'task', id: 'client/robot' };
 
