@@ -39,6 +39,8 @@ const latestVerdicts = new WeakMap<Cell, Promise<unknown>>();
 export function ParticipantButtons({ cell, ownRun, practice, membership }: ParticipantProps): VNode {
   const { key } = cell.source;
   const handout = pageLesson().value?.handouts.find((each) => each.cell === key);
+  const [enteredText, setEnteredText] = useState<string>();
+  const hasEditedEntry = enteredText !== undefined && enteredText !== cell.text.value;
   const createSender =
     (purpose: SubmissionPurpose, confirmation: string): Send =>
     async (fullText, onSending) => {
@@ -64,6 +66,7 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
             (verdict) => membership.submit(key, cleared, { ...verdict, purpose }),
             (first) => first?.ok === true && canResend(),
           );
+          if (response?.ok && practice && purpose === 'answer') setEnteredText(fullText);
           return describeOutcome(response, confirmation + except);
         })
       );
@@ -85,7 +88,11 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
           Open the handout
         </button>
       )}
-      <SendButtons cell={cell} actions={[help, answer]} />
+      <SendButtons
+        cell={cell}
+        actions={[help, answer]}
+        reminder={hasEditedEntry ? 'You haven’t entered this version yet.' : ''}
+      />
     </>
   );
 }
@@ -117,6 +124,8 @@ const describeOutcome = async (response: Response | undefined, success: string):
 interface SendProps {
   readonly cell: Cell;
   readonly actions: readonly { readonly label: string; readonly send: Send }[];
+  /** The status to show once an edit has made the last one obsolete. */
+  readonly reminder?: string;
 }
 
 /** The outcome of the last click on a button. It's only shown while the card's text equals `text`. */
@@ -127,7 +136,7 @@ interface SendStatus {
   readonly chooseAgain?: (() => void) | undefined;
 }
 
-function SendButtons({ cell, actions }: SendProps): VNode {
+function SendButtons({ cell, actions, reminder }: SendProps): VNode {
   const [last, setLast] = useState<SendStatus>({ text: '', message: '' });
   const press = async (send: Send, asksAgain: boolean): Promise<void> => {
     await cell.loadSavedDraft();
@@ -148,7 +157,7 @@ function SendButtons({ cell, actions }: SendProps): VNode {
           {label}
         </button>
       ))}
-      <span role="status">{isCurrent && last.message}</span>
+      <span role="status">{isCurrent ? last.message : reminder}</span>
       {isCurrent && last.chooseAgain && (
         <button type="button" onClick={last.chooseAgain}>
           Choose files again
