@@ -91,8 +91,12 @@ function Attendance({
   state,
   teaching,
 }: ClassProps & { readonly teaching: TeachingSession }): VNode {
-  const { participants } = state;
-  const { others } = groupParticipants(instructor.room?.people ?? [], participants, []);
+  const { participants, submissions } = state;
+  const { row } = teaching.show;
+  const offeredAnswers = submissions.filter(
+    ({ cell, purpose }) => row.kind === 'task-answer' && cell === row.task.cell && purpose === 'answer',
+  );
+  const { others } = groupParticipants(instructor.room?.people ?? [], participants, offeredAnswers);
   const peopleWho = (isOffline: boolean): RoomPerson[] =>
     others.filter(({ activity }) => (activity === 'offline') === isOffline).flatMap(({ people }) => people);
   const offline = peopleWho(true);

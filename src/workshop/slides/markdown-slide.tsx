@@ -13,7 +13,7 @@ import './markdown-slide.css';
 const TITLE_LINES_MAX = 3;
 const TITLE_CHARS_MAX = 200;
 
-const highlighter = signal<typeof import('./highlight-code.ts') | undefined>(undefined);
+export const highlighter = signal<typeof import('./highlight-code.ts') | undefined>(undefined);
 
 /** Loads the syntax highlighter. Until it has loaded, or if loading fails, code has no colors. */
 export async function loadHighlighter(): Promise<void> {
