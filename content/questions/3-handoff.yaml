@@ -24,7 +24,7 @@ questions:
       - { run: kubectl get pods, shows: nginx 1/1 Running }
 
   - id: idle-but-full
-    title: The cluster's other Pods are all idle. Why is there no CPU for nginx?
+    title: This nginx needs one CPU, and all other Pods are idle. Why is there no CPU for nginx?
     manifests: |
       apiVersion: apps/v1
       kind: Deployment

@@ -35,8 +35,8 @@ rows:
     slideNotes:
       - A guess is fine. The projector never shows who picked what.
       - >-
-        Write down the counts. D is closest, but keep that to yourself
-        until the Pod has a node.
+        D is closest, but keep that to yourself until the Pod has a
+        node. If people voted by hand, write down the counts.
 
   # The API server
 
@@ -94,9 +94,9 @@ rows:
   - task: workbench/mutate
     minutes: 13
     notes: >-
-      Walk around. Show the first hint after four minutes, and the
-      second after eight. A pair that's nearly done has usually missed
-      the init containers.
+      First press C, and show that the code goes below `const patch`.
+      Walk around, and show a hint every four minutes. Look out for
+      forgotten init containers, and for the quotes in `'128Mi'`.
     handout: |
       | In your code | What it is |
       | --- | --- |
@@ -107,7 +107,7 @@ rows:
       | `container.resources ??= {};` | Sets a field, but only if it's missing |
 
   - show: answer/workbench/mutate
-    minutes: 2
+    minutes: 1
     notes: >-
       The three dots join both lists, so one loop is enough. At work,
       a LimitRange sets such a default without code. A webhook is for
@@ -156,15 +156,15 @@ rows:
     slide: |
       # So what happens after Enter?
 
-      - ~~kubectl connects to a node, and starts nginx there.~~
-      - ~~The API server picks a node, and tells it to start nginx.~~
-      - ~~The scheduler picks a node, and tells it to start nginx.~~
-      - **A node finds out by itself, and starts nginx.**
+      - A: ~~kubectl connects to a node, and starts nginx there.~~
+      - B: ~~The API server picks a node, and tells it to start nginx.~~
+      - C: ~~The scheduler picks a node, and tells it to start nginx.~~
+      - **D: A node finds out by itself, and starts nginx.**
 
       The scheduler writes down its choice, and the kubelet is watching.
     minutes: 1
     notes: >-
-      Read out the counts from the opening poll. The third choice was
+      Read out the opening poll's counts, from the tab Results. C was
       half right. Ask what happens if the scheduler is down for a
       minute. New Pods wait in etcd, and it finds them when it's back.
 
@@ -187,7 +187,9 @@ rows:
     scenes: [sandbox, image, process]
     minutes: 3
     slideNotes:
-      - From here until nginx runs, kubectl shows `ContainerCreating`.
+      - >-
+        From here until nginx runs, kubectl shows `ContainerCreating`.
+        The gray ball is `pause`, a process that keeps the sandbox open.
       - >-
         A typo in the image's name gets this far, and then causes
         `ErrImagePull`.
@@ -219,8 +221,9 @@ rows:
       - >-
         The contest is about the scheduler's choice of a node. Each of
         the scheduler's plugins gives a node 0 to 100 points, which
-        are multiplied by the plugin's weight.
-      - By default, the scheduler spreads Pods out.
+        are multiplied by the plugin's weight. Taint's real name is
+        TaintToleration.
+      - Room's real name is NodeResourcesFit. It spreads Pods out.
       - >-
         Ask what spreading does to a cloud bill. It keeps more nodes
         in use.
@@ -276,7 +279,8 @@ rows:
       - >-
         Give a hint every four minutes, and run a practice ranking
         halfway. Don't start with prices, because the starter “Prefer
-        cheap nodes” has a high bill.
+        cheap nodes” has a high bill. People who only paste the hints
+        will tie, so have them try other numbers in that code.
     handout: |
       Return a whole number from 0 to 100 for each node. The finale has new days and new node names. Equal bills
       share a place. You may use the hints, but a copy of the book's solution gets no place.
@@ -303,9 +307,9 @@ rows:
         This half only collects facts, such as prices, zones and free
         memory. Don't read every line.
       - >-
-        Read the three comments. At work, you can pack nodes without a
-        plugin: set the scoring strategy of NodeResourcesFit to
-        `MostAllocated`.
+        Read the three comments. The exact numbers are only tuning. At
+        work, you can pack nodes without a plugin: set the scoring
+        strategy of NodeResourcesFit to `MostAllocated`.
 
   # The recap
 
@@ -349,9 +353,18 @@ rows:
       Ask for the last status that cost someone an afternoon, and let
       the room name the component.
 
-      Close with the big idea. No component is in charge: each one
-      watches the stored Pod, and does its own job. So when a Pod is
-      stuck, ask whose turn it is.
+  - slide: |
+      # When a Pod is stuck, ask whose turn it is
+
+      kubectl → API server → scheduler → kubelet → containerd → runc
+
+      The Pod's **status** tells you how far it got.
+    minutes: 1
+    notes: >-
+      Close with the big idea. No component is in charge: the scheduler
+      and the kubelet watch the stored Pod, and each does its own job.
+      For practice at home, point people to the book's mysteries, which
+      are broken clusters to repair.
 
   - show: end
     minutes: 2

@@ -8,7 +8,7 @@ export const billParts: readonly { readonly part: keyof Bill; readonly label: st
 ];
 
 export const BILL_RULES =
-  'You pay for each node in use. A Pod without a node costs twice the highest node price, and an app in one zone costs half that price.';
+  'You pay for each node in use. A Pod without a node costs twice the highest node price, and an app in one zone costs half the highest price.';
 
 /** Formats an amount in dollars, to match the node prices in the workbench's picture. */
 export const formatDollars = (amount: number): string => `$${amount.toFixed(2)}`;
