@@ -356,7 +356,7 @@ rows:
   - slide: |
       # When a Pod is stuck, ask whose turn it is
 
-      kubectl → API server → scheduler → kubelet → containerd → runc
+      The API server, the scheduler, the kubelet, containerd or runc?
 
       The Pod's **status** tells you how far it got.
     minutes: 1
