@@ -1,6 +1,6 @@
 /** Reads from a run what containerd did for a Pod. */
 import type { Container, OciSpec, Pod, TraceEvent } from '#engine';
-import type { PodSandboxConfig } from '../../engine/api/types/cri-v1.ts';
+import type { CriRequest, PodSandboxConfig } from '../../engine/api/types/cri-v1.ts';
 import { aboutPod, nameOf, ofKind, type Run } from './run.ts';
 
 /** Returns the node of an event's actor, such as `node-1` for `containerd/node-1`. */
@@ -32,6 +32,14 @@ export function criCallsFor(run: Run, pod: string, method: 'RunPodSandbox' | 'Pu
     })
     .map((called) => readCriCall(run, called));
 }
+
+/** Returns the kubelet's completed attempts to pull one of a Pod's images. */
+export const pullsOf = (run: Run, pod: string, image = ''): CriCall[] =>
+  criCallsFor(run, pod, 'PullImage').filter(({ called, answer }) => {
+    const requested = (called.data.request as CriRequest<'PullImage'>).image.image;
+    // The kubelet adds the tag `latest` to a name that has none.
+    return answer && [image, `${image}:latest`].includes(requested);
+  });
 
 export function readCriCall(run: Run, called: TraceEvent<'cri.called'>): CriCall {
   const causes = new Set<number | undefined>([called.id]);

@@ -78,3 +78,11 @@ export function waitingMessage(run: Run, pod: string, reason: string): string | 
     .map(({ state }) => state?.waiting)
     .find((waiting) => waiting?.reason === reason)?.message;
 }
+
+/** Extracts the root cause of a wrapped error: its last two clauses, without any `(pod: …)` suffix. */
+export const causeIn = (message: string): string =>
+  message
+    .replace(/ \(pod: .*/s, '')
+    .split(': ')
+    .slice(-2)
+    .join(': ');

@@ -1,5 +1,6 @@
 /** Says that a Pod has failed, and why. */
 import type { PodFailure } from '../../../explain/questions/pod-failure.ts';
+import { causeIn } from '../../../explain/questions/pod-state.ts';
 import { nameOf } from '../../../explain/questions/run.ts';
 import { describeApiError } from '../../base/words/describe-api-error.ts';
 import { describeNodeRefusals } from '../../base/words/describe-refusals.ts';
@@ -56,11 +57,3 @@ export function describePodFailure(
     }
   }
 }
-
-/** Extracts the root cause of a wrapped error: its last two clauses, without any `(pod: …)` suffix. */
-export const causeIn = (message: string): string =>
-  message
-    .replace(/ \(pod: .*/s, '')
-    .split(': ')
-    .slice(-2)
-    .join(': ');

@@ -75,5 +75,5 @@ test('a Pod that mutating admission rejects gets its defaults, but isn’t valid
     "{ name: 'a.io', rules: [{ operations: ['CREATE'], resources: ['pods'] }], review: () => ({ allowed: false }) }";
   const { facts, caption } = draw(closeUp, await runWith(`{ admission: { mutating: [${hook}] } }`));
   expect(facts.lines.filter(({ origin }) => origin === 'default')).toHaveLength(7);
-  expect(caption).toBe('Mutating admission rejects the Pod before validation.');
+  expect(caption).toBe('The API server rejects the Pod before validation.');
 });

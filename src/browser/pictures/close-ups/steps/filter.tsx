@@ -8,7 +8,6 @@ import { settings } from './filter/settings.ts';
 import { findStopEvents } from './filter/stop-events.ts';
 import { stops } from './filter/stops.tsx';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
-import { describeSkippedScheduling } from './scheduling/skipped.ts';
 
 const disks = ['', 'ssd', 'hdd'].map((disk): ControlOption => [disk, disk || 'any']);
 const requests: readonly ControlOption[] = [
@@ -32,7 +31,6 @@ const onePod: CloseUp<Facts> = {
   stops,
   findStopEvents,
   showsFailure: (_, { kind }) => kind === 'no node',
-  skipped: describeSkippedScheduling,
   ground: 'scheduler',
   description:
     'A checklist has a column for each node and a row for each plugin. A node is out at its first cross.',
@@ -50,7 +48,7 @@ const onePod: CloseUp<Facts> = {
       isMet: (facts) => !facts.day && isOnlyNode3(facts) && facts.selects === '',
       finding: 'Only node-3 passes every filter, so it gets nginx without any scoring.',
       hint(facts) {
-        if (facts.day) return undefined;
+        if (facts.day || facts.unscheduled) return undefined;
         if (facts.selects !== '') return 'Set the disk to “any”, and look for other obstacles.';
         if (!passes('node-3', facts)) return 'Now node-3 is out, too.';
         if (!passes('node-2', facts)) return 'node-1 has plenty of room. What else keeps Pods away?';

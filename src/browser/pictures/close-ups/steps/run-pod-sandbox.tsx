@@ -45,9 +45,9 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Get a second sandbox that has the same IP address as the first.',
       isMet: ({ sandbox, previous }) => previous?.address === sandbox.address,
       finding: 'The node’s network outlives any sandbox.',
-      hint({ sandbox, previous }) {
+      hint({ sandbox, previous, error }) {
         if (previous) return 'New sandbox, but a new network, too.';
-        return hasOwnNetwork(sandbox) ? undefined : 'Same address, but it’s the old sandbox.';
+        return error || hasOwnNetwork(sandbox) ? undefined : 'Same address, but it’s the old sandbox.';
       },
     },
   ],

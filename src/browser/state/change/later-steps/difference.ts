@@ -1,5 +1,5 @@
 /** Types and helpers for comparing one step in the reader's edited run and in the original run. */
-import { causeIn } from '../failure-sentence.ts';
+import { causeIn } from '../../../../explain/questions/pod-state.ts';
 import { clipMessage } from '../sentence.ts';
 import type { ContainerJourney, Journey } from './journey.ts';
 
@@ -9,7 +9,7 @@ export interface PictureFocus {
   readonly outlined?: readonly string[] | undefined;
   /** The container to draw, in a picture that only has room for one. */
   readonly container?: string | undefined;
-  /** How many of the run's events to draw, in a picture that shows the latest request. */
+  /** How many of the run's events to draw, if later events would distract from the difference. */
   readonly position?: number | undefined;
 }
 

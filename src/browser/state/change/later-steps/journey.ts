@@ -3,7 +3,7 @@ import type { Container, OciSpec, Pod, TraceEvent } from '#engine';
 import type { CriRequest } from '../../../../engine/api/types/cri-v1.ts';
 import type { StartFailure } from '../../../../explain/admission/startup/failures.ts';
 import type { StartupOutcome } from '../../../../explain/admission/startup/outcome.ts';
-import { type CriCall, criCallsFor, specOf } from '../../../../explain/questions/containers.ts';
+import { type CriCall, criCallsFor, pullsOf, specOf } from '../../../../explain/questions/containers.ts';
 import { truncateAtDeletion } from '../../../../explain/questions/deletion.ts';
 import { requestBehind } from '../../../../explain/questions/requests.ts';
 import {
@@ -73,13 +73,10 @@ export function readJourney(whole: ContinuedRun, key: string): Journey {
     : listPodRequests(run).findLast(({ pod }) => pod === key)?.request;
   // Ignore the events before this Pod's creation, because an earlier Pod may have had the same name.
   const isCurrent = ({ id }: TraceEvent): boolean => id > (creation?.id ?? 0);
-  const callsOf = (method: 'RunPodSandbox' | 'PullImage'): CriCall[] =>
-    criCallsFor(run, key, method).filter(({ called, answer }) => answer && isCurrent(called));
   const events = aboutPod(run, key).filter(isCurrent);
   const last = writes.at(-1)?.data.value as Pod | undefined;
   const name = createNameShortener(writes)(nameOf(key));
   const { containers = [], initContainers = [] } = last?.spec ?? {};
-  const pulls = callsOf('PullImage');
   return {
     run: whole,
     key,
@@ -91,20 +88,20 @@ export function readJourney(whole: ContinuedRun, key: string): Journey {
     isDeleted: run !== whole,
     cycle: decidingCycleOf({ events }, key),
     node: last?.spec.nodeName,
-    sandboxes: callsOf('RunPodSandbox'),
+    sandboxes: criCallsFor(run, key, 'RunPodSandbox').filter(
+      ({ called, answer }) => answer && isCurrent(called),
+    ),
     containers: [...containers, ...initContainers].map((spec, index) => ({
       spec,
       label:
         spec.name === name || (index === 0 && containers.length === 1) ? name : `The container ${spec.name}`,
       isInit: index >= containers.length && spec.restartPolicy !== 'Always',
-      pulls: pulls.filter((pull) => [spec.image, `${spec.image}:latest`].includes(imageOf(pull))),
+      pulls: pullsOf(run, key, spec.image).filter(({ called }) => isCurrent(called)),
       failure: whole.outcome.failures.find(({ container }) => container === spec.name),
       ...readLifecycle(run, events, spec.name),
     })),
   };
 }
-
-const imageOf = ({ called }: CriCall): string => (called.data.request as CriRequest<'PullImage'>).image.image;
 
 function readLifecycle(
   run: Run,

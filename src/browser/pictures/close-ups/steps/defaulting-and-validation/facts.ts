@@ -61,7 +61,7 @@ export function read(run: Run, pod: string): Facts | undefined {
     amountsOf(listOf(versions[0]?.object, list), listOf(defaulted.data.object, list), listOf(admitted, list));
   const requests = markLateCopies(amounts('requests'), request);
   const origins = Object.values(requests).map(({ origin }) => origin);
-  const hasLateLimits = origins.includes('copied later') && !origins.includes('admission');
+  const hasLateLimits = hasLateCopies(request) && !origins.includes('admission');
   const node = nodeOf(run, pod, end);
   return {
     pod: nameOf(pod),
@@ -132,6 +132,17 @@ function amountsOf(sent: Quantities, defaulted: Quantities, admitted: Quantities
   );
   return Object.fromEntries(entries);
 }
+
+const countRequests = (pod: unknown): number =>
+  ((pod as Partial<Pod> | undefined)?.spec?.containers ?? []).flatMap(({ resources }) =>
+    Object.keys(resources?.requests ?? {}),
+  ).length;
+
+/** Whether defaulting added a request to any container when it ran again, after a webhook's patch. */
+const hasLateCopies = (events: readonly TraceEvent[]): boolean =>
+  ofKind(events, 'object.defaulted')
+    .slice(1)
+    .some(({ data }) => countRequests(data.object) > countRequests(data.before));
 
 /** Marks the requests that defaulting filled in when it ran again, after a webhook's patch. */
 function markLateCopies(requests: ResourceAmounts, events: readonly TraceEvent[]): ResourceAmounts {

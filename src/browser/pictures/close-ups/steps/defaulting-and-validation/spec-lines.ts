@@ -1,5 +1,5 @@
 /** A Pod's spec as lines of YAML, and where each line came from. */
-import type { Pod } from '#engine';
+import type { Container, Pod } from '#engine';
 import { linesOf } from '../../../../../explain/questions/lines.ts';
 import type { PodVersion } from '../../../../../explain/questions/versions.ts';
 
@@ -38,8 +38,12 @@ export function buildSpecLines(sent: unknown, defaulted: unknown): SpecLine[] {
 /** Like `buildSpecLines`, but adds the limits that admission set, and the requests that were copied from them. */
 export function buildLinesWithLateLimits(sent: unknown, defaulted: Pod, admitted: Pod): SpecLine[] {
   const earlyFields = new Set(buildSpecLines(sent, defaulted).map(({ field }) => field));
-  const [first, ...others] = defaulted.spec.containers;
-  const containers = [{ ...first, resources: admitted.spec.containers[0]?.resources }, ...others];
+  const byName = new Map<string, Partial<Container>>(
+    defaulted.spec.containers.map((each) => [each.name, each]),
+  );
+  for (const { name, resources } of admitted.spec.containers)
+    if (resources?.limits) byName.set(name, { ...byName.get(name), name, resources });
+  const containers = [...byName.values()];
   return buildSpecLines(sent, { ...defaulted, spec: { ...defaulted.spec, containers } }).map((line) =>
     earlyFields.has(line.field)
       ? line

@@ -123,7 +123,7 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
               />
             )}
             <At spot={[x, limit < 0 ? y : mix(yOf(limit), y, written)]} opacity={3 * written}>
-              <Part name={line.text.trim()}>
+              <Part name={line.text.trim()} padding={1}>
                 <Text anchor="start" tone={line.field ? tone : undefined} width={width - x - 4} isCode>
                   {text}
                 </Text>

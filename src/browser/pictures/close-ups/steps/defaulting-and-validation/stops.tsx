@@ -24,12 +24,14 @@ export function details(facts: Facts): string {
 export function stops(facts: Facts): Stop[] {
   const { lines, limits, requests, mistakes, node } = facts;
   const copied = withOrigin(requests, 'copied');
-  const isAdmitted = withOrigin(requests, 'admission').length + withOrigin(limits, 'admission').length > 0;
+  const isAdmitted =
+    lines.some(({ isLate }) => isLate) ||
+    withOrigin(requests, 'admission').length + withOrigin(limits, 'admission').length > 0;
   const admission: Stop = {
     name: 'Admission',
     caption: mistakes
       ? 'Mutating admission sets requests or limits, too.'
-      : 'Mutating admission rejects the Pod before validation.',
+      : 'The API server rejects the Pod before validation.',
     shows: [limits, requests, !mistakes],
   };
   const sent: Stop = {

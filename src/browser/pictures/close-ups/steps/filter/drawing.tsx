@@ -6,7 +6,7 @@ import { Cordon } from '../../../shapes/cordon.tsx';
 import { facing } from '../../../shapes/projection.ts';
 import { SmallNode } from '../../../shapes/small-node.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
-import { Box, CallPill, PassOrFail, Tower, UpcomingBox } from '../../kit/basic-shapes.tsx';
+import { Box, CallPill, PassOrFail, Tag, Tower, UpcomingBox } from '../../kit/basic-shapes.tsx';
 import { Part } from '../../kit/part.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
@@ -14,7 +14,14 @@ import { formatCpus } from '../scheduling/cpu.ts';
 import { MACHINE_HEIGHT, Machine, PodCopy } from '../scheduling/shapes.tsx';
 import { ChecklistBox } from './checklist-box.tsx';
 import { FailedEvent } from './event.tsx';
-import { countNodes, depthOf, type Facts, type FilterLane, type FilterPluginFacts } from './facts.ts';
+import {
+  countNodes,
+  depthOf,
+  type Facts,
+  type FilterLane,
+  type FilterPluginFacts,
+  type UnscheduledFacts,
+} from './facts.ts';
 import { type ChecklistColumn, layOutColumns, ROWS_END, rowCenterOf, rowHeightOf } from './layout.ts';
 import { countReachedPlugins, shortNameOf, toneOf } from './stops.tsx';
 
@@ -24,7 +31,7 @@ const EXIT_ARROW: readonly Spot[] = [
 ];
 
 export function Drawing({ facts, time, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
-  const { plugins, lanes, failure } = facts;
+  const { plugins, lanes, failure, unscheduled } = facts;
   const [left, right] = [width === WIDE ? 146 : 70, width - 4];
   const columns = layOutColumns(facts, left, right);
   const broken = plugins.findIndex(({ name }) => name === failure?.plugin);
@@ -82,8 +89,8 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         </At>
       ))}
       <At spot={[left / 2, HEIGHT - 29]} scale={0.54}>
-        <Tower tone="scheduler" awake={1} />
-        <At spot={[0, -66]}>
+        <Tower tone="scheduler" awake={unscheduled ? 0 : 1} />
+        <At spot={[0, -66]} opacity={unscheduled ? 0 : 1}>
           <PodCopy />
         </At>
       </At>
@@ -93,7 +100,12 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       <At spot={[Math.min(width - 114, Math.max(left + 104, called?.x ?? left)), ROWS_END + 20]}>
         <CallPill call={call} />
       </At>
-      {countNodes(facts, 'passes') === 0 && (
+      {unscheduled && (
+        <At spot={[(left + right) / 2, HEIGHT - 30]} opacity={progress('Result')}>
+          <UnscheduledPod pod={facts.pod} {...unscheduled} />
+        </At>
+      )}
+      {!unscheduled && countNodes(facts, 'passes') === 0 && (
         <FailedEvent
           facts={facts}
           spot={[(left + right) / 2, HEIGHT - 3]}
@@ -145,6 +157,42 @@ function Survivor({ shown, ...column }: ChecklistColumn & { shown: number }): Co
     </>
   );
 }
+
+/** Draws a Pod that the scheduler never looked at, with an arrow to the node that it names, if any. */
+const UnscheduledPod = ({
+  pod,
+  nodeName,
+  isNodeMissing,
+}: UnscheduledFacts & { pod: string }): ComponentChildren => (
+  <Part name="unscheduled" padding={4}>
+    <At spot={[-92, 0]}>
+      <Tag tone="kubectl" width={76}>
+        {pod}
+      </Tag>
+    </At>
+    <Wire
+      way={[
+        [-50, 0],
+        [20, 0],
+      ]}
+      tone="quiet"
+      isDashed={!nodeName}
+      hasArrow
+    />
+    <Text x={-16} y={-14}>
+      nodeName
+    </Text>
+    <At spot={[78, 0]}>
+      {nodeName ? (
+        <Machine name={nodeName} width={104} tone={isNodeMissing ? 'bad' : 'quiet'}>
+          {isNodeMissing ? 'doesn’t exist' : undefined}
+        </Machine>
+      ) : (
+        <Tag tone="bad">not set</Tag>
+      )}
+    </At>
+  </Part>
+);
 
 interface QuestionProps {
   readonly plugin: FilterPluginFacts;

@@ -1,11 +1,12 @@
 /** Reads the scheduler's Filter plugins from a trace, in order, and which one ruled out each node. */
-import type { Node } from '#engine';
+import type { Node, Pod } from '#engine';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { decidingCycleOf, type SchedulingCycle } from '../../../../../explain/questions/scheduling.ts';
-import { objectsOf } from '../../../../../explain/questions/versions.ts';
+import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
 import { cpuRequestOf, podsBefore, sumCpuRequestsBefore } from '../scheduling/cpu.ts';
 import type { DayFacts } from '../scheduling/day/facts.ts';
 import { countSeenByReader, ruledOutByReader } from '../scheduling/effect.ts';
+import { lacksNode } from '../scheduling/missing-node.ts';
 import { labelKeysOf, type NodeTraits, pluginsWithTraits, traitsOf } from './traits.ts';
 
 export interface FilterPluginFacts {
@@ -37,6 +38,12 @@ export interface FilterLane extends Omit<FilterOutcome, 'reasons'> {
   readonly traits: Partial<NodeTraits>;
 }
 
+export interface UnscheduledFacts {
+  /** The node that the Pod was created with, if any. */
+  readonly nodeName: string | undefined;
+  readonly isNodeMissing: boolean;
+}
+
 export interface Facts {
   readonly pod: string;
   /** The values in the Pod's nodeSelector. */
@@ -54,6 +61,8 @@ export interface Facts {
   readonly event?: number;
   /** The plugin whose error ended the scheduling cycle. */
   readonly failure?: { readonly plugin: string; readonly error: string };
+  /** Set if the scheduler never looked at the Pod. */
+  readonly unscheduled?: UnscheduledFacts;
 }
 
 const MAX_LANES = 6;
@@ -61,24 +70,12 @@ const MAX_PLUGINS = 5;
 
 export function read(run: Run, key: string, isEdited = false): Facts | undefined {
   const cycle = decidingCycleOf(run, key);
-  if (!cycle) return undefined;
+  if (!cycle) return readUnscheduled(run, key);
   const { events, started, filtered } = cycle;
   const pod = podsBefore(run, started.id).get(key);
-  const nodes = objectsOf<Node>(run, 'Node', started.id);
-  if (!pod || nodes.length === 0) return undefined;
+  const lanes = pod ? readLanes(run, pod, started.id, createOutcomeLookup(cycle)) : [];
+  if (!pod || lanes.length === 0) return undefined;
 
-  const [labelKeys, requested] = [labelKeysOf(pod, nodes), sumCpuRequestsBefore(run, started.id)];
-  const outcomeOf = createOutcomeLookup(cycle);
-  const nodeResults = nodes
-    .map((node) => {
-      const { name = '' } = node.metadata;
-      return { name, ...outcomeOf(name), traits: traitsOf(node, labelKeys, requested.get(name) ?? 0) };
-    })
-    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
-  const groups = groupBy(nodeResults, ({ name, result, stoppedBy }) =>
-    nodeResults.length > MAX_LANES ? `${result} ${stoppedBy}` : name,
-  );
-  const lanes = groups.map(buildLane);
   const error = cycle.failed?.data.error;
   const inPreFilter = error?.point === 'PreFilter';
   const failed = inPreFilter || error?.point === 'Filter' ? error : undefined;
@@ -91,9 +88,7 @@ export function read(run: Run, key: string, isEdited = false): Facts | undefined
   const ruledOut = ruledOutByReader(cycle);
   const stopsNone = isEdited && custom.some((name) => plugins.includes(name) && !stoppers.includes(name));
   return {
-    pod: nameOf(key),
-    selects: Object.values(pod.spec.nodeSelector ?? {}).join(', '),
-    requestMillis: cpuRequestOf(pod),
+    ...readPodNeeds(key, pod),
     plugins: selectPluginsToDraw([...all], stoppers, custom).map((name) => ({
       name,
       isSkipped: skipped.includes(name),
@@ -104,6 +99,47 @@ export function read(run: Run, key: string, isEdited = false): Facts | undefined
     ...(filtered && { event: filtered.id }),
     ...(failed && { failure: { plugin: failed.plugin, error: failed.message } }),
   };
+}
+
+/** Returns a blank checklist for a stored Pod that the scheduler never looked at. */
+function readUnscheduled(run: Run, key: string): Facts | undefined {
+  const write = writesOf(run, key).findLast(({ data }) => data.version === 1);
+  if (!write) return undefined;
+  const pod = write.data.value as Pod;
+  const { nodeName } = pod.spec;
+  return {
+    ...readPodNeeds(key, pod),
+    plugins: pluginsWithTraits.map((name) => ({ name, isSkipped: false, isReaders: false })),
+    lanes: readLanes(run, pod, write.id, () => ({ result: 'none', reasons: [] })),
+    unscheduled: { nodeName, isNodeMissing: nodeName !== undefined && lacksNode(run, nodeName, write.id) },
+  };
+}
+
+const readPodNeeds = (key: string, pod: Pod): Pick<Facts, 'pod' | 'selects' | 'requestMillis'> => ({
+  pod: nameOf(key),
+  selects: Object.values(pod.spec.nodeSelector ?? {}).join(', '),
+  requestMillis: cpuRequestOf(pod),
+});
+
+/** Builds the picture's columns from the nodes as they were at the event with the ID `eventId`. */
+function readLanes(
+  run: Run,
+  pod: Pod,
+  eventId: number,
+  outcomeOf: (node: string) => FilterOutcome,
+): FilterLane[] {
+  const nodes = objectsOf<Node>(run, 'Node', eventId);
+  const [labelKeys, requested] = [labelKeysOf(pod, nodes), sumCpuRequestsBefore(run, eventId)];
+  const nodeResults = nodes
+    .map((node) => {
+      const { name = '' } = node.metadata;
+      return { name, ...outcomeOf(name), traits: traitsOf(node, labelKeys, requested.get(name) ?? 0) };
+    })
+    .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
+  const groups = groupBy(nodeResults, ({ name, result, stoppedBy }) =>
+    nodeResults.length > MAX_LANES ? `${result} ${stoppedBy}` : name,
+  );
+  return groups.map(buildLane);
 }
 
 /**

@@ -8,7 +8,14 @@ import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { formatCpus } from '../scheduling/cpu.ts';
 import { formatNamesOrCount } from '../scheduling/day/stops.tsx';
-import { countNodes, depthOf, type Facts, type FilterLane, type FilterPluginFacts } from './facts.ts';
+import {
+  countNodes,
+  depthOf,
+  type Facts,
+  type FilterLane,
+  type FilterPluginFacts,
+  type UnscheduledFacts,
+} from './facts.ts';
 
 /** Short names for some built-in plugins, and the caption to show if the plugin rejects no node. */
 const builtInLabels: Readonly<Record<string, readonly [name: string, passed?: string]>> = {
@@ -27,12 +34,13 @@ export const shortNameOf = ({ name }: FilterPluginFacts): string => builtInLabel
 
 /** Counts the plugins that at least one node reached. Returns 0 if a plugin failed with an error. */
 export const countReachedPlugins = (facts: Facts): number =>
-  facts.failure
+  facts.failure || facts.unscheduled
     ? 0
     : Math.min(facts.plugins.length, 1 + Math.max(...facts.lanes.map((lane) => depthOf(lane, facts))));
 
 export function stops(facts: Facts): Stop[] {
-  const { pod, plugins, lanes, failure } = facts;
+  const { pod, plugins, lanes, failure, unscheduled } = facts;
+  if (unscheduled) return unscheduledStops(pod, unscheduled);
   const asked = countReachedPlugins(facts);
   const first: Stop = {
     name: 'Nodes',
@@ -63,6 +71,16 @@ export function stops(facts: Facts): Stop[] {
     { name: 'Result', caption: describeResult(facts), seconds: 1.4 },
   ];
 }
+
+const unscheduledStops = (pod: string, { nodeName, isNodeMissing }: UnscheduledFacts): Stop[] => [
+  { name: 'Nodes', caption: 'The scheduler usually checks these nodes for a new Pod.' },
+  {
+    name: 'Result',
+    caption: nodeName
+      ? `${pod} came with nodeName: ${nodeName}, so it skips the scheduler${isNodeMissing ? '. There’s no such node' : ' and its filters'}.`
+      : `The scheduler hasn’t looked at ${pod}, so no node is checked.`,
+  },
+];
 
 /** The longest reason that a caption quotes. Longer ones only appear in the event and on the card. */
 const MAX_REASON_LENGTH = 50;

@@ -45,7 +45,8 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
   const downloading = progress('Download');
   const asks = requests > 0 || (error !== undefined && policy !== 'Never');
   const downloads = layers.filter((layer) => !isLayerCached(layer));
-  const ended = between(progress(downloads.length > 0 ? 'Unpack' : asks ? 'Ask' : 'Policy'), 0.85, 1);
+  const lastStop = downloads.length > 0 ? 'Unpack' : asks ? 'Ask' : 'Policy';
+  const ended = between(progress(facts.isNameInvalid ? 'Error' : lastStop), 0.85, 1);
   const isFailed = error !== undefined && ended > 0;
   const hasImage = error ? backdrop.isCached : downloads.length === 0 || ended > 0;
   const hasLayers = downloads.length < layers.length || downloading > 0.4;

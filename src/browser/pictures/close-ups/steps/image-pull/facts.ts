@@ -4,10 +4,10 @@ import { parseReference } from '../../../../../engine/api/image-reference.ts';
 import {
   type CriCall,
   containersOf,
-  criCallsFor,
   findContainer,
+  pullsOf,
 } from '../../../../../explain/questions/containers.ts';
-import { waitingMessage } from '../../../../../explain/questions/pod-state.ts';
+import { causeIn, waitingMessage } from '../../../../../explain/questions/pod-state.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
@@ -28,6 +28,7 @@ export interface Facts {
   readonly node: string;
   readonly container: string;
   readonly name: readonly NamePart[];
+  readonly isNameInvalid?: true;
   readonly server: string;
   /** The tag or the digest that containerd would ask for. */
   readonly version: string;
@@ -41,7 +42,7 @@ export interface Facts {
   readonly program?: string | undefined;
   /** Whether the simulated registry doesn't know this image, and serves a placeholder under its name. */
   readonly isMadeUp: boolean;
-  /** The end of containerd's error message, or the kubelet's message if the pull policy is Never. */
+  /** The end of containerd's error message, or the kubelet's message if it didn't ask for a pull. */
   readonly error?: string | undefined;
   /** The seconds between consecutive pull attempts. Empty unless all of them failed. */
   readonly waits: readonly number[];
@@ -59,11 +60,8 @@ interface Pulls {
 
 export function findPulls(run: Run, pod: string, containerName?: string): Pulls {
   const stored = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
-  const { name, image = '' } = findContainer(stored, containerName) ?? {};
-  const pulls = criCallsFor(run, pod, 'PullImage').filter(({ called, answer }) => {
-    const asked = (called.data.request as { image: { image: string } }).image.image;
-    return answer && [image, `${image}:latest`].includes(asked);
-  });
+  const { name, image } = findContainer(stored, containerName) ?? {};
+  const pulls = pullsOf(run, pod, image);
   const pull = pulls.find(({ answer }) => !answer?.error) ?? pulls.at(-1);
   const created = containersOf(run, pod).findLast(({ data }) => data.container === name);
   return { pulls, pull, created };
@@ -73,31 +71,28 @@ export function read(run: Run, pod: string, _isEdited?: boolean, containerName?:
   const stored = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
   const { name = '', image = '', imagePullPolicy = '' } = findContainer(stored, containerName) ?? {};
   const { pulls, pull, created } = findPulls(run, pod, containerName);
-  const refusal = waitingMessage(run, pod, 'ErrImageNeverPull');
+  const nameError = pull || created ? undefined : waitingMessage(run, pod, 'InvalidImageName');
+  const refusal = nameError ? causeIn(nameError) : waitingMessage(run, pod, 'ErrImageNeverPull');
   if (!pull && !created && !refusal) return undefined;
   const requests = ofKind(pull?.events ?? [], 'registry.requested');
   const { registry, tag } = parseReference(image);
+  const pullError = pull?.answer?.error;
   return {
     backdrop: readBackdrop(run, pod),
     node: stored?.spec.nodeName ?? '',
     container: name,
-    name: expandImageName(image),
+    name: nameError ? [{ role: 'name', text: image, author: 'you' }] : expandImageName(image),
+    ...(nameError && { isNameInvalid: true }),
     server: registry,
     version: image.split('@')[1]?.slice(0, 13) ?? tag,
     policy: imagePullPolicy,
     requests: requests.length,
     digest: /sha256:\w{6}/.exec(requests.find(({ data }) => data.method === 'GET')?.data.uri ?? '')?.[0],
-    layers: readLayers(pull, pull?.answer?.error ? undefined : created?.data.image?.layerBytes),
+    layers: readLayers(pull, pullError ? undefined : created?.data.image?.layerBytes),
     program: created?.data.image?.cmd[0],
     isMadeUp: created?.data.image?.entrypoint[0] === '/stand-in',
-    waits: pull?.answer?.error ? waitsOf(pulls.slice(0, MAX_TRIES)) : [],
-    error:
-      refusal ??
-      pull?.answer?.error
-        ?.split(': ')
-        .slice(-2)
-        .join(': ')
-        .replace(/(sha256:\w{6})\w+/g, '$1…'),
+    waits: pullError ? waitsOf(pulls.slice(0, MAX_TRIES)) : [],
+    error: refusal ?? (pullError && causeIn(pullError).replace(/(sha256:\w{6})\w+/g, '$1…')),
   };
 }
 

@@ -11,6 +11,7 @@ export function findStopEvents(run: Run, pod: string, { error }: Facts, containe
   const download = answers.findLast(({ data }) => data.mediaType?.includes('layer'));
   return {
     Typed: start,
+    Error: failed,
     Name: start,
     Policy: start,
     Ask: failed && !download ? failed : answers[0],

@@ -9,6 +9,15 @@ export function stops(facts: Facts): Stop[] {
   const { name, server, policy, requests, digest, layers, error } = facts;
   const downloads = layers.filter((layer) => !isLayerCached(layer));
   const typed: Stop = { name: 'Typed', caption: 'The Pod only says which image it wants.', shows: name };
+  if (facts.isNameInvalid)
+    return [
+      typed,
+      {
+        name: 'Error',
+        caption: 'That isn’t a valid image name, so the kubelet asks for no pull.',
+        shows: error,
+      },
+    ];
   const isDefault = name.some(({ role, author }) => role === 'server' && author !== 'you');
   const named: Stop = {
     name: 'Name',

@@ -4,7 +4,7 @@ import type { Pod, TraceEvent } from '#engine';
 import { findContainer } from '../../../../../explain/questions/containers.ts';
 import { wasDeleted } from '../../../../../explain/questions/deletion.ts';
 import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
-import { isReady } from '../../../../../explain/questions/pod-state.ts';
+import { containerStatusesOf, isReady } from '../../../../../explain/questions/pod-state.ts';
 import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
@@ -163,9 +163,8 @@ function readExit(
  * Whether the Pod's status shows this container as running. Checking for "exited" wouldn't work, because a
  * container that's restarted at once is never shown that way.
  */
-const showsRunning = ({ status }: Pod, id: string): boolean =>
-  status.containerStatuses?.some(({ containerID, state }) => state?.running && containerID?.endsWith(id)) ??
-  false;
+const showsRunning = (pod: Pod, id: string): boolean =>
+  containerStatusesOf(pod).some(({ containerID, state }) => state?.running && containerID?.endsWith(id));
 
 /**
  * Reads the restart back-off from a sync error such as `back-off 1m20s restarting failed container=nginx`.
@@ -199,11 +198,13 @@ const withoutRepeats = (probes: readonly Attempt[]): Attempt[] =>
 
 function reportOf(write: TraceEvent<'etcd.put'>): StatusReport {
   const pod = write.data.value as Pod;
-  const { containerStatuses = [] } = pod.status;
+  const { phase, containerStatuses = [] } = pod.status;
+  // Until the Pod has started, kubectl also counts the restarts of its init containers.
+  const counted = phase === 'Pending' ? containerStatusesOf(pod) : containerStatuses;
   return {
     at: msOf(write),
     ...columnsOf(pod, write.at),
-    restarts: containerStatuses.reduce((sum, { restartCount }) => sum + restartCount, 0),
+    restarts: counted.reduce((sum, { restartCount }) => sum + restartCount, 0),
     isReady: isReady(pod),
   };
 }

@@ -157,7 +157,9 @@ function describeOutcome({
     return 'A readiness probe never restarts anything.';
   if (answers.at(-1)?.works === false)
     return `${container} doesn’t answer web requests, and the kubelet can’t tell.`;
-  if (lives.length > 1) return 'The new container keeps running.';
+  if (failedProbe)
+    return `The ${failedProbe} probe got ${container} restarted, and it applies to the new container, too.`;
+  if (lives.length > 1) return 'The new container is still running when this run ends.';
   if (answers[0]?.works !== false)
     return `${container} keeps running, and PLEG keeps checking, once a second.`;
   if (probe === 'readiness') return `The Pod got no requests until ${container} had loaded.`;

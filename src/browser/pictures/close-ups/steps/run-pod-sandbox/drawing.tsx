@@ -7,6 +7,7 @@ import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { Fade, Line } from '../../../shapes/block.tsx';
 import { type DrawingProps, TALL, WIDE } from '../../close-up.ts';
+import { ErrorBox } from '../../kit/basic-shapes.tsx';
 import { Part } from '../../kit/part.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import type { Backdrop } from '../node/backdrop.ts';
@@ -179,6 +180,11 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         isEmpty={closed > 0.5}
       />
       <OmittedContainers at={[width - EDGE, callY + 36]} anchor="end" backdrop={backdrop} drawn={names} />
+      {facts.error && (
+        <At spot={[width / 2, height - EDGE]} opacity={progress('Error')}>
+          <ErrorBox width={332}>{facts.error}</ErrorBox>
+        </At>
+      )}
     </>
   );
 }

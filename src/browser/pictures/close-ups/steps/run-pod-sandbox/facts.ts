@@ -10,6 +10,7 @@ import {
   specOf,
 } from '../../../../../explain/questions/containers.ts';
 import { wasDeleted } from '../../../../../explain/questions/deletion.ts';
+import { causeIn } from '../../../../../explain/questions/pod-state.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
@@ -47,23 +48,37 @@ export interface Facts {
   readonly sandbox: Sandbox;
   readonly previous?: Sandbox;
   readonly isDeleted: boolean;
+  /** The end of containerd's error message, if it never managed to create a sandbox. */
+  readonly error?: string;
 }
 
 const TYPES: readonly NamespaceType[] = ['network', 'uts', 'ipc', 'pid', 'mount'];
 const MAX_CONTAINERS = 2;
+const NO_SANDBOX: Sandbox = {
+  isReady: false,
+  address: '',
+  inFiles: [],
+  isCleared: false,
+  namespaces: [],
+  containers: [],
+  moreContainers: 0,
+};
 
 export function read(run: Run, pod: string): Facts | undefined {
-  const successfulCalls = criCallsFor(run, pod, 'RunPodSandbox').filter(({ answer }) => answer?.response);
+  const allCalls = criCallsFor(run, pod, 'RunPodSandbox');
+  const successfulCalls = allCalls.filter(({ answer }) => answer?.response);
   // Compare UIDs, to skip the sandboxes of an earlier Pod with the same name.
   const uids = successfulCalls.map(({ called }) => podOfCall(called.data)?.uid);
   const calls = successfulCalls.filter((_, index) => uids[index] === uids.at(-1)).slice(-2);
   const [sandbox, previous] = calls.flatMap((call) => readSandbox(run, pod, call) ?? []).reverse();
-  if (!sandbox) return undefined;
+  const error = sandbox ? undefined : allCalls.findLast(({ answer }) => answer)?.answer?.error;
+  if (!sandbox && !error) return undefined;
   return {
     backdrop: readBackdrop(run, pod),
-    sandbox,
+    sandbox: sandbox ?? NO_SANDBOX,
     isDeleted: wasDeleted(run, pod),
     ...(previous && { previous }),
+    ...(error && { error: causeIn(error) }),
   };
 }
 

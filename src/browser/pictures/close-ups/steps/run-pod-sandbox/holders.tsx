@@ -10,6 +10,7 @@ import { Process } from '../../../shapes/process.tsx';
 import { type Point, rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { WIDE } from '../../close-up.ts';
+import { Part } from '../../kit/part.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { type NodeCamera, onTray, toScreen } from '../node/floor-plan.ts';
@@ -141,9 +142,11 @@ function Panel({ corner: [left, bottom], title, icon, rows, tone }: PanelProps):
           {title}
         </Text>
         {rows.map(({ name }, row) => (
-          <Text key={name} x={8} y={yOf(row)} anchor="start" color="var(--ink)">
-            {name}
-          </Text>
+          <Part key={name} name={`${name} row`}>
+            <Text x={8} y={yOf(row)} anchor="start" color="var(--ink)">
+              {name}
+            </Text>
+          </Part>
         ))}
       </At>
     </>

@@ -3,8 +3,10 @@ import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run
 import { later, type StopEvents } from '../../stop-events.ts';
 import type { Facts } from './facts.ts';
 
-export function findStopEvents(run: Run, pod: string, { sandbox, previous }: Facts): StopEvents {
-  const calls = criCallsFor(run, pod, 'RunPodSandbox').filter(({ answer }) => answer?.response);
+export function findStopEvents(run: Run, pod: string, { sandbox, previous, error }: Facts): StopEvents {
+  const allCalls = criCallsFor(run, pod, 'RunPodSandbox');
+  if (error) return { Request: allCalls[0]?.called, Error: run.events.at(-1) };
+  const calls = allCalls.filter(({ answer }) => answer?.response);
   const [call, nextCall] = calls.slice(previous ? -2 : -1);
   const pause = call?.events.at(-1);
   if (!call || !pause) return {};

@@ -19,15 +19,25 @@ export function stops(facts: Facts): Stop[] {
     containers.length === 1
       ? `${containers[0]?.name} joins`
       : `${containers.length + first.moreContainers} containers join`;
+  const request: Stop = {
+    name: 'Request',
+    caption: (
+      <>
+        The <Name tone="kubelet">kubelet</Name> asks <Name tone="runtime">containerd</Name> for a sandbox.
+      </>
+    ),
+  };
+  if (facts.error)
+    return [
+      request,
+      {
+        name: 'Error',
+        caption: 'containerd can’t create the sandbox, so no container starts.',
+        shows: facts.error,
+      },
+    ];
   return [
-    {
-      name: 'Request',
-      caption: (
-        <>
-          The <Name tone="kubelet">kubelet</Name> asks <Name tone="runtime">containerd</Name> for a sandbox.
-        </>
-      ),
-    },
+    request,
     {
       name: 'Network',
       caption: hasOwnNetwork(first)

@@ -35,7 +35,7 @@ export function Changes({
   targets,
   built,
 }: ChangesProps): ComponentChildren {
-  const { processes, image, capabilities, uid } = facts;
+  const { processes, image, isReadOnly, capabilities, uid } = facts;
   const isUnchanged: Partial<Record<RuncStage, boolean>> = {
     namespaces: processes === 'the node’s',
     privileges: keepsAllPrivileges(facts),
@@ -43,7 +43,12 @@ export function Changes({
   const rows: [stage: Change, title: string, before: string, after: string][] = [
     ['cgroup', 'Limits', 'none of its own', formatLimits(facts).join(', ') || 'no limits set'],
     ['namespaces', 'View', 'the whole node', `${processes} processes`],
-    ['root', 'Files', 'the node’s', `the ${baseName(image).replace(/:latest$/, '')} image`],
+    [
+      'root',
+      'Files',
+      'the node’s',
+      isReadOnly ? 'read-only image' : `the ${baseName(image).replace(/:latest$/, '')} image`,
+    ],
     [
       'privileges',
       'Privileges',

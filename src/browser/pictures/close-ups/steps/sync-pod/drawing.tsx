@@ -93,10 +93,11 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
   const current = needs.findLast(({ called }) => called > 0);
   const elapsed = needs.reduce((sum, { millis }) => sum + millis, 0);
   const isOver = current?.name === (firstIncompletePhase(facts) ?? 'process') && current.answered > 0;
-  const isFailed = current?.isFailed === true;
-  const error = isFailed ? (facts.mountError ?? facts.configError) : undefined;
+  const isRejected = facts.rejection !== undefined && progress('Pod') > 0.7;
+  const isFailed = isRejected || current?.isFailed === true;
+  const error = isFailed ? (facts.rejection ?? facts.mountError ?? facts.configError) : undefined;
   const report = facts.reports.findLast(({ millis }, index) => isOver || index === 0 || millis <= elapsed);
-  const status = (arrived > 0.7 && report?.status) || 'Pending';
+  const status = isRejected ? facts.status : (arrived > 0.7 && report?.status) || 'Pending';
   const calling = current?.isIdle === false && current.name !== 'volumes' ? current.called : previewProgress;
   const trays = facts.backdrop.trays * (needs[1]?.made ?? 0);
   // While the kubelet works, only the current item has a label.

@@ -23,9 +23,11 @@ export interface Facts {
   readonly pod: string;
   readonly node: string;
   readonly nodeExists: boolean;
-  /** Whether a kubelet received the Pod. */
+  /** Whether a kubelet received the Pod, and accepted it. */
   readonly isHeard: boolean;
-  /** Why a container is waiting, or else the Pod's phase. */
+  /** Why the kubelet rejected the Pod. */
+  readonly rejection?: string | undefined;
+  /** Why a container is waiting or the Pod has failed, or else the Pod's phase. */
   readonly status: string;
   /** Each change of kubectl's STATUS column, timed from when the kubelet received the Pod. */
   readonly reports: readonly { readonly millis: number; readonly status: string }[];
@@ -59,9 +61,9 @@ export function read(fullRun: Run, key: string): Facts | undefined {
   const created = writes.findLast(({ data }) => data.version === 1)?.id ?? 0;
   const events = aboutPod(run, key).filter(({ id }) => id > created);
   const [received] = ofKind(events, 'kubelet.pod');
-  const { phase = 'Pending' } = pod.status;
+  const { phase = 'Pending', reason, message = '' } = pod.status;
   // A kubelet that rejects a Pod, such as for lack of CPU, never starts to work on it.
-  if (phase === 'Failed' && pod.status.message?.startsWith('Pod was rejected')) return undefined;
+  const rejection = /^Pod was rejected: (.*)/.exec(message)?.[1];
   const waiting = waitingOf(pod);
   const failures = readMountFailures(run, pod);
   const volumes = readVolumes(pod, events, failures);
@@ -71,8 +73,9 @@ export function read(fullRun: Run, key: string): Facts | undefined {
     pod: nameOf(key),
     node,
     nodeExists: objectsOf<Node>(run, 'Node').some(({ metadata }) => metadata.name === node),
-    isHeard: received !== undefined,
-    status: waiting?.reason ?? phase,
+    isHeard: received !== undefined && !rejection,
+    rejection,
+    status: waiting?.reason ?? reason ?? phase,
     reports: received ? readStatusChanges(writes, received) : [],
     volumes,
     mountedAfter: received && mounted && Math.round((mounted.at - received.at) / 1000),

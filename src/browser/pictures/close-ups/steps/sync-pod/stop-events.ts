@@ -19,7 +19,7 @@ export function findStopEvents(run: Run, pod: string, facts: Facts): StopEvents 
   const gap = firstIncompletePhase(facts);
   return {
     Watch: justBefore(received),
-    Pod: received,
+    Pod: facts.rejection ? end : received,
     ...Object.fromEntries(phaseEnds),
     Volumes: mounted,
     Requests: mounted,

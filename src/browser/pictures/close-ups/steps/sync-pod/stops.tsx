@@ -30,12 +30,9 @@ export const stopNames: Readonly<Record<StartupPhase['name'], string>> = {
 export const formatMillis = (millis: number): string => formatClusterTime(millis * 1000);
 
 export function stops(facts: Facts): Stop[] {
-  const { pod, node, nodeExists, isHeard } = facts;
+  const { node, isHeard } = facts;
   const [gap, needs] = [firstIncompletePhase(facts), needsOf(facts)];
   const kubelet = <Name tone="kubelet">kubelet</Name>;
-  const notReceivedCaption = nodeExists
-    ? `The kubelet on ${node} doesn’t know about ${pod}.`
-    : `There’s no ${node}, so no kubelet gets ${pod}.`;
   const needStops = needs.map((name, index) => ({
     name: stopNames[name],
     caption: name === gap ? describeIncompletePhase(facts, gap) : phaseCaption(facts, name),
@@ -60,13 +57,20 @@ export function stops(facts: Facts): Stop[] {
       caption: isHeard ? (
         <>The {kubelet} compares what the Pod needs with what’s on the node.</>
       ) : (
-        notReceivedCaption
+        describeIdleKubelet(facts)
       ),
       shows: [node, isHeard, facts.volumes.length],
       seconds: 1.8,
     },
     ...(animatesRuntimeCalls(facts) ? needStops : [...needStops.slice(0, 1), requests]),
   ];
+}
+
+function describeIdleKubelet({ pod, node, nodeExists, rejection, status }: Facts): string {
+  if (rejection) return `The kubelet on ${node} rejects ${pod}, with the reason ${status}.`;
+  return nodeExists
+    ? `The kubelet on ${node} doesn’t know about ${pod}.`
+    : `There’s no ${node}, so no kubelet gets ${pod}.`;
 }
 
 function phaseCaption(facts: Facts, name: StartupPhase['name']): ComponentChildren {
