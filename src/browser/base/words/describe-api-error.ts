@@ -54,7 +54,7 @@ const negatedSubject = (user: string): string =>
 
 /** Returns ": " plus as many leading clauses of the reason as fit in `REASON_MAX`, or `''` if none fits. */
 function formatReason(reason = ''): string {
-  const [line = ''] = reason.trim().split(/\n|, requested: /);
+  const [line = ''] = reason.trim().split(/\n|, requested: |: supported values: /);
   let text = '';
   for (const part of line.split(/(?<=: |, )/)) {
     if (text.length + part.length > REASON_MAX) break;

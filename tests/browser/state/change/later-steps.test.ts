@@ -8,7 +8,10 @@ import { HEIGHT, WIDE } from '../../../../src/browser/pictures/close-ups/close-u
 import { buildFocusedScene } from '../../../../src/browser/pictures/close-ups/focused-scene.ts';
 import { stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { Drawing } from '../../../../src/browser/pictures/close-ups/stage.tsx';
-import { pickUnfolded } from '../../../../src/browser/state/change/later-steps/edit-summary.ts';
+import {
+  compareJourneys,
+  pickUnfolded,
+} from '../../../../src/browser/state/change/later-steps/edit-summary.ts';
 import type { FollowedEdit } from '../../../../src/browser/state/run/edit-follower.ts';
 import { closeUpOf } from '../../../../src/build/book/still-close-up.ts';
 import { followEdit, inWebhook, stepAt, suggestedEditsOf, type TextEdit } from './follow-edit.ts';
@@ -50,7 +53,7 @@ async function drawStep({ later, edited: { journey } }: FollowedEdit, step: numb
 
 async function expectRow(edit: FollowedEdit, row: readonly string[]): Promise<void> {
   expect(rowOf(edit)).toEqual(row);
-  for (const { step } of edit.later.filter(({ outlined }) => outlined))
+  for (const { step } of edit.later)
     expect((await drawStep(edit, step)).outlined, `step ${step}`).not.toEqual([]);
 }
 
@@ -94,6 +97,47 @@ describe('adding a line to step 7’s webhook lists the later steps whose result
       "spec.nodeName = 'node-9'",
       ['nginx never starts.', '13-15: The scheduler is skipped', '16: There’s no node-9'],
     ],
+    ["spec.schedulerName = 'mine'", ['nginx gets no node.', '13: No scheduler takes it']],
+    [
+      `${NODE_NAME}; nginx.resources = { requests: { cpu: '64' } }`,
+      ['nginx is rejected by node-3.', '13-15: The scheduler is skipped', '16: node-3 rejects it'],
+    ],
+    [
+      "nginx.resources = { limits: { 'nvidia.com/gpu': 1 } }",
+      ['nginx gets no node.', '8: The limit becomes a request', '13: No node fits'],
+    ],
+    [
+      "nginx.resources = { limits: { memory: '1Mi' } }",
+      [CANT_START, '8: The limit becomes a request', '17: The sandbox fails'],
+    ],
+    [
+      "nginx.resources = { limits: { memory: '4Mi' } }",
+      [
+        'nginx keeps crashing on node-1.',
+        '8: The limit becomes a request',
+        '21: It runs out of memory',
+        '22: nginx keeps crashing',
+      ],
+    ],
+    [
+      "spec.volumes.push({ name: 'empty' }); nginx.volumeMounts.push({ name: 'empty', mountPath: '/etc/nginx' })",
+      [
+        'nginx keeps crashing on node-1.',
+        '16: A volume is added',
+        '20: The container gets a volume',
+        '21: nginx exits at once',
+        '22: nginx keeps crashing',
+      ],
+    ],
+    ["nginx.image = 'NGINX'", [CANT_START, '19: The image’s name is invalid']],
+    [
+      "nginx.image = 'team/shop'",
+      ['Your Pod runs a made-up image on node-1.', '19: Another image is pulled'],
+    ],
+    [
+      "spec.dnsPolicy = 'Default'; spec.securityContext = { fsGroup: 2000 }",
+      [STILL_RUNS, '17: It gets another DNS server', '21: It joins another group'],
+    ],
     ["spec.hostname = 'shop'", [STILL_RUNS, '17: It gets another hostname']],
     [
       "spec.volumes.push({ name: 'data', persistentVolumeClaim: { claimName: 'none' } })",
@@ -130,6 +174,7 @@ test.each<[number, TextEdit, string[]]>([
     ['--image nginx', '--image nginx:1.27'],
     ['Your Pod runs nginx:1.27 on node-1.', '8: It gets another default', '19: Another image is pulled'],
   ],
+  [3, ['new Cluster()', 'new Cluster({ nodes: 1 })'], [STILL_RUNS, '13: It has fewer nodes to go to']],
   [4, ['web --image nginx', 'web --image ngnix'], ['web can’t start on node-1.', '19: The pull fails']],
   [5, ['O=system:masters', 'O=dev'], ['nginx is rejected.', '6: The request isn’t allowed']],
   [13, ['image: nginx', 'image: ngnix'], [CANT_START, '19: The pull fails']],
@@ -151,12 +196,20 @@ test('a later picture only outlines what the edit caused, and has captions that 
 });
 
 test('a delayed probe makes both the edited and the original run last longer', async () => {
-  const { verdict, edited, original } = await follow(
-    7,
-    inWebhook(`${PROBE}; nginx.livenessProbe.initialDelaySeconds = 200`),
-  );
+  const edit = await follow(7, inWebhook(`${PROBE}; nginx.livenessProbe.initialDelaySeconds = 200`));
+  const { verdict, edited, original } = edit;
   expect(verdict).toBe('nginx keeps restarting on node-1.');
+  expect((await drawStep(edit, 22)).caption).toContain('The liveness probe got nginx restarted');
   expect([edited, original].map(({ journey }) => journey.run.outcome.minutes)).toEqual([4, 4]);
+});
+
+test('a hostname and a host port aren’t listed if the original Pod has them, too', async () => {
+  const { later, edited } = await follow(
+    7,
+    inWebhook("spec.hostname = 'shop'; nginx.ports = [{ containerPort: 80, hostPort: 8080 }]"),
+  );
+  expect(later.map(({ step }) => step)).toEqual([17, 18]);
+  expect(compareJourneys(edited.journey, edited.journey, 7).later).toEqual([]);
 });
 
 test('a collapsed list keeps the step where the Pod stops, and the selected step', async () => {

@@ -16,9 +16,13 @@ function describeRejection(
   if (first || !response || gatesOf(request).find(({ outcome }) => outcome === 'rejected')?.name !== gate)
     return undefined;
   const { status, message = '' } = response.data;
+  const error = describeApiError(status, message, { verb: 'create', resource: 'pods' });
+  const isAboutAccount = gate === 'authorization' && message.includes('User "system:serviceaccount:');
   return {
     title,
-    summary: `${describeApiError(status, message, { verb: 'create', resource: 'pods' })}.`,
+    summary: `${isAboutAccount ? 'The ServiceAccount ' : ''}${error}.`,
+    // `describeApiError` leaves out a long reason, and then only has the status code.
+    detail: error.endsWith(`answers ${status}`) ? quoteError(message) : undefined,
     verdict: `${name} is rejected.`,
     outlined: ['error', 'decision'],
     position: response.id,
@@ -116,7 +120,7 @@ export const compareDefaults: StepComparison = (edited, original) => {
     title: isOne ? 'The limit becomes a request' : 'The limits become requests',
     summary: `The API server copies ${isOne ? 'the limit into the missing request' : 'the limits into the missing requests'} (${formatList(copied)}).`,
     detail: 'A request reserves room on a node.',
-    outlined: ['requests'],
+    outlined: ['requests', 'requests:'],
   };
 };
 

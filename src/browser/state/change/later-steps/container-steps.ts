@@ -3,10 +3,16 @@ import { ofKind } from '../../../../explain/questions/run.ts';
 import { formatList } from '../../../../explain/words.ts';
 import { truncateLine } from '../output-changes.ts';
 import { lowerFirst } from '../sentence.ts';
-import { byContainer, except, type StepComparison } from './difference.ts';
+import { byContainer, except, type StepComparison, type StepDifference } from './difference.ts';
 import { type ContainerJourney, hasMadeUpImage } from './journey.ts';
 
 const MADE_UP_IMAGE_NOTE = 'We don’t know this image, so we made up its contents.';
+
+/** The texts for an image that the kubelet doesn't even try to pull, by the kubelet's reason. */
+const imageFailures: Readonly<Record<string, Pick<StepDifference, 'title' | 'detail'>>> = {
+  InvalidImageName: { title: 'The image’s name is invalid' },
+  ErrImageNeverPull: { title: 'The image is missing', detail: 'The pull policy Never forbids that.' },
+};
 
 const hasDownloaded = ({ pulls }: ContainerJourney): boolean =>
   pulls.some(({ events }) => ofKind(events, 'layer.unpacked').length > 0);
@@ -18,15 +24,15 @@ export const compareImages: StepComparison = byContainer((edited, original, { no
   const image = imageOf(edited);
   if (failure?.reason.includes('Image'))
     return {
-      title: pulls.length > 0 ? 'The pull fails' : 'The image is missing',
-      summary: `${node} can’t get the image ${image}.`,
+      ...(imageFailures[failure.reason] ?? { title: 'The pull fails' }),
+      summary: `${node} can’t download the image ${image}.`,
       verdict: `${label} can’t start on ${node}.`,
       outlined: ['error'],
     };
   if (pulls.length === 0 && !created) return undefined;
   const detail = hasMadeUpImage(edited) ? MADE_UP_IMAGE_NOTE : undefined;
-  const verb = pulls.length > 0 ? 'pulls' : 'uses';
-  const pastTense = pulls.length > 0 ? 'pulled' : 'used';
+  const verb = hasDownloaded(edited) ? 'downloads' : 'uses';
+  const pastTense = hasDownloaded(edited) ? 'pulled' : 'used';
   if (!original) {
     if (containers.find((each) => imageOf(each) === image) !== edited) return undefined;
     return {
@@ -52,7 +58,8 @@ export const compareImages: StepComparison = byContainer((edited, original, { no
   };
 });
 
-const commandLineOf = ({ created }: ContainerJourney): string => created?.data.args?.join(' ') ?? '';
+const commandLineOf = ({ created }: ContainerJourney): string =>
+  created?.data.args?.map((word) => (/\s/.test(word) ? `'${word}'` : word)).join(' ') ?? '';
 
 const variablesOf = ({ config }: ContainerJourney): string[] =>
   config?.envs?.map(({ key, value = '' }) => `${key}=${value}`) ?? [];
@@ -80,10 +87,13 @@ export const compareConfigs: StepComparison = byContainer((edited, original, { n
     variables.length > 0
       ? `The container gets the environment variable${variables.length > 1 ? 's' : ''} ${formatList(variables, 'and', 2)}.`
       : undefined;
-  if (commandLineOf(edited) !== commandLineOf(original))
+  const isFromImage = !spec.command && !spec.args;
+  // A made-up image's command is a placeholder, which says nothing about the real image.
+  const isPlaceholder = isFromImage && hasMadeUpImage(edited);
+  if (!isPlaceholder && commandLineOf(edited) !== commandLineOf(original))
     return {
       title: 'It gets another command',
-      summary: `The container’s command line is “${truncateLine(commandLineOf(edited))}”.`,
+      summary: `The container gets ${isFromImage ? 'its image’s' : 'the'} command line “${truncateLine(commandLineOf(edited))}”.`,
       detail: hasMadeUpImage(edited) ? MADE_UP_IMAGE_NOTE : variablesSentence,
       outlined: variablesSentence ? ['command', 'extras'] : ['command'],
     };
@@ -97,7 +107,7 @@ export const compareConfigs: StepComparison = byContainer((edited, original, { n
   const [removed] = except(mountsOf(original), mountsOf(edited));
   if (added ?? removed)
     return {
-      title: `The container ${added ? 'gets' : 'loses'} a mount`,
+      title: `The container ${added ? 'gets' : 'loses'} a volume`,
       summary: `The container ${added ? 'gets a' : 'has no'} volume at ${added ?? removed}.`,
       outlined: ['extras'],
     };

@@ -89,7 +89,8 @@ function describeEnding(
   original: Journey,
 ): string {
   const { hasSucceeded, late, minutes } = run.outcome;
-  const [main] = containers;
+  const main =
+    containers.find(({ spec }) => spec.name === original.containers[0]?.spec.name) ?? containers[0];
   if (isDeleted) return `${name} is deleted.`;
   if (hasSucceeded) return `${name} finishes on ${node}.`;
   if (!main || !isReady(last)) return `${name} isn’t ready after ${minutes} minutes.`;

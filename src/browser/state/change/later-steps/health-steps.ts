@@ -1,9 +1,10 @@
 /** Compares restarts and the Pod's status in an edited run and in the original (steps 22 and 23). */
 import type { Pod } from '#engine';
+import type { Event } from '../../../../engine/api/generated/core-v1.ts';
 import { columnsOf } from '../../../../explain/questions/pod-columns.ts';
 import { conditionOf, containerStatusesOf, isReady } from '../../../../explain/questions/pod-state.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
-import { writesOf } from '../../../../explain/questions/versions.ts';
+import { objectsOf, writesOf } from '../../../../explain/questions/versions.ts';
 import { spellCount } from '../../../base/words/format-count.ts';
 import { clipMessage } from '../sentence.ts';
 import { byContainer, type StepComparison, type StepDifference } from './difference.ts';
@@ -16,19 +17,21 @@ export const compareRestarts: StepComparison = byContainer((edited, original, jo
   const { label, spec, starts, exits, isInit, failure } = edited;
   if (starts.length === 0 || (isInit && !failure)) return undefined;
   if (exits.length > 0) return { ...describeExits(edited, journey), outlined: ['status', 'probe'] };
-  const check = ofKind(journey.events, 'probe.finished').findLast(
-    ({ data }) => data.container === spec.name && !original?.spec[`${data.probe}Probe`],
-  )?.data;
+  const checks = ofKind(journey.events, 'probe.finished')
+    .map(({ data }) => data)
+    .filter(({ container, probe }) => container === spec.name && !original?.spec[`${probe}Probe`]);
+  const latestOfEachProbe = [...new Map(checks.map((each) => [each.probe, each])).values()];
+  const check = latestOfEachProbe.find(({ result }) => result !== 'success') ?? checks.at(-1);
   if (!check) return undefined;
   const result = check.result === 'success' ? 'passes' : 'fails';
   return {
     title: `The probe ${result}`,
-    summary: `${label} ${result} its ${check.probe} probe, and isn’t restarted.`,
+    summary: `${label} ${result} its ${check.probe} probe, ${result === 'passes' ? 'and' : 'but'} isn’t restarted.`,
     outlined: ['probe'],
   };
 });
 
-function describeExits(container: ContainerJourney, { name, node, last }: Journey): StepDifference {
+function describeExits(container: ContainerJourney, { name, node, last, run }: Journey): StepDifference {
   const { label, spec, starts, exits, wasStopped, failure } = container;
   if (last?.status.reason)
     return {
@@ -46,7 +49,12 @@ function describeExits(container: ContainerJourney, { name, node, last }: Journe
   }
   const code = exits.at(-1)?.data.exitCode;
   const ownExit = failure?.reason === 'OOMKilled' ? 'runs out of memory' : `exits with code ${code}`;
-  const exit = wasStopped ? 'gets stopped' : ownExit;
+  const hasHookFailed = objectsOf<Event>(run, 'Event').some(
+    ({ reason, involvedObject }) =>
+      reason === 'FailedPostStartHook' && involvedObject?.uid === last?.metadata.uid,
+  );
+  const stop = hasHookFailed && spec.lifecycle?.postStart ? 'fails its postStart hook' : 'gets stopped';
+  const exit = wasStopped ? stop : ownExit;
   // After a signal, which gives a code above 128, the log's last line says nothing about the exit.
   const detail =
     failure?.message && Number(code) <= 128 ? `Its log says: ${clipMessage(failure.message)}` : undefined;
@@ -113,7 +121,7 @@ export const compareStatus: StepComparison = (edited, original) => {
   if (formatStatus(edited) === formatStatus(original)) return undefined;
   return {
     title: 'kubectl shows the change',
-    summary: `kubectl ends up showing ${formatStatus(edited)}.`,
+    summary: `kubectl later shows ${formatStatus(edited)}.`,
     detail: `Without your change, it shows ${formatStatus(original)}.`,
     outlined,
     isEcho: true,

@@ -1,5 +1,6 @@
 /** Compares the Pod's volumes, sandbox and network in an edited run and in the original (steps 16 to 18). */
-import type { Node } from '#engine';
+import type { Container, Node } from '#engine';
+import type { CriRequest } from '../../../../engine/api/types/cri-v1.ts';
 import { readPodVeth } from '../../../../explain/questions/containers.ts';
 import { lastWarning } from '../../../../explain/questions/pod-failure.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
@@ -17,6 +18,17 @@ const volumesOf = ({ events }: Journey): string[] =>
 const initContainersOf = ({ containers }: Journey): string[] =>
   containers.filter(({ isInit }) => isInit).map(({ spec }) => spec.name);
 
+/**
+ * Returns how many events happen before the first exit of a container, provided that all have started by
+ * then. The pictures of steps 16 and 17 stop there, because a crash belongs to steps 21 and 22.
+ */
+function findPositionBeforeExit({ containers }: Journey): number | undefined {
+  const exitIds = containers.flatMap(({ isInit, exits }) => (isInit ? [] : exits.map(({ id }) => id)));
+  const firstExit = Math.min(...exitIds);
+  const haveAllStarted = containers.every(({ starts: [start] }) => start && start.id < firstExit);
+  return exitIds.length > 0 && haveAllStarted ? firstExit - 1 : undefined;
+}
+
 export const compareSync: StepComparison = (edited, original) => {
   const { name, node, sandboxes, containers } = edited;
   if (!node) return undefined;
@@ -29,6 +41,7 @@ export const compareSync: StepComparison = (edited, original) => {
       summary: `${name} can’t start until the init container ${endless ?? init} has finished.`,
       verdict: endless && `${name} keeps waiting for ${endless}.`,
       outlined: ['init'],
+      position: findPositionBeforeExit(edited),
     };
   const [added] = except(volumesOf(edited), volumesOf(original));
   const [removed] = except(volumesOf(original), volumesOf(edited));
@@ -37,6 +50,7 @@ export const compareSync: StepComparison = (edited, original) => {
     title: added ? 'A volume is added' : 'A volume is left out',
     summary: `${node} ${added ? 'also' : 'no longer'} prepares ${added ?? removed} for ${name}.`,
     outlined: ['volumes'],
+    position: findPositionBeforeExit(edited),
   };
 };
 
@@ -102,26 +116,45 @@ export const compareSandbox: StepComparison = (edited, original) => {
     return {
       title: 'The sandbox fails',
       summary: `${node} can’t create the sandbox, the space that ${name}’s containers would share.`,
-      detail: quoteError(error),
+      detail: error.includes('OOM-killed') ? 'The memory limit is too low even for that.' : undefined,
       verdict: `${name} can’t start on ${node}.`,
+      outlined: ['error'],
     };
   const [members, before] = [sandboxMembersOf(edited), sandboxMembersOf(original)];
   if (members.length > before.length)
     return {
       title: `${capitalized(spellCount(members.length, 'container'))} share the sandbox`,
-      summary: `${formatList(members)} share one sandbox, so they have the same network address.`,
+      summary: `The containers ${formatList(members)} share one sandbox, so they have the same network address.`,
       outlined: except(members, before),
+      position: findPositionBeforeExit(edited),
     };
   const hostname = last?.spec.hostNetwork ? undefined : last?.spec.hostname;
-  if (hostname && hostname !== name)
+  if (hostname && hostname !== (original.last?.spec.hostname ?? name))
     return {
       title: 'It gets another hostname',
       summary: `${name} gets the hostname ${hostname}.`,
-      outlined: ['namespaces'],
+      outlined: ['hostname row'],
     };
   const [, title, effect] =
     sharingOptions.find(([field]) => last?.spec[field] && !original.last?.spec[field]) ?? [];
-  return title && { title, summary: `${name} ${effect}.`, outlined: ['namespaces'] };
+  if (title) return { title, summary: `${name} ${effect}.`, outlined: ['namespaces'] };
+  return compareNameServers(edited, original);
+};
+
+function nameServersOf({ sandboxes }: Journey): string {
+  const request = sandboxes.at(-1)?.called.data.request as CriRequest<'RunPodSandbox'> | undefined;
+  return formatList(request?.config.dnsConfig.servers ?? []);
+}
+
+const compareNameServers: StepComparison = (edited, original) => {
+  const [servers, before] = [nameServersOf(edited), nameServersOf(original)];
+  // Step 18 reports a Pod that uses the node's network, which includes the node's DNS servers.
+  if (!servers || servers === before || edited.last?.spec.hostNetwork) return undefined;
+  return {
+    title: 'It gets another DNS server',
+    summary: `${edited.name} looks up names at ${servers} instead of ${before}.`,
+    outlined: ['namespaces'],
+  };
 };
 
 function addressOf({ sandboxes }: Journey): string | undefined {
@@ -129,8 +162,13 @@ function addressOf({ sandboxes }: Journey): string | undefined {
   return sandbox && readPodVeth(sandbox)?.address;
 }
 
-function describeHostPort({ name, node, last }: Journey): StepDifference | undefined {
-  const port = last?.spec.containers.flatMap(({ ports = [] }) => ports).find(({ hostPort }) => hostPort);
+const portsOf = ({ last }: Journey): NonNullable<Container['ports']> =>
+  last?.spec.containers.flatMap(({ ports = [] }) => ports) ?? [];
+
+function compareHostPorts(edited: Journey, original: Journey): StepDifference | undefined {
+  const { name, node } = edited;
+  const before = portsOf(original).map(({ hostPort }) => hostPort);
+  const port = portsOf(edited).find(({ hostPort }) => hostPort && !before.includes(hostPort));
   return (
     port && {
       title: `It gets a port on ${node}`,
@@ -150,8 +188,8 @@ export const compareNetwork: StepComparison = (edited, original) => {
       outlined: ['error'],
     };
   const [address, before] = [addressOf(edited), addressOf(original)];
-  if (sandboxes.length === 0) return undefined;
-  if (address === before) return describeHostPort(edited);
+  if (!sandboxes.at(-1)?.answer?.response) return undefined;
+  if (address === before) return compareHostPorts(edited, original);
   const detail = `Without your change, it gets ${before}.`;
   if (last?.spec.hostNetwork)
     return {

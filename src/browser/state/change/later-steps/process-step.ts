@@ -36,7 +36,7 @@ const compareResources: ProcessComparison = (edited, original) => {
     return undefined;
   return {
     title: 'It gets a larger CPU share',
-    predicate: 'gets a larger share of the CPU when the node is busy',
+    predicate: `${limits ? '' : 'has no limit, but '}gets a larger share of the CPU when the node is busy`,
     part: 'cgroup',
   };
 };
@@ -74,6 +74,13 @@ const comparePrivileges: ProcessComparison = ({ process }, { process: before }) 
   };
 };
 
+const compareGroups: ProcessComparison = ({ process: { user } }, { process: { user: before } }) => {
+  const groups = except(user.additionalGids.map(String), before.additionalGids.map(String));
+  if (groups.length === 0) return undefined;
+  const predicate = `starts in the group${groups.length > 1 ? 's' : ''} ${formatList(groups)}`;
+  return { title: 'It joins another group', predicate, part: 'privileges' };
+};
+
 /** Builds a comparison for a setting that the edit may have turned on. */
 const whenTurnedOn =
   (isOn: (spec: OciSpec) => unknown, change: ProcessChange): ProcessComparison =>
@@ -88,6 +95,12 @@ const processComparisons: readonly ProcessComparison[] = [
     part: 'root',
   }),
   compareResources,
+  compareGroups,
+  whenTurnedOn(({ linux }) => linux.namespaces.some(({ type }) => type === 'user'), {
+    title: 'It has its own user IDs',
+    predicate: 'has user IDs of its own, so its root isn’t the node’s root',
+    part: 'privileges',
+  }),
   whenTurnedOn(({ linux }) => !linux.namespaces.some(({ type, path }) => type === 'pid' && !path), {
     title: 'It sees other processes',
     predicate: 'can see processes outside its container',
@@ -135,6 +148,12 @@ export const compareProcesses: StepComparison = byContainer((edited, original, {
   const exitCode = findEarlyExitCode(edited);
   if (exitCode === undefined)
     return first && { title: first.title, summary: `${label} ${first.predicate}.`, detail, outlined };
+  if (failure?.reason === 'OOMKilled')
+    return {
+      title: 'It runs out of memory',
+      summary: `${label} needs more memory than it may use, so Linux kills it at once.`,
+      outlined: ['cgroup', 'process'],
+    };
   return {
     title: first
       ? `${first.title}, and ${first.title.startsWith('It ') ? '' : 'it '}exits`

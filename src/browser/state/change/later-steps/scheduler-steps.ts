@@ -15,6 +15,7 @@ import type { Journey } from './journey.ts';
 const BIND_STEP = 15;
 
 const feasibleNodesOf = ({ cycle }: Journey): readonly string[] => cycle?.filtered?.data.feasible ?? [];
+const nodesOf = ({ run }: Journey): Node[] => objectsOf<Node>(run, 'Node');
 const describeNoNode = ({ name }: Journey): string => `${name} gets no node.`;
 
 export const compareFiltering: StepComparison = (edited, original) => {
@@ -27,14 +28,14 @@ export const compareFiltering: StepComparison = (edited, original) => {
   const refusals = cycle.filtered?.data.refused.filter(({ node }) => before.includes(node)) ?? [];
   const outlined = refusals.map(({ node, plugin }) => `${node} ${plugin}`);
   const shortage = describeCpuShortage(edited, refusals);
-  const reasons = refusals.length > 0 ? `${describeNodeRefusals(refusals)}.` : undefined;
+  const reasons = describeReasons(edited, refusals);
   // A PreFilter plugin can rule out all nodes at once, such as for a missing volume.
   const early = ofKind(cycle.events, 'nodes.prefiltered');
   if (feasible.length === 0)
     return {
       title: 'No node fits',
       summary: `No node can run ${name}.`,
-      detail: shortage ?? reasons,
+      detail: shortage ?? reasons ?? quoteError(early.at(-1)?.data.reasons[0]),
       verdict: describeNoNode(edited),
       outlined:
         outlined.length > 0
@@ -42,6 +43,14 @@ export const compareFiltering: StepComparison = (edited, original) => {
           : early.flatMap(({ data }) => before.map((node) => `${node} ${data.plugin}`)),
     };
   const [lost, gained] = [except(before, feasible), except(feasible, before)];
+  // In a large cluster, the picture has one column for all nodes that pass.
+  const passed = [...feasible, `${feasible.length} nodes`];
+  if (nodesOf(edited).length !== nodesOf(original).length && feasible.length !== before.length)
+    return {
+      title: `It has ${feasible.length > before.length ? 'more' : 'fewer'} nodes to go to`,
+      summary: `The scheduler finds ${formatCount(feasible.length, 'node')} that can run ${name}, instead of ${before.length}.`,
+      outlined: passed,
+    };
   if (lost.length > 0 && shortage)
     return { title: `${formatNodes(lost)} too small`, summary: shortage, outlined };
   if (lost.length > 0)
@@ -49,7 +58,7 @@ export const compareFiltering: StepComparison = (edited, original) => {
       title: `${formatNodes(lost)} ruled out`,
       summary: `${name} can no longer go to ${formatList(lost, 'or')}.`,
       detail: reasons,
-      outlined,
+      outlined: outlined.length > 0 ? outlined : passed,
     };
   if (gained.length === 0) return undefined;
   return {
@@ -58,6 +67,15 @@ export const compareFiltering: StepComparison = (edited, original) => {
     outlined: gained,
   };
 };
+
+function describeReasons({ first }: Journey, refusals: readonly NodeRefusal[]): string | undefined {
+  if (refusals.length === 0) return undefined;
+  if (refusals.some(({ plugin }) => plugin !== 'NodeAffinity')) return `${describeNodeRefusals(refusals)}.`;
+  const labels = Object.entries(first?.spec.nodeSelector ?? {}).map((label) => label.join('='));
+  return labels.length === 0 || first?.spec.affinity?.nodeAffinity
+    ? 'It asks for a node with other labels.'
+    : `It asks for a node that’s labeled ${formatList(labels)}.`;
+}
 
 /** Returns a subject and its verb: "node-2 is" or "2 nodes are". */
 const formatNodes = (nodes: readonly string[]): string =>
@@ -89,19 +107,21 @@ function describeMissingCycle(edited: Journey): StepDifference | undefined {
   if (node)
     return {
       title: 'The scheduler is skipped',
-      summary: `${name} goes straight to ${node}.`,
-      detail: 'Without your change, the scheduler chooses its node.',
+      summary: `${name} is assigned to ${node} from the start.`,
+      detail: 'Without your change, the scheduler checks the nodes, and chooses one.',
       lastStep: BIND_STEP,
+      outlined: ['unscheduled'],
     };
   if (!last || isDeleted) return undefined;
   const { schedulerName, schedulingGates: [gate] = [] } = last.spec;
   const otherScheduler =
-    schedulerName === 'default-scheduler' ? undefined : `It asks for the scheduler ${schedulerName}.`;
+    schedulerName === 'default-scheduler' ? undefined : `It asks for a scheduler named “${schedulerName}”.`;
   return {
     title: 'No scheduler takes it',
     summary: `No scheduler looks for a node for ${name}.`,
     detail: gate ? `It’s waiting for the gate ${gate.name} to be removed.` : otherScheduler,
     verdict: describeNoNode(edited),
+    outlined: ['unscheduled'],
   };
 }
 
@@ -143,7 +163,7 @@ export const compareBinding: StepComparison = (edited, original) => {
   return {
     title: `It’s bound to ${node}`,
     summary: `${name} goes to ${node}.`,
-    detail: `Without your change, its nodeName is ${original.node}.`,
+    detail: `Without your change, it goes to ${original.node}.`,
     outlined: ['nodeName'],
   };
 };

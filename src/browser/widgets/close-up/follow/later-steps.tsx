@@ -19,6 +19,8 @@ import { LaterPictureView } from './later-picture.tsx';
 import { rememberCardEdit, rememberEdits } from './remember.ts';
 import { StepRow } from './step-row.tsx';
 
+const STORAGE_STEP = 10;
+
 /** The text and components that the frame around the step's picture renders. */
 export interface LaterSteps {
   /** The text that replaces the run's name, such as "nginx still runs on node-1." */
@@ -100,7 +102,9 @@ function trackSelectedPicture(
     if (!edit || !entry || !loaded.value) return undefined;
     const { step, closeUp } = loaded.value;
     const { program, journey } = showsOriginal.value ? edit.original : edit.edited;
-    const focus = showsOriginal.value ? { position: entry.position && journey.request.at(-1)?.id } : entry;
+    // Up to the step that stores the Pod, a position marks the end of the request that created it.
+    const position = entry.position && step <= STORAGE_STEP ? journey.request.at(-1)?.id : undefined;
+    const focus = showsOriginal.value ? { position } : entry;
     const caption = showsOriginal.value ? undefined : `${entry.summary} ${entry.detail ?? ''}`.trim();
     return {
       step,
