@@ -66,6 +66,7 @@ test('the row of affected steps previews an edit in their pictures, and updates 
   await test.step('“Read step 13” shows the edited run in that step’s picture, but not at its card', async () => {
     await closeUp.getByRole('link', { name: 'Read step 13' }).click();
     await expect(noticeOf(page)).toContainText('With your change in step 7, no node can run nginx.');
+    await expect(noticeOf(page).getByText('Your change ends here.')).toBeVisible();
     await expect(await liveCloseUp(page)).toContainText('No node is left for nginx.');
     await scrollToMiddle(cell(page, 'steps/filter.ts'));
     await expect(closeUp).toContainText('3 of 4 nodes pass');
@@ -76,6 +77,7 @@ test('later steps show an earlier step’s edit until it’s dismissed or reset'
   const closeUp = await makeSuggestedChange(page, SCORE);
   await page.goto(pageOf(BIND));
   await expect(noticeOf(page)).toContainText('With your change in step 14, nginx goes to node-2.');
+  await expect(noticeOf(page).getByRole('link', { name: 'step 18' })).toHaveAttribute('href', /cni-add\/$/);
   await expect(sideOf(closeUp, 'Original')).toHaveAttribute('aria-pressed', 'true');
   await noticeOf(page).getByRole('button', { name: 'Show mine' }).click();
   await expect(closeUp).toContainText('node-2 gets nginx');

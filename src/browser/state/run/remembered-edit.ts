@@ -8,6 +8,8 @@ export const REMEMBERED_EDIT_KEY = 'one-pod.edit';
 export interface RememberedStep extends PictureFocus {
   /** The words after "With your change in step 7,". */
   readonly effect: string;
+  /** The address of the step's page. */
+  readonly url: string;
 }
 
 export interface RememberedEdit {

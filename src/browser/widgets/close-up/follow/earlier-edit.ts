@@ -52,6 +52,7 @@ export async function connectEarlierEdit(
   toggle.addEventListener('click', () => choose(!showsEdited.peek()));
   effect(() => {
     toggle.textContent = showsEdited.value ? 'Show the original' : 'Show mine';
+    notice.toggleAttribute('data-edited', showsEdited.value);
     if (showsEdited.value) void untracked(draw);
   });
   notice.querySelector('[data-action="dismiss"]')?.addEventListener('click', () => {

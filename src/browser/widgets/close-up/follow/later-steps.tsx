@@ -34,6 +34,7 @@ export function showLaterSteps(element: HTMLElement, cell: Cell, runs: StepRuns)
   const { store, source } = cell;
   const { laterPaths = '', rootUrl = '' } = element.dataset;
   const pathOf = (step: number): string => laterPaths.split(' ')[step - cell.step - 1] ?? '';
+  const urlOf = (step: number): string => new URL(rootUrl + pathOf(step), location.href).href;
   const follower = new EditFollower(createSandbox({ load: store.runtimes.load }));
   const tracker = new EditTracker(cell, runs.card, follower);
   const showsOriginal = runs.card.showsOriginal;
@@ -46,14 +47,16 @@ export function showLaterSteps(element: HTMLElement, cell: Cell, runs: StepRuns)
     runs.laterPicture.value = shown;
     element.dataset['tone'] = (shown ?? runs.card).closeUp.ground;
   });
-  rememberEdits(cell, tracker);
+  const replacedStep = rememberEdits(cell, tracker, urlOf);
 
-  const List = (): ComponentChildren => <StepRow tracker={tracker} isHidden={showsOriginal.value} />;
+  const List = (): ComponentChildren => (
+    <StepRow tracker={tracker} replacedStep={replacedStep.value} isHidden={showsOriginal.value} />
+  );
   mount(<List />, (host) => document.getElementById(source.key)?.append(host));
 
   const readWithEdit = (): void => {
     const edit = tracker.edit.peek();
-    if (edit && !tracker.isStale.peek()) rememberCardEdit(cell, edit, !showsOriginal.peek());
+    if (edit && !tracker.isStale.peek()) rememberCardEdit(cell, edit, urlOf, !showsOriginal.peek());
   };
   return {
     verdict: computed(() => {
@@ -70,9 +73,7 @@ export function showLaterSteps(element: HTMLElement, cell: Cell, runs: StepRuns)
     },
     Picture({ picture }) {
       useAnnouncement(() => picture.caption);
-      return (
-        <LaterPictureView picture={picture} url={rootUrl + pathOf(picture.step)} onRead={readWithEdit} />
-      );
+      return <LaterPictureView picture={picture} url={urlOf(picture.step)} onRead={readWithEdit} />;
     },
   };
 }

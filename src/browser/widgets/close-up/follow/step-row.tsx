@@ -6,6 +6,8 @@ import type { EditTracker } from './edit-tracker.ts';
 
 interface Props {
   readonly tracker: EditTracker;
+  /** The step whose edit the later steps showed before this one. They only show one edit at a time. */
+  readonly replacedStep: number | undefined;
   /** Hides the row but keeps its space, so that the drawing holds still while the reader compares two runs. */
   readonly isHidden: boolean;
 }
@@ -13,7 +15,7 @@ interface Props {
 const formatStepRange = ({ step, lastStep }: AffectedStep): string =>
   step === lastStep ? `Step ${step}` : `Steps ${step} to ${lastStep}`;
 
-export function StepRow({ tracker, isHidden }: Props): ComponentChildren {
+export function StepRow({ tracker, replacedStep, isHidden }: Props): ComponentChildren {
   const [showsAll, setShowsAll] = useState(false);
   const [edit, selected] = [tracker.edit.value, tracker.selected.value];
   if (!edit) return null;
@@ -49,6 +51,9 @@ export function StepRow({ tracker, isHidden }: Props): ComponentChildren {
         <button type="button" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
           {showsAll ? 'Fewer' : `${foldedCount} more`}
         </button>
+      )}
+      {replacedStep && later.length > 0 && (
+        <small>Later steps now show this change instead of your change in step {replacedStep}.</small>
       )}
     </fieldset>
   );
