@@ -6,6 +6,7 @@ import { type ComponentChildren, type FunctionComponent, isValidElement, toChild
 import type { Run } from '../../../explain/questions/run.ts';
 import { describePodFailure } from '../../state/change/failure-sentence.ts';
 import { createNameShortener } from '../../state/change/generated-names.ts';
+import { describeRenamedPod } from '../../state/change/renamed-pod.ts';
 import { clipMessage, type SentencePair } from '../../state/change/sentence.ts';
 import { equalsIgnoringTiming } from '../../state/change/timing-noise.ts';
 import type { CloseUp } from './close-up.ts';
@@ -38,7 +39,7 @@ export function describeEditResult(
     equalsIgnoringTiming(caption, textOf(stop.caption)),
   );
   if (isInBookScene) return failed.length > 0 ? { sentence: failed } : undefined;
-  const added = failed.length > 0 ? failed : closeUp.reason?.(facts);
+  const added = failed.length > 0 ? failed : (describeRenamedPod(run.events) ?? closeUp.reason?.(facts));
   return {
     sentence: [shorten(caption), ...(added ? [' ', ...added] : [])],
     without: [bookCaption],

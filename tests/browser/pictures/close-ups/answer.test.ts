@@ -107,6 +107,11 @@ test.each<[string, Edit, string]>([
   ],
   [
     'mutating-admission',
+    ["'web' };", "'web' }; metadata.name = 'web';"],
+    'Your webhook set name to web, and added the label team=web. The Pod is now called web, so the program can’t find it as nginx.',
+  ],
+  [
+    'mutating-admission',
     ["['CREATE']", "['UPDATE']"],
     'ServiceAccount added the token’s volume. No webhook was called for this Pod.',
   ],

@@ -8,6 +8,7 @@ import { HEIGHT, WIDE } from '../../../../src/browser/pictures/close-ups/close-u
 import { buildFocusedScene } from '../../../../src/browser/pictures/close-ups/focused-scene.ts';
 import { stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { Drawing } from '../../../../src/browser/pictures/close-ups/stage.tsx';
+import { read as readRestarts } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
 import {
   compareJourneys,
   pickUnfolded,
@@ -132,18 +133,18 @@ describe('adding a line to step 7’s webhook lists the later steps whose result
     ["nginx.image = 'NGINX'", [CANT_START, '19: The image’s name is invalid']],
     [
       "nginx.image = 'team/shop'",
-      ['Your Pod runs a made-up image on node-1.', '19: Another image is pulled'],
+      ['Your Pod runs a made-up image on node-1.', '19: A different image is pulled'],
     ],
     [
       "spec.dnsPolicy = 'Default'; spec.securityContext = { fsGroup: 2000 }",
-      [STILL_RUNS, '17: It gets another DNS server', '21: It joins another group'],
+      [STILL_RUNS, '17: It gets a different DNS server', '21: It joins another group'],
     ],
-    ["spec.hostname = 'shop'", [STILL_RUNS, '17: It gets another hostname']],
+    ["spec.hostname = 'shop'", [STILL_RUNS, '17: It gets a different hostname']],
     [
       "spec.volumes.push({ name: 'data', persistentVolumeClaim: { claimName: 'none' } })",
       ['nginx gets no node.', '13: No node fits'],
     ],
-    ["nginx.command = ['nope']", [CANT_START, '20: It gets another command', '21: The process can’t start']],
+    ["nginx.command = ['nope']", [CANT_START, '20: Its command is replaced', '21: The process can’t start']],
     [
       "nginx.lifecycle = { postStart: { exec: { command: ['false'] } } }",
       ['nginx keeps restarting on node-1.', '22: nginx keeps restarting'],
@@ -172,7 +173,11 @@ test.each<[number, TextEdit, string[]]>([
   [
     1,
     ['--image nginx', '--image nginx:1.27'],
-    ['Your Pod runs nginx:1.27 on node-1.', '8: It gets another default', '19: Another image is pulled'],
+    [
+      'Your Pod runs nginx:1.27 on node-1.',
+      '8: It gets a different default',
+      '19: A different image is pulled',
+    ],
   ],
   [3, ['new Cluster()', 'new Cluster({ nodes: 1 })'], [STILL_RUNS, '13: It has fewer nodes to go to']],
   [4, ['web --image nginx', 'web --image ngnix'], ['web can’t start on node-1.', '19: The pull fails']],
@@ -210,6 +215,13 @@ test('a hostname and a host port aren’t listed if the original Pod has them, t
   );
   expect(later.map(({ step }) => step)).toEqual([17, 18]);
   expect(compareJourneys(edited.journey, edited.journey, 7).later).toEqual([]);
+});
+
+test('a failing readiness probe is explained, and its failures are drawn until the run ends', async () => {
+  const edit = await follow(7, inWebhook('nginx.readinessProbe = { httpGet: { port: 8080 } }'));
+  expect(edit.later[0]?.detail).toBe('Nothing listens on port 8080.');
+  const { run, key } = edit.edited.journey;
+  expect(readRestarts(run, key)?.lives[0]?.failureTimes.at(-1)).toBeGreaterThan(110_000);
 });
 
 test('a collapsed list keeps the step where the Pod stops, and the selected step', async () => {

@@ -105,7 +105,7 @@ const comparePullPolicies: StepComparison = (edited, original) => {
   const [policy, before] = [defaultPullPolicyOf(edited), defaultPullPolicyOf(original)];
   if (!policy || !before || policy === before) return undefined;
   return {
-    title: 'It gets another default',
+    title: 'It gets a different default',
     summary: `The API server fills in imagePullPolicy: ${policy} instead of ${before}.`,
     outlined: [`imagePullPolicy: ${policy}`],
   };
@@ -120,7 +120,7 @@ export const compareDefaults: StepComparison = (edited, original) => {
     title: isOne ? 'The limit becomes a request' : 'The limits become requests',
     summary: `The API server copies ${isOne ? 'the limit into the missing request' : 'the limits into the missing requests'} (${formatList(copied)}).`,
     detail: 'A request reserves room on a node.',
-    outlined: ['requests', 'requests:'],
+    outlined: ['requests'],
   };
 };
 

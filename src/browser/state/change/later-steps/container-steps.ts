@@ -44,7 +44,7 @@ export const compareImages: StepComparison = byContainer((edited, original, { no
   }
   if (image !== imageOf(original))
     return {
-      title: `Another image is ${pastTense}`,
+      title: `A different image is ${pastTense}`,
       summary: `${node} ${verb} the image ${image} instead of ${imageOf(original)}.`,
       detail,
       outlined: ['name'],
@@ -92,7 +92,7 @@ export const compareConfigs: StepComparison = byContainer((edited, original, { n
   const isPlaceholder = isFromImage && hasMadeUpImage(edited);
   if (!isPlaceholder && commandLineOf(edited) !== commandLineOf(original))
     return {
-      title: 'It gets another command',
+      title: 'Its command is replaced',
       summary: `The container gets ${isFromImage ? 'its image’s' : 'the'} command line “${truncateLine(commandLineOf(edited))}”.`,
       detail: hasMadeUpImage(edited) ? MADE_UP_IMAGE_NOTE : variablesSentence,
       outlined: variablesSentence ? ['command', 'extras'] : ['command'],

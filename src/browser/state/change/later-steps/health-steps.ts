@@ -7,7 +7,7 @@ import { ofKind } from '../../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../explain/questions/versions.ts';
 import { spellCount } from '../../../base/words/format-count.ts';
 import { clipMessage } from '../sentence.ts';
-import { byContainer, type StepComparison, type StepDifference } from './difference.ts';
+import { byContainer, quoteError, type StepComparison, type StepDifference } from './difference.ts';
 import type { ContainerJourney, Journey } from './journey.ts';
 
 /** The smallest delay in turning ready that's reported. The kubelet only checks once a second. */
@@ -27,9 +27,15 @@ export const compareRestarts: StepComparison = byContainer((edited, original, jo
   return {
     title: `The probe ${result}`,
     summary: `${label} ${result} its ${check.probe} probe, ${result === 'passes' ? 'and' : 'but'} isn’t restarted.`,
+    detail: result === 'fails' ? describeProbeError(check.output) : undefined,
     outlined: ['probe'],
   };
 });
+
+function describeProbeError(output: string): string | undefined {
+  const port = /:(\d+): connect: connection refused/.exec(output)?.[1];
+  return port ? `Nothing listens on port ${port}.` : quoteError(output);
+}
 
 function describeExits(container: ContainerJourney, { name, node, last, run }: Journey): StepDifference {
   const { label, spec, starts, exits, wasStopped, failure } = container;
@@ -44,6 +50,7 @@ function describeExits(container: ContainerJourney, { name, node, last, run }: J
     return {
       title: `The probe ${isRestarted ? 'keeps restarting' : 'stops'} ${spec.name}`,
       summary: `${label} fails its ${failure.probe} probe, so ${node} ${isRestarted ? 'keeps restarting' : 'stops'} it.`,
+      detail: describeProbeError(failure.message),
       verdict: `${label} ${isRestarted ? 'keeps restarting on' : 'is stopped by'} ${node}.`,
     };
   }
@@ -71,7 +78,7 @@ function describeExits(container: ContainerJourney, { name, node, last, run }: J
   return {
     title: `${spec.name} ${habit}`,
     summary: `${label} ${exit} again and again, and ${node} keeps restarting it.`,
-    detail,
+    detail: code === 0 && !wasStopped ? 'With restartPolicy: Always, even a success is restarted.' : detail,
     verdict: `${label} ${habit} on ${node}.`,
   };
 }

@@ -12,7 +12,7 @@ import type { Journey } from './journey.ts';
 
 const volumesOf = ({ events }: Journey): string[] =>
   ofKind(events, 'volume.mounted').map(({ data: { volume } }) =>
-    volume.startsWith('kube-api-access-') ? 'the token’s volume' : `the volume ${volume}`,
+    volume.startsWith('kube-api-access-') ? 'the token’s volume' : `the volume “${volume}”`,
   );
 
 const initContainersOf = ({ containers }: Journey): string[] =>
@@ -131,9 +131,10 @@ export const compareSandbox: StepComparison = (edited, original) => {
   const hostname = last?.spec.hostNetwork ? undefined : last?.spec.hostname;
   if (hostname && hostname !== (original.last?.spec.hostname ?? name))
     return {
-      title: 'It gets another hostname',
+      title: 'It gets a different hostname',
       summary: `${name} gets the hostname ${hostname}.`,
       outlined: ['hostname row'],
+      position: findPositionBeforeExit(edited),
     };
   const [, title, effect] =
     sharingOptions.find(([field]) => last?.spec[field] && !original.last?.spec[field]) ?? [];
@@ -151,7 +152,7 @@ const compareNameServers: StepComparison = (edited, original) => {
   // Step 18 reports a Pod that uses the node's network, which includes the node's DNS servers.
   if (!servers || servers === before || edited.last?.spec.hostNetwork) return undefined;
   return {
-    title: 'It gets another DNS server',
+    title: 'It gets a different DNS server',
     summary: `${edited.name} looks up names at ${servers} instead of ${before}.`,
     outlined: ['namespaces'],
   };
@@ -199,7 +200,7 @@ export const compareNetwork: StepComparison = (edited, original) => {
       outlined: ['network'],
     };
   return {
-    title: node === original.node ? 'It gets another address' : `It gets an address on ${node}`,
+    title: node === original.node ? 'It gets a different address' : `It gets an address on ${node}`,
     summary: `${name} gets the address ${address}, from ${node}’s range.`,
     detail,
     outlined: ['address'],

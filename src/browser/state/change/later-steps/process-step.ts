@@ -154,6 +154,13 @@ export const compareProcesses: StepComparison = byContainer((edited, original, {
       summary: `${label} needs more memory than it may use, so Linux kills it at once.`,
       outlined: ['cgroup', 'process'],
     };
+  // Don't say that nginx starts if its container runs some other program.
+  if (!first && (edited.spec.command || edited.spec.args))
+    return {
+      title: 'The command exits at once',
+      summary: `The command in the container ${edited.spec.name} exits at once, with code ${exitCode}.`,
+      outlined: ['process'],
+    };
   return {
     title: first
       ? `${first.title}, and ${first.title.startsWith('It ') ? '' : 'it '}exits`

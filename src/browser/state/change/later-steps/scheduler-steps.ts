@@ -108,7 +108,7 @@ function describeMissingCycle(edited: Journey): StepDifference | undefined {
     return {
       title: 'The scheduler is skipped',
       summary: `${name} is assigned to ${node} from the start.`,
-      detail: 'Without your change, the scheduler checks the nodes, and chooses one.',
+      detail: 'Without your change, the scheduler chooses.',
       lastStep: BIND_STEP,
       outlined: ['unscheduled'],
     };

@@ -132,6 +132,18 @@ export function SpecSheet({ facts, lines, progress, width, pitch }: Props): Comp
           </g>
         );
       })}
+      {lines.map(({ field }, row) => {
+        if (!field.endsWith('.resources.requests')) return null;
+        // This invisible box lets one outline go around all of a container's requests.
+        const rowCount = lines.filter((line) => line.field.startsWith(field)).length;
+        return (
+          <At key={field} spot={[width / 2, yOf(row + (rowCount - 1) / 2)]}>
+            <Part name="requests" padding={0}>
+              <Box width={width - 4} height={rowCount * pitch} fill="none" />
+            </Part>
+          </At>
+        );
+      })}
     </>
   );
 }

@@ -46,7 +46,7 @@ export interface UnscheduledFacts {
 
 export interface Facts {
   readonly pod: string;
-  /** The values in the Pod's nodeSelector. */
+  /** The labels in the Pod's nodeSelector, such as `disk=ssd`, without prefixes such as `kubernetes.io/`. */
   readonly selects: string;
   readonly requestMillis: number;
   /** The plugins to draw: the best-known ones, the reader's, and any other that rejected a node. */
@@ -117,7 +117,9 @@ function readUnscheduled(run: Run, key: string): Facts | undefined {
 
 const readPodNeeds = (key: string, pod: Pod): Pick<Facts, 'pod' | 'selects' | 'requestMillis'> => ({
   pod: nameOf(key),
-  selects: Object.values(pod.spec.nodeSelector ?? {}).join(', '),
+  selects: Object.entries(pod.spec.nodeSelector ?? {})
+    .map(([key, value]) => `${key.split('/').at(-1)}=${value}`)
+    .join(', '),
   requestMillis: cpuRequestOf(pod),
 });
 

@@ -38,7 +38,10 @@ export interface ContainerLife {
   readonly startedAt: number;
   /** The times at which the container started or stopped answering, as seen by requests and probes. */
   readonly answers: readonly Attempt[];
+  /** The first few results of the probe, which are animated. */
   readonly probes: readonly Attempt[];
+  /** When the probe failed, throughout the container's life. */
+  readonly failureTimes: readonly number[];
   readonly exit: ContainerExit | undefined;
   /** The kubelet's back-off after the exit. */
   readonly wait: { readonly at: number; readonly seconds: number } | undefined;
@@ -76,6 +79,7 @@ export interface Facts {
 export const FAILURE_THRESHOLD = 3;
 const MAX_LIVES = 8;
 const MAX_CHANGES = 6;
+const MAX_FAILURES = 30;
 const MAX_REPORTS = 40;
 
 export function read(run: Run, pod: string, _isEdited?: boolean, containerName?: string): Facts | undefined {
@@ -103,10 +107,14 @@ export function read(run: Run, pod: string, _isEdited?: boolean, containerName?:
     const [startedAt, next] = [msOf(starts[index] ?? first), starts[index + 1]];
     const isDuring = ({ at }: Attempt): boolean => at >= startedAt && at <= (exit?.at ?? end);
     const probesDuringLife = probes.filter(isDuring);
+    const results = probesDuringLife.filter((each) => each.probe === probe);
+    const failureTimes = results.filter(({ works }) => !works).map(({ at }) => at);
+    const stride = Math.ceil(failureTimes.length / MAX_FAILURES);
     return {
       startedAt,
       answers: findAnswerChanges(startedAt, visits.filter(isDuring), probesDuringLife).slice(0, MAX_CHANGES),
-      probes: withoutRepeats(probesDuringLife.filter((each) => each.probe === probe)).slice(0, MAX_CHANGES),
+      probes: withoutRepeats(results).slice(0, MAX_CHANGES),
+      failureTimes: failureTimes.filter((_, position) => position % stride === 0),
       exit,
       wait: exit && readBackOff(run, pod, spec.name, exit.at, next ? msOf(next) : end),
     };

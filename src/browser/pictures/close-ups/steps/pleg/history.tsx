@@ -45,7 +45,7 @@ export function History({ facts, now, width }: HistoryProps): ComponentChildren 
   const { seenAt = facts.end, outages, lives } = facts;
   // Only mark the checks in an uneventful run, because arches and crosses use the same space.
   const isUneventful =
-    lives.every(({ wait, probes }) => !wait && probes.every(({ works }) => works)) && outages.length === 0;
+    lives.every(({ wait, failureTimes }) => !wait && failureTimes.length === 0) && outages.length === 0;
   const hasChecks = isUneventful && facts.end <= MAX_CHECKS * CHECK_PERIOD_MILLIS && now >= seenAt;
   const mark = (check: number): string => `M${x(seenAt + check * CHECK_PERIOD_MILLIS)} ${AXIS - 15}v6`;
   return (
@@ -88,9 +88,9 @@ export function History({ facts, now, width }: HistoryProps): ComponentChildren 
                 label={`${wait.seconds} s`}
               />
             )}
-            {life.probes
-              .filter(({ at, works }) => !works && at <= now)
-              .map(({ at }) => (
+            {life.failureTimes
+              .filter((at) => at <= now)
+              .map((at) => (
                 <g key={at} data-tone="bad">
                   <Line d={`M${x(at) - 3} ${AXIS - 18}l6 6m0-6l-6 6`} color="var(--solid)" width={2} />
                 </g>

@@ -138,13 +138,16 @@ function describeOutcome({
         The <Name tone="bad">{failedProbe} probe</Name> ends every container.
       </>
     );
-  if (lives.some(({ wait }) => wait))
+  if (lives.some(({ wait }) => wait)) {
+    const loop = `Each ${lives[0]?.exit?.code ? 'crash' : 'exit'} brings a new container, after a longer wait`;
+    // Only name the status if the picture shows it. For part of each wait, kubectl says Error or Completed.
+    if (!reports.at(-1)?.status.endsWith('CrashLoopBackOff')) return `${loop}.`;
     return (
       <>
-        Each {lives[0]?.exit?.code ? 'crash' : 'exit'} brings a new container, after a longer wait:{' '}
-        <Name tone="bad">CrashLoopBackOff</Name>.
+        {loop}: <Name tone="bad">CrashLoopBackOff</Name>.
       </>
     );
+  }
   if (exit && exit.storedAt === undefined)
     return `${container} has exited, but kubectl still says ${reports.at(-1)?.status}.`;
   if (exit && (restartPolicy === 'Never' || (restartPolicy === 'OnFailure' && exit.code === 0)))

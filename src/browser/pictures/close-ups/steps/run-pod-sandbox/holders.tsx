@@ -142,7 +142,7 @@ function Panel({ corner: [left, bottom], title, icon, rows, tone }: PanelProps):
           {title}
         </Text>
         {rows.map(({ name }, row) => (
-          <Part key={name} name={`${name} row`}>
+          <Part key={name} name={`${name} row`} padding={1}>
             <Text x={8} y={yOf(row)} anchor="start" color="var(--ink)">
               {name}
             </Text>
