@@ -34,7 +34,7 @@ export function readPodDocument(whole: Run, pod: string, position: number): PodD
   const allWrites = writesOf(run, pod);
   const writes = allWrites.slice(allWrites.findLastIndex(({ data }) => data.version === 1));
   // Ignore the requests after the first write, such as one that fails because the name is taken.
-  const request = findCreateRequest(runUpTo(run, writes[0]?.id ?? position), pod);
+  const request = findCreateRequest(whole, pod, writes[0]?.id ?? position);
   const [sent] = ofKind(request.length > 0 ? request : findCreateRequest(whole, pod), 'request.sent');
   const file = sent && findSourceFile(whole, sent);
   // Only look at the latest command, because an earlier one may have built the Pod for a dry run.

@@ -2,7 +2,7 @@
 import type { Pod, TraceEvent } from '#engine';
 import { columnsOf } from './pod-columns.ts';
 import { isManifestOf, listPodManifests } from './pod-manifests.ts';
-import { podCreationEventsOf } from './requests.ts';
+import { podCreates, podCreationEventsOf } from './requests.ts';
 import { aboutPod, ofKind, ofRequest, PODS, type Run } from './run.ts';
 
 /** How far a Pod that isn't in etcd has come. `failed` means that the API server had an error of its own. */
@@ -25,8 +25,9 @@ export const runUpTo = (run: Run, position: number): Run => ({
   events: run.events.slice(0, position),
 });
 
-/** Returns where a Pod is at the end of a run. */
-export function locatePod(run: Run, pod: string): PodWhereabouts {
+/** Returns where a Pod is after the event at `position`. */
+export function locatePod(whole: Run, pod: string, position = whole.events.length): PodWhereabouts {
+  const run = runUpTo(whole, position);
   const change = ofKind(run.events, 'etcd.put', 'etcd.deleted').findLast(
     ({ data }) => data.key === PODS + pod,
   );
@@ -40,7 +41,7 @@ export function locatePod(run: Run, pod: string): PodWhereabouts {
       ...(unreported && { unreported }),
     };
   }
-  const request = findCreateRequest(run, pod).filter(({ id }) => id > (change?.id ?? 0));
+  const request = findCreateRequest(whole, pod, position).filter(({ id }) => id > (change?.id ?? 0));
   if (request.length === 0) return { stage: change ? 'deleted' : 'unsent' };
   const status = ofKind(request, 'response.sent')[0]?.data.status;
   if (status === undefined) return { stage: request.length > 1 ? 'received' : 'sent' };
@@ -48,10 +49,14 @@ export function locatePod(run: Run, pod: string): PodWhereabouts {
   return { stage: status >= 400 ? 'rejected' : 'dry run' };
 }
 
-/** Returns the events of the last request to create a Pod, even if the API server hasn't decoded it. */
-export function findCreateRequest(run: Run, pod: string): TraceEvent[] {
+/** Returns the events up to `position` of the last request to create a Pod, even if it isn't decoded yet. */
+export function findCreateRequest(whole: Run, pod: string, position = whole.events.length): TraceEvent[] {
+  const run = runUpTo(whole, position);
+  // A webhook can rename a Pod, so also look ahead for the requests that end up creating this one.
+  const creates = podCreates(whole).flatMap((create) => (create.pod === pod ? create.request : []));
   const sent = listPodManifests(run).findLast(
-    (manifest) => manifest.request !== undefined && isManifestOf(manifest, pod),
+    (manifest) =>
+      manifest.request !== undefined && (isManifestOf(manifest, pod) || creates.includes(manifest.request)),
   );
   return sent?.request === undefined ? podCreationEventsOf(run, pod) : ofRequest(run, sent.request);
 }

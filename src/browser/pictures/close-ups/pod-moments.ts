@@ -3,12 +3,7 @@
  * only loads this file once the reader has made a run of their own.
  */
 import { choosePod, listPodManifests } from '../../../explain/questions/pod-manifests.ts';
-import {
-  locatePod,
-  type PodWhereabouts,
-  runUpTo,
-  type UnstoredStage,
-} from '../../../explain/questions/pod-moment.ts';
+import { locatePod, type PodWhereabouts, type UnstoredStage } from '../../../explain/questions/pod-moment.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../explain/questions/run.ts';
 import type { PodMoment } from '../../state/run/run.ts';
@@ -28,7 +23,7 @@ export function readPodMoments(closeUp: CloseUp, scene: Scene, run: Run): PodMom
   const pod = choosePod([...podsOf(run), ...manifests.map((each) => each.pod)], subject);
   if (!pod) return [];
   const momentAt = ({ id: position, when }: StopEvent): PodMoment => {
-    const whereabouts = locatePod(runUpTo(run, position), pod);
+    const whereabouts = locatePod(run, pod, position);
     const status = `${nameOf(pod)} ${describeWhereabouts(whereabouts)}`;
     return { pod, position, status, isStored: whereabouts.stage === 'stored', ...(when && { when }) };
   };
