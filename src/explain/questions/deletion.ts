@@ -1,5 +1,5 @@
 import type { Pod } from '#engine';
-import { ofKind, type Run } from './run.ts';
+import { isCreation, ofKind, PODS, type Run } from './run.ts';
 import { writesOf } from './versions.ts';
 
 /**
@@ -9,7 +9,7 @@ export function truncateAtDeletion(run: Run, pod: string): Run {
   const writes = writesOf(run, pod);
   const deleted =
     writes
-      .slice(writes.findLastIndex(({ data }) => data.version === 1))
+      .slice(writes.findLastIndex(isCreation))
       .find(({ data }) => (data.value as Pod).metadata.deletionTimestamp) ?? removalOf(run, pod);
   return deleted ? { ...run, events: run.events.slice(0, deleted.id - 1) } : run;
 }
@@ -19,5 +19,5 @@ export const wasDeleted = (run: Run, pod: string): boolean => truncateAtDeletion
 /** The event in which the last Pod with this name leaves etcd. */
 export const removalOf = (run: Run, pod: string): { readonly id: number } | undefined =>
   ofKind(run.events.slice(writesOf(run, pod).at(-1)?.id), 'etcd.deleted').find(
-    ({ data }) => data.key === `/registry/pods/${pod}`,
+    ({ data }) => data.key === PODS + pod,
   );

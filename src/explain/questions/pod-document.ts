@@ -3,7 +3,7 @@ import type { Pod, TraceEvent } from '#engine';
 import { asKubectlShowsIt, linesOf, type PodLine } from './lines.ts';
 import { isManifestOf, listPodManifests } from './pod-manifests.ts';
 import { findCreateRequest, runUpTo } from './pod-moment.ts';
-import { causesOf, ofKind, type Run } from './run.ts';
+import { causesOf, isCreation, ofKind, type Run } from './run.ts';
 import { admittedVersions, clientOf, type PodVersion, storedVersion, writesOf } from './versions.ts';
 
 export interface DocumentLine extends PodLine {
@@ -32,7 +32,7 @@ const STEP = {
 export function readPodDocument(whole: Run, pod: string, position: number): PodDocument {
   const run = runUpTo(whole, position);
   const allWrites = writesOf(run, pod);
-  const writes = allWrites.slice(allWrites.findLastIndex(({ data }) => data.version === 1));
+  const writes = allWrites.slice(allWrites.findLastIndex(isCreation));
   // Ignore the requests after the first write, such as one that fails because the name is taken.
   const request = findCreateRequest(whole, pod, writes[0]?.id ?? position);
   const [sent] = ofKind(request.length > 0 ? request : findCreateRequest(whole, pod), 'request.sent');
@@ -64,7 +64,7 @@ function stepOf({ author }: PodVersion, event: TraceEvent | undefined): number |
   if (event?.kind === 'object.defaulted') return STEP.defaulted;
   if (event?.kind === 'admission.mutated') return STEP.mutated;
   if (event?.kind !== 'etcd.put') return STEP.built;
-  if (event.data.version === 1) return STEP.stored;
+  if (isCreation(event)) return STEP.stored;
   if (author.role === 'kubelet') return event.step >= STEP.synced ? event.step : STEP.reported;
   if (author.role !== 'scheduler') return undefined;
   return (event.data.value as Pod).spec.nodeName ? STEP.bound : STEP.filtered;

@@ -3,7 +3,7 @@
  * authentication to policy.
  */
 import type { KubeObject, TraceEvent } from '#engine';
-import { causesOf, ofKind, ofRequest, PODS, type Run } from './run.ts';
+import { causesOf, isCreation, ofKind, ofRequest, PODS, type Run } from './run.ts';
 
 export interface TracedRequest {
   readonly received: TraceEvent<'request.received'>;
@@ -90,7 +90,7 @@ export function podCreates(run: Run): PodCreate[] {
       if (namespace) creates.set(event.data.request, { pod, request: event.data.request });
     }
     // A generated name is only known once the Pod is stored.
-    if (event.kind === 'etcd.put' && event.data.version === 1 && event.data.key.startsWith(PODS)) {
+    if (event.kind === 'etcd.put' && isCreation(event) && event.data.key.startsWith(PODS)) {
       const request = requestBehind(run, event);
       if (request !== undefined) creates.set(request, { pod: event.data.key.slice(PODS.length), request });
     }

@@ -32,6 +32,9 @@ export function* causesOf({ events }: Run, event: TraceEvent): Generator<TraceEv
   }
 }
 
+/** Whether a write to etcd creates its key. etcd counts each key's versions from 1. */
+export const isCreation = ({ data }: TraceEvent<'etcd.put'>): boolean => data.version === 1;
+
 /** Returns the name in a key, such as `nginx` for `default/nginx`. */
 export const nameOf = (key: string): string => key.slice(key.indexOf('/') + 1);
 

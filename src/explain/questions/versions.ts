@@ -4,7 +4,7 @@ import type { KubeObject, TraceEvent } from '#engine';
 import { isBuiltInPlugin } from '../../engine/apiserver/admission/order.ts';
 import { etcdAt } from '../../engine/history/history.ts';
 import { podCreationEventsOf, requestBehind } from './requests.ts';
-import { ofKind, ofRequest, PODS, type Run } from './run.ts';
+import { isCreation, ofKind, ofRequest, PODS, type Run } from './run.ts';
 
 /**
  * The kind of author that changed an object. `reader` is a webhook, a policy or a plugin that isn't built in.
@@ -64,10 +64,9 @@ export const admittedVersions = (request: readonly TraceEvent[]): PodVersion[] =
  * it adds fields such as the UID.
  */
 export function storedVersion(run: Run, write: TraceEvent<'etcd.put'>): PodVersion {
-  const author: Author =
-    write.data.version === 1
-      ? { name: 'API server', role: 'server' }
-      : clientOf(ofRequest(run, requestBehind(run, write) ?? -1));
+  const author: Author = isCreation(write)
+    ? { name: 'API server', role: 'server' }
+    : clientOf(ofRequest(run, requestBehind(run, write) ?? -1));
   return { object: write.data.value, author, event: write.id };
 }
 

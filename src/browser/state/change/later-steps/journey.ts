@@ -9,6 +9,7 @@ import { requestBehind } from '../../../../explain/questions/requests.ts';
 import {
   aboutPod,
   causesOf,
+  isCreation,
   nameOf,
   ofKind,
   ofRequest,
@@ -67,7 +68,7 @@ export interface ContainerJourney {
 export function readJourney(whole: ContinuedRun, key: string): Journey {
   const run = truncateAtDeletion(whole, key);
   const writes = writesOf(run, key);
-  const creation = writes.findLast(({ data }) => data.version === 1);
+  const creation = writes.findLast(isCreation);
   const request = creation
     ? requestBehind(run, creation)
     : listPodRequests(run).findLast(({ pod }) => pod === key)?.request;

@@ -4,7 +4,7 @@
  */
 import type { KubeObject, ReplicaSet } from '#engine';
 import { requestBehind } from '../../../../../explain/questions/requests.ts';
-import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { isCreation, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { readCustomTurns } from './custom-turns.ts';
 import { readPodHistory } from './replica-set-pods.ts';
 import { readReplicaSetTurns } from './replica-set-turns.ts';
@@ -113,7 +113,7 @@ function writtenIn(run: Run, { start, writes }: Turn): TurnObject[] {
     const object = stored.get(event.data.key);
     if (!object?.metadata || event.id < start.id || !requests.has(requestBehind(run, event) ?? 0)) return [];
     const isDeleted = event.kind === 'etcd.deleted' || object.metadata.deletionTimestamp !== undefined;
-    const isNew = event.kind === 'etcd.put' && event.data.version === 1;
+    const isNew = event.kind === 'etcd.put' && isCreation(event);
     return {
       kind: object.kind,
       name: object.metadata.name ?? '',

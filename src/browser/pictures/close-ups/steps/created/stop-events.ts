@@ -1,13 +1,13 @@
 import type { Pod } from '#engine';
 import { truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
 import { podCreationEventsOf, requestBehind } from '../../../../../explain/questions/requests.ts';
-import { aboutPod, ofKind, ofRequest, type Run } from '../../../../../explain/questions/run.ts';
+import { aboutPod, isCreation, ofKind, ofRequest, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { earlier, justBefore, later, type StopEvents } from '../../stop-events.ts';
 
 export function findStopEvents(run: Run, pod: string): StopEvents {
   const untilDeletion = truncateAtDeletion(run, pod);
-  const stored = writesOf(run, pod).findLast(({ data }) => data.version === 1);
+  const stored = writesOf(run, pod).findLast(isCreation);
   const request = stored ? ofRequest(run, requestBehind(run, stored) ?? 0) : podCreationEventsOf(run, pod);
   const writes = writesOf(untilDeletion, pod).filter(({ id }) => id >= (stored?.id ?? 0));
   const bound = writes.find(({ data }) => (data.value as Pod).spec.nodeName);

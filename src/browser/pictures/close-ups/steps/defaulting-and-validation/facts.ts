@@ -3,7 +3,7 @@ import type { Node, Pod, TraceEvent } from '#engine';
 import { qosClass } from '../../../../../engine/api/qos-class.ts';
 import { isQuantity, quantityMillis } from '../../../../../engine/api/quantities.ts';
 import { podCreationEventsOf, podsOf, readRequests } from '../../../../../explain/questions/requests.ts';
-import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { isCreation, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 import { buildLinesWithLateLimits, buildSpecLines, type SpecLine } from './spec-lines.ts';
 
@@ -161,7 +161,7 @@ function markLateCopies(requests: ResourceAmounts, events: readonly TraceEvent[]
 function nodeOf(run: Run, pod: string, after: number): Facts['node'] {
   const writes = writesOf(run, pod).filter(({ id }) => id > after);
   const name = (writes.at(-1)?.data.value as Pod | undefined)?.spec.nodeName;
-  const isCreated = writes.some(({ data }) => data.version === 1);
+  const isCreated = writes.some(isCreation);
   const allocatable = objectsOf<Node>(run, 'Node').find(({ metadata }) => metadata.name === name)?.status
     ?.allocatable;
   return name && isCreated && allocatable

@@ -1,13 +1,12 @@
 import { podCreationEventsOf, requestBehind } from '../../../../../explain/questions/requests.ts';
-import { ofKind, ofRequest, type Run } from '../../../../../explain/questions/run.ts';
+import { isCreation, ofKind, ofRequest, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { justBefore, later, type StopEvents } from '../../stop-events.ts';
 import type { Facts } from './facts.ts';
 import { stops } from './stops.tsx';
 
 export function findStopEvents(run: Run, pod: string, facts: Facts): StopEvents {
-  const put =
-    facts.storedAt === undefined ? undefined : writesOf(run, pod).findLast(({ data }) => data.version === 1);
+  const put = facts.storedAt === undefined ? undefined : writesOf(run, pod).findLast(isCreation);
   const request = put ? ofRequest(run, requestBehind(run, put) ?? 0) : podCreationEventsOf(run, pod);
   const [response] = ofKind(request, 'response.sent');
   const admitted = request.findLast(

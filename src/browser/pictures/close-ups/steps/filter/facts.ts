@@ -1,6 +1,6 @@
 /** Reads the scheduler's Filter plugins from a trace, in order, and which one ruled out each node. */
 import type { Node, Pod } from '#engine';
-import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { isCreation, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { decidingCycleOf, type SchedulingCycle } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
 import { cpuRequestOf, podsBefore, sumCpuRequestsBefore } from '../scheduling/cpu.ts';
@@ -103,7 +103,7 @@ export function read(run: Run, key: string, isEdited = false): Facts | undefined
 
 /** Returns a blank checklist for a stored Pod that the scheduler never looked at. */
 function readUnscheduled(run: Run, key: string): Facts | undefined {
-  const write = writesOf(run, key).findLast(({ data }) => data.version === 1);
+  const write = writesOf(run, key).findLast(isCreation);
   if (!write) return undefined;
   const pod = write.data.value as Pod;
   const { nodeName } = pod.spec;

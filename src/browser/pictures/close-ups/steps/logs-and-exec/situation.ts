@@ -1,7 +1,7 @@
 /** The state of a Pod, its node, one of its containers and that container's log file, at one moment of a run. */
 import type { Pod, TraceEvent } from '#engine';
 import { hasQuorum } from '../../../../../engine/raft/quorum.ts';
-import { ofKind, PODS, type Run } from '../../../../../explain/questions/run.ts';
+import { isCreation, ofKind, PODS, type Run } from '../../../../../explain/questions/run.ts';
 
 export interface Situation {
   readonly pod: 'none' | 'stored' | 'terminating' | 'gone';
@@ -43,7 +43,7 @@ export function readSituationAt(
   const pod = puts.at(-1)?.data.value as Pod | undefined;
   const nodeName = pod?.spec.nodeName;
   const container = target.container || (pod?.spec.containers[0]?.name ?? '');
-  const life = events.slice(puts.findLast(({ data }) => data.version === 1)?.id);
+  const life = events.slice(puts.findLast(isCreation)?.id);
   const states = ofKind(life, 'container.state').filter(
     ({ data }) => data.pod === key && data.container === container,
   );

@@ -3,7 +3,7 @@
 import type { Pod } from '#engine';
 import { removalOf, truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
 import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
-import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { aboutPod, isCreation, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { toneOfRole } from '../../../shapes/tone.ts';
@@ -70,7 +70,7 @@ export function read(run: Run, key: string): Facts | undefined {
       conditionsIn(write.data.value),
       conditionsIn(writes[index - 1]?.data.value),
     ];
-    const author = write.data.version === 1 ? undefined : authors.get(write.id);
+    const author = isCreation(write) ? undefined : authors.get(write.id);
     const { phase = 'Pending', podIP } = (write.data.value as Pod).status;
     const changed = Object.keys(conditions).filter((type) => conditions[type] !== before[type]);
     const columns = columnsOf(write.data.value as Pod, write.at);

@@ -6,7 +6,7 @@ import type { Container, KubeObject, Node, Pod, TraceEvent } from '#engine';
 import { truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
 import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
 import { waitingOf } from '../../../../../explain/questions/pod-state.ts';
-import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { aboutPod, isCreation, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Backdrop, hasDownloaded, isTokenVolume, readBackdrop } from '../node/backdrop.ts';
 import { phaseNames, readPhases, type StartupPhase } from './phases.ts';
@@ -58,7 +58,7 @@ export function read(fullRun: Run, key: string): Facts | undefined {
   const pod = writes.at(-1)?.data.value as Pod | undefined;
   const node = pod?.spec.nodeName;
   if (!pod || !node) return undefined;
-  const created = writes.findLast(({ data }) => data.version === 1)?.id ?? 0;
+  const created = writes.findLast(isCreation)?.id ?? 0;
   const events = aboutPod(run, key).filter(({ id }) => id > created);
   const [received] = ofKind(events, 'kubelet.pod');
   const { phase = 'Pending', reason, message = '' } = pod.status;

@@ -10,7 +10,7 @@ import {
 import type { FieldRead } from '../../../../../engine/apiserver/trace-events.ts';
 import { podCreationEventsOf, podsOf } from '../../../../../explain/questions/requests.ts';
 import { authorOf, RESULTS } from '../../../../../explain/questions/rule-verdicts.ts';
-import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { isCreation, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 
 /** A field of the Pod's spec or metadata, such as `containers` or `labels`. */
@@ -168,7 +168,7 @@ function readPod(run: Run, pod: string): Facts | undefined {
   ];
   const { status = 0, message } = ofKind(request, 'response.sent')[0]?.data ?? {};
   const isStored =
-    status < 400 && writesOf(run, pod).some(({ id, data }) => id > validated.id && data.version === 1);
+    status < 400 && writesOf(run, pod).some((write) => write.id > validated.id && isCreation(write));
   return {
     pod: nameOf(pod),
     parts: [...new Map(parts.map((part) => [part.name, part])).values()].slice(0, MAX_PARTS),

@@ -1,6 +1,6 @@
 /** What the trace says about watches: each write of a Pod, and what each watcher was sent about it. */
 import type { Node, Pod, TraceEvent } from '#engine';
-import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { isCreation, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { type Author, objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 import { isKubeletDown, isSchedulerDown } from '../store/outages.ts';
 
@@ -49,7 +49,7 @@ type Sent = TraceEvent<'watch.sent'>;
 
 export function read(run: Run, pod: string): Facts | undefined {
   const everyWrite = writesOf(run, pod);
-  const all = everyWrite.slice(everyWrite.findLastIndex(({ data }) => data.version === 1));
+  const all = everyWrite.slice(everyWrite.findLastIndex(isCreation));
   const last = all.at(-1);
   if (!last) return undefined;
   const removals = ofKind(run.events, 'etcd.deleted').filter(
