@@ -40,6 +40,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
   helpers: [
     'browser/base/words/format-count.ts',
     'browser/pictures/output/whole-words.tsx',
+    'browser/state/change/renamed-pod.ts',
     'explain/questions/run.ts',
     'explain/words.ts',
     'runtime/errors/frozen-write.ts',
