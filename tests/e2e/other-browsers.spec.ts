@@ -54,7 +54,7 @@ for (const { name, origin } of browsers) {
       }
 
       for (const { name: attackName } of createAttacks('http://evil', 'http://site')) {
-        test(`stops ${attackName}`, async () => {
+        test(`the sandbox stops ${attackName}`, async () => {
           const attack = createAttacks(listener.origin, site[origin]).find((one) => one.name === attackName);
           if (attack) await expectHarmless(page, attack, listener.hits);
         });
