@@ -17,7 +17,6 @@ const withoutPicture: Readonly<Record<string, readonly number[]>> = {
   'keeps-coming-back': [2, 3], // Step 26 doesn't draw DaemonSets or Jobs.
   'lost-files': [1, 3], // No picture shows a mount path, or what an init container does.
   'missing-agent': [1, 2], // There's no Pod for the scheduler to filter.
-  'never-placed': [1, 2], // No scheduler looks at the Pods.
   'no-report': [1, 2, 3], // No picture shows a CronJob.
   'no-scaling': [1, 2, 3], // No picture shows an autoscaler.
   'not-ready': [1], // No picture shows a stopped containerd.
@@ -34,6 +33,7 @@ const withoutPicture: Readonly<Record<string, readonly number[]>> = {
 const expectedFaultText: Readonly<Record<string, RegExp>> = {
   'bad-address': /CoreDNS finds no address/,
   'lost-files': /No container mounts the volume data/,
+  'never-placed': /The scheduler hasn’t looked at|kube-scheduler:v1.63.4: not found/,
   'never-up': /The liveness probe ends every container/,
   'no-color': /(couldn't find key|not found).*can’t prepare the container/,
   'no-image': /the pull fails|pull policy of Never/,
