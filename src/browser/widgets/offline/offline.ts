@@ -37,6 +37,9 @@ export const hasOptedOutOfOffline = (): boolean => {
   }
 };
 
+const addsIsolation = (worker?: ServiceWorker | null): boolean =>
+  worker?.scriptURL.endsWith('?isolated') ?? false;
+
 /**
  * Starts saving the book, and calls `show` with each new state. If the reader has removed the saved book,
  * it's only saved again with `asked`. `again` retries the files that the server refused or altered.
@@ -55,8 +58,8 @@ export async function saveForOffline(
   const { serviceWorker } = navigator;
   const existing = await serviceWorker.getRegistration(SERVICE_WORKER);
   // Don't replace a worker that the reader installed to add cross-origin isolation headers.
-  const workers = [existing?.installing, existing?.active];
-  if (workers.some((worker) => worker?.scriptURL.endsWith('?isolated'))) return show({ kind: 'off' });
+  if ([existing?.installing, existing?.waiting, existing?.active].some(addsIsolation))
+    return show({ kind: 'off' });
   let isSaving = true;
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<OfflineState>) => {
     isSaving = data.kind === 'saving';
@@ -68,6 +71,7 @@ export async function saveForOffline(
     const registration = await serviceWorker.register(SERVICE_WORKER, { updateViaCache: 'none' });
     if (hasOptedOutOfOffline()) return await removeOffline(); // The reader has just removed it, perhaps on another page.
     const follow = (worker: ServiceWorker | null): void => {
+      if (addsIsolation(worker)) return; // It isn't a new version of the book.
       let isInstalling = true;
       worker?.addEventListener('statechange', () => {
         if (worker.state === 'redundant' && isInstalling && !hasOptedOutOfOffline())

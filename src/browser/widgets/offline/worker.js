@@ -35,7 +35,7 @@ const PAUSES = [15 * 60_000, 24 * 3_600_000];
 self.addEventListener('install', (event) => {
   if (hasClass && self.registration.active) event.waitUntil(replaceAtOnce());
   // The Lab is waiting for its headers, so its worker starts at once, without saving anything.
-  else if (isolates) event.waitUntil(self.skipWaiting());
+  else if (isolates) event.waitUntil(skipWaitingWithRetry());
   // An update has to be complete before it replaces a saved book.
   else if (self.registration.active) event.waitUntil(save());
   // A worker answers no requests until it's installed, so the first one only waits for the fallback page.
@@ -309,6 +309,10 @@ async function replaceAtOnce() {
   // even before this worker is active.
   await deleteStaleEntries();
   outdated = await openPages();
+  await skipWaitingWithRetry();
+}
+
+async function skipWaitingWithRetry() {
   // If the older worker is busy at this moment, Chrome leaves it active for minutes, unless it's asked again.
   setTimeout(() => self.skipWaiting(), ASK_AGAIN_MS);
   await self.skipWaiting();
