@@ -44,7 +44,10 @@ export function currentEntries(): Set<string> {
 const pathsIn = (folder: string): string[] =>
   readdirSync(folder, { recursive: true, encoding: 'utf8' }).map((path) => path.replaceAll('\\', '/'));
 
-const textsIn = (folder: string): string[] => readdirSync(folder).map((name) => basename(name, '.mdx'));
+const textsIn = (folder: string): string[] =>
+  readdirSync(folder)
+    .filter((name) => !name.endsWith('.yaml'))
+    .map((name) => basename(name, '.mdx'));
 
 function pages(): string[] {
   const fixed = pathsIn('src/build/pages').filter((path) => /^[^[]+\.astro$/.test(path));

@@ -1,6 +1,6 @@
-/** Checks that the presenter resumes from what release 3dcb6a8f saved during a task of an edited agenda. */
+/** Checks that the presenter resumes from what earlier releases saved in the middle of an edited agenda. */
 import { signal } from '@preact/signals';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { agendaKey, SHOW_ITEM } from '../../src/browser/state/saved-work/agendas.ts';
 import { Draft } from '../../src/browser/state/saved-work/draft.ts';
 import { bookCatalog } from '../../src/build/book/catalog.ts';
@@ -8,9 +8,11 @@ import { EditableAgenda } from '../../src/workshop/presenter/editable-agenda.ts'
 import { loadEditedAgendas, loadShowState, saveShowState } from '../../src/workshop/presenter/saved-state.ts';
 import { elapsedMs, secondsLeft } from '../../src/workshop/presenter/schedule.ts';
 import { Slideshow } from '../../src/workshop/presenter/show.ts';
+import { momentOf } from '../../src/workshop/presenter/slide-info.ts';
 import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';
 import { readFixture } from './recordings.ts';
 
+/** What release 3dcb6a8f saved during a task. */
 const recorded: { workFile: string; localStorage: object } = JSON.parse(
   readFixture('3dcb6a8f/presenter.json'),
 );
@@ -104,3 +106,52 @@ test.each([
     expect((await openShow()).slide).toMatchObject(slide);
   },
 );
+
+describe('an agenda with its own slides and questions, from release d914606e', { tags: ['slow'] }, () => {
+  const saved: typeof recorded = JSON.parse(readFixture('d914606e/presenter.json'));
+  const table = '## Our webhooks\n| name | owner |\n| --- | --- |\n| `limits` | Zoë |';
+
+  test('the work file restores the slides, the quiz, the poll and the chosen parts', async () => {
+    expect(await openFile(saved.workFile)).toEqual([]);
+    expect((await openShow()).agenda.rows).toMatchObject([
+      { markdown: '# Who changed my Pod?\nPlatform team, **Thursday**' },
+      { kind: 'join' },
+      { scenes: [{ id: 'send' }, { id: 'check' }] },
+      { question: { id: 'created' } },
+      {
+        question: {
+          title: 'Your webhook is down. What happens to a new Deployment’s Pods?',
+          code: 'failurePolicy: Fail',
+          choices: [{ isRight: false }, { isRight: true, because: 'Only `Ignore` lets them through.' }],
+        },
+      },
+      { question: { choices: ['1.30', '1.36', 'Another'].map((says) => ({ says, isRight: false })) } },
+      { sentence: 'Coffee', isOptional: true },
+      { task: { id: 'contest' }, handout: 'Work **in pairs**.' },
+      {
+        stops: [2, 5],
+        whatIfs: [1],
+        slideNotes: ['Ask who has seen this volume.', 'Mention last week’s outage.'],
+      },
+      { markdown: table, handout: table },
+      { kind: 'finale' },
+      { kind: 'task-answer', task: { id: 'contest' } },
+      { kind: 'end' },
+    ]);
+  });
+
+  test('the presenter resumes at the saved stop, and remembers what happened in earlier rows', async () => {
+    await openFile(saved.workFile);
+    Object.assign(localStorage, saved.localStorage);
+    const show = await openShow();
+    expect(show.slide).toMatchObject({ kind: 'stop', row: 8, part: 1 });
+    show.goTo({ row: 7, part: 0 });
+    expect(show.hintsShown).toBe(1);
+    // Back passes over the skipped break. class-9.sqlite has the votes under these two IDs.
+    show.move(-1);
+    expect(momentOf(show)).toMatchObject({ id: 'custom/42n0z0' });
+    // The instructor reworded this question after the vote had begun.
+    show.goTo({ row: 4, part: 0 });
+    expect(momentOf(show)).toMatchObject({ id: 'custom/166kx8k' });
+  });
+});

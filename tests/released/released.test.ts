@@ -42,5 +42,6 @@ test('no release’s list of exports, pages and programs was edited or deleted',
     '990543a0.txt': '029a56e1b7eaefa7',
     'c78be430.txt': '5b2eb3d7a301411b',
     '3dcb6a8f.txt': '6d4ca782a5f68d57',
+    'd914606e.txt': '631a9558e1add52e',
   });
 });

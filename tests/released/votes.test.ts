@@ -1,10 +1,7 @@
-/**
- * Checks that a class.sqlite (schema version 7) and its members' localStorage from release 3dcb6a8f still
- * load. The class has voted on two questions, and is now at a task, which the member Ada has solved.
- */
+/** Checks that classes with votes from earlier releases still load, and so does their members' localStorage. */
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, describe, expect, test, vi } from 'vitest';
 import { bookCatalog } from '../../src/build/book/catalog.ts';
 import { loadMember, type Member } from '../../src/workshop/client/saved-member.ts';
 import { readSeatStream } from '../../src/workshop/client/seat-stream.ts';
@@ -19,6 +16,7 @@ interface RecordedClass {
   readonly answers: Readonly<Record<'anybody' | 'instructor', Readonly<Record<string, object>>>>;
 }
 
+/** This class has voted on two questions, and is at a task, which the member Ada has solved. */
 const { members, answers }: RecordedClass = JSON.parse(readFixture('3dcb6a8f/class.json'));
 
 const loadMembers = (): (Member | undefined)[] =>
@@ -29,13 +27,13 @@ const loadMembers = (): (Member | undefined)[] =>
   });
 
 /** Starts the class with today's catalog, because a saved vote is an index into a question's choices. */
-async function startRecordedClass(): ReturnType<typeof startClass> {
+async function startRecordedClass(file = '3dcb6a8f/class-7.sqlite'): ReturnType<typeof startClass> {
   const folder = newFolder();
-  copyFileSync(join(import.meta.dirname, '3dcb6a8f/class-7.sqlite'), join(folder, 'class.sqlite'));
+  copyFileSync(join(import.meta.dirname, file), join(folder, 'class.sqlite'));
   return startClass(folder, { ...smallBook, 'class/catalog.json': JSON.stringify(await bookCatalog()) });
 }
 
-afterEach(() => void vi.unstubAllGlobals());
+afterEach(() => void vi.useRealTimers().unstubAllGlobals());
 
 test('each saved member loads, and is still set to follow the presenter', () => {
   expect(loadMembers()).toMatchObject([
@@ -71,3 +69,28 @@ test.for([
     }
   },
 );
+
+describe('a class.sqlite of version 9, from release d914606e', { tags: ['slow'] }, () => {
+  const recorded: { tokens: Record<string, string>; answers: Record<string, object> } = JSON.parse(
+    readFixture('d914606e/class.json'),
+  );
+
+  test('the room’s position, the custom votes, a contest entry and a request for help are restored', async () => {
+    // The server only resumes a recent position, so start it a minute after the instructor's last move.
+    vi.setSystemTime(1_798_870_436_228);
+    const { get } = await startRecordedClass('d914606e/class-9.sqlite');
+    for (const [path, answer] of Object.entries(recorded.answers))
+      expect(await get(path), path).toMatchObject(answer);
+  });
+
+  test('a member who saw a quiz’s answer without voting is marked when she votes later', async () => {
+    const { ask, get, key } = await startRecordedClass('d914606e/class-9.sqlite');
+    const id = 'custom/166kx8k';
+    const [{ title, choices, right }] = (await get('plan')).customVotes;
+    const custom = { title, choices, answer: { right, explanation: '' } };
+    await ask('PUT', 'moment', key, { kind: 'question', id, isOpen: true, custom });
+    await ask('PUT', 'vote', recorded.tokens['Zoë'], { question: id, choice: right });
+    expect((await get('room')).votes).toEqual([1, 2]);
+    expect((await get('participants'))[2].usedSolutions).toEqual([`questions/${id}`]);
+  });
+});
