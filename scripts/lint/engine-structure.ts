@@ -110,10 +110,11 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
 };
 
 export const engineImportsAreAllowed: Rule = (files) =>
-  files.flatMap(({ path, text }) => {
+  files.flatMap((file) => {
+    const { path } = file;
     if (!path.startsWith(ENGINE) || !path.endsWith('.ts')) return [];
     const from = folderOf(path);
-    return importsOf({ path, text }).flatMap(({ imported, line }) => {
+    return importsOf(file).flatMap(({ imported, line }) => {
       const to = folderOf(imported);
       if (to === from || mayImport[from]?.includes(to)) return [];
       const allowed = mayImport[from]?.join(', ') || 'nothing else';

@@ -11,7 +11,16 @@ export interface Import {
 
 export const isCode = (path: string): boolean => /\.(?:tsx?|astro)$/.test(path);
 
-export function importsOf({ path, text }: SourceFile): Import[] {
+/** Caches each file's imports, because several rules ask for them. */
+const cache = new WeakMap<SourceFile, readonly Import[]>();
+
+export function importsOf(file: SourceFile): readonly Import[] {
+  const imports = cache.get(file) ?? scanImports(file);
+  cache.set(file, imports);
+  return imports;
+}
+
+function scanImports({ path, text }: SourceFile): Import[] {
   const code = path.endsWith('.astro') ? withoutMarkup(text) : text;
   return ts.preProcessFile(code).importedFiles.flatMap(({ fileName, pos }) => {
     const imported = resolveImport(path, fileName);

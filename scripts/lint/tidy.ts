@@ -148,10 +148,11 @@ const code = /\.(?:tsx?|astro|css|mdx|mjs)$/;
 
 /** Reports files that nothing imports. For src and components, an import from a test doesn't count. */
 export const everyFileIsUsed: Rule = (files) => {
-  const uses = files.flatMap(usesOf);
+  const usedByProduct = new Set(files.filter(({ path }) => !path.startsWith('tests/')).flatMap(usesOf));
+  const usedByTests = new Set(files.filter(({ path }) => path.startsWith('tests/')).flatMap(usesOf));
   const isUsed = (path: string): boolean =>
-    uses.some(
-      ({ by, names }) => names(path) && (!by.startsWith('tests/') || !/^(?:src|components)\//.test(path)),
+    [`/${path}`, ...path.split('/').map((_, index, parts) => parts.slice(index).join('/'))].some(
+      (name) => usedByProduct.has(name) || (usedByTests.has(name) && !/^(?:src|components)\//.test(path)),
     );
   return files
     .map(({ path }) => path)
@@ -160,24 +161,17 @@ export const everyFileIsUsed: Rule = (files) => {
     .map((path) => `${path}:1: nobody imports this file: use it or delete it`);
 };
 
-interface Use {
-  by: string;
-  names(path: string): boolean;
-}
-
-/** Lists a file's references to other files: relative imports, and strings that match the end of a path. */
-function usesOf({ path: by, text }: SourceFile): Use[] {
-  const imported = [...text.matchAll(/['"`](\.{1,2}\/[^'"`\s?]+)/g)].map(([, specifier = '']) => {
-    const target = posix.join(posix.dirname(by), specifier);
-    return { by, names: (path: string) => path === target };
-  });
+/**
+ * Lists a file's references to other files. A relative import gives a whole path, such as `/src/a/b.ts`, and
+ * any other string gives the end of a path, such as `a/b.ts`.
+ */
+function usesOf({ path: by, text }: SourceFile): string[] {
+  const imported = [...text.matchAll(/['"`](\.{1,2}\/[^'"`\s?]+)/g)].map(
+    ([, specifier = '']) => `/${posix.join(posix.dirname(by), specifier)}`,
+  );
   const before = by.endsWith('.json') ? `(?<=["\\s])` : `(?<=['"])`;
   const name = new RegExp(`${before}[\\w@-][\\w@.-]*(?:/[\\w@.-]+)*\\.(?:ts|astro|css|mjs)(?=['"\\s])`, 'g');
-  const named = [...text.matchAll(name)].map(([tail]) => ({
-    by,
-    names: (path: string) => `/${path}`.endsWith(`/${tail}`),
-  }));
-  return [...imported, ...named];
+  return [...imported, ...(text.match(name) ?? [])];
 }
 
 function lineAt(text: string, index: number): number {
