@@ -1,5 +1,7 @@
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
+import { isAllSlow, testFiles } from './scripts/testing/suites.ts';
+import { ResetsLastSequencer } from './scripts/testing/vitest-sequencer.ts';
 import { emitCallsModule } from './src/build/bundles/emit-calls.ts';
 import { isSoak } from './tests/soak.ts';
 
@@ -8,16 +10,20 @@ process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, '.cache/compiled
 
 const root = import.meta.dirname.replaceAll('\\', '/').replace(/[.*+?^${}()|[\]]/g, '\\$&');
 
+const isQuickRun = process.argv.includes('--tagsFilter=!slow');
+const isShuffled = process.argv.some((arg) => arg.startsWith('--sequence.shuffle'));
+
 export default defineConfig({
   plugins: [emitCallsModule()],
   test: {
     include: ['tests/**/*.test.ts'],
-    exclude: ['tests/e2e/**', 'tests/bench/**'],
+    // Vitest would load a slow file, and run its top-level code, only to skip all of its tests.
+    exclude: ['tests/e2e/**', 'tests/bench/**', ...(isQuickRun ? testFiles().filter(isAllSlow) : [])],
     // The poster reads its colors from style sheets, and Vitest empties those by default.
     css: { include: [/\.css\?raw$/] },
     // Node.js loads the engine faster than Vite does, and keeps it through `vi.resetModules`. Its exports can't be mocked.
     server: { deps: { external: [new RegExp(`${root}/src/engine/.*\\.ts$`)] } },
-    sequence: { setupFiles: 'list' },
+    sequence: { setupFiles: 'list', ...(!isShuffled && { sequencer: ResetsLastSequencer }) },
     setupFiles: [
       'tests/load-engine.ts',
       'tests/seed-random-tests.ts',
