@@ -14,6 +14,7 @@ import type { Program } from '../../src/runtime/protocol.ts';
 import { rewind } from '../../src/runtime/replay/rewind.ts';
 import type { RewindRequest } from '../../src/runtime/replay/typed-commands.ts';
 import { validateRunMessage } from '../../src/runtime/run/received-message.ts';
+import { saveKnownDays, withKnownDays } from './known-days.ts';
 
 export const CELLS_FOLDER = resolve(import.meta.dirname, '../../content/cells');
 
@@ -61,15 +62,17 @@ export async function runCell(
 ): Promise<CellRun> {
   if (file.endsWith('.yaml')) return runText(programOf(file));
   const path = resolve(CELLS_FOLDER, fileOfCell(file));
-  if (isSmallPart(`content/cells/${file}`) || needsNode({ [file]: readFileSync(path, 'utf8') }))
-    return runAsBuilt(path);
+  if (isSmallPart(`content/cells/${file}`)) return runAsBuilt(path);
+  const code = readFileSync(path, 'utf8');
+  if (needsNode({ [file]: code })) return runAsBuilt(path);
+  const isComparison = code.includes('compareSchedulers(');
   const shown: string[] = [];
   let cluster: Cluster | undefined;
   let trace: Cluster['trace'] | undefined;
   const { log } = console;
   const notes: string[] = [];
   const { clusterCreated, traceCreated, files, output, note, readerError } = host;
-  host.files = yamlFilesOf(yaml);
+  host.files = yamlFilesOf(isComparison ? withKnownDays(yaml) : yaml);
   const readerErrors: Error[] = [];
   host.readerError = (_name, thrown) => void readerErrors.push(thrown as Error);
   host.note = (text) => void notes.push(text);
@@ -97,7 +100,9 @@ export async function runCell(
   const events = trace?.events ?? [];
   const refused = events.find((event) => !validateRunMessage({ type: 'trace', events: [event] }));
   if (refused) throw new Error(`${file}: a page refuses this event: ${JSON.stringify(refused)}`);
-  return { shown, notes, events, untraced: trace?.untraced ?? [], cluster, error, readerErrors };
+  const run = { shown, notes, events, untraced: trace?.untraced ?? [], cluster, error, readerErrors };
+  if (isComparison) saveKnownDays(run);
+  return run;
 }
 
 export async function runText(text: string, rewound?: RewindRequest): Promise<CellRun> {
