@@ -3,26 +3,43 @@ import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import schema from '@microsoft/jest-sarif/lib/schemas/sarif-2.1.0-rtm.5.json' with { type: 'json' };
 import Ajv from 'ajv-draft-04';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, test, vi } from 'vitest';
+import { run } from '../../../../src/extras/rehearsal/cli/command.ts';
 import { app, avoiding, budget, object } from '../core/manifests.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'rehearse-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-const rehearse = (args: readonly string[], input = '') =>
+const rehearseInChild = (args: readonly string[], input = '') =>
   spawnSync(process.execPath, ['src/cli/main.ts', 'rehearse', '--quick', ...args], {
     input,
-    env: { ...process.env, GITHUB_WORKSPACE: folder },
     encoding: 'utf8',
   });
+
+/** Runs the command in this process, where the engine is already loaded. */
+async function rehearse(
+  args: readonly string[],
+  input = '',
+): Promise<{ status: number; stdout: string; stderr: string }> {
+  const output = { stdout: '', stderr: '' };
+  vi.stubEnv('GITHUB_WORKSPACE', folder);
+  vi.spyOn(process, 'stdin', 'get').mockReturnValue(
+    Readable.from(Buffer.from(input)) as typeof process.stdin,
+  );
+  vi.spyOn(console, 'log').mockImplementation((text) => void (output.stdout += `${text}\n`));
+  vi.spyOn(console, 'error').mockImplementation((text) => void (output.stderr += `${text}\n`));
+  const status = await run(['--quick', ...args]).finally(() => vi.restoreAllMocks());
+  return { status, ...output };
+}
 
 test('rehearse reports a finding’s line and exits with 1, for a folder with a UTF-16 file', () => {
   writeFileSync(join(folder, 'app.yaml'), Buffer.from(`\ufeff${app().replaceAll('\n', '\r\n')}`, 'utf16le'));
   writeFileSync(join(folder, 'budget.yml'), budget({ minAvailable: 3 }));
   writeFileSync(join(folder, 'values.yaml'), 'replicas: 3\n');
-  const { status, stdout } = rehearse([folder, '--json']);
+  const { status, stdout } = rehearseInChild([folder, '--json']);
   const { outcomes, workloads } = JSON.parse(stdout);
   expect([status, outcomes]).toEqual([
     1,
@@ -36,7 +53,7 @@ test('rehearse reports a finding’s line and exits with 1, for a folder with a 
 });
 
 test('a single-replica app on stdin gets no major finding, and exit code 0', () => {
-  const { status, stdout } = rehearse(['-'], app({ spec: { replicas: 1 } }));
+  const { status, stdout } = rehearseInChild(['-'], app({ spec: { replicas: 1 } }));
   expect(status).toBe(0);
   expect(stdout).toContain('We played the first start, a rollout, a drain and the loss of a node');
   expect(stdout).not.toContain('###');
@@ -54,8 +71,8 @@ test.for([
   ['a: [', 2, { ruleId: 'input', level: 'error' }, 1],
 ] as const)(
   'the SARIF output follows its schema, and has the finding’s line (%#)',
-  ([text, exitCode, result, startLine]) => {
-    const { status, stdout } = rehearse([writeManifest(text), '--format', 'sarif']);
+  async ([text, exitCode, result, startLine]) => {
+    const { status, stdout } = await rehearse([writeManifest(text), '--format', 'sarif']);
     const log = JSON.parse(stdout);
     const ajv = new Ajv({ strict: false, unicodeRegExp: false, validateFormats: false });
     ajv.validate(schema, log);
@@ -72,9 +89,9 @@ test.for([
   },
 );
 
-test('a finding listed in one-pod/accept doesn’t fail the run, and has no SARIF result', () => {
+test('a finding listed in one-pod/accept doesn’t fail the run, and has no SARIF result', async () => {
   const text = blocked.replace('metadata:', 'metadata:\n  annotations: {one-pod/accept: "race, budget"}');
-  const { status, stdout } = rehearse(['-', '--format', 'sarif'], text);
+  const { status, stdout } = await rehearse(['-', '--format', 'sarif'], text);
   expect(status).toBe(0);
   expect(JSON.parse(stdout).runs[0]).toMatchObject({
     results: [{ ruleId: 'one-replica', level: 'note' }],
@@ -82,44 +99,45 @@ test('a finding listed in one-pod/accept doesn’t fail the run, and has no SARI
   });
 });
 
-test('too few nodes is only an error if --nodes is given', () => {
+test('too few nodes is only an error if --nodes is given', async () => {
   const text = app({ pod: avoiding('web'), spec: { replicas: 5 } });
-  expect(rehearse(['-', '--format', 'github'], text)).toMatchObject({
+  expect(await rehearse(['-', '--format', 'github'], text)).toMatchObject({
     status: 0,
     stdout: expect.stringMatching(/^::warning .*at least 5 nodes/),
   });
-  expect(rehearse(['-', '--nodes', '3'], text).status).toBe(1);
+  expect((await rehearse(['-', '--nodes', '3'], text)).status).toBe(1);
 });
 
 test.for(['text', 'json'])(
   'in %s output, a manifest can’t inject GitHub Actions workflow commands',
-  (format) => {
+  async (format) => {
     const custom = object('example.com/v1', 'Note', {}, 'a\n  ::notice::b ##[warning]c');
-    const { stdout } = rehearse(['-', '--format', format], custom);
+    const { stdout } = await rehearse(['-', '--format', format], custom);
     expect(stdout).toContain('::notice::b');
     expect(stdout).not.toMatch(/^\s*::|##\[/m);
   },
 );
 
-test('--format github prints one workflow command per finding', () => {
-  const lines = rehearse([writeManifest(blocked), '--format', 'github'])
-    .stdout.trim()
-    .split('\n');
+test('--format github prints one workflow command per finding', async () => {
+  const lines = (await rehearse([writeManifest(blocked), '--format', 'github'])).stdout.trim().split('\n');
   expect(lines[0]).toContain(`::error file=a%2C b.txt,line=${budgetLine},title=`);
   expect(lines.map((line) => line.split(' ')[0])).toEqual(['::error', '::notice', '::notice']);
 });
 
-test('an outage only causes exit code 1 with --fail-on outage', () => {
+test('an outage only causes exit code 1 with --fail-on outage', async () => {
   const text = app({ spec: { replicas: 1, strategy: { type: 'Recreate' } } });
-  expect([rehearse(['-'], text).status, rehearse(['-', '--fail-on', 'outage'], text).status]).toEqual([0, 1]);
+  expect([
+    (await rehearse(['-'], text)).status,
+    (await rehearse(['-', '--fail-on', 'outage'], text)).status,
+  ]).toEqual([0, 1]);
 });
 
-test('--namespace applies to objects without a namespace, and rejects a conflicting one', () => {
+test('--namespace applies to objects without a namespace, and rejects a conflicting one', async () => {
   const text = blocked.replace('metadata:', 'metadata:\n  namespace: shop');
-  const { outcomes, setup } = JSON.parse(rehearse(['-', '-n', 'shop', '--json'], text).stdout);
+  const { outcomes, setup } = JSON.parse((await rehearse(['-', '-n', 'shop', '--json'], text)).stdout);
   expect(outcomes).toMatchObject({ start: 'ok', drain: 'blocked' });
   expect(Object.keys(setup)).toEqual(['nodes', 'startSeconds', 'sigterm']);
-  expect(rehearse(['-', '-n', 'other'], text)).toMatchObject({
+  expect(await rehearse(['-', '-n', 'other'], text)).toMatchObject({
     status: 2,
     stderr: expect.stringContaining('does not match'),
   });
@@ -132,14 +150,14 @@ test.for([
   ['-', app({ spec: { replica: 2 } }), 'unknown field'],
   ['-', blocked + budget({}), 'The other copy is at stdin:'],
   ['missing.yaml', '', "There's no file or folder missing.yaml"],
-] as const)('rehearse exits with 2 for unusable input (%#)', ([path, input, message]) => {
-  const { status, stderr } = rehearse([path], input);
+] as const)('rehearse exits with 2 for unusable input (%#)', async ([path, input, message]) => {
+  const { status, stderr } = await rehearse([path], input);
   expect([status, stderr]).toEqual([2, expect.stringContaining(message)]);
 });
 
-test('kubectl’s error names the file with the mistake', () => {
+test('kubectl’s error names the file with the mistake', async () => {
   const file = writeManifest(app({ name: 'api', container: { imag: 'nginx' } }));
-  const { status, stderr } = rehearse(['-', file], app());
+  const { status, stderr } = await rehearse(['-', file], app());
   expect(status).toBe(2);
   expect(stderr).toContain(`error when creating "${file}"`);
 });
