@@ -15,7 +15,7 @@ const Seats: ReservePlugin & PreBindPlugin = {
 const cluster = new Cluster({ scheduler: { plugins: [{ plugin: Seats }] } });
 for (const name of ['ann', 'unlucky', 'bea', 'cat']) {
   await cluster.kubectl(`run ${name} --image nginx`);
-  await cluster.sleep('5s');
+  // Keep this short, because while a seat is free, the scheduler retries unlucky every few milliseconds.
+  await cluster.sleep('200ms');
 }
-await cluster.sleep('10s');
 display((await cluster.kubectl('get pods')).stdout);
