@@ -21,9 +21,7 @@ export type Command = 'test' | 'test:slow' | 'soak';
 type StageSequence = readonly Stage[];
 
 export interface TestPlan {
-  /**
-   * The phases, which run in order. A phase has two parallel sequences (one per core), or one for both cores.
-   */
+  /** The phases, which run in order. The sequences of one phase run in parallel. */
   readonly parts: readonly (readonly StageSequence[])[];
   /** Lines for the summary that say which tests this command doesn't run. */
   readonly left: readonly string[];
@@ -97,7 +95,9 @@ function selectedPlan(command: Command, selection: TestSelection, hasBrowser: bo
     );
   if (isQuick) left.push('Left for npm run test:slow with the same path: the nearby tests tagged "slow".');
   for (const step of all('step'))
-    left.push(`To build the book and try the step in a browser: npm test -- each-step -t '\\(${step}\\)'`);
+    left.push(
+      `To build the book and try the step in a browser: npm run soak -- each-step -t '\\(${step}\\)'`,
+    );
 
   const needsPage = sources.some((source) => source.needsPage);
   const browser = [...selection.browser, ...(needsPage ? [JOURNEYS] : [])];
@@ -127,8 +127,10 @@ function wholePlan(command: Command, shard: string | undefined, hasBrowser: bool
     case 'test':
       return {
         parts: [
-          [checks, [smallBuild, ...inBrowser(project('journeys', 'journeys', SMALL_BOOK))]],
-          [[nodeTests('Node.js', ['--tagsFilter=!slow', ...vitest], (test) => !isSlow(test))]],
+          [
+            [...checks, nodeTests('Node.js', ['--tagsFilter=!slow', ...vitest], (test) => !isSlow(test))],
+            [smallBuild, ...inBrowser(project('journeys', 'journeys', SMALL_BOOK))],
+          ],
         ],
         left: [
           'Left for npm run test:slow: the whole build, Astro’s types, the recordings, the other browser tests, and the Node.js tests tagged "slow".',
