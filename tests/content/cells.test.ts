@@ -3,13 +3,13 @@
  * that the book describes.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, join, resolve } from 'node:path';
+import { basename, dirname, join, resolve } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { isPrinted } from '../../src/browser/state/change/written-sentence.ts';
 import { contentIndex } from '../../src/build/book/content-index.ts';
 import { withEdits } from '../../src/build/book/mdx-cells.ts';
 import { isSmallPart } from '../../src/build/book/small.ts';
-import { fewThenSlow } from '../soak.ts';
+import { fewThenSlow, isQuickStep, isSoak } from '../soak.ts';
 import { type CellRun, programOf, runAsBuilt, runCell, runText } from './run-cell.ts';
 import { expectSentence } from './sentences.ts';
 import { outlineOf, runUpFront } from './up-front.ts';
@@ -51,7 +51,10 @@ test('every program, except exercises and retired ones, suggests an edit and des
 });
 
 describe('a program runs, and its suggested change alters the output as the book says', () => {
-  for (const [some, options] of fewThenSlow(placed, ({ file }) => file.startsWith('steps/')))
+  for (const [some, options] of fewThenSlow(
+    placed,
+    ({ file }) => file.startsWith('steps/') && isQuickStep(basename(file, '.ts')),
+  ))
     test.each(some)('$file', options, async ({ file, opens, edits, outcome, evidence }) => {
       const original = await originalOf(file);
       expect(original.error).toBeUndefined();
@@ -84,7 +87,14 @@ describe('a program runs, and its suggested change alters the output as the book
 describe('a program behaves the same if the engine’s on-demand modules are preloaded', {
   tags: ['slow'],
 }, () => {
-  test.each(placed)('$file', async ({ file }) => {
+  // CI tries each step's main program, and the first program of every other folder.
+  const tried = placed.filter(
+    ({ file }) =>
+      isSoak ||
+      file.startsWith('steps/') ||
+      placed.find((each) => dirname(each.file) === dirname(file))?.file === file,
+  );
+  test.each(tried)('$file', async ({ file }) => {
     const original = await originalOf(file);
     const upFront = await runUpFront(file);
     expect(upFront.shown).toEqual(original.shown);

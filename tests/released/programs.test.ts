@@ -14,7 +14,7 @@ import { addMissingYamlFiles } from '../../src/workshop/participant/sent-files.t
 import { draw } from '../browser/pictures/close-ups/play.ts';
 import { programFor } from '../content/run-cell.ts';
 import { checkEmbed } from './check-embed.ts';
-import { allReleases, classCode, closeUpOf, withoutSummary } from './recordings.ts';
+import { allReleases, classCode, closeUpOf, type RecordedEmbed, withoutSummary } from './recordings.ts';
 import { clearRunCache, runOnce } from './run-once.ts';
 
 async function checkSaved(cell: string, text: string, printed?: readonly string[]): Promise<void> {
@@ -40,10 +40,15 @@ async function checkClassCode(cell: string, text: string, printed: readonly stri
 interface Case {
   readonly step: string;
   readonly title: string;
+  readonly isRepetition?: boolean;
   check(): Promise<void>;
 }
 
 const stepOf = (cell: string): string => workbenchOf(cell)?.step ?? basename(cell, '.ts');
+
+/** Identifies an embed's step and settings, without the positions of its sliders. */
+const variantOf = ({ step, settings }: RecordedEmbed): string =>
+  step + JSON.stringify(settings, (_, value) => (typeof value === 'number' ? 0 : value));
 
 const cases: readonly Case[] = [
   ...allReleases.flatMap(({ name, workFile, links }) =>
@@ -56,8 +61,15 @@ const cases: readonly Case[] = [
   ...allReleases.flatMap((release) =>
     release.embeds
       .filter(({ printed }) => printed)
-      .map((embed) => ({
+      .map((embed, index, all) => ({
         step: embed.step,
+        // Version 2 has an embed for every position of every slider. Only the soak tries them all.
+        isRepetition:
+          release.embedVersion === 2 &&
+          all
+            .slice(index + 1)
+            .map(variantOf)
+            .includes(variantOf(embed)),
         title: `an embed from ${release.name} with ${JSON.stringify(embed.settings)} is unchanged`,
         check: () => checkEmbed(embed, release),
       })),
@@ -71,5 +83,6 @@ const cases: readonly Case[] = [
 
 describe.each([...new Set(cases.map(({ step }) => step))])('%s', (name) => {
   afterAll(clearRunCache);
-  for (const { title, check } of cases.filter(({ step }) => step === name)) test(title, check);
+  for (const { title, isRepetition, check } of cases.filter(({ step }) => step === name))
+    test(title, { tags: isRepetition ? ['soak'] : [] }, check);
 });

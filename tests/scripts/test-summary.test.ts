@@ -60,7 +60,7 @@ async function listedOn(date: string): Promise<string> {
   return stdout;
 }
 
-test('the same tests are listed whatever the date', { tags: ['slow'] }, async () => {
+test('the same tests are listed whatever the date', { tags: ['soak'] }, async () => {
   // Run these in sequence, because both write to Playwright's cache of compiled files.
   const first = await listedOn('2027-01-04');
   const second = await listedOn('2028-06-21');

@@ -102,8 +102,12 @@ test.for<[string, Intervention[], string | undefined, string, RegExp]>([
   },
 );
 
-describe.each(Object.entries(inputs))('for %s', (_, input) => {
-  test('each scene’s first intervention gives a run that can be drawn, described and run as code', async () => {
+describe.each(Object.entries(inputs))('for %s', (name, input) => {
+  // The pasted manifest has a Deployment too.
+  const tags = name === 'a typed Deployment' ? ['soak'] : [];
+  test('each scene’s first intervention gives a run that can be drawn, described and run as code', {
+    tags,
+  }, async () => {
     const script = buildScript(await tellStory(input));
     const touchable = script.story.scenes.filter((scene) => handlesOf(script, scene).length > 0);
     expect(touchable).toHaveLength(10);

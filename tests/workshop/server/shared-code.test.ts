@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { expect, test } from 'vitest';
 import { SUBMISSIONS_MAX, TEXT_BYTES_MAX } from '../../../src/workshop/protocol/shared-code.ts';
+import { fewUnlessSoak } from '../../soak.ts';
 import { smallBook } from './small-book.ts';
 import { newFolder, spawnClass, startClass } from './started-class.ts';
 
@@ -126,7 +127,7 @@ test('leaving and "Delete all" erase code from class.sqlite, and submission IDs 
   expect(await get('submissions')).toMatchObject([{ id: 3 }]);
 });
 
-test.for([5, 23, 61])(
+test.for(fewUnlessSoak([23, 5, 61], 1))(
   'kill -9 after %i submissions loses none that was acknowledged',
   { tags: ['slow'] },
   async (count) => {
