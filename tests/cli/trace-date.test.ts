@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests that `one-pod trace` is deterministic, even for a program that uses Date or Math.random. */
 import { mkdtempSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests the course in which readers build a small control plane: its text, its exercises, and kubectl's
  * output.
@@ -76,7 +77,7 @@ async function printed(
 }
 
 describe('our kubectl', () => {
-  test('runs, gets, watches, describes and deletes nginx', { tags: ['slow'] }, async () => {
+  test('runs, gets, watches, describes and deletes nginx', async () => {
     const verbs = ['get po', 'get pods -w', 'describe pod nginx', 'delete pod nginx', 'get pods'];
     const output = await printed([...ALL, RUN, ...verbs.map((verb) => `kubectl ${verb}`), 'draw nginx']);
     expect(output).toContain('$ kubectl get po\nNAME STATUS NODE\nnginx Running node-1\n');
@@ -95,7 +96,7 @@ describe('our kubectl', () => {
     expect(await printed([RUN, RUN])).toMatch(/\(AlreadyExists\).*\n - kubectl: refused: AlreadyExists$/);
   });
 
-  test('a Pod stays Pending until a node exists and has room for it', { tags: ['slow'] }, async () => {
+  test('a Pod stays Pending until a node exists and has room for it', async () => {
     const runs = ['a', 'b', 'c', 'd'].map((name) => `kubectl run ${name} --image nginx`);
     const look = 'kubectl get pod d --no-headers';
     const commands = ['start scheduler', ...runs, 'start kubelet big', look, 'kubectl delete pod a', look];
@@ -103,7 +104,7 @@ describe('our kubectl', () => {
   });
 });
 
-describe('a mistake is reported with its line', { tags: ['slow'] }, () => {
+describe('a mistake is reported with its line', () => {
   test.each([
     ['store', 'this.#log.push(change);'],
     ['registry', 'mutate(sent);'],
@@ -146,9 +147,7 @@ describe.each([...courseExercises, LOOP_EXERCISE])('the exercise %s', (key) => {
     }
   });
 
-  test('the starter and each typical wrong answer fail with the recorded message', {
-    tags: ['slow'],
-  }, async () => {
+  test('the starter and each typical wrong answer fail with the recorded message', async () => {
     const messages: string[] = [];
     for (const which of ['starter', ...nearMisses]) {
       const outputs = await outputsOf(readPartVariant(part, which));

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests the comparison of the engine with recordings/life, which has rollouts, deletions and node failures on
  * a real cluster. It must fail if the engine acts differently, or in another order.

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests what the Playground's experiment buttons do to a simulated cluster, and what the map animates. */
 import { afterEach, expect, test } from 'vitest';
 import type { Experiment } from '../../../src/browser/pages/playground/experiments.ts';
@@ -36,9 +37,7 @@ async function runExperiment(playground: PlaygroundController, experiment: Exper
   return stops.map(({ caption }) => caption).join('\n');
 }
 
-test('the Playground’s experiments run one after the other on the sample app', {
-  tags: ['slow'],
-}, async () => {
+test('the Playground’s experiments run one after the other on the sample app', async () => {
   const playground = createPlayground();
   const ready = () => stdoutOf('get deployment sample -o jsonpath={.status.readyReplicas}');
   expect(await runExperiment(playground, 'scale')).toContain('kubectl scales the Deployment to 6');
@@ -56,9 +55,7 @@ test('the Playground’s experiments run one after the other on the sample app',
   expect(await ready()).toBe('2');
 });
 
-test('the drain and dead-node experiments show on the map, and can be exported as a program', {
-  tags: ['slow'],
-}, async () => {
+test('the drain and dead-node experiments show on the map, and can be exported as a program', async () => {
   const playground = createPlayground();
   const { store } = terminal;
   const playback = new PlayerPlayback(store, undefined, {

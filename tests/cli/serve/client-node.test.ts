@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests our server with the real @kubernetes/client-node. Needs no Kubernetes binaries, so it runs in both
  * `npm test` and `npm run interop`.

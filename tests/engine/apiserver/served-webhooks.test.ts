@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests admission webhooks that the engine calls over real HTTP, on local servers. */
 import type { ServerResponse } from 'node:http';
 import { expect, test } from 'vitest';

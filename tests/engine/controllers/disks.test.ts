@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests attaching and detaching disks, their zones, and the disks and quota that a dead node's Pod holds. */
 import { expect, test } from 'vitest';
 import { Cluster, type Pod } from '#engine';

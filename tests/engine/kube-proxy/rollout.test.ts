@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests that a rollout drops requests unless its Pods have a preStop sleep, as on a real cluster. */
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '../../../src/engine/index.ts';

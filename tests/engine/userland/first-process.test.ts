@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests which program becomes PID 1, and how it handles SIGTERM. Expected results come from real shells. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';

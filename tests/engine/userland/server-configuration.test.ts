@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests that nginx and the other simulated servers follow their configuration. */
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests the adapter that replays network recordings (tests/golden/adapters/wire.ts). It must handle commands
  * that we have no recordings of, and detect differences.

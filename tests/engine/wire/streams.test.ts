@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests the bytes of exec, attach, cp and port-forward, by parsing them like a recording of real traffic. */
 import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Compares the answers of `why` with recordings of the real scheduler and the real kubelet. */
 import { expect, test } from 'vitest';
 import { formatAnswer } from '../../../src/explain/why/answer-text.ts';

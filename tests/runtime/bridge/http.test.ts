@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests the simulated API server over HTTP with Node's fetch, and the replay of the requests it received. */
 import { request } from 'node:http';
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';

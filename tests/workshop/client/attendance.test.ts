@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests `Attendance`, a participant's connection to the class, against a real server that can go down. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Attendance } from '../../../src/workshop/client/attendance.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Checks that site-server.ts and serve.py respond alike, and only serve files inside the book's folder. */
 import { spawn, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

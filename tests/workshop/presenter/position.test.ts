@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Property test of the presenter's position in its agenda. It runs random slide changes, agenda edits,
  * reloads and server restarts, in two of the instructor's browsers.

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests the class server's live state (the room): the current agenda row, votes, each participant's activity
  * and contest place, and who may see them.
@@ -287,7 +288,7 @@ describe('a vote', () => {
   test.for([
     { ...open, id: 'typo' },
     { ...customVote, custom },
-  ])('on $id survives kill -9, but the instructor’s key doesn’t', { tags: ['slow'] }, async (moment) => {
+  ])('on $id survives kill -9, but the instructor’s key doesn’t', async (moment) => {
     const folder = newFolder(smallBook);
     const before = await startRoom(folder);
     const tokens = await Promise.all(Array.from({ length: 20 }, () => before.enter('')));

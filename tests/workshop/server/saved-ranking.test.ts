@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests how the server stores the scheduler contest's ranking: in class.sqlite, the backup and the CSV. */
 import { copyFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -243,9 +244,7 @@ test('a class.sqlite of version 4 keeps its results, code, verdicts, tokens and 
   expect((await ask('PUT', 'solved', 'U_uws1qM3EFHL_i347tCE05u', { cells: [] })).status).toBe(204);
 });
 
-test('after kill -9 during saves, the ranking is intact and no acknowledged save is lost', {
-  tags: ['slow'],
-}, async () => {
+test('after kill -9 during saves, the ranking is intact and no acknowledged save is lost', async () => {
   const folder = newFolder(smallBook);
   await (await classWithPlugins(folder)).stop();
   const { server, exited, classView, key } = await spawnClass(folder);

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests the Mutate workbench's summary of a hook, after it has checked whether the sample Pods start. */
 import { h } from 'preact';
 import { render } from 'preact-render-to-string';

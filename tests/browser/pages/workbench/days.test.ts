@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests the report of the Score and Filter workbenches, which compare the scheduler with and without the
  * reader's plugin over 30 "days" (rounds of scheduling), and draw one of those days.

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests the workbench's advice for `one-pod extender`: the `--weight` flag, and unsupported plugins. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

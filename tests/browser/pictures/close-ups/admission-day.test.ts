@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests the Mutate and Validate workbenches' table with a reader's own webhooks, policies and objects. */
 import { describe, expect, expectTypeOf, test } from 'vitest';
 import { Cluster, type MutatingHook } from '#engine';
@@ -136,7 +137,7 @@ test('exempting kube-system from only one of the two rules misses the goal', asy
   });
 });
 
-describe('a pasted policy', { tags: ['slow'] }, () => {
+describe('a pasted policy', () => {
   test.each([
     ['allowed by p', 'accepted', policy(String.raw`'a1'.matches(r'a\d')`)],
     ['denied by p: No.', 'rejected', policy('false')],
@@ -294,7 +295,7 @@ spec:
   expect(text).toContain('Rejected after an error in p: add /metadata/labels/team with the value "web"');
 });
 
-describe('a webhook', { tags: ['slow'] }, () => {
+describe('a webhook', () => {
   const adding = (path: string): string =>
     `{ allowed: true, patch: [{ op: 'add', path: '${path}', value: 'x' }] }`;
   test.each([

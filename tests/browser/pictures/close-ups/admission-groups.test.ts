@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests that the admission workbenches' table groups identical changes and denials, and lists the fields that
  * a hook or policy read but no object has.

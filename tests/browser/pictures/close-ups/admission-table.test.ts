@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests that the admission table never shows an untested object as allowed, and that it offers the kind of
  * request that a policy matches, such as a delete.

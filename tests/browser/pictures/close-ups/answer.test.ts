@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests the "answer": the sentence in a step's card that describes the effect of a reader's edit. */
 import { expect, test } from 'vitest';
 import { describeEditResult } from '../../../../src/browser/pictures/close-ups/answer.ts';
@@ -117,7 +118,6 @@ test.each<[string, Edit, string]>([
   ],
 ])(
   '%s: describeEditResult returns the last caption if the edit changed it (%#)',
-  { tags: ['slow'] },
   async (step, edit, answer) => {
     expect(await answerTo(step, edit)).toBe(answer);
   },
@@ -211,7 +211,6 @@ test.each<[step: string, edit: Edit, inAnswer: string, inPicture: string]>([
   ],
 ])(
   '%s: describeEditResult and the picture both show the edit’s effect (%#)',
-  { tags: ['slow'] },
   async (step, edit, inAnswer, inPicture) => {
     const { answer, drawn } = await outcomeOf(step, edit);
     expect(answer).toContain(inAnswer);
@@ -234,11 +233,7 @@ test.each<[string, Edit, RegExp]>([
   ['create-container', variable, /MODE=dev/],
   ['runc', halfCpu, /cpu.max: 50000 100000\nCapabilities: 14/],
   ['runc', privileged, /memory.max: max\n.*\nCapabilities: 41/],
-])(
-  '%s: the program’s output shows the edit’s effect (%#)',
-  { tags: ['slow'] },
-  async (step, edit, printed) => {
-    const { shown } = await runProgram(readCardText(`steps/${step}.ts`).replace(...edit));
-    expect(shown.join('\n')).toMatch(printed);
-  },
-);
+])('%s: the program’s output shows the edit’s effect (%#)', async (step, edit, printed) => {
+  const { shown } = await runProgram(readCardText(`steps/${step}.ts`).replace(...edit));
+  expect(shown.join('\n')).toMatch(printed);
+});

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { type Facts, shortName } from '../../../../src/browser/pictures/close-ups/steps/coming-back/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/coming-back.tsx';

@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { failedRequestCount } from '../../../../src/browser/pictures/close-ups/steps/first-request/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/first-request.tsx';

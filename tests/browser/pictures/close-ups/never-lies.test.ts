@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests that a close-up's picture, controls and status label always describe the same run. */
 
 import { signal } from '@preact/signals';
@@ -211,7 +212,7 @@ test('the picture reflects terminal commands that write, even if the last comman
   expect(state.scene.value.facts).toMatchObject({ winner: 'node-2' });
 });
 
-test('the table has every row of a file whose trace is very long', { tags: ['slow'] }, async () => {
+test('the table has every row of a file whose trace is very long', async () => {
   const { state, store, edit } = await openStep(admission as CloseUp);
   const deployment = state.original.split('---\n').find((text) => text.includes('kind: Deployment')) ?? '';
   const objects = Array.from({ length: 150 }, (_, index) => deployment.replaceAll('shop', `shop-${index}`));

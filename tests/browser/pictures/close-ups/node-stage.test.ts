@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests that the drawing of a node in steps 16 to 22 reflects the reader's run, even in its background. */
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';

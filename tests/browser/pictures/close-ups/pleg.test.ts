@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { statusLagOf } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/pleg.tsx';

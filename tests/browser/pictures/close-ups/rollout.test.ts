@@ -1,3 +1,4 @@
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { BELT_Y } from '../../../../src/browser/pictures/close-ups/steps/rollout/column.tsx';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests terminal commands at an earlier moment of a run, as shown by a step's picture or the cluster map. */
 import { expect, test } from 'vitest';
 import type { TraceEvent } from '#engine';

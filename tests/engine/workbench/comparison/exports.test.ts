@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests scheduler comparisons on an export (pasted `kubectl get -o yaml` output), from which private fields
  * are removed. Also tests the notes about files that can only partly be used.

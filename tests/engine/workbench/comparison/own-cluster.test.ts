@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests scheduler comparisons on a reader's cluster file: running Pods, volumes and custom fields. A "day" is
  * one round of scheduling all Pods. The two "sides" are without and with the reader's changes.
@@ -370,9 +371,7 @@ test.for<[string, string, number]>([
   },
 );
 
-test('on 20 nodes, the simulated metrics cover the values measured with kube-scheduler 1.34.3', {
-  tags: ['slow'],
-}, async () => {
+test('on 20 nodes, the simulated metrics cover the values measured with kube-scheduler 1.34.3', async () => {
   const cluster = readFileSync('tests/engine/workbench/comparison/twenty-nodes.yaml', 'utf8');
   const config = `${head}profiles:\n  - schedulerName: default-scheduler\n${binPackingConfig}`;
   const comparison = await compare(cluster, { scheduler: { config }, days: 30 });
@@ -390,7 +389,7 @@ test('on 20 nodes, the simulated metrics cover the values measured with kube-sch
   expect(listMetricMembers(comparison, appsThatAre('pending')).map(({ name }) => name)).toEqual(['ml/train']);
 });
 
-test('the example in docs/scheduling.md prints its documented output', { tags: ['slow'] }, async () => {
+test('the example in docs/scheduling.md prints its documented output', async () => {
   const [, example = ''] = /```ts\n(.*?)```/s.exec(readFileSync('docs/scheduling.md', 'utf8')) ?? [];
   const { shown } = await runText(example.replace("'one-pod'", "'#engine'"));
   expect(shown.join()).toContain(/"(.*)", and a table/.exec(example)?.[1]);

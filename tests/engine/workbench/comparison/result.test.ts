@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests that a scheduler comparison detects the effect of a rule (the reader's plugin or configuration),
  * ignores noise, and reports what it couldn't test. A "figure" is a metric, such as the nodes in use.
@@ -91,7 +92,6 @@ test('findExtraMetrics finds the fullest node by percentage, and returns the two
 
 test.for(fewUnlessSoak([1, 2, 3, 4], 2))(
   'a plugin with random scores causes no significant change (seed %i)',
-  { tags: ['slow'] },
   async (seed) => {
     const score = ({ metadata }: ReadonlyPod, { name, pods }: NodeInfo): number =>
       [...`${metadata.name}${name}${pods.length}`].reduce(

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests that the three places where readers paste YAML (the title page's story, objects.yaml and
  * cluster.yaml) find the same objects in it, or report the same error.

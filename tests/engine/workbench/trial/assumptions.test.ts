@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests what a trial assumes, warns about and cleans up. A trial tests an admission policy by sending one
  * request for each object in a file, and creates ("assumes") any missing objects that those need.

@@ -1,3 +1,4 @@
+// @module-tag slow
 /**
  * Tests admission trials, which send a create request for each object in a file. Each object gets the
  * policy's verdict, or "not tested".

@@ -8,7 +8,6 @@ import { bookMystery, mysteryIds } from './book-mysteries.ts';
 import { drawCause } from './picture.ts';
 
 const seeds = [1, 2, 3];
-const quickMysteries = ['forbidden', 'no-image', 'stuck-pending'];
 
 /** For each mystery, the causes (numbered from 1) whose solution has no picture, with the reason. */
 const withoutPicture: Readonly<Record<string, readonly number[]>> = {
@@ -58,7 +57,7 @@ describe.each(mysteryIds)('the mystery %s', (id) => {
   for (const seed of fewUnlessSoak(seeds, seedsToCover(mystery)))
     test(
       `passes its playtest and draws its cause, with seed ${seed}`,
-      slowUnless(seed === 1 && quickMysteries.includes(id)),
+      slowUnless(seed === 1 && id === 'no-image'),
       async () => {
         const variant = buildVariant(mystery, seed);
         const note = vi.spyOn(host, 'note').mockClear();

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests the parts of the pages for mysteries (troubleshooting exercises) that don't need a browser. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
