@@ -6,6 +6,7 @@ import { bookSteps } from '../../src/build/book/steps.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { stabilizeBrowser } from './ready-pages.ts';
 import { skipWarmUp } from './skip-warm-up.ts';
+import { WarmPages } from './warm-pages.ts';
 
 export { setRunLimit, whenReady } from './ready-pages.ts';
 export { expect, stabilizeBrowser };
@@ -78,6 +79,8 @@ export interface SiteFixtures {
   editor: EditorKind | 'device';
   /** Whether the sandbox's spare workers warm up. */
   warmsUp: boolean;
+  /** Whether the test gets a new browser profile. Otherwise, it gets a warm page that has been reset. */
+  isFirstVisit: boolean;
   /**
    * The errors that the page logged or threw. It must be empty after each test, so a test that expects errors
    * clears it with `consoleErrors.length = 0`.
@@ -97,21 +100,57 @@ export function collectErrors(page: Page): string[] {
 
 /**
  * Options for `test.use` that restore a real reader's settings, for tests of timing, races or a whole
- * journey. By default, tests save time with CodeMirror, no animations and no warm-up.
+ * journey. By default, tests save time with CodeMirror, a warm page, no animations and no engine warm-up.
  */
-export const asReader = { editor: 'device', warmsUp: true, reducedMotion: 'no-preference' } as const;
+export const asReader = {
+  editor: 'device',
+  warmsUp: true,
+  reducedMotion: 'no-preference',
+  isFirstVisit: true,
+} as const;
 
-export const test = base.extend<SiteFixtures>({
+/** The option for `test.use` that gives each test a new browser profile, for tests of loading, links or storage. */
+export const firstVisit = { isFirstVisit: true } as const;
+
+export const test = base.extend<SiteFixtures, { warmPages: WarmPages }>({
   editor: ['codemirror', { option: true }],
   warmsUp: [false, { option: true }],
+  isFirstVisit: [false, { option: true }],
   reducedMotion: 'reduce',
   browser: [({ browser }, use) => use(stabilizeBrowser(browser)), { scope: 'worker' }],
-  context: async ({ context, editor, warmsUp }, use) => {
+  warmPages: [({ browser }, use) => use(new WarmPages(browser)), { scope: 'worker' }],
+  context: async (
+    {
+      browser,
+      warmPages,
+      isFirstVisit,
+      javaScriptEnabled,
+      serviceWorkers,
+      permissions,
+      bypassCSP,
+      hasTouch,
+      isMobile,
+    },
+    use,
+    testInfo,
+  ) => {
+    if (isFirstVisit || !javaScriptEnabled || serviceWorkers === 'allow' || permissions) {
+      const context = await browser.newContext();
+      await use(context);
+      return context.close();
+    }
+    await warmPages.lend({ bypassCSP, hasTouch, isMobile }, async (page) => {
+      await use(page.context());
+      return testInfo.status === 'passed';
+    });
+  },
+  page: async ({ context, editor, warmsUp, viewport, colorScheme, reducedMotion }, use) => {
     if (editor !== 'device') await chooseEditor(context, editor);
     if (!warmsUp) await skipWarmUp(context);
-    await use(context);
-  },
-  page: async ({ page }, use) => {
+    const page = context.pages()[0] ?? (await context.newPage());
+    // A warm page still has the last test's window and media.
+    if (viewport) await page.setViewportSize(viewport);
+    await page.emulateMedia({ colorScheme, reducedMotion, forcedColors: 'none', media: null });
     // A chapter and the whole engine exceed the default buffer of 250 resource timings.
     await page.addInitScript(() => performance.setResourceTimingBufferSize(2_000));
     await use(page);

@@ -16,6 +16,9 @@ export async function whenReady(page: Page): Promise<void> {
       document.readyState === 'complete' &&
       !window.isNavigating &&
       !document.documentElement.hasAttribute('data-opening'),
+    undefined,
+    // By default, Playwright polls in animation frames, and the browser has to draw each of them.
+    { polling: 50 },
   );
 }
 
