@@ -30,8 +30,8 @@ const TEST_MS = 180_000;
 const WAIT_MS = 45_000;
 watchWorker(TEST_MS);
 
-/** The Lab's journey boots a container, so it runs with the slow tests. */
-const journeys = `**/${JOURNEYS}!(lab).spec.ts`;
+/** The journeys of `npm test`. The others take longer, so they run with the slow tests. */
+const journeys = `**/${JOURNEYS}@(look-up|own-rules|title).spec.ts`;
 
 export default defineConfig({
   testDir: 'tests/e2e',
@@ -51,7 +51,7 @@ export default defineConfig({
     baseURL: `http://localhost:${process.env.SITE_PORT}/`,
     actionTimeout: WAIT_MS,
     screenshot: 'only-on-failure',
-    // Each test is a first visit; the tests of the offline copy let the book be saved.
+    // Only the tests of the offline copy let the book be saved.
     serviceWorkers: 'block',
     launchOptions: {
       ...(executablePath && { executablePath }),

@@ -159,7 +159,10 @@ function wholePlan(command: Command, shard: string | undefined, hasBrowser: bool
           ],
           [inBrowser(otherBrowserTests)],
         ],
-        left: ['Left for npm test: lint, types, the other Node.js tests, and the journeys.', LEFT_FOR_SOAK],
+        left: [
+          'Left for npm test: lint, types, the other Node.js tests, and the quick journeys.',
+          LEFT_FOR_SOAK,
+        ],
         listsSlowest: true,
       };
     case 'soak':
