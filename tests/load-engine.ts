@@ -8,13 +8,6 @@ import { withNamedEmitCalls } from '../src/build/bundles/emit-calls.ts';
 
 const engine = new URL('../src/engine/', import.meta.url).href;
 
-/**
- * Makes each `() => import('./file.ts')` cache its promise. A cluster calls hundreds of these functions, and
- * Node.js would resolve the path each time, even if the module is loaded.
- */
-const withCachedImports = (code: string): string =>
-  code.replace(/(?<=\(\) => )import\(('[^']+')\)/g, '(import.meta[$1] ??= $&)');
-
 /** The global key that marks the hook as registered, because several test files share a worker. */
 const HOOKS = Symbol.for('one-pod.engine-hooks');
 (globalThis as { [HOOKS]?: unknown })[HOOKS] ??= registerHooks({
@@ -23,6 +16,6 @@ const HOOKS = Symbol.for('one-pod.engine-hooks');
     if (!url.startsWith(engine) || !url.endsWith('.ts')) return loaded;
     const { source = '' } = loaded;
     const code = typeof source === 'string' ? source : new TextDecoder().decode(source);
-    return { ...loaded, source: withCachedImports(withNamedEmitCalls(url.slice(engine.length), code)) };
+    return { ...loaded, source: withNamedEmitCalls(url.slice(engine.length), code) };
   },
 });
