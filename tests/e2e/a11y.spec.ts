@@ -2,9 +2,10 @@
 
 import type { Page } from '@playwright/test';
 import { site } from '../../src/explain/site.ts';
-import { oneThenSoak, soakUnless } from '../soak.ts';
+import { isSoak, oneThenSoak, soakUnless } from '../soak.ts';
 import { cell, openEditor, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
+import { holdBackCompiler } from './editors.ts';
 import {
   desktop,
   expect,
@@ -60,7 +61,23 @@ const removeRepeats = (page: Page): Promise<void> =>
 
 /** Pages that other tests already check with axe. */
 const checkedInUse = ['', scorePage, 'lab/', 'playground/', 'rehearsal/'];
-const sampled = representativePages.filter((path) => !checkedInUse.includes(path));
+/** Pages of plain text and lists, like /errors/, /guides/cli/ and /reference/controllers/. A soak run adds them. */
+const alike = [
+  'source/',
+  'about/',
+  'extras/',
+  'glossary/',
+  'guides/',
+  'reference/',
+  'engine-tour/',
+  'kubernetes-source/',
+  'claims/',
+  'licenses/',
+  'simulated/',
+];
+const sampled = representativePages.filter(
+  (path) => !checkedInUse.includes(path) && (isSoak || !alike.includes(path)),
+);
 const PAGES_PER_TEST = 8;
 
 for (let first = 0; first < sampled.length; first += PAGES_PER_TEST) {
@@ -121,6 +138,7 @@ for (const [[editor, onDesktop, onPhone], details] of oneThenSoak(editors))
     async ({ page }) => {
       await page.emulateMedia({ colorScheme: onDesktop });
       await chooseEditor(page, editor);
+      await holdBackCompiler(page);
       await page.setViewportSize(desktop);
       await page.goto(scorePage);
       await removeRepetitiveContent(page);
@@ -142,7 +160,7 @@ for (const [index, path] of ['1-client/tcp-and-tls/', 'playground/', '0-prologue
   for (const [turn, viewport] of [phone, desktop].entries())
     test(
       `/${path}, ${viewport.width} px: a skip link leads to the terminal, and Escape leads back`,
-      soakUnless(index === turn),
+      soakUnless(index === 0 && turn === 0),
       async ({ page }) => {
         await page.setViewportSize(viewport);
         await page.goto(path);

@@ -8,6 +8,7 @@ import type { Locator } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { cloudExport } from '../engine/workbench/comparison/clusters.ts';
 import { recordedProgram } from '../released/recordings.ts';
+import { isSoak } from '../soak.ts';
 import { clickTool, codeOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 import { chooseStarter, openMoreFile, openOptions, openWorkbench } from './workbench.ts';
@@ -65,14 +66,25 @@ test('the Score workbench keeps the selected day after an edit, and opens Pod de
   await card.getByRole('button', { name: 'Calls and logs' }).click();
   await expect(page.locator('.opened-call h2')).toContainText('for web-1.');
 
-  await test.step('#contest shows the costs for the three contest clusters, even outside a class', async () => {
-    await page.goto('workbench/score/#contest');
-    await page.reload();
-    const bills = page.getByRole('region', { name: 'Your bills' });
-    await expect(bills.getByRole('heading')).toHaveText('Your three bills add up to $96.77', {
-      timeout: 150_000,
+  if (isSoak)
+    await test.step('#contest adds up the edited plugin’s bills', async () => {
+      await page.goto('workbench/score/#contest');
+      await page.reload();
+      const bills = page.getByRole('region', { name: 'Your bills' });
+      await expect(bills.getByRole('heading')).toHaveText('Your three bills add up to $96.77', {
+        timeout: 150_000,
+      });
     });
-  });
+});
+
+// contest.spec.ts waits for the other two bills and the sum.
+test('#contest shows the contest’s bills, even outside a class', async ({ page }) => {
+  await page.goto('workbench/score/#contest');
+  await expect(page.getByRole('region', { name: 'Your bills' }).getByRole('button')).toHaveText([
+    'First cluster $42.40',
+    /^Memory runs out/,
+    /^One cheap zone/,
+  ]);
 });
 
 test('the Score workbench strips private data from a pasted cluster, limits its size, and can stop its run', async ({

@@ -2,7 +2,7 @@
 
 import type { Page } from '@playwright/test';
 import { READING_AFTER_MS } from '../../src/browser/base/dom/first-interaction.ts';
-import { soakUnless } from '../soak.ts';
+import { oneThenSoak, soakUnless } from '../soak.ts';
 import { runCell, scriptBytes, sum } from './downloaded.ts';
 import {
   asReader,
@@ -71,27 +71,29 @@ for (const [path, file] of stepsWithCode) {
   });
 }
 
-for (const [path, file] of stepsWithCode)
-  test(`/${path}: at most 74 requests, from opening it through a key press to its first result`, async ({
-    page,
-  }) => {
-    await page.goto(path);
-    await page.keyboard.press('Shift');
-    // Wait for everything that the key press prefetches, so that all of it is counted.
-    await page.locator('one-pod-close-up[data-ready]').waitFor();
-    await waitForFetchesToSettle(page, '/runtime/first-run.json');
-    const { outputAt } = await runCell(page, file);
-    const requests = await page.evaluate(
-      (end) =>
-        performance
-          .getEntries()
-          .filter(({ name, startTime }) => name.startsWith('http') && startTime < end)
-          .map(({ name }) => name),
-      outputAt,
-    );
-    expect(requests.filter((name) => name.endsWith('.css'))).toHaveLength(2);
-    expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(74);
-  });
+for (const [[path, file], details] of oneThenSoak(stepsWithCode, 1))
+  test(
+    `/${path}: at most 74 requests, from opening it through a key press to its first result`,
+    details,
+    async ({ page }) => {
+      await page.goto(path);
+      await page.keyboard.press('Shift');
+      // Wait for everything that the key press prefetches, so that all of it is counted.
+      await page.locator('one-pod-close-up[data-ready]').waitFor();
+      await waitForFetchesToSettle(page, '/runtime/first-run.json');
+      const { outputAt } = await runCell(page, file);
+      const requests = await page.evaluate(
+        (end) =>
+          performance
+            .getEntries()
+            .filter(({ name, startTime }) => name.startsWith('http') && startTime < end)
+            .map(({ name }) => name),
+        outputAt,
+      );
+      expect(requests.filter((name) => name.endsWith('.css'))).toHaveLength(2);
+      expect(requests.length, requests.join('\n')).toBeLessThanOrEqual(74);
+    },
+  );
 
 test('a step loads its styles and scripts without waiting for its fonts, and then prefetches the engine', async ({
   page,

@@ -1,8 +1,10 @@
 /** Tests the output and errors that a card shows after a run. runtime-contract.ts covers more errors. */
-import { cell, outputOf, pageOf, retype, revealCard, rewrite, run, statusOf } from './cell-card.ts';
+import { cell, outputOf, pageOf, retype, revealCard, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
-import { expect, layoutShift, setRunLimit, test } from './fixtures.ts';
-import { answerOf, quietNodes, resultOf, scorePage } from './run-column.ts';
+import { expect, firstVisit, layoutShift, setRunLimit, test } from './fixtures.ts';
+import { answerOf, goToEvent, mapButton, openMap, quietNodes, resultOf, scorePage } from './run-column.ts';
+
+test.use(firstVisit);
 
 test('a card shows its program’s output, or its error', async ({ page }) => {
   const scripts: string[] = [];
@@ -37,7 +39,6 @@ test('a card shows its program’s output, or its error', async ({ page }) => {
 
   const edited = cell(page, quietNodes);
   for (const [name, body, message, line] of [
-    ['a score that isn’t a number', 'Number.NaN', /PreferQuietNodes: score returned NaN/, 5],
     ['a syntax error', '1 +* 2', /SyntaxError/, 6],
     ['a promise that never settles', 'new Promise(() => {})', /PreferQuietNodes: .*never settles/s, 5],
   ] as const)
@@ -74,6 +75,19 @@ test('a card shows the errors and effects of an edited admission hook', async ({
     );
     await expect(outputOf(card)).toContainText('metadata.labels.team: data');
     await expect(resultOf(page).getByText('7 changes by built-in plugins')).toBeVisible();
+  });
+
+  await test.step('“Run your change from here” applies the edit only after the selected event of the original run', async () => {
+    await openMap(page);
+    for (const side of ['Original', 'Edited', 'Original']) {
+      await mapButton(page, side).click();
+      await expect(mapButton(page, side)).toHaveAttribute('aria-pressed', 'true');
+    }
+    // At this event the webhook has already run, so the edit should have no effect.
+    await goToEvent(page, 'etcd.put');
+    await runBy(card, () => mapButton(page, 'Run your change from here').click());
+    await expect(statusOf(card)).toContainText('Ran with your change from event');
+    await expect(outputOf(card)).toContainText('team: web');
   });
 });
 

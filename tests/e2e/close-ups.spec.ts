@@ -1,7 +1,7 @@
 /** Tests the steps' pictures in a browser. tests/browser/pictures/close-ups tests what each one draws. */
 import { solutions } from '../../src/build/book/goal-solutions.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
-import { soakUnless } from '../soak.ts';
+import { isSoak, soakUnless } from '../soak.ts';
 import { cell, codeOf, outputOf, rewrite, run } from './cell-card.ts';
 import {
   closeUpOf,
@@ -21,7 +21,7 @@ const score = '3-handoff/score/';
 // Most of these only run in `npm run soak`, because unit tests already solve every step's goals.
 for (const { name, path } of bookSteps().filter(({ name }) => name in solutions))
   test(
-    `${name}: the goal is reached by mouse, and by keyboard on a phone`,
+    `${name}: the goal is reached with the picture’s controls`,
     soakUnless(name === 'authorization'),
     async ({ page }) => {
       // Some steps' programs take seconds, and this runs them up to ten times.
@@ -36,12 +36,16 @@ for (const { name, path } of bookSteps().filter(({ name }) => name in solutions)
         await expect(goal).toContainText('Done');
         await expect.poll(() => overflow(page)).toBe(0);
       };
-      await reachBy('mouse');
-      await card.getByRole('button', { name: 'Reset', exact: true }).click();
-      await expect(closeUp.locator('.close-up-name p')).toHaveText(
-        name === 'deleting' ? 'Your sleeping Pod' : 'Your nginx',
-      );
+      // journeys/step.spec.ts reaches a goal by mouse.
+      if (isSoak) {
+        await reachBy('mouse');
+        await card.getByRole('button', { name: 'Reset', exact: true }).click();
+        await expect(closeUp.locator('.close-up-name p')).toHaveText(
+          name === 'deleting' ? 'Your sleeping Pod' : 'Your nginx',
+        );
+      }
       await page.setViewportSize({ width: 390, height: 800 });
+      await scrollToMiddle(page.locator('.tasks'));
       await reachBy('keyboard');
 
       if (typeof edit === 'function')

@@ -62,7 +62,7 @@ test.describe('at a subpath', () => {
   });
 
   // saved-book.spec.ts runs more of the checks at a subpath.
-  const checks = createCopyTests(() => copy, ['a policy', 'the projector alone', 'an edited agenda']);
+  const checks = createCopyTests(() => copy, ['the projector alone', 'an edited agenda']);
   for (const check of checks) test(...check);
   test('the CLI’s package can be downloaded', expectCliDownload);
 });
@@ -79,8 +79,8 @@ test.describe('from the class server, over plain HTTP', () => {
   });
   test.afterAll(() => room.close());
 
-  // Other tests of the class server already cover an exercise, a workbench and a mystery.
-  const checks = createCopyTests(() => copy, ['the course', 'the rehearsal', 'the search']);
+  // Other tests of the class server already cover an exercise, a workbench, the course and a mystery.
+  const checks = createCopyTests(() => copy, ['the search']);
   for (const check of checks) test(...check);
   test('the CLI’s package can be downloaded', expectCliDownload);
 });

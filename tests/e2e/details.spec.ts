@@ -1,6 +1,5 @@
 /** Tests the Details panel of the cluster map, which shows each event's cause, object, bytes and source. */
 import { oneThenSoak } from '../soak.ts';
-import { cell, outputOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { desktop, expect, findClippedTexts, phone, test } from './fixtures.ts';
 import {
   eventOf,
@@ -58,22 +57,3 @@ for (const [size, details] of oneThenSoak([phone, desktop]))
       await expect(page.locator('.line.named')).toContainText('node.selected');
     });
   });
-
-test('“Run your change from here” applies an edit only after the selected event of the original run', async ({
-  page,
-}) => {
-  await page.goto('2-gate/mutating-admission/');
-  const card = cell(page, 'gate/add-team.ts');
-  await rewrite(card, (source) => source.replace("'web'", "'data'"));
-  await run(card);
-  await openMap(page);
-  for (const side of ['Original', 'Edited', 'Original']) {
-    await mapButton(page, side).click();
-    await expect(mapButton(page, side)).toHaveAttribute('aria-pressed', 'true');
-  }
-  // At this event the webhook has already run, so the edit should have no effect.
-  await goToEvent(page, 'etcd.put');
-  await runBy(card, () => mapButton(page, 'Run your change from here').click());
-  await expect(statusOf(card)).toContainText('Ran with your change from event');
-  await expect(outputOf(card)).toContainText('team: web');
-});

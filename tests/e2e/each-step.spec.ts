@@ -17,7 +17,7 @@ import {
   sideOf,
 } from './close-up-controls.ts';
 import { countRounds, runCell } from './downloaded.ts';
-import { expect, overflow, phone, test } from './fixtures.ts';
+import { expect, firstVisit, overflow, phone, test } from './fixtures.ts';
 import { readStep } from './read-step.ts';
 import { answerOf } from './run-column.ts';
 import { atEachWidth, laptop, readLines } from './screen.ts';
@@ -26,12 +26,22 @@ import { kubectl, lastAnswer } from './terminal.ts';
 import { wheelThrough } from './wheel-through.ts';
 import { expectTidyWrapping } from './wrapped-code.ts';
 
-/** The steps that get every check, chosen for their varied cards and pictures. `npm run soak` does all. */
-const THOROUGH = ['mutating-admission', 'image-pull', 'deleting'];
+test.use(firstVisit);
 
-for (const step of bookSteps())
-  test(`step ${step.number} (${step.name}) can be read, run and edited`, async ({ page }) => {
-    const isThorough = isSoak || THOROUGH.includes(step.name);
+/**
+ * The steps whose programs are also run and edited, chosen for their varied cards and pictures. `npm run soak`
+ * does all. In Node.js, every-close-up.test.ts runs and draws each step's what-ifs and suggested change.
+ */
+const EDITED = ['mutating-admission', 'score', 'rollout'];
+/** The step that gets every check outside a soak run. */
+const THOROUGH = 'mutating-admission';
+
+for (const step of bookSteps()) {
+  const isEdited = isSoak || EDITED.includes(step.name);
+  const isThorough = isSoak || step.name === THOROUGH;
+  test(`step ${step.number} (${step.name}) can be read${isEdited ? ', run and edited' : ''}`, async ({
+    page,
+  }) => {
     await page.addInitScript(countRounds);
     await page.emulateMedia({ reducedMotion: 'no-preference' });
     await test.step('the page loads without overflow, layout shifts or requests to other hosts', () =>
@@ -44,12 +54,14 @@ for (const step of bookSteps())
       await expectTidyWrapping(page);
     });
     await page.setViewportSize({ width: 1024, height: 640 });
-    await test.step('the first run needs at most three network round trips', () =>
-      expectFewRounds(page, step));
+    if (isEdited)
+      await test.step('the first run needs at most three network round trips', () =>
+        expectFewRounds(page, step));
     await test.step('the whole picture is visible in the smallest two-column window', async () => {
       await scrollToTop(page);
       await expectFullyVisible(await liveCloseUp(page));
     });
+    if (!isEdited) return;
     await test.step('the first screen has at most 20 controls', () => expectFewControls(page, step));
 
     if (isSoak) await atEachWidth(page, () => readLines(page));
@@ -71,6 +83,7 @@ for (const step of bookSteps())
       await test.step('after Reset, a control changes the picture, which fits a desktop and a phone', () =>
         expectControlToWork(page, step));
   });
+}
 
 const scrollToTop = (page: Page): Promise<void> =>
   page.evaluate(() => scrollTo({ top: 0, behavior: 'instant' }));

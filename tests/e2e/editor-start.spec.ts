@@ -13,7 +13,9 @@ import { useBrowser } from './browsers/use-browser.ts';
 import { codeOf, editorOf, openEditor } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { holdBackCompiler } from './editors.ts';
-import { expect, holdBack, test } from './fixtures.ts';
+import { expect, firstVisit, holdBack, test } from './fixtures.ts';
+
+test.use(firstVisit);
 
 const folder = process.env['SITE_FOLDER'] ?? 'dist';
 const STEP = '3-handoff/score/';
@@ -39,7 +41,8 @@ plainTest('no page script uses top-level await, which makes WebKit resolve a sec
   expect(scripts.filter((file) => awaitsAtTopLevel(readFileSync(file, 'utf8')))).toEqual([]);
 });
 
-plainTest.describe('WebKitGTK', () => {
+// The test above rules out the cause of WebKit's race, and the tests below delay the same download in Chromium.
+plainTest.describe('WebKitGTK', { tag: '@soak' }, () => {
   const browser = useBrowser('WebKitGTK');
 
   plainTest('a quick click opens Monaco if the engine’s types arrive after its scripts', async () => {

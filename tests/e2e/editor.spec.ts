@@ -19,9 +19,11 @@ import {
 import { chooseEditor } from './choose-editor.ts';
 import { scrollToMiddle } from './close-up-controls.ts';
 import { findWordPosition, holdBackCompiler } from './editors.ts';
-import { desktop, expect, phone, test, waitForPrefetches } from './fixtures.ts';
+import { desktop, expect, firstVisit, phone, test, waitForPrefetches } from './fixtures.ts';
 import { byKeyboard } from './hands.ts';
 import { quietNodes, resultOf, scorePage } from './run-column.ts';
+
+test.use(firstVisit);
 
 test.use({ editor: 'device' });
 

@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { cell, codeOf, pageOf, pasteProgram, run, runBy, statusOf } from './cell-card.ts';
+import { cell, codeOf, pasteProgram, run, runBy, statusOf } from './cell-card.ts';
 import { expect } from './fixtures.ts';
 import { test } from './own-pages.ts';
 import { resultOf } from './run-column.ts';
@@ -36,6 +36,13 @@ test('from a file: cells, the editor, saved drafts and the search work', async (
   await run(card);
   await expect(resultOf(page)).toContainText('from a stick');
 
+  await test.step('a server program runs, with its suggested change', async () => {
+    const server = cell(page, 'handoff/extender.ts');
+    await runBy(server, () => server.getByRole('button', { name: 'Make this change' }).click());
+    await expect(server).toContainText('This server is simulated');
+    await expect(server.locator('.result .sentence')).toContainText('nginx goes to node-1');
+  });
+
   await page.getByRole('heading', { level: 1 }).click();
   await page.keyboard.press('/');
   await page.waitForURL(/search\/index\.html/);
@@ -49,15 +56,4 @@ test('from a file: cells, the editor, saved drafts and the search work', async (
   await page.goto(pathToFileURL(join(stick, 'check-webcontainers/index.html')).href);
   await expect(page.locator('one-pod-service-check')).toContainText('You opened the book from a file');
   expect(errors).toEqual([]);
-});
-
-test.describe(() => {
-  test.use({ editor: 'codemirror' });
-  test('from a file: a server program runs, with its suggested change', async ({ page }) => {
-    await page.goto(pathToFileURL(join(stick, pageOf('handoff/extender.ts'), 'index.html')).href);
-    const card = cell(page, 'handoff/extender.ts');
-    await runBy(card, () => card.getByRole('button', { name: 'Make this change' }).click());
-    await expect(card).toContainText('This server is simulated');
-    await expect(card.locator('.result .sentence')).toContainText('nginx goes to node-1');
-  });
 });

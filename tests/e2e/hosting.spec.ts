@@ -3,9 +3,11 @@
 import { readdirSync } from 'node:fs';
 import { serve } from '../../src/cli/site/site-server.ts';
 import { cell, run } from './cell-card.ts';
-import { expect } from './fixtures.ts';
+import { expect, firstVisit } from './fixtures.ts';
 import { test } from './own-pages.ts';
 import { closeAfterPage } from './runtime-menu.ts';
+
+test.use(firstVisit);
 
 test('a page’s styles, links and programs work if its URL lacks the trailing slash', async ({ page }) => {
   const host = await serve({

@@ -9,6 +9,7 @@ import { type RunningServer, serve } from '../../src/cli/site/site-server.ts';
 import { unpackParts } from '../../src/cli/site/unpack-parts.ts';
 import { startHeaders } from '../../src/runtime/site-marks.ts';
 import { serveSilence, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
+import { isSoak } from '../soak.ts';
 import { cell, codeOf, outputOf, pageOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { closeUpOf } from './close-up-controls.ts';
 import { expect, readThrough, test, waitForPrefetches } from './fixtures.ts';
@@ -199,35 +200,39 @@ test('programs stay in the sandbox if the WebContainer doesn’t respond, or giv
   await closeAfterPage(page, silent, different);
 });
 
-test('no other origin is contacted before Run, or by Run where WebContainers are off, such as on a phone', async ({
+test('no other origin is contacted before Run, or by Run where WebContainers are off, such as in the pack', async ({
   page,
   browser,
 }) => {
   const silent = await serveSilence();
-  const { defaultBrowserType, ...pixel } = devices['Pixel 7'];
-  const phone = await openPage(browser, pixel);
   const elsewhere: string[] = [];
-  for (const each of [page, phone]) {
+  const watch = async (each: Page): Promise<Page> => {
     await setWebContainerOrigin(each, silent.origin);
     each.on('request', (request) => {
       const { origin, protocol } = new URL(request.url());
       const opensPage = request.isNavigationRequest() && request.frame() === each.mainFrame();
       if (protocol.startsWith('http') && !opensPage && !each.url().startsWith(origin)) elsewhere.push(origin);
     });
-  }
+    return each;
+  };
   const expectNoExternalRequests = async (card: Locator): Promise<void> => {
     await expectRunIn(card, 'Sandbox');
     await waitForPrefetches(card.page());
     await expectMenuText(card, 'doesn’t try a WebContainer here');
     expect(elsewhere).toEqual([]);
   };
-  const card = await open(page);
+  const card = await open(await watch(page));
   await readThrough(page);
   await expectMenuText(card, 'Run starts a WebContainer');
   // Another server on localhost, for which the browser still has the cookie that `npm start` set.
   await expectNoExternalRequests(await open(page, SCORE, ''));
-  await expectNoExternalRequests(await open(phone));
-  await phone.context().close();
+  // chosen-runtime.test.ts covers phones and tablets in Node.js.
+  if (isSoak) {
+    const { defaultBrowserType, ...pixel } = devices['Pixel 7'];
+    const phone = await watch(await openPage(browser, pixel));
+    await expectNoExternalRequests(await open(phone));
+    await phone.context().close();
+  }
   // The headers of `npm start` enable WebContainers, as does the API key that a pack may contain.
   const workshop = unpackForServer();
   unpackParts(`${workshop.folder}/book/runtime`);

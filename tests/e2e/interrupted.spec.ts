@@ -2,9 +2,11 @@
 import type { Locator } from '@playwright/test';
 import { isSoak } from '../soak.ts';
 import { cell, outputOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
-import { asReader, expect, test, waitForPrefetches } from './fixtures.ts';
+import { asReader, expect, firstVisit, test, waitForPrefetches } from './fixtures.ts';
 import { quietNodes, scorePage } from './run-column.ts';
 import { kubectl, lastAnswer, lineOf } from './terminal.ts';
+
+test.use(firstVisit);
 
 const tenMegabytes = [
   ['a table', "Array.from({ length: 100_000 }, (_, row) => ({ row, text: 'x'.repeat(90) }))"],

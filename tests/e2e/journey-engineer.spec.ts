@@ -2,11 +2,9 @@
 import type { Page } from '@playwright/test';
 import { oneThenSoak } from '../soak.ts';
 import { cell, clickTool, codeOf, pasteProgram, run } from './cell-card.ts';
-import { chooseEditor } from './choose-editor.ts';
-import { asReader, desktop, expect, phone, test } from './fixtures.ts';
+import { desktop, expect, phone, test } from './fixtures.ts';
+import { openPage } from './own-pages.ts';
 import { resultOf } from './run-column.ts';
-
-test.use(asReader);
 
 const file = 'playground/own.ts';
 const YEAR_MS = 365 * 24 * 3_600_000;
@@ -42,7 +40,6 @@ for (const [[name, viewport], details] of oneThenSoak(Object.entries({ desktop, 
     `${name}: a shared link reproduces a plugin comparison a year later`,
     details,
     async ({ page, browser }) => {
-      await chooseEditor(page, 'codemirror');
       await page.setViewportSize(viewport);
       await page.goto('playground/#typescript');
       const card = cell(page, file);
@@ -52,12 +49,12 @@ for (const [[name, viewport], details] of oneThenSoak(Object.entries({ desktop, 
       await expect(card).toContainText('It holds everything that you added');
       const link = await card.getByLabel('Link to this program as it is now').inputValue();
 
-      const colleague = await browser.newPage({ viewport, timezoneId: 'Asia/Tokyo' });
+      const colleague = await openPage(browser, { viewport, timezoneId: 'Asia/Tokyo' });
       await colleague.clock.setSystemTime(Date.now() + YEAR_MS);
       await colleague.goto(link);
       await expect.poll(() => codeOf(cell(colleague, file))).toBe(idea);
       await expect(resultOf(colleague)).toHaveCount(0);
       await compare(colleague);
-      await colleague.close();
+      await colleague.context().close();
     },
   );

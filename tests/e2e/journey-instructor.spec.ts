@@ -10,9 +10,8 @@ import { byMouse, doExercise, saveWorkAsFile } from './hands.ts';
 import { ROOM_HOST, Room } from './room.ts';
 import { type UnpackedWorkshop, unpackForServer } from './unpacked-workshop.ts';
 
-const PEOPLE = isSoak ? 6 : 2;
 const exercise = 'handoff/gather.ts';
-const names = ['Kim', ...Array.from({ length: PEOPLE - 2 }, (_, at) => `Reader ${at + 1}`)];
+const solvers = Array.from({ length: isSoak ? 4 : 0 }, (_, at) => `Reader ${at + 1}`);
 
 let room: Room;
 let workshop: UnpackedWorkshop | undefined;
@@ -43,9 +42,9 @@ for (const [[width, viewport], details] of oneThenSoak(Object.entries({ desktop,
       const projector = await room.page({ viewport });
       await openResults(projector, classView.href);
       const status = projector.locator('one-pod-class [data-part="status"]');
-      const join = async (name: string): Promise<Page> => {
+      const join = async (name: string, path = pageOf(exercise)): Promise<Page> => {
         const person = await room.page({ viewport, baseURL: `http://${ROOM_HOST}:${classView.port}/` });
-        await person.goto(pageOf(exercise));
+        await person.goto(path);
         const invitation = person.getByRole('form', { name: 'Join the class' });
         await invitation.getByLabel('Name').fill(name);
         await invitation.getByRole('button', { name: 'Join' }).click();
@@ -64,16 +63,19 @@ for (const [[width, viewport], details] of oneThenSoak(Object.entries({ desktop,
       await expect(kim.getByText('Your results are saved here')).toBeAttached();
       await kim.clock.install();
 
-      // The others join and solve the exercise one after another.
-      for (const name of names) await doExercise(cell(await join(name), exercise), byMouse);
+      // Another Kim only joins. In a soak run, more people join and solve the exercise.
+      await join('Kim', 'mysteries/');
+      for (const name of solvers) await doExercise(cell(await join(name), exercise), byMouse);
       await expect(status).toHaveText(
-        new RegExp(`^${PEOPLE} participants, ${PEOPLE - 1} exercises? solved$`),
+        isSoak ? '6 participants, 4 exercises solved' : /^2 participants, nothing solved yet/,
       );
       await expect(projector.getByRole('rowheader', { name: 'Kim' })).toHaveText(['Kim (1)', 'Kim (2)']);
 
       await kim.clock.fastForward('10:00');
       await kim.context().setOffline(false);
-      await expect(status).toHaveText(`${PEOPLE} participants, ${PEOPLE} exercises solved`);
+      await expect(status).toHaveText(
+        isSoak ? '6 participants, 5 exercises solved' : '2 participants, 1 exercise solved',
+      );
       await expect(projector.getByRole('columnheader', { name: /^Step/ })).toHaveText(['Step 14']);
       if (width === 'desktop') await expect(projector.locator('tbody tr').last()).toBeInViewport();
       const backup = projector.waitForEvent('download');

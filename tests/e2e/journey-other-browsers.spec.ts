@@ -19,7 +19,7 @@ spec: {containers: [{name: shop, image: nginx}]}
 for (const name of ['WebKitGTK', 'Firefox'] as const) {
   test.describe(name, () => {
     const browser = useBrowser(name);
-    // The Chromium tests cover all of this. Here, most tests run in one browser, and in both in a soak.
+    // The Chromium tests cover all of this. Here, each browser edits and runs a step, and a soak does the rest.
     const [inWebKit, inFirefox] = [soakUnless(name === 'WebKitGTK'), soakUnless(name === 'Firefox')];
     const inSoak = soakUnless(false);
     let page: InteractivePage;
@@ -38,7 +38,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.expectText('html:not([data-opening]) h1');
     }
 
-    test('“Stop the API server” changes the title page’s story', inWebKit, async () => {
+    test('“Stop the API server” changes the title page’s story', inSoak, async () => {
       await open('');
       await reader.press('Follow it');
       // Wait for the scroll to end. It passes through the title, which would undo the button's effect.
@@ -49,13 +49,13 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.expectText('#scene-send', 'was refused');
     });
 
-    test('step 13’s picture follows its text and its what-ifs', inFirefox, async () => {
+    test('step 13’s picture follows its text and its what-ifs', inSoak, async () => {
       await open('3-handoff/filter/');
       await reader.expectText('one-pod-close-up[data-ready]');
       expect(await page.evaluate(readStep, undefined)).toEqual([]);
     });
 
-    test('the projector advances from the join slide to a step’s picture', inFirefox, async () => {
+    test('the projector advances from the join slide to a step’s picture', inSoak, async () => {
       await open('projector/#90-minutes');
       await reader.press('Next');
       await reader.expectText('.slide', 'What happens next?');
@@ -114,7 +114,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
         await reader.expectText('one-pod-cell[data-file^="steps/"] .result', seen);
       });
 
-    test('the terminal creates a Pod', inWebKit, async () => {
+    test('the terminal creates a Pod', inSoak, async () => {
       await open('playground/');
       await reader.runCommand('kubectl run typed --image nginx');
       await reader.expectText('[role="log"]', 'pod/typed created');

@@ -1,15 +1,19 @@
 /** A reader goes from the title page through both parts to the mysteries, and does the exercises on the way. */
 import { exercisesOf } from '../../src/build/book/exercises.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
-import { isSoak, soakUnless } from '../soak.ts';
 import { cell } from './cell-card.ts';
 import { desktop, expect, overflow, phone, readingOrder, test } from './fixtures.ts';
 import { byKeyboard, byMouse, doExercise } from './hands.ts';
 
 const NEXT = ':is(main, [data-fills-window] .bar) a[rel="next"]';
 
-test('every page’s Next leads to the page after it', async ({ page, baseURL }) => {
-  await page.goto('about/');
+test('the title page leads to the prologue, and every page’s Next leads to the page after it', async ({
+  page,
+  baseURL,
+}) => {
+  await page.goto('');
+  await page.locator('main a[href*="0-prologue"]').first().click();
+  await page.waitForURL('0-prologue/');
   const addresses = [...readingOrder, 'mysteries/'].map((path) => new URL(path, baseURL).href);
   const nextOfEach = await page.evaluate(
     ([all, selector]) =>
@@ -25,10 +29,7 @@ test('every page’s Next leads to the page after it', async ({ page, baseURL })
   expect(nextOfEach).toEqual(addresses.slice(1));
 });
 
-/** Outside a soak, the reader jumps from the first step to the last. each-step.spec.ts visits the others. */
-const steps = bookSteps().filter((_, at, { length }) => isSoak || at === 0 || at === length - 1);
-const [first = 0, last = 0] = steps.map(({ path }) => readingOrder.indexOf(path));
-const isSkipped = (at: number): boolean => !isSoak && at > first && at < last;
+const steps = bookSteps();
 const all = exercisesOf({ steps });
 
 const setups = [
@@ -38,31 +39,29 @@ const setups = [
   ['phone, keyboard', phone, byKeyboard],
 ] as const;
 
+// Outside a soak run, the test above checks the links, and journeys/step.spec.ts solves an exercise.
 for (const [index, [name, viewport, press]] of setups.entries())
-  test(
-    `${name}: a reader gets from the title page to the mysteries, solving exercises`,
-    soakUnless(index === 0),
-    async ({ page }) => {
-      // Each test does a different sample of exercises. tests/content/exercises.test.ts checks all of them.
-      const exercises = all.filter((_, at) => at % 8 === index);
-      if (isSoak) test.setTimeout(900_000);
-      await page.setViewportSize(viewport);
-      await page.goto('');
-      await press(page.locator('main a[href*="0-prologue"]').first());
-      await page.waitForURL('0-prologue/');
-      const next = page.locator(NEXT).last();
-      for (const [at, path] of readingOrder.entries()) {
-        if (at === 0 || isSkipped(at)) continue;
-        const number = steps.find((step) => step.path === path)?.number;
-        await (isSkipped(at - 1) ? page.goto(path) : press(next));
-        await page.waitForURL(path);
-        for (const exercise of exercises.filter(({ step }) => step === number))
-          await test.step(exercise.cell, () => doExercise(cell(page, exercise.cell), press));
-        expect(await overflow(page), path).toBe(0);
-      }
+  test(`${name}: a reader gets from the title page to the mysteries, solving exercises`, {
+    tag: '@soak',
+  }, async ({ page }) => {
+    // Each test does a different sample of exercises. tests/content/exercises.test.ts checks all of them.
+    const exercises = all.filter((_, at) => at % 8 === index);
+    test.setTimeout(900_000);
+    await page.setViewportSize(viewport);
+    await page.goto('');
+    await press(page.locator('main a[href*="0-prologue"]').first());
+    await page.waitForURL('0-prologue/');
+    const next = page.locator(NEXT).last();
+    for (const path of readingOrder.slice(1)) {
+      const number = steps.find((step) => step.path === path)?.number;
       await press(next);
-      await page.waitForURL('mysteries/');
-      await page.goto('your-work/');
-      await expect(page.locator('one-pod-work li', { hasText: '; solved' })).toHaveCount(exercises.length);
-    },
-  );
+      await page.waitForURL(path);
+      for (const exercise of exercises.filter(({ step }) => step === number))
+        await test.step(exercise.cell, () => doExercise(cell(page, exercise.cell), press));
+      expect(await overflow(page), path).toBe(0);
+    }
+    await press(next);
+    await page.waitForURL('mysteries/');
+    await page.goto('your-work/');
+    await expect(page.locator('one-pod-work li', { hasText: '; solved' })).toHaveCount(exercises.length);
+  });

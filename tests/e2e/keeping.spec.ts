@@ -1,9 +1,11 @@
 /** Tests the protections against losing work to a closed page, a changed port or evicted storage. */
 import { serve } from '../../src/cli/site/site-server.ts';
 import { cell, pageOf, pasteProgram, programOf } from './cell-card.ts';
-import { expect, test } from './fixtures.ts';
+import { expect, firstVisit, test } from './fixtures.ts';
 import { saveWorkAsFile } from './hands.ts';
 import { openContents } from './header.ts';
+
+test.use(firstVisit);
 
 const file = 'steps/score.ts';
 

@@ -14,8 +14,10 @@ import {
   run,
   statusOf,
 } from './cell-card.ts';
-import { expect, holdBack, stepPages, test } from './fixtures.ts';
+import { expect, firstVisit, holdBack, stepPages, test } from './fixtures.ts';
 import { saveWorkAsFile } from './hands.ts';
+
+test.use(firstVisit);
 
 const stepPath = pageOf('steps/score.ts');
 const file = 'steps/score.ts';

@@ -4,6 +4,7 @@
  */
 import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { oneThenSoak } from '../soak.ts';
+import { holdBackCompiler } from './editors.ts';
 import { collectErrors, desktop, expect, findAxeViolations, overflow, phone } from './fixtures.ts';
 import { LabPage, oneNodeProgram } from './lab-page.ts';
 import { test } from './own-pages.ts';
@@ -17,10 +18,11 @@ let errors: string[];
 test.beforeAll(async ({ browser }) => {
   standIn = await serveStandIn();
   // The pages' Content Security Policy allows the real WebContainer service, but not the stand-in.
-  const context = await browser.newContext({ bypassCSP: true });
+  const context = await browser.newContext({ bypassCSP: true, reducedMotion: 'reduce' });
   const page = await context.newPage();
   errors = collectErrors(page);
   await setWebContainerOrigin(page, standIn.origin);
+  await holdBackCompiler(page);
   lab = new LabPage(page);
   await lab.start('lab/');
 });
@@ -94,68 +96,74 @@ test('running another program serves its cluster, with its admission hook', asyn
   await expect(lab.terminal).toContainText('team: web');
 });
 
-test('a program with an error reports its position, and serves no cluster', async () => {
-  await lab.rewrite('cluster.ts', "import { Clutser } from '#engine';\n");
-  await lab.run('cluster.ts');
-  await expect(lab.status).toContainText('cluster.ts exited with code 1. Its output says why.');
-  await expect(lab.log).toContainText("cluster.ts:1:10: ImportError: '#engine' doesn't export `Clutser`.");
-  await lab.type('kubectl get nodes');
-  await expect(lab.terminal).toContainText('was refused - did you specify the right host or port?');
-});
-
-test('a program can import a package from npm install', async () => {
-  await lab.type('mkdir names && echo \'export const name = "from-a-package";\' > names/index.js');
-  await lab.type(
-    'echo \'{ "name": "names", "version": "1.0.0", "type": "module", "exports": "./index.js" }\' > names/package.json',
-  );
-  await lab.type('npm install --offline --no-audit --no-fund ./names && echo installed');
-  await expect(lab.line('installed')).toBeVisible();
-  await lab.rewrite(
-    'cluster.ts',
-    "import { Cluster } from '#engine';\nimport { name } from 'names';\nnew Cluster({ nodes: [{ name }] });\n",
-  );
-  await lab.run('cluster.ts');
-  await lab.waitForApiServer('cluster.ts');
-  await lab.type('kubectl get nodes -o name');
-  await expect(lab.terminal).toContainText('node/from-a-package');
-});
-
-test('an edited program runs after a reload, and Reset restores the original', async () => {
-  await lab.rewrite('cluster.ts', oneNodeProgram);
-  // Clicking the name of the open file must keep its editor, and with it the undo history.
-  const editor = await lab.page.locator('one-pod-lab .monaco-editor').elementHandle();
-  await lab.page.getByRole('button', { name: 'cluster.ts', exact: true }).click();
-  expect(await editor?.evaluate((element) => element.isConnected)).toBe(true);
-  await lab.type('until grep -q alone cluster.ts; do sleep 0.1; done; echo written');
-  await expect(lab.line('written')).toBeVisible();
-
-  await lab.start('lab/');
-  await expect(lab.keyboard).toBeFocused();
-  await lab.type('kubectl get nodes -o name');
-  await expect(lab.terminal).toContainText('node/alone');
-  // If the next line were typed before the prompt, its output would share a line with that prompt.
-  await expect(lab.line('❯')).toBeVisible();
-  await lab.page.getByRole('button', { name: 'Reset', exact: true }).click();
-  await lab.type('while grep -q alone cluster.ts; do sleep 0.1; done; echo restored');
-  await expect(lab.line('restored')).toBeVisible();
-  await expect(lab.page.getByRole('button', { name: 'Reset', exact: true })).toBeHidden();
-});
-
-test('after an internal error of the container, a restart brings back the programs and the terminal', async () => {
-  standIn.fail('The kernel is gone');
-  await expect(lab.status).toContainText('The WebContainer has a problem.');
-  let startShell = (): void => {};
-  const typed = new Promise<void>((resolve) => (startShell = resolve));
-  await lab.page.route(/\/bridge\/run/, async (route, request) => {
-    if (request.postDataJSON().spec.command === 'jsh') await typed;
-    await route.continue();
+// These steps are one test, because only the last one leaves the original cluster running for the other tests.
+test('the Lab runs edited programs, and recovers from errors', async () => {
+  await test.step('a program with an error reports its position, and serves no cluster', async () => {
+    await lab.rewrite('cluster.ts', "import { Clutser } from '#engine';\n");
+    await lab.run('cluster.ts');
+    await expect(lab.status).toContainText('cluster.ts exited with code 1. Its output says why.');
+    await expect(lab.log).toContainText("cluster.ts:1:10: ImportError: '#engine' doesn't export `Clutser`.");
+    await lab.type('kubectl get nodes');
+    await expect(lab.terminal).toContainText('was refused - did you specify the right host or port?');
   });
-  await lab.page.getByRole('button', { name: 'Restart the Lab' }).click();
-  await lab.waitForApiServer('cluster.ts');
-  await expect(lab.keyboard).toBeFocused();
-  await lab.type('echo early-$((6 * 7))');
-  startShell();
-  await expect(lab.terminal, 'keys from before the shell started').toContainText('early-42');
+
+  await test.step('a program can import a package from npm install', async () => {
+    await lab.clear();
+    await lab.type('mkdir names && echo \'export const name = "from-a-package";\' > names/index.js');
+    await lab.type(
+      'echo \'{ "name": "names", "version": "1.0.0", "type": "module", "exports": "./index.js" }\' > names/package.json',
+    );
+    await lab.type('npm install --offline --no-audit --no-fund ./names && echo installed');
+    await expect(lab.line('installed')).toBeVisible();
+    await lab.rewrite(
+      'cluster.ts',
+      "import { Cluster } from '#engine';\nimport { name } from 'names';\nnew Cluster({ nodes: [{ name }] });\n",
+    );
+    await lab.run('cluster.ts');
+    await lab.waitForApiServer('cluster.ts');
+    await lab.type('kubectl get nodes -o name');
+    await expect(lab.terminal).toContainText('node/from-a-package');
+  });
+
+  await test.step('an edited program runs after a reload, and Reset restores the original', async () => {
+    await lab.clear();
+    await lab.rewrite('cluster.ts', oneNodeProgram);
+    // Clicking the name of the open file must keep its editor, and with it the undo history.
+    const editor = await lab.page.locator('one-pod-lab .monaco-editor').elementHandle();
+    await lab.page.getByRole('button', { name: 'cluster.ts', exact: true }).click();
+    expect(await editor?.evaluate((element) => element.isConnected)).toBe(true);
+    await lab.type('until grep -q alone cluster.ts; do sleep 0.1; done; echo written');
+    await expect(lab.line('written')).toBeVisible();
+
+    await lab.start('lab/');
+    await expect(lab.keyboard).toBeFocused();
+    await lab.type('kubectl get nodes -o name');
+    await expect(lab.terminal).toContainText('node/alone');
+    // If the next line were typed before the prompt, its output would share a line with that prompt.
+    await expect(lab.line('❯')).toBeVisible();
+    await lab.page.getByRole('button', { name: 'Reset', exact: true }).click();
+    await lab.type('while grep -q alone cluster.ts; do sleep 0.1; done; echo restored');
+    await expect(lab.line('restored')).toBeVisible();
+    await expect(lab.page.getByRole('button', { name: 'Reset', exact: true })).toBeHidden();
+  });
+
+  await test.step('after an internal error of the container, a restart brings back the programs and the terminal', async () => {
+    await lab.clear();
+    standIn.fail('The kernel is gone');
+    await expect(lab.status).toContainText('The WebContainer has a problem.');
+    let startShell = (): void => {};
+    const typed = new Promise<void>((resolve) => (startShell = resolve));
+    await lab.page.route(/\/bridge\/run/, async (route, request) => {
+      if (request.postDataJSON().spec.command === 'jsh') await typed;
+      await route.continue();
+    });
+    await lab.page.getByRole('button', { name: 'Restart the Lab' }).click();
+    await lab.waitForApiServer('cluster.ts');
+    await expect(lab.keyboard).toBeFocused();
+    await lab.type('echo early-$((6 * 7))');
+    startShell();
+    await expect(lab.terminal, 'keys from before the shell started').toContainText('early-42');
+  });
 });
 
 test('a WebSocket that fails leaves the cluster running', async () => {

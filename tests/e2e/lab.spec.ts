@@ -105,7 +105,6 @@ test.describe('not started', () => {
 });
 
 test.describe('on a host that cannot set headers', () => {
-  test.use({ serviceWorkers: 'allow' });
   let host: RunningServer;
   test.beforeAll(async () => {
     const folder = resolve(import.meta.dirname, '../../dist');
@@ -120,22 +119,28 @@ test.describe('on a host that cannot set headers', () => {
   });
   test.afterAll(() => host?.close());
 
-  test('the Lab explains the missing headers, and a removable service worker adds them', async ({ page }) => {
-    const lab = new LabPage(page);
-    await page.goto(`${host.url}lab/`);
-    await expect(lab.status).toContainText('two headers that this server doesn’t send');
-    await expect(page.getByRole('button', { name: 'Start the Lab' })).toBeHidden();
-    await page.getByRole('button', { name: 'Add the headers with a service worker' }).click();
-    await expect(page.getByRole('button', { name: 'Start the Lab' })).toBeVisible();
-    expect(await page.evaluate(() => crossOriginIsolated)).toBe(true);
-    await page.getByRole('button', { name: 'Remove the service worker' }).click();
-    await expect(lab.status).toContainText('two headers that this server doesn’t send');
-    expect(await page.evaluate(() => crossOriginIsolated)).toBe(false);
+  test.describe(() => {
+    test.use({ serviceWorkers: 'allow' });
+    test('the Lab explains the missing headers, and a removable service worker adds them', async ({
+      page,
+    }) => {
+      const lab = new LabPage(page);
+      await page.goto(`${host.url}lab/`);
+      await expect(lab.status).toContainText('two headers that this server doesn’t send');
+      await expect(page.getByRole('button', { name: 'Start the Lab' })).toBeHidden();
+      await page.getByRole('button', { name: 'Add the headers with a service worker' }).click();
+      await expect(page.getByRole('button', { name: 'Start the Lab' })).toBeVisible();
+      expect(await page.evaluate(() => crossOriginIsolated)).toBe(true);
+      await page.getByRole('button', { name: 'Remove the service worker' }).click();
+      await expect(lab.status).toContainText('two headers that this server doesn’t send');
+      expect(await page.evaluate(() => crossOriginIsolated)).toBe(false);
+    });
   });
 
-  test.describe('with the service worker', () => {
+  // choose-runtime.spec.ts starts a WebContainer with the same service worker.
+  test.describe('with the service worker', { tag: '@soak' }, () => {
     // The pages' Content Security Policy allows the real WebContainer service, but not our stand-in.
-    test.use({ bypassCSP: true, editor: 'device' });
+    test.use({ bypassCSP: true, editor: 'device', serviceWorkers: 'allow' });
     test('the Lab and its editor work', async ({ page }) => {
       const lab = new LabPage(page);
       await page.goto(`${host.url}lab/`);

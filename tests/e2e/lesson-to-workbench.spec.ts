@@ -9,6 +9,7 @@ import { readCardText } from '../../src/build/book/card-files.ts';
 import { lessonKey, workbenches } from '../../src/explain/workbenches.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { recordedProgram, releases } from '../released/recordings.ts';
+import { fewUnlessSoak } from '../soak.ts';
 import { cell, clickTool, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
 import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';
@@ -190,7 +191,8 @@ test('old saved work with “Busy day” on moves to the workbench, and the less
 });
 
 test('old links with “Busy day” on, and an old anchor, redirect to the workbench', async ({ page }) => {
-  for (const release of releases.slice(0, 3)) {
+  // owning-card.test.ts checks which page each release's programs belong to.
+  for (const release of fewUnlessSoak(releases.slice(0, 3), 1)) {
     const code = textsOf(release.workFile).at(-1) ?? '';
     await page.goto(pageOf(LESSON) + (await encodeLink({ cell: LESSON, code })), { waitUntil: 'commit' });
     await expect(noticeOf(page, 'link')).toContainText('It doesn’t run until you press Run.');

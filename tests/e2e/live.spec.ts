@@ -1,5 +1,6 @@
 /** Tests live editing: the reader types in a step's program, and the picture updates. */
 import type { Locator, Page } from '@playwright/test';
+import { oneThenSoak } from '../soak.ts';
 import { cell, editorOf, outputOf, rewrite, run } from './cell-card.ts';
 import { chooseEditor } from './choose-editor.ts';
 import { closeUpOf, goalOf, scrollToMiddle, setControl, timeSliderOf } from './close-up-controls.ts';
@@ -48,26 +49,29 @@ async function typeWhileEditorLoads(page: Page): Promise<Locator> {
   return card;
 }
 
-test('no keystroke is lost if Monaco loads while the reader types', async ({ page }) => {
-  await chooseEditor(page, 'monaco');
-  await holdBackCompiler(page);
-  const card = await typeWhileEditorLoads(page);
-  await expect(editorOf(card)).toContainClass('monaco-editor');
-});
-
 test.describe('with warm workers', () => {
   test.use({ warmsUp: true });
 
-  test('no keystroke is lost if CodeMirror loads during typing, and each rerun gets fresh globals', async ({
-    page,
-  }) => {
-    const card = await typeWhileEditorLoads(page);
-    await page.keyboard.insertText('(globalThis.n ??= 0, globalThis.n++) + ');
-    for (const added of [10, 20, 30, 40]) {
-      await page.keyboard.insertText('10 + ');
-      await expect(card.locator('.calls')).toContainText(`→ ${added}`);
-    }
-  });
+  const editors = [
+    ['monaco', 'monaco-editor'],
+    ['codemirror', 'cm-editor'],
+  ] as const;
+  for (const [[editor, className], details] of oneThenSoak(editors))
+    test(
+      `no keystroke is lost if ${editor} loads during typing, and each rerun gets fresh globals`,
+      details,
+      async ({ page }) => {
+        await chooseEditor(page, editor);
+        await holdBackCompiler(page);
+        const card = await typeWhileEditorLoads(page);
+        await expect(editorOf(card)).toContainClass(className);
+        await page.keyboard.insertText('(globalThis.n ??= 0, globalThis.n++) + ');
+        for (const added of [10, 20, 30, 40]) {
+          await page.keyboard.insertText('10 + ');
+          await expect(card.locator('.calls')).toContainText(`→ ${added}`);
+        }
+      },
+    );
 });
 
 test('the picture and its controls follow the reader’s plugin', async ({ page }) => {
