@@ -78,6 +78,9 @@ function requiredVersionsForMember(name: string): string {
   );
 }
 
+/** The versions that each method needs. They're computed once, because a bundle has many thousands of calls. */
+const versionsByMember = new Map([...members.keys()].map((name) => [name, requiredVersionsForMember(name)]));
+
 function nameOf(node: AnyNode | null | undefined): string | undefined {
   if (node?.type === 'Identifier') return node.name;
   if (node?.type === 'MemberExpression' && !node.computed) return nameOf(node.property);
@@ -133,7 +136,7 @@ function featureUsedBy(node: AnyNode): [name: string, reason: string] | undefine
   const name = nameOf(node.callee) ?? '';
   if (node.callee.type === 'Identifier') return [name, requiredVersions(globalNamed(name))];
   if (node.callee.type !== 'MemberExpression') return undefined;
-  return [`.${name}`, requiredVersionsForMember(name)];
+  return [`.${name}`, versionsByMember.get(name) ?? ''];
 }
 
 function declaredOrTestedBy(node: AnyNode): AnyNode | null | undefined {
