@@ -2,9 +2,13 @@
  * An instructor presents the default agenda from the workshop pack, with one participant on a phone.
  * copies.spec.ts tests the projector without a class.
  */
-import { readFileSync } from 'node:fs';
-import type { Locator, Page } from '@playwright/test';
+
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import type { Locator, Page, Request } from '@playwright/test';
+import { SHOW_ITEM } from '../../src/browser/state/saved-work/agendas.ts';
 import { CONTEST_CELL } from '../../src/workshop/participant/contest.ts';
+import { isSoak } from '../soak.ts';
 import { cell, rewrite, run } from './cell-card.ts';
 import { collectErrors, expect, findAxeViolations, phone, whenReady } from './fixtures.ts';
 import { test } from './own-pages.ts';
@@ -23,12 +27,33 @@ let presenter: Page;
 let projector: Page;
 let ada: Page;
 let errors: string[][];
+/** For each of the instructor's windows, the `movedAt` of the last move that it has finished sending. */
+const sentMoves = new Map<Page, number>();
+
+function noteMove(request: Request): void {
+  if (request.url().endsWith('/api/moment'))
+    sentMoves.set(request.frame().page(), request.postDataJSON().source.movedAt);
+}
+
+/**
+ * Leaves one Pod of each app in the contest's second and third clusters, which the pages carry as JSON.
+ * Scheduling all Pods would take most of this test's time.
+ */
+function shrinkContestClusters(): void {
+  for (const path of ['workbench/score', 'projector', 'class']) {
+    const file = join(workshop.folder, 'book', path, 'index.html');
+    writeFileSync(file, readFileSync(file, 'utf8').replaceAll(/(?<=replicas: )\d+(?=\\n)/g, '1'));
+  }
+}
 
 test.beforeAll(async () => {
   room = await Room.open();
   workshop = unpackForServer();
+  if (!isSoak) shrinkContestClusters();
   address = await room.startClass(workshop.folder);
   presenter = await room.page({ viewport: { width: 1280, height: 720 } });
+  presenter.context().on('response', (response) => noteMove(response.request()));
+  presenter.context().on('requestfailed', noteMove);
   ada = await room.page({ viewport: phone });
   errors = [collectErrors(presenter), collectErrors(ada)];
 });
@@ -47,6 +72,9 @@ async function pageDownTo(label: string): Promise<void> {
   for (let hasArrived = false; !hasArrived; ) {
     hasArrived = (await next().textContent())?.includes(label) ?? false;
     await presenter.keyboard.press('PageDown');
+    // Both windows send each move. If the next move overtook one, the browser would log the server's 409.
+    const { movedAt } = await presenter.evaluate((key) => JSON.parse(localStorage[key]), SHOW_ITEM);
+    await expect.poll(() => [sentMoves.get(presenter), sentMoves.get(projector)]).toEqual([movedAt, movedAt]);
   }
 }
 
@@ -130,7 +158,7 @@ test('Page Down on the presenter’s page moves a class through the whole defaul
     await press('Enter the contest');
     await expect(column()).toContainText('1 of 1 has sent a plugin');
     await pageDownTo('Run a practice ranking');
-    await expect(slide().getByRole('row', { name: /Ada/ })).toContainText('$59.00');
+    await expect(slide().getByRole('row', { name: /Ada/ })).toContainText(isSoak ? '$59.00' : '$33.70');
   });
 
   await test.step('the finale reveals the winner, and the participant saves their work', async () => {

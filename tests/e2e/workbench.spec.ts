@@ -1,13 +1,15 @@
 /** Tests the workbench's layout, and how it explains mistakes in the reader's code. */
+import { readFileSync } from 'node:fs';
 import { workbenches } from '../../src/explain/workbenches.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { soakUnless } from '../soak.ts';
-import { editorOf, openEditor, rewrite, run } from './cell-card.ts';
+import { editorOf, openEditor, rewrite, run, runBy } from './cell-card.ts';
 import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';
-import { chooseStarter, openWorkbench } from './workbench.ts';
+import { openWorkbench } from './workbench.ts';
 
 const RETURN = 'return node.name === favorite ? 100 : 0;';
+const PACKING = readFileSync('content/cells/workbench/score/starter-1-pack.ts', 'utf8');
 const COUNTING = `let calls = 0;
 export const plugin = { name: 'Yours', score: () => Math.min(100, calls++) };`;
 const BY_AGE = `const now = Date.now();
@@ -41,12 +43,14 @@ test('at 1024 px, the Score workbench shows a custom metric, and explains a plug
   const { card, closeUp, headline, problems } = await openWorkbench(page, 'score');
 
   await test.step('a custom metric comes first, and is used in the headline', async () => {
-    await chooseStarter(page, 'Pack tightly');
-    await expect(headline).toContainText('25 of 30 days');
+    await rewrite(card, (text) => withFile(withFewDays(text), 'plugin.ts', PACKING));
+    await run(card);
     await closeUp.getByRole('button', { name: 'All metrics' }).click();
-    await closeUp.getByRole('button', { name: 'Add your own metric' }).click();
+    // Wait for the run's end. The headline changes earlier, but only a whole run is kept after an error.
+    await runBy(card, () => closeUp.getByRole('button', { name: 'Add your own metric' }).click());
     await expect(headline).toContainText('busy nodes');
-    await expect(card.getByRole('tab')).toHaveText(['plugin.ts', 'figures.ts']);
+    // score.ts has a tab because its number of days was edited.
+    await expect(card.getByRole('tab')).toHaveText(['plugin.ts', 'figures.ts', 'score.ts']);
     await expect(closeUp.locator('.figure-row summary').first()).toContainText('busy nodes');
     await closeUp.getByRole('button', { name: 'Back' }).click();
   });
