@@ -7,19 +7,31 @@ import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { bookMysteries, bookMystery } from '../../src/build/book/mysteries.ts';
 import { buildVariant } from '../../src/extras/mysteries/core/variant.ts';
-import { oneThenSoak } from '../soak.ts';
+import { isSoak, oneThenSoak } from '../soak.ts';
 import { cell, outputOf } from './cell-card.ts';
 import {
-  asReader,
   desktop,
   expect,
   findAxeViolations,
+  firstVisit,
   overflow,
   phone,
   test,
   waitForPrefetches,
 } from './fixtures.ts';
 import { fileOf, kubectl, lastAnswer, lineOf, logOf, replaceText, terminalOf } from './terminal.ts';
+
+test.use(firstVisit);
+
+/** The example for authors, without the Pods of kube-system, which each check of the goal would start again. */
+const ownMystery = readFileSync('content/pages/own-mystery.yaml', 'utf8').replace('kubeSystem: true', '');
+
+/** Serves a built-in mystery without the Pods of kube-system too, except in a soak run. */
+async function shrinkMystery(page: Page, id: string): Promise<void> {
+  if (isSoak) return;
+  const body = readFileSync(`dist/mysteries/files/${id}.json`, 'utf8').replace('"kubeSystem":true,', '');
+  await page.route(`**/mysteries/files/${id}.json*`, (route) => route.fulfill({ body }));
+}
 
 const button = (page: Page, name: string): Locator => page.getByRole('button', { name, exact: true });
 const goal = (page: Page): Locator => page.getByRole('region', { name: 'Goal' });
@@ -35,6 +47,7 @@ for (const [[name, size], details] of oneThenSoak([
       const { hints, causes, story } = buildVariant(bookMystery('stuck-pending'), 1);
       await page.setViewportSize(size);
       const [, app] = story.split('`');
+      await shrinkMystery(page, 'stuck-pending');
       await page.goto('mysteries/play/#stuck-pending/1');
       await button(page, 'Start').click();
       await expect(logOf(page)).toContainText(new RegExp(`${app}-\\S+ +0/1 +Pending`));
@@ -98,6 +111,7 @@ test('a file from a mystery’s setup can be edited, and starting over brings it
 });
 
 test('a mystery can be solved over ssh on a node', async ({ page, context }) => {
+  await shrinkMystery(page, 'says-running');
   await page.goto('mysteries/play/#says-running/2');
   await button(page, 'Start').click();
   await expect(goal(page)).toContainText('Reached: It’s the same Pod.');
@@ -184,10 +198,7 @@ test('an instructor corrects their own mystery and shares it by link, with its H
   page,
 }) => {
   const title = '<img src=x onerror=alert(1)> `<b >`';
-  const text = readFileSync('content/pages/own-mystery.yaml', 'utf8').replace(
-    /^title: .*/m,
-    `title: "${title}"`,
-  );
+  const text = ownMystery.replace(/^title: .*/m, `title: "${title}"`);
   await page.goto('mysteries/own/');
   const buffer = Buffer.from(
     `\ufeff${text.replace('difficulty: easy', 'difficulty: tricky').replace(/\r?\n/g, '\r\n')}`,
@@ -229,8 +240,8 @@ test('an instructor corrects their own mystery and shares it by link, with its H
   await expect(page.getByRole('alert')).toContainText('Part of this link is missing');
 });
 
-test.describe('with a reader’s settings', () => {
-  test.use(asReader);
+test.describe('with smooth scrolling', () => {
+  test.use({ reducedMotion: 'no-preference' });
 
   test('a class sees the instructor’s mystery first, and only the built-in ones that the instructor chose', async ({
     page,
@@ -247,9 +258,7 @@ test.describe('with a reader’s settings', () => {
     };
     await page.context().addCookies([{ name: 'one-pod-class', value: '1', url: baseURL ?? '' }]);
     await page.route('**/class/api/lesson', (route) => route.fulfill({ json: lesson }));
-    await page.route('**/class/api/mysteries/release', (route) =>
-      route.fulfill({ path: 'content/pages/own-mystery.yaml' }),
-    );
+    await page.route('**/class/api/mysteries/release', (route) => route.fulfill({ body: ownMystery }));
     await page.goto(`mysteries/play/#${hiddenMysteries[0]}`);
     await expect(page.getByRole('alert')).toContainText('Your instructor hasn’t chosen');
     await page.goto('mysteries/');

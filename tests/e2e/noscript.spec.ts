@@ -57,8 +57,11 @@ test('without JavaScript, a step opens from the contents, and its text, quiz and
   });
 });
 
-test('controls that need JavaScript are hidden', async ({ page }) => {
+test('the epilogue has a picture of the cluster, and hides the controls that need JavaScript', async ({
+  page,
+}) => {
   await page.goto('6-epilogue/');
+  await expect(page.getByRole('img', { name: /^The cluster.* Ready: 1/ })).toBeVisible();
   await expect(page.getByRole('button', { name: 'Theme' })).toBeHidden();
   await expect(page.getByText('Skip to the terminal')).toBeHidden();
   await page.setViewportSize(phone);

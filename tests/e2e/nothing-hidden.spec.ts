@@ -1,6 +1,6 @@
 /**
  * Checks that the newest output is visible, no text overlaps, and no word is split across lines. Covers each
- * kind of page at several widths, before and after a run. each-step.spec.ts covers the other steps.
+ * kind of page at several widths, before and after a run. each-step.spec.ts covers the steps.
  */
 import type { Locator, Page } from '@playwright/test';
 import { isSoak } from '../soak.ts';
@@ -42,13 +42,32 @@ async function expectLongOutput(page: Page, linesMin: number): Promise<void> {
   }).toPass();
 }
 
-test('a step’s text and output are readable at each width', async ({ page }) => {
+test('a step’s text and output are readable at each width', { tag: '@soak' }, async ({ page }) => {
   await page.goto(scorePage);
   await expectReadableRun(page, 'steps/score.ts', /^node-1 has the highest total/);
 });
 
 test('the Playground’s text and output are readable at each width', async ({ page }) => {
   await page.goto('playground/#typescript');
+
+  await test.step('the readability check detects covered output, overlapping text and split words', async () => {
+    const answer = await answerTo(page, 'get nodes');
+    const injectCss = (rules: string): Promise<void> =>
+      page.evaluate((text) => {
+        const sheet = new CSSStyleSheet();
+        sheet.replaceSync(text);
+        document.adoptedStyleSheets = [sheet];
+      }, rules);
+    await injectCss('#terminal form { position: fixed; inset: 0; background: white }');
+    expect((await inspectScreen(page, answer)).readable).toEqual([]);
+    await injectCss('.code .line { padding: 0 }');
+    expect((await inspectScreen(page)).overlaps).toContain('import / a line number');
+    await injectCss('.answer .line { inline-size: 9ch; white-space: pre-wrap }');
+    expect((await inspectScreen(page)).broken).toContain('control-plane');
+    await injectCss('');
+    await page.keyboard.press('Escape');
+  });
+
   await expectReadableRun(page, 'playground/own.ts', /^nginx 1\/1 Running/);
 
   await test.step('a laptop’s screen fits 17 lines of terminal output, or the program and the cluster map', async () => {
@@ -88,21 +107,4 @@ test('the pages without a terminal are readable at each width', async ({ page })
       await page.goto(path);
       await atEachWidth(page, () => readLines(page));
     });
-});
-
-test('the readability check detects covered output, overlapping text and split words', async ({ page }) => {
-  await page.goto('playground/#typescript');
-  const answer = await answerTo(page, 'get nodes');
-  const injectCss = (rules: string): Promise<void> =>
-    page.evaluate((text) => {
-      const sheet = new CSSStyleSheet();
-      sheet.replaceSync(text);
-      document.adoptedStyleSheets = [sheet];
-    }, rules);
-  await injectCss('#terminal form { position: fixed; inset: 0; background: white }');
-  expect((await inspectScreen(page, answer)).readable).toEqual([]);
-  await injectCss('.code .line { padding: 0 }');
-  expect((await inspectScreen(page)).overlaps).toContain('import / a line number');
-  await injectCss('.answer .line { inline-size: 9ch; white-space: pre-wrap }');
-  expect((await inspectScreen(page)).broken).toContain('control-plane');
 });

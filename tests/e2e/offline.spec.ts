@@ -1,7 +1,7 @@
 /** Tests how the book's offline copy handles altered pages, changed headers and new versions. */
 import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
+import { basename, join, resolve } from 'node:path';
 import type { Page } from '@playwright/test';
 import { writeWorker } from '../../src/build/integrations/offline.ts';
 import { type BookFiles, filesIn } from '../../src/cli/site/book-files.ts';
@@ -52,7 +52,9 @@ const start = (options: Partial<SiteServerOptions> = {}): Promise<RunningServer>
 
 /** Writes a service worker for only these files and folders, so that the book is saved in a moment. */
 async function saveOnly(...parts: readonly string[]): Promise<void> {
-  for (const part of parts) cpSync(join(dist, part), join(folder, part), { recursive: true });
+  // Leave out Monaco, which is most of the book's scripts. These tests use CodeMirror.
+  const filter = (path: string): boolean => !/^monaco-|\.worker-/.test(basename(path));
+  for (const part of parts) cpSync(join(dist, part), join(folder, part), { recursive: true, filter });
   await writeWorker(folder);
 }
 

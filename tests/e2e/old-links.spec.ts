@@ -5,8 +5,10 @@
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { isSoak } from '../soak.ts';
 import { cell, outputOf, run } from './cell-card.ts';
-import { desktop, expect, phone, test } from './fixtures.ts';
+import { desktop, expect, firstVisit, phone, test } from './fixtures.ts';
 import { mapCaptionOf } from './run-column.ts';
+
+test.use(firstVisit);
 
 // One step is enough here. built-pages.spec.ts checks that every step has these three anchors.
 test('a step’s anchors on its chapter’s page lead to the step’s page', async ({ page }) => {

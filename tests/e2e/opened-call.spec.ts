@@ -1,5 +1,7 @@
 /** Tests the panel that shows one call of a plugin or a hook, on a step and on a workbench. */
+import { isSoak } from '../soak.ts';
 import { cell, outputOf, rewrite, run } from './cell-card.ts';
+import { withFewDays } from './few-days.ts';
 import { expect, test } from './fixtures.ts';
 import { scorePage } from './run-column.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
@@ -45,13 +47,15 @@ test('the Score workbench lists a plugin’s calls by day and Pod, and shows lon
 }) => {
   const { card, problems } = await openWorkbench(page, 'score');
   await rewrite(card, (text) =>
-    text.replace("'none'", "'node-2'").replace(RETURN, 'console.log(pod, node, state); $&'),
+    (isSoak ? text : withFewDays(text))
+      .replace("'none'", "'node-2'")
+      .replace(RETURN, 'console.log(pod, node, state); $&'),
   );
   await run(card);
   await expect(problems).toBeHidden();
   await card.getByRole('button', { name: 'Calls and logs' }).click();
   const calls = page.getByRole('region', { name: 'Calls and logs' });
-  await calls.getByRole('combobox', { name: 'Day' }).selectOption({ label: '30' });
+  await calls.getByRole('combobox', { name: 'Day' }).selectOption({ label: isSoak ? '30' : '2' });
   await calls.getByRole('combobox', { name: 'Pod' }).selectOption({ label: 'web-1' });
   await expect(calls.getByRole('heading')).toContainText('for web-1.');
   await expect(calls.locator('pre')).toContainText('metadata');

@@ -39,6 +39,19 @@ test('a page boots one WebContainer, which all callers share', async ({ page }) 
     { kind: 'starting', words: 'Connected to StackBlitz. Node.js is starting.' },
     { kind: 'running' },
   ]);
+
+  await test.step('a WebContainer reuses one Node.js process for all programs, and accepts long kubectl commands', async () => {
+    const pid = { files: { 'cell.ts': "import process from 'node:process';\nconsole.log(process.pid);" } };
+    const [first] = logs(await run(page, pid));
+
+    const long = `run ${'x'.repeat(10_000)}`;
+    const cluster = { files: { 'cell.ts': "import { Cluster } from '#engine';\nnew Cluster();" } };
+    const { commands } = await run(page, { ...cluster, kubectl: [long] });
+    expect(commands).toMatchObject([{ stdout: `ran ${long}\n` }]);
+
+    expect(logs(await run(page, { files: { 'cell.ts': 'for (;;);' }, timeoutMs: 300 }))).toEqual([]);
+    expect(logs(await run(page, pid))).toEqual([first]);
+  });
 });
 
 test('the site’s API key is sent, and the error for a rejected key names the origin to allow', async ({
@@ -71,21 +84,4 @@ test('without raw terminal mode, programs use the fallback runner, and long comm
     { stdout: `ran ${long}\n` },
   ]);
   await standIn.close();
-});
-
-test('a WebContainer reuses one Node.js process for all programs, and accepts long kubectl commands', async ({
-  page,
-}) => {
-  await site.open(page, site.isolated);
-  await boot(page);
-  const pid = { files: { 'cell.ts': "import process from 'node:process';\nconsole.log(process.pid);" } };
-  const [first] = logs(await run(page, pid));
-
-  const long = `run ${'x'.repeat(10_000)}`;
-  const cluster = { files: { 'cell.ts': "import { Cluster } from '#engine';\nnew Cluster();" } };
-  const { commands } = await run(page, { ...cluster, kubectl: [long] });
-  expect(commands).toMatchObject([{ stdout: `ran ${long}\n` }]);
-
-  expect(logs(await run(page, { files: { 'cell.ts': 'for (;;);' }, timeoutMs: 300 }))).toEqual([]);
-  expect(logs(await run(page, pid))).toEqual([first]);
 });

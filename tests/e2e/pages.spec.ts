@@ -3,10 +3,10 @@
 import { site } from '../../src/explain/site.ts';
 import { isSoak, oneThenSoak, soakUnless } from '../soak.ts';
 import {
-  asReader,
   desktop,
   expect,
   findClippedTexts,
+  firstVisit,
   onePageOfEachKind,
   overflow,
   pages,
@@ -19,7 +19,7 @@ import {
 import { openContents } from './header.ts';
 import { expectSteadyOnDesktop, expectSteadyOnPhone } from './steady-page.ts';
 
-test.use(asReader);
+test.use(firstVisit);
 
 const title = 'no clipped text, layout shifts or requests to other hosts';
 
@@ -31,18 +31,20 @@ const layouts = [
   '6-epilogue/',
 ];
 
-// each-step.spec.ts runs this phone check on the steps' pages.
-for (const path of pages)
-  test(`/${path} on phone: ${title}`, soakUnless(layouts.includes(path)), ({ page }) =>
-    expectSteadyOnPhone(page, path),
-  );
+test.describe('with animations', () => {
+  test.use({ editor: 'device', reducedMotion: 'no-preference' });
 
-for (const path of [...pages, ...stepPages])
-  test(
-    `/${path} on desktop: ${title}`,
-    soakUnless(['', '3-handoff/score/', 'playground/'].includes(path)),
-    ({ page }) => expectSteadyOnDesktop(page, path),
-  );
+  // each-step.spec.ts runs this phone check on the steps' pages.
+  for (const path of pages)
+    test(`/${path} on phone: ${title}`, soakUnless(layouts.includes(path)), ({ page }) =>
+      expectSteadyOnPhone(page, path),
+    );
+
+  for (const path of [...pages, ...stepPages])
+    test(`/${path} on desktop: ${title}`, soakUnless(['', '3-handoff/score/'].includes(path)), ({ page }) =>
+      expectSteadyOnDesktop(page, path),
+    );
+});
 
 // a11y.spec.ts checks the smallest width.
 test('the reference pages don’t overflow horizontally', { tag: '@soak' }, async ({ page }) => {

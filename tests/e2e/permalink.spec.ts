@@ -2,6 +2,7 @@
  * Tests permalinks, which hold a cell's code, seed, runtime and "moment" (the position on the run's map).
  * Linked code counts as someone else's, so it isn't run automatically.
  */
+
 import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { decodeLink, encodeLink, type Link } from '../../src/browser/widgets/permalink/link.ts';
@@ -17,8 +18,11 @@ import {
   run,
   statusOf,
 } from './cell-card.ts';
-import { expect, holdBack, test } from './fixtures.ts';
+import { expect, firstVisit, holdBack, test } from './fixtures.ts';
+import { openPage } from './own-pages.ts';
 import { goToEvent, mapCaptionOf, openMap, quietNodes, scrubberOf } from './run-column.ts';
+
+test.use(firstVisit);
 
 const stepPath = pageOf('handoff/scores.ts');
 const file = 'handoff/scores.ts';
@@ -73,8 +77,7 @@ test('a permalink restores the code, seed and map position in another browser', 
     const link = await linkOf(page);
     expect(link).toContain('#v1.d.');
 
-    const context = await browser.newContext();
-    const otherPage = await context.newPage();
+    const otherPage = await openPage(browser);
     await otherPage.goto(link);
     const shown = cell(otherPage, file);
     await expect(shown.locator('.notice')).toContainText('someone else wrote, the seed 7 and a moment');
@@ -90,7 +93,7 @@ test('a permalink restores the code, seed and map position in another browser', 
     await expect(otherPage.locator('[data-notice="place"]')).toHaveCount(0);
     await shown.getByRole('button', { name: 'Tools', exact: true }).click();
     await expect(shown.getByLabel('Seed')).toHaveValue('7');
-    await context.close();
+    await otherPage.context().close();
   });
 
   await test.step('an empty seed field means the default seed', async () => {
@@ -100,7 +103,7 @@ test('a permalink restores the code, seed and map position in another browser', 
   });
 });
 
-test('a permalink’s map position still opens if the run has changed since the link was made', async ({
+test('a permalink still opens if its run has changed, or if it was made in another runtime', async ({
   page,
 }) => {
   const binding = { step: 15, kind: 'pod.bound', object: 'default/nginx', ordinal: 1 };
@@ -127,6 +130,16 @@ test('a permalink’s map position still opens if the run has changed since the 
     await expect(card.locator('.result .sentence')).toContainText('instead of node-1');
     await expect(scrubberOf(page)).toHaveAttribute('aria-valuetext', 'Ready');
     await expect(card.locator('[data-notice="place"]')).toContainText('at the nearest one');
+  });
+
+  await test.step('a link that asks for a WebContainer offers one, but doesn’t start it', async () => {
+    await openLink(page, { cell: file, runtime: 'webcontainer' });
+    const card = cell(page, file);
+    await expect(card.locator('.notice').getByRole('button', { name: 'Use a WebContainer' })).toBeVisible();
+    await run(card);
+    await expect(statusOf(card)).toHaveText('Ran');
+    await expect(page.locator('iframe')).toHaveCount(1);
+    await expect(page.locator('iframe[title="Where programs run"]')).toBeAttached();
   });
 });
 
@@ -192,14 +205,4 @@ test('links without code open their program, or explain what’s wrong', async (
       await page.goto(stepPath + hash);
       await expect(page.locator('main .link-error[role="alert"]')).toContainText(message);
     });
-
-  await test.step('a link that asks for a WebContainer offers one, but doesn’t start it', async () => {
-    await openLink(page, { cell: file, runtime: 'webcontainer' });
-    const card = cell(page, file);
-    await expect(card.locator('.notice').getByRole('button', { name: 'Use a WebContainer' })).toBeVisible();
-    await run(card);
-    await expect(statusOf(card)).toHaveText('Ran');
-    await expect(page.locator('iframe')).toHaveCount(1);
-    await expect(page.locator('iframe[title="Where programs run"]')).toBeAttached();
-  });
 });

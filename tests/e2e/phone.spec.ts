@@ -89,8 +89,22 @@ test('text fields outside the steps don’t zoom or autocorrect, and “Copy lin
     });
 });
 
-test('a step stays usable with Safari’s on-screen keyboard open', async ({ page }) => {
-  await page.goto(scorePage);
+test('a step is usable while it loads, and with Safari’s on-screen keyboard open', async ({ page }) => {
+  const release = await holdBack(page, /connect-close-up/);
+  await page.goto(scorePage, { waitUntil: 'load' });
+
+  await test.step('the card has its controls before the picture’s code arrives, so the program doesn’t move', async () => {
+    const controls = page.locator('.card-controls');
+    const favorite = controls.getByRole('slider', { name: 'Favorite' });
+    await favorite.press('End');
+    await page.evaluate(() => document.fonts.ready);
+    const before = await controls.boundingBox();
+    release();
+    await expect(sideOf(await liveCloseUp(page), 'Edited')).toHaveAttribute('aria-pressed', 'true');
+    await expect(favorite).toHaveAttribute('aria-valuetext', 'node-3');
+    expect((await controls.boundingBox())?.height).toBe(before?.height);
+  });
+
   const [card, closeUp] = [cell(page, 'steps/score.ts'), await closeUpOf(page)];
 
   await test.step('the terminal’s prompt stays above the keyboard', async () => {
@@ -155,30 +169,6 @@ for (const how of ['covers', 'shrinks'])
     await expect(page.getByRole('button', { name: 'Result', exact: true })).toBeVisible();
   });
 
-test('the card has its controls before the picture’s code arrives, so the program doesn’t move', async ({
-  page,
-}) => {
-  const release = await holdBack(page, /connect-close-up/);
-  await page.goto(scorePage, { waitUntil: 'load' });
-  const controls = page.locator('.card-controls');
-  const favorite = controls.getByRole('slider', { name: 'Favorite' });
-  await favorite.press('End');
-  await page.evaluate(() => document.fonts.ready);
-  const before = await controls.boundingBox();
-  release();
-  await expect(sideOf(await liveCloseUp(page), 'Edited')).toHaveAttribute('aria-pressed', 'true');
-  await expect(favorite).toHaveAttribute('aria-valuetext', 'node-3');
-  expect((await controls.boundingBox())?.height).toBe(before?.height);
-});
-
-test('a card’s “Copy link” writes to the clipboard during the click, as Safari requires', async ({
-  page,
-}) => {
-  await page.goto(scorePage);
-  await clickTool(cell(page, 'steps/score.ts'), 'Copy link');
-  await expectCopiedLink(page);
-});
-
 for (const [path, details] of oneThenSoak(['2-gate/mutating-admission/', scorePage]))
   test(
     `/${path}: the pinned picture doesn’t cover the suggested change, and the card works after it`,
@@ -198,6 +188,11 @@ for (const [path, details] of oneThenSoak(['2-gate/mutating-admission/', scorePa
         await expect(statusOf(card)).toHaveText('Ran with your change');
         const [status, menu] = await Promise.all([statusOf(card).boundingBox(), menuOf(card).boundingBox()]);
         expect(status?.y).toBeGreaterThanOrEqual(menu?.y ?? Number.NaN);
+      });
+
+      await test.step('a card’s “Copy link” writes to the clipboard during the click, as Safari requires', async () => {
+        await clickTool(card, 'Copy link');
+        await expectCopiedLink(page);
       });
 
       await test.step('typing over syntax-highlighted text leaves the rest of its line alone', async () => {

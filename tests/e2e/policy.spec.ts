@@ -1,7 +1,11 @@
 /** Tests the pages' own Content Security Policy, and the error shown if the server sends a stricter one. */
+
 import type { Page } from '@playwright/test';
+import { soakUnless } from '../soak.ts';
 import { pageOf } from './cell-card.ts';
-import { expect, test } from './fixtures.ts';
+import { expect, firstVisit, test } from './fixtures.ts';
+
+test.use(firstVisit);
 
 const stepPath = pageOf('steps/score.ts');
 
@@ -46,20 +50,25 @@ for (const [policy, directive] of [
   ["worker-src 'none'", "worker-src 'none'"],
   ["connect-src 'none'", "connect-src 'none'"],
 ] as const) {
-  test(`if the server sends ${policy}, a cell names the directive that blocks it`, async ({
-    page,
-    consoleErrors,
-  }) => {
-    await serveWithPolicy(page, policy);
-    await page.goto(stepPath);
-    const card = scores(page);
-    await card.getByRole('button', { name: 'Run', exact: true }).click();
-    const output = card.locator('[data-part="output"]');
-    await expect(output).toContainText("Programs can't run here. The server sends a Content-Security-Policy");
-    await expect(output).toContainText(directive);
-    await page.unrouteAll({ behavior: 'ignoreErrors' });
-    // Close the page first. Once idle, it loads more files, which the policy may block too.
-    await page.close();
-    consoleErrors.length = 0;
-  });
+  // The policy with `default-src` blocks the same script.
+  const details = soakUnless(!policy.startsWith('script-src'));
+  test(
+    `if the server sends ${policy}, a cell names the directive that blocks it`,
+    details,
+    async ({ page, consoleErrors }) => {
+      await serveWithPolicy(page, policy);
+      await page.goto(stepPath);
+      const card = scores(page);
+      await card.getByRole('button', { name: 'Run', exact: true }).click();
+      const output = card.locator('[data-part="output"]');
+      await expect(output).toContainText(
+        "Programs can't run here. The server sends a Content-Security-Policy",
+      );
+      await expect(output).toContainText(directive);
+      await page.unrouteAll({ behavior: 'ignoreErrors' });
+      // Close the page first. Once idle, it loads more files, which the policy may block too.
+      await page.close();
+      consoleErrors.length = 0;
+    },
+  );
 }

@@ -1,4 +1,5 @@
 import type { Locator } from '@playwright/test';
+import { oneThenSoak } from '../soak.ts';
 import { cell, codeOf, editorOf, pageOf } from './cell-card.ts';
 import {
   closeUpOf,
@@ -54,6 +55,20 @@ test('picture controls used while reading only change the program once the reade
     await expect(closeUp).toContainText('1 of 4 nodes passes');
     await page.evaluate(() => scrollBy(0, 40));
     await expect(closeUp).toContainText('3 of 4 nodes pass');
+  });
+
+  await test.step('the terminal switches to the cluster of the what-if in view, unless a command has changed its cluster', async () => {
+    const lastWhatIf = page.locator('.what-if').last();
+    await scrollToMiddle(lastWhatIf);
+    await lastWhatIf.locator('.ask button').click();
+    await kubectl(page, 'get pods');
+    await expect(lastAnswer(page)).toContainText('Pending');
+    await scrollToMiddle(cell(page, FILTER));
+    await kubectl(page, 'run mine --image nginx');
+    await expect(lastAnswer(page)).toContainText('created');
+    await scrollToMiddle(lastWhatIf);
+    await kubectl(page, 'get pods');
+    await expect(lastAnswer(page)).toContainText(/mine.*nginx +\d\/1 +(?:ContainerCreating|Running)/s);
   });
 });
 
@@ -186,51 +201,35 @@ test('a step’s task list keeps the reader’s code between tasks, and their pr
   await expect(tasks).toContainText('2 of 2 tasks done');
 });
 
-test('the terminal switches to the cluster of the what-if in view, unless a command has changed its cluster', async ({
-  page,
-}) => {
-  await page.goto(pageOf(FILTER));
-  await liveCloseUp(page);
-  const whatIf = page.locator('.what-if').last();
-  await scrollToMiddle(whatIf);
-  await whatIf.locator('.ask button').click();
-  await kubectl(page, 'get pods');
-  await expect(lastAnswer(page)).toContainText('Pending');
-  await scrollToMiddle(cell(page, FILTER));
-  await kubectl(page, 'run mine --image nginx');
-  await expect(lastAnswer(page)).toContainText('created');
-  await scrollToMiddle(whatIf);
-  await kubectl(page, 'get pods');
-  await expect(lastAnswer(page)).toContainText(/mine.*nginx +\d\/1 +(?:ContainerCreating|Running)/s);
-});
+for (const [path, details] of oneThenSoak([pageOf(FILTER), 'embed/filter/v2/']))
+  test(
+    `/${path}: Play and a control take effect even if used before the picture’s code has loaded`,
+    details,
+    async ({ page }) => {
+      const release = await holdBack(page, /_astro\/filter\..*\.js/);
+      await page.goto(path, { waitUntil: 'load' });
+      if (path === pageOf(FILTER))
+        await test.step('printing a step shows the picture’s last stop', async () => {
+          await page.emulateMedia({ media: 'print' });
+          await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
+          await expect(page.locator('one-pod-close-up figure:visible')).toContainText('3 of 4 nodes pass');
+          await page.evaluate(() => dispatchEvent(new Event('afterprint')));
+          await expect(page.locator('one-pod-close-up figure')).toHaveCount(1);
+          await page.emulateMedia({ media: 'screen' });
+        });
+      const closeUp = page.locator('figure.close-up');
+      await closeUp.getByRole('button', { name: 'Play', exact: true }).click();
+      release();
+      await expect(timeSliderOf(closeUp)).not.toHaveAttribute('aria-valuenow', '0');
 
-for (const path of [pageOf(FILTER), 'embed/filter/v2/'])
-  test(`/${path}: Play and a control take effect even if used before the picture’s code has loaded`, async ({
-    page,
-  }) => {
-    const release = await holdBack(page, /_astro\/filter\..*\.js/);
-    await page.goto(path, { waitUntil: 'load' });
-    if (path === pageOf(FILTER))
-      await test.step('printing a step shows the picture’s last stop', async () => {
-        await page.emulateMedia({ media: 'print' });
-        await page.evaluate(() => dispatchEvent(new Event('beforeprint')));
-        await expect(page.locator('one-pod-close-up figure:visible')).toContainText('3 of 4 nodes pass');
-        await page.evaluate(() => dispatchEvent(new Event('afterprint')));
-        await expect(page.locator('one-pod-close-up figure')).toHaveCount(1);
-        await page.emulateMedia({ media: 'screen' });
-      });
-    const closeUp = page.locator('figure.close-up');
-    await closeUp.getByRole('button', { name: 'Play', exact: true }).click();
-    release();
-    await expect(timeSliderOf(closeUp)).not.toHaveAttribute('aria-valuenow', '0');
-
-    await showControls(closeUp);
-    const releaseAgain = await holdBack(page, /_astro\/filter\..*\.js/);
-    await page.reload({ waitUntil: 'load' });
-    await closeUp.getByRole('slider', { name: 'CPUs' }).press('End');
-    releaseAgain();
-    await expect(closeUp).toContainText('0/4 nodes are available');
-  });
+      await showControls(closeUp);
+      const releaseAgain = await holdBack(page, /_astro\/filter\..*\.js/);
+      await page.reload({ waitUntil: 'load' });
+      await closeUp.getByRole('slider', { name: 'CPUs' }).press('End');
+      releaseAgain();
+      await expect(closeUp).toContainText('0/4 nodes are available');
+    },
+  );
 
 test('on the projector, the W key cycles through the what-ifs’ changed lines, and a control edits the program', async ({
   page,

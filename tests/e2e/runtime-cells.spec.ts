@@ -1,6 +1,6 @@
 /**
  * Checks that the book's programs give the same output and trace in a browser as in Node.js, byte for byte.
- * This runs the first program of each folder, and tests/content runs all of them in Node.js.
+ * A soak runs the first program of each folder, and tests/content runs all of them in Node.js.
  */
 import { readFileSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
@@ -9,7 +9,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { readProgramAt, runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { needsNode } from '../../src/runtime/needs-node.ts';
 import { soakUnless } from '../soak.ts';
-import { outputs } from './runtime-contract.ts';
+import { logs, outputs } from './runtime-contract.ts';
 import { type RuntimeSite, run, startRuntimeSite } from './runtime-site.ts';
 import { expectSameBytes, lastTrace } from './traces.ts';
 
@@ -31,6 +31,18 @@ const cells = (await readdir(folder, { recursive: true }))
 
 const samples = cells.filter((file, index) => dirname(file) !== dirname(cells[index - 1] ?? ''));
 
+/** The folders whose sample always runs in the sandbox. Together, they use each component of the engine. */
+const ALWAYS_RUN = ['client', 'gate', 'handoff', 'first-breath', 'life', 'plugins'];
+
+const withDateAndNote = `import { Cluster } from '#engine';
+console.log(new Date().toISOString());
+const cluster = new Cluster();
+await cluster.sleep('10s');
+console.log(new Date().toISOString());
+const securityContext = { supplementalGroupsPolicy: 'Merge' };
+const spec = { securityContext, containers: [{ name: 'a', image: 'nginx' }] };
+await cluster.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, spec });`;
+
 // Run all tests in one worker, so that they can share a page.
 test.describe.configure({ mode: 'default' });
 
@@ -50,14 +62,26 @@ for (const kind of ['sandbox', 'webcontainer'] as const) {
     });
     test.afterAll(() => page?.close());
 
-    for (const [index, file] of samples.entries()) {
-      test(file, soakUnless(kind === 'sandbox' || index === 0), async () => {
-        const built = await runAtBuild(join(folder, file), { root });
-        const result = await run(page, await readProgramAt(root, join(folder, file)));
-        expect(outputs(result)).toEqual(built.outputs);
-        expectSameBytes(lastTrace(result), built.trace);
-        expect(result.exit).toBe(0);
-      });
+    for (const file of samples) {
+      test(
+        file,
+        soakUnless((kind === 'sandbox' ? ALWAYS_RUN : ['gate']).includes(dirname(file))),
+        async () => {
+          const built = await runAtBuild(join(folder, file), { root });
+          const result = await run(page, await readProgramAt(root, join(folder, file)));
+          expect(outputs(result)).toEqual(built.outputs);
+          expectSameBytes(lastTrace(result), built.trace);
+          expect(result.exit).toBe(0);
+        },
+      );
     }
+
+    test('Date reads the cluster’s clock, and a field that isn’t simulated gets a note', async () => {
+      expect(logs(await run(page, { files: { 'cell.ts': withDateAndNote }, timeoutMs: 30_000 }))).toEqual([
+        '2026-11-23T21:24:28.000Z',
+        '2026-11-23T21:24:38.000Z',
+        expect.stringContaining("doesn't simulate securityContext.supplementalGroupsPolicy in a Pod"),
+      ]);
+    });
   });
 }

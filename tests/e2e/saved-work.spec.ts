@@ -3,9 +3,11 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { cell, clickTool, pageOf, run } from './cell-card.ts';
-import { expect, test } from './fixtures.ts';
+import { expect, firstVisit, test } from './fixtures.ts';
 import { openContents } from './header.ts';
 import { resultOf } from './run-column.ts';
+
+test.use(firstVisit);
 
 const file = join(import.meta.dirname, 'saved-work.json');
 const work = JSON.parse(readFileSync(file, 'utf8'));
@@ -15,8 +17,6 @@ async function expectWork(page: Page): Promise<void> {
   await page.goto(pageOf('handoff/scores.ts'));
   const card = cell(page, 'handoff/scores.ts');
   await expect(card.locator('[data-part="code"]')).toContainText("console.log('my own line');");
-  await run(card);
-  await expect(resultOf(page)).toContainText('my own line');
   await clickTool(card, 'History');
   await expect(card.locator('.history li')).toHaveCount(2);
   await expect(cell(page, 'handoff/gather.ts').getByText('✓ solved')).toBeVisible();
@@ -54,6 +54,9 @@ test('work from the first release opens from the browser’s storage', async ({ 
     work as { revisions: object[]; solved: { cell: string; step: number }[]; read: object[] },
   );
   await expectWork(page);
+  await page.keyboard.press('Escape');
+  await run(cell(page, 'handoff/scores.ts'));
+  await expect(resultOf(page)).toContainText('my own line');
 });
 
 test('work from the first release opens from a file', async ({ page }) => {

@@ -2,11 +2,13 @@
  * Tests the projector's slides: their pictures' controls, the code frame, and the sandbox's isolation under
  * this page's looser Content Security Policy.
  */
+
 import type { Page } from '@playwright/test';
 import { buildPolicy } from '../../src/build/book/content-security-policy.ts';
 import { FIRST_RUN } from '../../src/runtime/assets.ts';
 import { inlineScript } from '../../src/runtime/sandbox/frame-document.ts';
 import { serveListener } from '../runtime/webcontainer/standin/servers.ts';
+import { isSoak } from '../soak.ts';
 import { cell, codeOf, outputOf, pageOf, pasteProgram, run } from './cell-card.ts';
 import { setControl } from './close-up-controls.ts';
 import { expect, test } from './fixtures.ts';
@@ -15,6 +17,12 @@ import { createAttacks } from './hostile/attacks.ts';
 import { startRuntimeSite } from './runtime-site.ts';
 
 const SCORE = 'steps/score.ts';
+
+/**
+ * Matches the attacks that a page's permission to frame the site could help: those on the site, on the page,
+ * on frames and with markup. hostile.spec.ts runs all attacks under the sandbox's own policy.
+ */
+const ABOUT_FRAMES = /site|page|frame|navigation|HTML|^fetch$/;
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -105,7 +113,7 @@ test('only the projector and the presenter may frame the book, and the projector
     await page.addScriptTag({ url: '/page.js', type: 'module' });
     await prepareAttackTargets(page);
     for (const attack of createAttacks(listener.origin, origin).filter(({ endless }) => !endless))
-      await expectHarmless(page, attack, listener.hits);
+      if (isSoak || ABOUT_FRAMES.test(attack.name)) await expectHarmless(page, attack, listener.hits);
     // The browser logs each request that it blocks.
     consoleErrors.length = 0;
   } finally {

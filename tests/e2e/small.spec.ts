@@ -14,10 +14,12 @@ import { challengeKey, coursePages, YOUR_CLUSTER } from '../../src/explain/cours
 import { ClassRequests } from '../../src/workshop/server/class-requests.ts';
 import { ClassStore } from '../../src/workshop/server/class-store.ts';
 import { serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
+import { soakUnless } from '../soak.ts';
 import { useBrowser } from './browsers/use-browser.ts';
 import { cell, clickTool, codeOf, outputOf, programOf, rewrite, run, runBy, statusOf } from './cell-card.ts';
 import { openResults } from './class-view.ts';
 import { expect, findAxeViolations, phone, setRunLimit, test } from './fixtures.ts';
+import { openPage } from './own-pages.ts';
 import { chooseRuntime, closeAfterPage, menuOf, setWebContainerOrigin } from './runtime-menu.ts';
 
 const [SCHEDULER, MACHINE] = ['8-small/scheduler/', '8-small/your-machine/'];
@@ -251,7 +253,7 @@ test('an instructor hands out a cluster, sees a solved challenge, and projects t
     strictPort: true,
     middleware: classRequests,
   });
-  const ana = await browser.newPage({ serviceWorkers: 'block' });
+  const ana = await openPage(browser, { serviceWorkers: 'block' });
   try {
     await openResults(page, `${server.url}class/#key=key`);
     await expect(page.getByText('No one has joined yet.')).toBeVisible();
@@ -297,7 +299,7 @@ test('an instructor hands out a cluster, sees a solved challenge, and projects t
     // Close the page first. It polls the class server, and would log an error once that's gone.
     await page.close();
   } finally {
-    await ana.close();
+    await ana.context().close();
     await server.close();
   }
 });
@@ -331,14 +333,18 @@ test.describe('in a WebContainer', () => {
   test.use({ bypassCSP: true });
 
   for (const [path, lacks] of [['fast'], ['plain', 'threads']] as const)
-    test(`the course’s control plane runs with the ${path} runner`, async ({ page }) => {
-      const standIn = await serveStandIn({ lacks });
-      await setWebContainerOrigin(page, standIn.origin);
-      await page.goto(SCHEDULER);
-      const card = cell(page, 'small/kubelet.ts');
-      await runBy(card, () => chooseRuntime(card, 'WebContainer'));
-      await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
-      await expect(card.locator('.result .tray').first()).toHaveText('node-1nginx Running');
-      await closeAfterPage(page, standIn);
-    });
+    test(
+      `the course’s control plane runs with the ${path} runner`,
+      soakUnless(path === 'fast'),
+      async ({ page }) => {
+        const standIn = await serveStandIn({ lacks });
+        await setWebContainerOrigin(page, standIn.origin);
+        await page.goto(SCHEDULER);
+        const card = cell(page, 'small/kubelet.ts');
+        await runBy(card, () => chooseRuntime(card, 'WebContainer'));
+        await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
+        await expect(card.locator('.result .tray').first()).toHaveText('node-1nginx Running');
+        await closeAfterPage(page, standIn);
+      },
+    );
 });

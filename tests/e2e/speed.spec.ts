@@ -4,12 +4,11 @@
  */
 import type { Locator, Page } from '@playwright/test';
 import { closeUpOf, liveCloseUp, setControl } from './close-up-controls.ts';
-import { asReader, expect, test, waitForPrefetches } from './fixtures.ts';
+import { expect, firstVisit, test, waitForPrefetches } from './fixtures.ts';
 import { openMap, playerOf, scorePage } from './run-column.ts';
 import { kubectl, lastAnswer } from './terminal.ts';
 
-// With reduced motion, a picture jumps to the end of each new run.
-test.use({ ...asReader, reducedMotion: 'reduce' });
+test.use(firstVisit);
 
 declare global {
   interface Window {
@@ -34,13 +33,19 @@ function logWorkers(): void {
   };
 }
 
-test('a worker can be reused after a program that loads parts of the engine on demand', async ({ page }) => {
-  const log: string[] = [];
-  page.on('console', (message) => message.text().startsWith('worker ') && log.push(message.text()));
-  await page.addInitScript(logWorkers);
-  await page.goto('7-life/rollout/');
-  await setControl(await closeUpOf(page), 'preStopSeconds', 5, 'mouse');
-  await expect.poll(() => log.slice(0, 2)).toEqual(['worker started', 'worker started']);
+test.describe('with warmed-up workers', () => {
+  test.use({ warmsUp: true });
+
+  test('a worker can be reused after a program that loads parts of the engine on demand', async ({
+    page,
+  }) => {
+    const log: string[] = [];
+    page.on('console', (message) => message.text().startsWith('worker ') && log.push(message.text()));
+    await page.addInitScript(logWorkers);
+    await page.goto('7-life/rollout/');
+    await setControl(await closeUpOf(page), 'preStopSeconds', 5, 'mouse');
+    await expect.poll(() => log.slice(0, 2)).toEqual(['worker started', 'worker started']);
+  });
 });
 
 function tapSandboxPort(): void {

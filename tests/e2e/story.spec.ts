@@ -133,6 +133,36 @@ test('an uploaded UTF-16 manifest runs, and its share link omits Secret values a
   await button(friend, 'Run this story').click();
   await expectAtScene(friend, 'bind');
   await expect(scene(friend, 'store')).toContainText('pod/shop created');
+
+  await friend.close();
+
+  await test.step('the summary of a pasted manifest links to its lines and the Playground, and can toggle the assumed node size', async () => {
+    await button(scene(page, 'title'), 'Edit your YAML').click();
+    const spec = '{containers: [{name: app, image: nginx, resources: {requests: {cpu: 4}}}]}';
+    const field = page.getByRole('dialog').getByRole('textbox');
+    await field.fill(`\`\`\`yaml\napiVersion: v1\nkind: Pod\nmetadata: {name: app}\nspec: ${spec}\n\`\`\``);
+    await button(page, 'Run it').click();
+    const summary = page.locator('.summary');
+    await expect(summary).toContainText('Pod app: Ready.');
+    await button(summary, 'Line 3').click();
+    await expect
+      .poll(() =>
+        field.evaluate((each: HTMLTextAreaElement) =>
+          each.value.slice(each.selectionStart, each.selectionEnd),
+        ),
+      )
+      .toBe('kind: Pod');
+    await button(page, 'Close').click();
+    const size = summary.getByRole('checkbox', { name: /4 CPUs/ });
+    await size.uncheck();
+    await expect(summary).toContainText(/3 nodes don.t have enough CPU/);
+    await size.check();
+    await expect(summary).toContainText('Pod app: Ready.');
+    await page.getByRole('link', { name: /^Open the Playground/ }).click();
+    await page.waitForURL(/playground/);
+    await expect(page.getByRole('textbox', { name: 'your.yaml' })).toContainText('cpu: 4');
+    await expect(page.locator('one-pod-terminal')).toContainText('pod/app created');
+  });
 });
 
 test('a webhook and a plugin saved by an earlier version (commit 990543a0) still run', async ({ page }) => {
@@ -144,36 +174,6 @@ test('a webhook and a plugin saved by an earlier version (commit 990543a0) still
   await expect(scene(page, 'process')).toContainText(`Your webhook’s ${recordedStory.pod.containers[1]}`);
   await page.getByRole('switch', { name: 'Add the edited plugin' }).check();
   await expect(scene(page, 'bind')).toContainText(`The stored Pod names ${recordedStory.pod.node}`);
-});
-
-test('the summary of a pasted manifest links to its lines and the Playground, and can toggle the assumed node size', async ({
-  page,
-}) => {
-  await page.goto('');
-  await button(page, EXAMPLES).click();
-  await button(page, 'Your own YAML').click();
-  const spec = '{containers: [{name: app, image: nginx, resources: {requests: {cpu: 4}}}]}';
-  const field = page.getByRole('dialog').getByRole('textbox');
-  await field.fill(`\`\`\`yaml\napiVersion: v1\nkind: Pod\nmetadata: {name: app}\nspec: ${spec}\n\`\`\``);
-  await button(page, 'Run it').click();
-  const summary = page.locator('.summary');
-  await expect(summary).toContainText('Pod app: Ready.');
-  await button(summary, 'Line 3').click();
-  await expect
-    .poll(() =>
-      field.evaluate((each: HTMLTextAreaElement) => each.value.slice(each.selectionStart, each.selectionEnd)),
-    )
-    .toBe('kind: Pod');
-  await button(page, 'Close').click();
-  const size = summary.getByRole('checkbox', { name: /4 CPUs/ });
-  await size.uncheck();
-  await expect(summary).toContainText(/3 nodes don.t have enough CPU/);
-  await size.check();
-  await expect(summary).toContainText('Pod app: Ready.');
-  await page.getByRole('link', { name: /^Open the Playground/ }).click();
-  await page.waitForURL(/playground/);
-  await expect(page.getByRole('textbox', { name: 'your.yaml' })).toContainText('cpu: 4');
-  await expect(page.locator('one-pod-terminal')).toContainText('pod/app created');
 });
 
 test('“Stop the scheduler” leaves the Pod pending, can be shared or shown as code, and is undone by Next', async ({

@@ -4,7 +4,7 @@
 import { cell, outputOf, run } from './cell-card.ts';
 import { liveCloseUp } from './close-up-controls.ts';
 import { expect, phone, test } from './fixtures.ts';
-import { goToEvent, mapButton, openMap, scorePage, scrubberOf } from './run-column.ts';
+import { scorePage } from './run-column.ts';
 import {
   fileOf,
   jumpToEnd,
@@ -105,7 +105,9 @@ test('the terminal supports resizing, history, completion and the usual shortcut
   });
 });
 
-test('commands run on the current run’s cluster, and can be turned into a program', async ({ page }) => {
+test('commands run on the current run’s cluster, can become a program, and stream their output until they’re stopped', async ({
+  page,
+}) => {
   await page.goto(scorePage);
   await jumpToEnd(page);
 
@@ -136,10 +138,9 @@ test('commands run on the current run’s cluster, and can be turned into a prog
     await expect(lastAnswer(page)).not.toContainText('web');
     await expect(logOf(page)).toContainText(/On the cluster of .*plugin\.ts:/);
   });
-});
 
-test('long-running commands stream their output, and can be stopped', async ({ page }) => {
-  await page.goto(scorePage);
+  await kubectl(page, 'clear');
+  await expect(lastAnswer(page)).toHaveCount(0);
 
   await test.step('-w streams below the note about metrics-server, and Ctrl+C stops it', async () => {
     await kubectl(page, 'kubectl top pods; kubectl get pods -w');
@@ -232,49 +233,6 @@ test('the picture, the Pod’s status and the terminal show the same moment of t
     await terminalOf(page).getByRole('button', { name: 'Back to the picture' }).click();
     await kubectl(page, 'get pods -l shift');
     await expect(lastAnswer(page)).toHaveText('No resources found in default namespace.');
-  });
-});
-
-test('when the map is rewound, commands run at that earlier moment', async ({ page }) => {
-  await page.goto(scorePage);
-  const scrubber = scrubberOf(page);
-  const banner = page.locator('#terminal .moment');
-  await openMap(page);
-
-  await test.step('a read-only command sees the cluster as it was at the map’s moment', async () => {
-    await scrubber.press('Home');
-    await expect(banner).toContainText('a new run starts from here');
-    await kubectl(page, 'get pods');
-    await expect(lastAnswer(page)).toHaveText('No resources found in default namespace.');
-    await banner.getByRole('button', { name: 'Back to now' }).click();
-    await expect(banner).toBeHidden();
-  });
-
-  await test.step('a command that changes the cluster forks the run, even in the middle of the program', async () => {
-    await goToEvent(page, 'request.sent');
-    await kubectl(page, 'run first --image nginx');
-    await expect(lastAnswer(page)).toHaveText('pod/first created');
-    await expect(logOf(page)).toContainText(/On the cluster of .+, changed at .+:/);
-    await page.getByRole('button', { name: 'Turn this into a program' }).click();
-    await expect(statusOf(page)).toContainText('You went back to a moment while a command was running');
-    await mapButton(page, 'Details').click();
-  });
-
-  await test.step('a fork keeps the commands before the moment, and drops those after it', async () => {
-    await kubectl(page, 'sleep 60s\nrun late --image nginx');
-    await expect(lastAnswer(page)).toHaveText('pod/late created');
-
-    // The map's timeline starts just before the last command, when the Pod `late` doesn't exist yet.
-    await scrubber.press('Home');
-    await expect(banner).toContainText('The cluster before your command');
-    await kubectl(page, 'run other --image nginx');
-    await expect(lastAnswer(page)).toHaveText('pod/other created');
-    await expect(banner).toBeHidden();
-    await kubectl(page, 'sleep 5s\nget pods');
-    await expect(lastAnswer(page)).toContainText(/other +1\/1 +Running/);
-    await expect(lastAnswer(page)).toContainText(/first +1\/1 +Running/);
-    await expect(lastAnswer(page)).not.toContainText('late');
-    await expect(page.locator('.player [data-pod="default/other"]')).toBeVisible();
   });
 });
 

@@ -1,9 +1,10 @@
 /** Playwright locators and actions for the page's kubectl terminal. */
 import type { Locator, Page } from '@playwright/test';
 
-export const terminalOf = (page: Page): Locator => page.getByRole('region', { name: 'kubectl terminal' });
+// Each command looks this up several times, and `getByRole` is slow on a whole page.
+export const terminalOf = (page: Page): Locator => page.locator('section[aria-label="kubectl terminal"]');
 export const lineOf = (page: Page): Locator => terminalOf(page).locator('textarea[name="line"]');
-export const logOf = (page: Page): Locator => page.getByRole('log', { name: 'Terminal' });
+export const logOf = (page: Page): Locator => terminalOf(page).getByRole('log', { name: 'Terminal' });
 export const lastAnswer = (page: Page): Locator => page.locator('#terminal .answer').last();
 export const statusOf = (page: Page): Locator => page.locator('#terminal .status [role="status"]');
 /** The text box of the terminal's editor, which opens for `vi`, `kubectl edit` or a manifest. */

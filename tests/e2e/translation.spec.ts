@@ -8,7 +8,15 @@ import { kubectl } from './terminal.ts';
 async function translate(page: Page): Promise<() => Promise<void>> {
   const translator = await page.evaluateHandle(() => {
     const originals = new Map<Element, string>();
+    let hasChanged = true;
+    new MutationObserver(() => (hasChanged = true)).observe(document.body, {
+      subtree: true,
+      childList: true,
+      characterData: true,
+    });
     const timer = setInterval(() => {
+      if (!hasChanged) return;
+      hasChanged = false;
       const walker = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT);
       const texts: Text[] = [];
       while (walker.nextNode()) texts.push(walker.currentNode as Text);

@@ -3,7 +3,9 @@ import { join } from 'node:path';
 import type { Page, Request } from '@playwright/test';
 import { largeExport, SECRET } from '../explain/why/large-export.ts';
 import { node, pod, withSchedulerMessage, yamlOf } from '../explain/why/objects.ts';
-import { expect, findAxeViolations, overflow, phone, test } from './fixtures.ts';
+import { expect, findAxeViolations, firstVisit, overflow, phone, test } from './fixtures.ts';
+
+test.use(firstVisit);
 
 const answerOf = (page: Page) => page.locator('[data-part="answer"]');
 

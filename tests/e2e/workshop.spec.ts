@@ -9,6 +9,7 @@ import type { Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { cell, clickTool, codeOf, pageOf, pasteProgram, run, solve } from './cell-card.ts';
 import { openResults } from './class-view.ts';
+import { holdBackCompiler } from './editors.ts';
 import { collectErrors, expect, onePageOfEachKind, stepPages } from './fixtures.ts';
 import { type PageOptions, test } from './own-pages.ts';
 import { ROOM_HOST, Room } from './room.ts';
@@ -96,6 +97,7 @@ for (const [name, argv] of servers) {
 test('over plain HTTP, WebContainers are disabled, but editing, links and saving a file work', async () => {
   const { port } = await start([process.execPath, 'serve.mjs', '--port', '0']);
   const page = await open(port, { editor: 'device' });
+  await holdBackCompiler(page);
   await page.goto(pageOf('steps/score.ts'));
   expect(await page.evaluate(() => isSecureContext)).toBe(false);
   const card = cell(page, 'steps/score.ts');
@@ -121,6 +123,14 @@ test('over plain HTTP, WebContainers are disabled, but editing, links and saving
   expect(readFileSync(await (await download).path(), 'utf8')).toContain('edited here');
   for (const path of ['', 'playground/', 'lab/']) expect((await page.goto(path))?.status(), path).toBe(200);
   await expect(page.getByText(/only allows this on HTTPS and on localhost/)).toBeVisible();
+
+  await test.step('a #L1 link to an engine source file highlights that line', async () => {
+    await page.goto('source/trace/steps.ts/#L1');
+    await expect(page.locator('mark')).toHaveText(
+      readFileSync('src/engine/trace/steps.ts', 'utf8').split('\n')[0] ?? '',
+    );
+    await expect(page.locator('mark')).toBeInViewport();
+  });
   expect(errors).toEqual([]);
   await page.context().close();
 });
@@ -171,14 +181,4 @@ test('the instructor sees what a participant solves, until that participant leav
   await reader.getByRole('button', { name: 'Leave', exact: true }).click();
   await reader.getByRole('button', { name: 'Leave and delete' }).click();
   await expect(instructor.getByRole('rowheader', { name: '<img' })).toHaveCount(0);
-});
-
-test('a #L1 link to an engine source file highlights that line', async () => {
-  const page = await open((await start([process.execPath, 'serve.mjs', '--port', '0'])).port);
-  await page.goto('source/trace/steps.ts/#L1');
-  await expect(page.locator('mark')).toHaveText(
-    readFileSync('src/engine/trace/steps.ts', 'utf8').split('\n')[0] ?? '',
-  );
-  await expect(page.locator('mark')).toBeInViewport();
-  expect(errors).toEqual([]);
 });

@@ -8,11 +8,30 @@ import { expect, test } from './fixtures.ts';
 const file = 'node/soup.ts';
 const workFile = join(import.meta.dirname, '../content/typescript-answers.json');
 
-test('a YAML exercise’s editor marks mistakes, completes fields and keeps the indentation', async ({
+test('an old TypeScript answer still opens as solved, and can be switched to YAML, whose editor helps with typing', async ({
   page,
 }) => {
+  await page.goto('your-work/');
+  await page.getByLabel('Open a file').setInputFiles(workFile);
+  await expect(page.locator('one-pod-work')).toContainText('13 solved exercises');
   await page.goto(pageOf(file));
   const card = cell(page, file);
+  await expect(card.locator('[data-part="code"]')).toContainText(
+    "args: ['nginx-debug', '-g', 'daemon off;']",
+  );
+  await expect(card.getByText('✓ solved')).toBeVisible();
+  await run(card);
+  await expect(statusOf(card)).toHaveText('Solved');
+
+  await rewrite(card, () => "import { Cluster } from '#engine';\nnew Cluster(;");
+  await run(card);
+  await expect(statusOf(card)).toHaveText('Stopped with an error');
+  await expect(card.locator('[data-part="checks"]')).toBeHidden();
+
+  await card.getByRole('button', { name: 'Switch to YAML' }).click();
+  await expect(card.locator('.file')).toHaveText('web.yaml');
+  await clickTool(card, 'History');
+  await expect(card.locator('.history li')).toHaveCount(3);
   await expect(card.locator('[data-part="code"]')).toContainText('command: [nginx-debug]');
   await expect(card).not.toContainText('#engine');
 
@@ -47,30 +66,6 @@ test('a YAML exercise’s editor marks mistakes, completes fields and keeps the 
     expect(await leftOf('team: web')).toBe(before);
     await expect(card.locator('.cm-line[style]')).toHaveCount(0);
   });
-});
-
-test('an old TypeScript answer still opens as solved, and offers to switch to YAML', async ({ page }) => {
-  await page.goto('your-work/');
-  await page.getByLabel('Open a file').setInputFiles(workFile);
-  await expect(page.locator('one-pod-work')).toContainText('13 solved exercises');
-  await page.goto(pageOf(file));
-  const card = cell(page, file);
-  await expect(card.locator('[data-part="code"]')).toContainText(
-    "args: ['nginx-debug', '-g', 'daemon off;']",
-  );
-  await expect(card.getByText('✓ solved')).toBeVisible();
-  await run(card);
-  await expect(statusOf(card)).toHaveText('Solved');
-
-  await rewrite(card, () => "import { Cluster } from '#engine';\nnew Cluster(;");
-  await run(card);
-  await expect(statusOf(card)).toHaveText('Stopped with an error');
-  await expect(card.locator('[data-part="checks"]')).toBeHidden();
-
-  await card.getByRole('button', { name: 'Switch to YAML' }).click();
-  await expect(card.locator('.file')).toHaveText('web.yaml');
-  await clickTool(card, 'History');
-  await expect(card.locator('.history li')).toHaveCount(3);
 
   await test.step('a permalink with the old TypeScript answer opens and passes', async () => {
     const { revisions } = JSON.parse(readFileSync(workFile, 'utf8')) as {
