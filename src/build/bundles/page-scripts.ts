@@ -113,7 +113,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
   changes: [
     'browser/base/words/describe-api-error.ts',
     'browser/base/words/describe-refusals.ts',
-    'browser/state/change/generated-names.ts',
+    'explain/questions/generated-names.ts',
     'browser/state/change/output-changes.ts',
     'browser/state/change/output-lines.ts',
     'browser/state/change/timing-noise.ts',

@@ -3,9 +3,9 @@
  * the step's question, so we use that caption if the edit changed it, and add any Pod failure.
  */
 import { type ComponentChildren, type FunctionComponent, isValidElement, toChildArray } from 'preact';
+import { createNameShortener } from '../../../explain/questions/generated-names.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import { describePodFailure } from '../../state/change/failure-sentence.ts';
-import { createNameShortener } from '../../state/change/generated-names.ts';
 import { describeRenamedPod } from '../../state/change/renamed-pod.ts';
 import { clipMessage, type SentencePair } from '../../state/change/sentence.ts';
 import { equalsIgnoringTiming } from '../../state/change/timing-noise.ts';

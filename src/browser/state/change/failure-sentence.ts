@@ -1,10 +1,11 @@
 /** Says that a Pod has failed, and why. */
+
+import { formatPodName } from '../../../explain/questions/generated-names.ts';
 import type { PodFailure } from '../../../explain/questions/pod-failure.ts';
 import { causeIn } from '../../../explain/questions/pod-state.ts';
 import { nameOf } from '../../../explain/questions/run.ts';
 import { describeApiError } from '../../base/words/describe-api-error.ts';
 import { describeNodeRefusals } from '../../base/words/describe-refusals.ts';
-import { formatPodName } from './generated-names.ts';
 import { clipMessage, type SentencePart } from './sentence.ts';
 
 /** Describes a Pod's failure. `shorten` abbreviates generated names, such as `web-9bbr2` to `web-…`. */

@@ -1,10 +1,10 @@
 /** A program's output as the lines that the reader sees, in a form that can be compared with another run's. */
 import type { TraceEvent } from '#engine';
 import { toYaml } from '../../../explain/object-text.ts';
+import { createNameShortener } from '../../../explain/questions/generated-names.ts';
 import type { Output } from '../../../runtime/protocol.ts';
 import { type KubectlTable, splitIntoBlocks } from '../../base/code/kubectl-tables.ts';
 import { previewLoggedObject } from '../../base/code/logged-object.ts';
-import { createNameShortener } from './generated-names.ts';
 import { outputText } from './output-text.ts';
 
 export interface ComparableRun {

@@ -1,6 +1,7 @@
 /** The facts in a run's trace that we compare with another run's: its Pods, requests and stored objects. */
 
 import type { Pod, TraceEvent } from '#engine';
+import { createNameShortener, formatPodName } from '../../../explain/questions/generated-names.ts';
 import { type PodProgress, podsAfter } from '../../../explain/questions/pod-progress.ts';
 import { containerStatusesOf, isReady } from '../../../explain/questions/pod-state.ts';
 import { nameOf, ofKind, PODS } from '../../../explain/questions/run.ts';
@@ -8,7 +9,6 @@ import { decisionsOf, type SchedulingCycle } from '../../../explain/questions/sc
 import { describeApiError } from '../../base/words/describe-api-error.ts';
 import { describeCycleFailure, describeNodeRefusals } from '../../base/words/describe-refusals.ts';
 import { type FailedCommand, failedCommandsIn } from './failed-command.ts';
-import { createNameShortener, formatPodName } from './generated-names.ts';
 
 /**
  * The facts about one Pod. If its name is generated, `key` is numbered, as in `default/web-… 2`, so that it

@@ -1,10 +1,10 @@
 /** Replays a program, and lets its cluster run on, because most programs end before their Pod could crash. */
 import type { ContinueUntil } from '../../../explain/admission/startup/continue-cluster.ts';
 import type { StartupOutcome } from '../../../explain/admission/startup/outcome.ts';
+import type { ContinuedRun } from '../../../explain/questions/pod-life.ts';
 import { CONTINUE } from '../../../runtime/assets.ts';
 import { BOOK_RUN_TIMEOUT_MS, type CellRuntime, type Program } from '../../../runtime/protocol.ts';
 import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
-import type { ContinuedRun } from '../change/later-steps/journey.ts';
 import { LiveRun } from './live-run.ts';
 import type { RunRequest } from './run.ts';
 

@@ -2,12 +2,13 @@
  * Finds out how an edit to one step's program affects the later steps. It replays the edited and the original
  * program, lets both clusters keep running, and compares what happens to the Pod.
  */
+
+import { type ContinuedRun, type PodLife, readPodLife } from '../../../explain/questions/pod-life.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { CellRuntime, Program } from '../../../runtime/protocol.ts';
-import { compareJourneys, type EditSummary } from '../change/later-steps/edit-summary.ts';
+import { compareLives, type EditSummary } from '../change/later-steps/edit-summary.ts';
 import { findCounterpart, findFollowedPod } from '../change/later-steps/followed-pod.ts';
-import { type ContinuedRun, type Journey, readJourney } from '../change/later-steps/journey.ts';
 import { runContinued, withContinuation } from './continued-run.ts';
 
 export interface Edit {
@@ -24,7 +25,7 @@ export interface Edit {
 export interface FollowedRun {
   /** The card's program, wrapped by `withContinuation` so that its cluster keeps running afterward. */
   readonly program: Program;
-  readonly journey: Journey;
+  readonly life: PodLife;
 }
 
 export interface FollowedEdit extends EditSummary {
@@ -73,12 +74,12 @@ export class EditFollower {
     const originalProgram = withContinuation(edit.original, { minutes: run.outcome.minutes });
     const originalRun = await this.#runOriginal(originalProgram);
     if (!originalRun) return undefined;
-    const edited = readJourney(run, pod);
-    const original = readJourney(originalRun, findCounterpart(originalRun, pod));
+    const edited = readPodLife(run, pod);
+    const original = readPodLife(originalRun, findCounterpart(originalRun, pod));
     return {
-      ...compareJourneys(edited, original, edit.step),
-      edited: { program, journey: edited },
-      original: { program: originalProgram, journey: original },
+      ...compareLives(edited, original, edit.step),
+      edited: { program, life: edited },
+      original: { program: originalProgram, life: original },
     };
   }
 

@@ -9,10 +9,7 @@ import { buildFocusedScene } from '../../../../src/browser/pictures/close-ups/fo
 import { stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { Drawing } from '../../../../src/browser/pictures/close-ups/stage.tsx';
 import { read as readRestarts } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
-import {
-  compareJourneys,
-  pickUnfolded,
-} from '../../../../src/browser/state/change/later-steps/edit-summary.ts';
+import { compareLives, pickUnfolded } from '../../../../src/browser/state/change/later-steps/edit-summary.ts';
 import type { FollowedEdit } from '../../../../src/browser/state/run/edit-follower.ts';
 import { closeUpOf } from '../../../../src/build/book/still-close-up.ts';
 import { followEdit, inWebhook, stepAt, suggestedEditsOf, type TextEdit } from './follow-edit.ts';
@@ -36,12 +33,12 @@ const rowOf = ({ verdict, later }: FollowedEdit): string[] => [
   ...later.map(({ step, lastStep, title }) => `${step}${lastStep > step ? `-${lastStep}` : ''}: ${title}`),
 ];
 
-async function drawStep({ later, edited: { journey } }: FollowedEdit, step: number) {
+async function drawStep({ later, edited: { life } }: FollowedEdit, step: number) {
   const closeUp = await closeUpOf(stepAt(step).name);
   const scene = buildFocusedScene(
     closeUp,
-    journey.run,
-    journey.key,
+    life.run,
+    life.key,
     later.find((each) => each.step === step) ?? {},
   );
   const clock = createClock(stopsOf(closeUp, scene));
@@ -205,7 +202,7 @@ test('a delayed probe makes both the edited and the original run last longer', a
   const { verdict, edited, original } = edit;
   expect(verdict).toBe('nginx keeps restarting on node-1.');
   expect((await drawStep(edit, 22)).caption).toContain('The liveness probe got nginx restarted');
-  expect([edited, original].map(({ journey }) => journey.run.outcome.minutes)).toEqual([4, 4]);
+  expect([edited, original].map(({ life }) => life.run.outcome.minutes)).toEqual([4, 4]);
 });
 
 test('a hostname and a host port aren’t listed if the original Pod has them, too', async () => {
@@ -214,13 +211,13 @@ test('a hostname and a host port aren’t listed if the original Pod has them, t
     inWebhook("spec.hostname = 'shop'; nginx.ports = [{ containerPort: 80, hostPort: 8080 }]"),
   );
   expect(later.map(({ step }) => step)).toEqual([17, 18]);
-  expect(compareJourneys(edited.journey, edited.journey, 7).later).toEqual([]);
+  expect(compareLives(edited.life, edited.life, 7).later).toEqual([]);
 });
 
 test('a failing readiness probe is explained, and its failures are drawn until the run ends', async () => {
   const edit = await follow(7, inWebhook('nginx.readinessProbe = { httpGet: { port: 8080 } }'));
   expect(edit.later[0]?.detail).toBe('Nothing listens on port 8080.');
-  const { run, key } = edit.edited.journey;
+  const { run, key } = edit.edited.life;
   expect(readRestarts(run, key)?.lives[0]?.failureTimes.at(-1)).toBeGreaterThan(110_000);
 });
 

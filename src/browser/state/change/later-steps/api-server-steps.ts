@@ -1,14 +1,14 @@
 /** Compares what the API server did with the Pod in an edited run and in the original (steps 5 to 10). */
 import type { Pod } from '#engine';
+import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import { type GateName, gatesOf } from '../../../../explain/questions/requests.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
 import { formatList } from '../../../../explain/words.ts';
 import { describeApiError } from '../../../base/words/describe-api-error.ts';
 import { except, quoteError, type StepComparison, type StepDifference } from './difference.ts';
-import type { Journey } from './journey.ts';
 
 function describeRejection(
-  { request, name, first }: Journey,
+  { request, name, first }: PodLife,
   gate: GateName,
   title: string,
 ): StepDifference | undefined {
@@ -30,7 +30,7 @@ function describeRejection(
 }
 
 /** Whether a controller created the Pod. Steps 5 and 6 are only about the reader's own requests. */
-const isFromController = ({ first }: Journey): boolean => first?.metadata.ownerReferences !== undefined;
+const isFromController = ({ first }: PodLife): boolean => first?.metadata.ownerReferences !== undefined;
 
 export const compareAuthentication: StepComparison = (edited, original) => {
   const [user, before] = [edited, original].map(
@@ -60,7 +60,7 @@ export const compareAuthorization: StepComparison = (edited, original) => {
   };
 };
 
-const mutatorsOf = ({ request }: Journey): string[] =>
+const mutatorsOf = ({ request }: PodLife): string[] =>
   ofKind(request, 'admission.mutated').map(({ data }) => data.hook ?? data.plugin);
 
 export const compareMutation: StepComparison = (edited, original) => {
@@ -81,7 +81,7 @@ export const compareMutation: StepComparison = (edited, original) => {
  * Lists the resource requests that defaulting copied from limits, such as `cpu: 1500m`. Includes the
  * defaulting that follows a webhook's change.
  */
-function listCopiedLimits({ request }: Journey): string[] {
+function listCopiedLimits({ request }: PodLife): string[] {
   return ofKind(request, 'object.defaulted').flatMap(({ data }) =>
     ((data.object as Pod).spec?.containers ?? []).flatMap(({ resources }, index) => {
       const before = (data.before as Pod).spec?.containers?.[index]?.resources?.requests ?? {};
@@ -93,7 +93,7 @@ function listCopiedLimits({ request }: Journey): string[] {
 }
 
 /** Returns the first container's pull policy, if it's a default. That default depends on the image's tag. */
-function defaultPullPolicyOf({ request }: Journey): string | undefined {
+function defaultPullPolicyOf({ request }: PodLife): string | undefined {
   const { before, object } = ofKind(request, 'object.defaulted')[0]?.data ?? {};
   const [sent, defaulted] = [before, object].map(
     (pod) => (pod as Pod | undefined)?.spec?.containers?.[0]?.imagePullPolicy,
@@ -125,7 +125,7 @@ export const compareDefaults: StepComparison = (edited, original) => {
 };
 
 /** Whether a request that passed validation was then stopped by admission, and not by a failure of etcd. */
-const isStoppedByPolicy = ({ request }: Journey): boolean =>
+const isStoppedByPolicy = ({ request }: PodLife): boolean =>
   (ofKind(request, 'response.sent')[0]?.data.status ?? 500) < 500 ||
   ofKind(request, 'admission.failed').length > 0;
 

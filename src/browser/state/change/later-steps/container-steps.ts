@@ -1,10 +1,11 @@
 /** Compares each container's image and config in an edited run and in the original (steps 19 and 20). */
+
+import { type ContainerLife, hasMadeUpImage } from '../../../../explain/questions/pod-life.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
 import { formatList } from '../../../../explain/words.ts';
 import { truncateLine } from '../output-changes.ts';
 import { lowerFirst } from '../sentence.ts';
 import { byContainer, except, type StepComparison, type StepDifference } from './difference.ts';
-import { type ContainerJourney, hasMadeUpImage } from './journey.ts';
 
 const MADE_UP_IMAGE_NOTE = 'We don’t know this image, so we made up its contents.';
 
@@ -14,10 +15,10 @@ const imageFailures: Readonly<Record<string, Pick<StepDifference, 'title' | 'det
   ErrImageNeverPull: { title: 'The image is missing', detail: 'The pull policy Never forbids that.' },
 };
 
-const hasDownloaded = ({ pulls }: ContainerJourney): boolean =>
+const hasDownloaded = ({ pulls }: ContainerLife): boolean =>
   pulls.some(({ events }) => ofKind(events, 'layer.unpacked').length > 0);
 
-const imageOf = ({ spec }: ContainerJourney): string => (spec.image ?? '').replace(/:latest$/, '');
+const imageOf = ({ spec }: ContainerLife): string => (spec.image ?? '').replace(/:latest$/, '');
 
 export const compareImages: StepComparison = byContainer((edited, original, { node, containers }) => {
   const { label, pulls, created, failure } = edited;
@@ -58,13 +59,13 @@ export const compareImages: StepComparison = byContainer((edited, original, { no
   };
 });
 
-const commandLineOf = ({ created }: ContainerJourney): string =>
+const commandLineOf = ({ created }: ContainerLife): string =>
   created?.data.args?.map((word) => (/\s/.test(word) ? `'${word}'` : word)).join(' ') ?? '';
 
-const variablesOf = ({ config }: ContainerJourney): string[] =>
+const variablesOf = ({ config }: ContainerLife): string[] =>
   config?.envs?.map(({ key, value = '' }) => `${key}=${value}`) ?? [];
 
-const mountsOf = ({ spec }: ContainerJourney): string[] =>
+const mountsOf = ({ spec }: ContainerLife): string[] =>
   spec.volumeMounts?.map(({ mountPath }) => mountPath) ?? [];
 
 export const compareConfigs: StepComparison = byContainer((edited, original, { node }) => {

@@ -1,7 +1,8 @@
 /** Types and helpers for comparing one step in the reader's edited run and in the original run. */
+
+import type { ContainerLife, PodLife } from '../../../../explain/questions/pod-life.ts';
 import { causeIn } from '../../../../explain/questions/pod-state.ts';
 import { clipMessage } from '../sentence.ts';
-import type { ContainerJourney, Journey } from './journey.ts';
 
 /** Says where a step's picture shows a difference. */
 export interface PictureFocus {
@@ -33,20 +34,20 @@ export interface StepDifference extends PictureFocus {
  * Compares one step in both runs. Returns undefined if it went the same way, or if the edited Pod never
  * reached it.
  */
-export type StepComparison = (edited: Journey, original: Journey) => StepDifference | undefined;
+export type StepComparison = (edited: PodLife, original: PodLife) => StepDifference | undefined;
 
 /** Like `StepComparison`, for one container. `original` is undefined if the edit added the container. */
 export type ContainerComparison = (
-  edited: ContainerJourney,
-  original: ContainerJourney | undefined,
-  journey: Journey,
+  edited: ContainerLife,
+  original: ContainerLife | undefined,
+  life: PodLife,
 ) => StepDifference | undefined;
 
 /** Compares each container, and returns the first failure, or else the first difference. */
 export const byContainer =
   (compare: ContainerComparison): StepComparison =>
   (edited, original) => {
-    const namesakeOf = ({ spec }: ContainerJourney): ContainerJourney | undefined =>
+    const namesakeOf = ({ spec }: ContainerLife): ContainerLife | undefined =>
       original.containers.find((each) => each.spec.name === spec.name);
     const isRenamed = !edited.containers.some(namesakeOf);
     const differences = edited.containers.flatMap((container, index) => {

@@ -1,5 +1,6 @@
 /** Says how an edited program's Pod ends up, and which later steps go differently than in the original run. */
-import { isReady } from '../../../../explain/questions/pod-state.ts';
+
+import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import {
   compareAuthentication,
   compareAuthorization,
@@ -11,10 +12,10 @@ import {
 import { compareConfigs, compareImages } from './container-steps.ts';
 import type { StepComparison, StepDifference } from './difference.ts';
 import { compareRestarts, compareStatus } from './health-steps.ts';
-import { hasMadeUpImage, type Journey } from './journey.ts';
 import { compareNetwork, compareSandbox, compareSync } from './node-steps.ts';
 import { compareProcesses } from './process-step.ts';
 import { compareBinding, compareFiltering, compareScoring } from './scheduler-steps.ts';
+import { describeVerdict } from './verdict.ts';
 
 export interface AffectedStep extends StepDifference {
   readonly step: number;
@@ -52,7 +53,7 @@ const comparisons: readonly (readonly [step: number, compare: StepComparison])[]
   [23, compareStatus],
 ];
 
-export function compareJourneys(edited: Journey, original: Journey, editedStep: number): EditSummary {
+export function compareLives(edited: PodLife, original: PodLife, editedStep: number): EditSummary {
   const all = listAffectedSteps(edited, original);
   const failed = all.find(({ verdict }) => verdict);
   const later = all
@@ -62,7 +63,7 @@ export function compareJourneys(edited: Journey, original: Journey, editedStep: 
     ? 'Until then, we saw no difference in the later steps.'
     : 'We saw no difference in the later steps.';
   return {
-    verdict: failed?.verdict ?? describeEnding(edited, original),
+    verdict: describeVerdict(edited, original, failed?.verdict),
     here: all.find(({ step, lastStep }) => step === editedStep && lastStep === editedStep),
     later: later.filter(({ isEcho }) => !isEcho || later.length === 1),
     emptyNote: failed
@@ -71,7 +72,7 @@ export function compareJourneys(edited: Journey, original: Journey, editedStep: 
   };
 }
 
-function listAffectedSteps(edited: Journey, original: Journey): AffectedStep[] {
+function listAffectedSteps(edited: PodLife, original: PodLife): AffectedStep[] {
   const hasStarted = edited.containers.some(({ starts }) => starts.length > 0);
   const affected: AffectedStep[] = [];
   for (const [step, compare] of comparisons) {
@@ -81,27 +82,6 @@ function listAffectedSteps(edited: Journey, original: Journey): AffectedStep[] {
     if (difference?.verdict && !hasStarted) break;
   }
   return affected;
-}
-
-/** Says how a Pod ends up that didn't fail in any step. */
-function describeEnding(
-  { name, key, node, last, isDeleted, containers, run }: Journey,
-  original: Journey,
-): string {
-  const { hasSucceeded, late, minutes } = run.outcome;
-  const main =
-    containers.find(({ spec }) => spec.name === original.containers[0]?.spec.name) ?? containers[0];
-  if (isDeleted) return `${name} is deleted.`;
-  if (hasSucceeded) return `${name} finishes on ${node}.`;
-  if (!main || !isReady(last)) return `${name} isn’t ready after ${minutes} minutes.`;
-  if (containers.some(({ starts }) => starts.length > 1)) return `${name} is restarted on ${node}.`;
-  // The Pod is still waiting for something, such as a probe with a long delay.
-  if (late.length > 0) return `${name} runs for the ${minutes} minutes that we watched.`;
-  if (hasMadeUpImage(main)) return `Your Pod runs a made-up image on ${node}.`;
-  if (!original.containers.some(({ spec }) => containers.some((each) => each.spec.image === spec.image)))
-    return `Your Pod runs ${main.spec.image} on ${node}.`;
-  if (key !== original.key) return `${name} runs on ${node}.`;
-  return `${name} ${node === original.node ? 'still' : 'now'} runs on ${node}.`;
 }
 
 /** How many buttons for later steps are shown before the reader asks for more. */

@@ -1,22 +1,12 @@
 /** Chooses the Pod to follow in an edited run, and the Pod of the original run to compare it with. */
 import type { Pod } from '#engine';
 import { deepEqual } from '../../../../engine/api/object.ts';
-import { choosePod, listPodManifests } from '../../../../explain/questions/pod-manifests.ts';
-import { type PodCreate, podCreates, podCreationEventsOf } from '../../../../explain/questions/requests.ts';
+import { listPodRequests } from '../../../../explain/questions/pod-life.ts';
+import { choosePod } from '../../../../explain/questions/pod-manifests.ts';
+import { podCreationEventsOf } from '../../../../explain/questions/requests.ts';
 import { ofKind, type Run } from '../../../../explain/questions/run.ts';
 
 const NGINX = 'default/nginx';
-
-/** Lists the requests to create a Pod, including those that the API server refused before decoding. */
-export function listPodRequests(run: Run): PodCreate[] {
-  const decoded = podCreates(run);
-  const refused = listPodManifests(run).flatMap(({ pod, isPrefix, request }) =>
-    request === undefined || isPrefix || decoded.some((each) => each.request === request)
-      ? []
-      : { pod, request },
-  );
-  return [...decoded, ...refused].sort((a, b) => a.request - b.request);
-}
 
 const listPods = (run: Run): string[] => listPodRequests(run).map(({ pod }) => pod);
 

@@ -2,22 +2,22 @@
 import type { Pod } from '#engine';
 import type { Event } from '../../../../engine/api/generated/core-v1.ts';
 import { columnsOf } from '../../../../explain/questions/pod-columns.ts';
+import type { ContainerLife, PodLife } from '../../../../explain/questions/pod-life.ts';
 import { conditionOf, containerStatusesOf, isReady } from '../../../../explain/questions/pod-state.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../explain/questions/versions.ts';
 import { spellCount } from '../../../base/words/format-count.ts';
 import { clipMessage } from '../sentence.ts';
 import { byContainer, quoteError, type StepComparison, type StepDifference } from './difference.ts';
-import type { ContainerJourney, Journey } from './journey.ts';
 
 /** The smallest delay in turning ready that's reported. The kubelet only checks once a second. */
 const NOTICEABLE_SECONDS = 3;
 
-export const compareRestarts: StepComparison = byContainer((edited, original, journey) => {
+export const compareRestarts: StepComparison = byContainer((edited, original, life) => {
   const { label, spec, starts, exits, isInit, failure } = edited;
   if (starts.length === 0 || (isInit && !failure)) return undefined;
-  if (exits.length > 0) return { ...describeExits(edited, journey), outlined: ['status', 'probe'] };
-  const checks = ofKind(journey.events, 'probe.finished')
+  if (exits.length > 0) return { ...describeExits(edited, life), outlined: ['status', 'probe'] };
+  const checks = ofKind(life.events, 'probe.finished')
     .map(({ data }) => data)
     .filter(({ container, probe }) => container === spec.name && !original?.spec[`${probe}Probe`]);
   const latestOfEachProbe = [...new Map(checks.map((each) => [each.probe, each])).values()];
@@ -37,7 +37,7 @@ function describeProbeError(output: string): string | undefined {
   return port ? `Nothing listens on port ${port}.` : quoteError(output);
 }
 
-function describeExits(container: ContainerJourney, { name, node, last, run }: Journey): StepDifference {
+function describeExits(container: ContainerLife, { name, node, last, run }: PodLife): StepDifference {
   const { label, spec, starts, exits, wasStopped, failure } = container;
   if (last?.status.reason)
     return {
@@ -84,7 +84,7 @@ function describeExits(container: ContainerJourney, { name, node, last, run }: J
 }
 
 /** Formats what `kubectl get pods` prints at the end of the run, such as "1/1 Running, with two restarts". */
-function formatStatus({ last, run }: Journey): string | undefined {
+function formatStatus({ last, run }: PodLife): string | undefined {
   const end = run.events.at(-1);
   if (!last || !end) return undefined;
   const { ready, status } = columnsOf(last, end.at);
@@ -93,7 +93,7 @@ function formatStatus({ last, run }: Journey): string | undefined {
 }
 
 /** Returns how many seconds after the start of its last container the Pod turned ready. */
-function secondsUntilReady({ run, key, containers }: Journey): number {
+function secondsUntilReady({ run, key, containers }: PodLife): number {
   const startedAt = Math.max(...containers.map(({ starts }) => starts[0]?.at ?? 0));
   const ready = writesOf(run, key).find(({ at, data }) => at >= startedAt && isReady(data.value as Pod));
   return ready ? Math.round((ready.at - startedAt) / 1_000_000) : 0;

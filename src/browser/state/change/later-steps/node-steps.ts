@@ -3,26 +3,26 @@ import type { Container, Node } from '#engine';
 import type { CriRequest } from '../../../../engine/api/types/cri-v1.ts';
 import { readPodVeth } from '../../../../explain/questions/containers.ts';
 import { lastWarning } from '../../../../explain/questions/pod-failure.ts';
+import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../explain/questions/versions.ts';
 import { capitalized, formatList } from '../../../../explain/words.ts';
 import { spellCount } from '../../../base/words/format-count.ts';
 import { except, quoteError, type StepComparison, type StepDifference } from './difference.ts';
-import type { Journey } from './journey.ts';
 
-const volumesOf = ({ events }: Journey): string[] =>
+const volumesOf = ({ events }: PodLife): string[] =>
   ofKind(events, 'volume.mounted').map(({ data: { volume } }) =>
     volume.startsWith('kube-api-access-') ? 'the token’s volume' : `the volume “${volume}”`,
   );
 
-const initContainersOf = ({ containers }: Journey): string[] =>
+const initContainersOf = ({ containers }: PodLife): string[] =>
   containers.filter(({ isInit }) => isInit).map(({ spec }) => spec.name);
 
 /**
  * Returns how many events happen before the first exit of a container, provided that all have started by
  * then. The pictures of steps 16 and 17 stop there, because a crash belongs to steps 21 and 22.
  */
-function findPositionBeforeExit({ containers }: Journey): number | undefined {
+function findPositionBeforeExit({ containers }: PodLife): number | undefined {
   const exitIds = containers.flatMap(({ isInit, exits }) => (isInit ? [] : exits.map(({ id }) => id)));
   const firstExit = Math.min(...exitIds);
   const haveAllStarted = containers.every(({ starts: [start] }) => start && start.id < firstExit);
@@ -62,7 +62,7 @@ function describeStalledSync({
   last,
   events,
   isDeleted,
-}: Journey): StepDifference | undefined {
+}: PodLife): StepDifference | undefined {
   if (!objectsOf<Node>(run, 'Node').some(({ metadata }) => metadata.name === node))
     return {
       title: `There’s no ${node}`,
@@ -96,10 +96,10 @@ function describeStalledSync({
   };
 }
 
-const networkErrorOf = ({ sandboxes }: Journey): string | undefined =>
+const networkErrorOf = ({ sandboxes }: PodLife): string | undefined =>
   ofKind(sandboxes.at(-1)?.events ?? [], 'cni.answered').find(({ data }) => data.error)?.data.error;
 
-const sandboxMembersOf = ({ containers }: Journey): string[] =>
+const sandboxMembersOf = ({ containers }: PodLife): string[] =>
   containers.filter(({ isInit, starts }) => !isInit && starts.length > 0).map(({ spec }) => spec.name);
 
 const sharingOptions = [
@@ -142,7 +142,7 @@ export const compareSandbox: StepComparison = (edited, original) => {
   return compareNameServers(edited, original);
 };
 
-function nameServersOf({ sandboxes }: Journey): string {
+function nameServersOf({ sandboxes }: PodLife): string {
   const request = sandboxes.at(-1)?.called.data.request as CriRequest<'RunPodSandbox'> | undefined;
   return formatList(request?.config.dnsConfig.servers ?? []);
 }
@@ -158,15 +158,15 @@ const compareNameServers: StepComparison = (edited, original) => {
   };
 };
 
-function addressOf({ sandboxes }: Journey): string | undefined {
+function addressOf({ sandboxes }: PodLife): string | undefined {
   const sandbox = sandboxes.at(-1);
   return sandbox && readPodVeth(sandbox)?.address;
 }
 
-const portsOf = ({ last }: Journey): NonNullable<Container['ports']> =>
+const portsOf = ({ last }: PodLife): NonNullable<Container['ports']> =>
   last?.spec.containers.flatMap(({ ports = [] }) => ports) ?? [];
 
-function compareHostPorts(edited: Journey, original: Journey): StepDifference | undefined {
+function compareHostPorts(edited: PodLife, original: PodLife): StepDifference | undefined {
   const { name, node } = edited;
   const before = portsOf(original).map(({ hostPort }) => hostPort);
   const port = portsOf(edited).find(({ hostPort }) => hostPort && !before.includes(hostPort));

@@ -1,10 +1,10 @@
 /** Compares each process's limits and privileges in an edited run and in the original (step 21). */
 import type { OciSpec } from '#engine';
+import type { ContainerLife } from '../../../../explain/questions/pod-life.ts';
 import { formatList } from '../../../../explain/words.ts';
 import { formatCount } from '../../../base/words/format-count.ts';
 import { lowerFirst } from '../sentence.ts';
 import { byContainer, except, type StepComparison } from './difference.ts';
-import type { ContainerJourney } from './journey.ts';
 
 /** An exit within this many microseconds counts as part of the start. Step 22 reports later exits. */
 const AT_ONCE_US = 1_000_000;
@@ -119,7 +119,7 @@ const processComparisons: readonly ProcessComparison[] = [
 ];
 
 /** Returns the exit code of a container that always exited at once. Ignores successful init containers. */
-function findEarlyExitCode({ starts, exits, isInit, wasStopped }: ContainerJourney): number | undefined {
+function findEarlyExitCode({ starts, exits, isInit, wasStopped }: ContainerLife): number | undefined {
   const code = exits[0]?.data.exitCode;
   // The run may end between the last start and its exit, so allow one more start after several exits.
   const alwaysExits = exits.length === starts.length || exits.length > 1;

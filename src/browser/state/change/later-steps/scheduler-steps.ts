@@ -4,19 +4,19 @@ import type { Node } from '#engine';
 import { quantityMillis } from '../../../../engine/api/quantities.ts';
 import { podRequests } from '../../../../engine/plugin-api/scheduling/pod-requests.ts';
 import type { NodeRefusal } from '../../../../engine/scheduler/trace-events.ts';
+import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../explain/questions/versions.ts';
 import { formatList } from '../../../../explain/words.ts';
 import { describeCycleFailure, describeNodeRefusals } from '../../../base/words/describe-refusals.ts';
 import { formatCount } from '../../../base/words/format-count.ts';
 import { except, quoteError, type StepComparison, type StepDifference } from './difference.ts';
-import type { Journey } from './journey.ts';
 
 const BIND_STEP = 15;
 
-const feasibleNodesOf = ({ cycle }: Journey): readonly string[] => cycle?.filtered?.data.feasible ?? [];
-const nodesOf = ({ run }: Journey): Node[] => objectsOf<Node>(run, 'Node');
-const describeNoNode = ({ name }: Journey): string => `${name} gets no node.`;
+const feasibleNodesOf = ({ cycle }: PodLife): readonly string[] => cycle?.filtered?.data.feasible ?? [];
+const nodesOf = ({ run }: PodLife): Node[] => objectsOf<Node>(run, 'Node');
+const describeNoNode = ({ name }: PodLife): string => `${name} gets no node.`;
 
 export const compareFiltering: StepComparison = (edited, original) => {
   const { name, cycle } = edited;
@@ -68,7 +68,7 @@ export const compareFiltering: StepComparison = (edited, original) => {
   };
 };
 
-function describeReasons({ first }: Journey, refusals: readonly NodeRefusal[]): string | undefined {
+function describeReasons({ first }: PodLife, refusals: readonly NodeRefusal[]): string | undefined {
   if (refusals.length === 0) return undefined;
   if (refusals.some(({ plugin }) => plugin !== 'NodeAffinity')) return `${describeNodeRefusals(refusals)}.`;
   const labels = Object.entries(first?.spec.nodeSelector ?? {}).map((label) => label.join('='));
@@ -83,7 +83,7 @@ const formatNodes = (nodes: readonly string[]): string =>
 
 /** Says that the refused nodes have fewer CPUs than the Pod requests, if that's why they were all refused. */
 function describeCpuShortage(
-  { run, name, first }: Journey,
+  { run, name, first }: PodLife,
   refusals: readonly NodeRefusal[],
 ): string | undefined {
   if (
@@ -102,7 +102,7 @@ function describeCpuShortage(
   return `${name} requests ${formatCount(requested / 1000, 'CPU')}, and ${formatList(nodes)} ${have} ${largest / 1000}.`;
 }
 
-function describeMissingCycle(edited: Journey): StepDifference | undefined {
+function describeMissingCycle(edited: PodLife): StepDifference | undefined {
   const { name, node, last, isDeleted } = edited;
   if (node)
     return {
@@ -125,7 +125,7 @@ function describeMissingCycle(edited: Journey): StepDifference | undefined {
   };
 }
 
-function describePluginFailure(edited: Journey): StepDifference | undefined {
+function describePluginFailure(edited: PodLife): StepDifference | undefined {
   const failure = edited.cycle?.failed?.data;
   return (
     failure && {

@@ -102,9 +102,9 @@ function trackSelectedPicture(
     const entry = edit?.later.find(({ step }) => step === loaded.value?.step);
     if (!edit || !entry || !loaded.value) return undefined;
     const { step, closeUp } = loaded.value;
-    const { program, journey } = showsOriginal.value ? edit.original : edit.edited;
+    const { program, life } = showsOriginal.value ? edit.original : edit.edited;
     // Up to the step that stores the Pod, a position marks the end of the request that created it.
-    const position = entry.position && step <= STORAGE_STEP ? journey.request.at(-1)?.id : undefined;
+    const position = entry.position && step <= STORAGE_STEP ? life.request.at(-1)?.id : undefined;
     const focus = showsOriginal.value ? { position } : entry;
     const caption = showsOriginal.value ? undefined : `${entry.summary} ${entry.detail ?? ''}`.trim();
     return {
@@ -112,7 +112,7 @@ function trackSelectedPicture(
       closeUp,
       program,
       caption,
-      scene: buildFocusedScene(closeUp, journey.run, journey.key, focus),
+      scene: buildFocusedScene(closeUp, life.run, life.key, focus),
     };
   });
 }

@@ -50,7 +50,7 @@ export function rememberCardEdit(
     code: text.peek(),
     savedText: draft.savedText,
     program: edited.program,
-    pod: edited.journey.key,
+    pod: edited.life.key,
     steps,
     showsEdited,
   });

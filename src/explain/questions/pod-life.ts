@@ -1,31 +1,23 @@
 /** Reads what happened to one Pod, from the request that created it until the end of the run. */
 import type { Container, OciSpec, Pod, TraceEvent } from '#engine';
-import type { CriRequest } from '../../../../engine/api/types/cri-v1.ts';
-import type { StartFailure } from '../../../../explain/admission/startup/failures.ts';
-import type { StartupOutcome } from '../../../../explain/admission/startup/outcome.ts';
-import { type CriCall, criCallsFor, pullsOf, specOf } from '../../../../explain/questions/containers.ts';
-import { truncateAtDeletion } from '../../../../explain/questions/deletion.ts';
-import { requestBehind } from '../../../../explain/questions/requests.ts';
-import {
-  aboutPod,
-  causesOf,
-  isCreation,
-  nameOf,
-  ofKind,
-  ofRequest,
-  type Run,
-} from '../../../../explain/questions/run.ts';
-import { decidingCycleOf, type SchedulingCycle } from '../../../../explain/questions/scheduling.ts';
-import { writesOf } from '../../../../explain/questions/versions.ts';
-import { createNameShortener } from '../generated-names.ts';
-import { listPodRequests } from './followed-pod.ts';
+import type { CriRequest } from '../../engine/api/types/cri-v1.ts';
+import type { StartFailure } from '../admission/startup/failures.ts';
+import type { StartupOutcome } from '../admission/startup/outcome.ts';
+import { type CriCall, criCallsFor, pullsOf, specOf } from './containers.ts';
+import { truncateAtDeletion } from './deletion.ts';
+import { createNameShortener } from './generated-names.ts';
+import { listPodManifests } from './pod-manifests.ts';
+import { type PodCreate, podCreates, requestBehind } from './requests.ts';
+import { aboutPod, causesOf, isCreation, nameOf, ofKind, ofRequest, type Run } from './run.ts';
+import { decidingCycleOf, type SchedulingCycle } from './scheduling.ts';
+import { writesOf } from './versions.ts';
 
 /** A run whose cluster kept running after the program ended, until it was clear whether its Pod works. */
 export interface ContinuedRun extends Run {
   readonly outcome: StartupOutcome;
 }
 
-export interface Journey {
+export interface PodLife {
   readonly run: ContinuedRun;
   /** The Pod's key, such as `default/nginx`. */
   readonly key: string;
@@ -44,10 +36,10 @@ export interface Journey {
   /** The kubelet's completed attempts to create the Pod's sandbox. */
   readonly sandboxes: readonly CriCall[];
   /** The Pod's containers, with the init containers last. */
-  readonly containers: readonly ContainerJourney[];
+  readonly containers: readonly ContainerLife[];
 }
 
-export interface ContainerJourney {
+export interface ContainerLife {
   readonly spec: Container;
   /** The container's name in a sentence: the Pod's name for the main one, or else "The container cache". */
   readonly label: string;
@@ -65,7 +57,7 @@ export interface ContainerJourney {
   readonly failure: StartFailure | undefined;
 }
 
-export function readJourney(whole: ContinuedRun, key: string): Journey {
+export function readPodLife(whole: ContinuedRun, key: string): PodLife {
   const run = truncateAtDeletion(whole, key);
   const writes = writesOf(run, key);
   const creation = writes.findLast(isCreation);
@@ -108,7 +100,7 @@ function readLifecycle(
   run: Run,
   podEvents: readonly TraceEvent[],
   container: string,
-): Pick<ContainerJourney, 'created' | 'config' | 'oci' | 'starts' | 'exits' | 'wasStopped'> {
+): Pick<ContainerLife, 'created' | 'config' | 'oci' | 'starts' | 'exits' | 'wasStopped'> {
   const states = ofKind(podEvents, 'container.state').filter(({ data }) => data.container === container);
   const created = states.find(({ data }) => data.state === 'created');
   const [call] = created ? ofKind([...causesOf(run, created)], 'cri.called') : [];
@@ -123,5 +115,16 @@ function readLifecycle(
 }
 
 /** Whether the simulated registry doesn't know a container's image, and served a placeholder. */
-export const hasMadeUpImage = ({ created }: ContainerJourney): boolean =>
+export const hasMadeUpImage = ({ created }: ContainerLife): boolean =>
   created?.data.image?.entrypoint[0] === '/stand-in';
+
+/** Lists the requests to create a Pod, including those that the API server refused before decoding. */
+export function listPodRequests(run: Run): PodCreate[] {
+  const decoded = podCreates(run);
+  const refused = listPodManifests(run).flatMap(({ pod, isPrefix, request }) =>
+    request === undefined || isPrefix || decoded.some((each) => each.request === request)
+      ? []
+      : { pod, request },
+  );
+  return [...decoded, ...refused].sort((a, b) => a.request - b.request);
+}

@@ -3,7 +3,7 @@
  * between runs.
  */
 import type { KubeObject, Pod, TraceEvent } from '#engine';
-import { ofKind } from '../../../explain/questions/run.ts';
+import { ofKind } from './run.ts';
 
 const TOKEN_VOLUME = 'kube-api-access-';
 
