@@ -59,8 +59,8 @@ export const isYaml = (file: string): boolean => file.endsWith('.yaml');
 export const namesFile = (text: string, file: string): boolean =>
   text.split(/\\[nrt]|[^\p{L}\d_./-]/u).some((word) => word.replace(/^(?:-f)?(?:\.?\/)?/, '') === file);
 
-/** Whether this file holds the reader's scheduler plugin or admission hook. */
-export const isRule = (file: string): boolean => file === 'plugin.ts' || file === 'webhook.ts';
+/** Whether this file holds the reader's scheduler plugin or admission hook, or a copy from another step. */
+export const isRule = (file: string): boolean => /^(?:(?:filter-|score-)?plugin|webhook)\.ts$/.test(file);
 
 /** All of a card's TypeScript, without its YAML. */
 export function codeIn(text: string): string {

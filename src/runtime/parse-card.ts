@@ -12,7 +12,7 @@ export interface Card extends CardFiles {
    * - `program`: the program imports no such file, as in drafts that older releases saved.
    */
   readonly kind: 'rule' | 'mixed' | 'program';
-  /** plugin.ts or webhook.ts, even if the program doesn't import it. */
+  /** The first tab with a plugin or hook, such as plugin.ts, even if the program doesn't import it. */
   readonly ruleFile: string | undefined;
   /**
    * The files in use: those that the program imports at run time, and the YAML files named in its strings.
@@ -43,7 +43,7 @@ function cardOf({ first, others }: CardFiles): Card {
   const used = names.filter((name) => (isYaml(name) ? namesFile(strings, name) : name in imported));
   const ruleFile = used.find(isRule);
   if (!ruleFile) return { first, others, used, kind: 'program', ruleFile: names.find(isRule) };
-  const ofRule = importedTabs(`import './${ruleFile}'`, others);
+  const ofRule = importedTabs(used.filter(isRule).map((name) => `import './${name}';`).join(''), others);
   const rest = [first, ...Object.entries(imported).flatMap(([name, code]) => (name in ofRule ? [] : code))];
   const isMixed =
     HAS_HOOK.test(scanCode(first).bare) || rest.some((code) => DECLARES_RULE.test(scanCode(code).bare));

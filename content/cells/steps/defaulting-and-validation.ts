@@ -1,6 +1,11 @@
 import { Cluster, display } from '#engine';
 
-const cluster = new Cluster();
+const cluster = new Cluster({
+  nodeLabels: {
+    'node-2': { disk: 'ssd' },
+    'node-3': { disk: 'hdd' },
+  },
+});
 display(await cluster.kubectl('apply -f pod.yaml'));
 // What did the API server store?
 const resources = '.spec.containers[0].resources';

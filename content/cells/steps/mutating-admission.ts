@@ -3,6 +3,10 @@ import { webhook } from './mutating-admission/webhook.ts';
 
 const cluster = new Cluster({
   admission: { mutating: [webhook], disabled: [] },
+  nodeLabels: {
+    'node-2': { disk: 'ssd' },
+    'node-3': { disk: 'hdd' },
+  },
 });
 display(await cluster.kubectl('run nginx --image nginx'));
 await cluster.until({ pod: 'nginx', settled: true });

@@ -1,6 +1,11 @@
 import { Cluster, display } from '#engine';
 
-const cluster = new Cluster();
+const cluster = new Cluster({
+  nodeLabels: {
+    'node-2': { disk: 'ssd' },
+    'node-3': { disk: 'hdd' },
+  },
+});
 
 // This label sets PodSecurity's level for a namespace.
 const label = 'pod-security.kubernetes.io/enforce=privileged';
