@@ -9,9 +9,9 @@ import { deepFreeze, type KubeObject } from '../api/object.ts';
 import { propagationOf } from './cmd/delete-options.ts';
 import { parseAnnotations, parseEnv, parseLabels, parsePort } from './cmd/run-values.ts';
 import { type DryRun, dryRunNote, parseDryRun } from './command-line/dry-run.ts';
-import { type FlagSpecs, type Flags, quote } from './command-line/flags.ts';
+import { type Flags, quote } from './command-line/flags.ts';
 import { CommandError, usageError } from './errors/errors.ts';
-import { loadPrinter, outputFlags } from './printers/output.ts';
+import { loadPrinter } from './printers/output.ts';
 import { type Printable, printedName } from './printers/printable.ts';
 import { withChangeCause } from './resource/change-cause.ts';
 import { typeOfKind } from './resource/discovery.ts';
@@ -145,38 +145,3 @@ function checkRun(session: Session, dryRun: DryRun): void {
   if (!['', 'Always', 'IfNotPresent', 'Never'].includes(pull))
     throw usageError(command, `invalid image pull policy: ${pull}`);
 }
-
-export const runFlags: FlagSpecs = {
-  ...outputFlags,
-  annotations: { kind: 'strings' },
-  attach: { kind: 'bool' },
-  cascade: { kind: 'string', initial: 'background', bare: 'background' },
-  command: { kind: 'bool' },
-  'detach-keys': { kind: 'string', initial: 'ctrl-p,ctrl-q' },
-  'dry-run': { kind: 'string', initial: 'none', bare: 'unchanged' },
-  env: { kind: 'strings' },
-  expose: { kind: 'bool' },
-  'field-manager': { kind: 'string', initial: 'kubectl-run' },
-  filename: { kind: 'strings', short: 'f' },
-  force: { kind: 'bool' },
-  'grace-period': { kind: 'int', initial: '-1' },
-  image: { kind: 'string' },
-  'image-pull-policy': { kind: 'string' },
-  kustomize: { kind: 'string', short: 'k' },
-  labels: { kind: 'string', short: 'l' },
-  'leave-stdin-open': { kind: 'bool' },
-  'override-type': { kind: 'string', initial: 'merge' },
-  overrides: { kind: 'string' },
-  'pod-running-timeout': { kind: 'duration', initial: '1m0s' },
-  port: { kind: 'string' },
-  privileged: { kind: 'bool' },
-  quiet: { kind: 'bool', short: 'q' },
-  recursive: { kind: 'bool', short: 'R' },
-  restart: { kind: 'string', initial: 'Always' },
-  rm: { kind: 'bool' },
-  'save-config': { kind: 'bool' },
-  stdin: { kind: 'bool', short: 'i' },
-  timeout: { kind: 'duration' },
-  tty: { kind: 'bool', short: 't' },
-  wait: { kind: 'bool' },
-};

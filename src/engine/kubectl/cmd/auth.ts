@@ -3,10 +3,11 @@
 import { isNotFound, StatusError } from '../../api/status.ts';
 import type { PolicyRule } from '../../api/types/rbac-v1.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
+import { outputFlags } from '../command-line/global-flags.ts';
 import { CommandError, ExitError } from '../errors/errors.ts';
 import { isFailure, unlessFailed } from '../errors/printed-error.ts';
 import { apiPathOf } from '../explain/open-api-client.ts';
-import { loadPrinter, outputFlags } from '../printers/output.ts';
+import { loadPrinter } from '../printers/output.ts';
 import { alignColumns } from '../printers/table.ts';
 import { readKubeconfig, withTypes } from '../resource/discovery.ts';
 import { apiVersionOf, findType, type ResourceType } from '../resource/resources.ts';

@@ -3,9 +3,10 @@
 import type { CertificateSigningRequest } from '../../api/generated/certificates-v1.ts';
 import { rfc3339 } from '../../sim/time.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
+import { outputFlags } from '../command-line/global-flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { isConflict } from '../errors/printed-error.ts';
-import { loadPrinter, outputFlags } from '../printers/output.ts';
+import { loadPrinter } from '../printers/output.ts';
 import { fetchInfos, fileFlags, hasFileFlags } from '../resource/builder.ts';
 import { forEachCollectingErrors } from '../resource/for-each.ts';
 import { withTypePrefix } from '../resource/targets.ts';

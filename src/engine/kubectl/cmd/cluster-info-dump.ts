@@ -3,8 +3,8 @@
 import type { Pod } from '../../api/generated/core-v1.ts';
 import type { KubeList } from '../../api/object.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
+import { outputFlags } from '../command-line/global-flags.ts';
 import { isFailure } from '../errors/printed-error.ts';
-import { outputFlags } from '../printers/output.ts';
 import type { Printable } from '../printers/printable.ts';
 import { outputPrinter } from '../printers/printers.ts';
 import { listAllPages } from '../resource/lists.ts';

@@ -3,9 +3,10 @@
 import type { Event } from '../../api/generated/core-v1.ts';
 import type { KubeList, KubeObject } from '../../api/object.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
+import { outputFlags } from '../command-line/global-flags.ts';
 import { formatEventAge, sortableTime } from '../describe/describe-object.ts';
 import { CommandError, ExitError } from '../errors/errors.ts';
-import { loadPrinter, outputFlags } from '../printers/output.ts';
+import { loadPrinter } from '../printers/output.ts';
 import type { Printable } from '../printers/printable.ts';
 import { alignColumns } from '../printers/table.ts';
 import { rethrowWithoutPrefix } from '../resource/discovery.ts';

@@ -3,10 +3,11 @@
 import type { KubeList, KubeObject } from '../../api/object.ts';
 import { isNotFound, StatusError } from '../../api/status.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
+import { outputFlags } from '../command-line/global-flags.ts';
 import { AggregateCommandError, aggregate, CommandError, usageError } from '../errors/errors.ts';
 import { logVerbose } from '../errors/klog.ts';
 import { isFailure } from '../errors/printed-error.ts';
-import { loadPrinter, outputFlags } from '../printers/output.ts';
+import { loadPrinter } from '../printers/output.ts';
 import type { Printable, Printer } from '../printers/printable.ts';
 import type { SortTarget } from '../printers/sort-by.ts';
 import { printTable, type Table, type TableRow } from '../printers/table.ts';

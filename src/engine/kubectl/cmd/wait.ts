@@ -10,10 +10,11 @@ import { ownValue } from '../../api/own-value.ts';
 import { ifFound, isNotFound, notFound, StatusError } from '../../api/status.ts';
 import { millis } from '../../sim/time.ts';
 import { type FlagSpecs, quote } from '../command-line/flags.ts';
+import { outputFlags } from '../command-line/global-flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { createWaitDeadline, type WaitDeadline } from '../errors/wait-limit.ts';
 import { JsonPath, normalizeJsonPath } from '../printers/jsonpath.ts';
-import { loadPrinter, outputFlags } from '../printers/output.ts';
+import { loadPrinter } from '../printers/output.ts';
 import {
   fileFlags,
   hasFileFlags,

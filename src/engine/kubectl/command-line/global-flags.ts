@@ -1,4 +1,4 @@
-/** Flags that every command has. Source: k8s.io/cli-runtime/pkg/genericclioptions. */
+/** The flags of every command, and of those that print objects. Source: k8s.io/cli-runtime/pkg/genericclioptions. */
 import type { FlagSpecs } from './flags.ts';
 
 export const globalFlags: FlagSpecs = {
@@ -32,4 +32,11 @@ export const globalFlags: FlagSpecs = {
   'log-flush-frequency': { kind: 'duration', initial: '5s' },
   v: { kind: 'int', short: 'v' },
   vmodule: { kind: 'string', shownInitial: '' },
+};
+
+export const outputFlags: FlagSpecs = {
+  output: { kind: 'string', short: 'o' },
+  template: { kind: 'string' },
+  'allow-missing-template-keys': { kind: 'bool', initial: 'true' },
+  'show-managed-fields': { kind: 'bool' },
 };

@@ -2,7 +2,8 @@
 
 import type { Simulation } from '../../sim/simulation.ts';
 import { creatable } from '../create/creatable.ts';
-import { run, runFlags } from '../run.ts';
+import { run } from '../run.ts';
+import { runFlags } from './run-flags.ts';
 import type { Verb } from './verb.ts';
 
 type Loader = Verb | (() => Promise<Verb>);

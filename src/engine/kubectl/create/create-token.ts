@@ -2,8 +2,9 @@
 
 import { prefixServerError, sendPost } from '../cmd/requests.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
+import { outputFlags } from '../command-line/global-flags.ts';
 import { CommandError, usageError } from '../errors/errors.ts';
-import { loadPrinter, outputFlags } from '../printers/output.ts';
+import { loadPrinter } from '../printers/output.ts';
 import { escapePathSegment } from '../rest/path-segment.ts';
 import type { Session } from '../session.ts';
 

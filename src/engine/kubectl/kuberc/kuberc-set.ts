@@ -2,9 +2,9 @@
 
 import { toYaml } from '../../api/encoding/yaml.ts';
 import { type FlagSpecs, type Flags, quote } from '../command-line/flags.ts';
+import { outputFlags } from '../command-line/global-flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import { expandHome, Files } from '../load-kubeconfig.ts';
-import { outputFlags } from '../printers/output.ts';
 import { outputPrinter } from '../printers/printers.ts';
 import type { Session } from '../session.ts';
 import { answersYes } from '../terminal/confirmation.ts';

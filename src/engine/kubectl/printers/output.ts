@@ -1,4 +1,3 @@
-import type { FlagSpecs } from '../command-line/flags.ts';
 import type { Session } from '../session.ts';
 import type { Printer, PrinterOptions } from './printable.ts';
 
@@ -10,10 +9,3 @@ export async function loadPrinter(session: Session, options: PrinterOptions): Pr
   const { outputPrinter } = await session.environment.sim.load(() => import('./printers.ts'));
   return outputPrinter(session, options);
 }
-
-export const outputFlags: FlagSpecs = {
-  output: { kind: 'string', short: 'o' },
-  template: { kind: 'string' },
-  'allow-missing-template-keys': { kind: 'bool', initial: 'true' },
-  'show-managed-fields': { kind: 'bool' },
-};

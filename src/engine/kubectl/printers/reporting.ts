@@ -5,8 +5,9 @@
 import type { KubeObject } from '../../api/object.ts';
 import { type DryRun, dryRunNote, parseDryRun } from '../command-line/dry-run.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
+import { outputFlags } from '../command-line/global-flags.ts';
 import type { Session } from '../session.ts';
-import { loadPrinter, outputFlags } from './output.ts';
+import { loadPrinter } from './output.ts';
 import { type Printable, printedName } from './printable.ts';
 
 /** The flags of every command that writes objects. `manager` is the default for `--field-manager`. */

@@ -39,6 +39,17 @@ test('leading flags, --overrides and container arguments are each mapped to thei
   ]);
 });
 
+test.each([
+  ['run -i -t box --image busybox --attach=false', ['-i -t', 'box', '--image busybox', '--attach=false']],
+  [
+    '-n default run -q run -lapp=run --image nginx',
+    ['-n default', '-q', 'run', '-lapp=run', '--image nginx'],
+  ],
+])('the picture splits "%s" into arguments as kubectl does', async (line, words) => {
+  const run = await runText(`import { Cluster } from '#engine'; await new Cluster().kubectl('${line}');`);
+  expect(draw(closeUp, run).facts.words.map(({ text }) => text)).toEqual(words);
+});
+
 test('a command that creates a Deployment isn’t drawn', async () => {
   const run = await runText(`import { Cluster } from '#engine';
     await new Cluster().kubectl('create deployment web --image nginx');`);

@@ -2,6 +2,9 @@
  * Extracts step 1's data from the trace: the Pod that kubectl built, and which argument each of its lines
  * comes from.
  */
+import { type FlagSpecs, parseFlags } from '../../../../../engine/kubectl/command-line/flags.ts';
+import { globalFlags } from '../../../../../engine/kubectl/command-line/global-flags.ts';
+import { runFlags } from '../../../../../engine/kubectl/command-line/run-flags.ts';
 import { splitShellWords } from '../../../../../engine/kubectl/command-line/shell-words.ts';
 import { linesOf, type PodLine } from '../../../../../explain/questions/lines.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
@@ -40,14 +43,7 @@ const fields: Readonly<Record<string, RegExp>> = {
   '--stdin': /\.(stdin|stdinOnce|tty)$/,
   '--': /\.(args|command)\b/,
 };
-const longForms: Readonly<Record<string, string>> = {
-  '-l': '--labels',
-  '-n': '--namespace',
-  '-i': '--stdin',
-  '-it': '--stdin',
-  '-ti': '--stdin',
-};
-const takesNoValue = /^--(stdin|tty|rm|command|privileged|expose|attach|quiet|dry-run|save-config)$|=/;
+const specs: FlagSpecs = { ...globalFlags, ...runFlags, record: { kind: 'bool' } };
 const template =
   /^(kind: Pod|apiVersion: v1|(metadata|labels|spec|containers):|(resources|status): \{\}|restartPolicy: Always|dnsPolicy: ClusterFirst)$/;
 
@@ -86,16 +82,16 @@ export function read(run: Run, subject: string): Facts | undefined {
  */
 function parseArguments(line: string): Omit<Word, 'paths'>[] {
   const rest = splitShellWords(line)?.slice(1) ?? [];
-  rest.splice(rest.indexOf('run'), 1);
   const texts = new Map<string, string[]>();
   const add = (role: string, ...words: string[]) => texts.set(role, [...(texts.get(role) ?? []), ...words]);
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    const flag = word.replace(/=.*/s, '');
-    const role = longForms[flag] ?? flag;
-    if (word === '--') add('--', word, ...rest.splice(0));
-    else if (!word.startsWith('-')) add(texts.has('name') ? '--' : 'name', word);
-    else if (takesNoValue.test(word) || takesNoValue.test(role) || rest[0]?.startsWith('-')) add(role, word);
-    else add(role, word, ...rest.splice(0, 1));
+    // Parse the word with a placeholder after it, which is only left over if the word takes no value.
+    const { names, args, dash } = parseFlags([word, 'value'], specs, 'kubectl run', (_, value) => value);
+    const flag = names[0] === 'tty' ? 'stdin' : names[0];
+    if (dash !== undefined) add('--', word, ...rest.splice(0));
+    else if (flag) add(`--${flag}`, word, ...rest.splice(0, 1 - args.length));
+    else add(['verb', 'name'].find((role) => !texts.has(role)) ?? '--', word);
   }
+  texts.delete('verb');
   return [...texts].map(([role, words]) => ({ role, text: words.join(' ') }));
 }

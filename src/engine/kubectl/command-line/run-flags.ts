@@ -1,0 +1,38 @@
+/** The flags of `kubectl run`. They're apart from run.ts, so that step 1's picture can load them alone. */
+import type { FlagSpecs } from './flags.ts';
+import { outputFlags } from './global-flags.ts';
+
+export const runFlags: FlagSpecs = {
+  ...outputFlags,
+  annotations: { kind: 'strings' },
+  attach: { kind: 'bool' },
+  cascade: { kind: 'string', initial: 'background', bare: 'background' },
+  command: { kind: 'bool' },
+  'detach-keys': { kind: 'string', initial: 'ctrl-p,ctrl-q' },
+  'dry-run': { kind: 'string', initial: 'none', bare: 'unchanged' },
+  env: { kind: 'strings' },
+  expose: { kind: 'bool' },
+  'field-manager': { kind: 'string', initial: 'kubectl-run' },
+  filename: { kind: 'strings', short: 'f' },
+  force: { kind: 'bool' },
+  'grace-period': { kind: 'int', initial: '-1' },
+  image: { kind: 'string' },
+  'image-pull-policy': { kind: 'string' },
+  kustomize: { kind: 'string', short: 'k' },
+  labels: { kind: 'string', short: 'l' },
+  'leave-stdin-open': { kind: 'bool' },
+  'override-type': { kind: 'string', initial: 'merge' },
+  overrides: { kind: 'string' },
+  'pod-running-timeout': { kind: 'duration', initial: '1m0s' },
+  port: { kind: 'string' },
+  privileged: { kind: 'bool' },
+  quiet: { kind: 'bool', short: 'q' },
+  recursive: { kind: 'bool', short: 'R' },
+  restart: { kind: 'string', initial: 'Always' },
+  rm: { kind: 'bool' },
+  'save-config': { kind: 'bool' },
+  stdin: { kind: 'bool', short: 'i' },
+  timeout: { kind: 'duration' },
+  tty: { kind: 'bool', short: 't' },
+  wait: { kind: 'bool' },
+};
