@@ -195,7 +195,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       )}
       {(hasFailed || (hasConnected && !isMisled)) && (
         <At spot={[clusterX - 56, ROWS.server - 10]}>
-          <PassOrFail isGood={hasConnected} shown={eased(progress('Call'), 0.8, 1)} />
+          <PassOrFail isGood={hasConnected && !facts.isRejected} shown={eased(progress('Call'), 0.8, 1)} />
         </At>
       )}
     </>

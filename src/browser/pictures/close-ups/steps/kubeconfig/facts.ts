@@ -41,6 +41,8 @@ export interface Facts {
   readonly lacksCredentials: boolean;
   readonly hasConnected: boolean;
   readonly hasFailed: boolean;
+  /** Whether the command failed because the API server answered its last request with an error. */
+  readonly isRejected: boolean;
 }
 
 const FILES_MAX = 3;
@@ -73,6 +75,7 @@ export function read(run: Run, subject: string): Facts | undefined {
   const files = all.map((file, index) => summarizeFile(file, all.slice(0, index), loaded, hasContextFlag));
   const intendedCluster = files.find(({ context }) => context?.use === 'used')?.cluster;
   const host = hostOf(loaded.server);
+  const hasFailed = ofKind(command.events, 'command.finished').some(({ data }) => data.exitCode !== 0);
   return {
     line: command.line,
     files: [...files.filter(isUsed), ...files.filter((file) => !isUsed(file))]
@@ -92,7 +95,8 @@ export function read(run: Run, subject: string): Facts | undefined {
       intendedCluster.host !== host,
     lacksCredentials: ofKind(command.events, 'credentials.missing').length > 0,
     hasConnected: ofKind(command.events, 'connection.opened').length > 0,
-    hasFailed: ofKind(command.events, 'command.finished').some(({ data }) => data.exitCode !== 0),
+    hasFailed,
+    isRejected: hasFailed && (ofKind(command.events, 'response.received').at(-1)?.data.status ?? 0) >= 400,
   };
 }
 

@@ -49,7 +49,7 @@ export function stops(facts: Facts): Stop[] {
     {
       name: 'Call',
       caption: describeCall(facts),
-      shows: host,
+      shows: [host, facts.isRejected],
       isMissed: isContextMissing || facts.lacksCredentials,
       seconds: 1.2,
     },
@@ -70,7 +70,8 @@ function describeCall(facts: Facts): ComponentChildren {
   if (hasConnected)
     return (
       <>
-        kubectl calls the {server} cluster, at {host}.
+        kubectl calls the {server} cluster, at {host}
+        {facts.isRejected && ', which rejects the request'}.
       </>
     );
   return hasFailed ? (
