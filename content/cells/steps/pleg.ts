@@ -17,14 +17,14 @@ for (let visit = 1; visit <= 16; visit++) {
 }
 display(`nginx answered ${answers} of 16 requests.`);
 
-// If it's between two restarts, let the status catch up.
+// Between two restarts, the status lags until the next sync.
+// A new annotation makes the kubelet sync the Pod right away.
 const [status] =
   cluster.pod('nginx')?.status.containerStatuses ?? [];
-if (status?.restartCount && status.state?.terminated)
-  await cluster.kubectl(
-    'wait pod/nginx --timeout=1m ' +
-      '--for=jsonpath={..waiting.reason}=CrashLoopBackOff',
-  );
+if (status?.restartCount && status.state?.terminated) {
+  await cluster.kubectl('annotate pod nginx sync=now');
+  await cluster.sleep('2s');
+}
 display(await cluster.kubectl('get pods'));
 const end =
   status?.state?.terminated ?? status?.lastState?.terminated;

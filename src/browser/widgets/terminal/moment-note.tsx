@@ -42,8 +42,8 @@ function describeMoment(store: PageStore): Note | undefined {
   const section = store.isMapOpen.value ? undefined : store.pictureMoment.value?.section;
   const text = store.isClusterChanged.value
     ? 'Commands go to the cluster that you’ve changed.'
-    : 'Commands answer at the end of the run.';
+    : `Commands answer at the end of the ${section === 'card' ? 'program' : 'run'}.`;
   if (section === 'lesson')
     return { text, action: { label: 'Back to the picture', press: () => store.returnToPicture() } };
-  return section === 'ending' ? { text } : undefined;
+  return section && { text };
 }
