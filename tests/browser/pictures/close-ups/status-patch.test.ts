@@ -17,7 +17,7 @@ test('a plain nginx Pod goes through five versions, from Pending to Running', as
   expect(facts.versions[3]?.changed).toEqual(['PodReadyToStartContainers']);
   expect(stops).toEqual(['Start', 'Ready', 'kubectl', 'Requests']);
   expect(at('Start').text).toMatch(/0\/1 ContainerCreating .* Ready: False/);
-  expect(at('Ready').text).toMatch(/0\/1 ContainerCreating .* Ready: True/);
+  expect(at('Ready').text).toMatch(/get pods … .* Ready: True/);
   expect(at('kubectl').text).toMatch(/1\/1 Running .* podIP: 10.244.1.2/);
   expect(caption).toBe('The kubelet wrote the status, and kubectl read it. nginx is Ready, and it answers.');
 });

@@ -95,7 +95,7 @@ export function read(whole: Run, pod: string): Facts | undefined {
   const isRunning = (id: string): boolean => containerStateOf(run, id, sent?.id)?.state === 'running';
   const created = containersOf(run, pod);
   const running = created.filter(({ data }) => isRunning(data.id)).map(({ data }) => data.container);
-  const stored = writesOf(run, pod).at(-1);
+  const stored = writesOf(run, pod).findLast(({ id }) => !sent || id < sent.id);
   const columns = stored && columnsOf(stored.data.value as Pod, stored.at);
   return {
     backdrop: readBackdrop(run, pod),

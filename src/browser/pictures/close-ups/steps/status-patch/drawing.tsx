@@ -58,7 +58,7 @@ function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren 
   const isGone = facts.isDeleted && beatsOfKind(played, 'end').length > 0;
   const stored = isGone ? [] : versions.filter(({ share }) => share >= STORED_AT);
   const read = beatsOfKind(played, 'read')[0]?.share ?? 0;
-  const printed = stored.findLast(({ at }) => at !== facts.readyAt || read > 0.9);
+  const isUnread = stored.length > 0 && stored.at(-1)?.at === facts.readyAt && read <= 0.9;
   const [patch, probe, visits] = [
     versions.at(-1),
     beatsOfKind(played, 'probe').at(-1),
@@ -122,7 +122,7 @@ function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren 
       <Wire way={[[etcd, TOP + PANEL_HEIGHT], disks]} tone="server" isDashed />
       <At spot={[margin, TOP]}>
         <Part name="status">
-          <Terminal version={printed} width={panel} />
+          <Terminal version={stored.at(-1)} isWaiting={isUnread} width={panel} />
         </Part>
       </At>
       <At spot={[width - margin - panel, TOP]}>

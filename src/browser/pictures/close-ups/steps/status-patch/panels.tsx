@@ -18,8 +18,13 @@ interface PanelProps {
   readonly width: number;
 }
 
-export function Terminal({ version, width }: PanelProps): ComponentChildren {
-  const line = version ? `${version.ready} ${version.status}` : 'not found';
+export function Terminal({
+  version,
+  width,
+  isWaiting,
+}: PanelProps & { readonly isWaiting: boolean }): ComponentChildren {
+  const answer = version ? `${version.ready} ${version.status}` : 'not found';
+  const line = isWaiting ? '…' : answer;
   const fitsLarge = widthOf(line, { size: 22, isCode: true }) < width - 16;
   const tone: Tone = version?.conditions['Ready']
     ? 'good'

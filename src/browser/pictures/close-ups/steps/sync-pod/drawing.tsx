@@ -96,8 +96,8 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
   const isRejected = facts.rejection !== undefined && progress('Pod') > 0.7;
   const isFailed = isRejected || current?.isFailed === true;
   const error = isFailed ? (facts.rejection ?? facts.mountError ?? facts.configError) : undefined;
-  const report = facts.reports.findLast(({ millis }, index) => isOver || index === 0 || millis <= elapsed);
-  const status = isRejected ? facts.status : (arrived > 0.7 && report?.status) || 'Pending';
+  const report = facts.reports.findLast(({ millis }) => isOver || millis <= elapsed);
+  const status = isRejected ? facts.status : (current && report?.status) || 'Pending';
   const calling = current?.isIdle === false && current.name !== 'volumes' ? current.called : previewProgress;
   const trays = facts.backdrop.trays * (needs[1]?.made ?? 0);
   // While the kubelet works, only the current item has a label.
