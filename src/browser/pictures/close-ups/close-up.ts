@@ -1,8 +1,8 @@
 /** The `CloseUp` interface, which defines a step's picture. Each file in `steps` exports one as `closeUp`. */
 import type { ComponentChildren } from 'preact';
 import type { ReaderCall } from '../../../explain/questions/calls.ts';
-import type { PodFailure } from '../../../explain/questions/pod-failure.ts';
 import type { Run } from '../../../explain/questions/run.ts';
+import type { PodFailure } from '../../../explain/why/causes/diagnose-run.ts';
 import type { Stop as ClockStop } from '../clock/clock.ts';
 import type { Tone } from '../shapes/tone.ts';
 import type { Places } from './settings.ts';
@@ -47,9 +47,11 @@ export interface CloseUp<Facts = unknown> {
   stops(facts: Facts): readonly Stop[];
   /**
    * Finds each stop's position in the trace, so that the Pod's status and the terminal can show the same
-   * moment. Only the steps that follow a single Pod have this.
+   * moment.
    */
   findStopEvents?(run: Run, subject: string, facts: Facts, view?: string): StopEvents;
+  /** Whether the picture is about several Pods, so that the page shows no single Pod's status. */
+  readonly hasManyPods?: boolean;
   /** Whether the last stop shows this failure and its reason. If it doesn't, the card adds them. */
   showsFailure?(facts: Facts, failure: PodFailure): boolean;
   /** Whether the last caption reports a failed command. If not, the card reports it after a run. */

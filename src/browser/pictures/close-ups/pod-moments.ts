@@ -12,7 +12,7 @@ import { type Scene, stopsOf } from './scene.ts';
 import type { StopEvent } from './stop-events.ts';
 
 /**
- * Returns a moment for each of a scene's stops, or none if the picture doesn't follow a Pod. If the Pod never
+ * Returns a moment for each of a scene's stops, or none if the run has no Pod. If the Pod never
  * reached the step, the only moment is the end of the run.
  */
 export function readPodMoments(closeUp: CloseUp, scene: Scene, run: Run): PodMoment[] {
@@ -23,9 +23,12 @@ export function readPodMoments(closeUp: CloseUp, scene: Scene, run: Run): PodMom
   const pod = choosePod([...podsOf(run), ...manifests.map((each) => each.pod)], subject);
   if (!pod) return [];
   const momentAt = ({ id: position, when }: StopEvent): PodMoment => {
+    if (closeUp.hasManyPods) return { position, isStored: true };
     const whereabouts = locatePod(run, pod, position);
     const status = `${nameOf(pod)} ${describeWhereabouts(whereabouts)}`;
-    return { pod, position, status, isStored: whereabouts.stage === 'stored', ...(when && { when }) };
+    const isStored = whereabouts.stage === 'stored';
+    const node = isStored && whereabouts.node;
+    return { pod, position, status, isStored, ...(node && { node }), ...(when && { when }) };
   };
   let event: StopEvent = { id: run.events.length };
   if (facts === undefined) return [momentAt(event)];

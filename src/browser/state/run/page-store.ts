@@ -58,7 +58,7 @@ export class PageStore extends RunStore {
   readonly answer: ReadonlySignal<CommandResult | undefined> = this.#answer;
   /** Whether the map of the whole cluster is open, covering the step's picture. */
   readonly isMapOpen = signal(false);
-  /** The moment that a step's picture shows. Undefined if the picture doesn't follow a Pod. */
+  /** The moment that a step's picture shows. Undefined if its run has no Pod. */
   readonly pictureMoment = signal<PictureMoment | undefined>(undefined);
   /** Whether commands have changed the terminal's cluster, which may still be waiting to be restored. */
   readonly isClusterChanged: ReadonlySignal<boolean> = this.#isClusterChanged;

@@ -8,7 +8,7 @@ import type { CommandSegment, TypedCommand } from '../../../runtime/replay/typed
  * What started a run. The first two have to be quick, so they reuse a worker.
  *
  * - `typing`: the reader paused while typing. If the code is half typed, the page keeps the run before it.
- * - `control`: a control in the picture changed the program.
+ * - `control`: a control in the picture changed the program, or the reader left a failing plugin or hook.
  * - `button`: the reader pressed Run.
  * - `terminal`: the terminal needed a cluster, or changed one at an earlier moment.
  * - `page`: the page needed a run of its own, such as a mystery's.
@@ -98,12 +98,13 @@ export interface Moment {
 
 /** Where the Pod is at one stop of a step's picture. */
 export interface PodMoment {
-  /** The Pod's key, such as `default/nginx`. */
-  readonly pod: string;
+  /** The Pod's key, such as `default/nginx`. A picture of several Pods has no `pod`, `node` or `status`. */
+  readonly pod?: string;
+  readonly node?: string;
   /** How many events have happened. */
   readonly position: number;
   /** A sentence such as "nginx is Pending, assigned to node-1". */
-  readonly status: string;
+  readonly status?: string;
   readonly isStored: boolean;
   /** Set if the stop looks back or ahead from its step. */
   readonly when?: 'Earlier' | 'Later';

@@ -105,7 +105,7 @@ export function Drawer({
       onKeyDown={(event) => event.key === 'Escape' && !event.defaultPrevented && leave()}
     >
       <ResizeHandle frame={frame} height={height} initialHeight={initialHeight} />
-      {moment && (
+      {moment?.status && (
         <button
           type="button"
           class="pod-status"
@@ -162,7 +162,7 @@ export function Drawer({
 /** The length of the longest status that fits on one line after "At this moment", on a laptop's screen. */
 const SHORT_STATUS_MAX = 42;
 
-function renderTimeLabel({ when, status }: PictureMoment): ComponentChildren {
+function renderTimeLabel({ when, status = '' }: PictureMoment): ComponentChildren {
   if (when) return `${when}: `;
   return status.length <= SHORT_STATUS_MAX && <span class="now">At this moment: </span>;
 }

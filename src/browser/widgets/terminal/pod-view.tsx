@@ -22,14 +22,15 @@ export function PodView({ store }: Props): ComponentChildren {
   const moment = store.pictureMoment.value;
   const [podDocument, setPodDocument] = useState<PodDocument | 'loading' | 'failed'>('loading');
   useEffect(() => {
-    if (!moment) return;
+    if (!moment?.pod) return;
+    const { pod, position } = moment;
     void store.loadPictureRun().then((run) => {
       if (moment === store.pictureMoment.peek())
-        setPodDocument(run ? readPodDocument(run, moment.pod, moment.position) : 'failed');
+        setPodDocument(run ? readPodDocument(run, pod, position) : 'failed');
     });
   }, [moment]);
 
-  if (!moment) return <p class="note">This run has no Pod to show.</p>;
+  if (!moment?.pod) return <p class="note">This run has no Pod to show.</p>;
   if (podDocument === 'loading') return <p class="note">Loading…</p>;
   if (podDocument === 'failed')
     return <p class="note">Couldn't load the Pod. Check your connection and reload.</p>;

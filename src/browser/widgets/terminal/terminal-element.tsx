@@ -64,7 +64,12 @@ export class TerminalElement extends HTMLElement {
       });
       link.append(...command.childNodes);
       command.append(link);
-      link.addEventListener('click', async () => (await this.load())?.submit(link.textContent));
+      link.addEventListener('click', async () => {
+        const terminal = await this.load();
+        // The text names the original run's node, but the reader's edit may have moved the Pod.
+        const node = storeOf(this).pictureMoment.peek()?.node;
+        await terminal?.submit(link.textContent.replace(/(?<=^ssh )\S+/, (named) => node ?? named));
+      });
     }
   }
 

@@ -1,4 +1,4 @@
-/** Checks that at each stop of the pictures in steps 1 to 23, the Pod's displayed status matches kubectl. */
+/** Checks that at each stop of a step's picture, the drawing, the Pod's status and kubectl agree. */
 
 import { expect, test } from 'vitest';
 import type { Cluster, PromptAnswer } from '#engine';
@@ -8,17 +8,20 @@ import { type Settings, withSettings } from '../../../../src/browser/pictures/cl
 import { parseTerminalCommand } from '../../../../src/browser/state/terminal/command-lines.ts';
 import { buildCardProgram } from '../../../../src/browser/widgets/cell/source.ts';
 import { readCard } from '../../../../src/build/book/card-files.ts';
+import { withEdits } from '../../../../src/build/book/mdx-cells.ts';
 import { bookSteps } from '../../../../src/build/book/steps.ts';
 import { closeUpOf } from '../../../../src/build/book/still-close-up.ts';
 import { whatIfsIn } from '../../../../src/build/book/what-ifs.ts';
 import { readPodDocument } from '../../../../src/explain/questions/pod-document.ts';
 import { runText } from '../../../content/run-cell.ts';
+import { suggestedEditsOf, type TextEdit } from '../../state/change/follow-edit.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
-import { programOf } from './play.ts';
+import { draw, programOf } from './play.ts';
 
-async function visitStops(step: string, settings: Settings = {}) {
+async function visitStops(step: string, settings: Settings = {}, edits: readonly TextEdit[] = []) {
   const closeUp = await closeUpOf(step);
-  const run = await runText(withSettings(programOf(closeUp), settings, closeUp.settings));
+  const program = withEdits(closeUp.program, programOf(closeUp), edits);
+  const run = await runText(withSettings(program, settings, closeUp.settings));
   const scene = buildScene(closeUp, run);
   const stops = stopsOf(closeUp, scene);
   const moments = readPodMoments(closeUp, scene, run).map((moment, index) => ({
@@ -27,29 +30,43 @@ async function visitStops(step: string, settings: Settings = {}) {
   }));
   expect(moments).toHaveLength(stops.length);
   const events = closeUp.findStopEvents?.(run, scene.subject ?? '', scene.facts) ?? {};
-  return { run, events, moments: moments.filter((_, index) => !stops[index]?.isMissed) };
+  const kubectl = (line: string, at?: number): Promise<PromptAnswer> =>
+    (run.cluster as Cluster).prompt(
+      { kind: 'kubectl', line: `${line} --no-headers`, ...(at !== undefined && { at }) },
+      async () => 'go on',
+    ) as Promise<PromptAnswer>;
+  const reached = moments.filter((_, index) => !stops[index]?.isMissed);
+  return { run, events, kubectl, drawn: draw(closeUp, run), moments: reached };
 }
 
-test.each(bookSteps().filter(({ number }) => number <= 23))(
+const originals: Record<string, ReturnType<typeof visitStops>> = {};
+const visitOriginal = (step: string): ReturnType<typeof visitStops> => (originals[step] ??= visitStops(step));
+
+/** Finds kubectl's STATUS in the text of the pictures that show it. */
+const statusPatterns: Readonly<Record<string, RegExp>> = {
+  'sync-pod': /STATUS: (\S+)/,
+  'cni-add': /kubectl: \d\/\d (\S+)/,
+  pleg: /STATUS (\S+)/,
+  'status-patch': /\d\/\d ([A-Z]\w+)/,
+};
+
+test.each(bookSteps())(
   'the Pod’s status in the $name picture matches kubectl throughout, including in what-ifs',
   async ({ name, text }) => {
-    for (const settings of [{}, ...whatIfsIn(text).map(({ set }) => set)]) {
-      const { run, events, moments } = await visitStops(name, settings);
+    for (const settings of [undefined, ...whatIfsIn(text).map(({ set }) => set)]) {
+      const { events, moments, kubectl, drawn } = await (settings
+        ? visitStops(name, settings)
+        : visitOriginal(name));
       for (const { stop, pod, position, status, isStored } of moments) {
         const where = `${stop} with ${JSON.stringify(settings)}`;
         expect(Object.keys(events), where).toContain(stop);
-        const [namespace, podName] = pod.split('/');
-        const request = {
-          kind: 'kubectl',
-          line: `get pods -n ${namespace} ${podName} --no-headers`,
-          at: position,
-        } as const;
-        const { stdout, stderr } = (await (run.cluster as Cluster).prompt(
-          request,
-          async () => 'go on',
-        )) as PromptAnswer;
-        if (isStored) expect(status.split(/[ ,]/), where).toContain(stdout.split(/ +/)[2]);
+        if (!pod) continue;
+        const { stdout, stderr } = await kubectl(`get pods -n ${pod.replace('/', ' ')}`, position);
+        const printed = stdout.split(/ +/)[2];
+        if (isStored) expect(status?.split(/[ ,]/), where).toContain(printed);
         else expect(stderr, where).toContain('NotFound');
+        const shown = statusPatterns[name]?.exec(drawn.at(stop).text)?.[1];
+        if (shown) expect(shown, where).toBe(printed);
       }
     }
   },
@@ -62,15 +79,50 @@ test.each([
   ['created', 'Answer', 'nginx is Pending', undefined],
   ['created', 'Status', 'nginx is Running on node-1', 'Later'],
   ['bind', 'Store', 'nginx is Pending, assigned to node-1', undefined],
+  ['deleting', 'Pod', 'app is Running on node-1', undefined],
+  ['deleting', 'Wait', 'app is Terminating on node-1', undefined],
+  ['deleting', 'Remove', 'app has been deleted', undefined],
   ['runc', 'Start', 'nginx is running, but kubectl says ContainerCreating', undefined],
 ])('in %s, the stop %s says "%s"', async (step, name, status, when) => {
-  const moment = (await visitStops(step)).moments.find(({ stop }) => stop === name);
+  const moment = (await visitOriginal(step)).moments.find(({ stop }) => stop === name);
   expect([moment?.status, moment?.when]).toEqual([status, when]);
+});
+
+test.each([
+  ['first-request', 'List', 'get pods -l app=web', /^(web-\d +1\/1 +Running.*\n){3}$/],
+  ['coming-back', 'Start', 'get pods', /^(.* Running .*\n){2}$/],
+  ['coming-back', 'Change', 'get pods', /^.* Terminating .*\n.* Running .*\n$/],
+  ['coming-back', 'Write', 'get pods', / Pending /],
+  ['rollout', 'Start', 'get pods', /^.* Running .*\n$/],
+  ['rollout', 'New', 'get pods', / ContainerCreating /],
+  ['rollout', 'Delete', 'get pods', / Terminating /],
+  ['node-dies', 'Failure', 'get node node-1', / Ready /],
+  ['node-dies', 'Taint', 'get node node-1', / NotReady /],
+  ['node-dies', 'Wait', 'get pods', /^(.* Running .*\n){2}$/],
+  ['node-dies', 'Replace', 'get pods', / Terminating /],
+])('in %s, the stop %s answers "%s" with what the picture shows', async (step, name, line, output) => {
+  const { moments, kubectl } = await visitOriginal(step);
+  const moment = moments.find(({ stop }) => stop === name);
+  expect(moment).toBeDefined();
+  expect((await kubectl(line, moment?.position)).stdout).toMatch(output);
+});
+
+test('after step 2’s warm-up, the caption and the Pod’s status both report the rejection', async () => {
+  const { moments, drawn } = await visitStops('kubeconfig', {}, suggestedEditsOf(2));
+  expect(drawn.caption).toContain('which rejects the request');
+  expect(moments.at(-1)?.status).toBe('nginx was rejected');
+});
+
+test('after step 22’s warm-up, kubectl still says CrashLoopBackOff 20 seconds later', async () => {
+  const { run, moments, kubectl } = await visitStops('pleg', {}, suggestedEditsOf(22));
+  expect(moments.at(-1)?.status).toContain('CrashLoopBackOff');
+  await run.cluster?.sleep('20s');
+  expect((await kubectl('get pods')).stdout).toContain('CrashLoopBackOff');
 });
 
 test('readPodDocument names the Pod’s file, and attributes nodeName to the scheduler after the binding', async () => {
   const { run, moments } = await visitStops('bind');
-  const [, assumed, stored] = moments.map(({ pod, position }) => readPodDocument(run, pod, position));
+  const [, assumed, stored] = moments.map(({ pod = '', position }) => readPodDocument(run, pod, position));
   expect(assumed?.file).toBe('nginx.yaml');
   expect(new Set(assumed?.lines.map(({ step }) => step))).toEqual(new Set([1, 7, 8, 10]));
   expect(stored?.lines.find(({ path }) => path === 'spec.nodeName')).toMatchObject({

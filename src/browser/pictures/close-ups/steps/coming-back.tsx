@@ -7,6 +7,7 @@ import { Choice, optionsOf, Switch } from '../kit/controls.tsx';
 import { Drawing } from './coming-back/drawing.tsx';
 import { type Facts, isDeleted, read, subjects } from './coming-back/facts.ts';
 import { settings } from './coming-back/settings.ts';
+import { findStopEvents } from './coming-back/stop-events.ts';
 import { stops } from './coming-back/stops.tsx';
 
 const actions = optionsOf('keep', 'delete', 'relabel');
@@ -18,6 +19,8 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  findStopEvents,
+  hasManyPods: true,
   ground: 'quiet',
   description:
     'A loop leads from the API server through a pipe, the watch, to a controller, and back along a road for its writes.',

@@ -7,6 +7,7 @@ import { Choice, type ControlOption, Slider } from '../kit/controls.tsx';
 import { Drawing } from './deleting/drawing.tsx';
 import { deletedPods, type Facts, formatWholeSeconds, read } from './deleting/facts.ts';
 import { settings } from './deleting/settings.ts';
+import { findStopEvents } from './deleting/stop-events.ts';
 import { stops } from './deleting/stops.tsx';
 
 const inSeconds = (...values: readonly number[]): ControlOption[] =>
@@ -30,6 +31,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects: deletedPods,
   read,
   stops,
+  findStopEvents,
   runName: 'Your sleeping Pod',
   ground: 'runtime',
   description:

@@ -7,6 +7,7 @@ import { Choice, type ControlOption, Group, Switch } from '../kit/controls.tsx';
 import { Drawing } from './first-request/drawing.tsx';
 import { type Facts, failedRequestCount, podsReached, read, subjects } from './first-request/facts.ts';
 import { settings } from './first-request/settings.ts';
+import { findStopEvents } from './first-request/stop-events.ts';
 import { stops } from './first-request/stops.tsx';
 
 const ports: readonly ControlOption[] = [
@@ -21,6 +22,8 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  findStopEvents,
+  hasManyPods: true,
   showsCommandFailures: true,
   ground: 'quiet',
   description:

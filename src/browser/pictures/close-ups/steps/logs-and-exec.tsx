@@ -4,6 +4,7 @@ import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './logs-and-exec/drawing.tsx';
 import { type CommandTrip, type Facts, read, targetedPods } from './logs-and-exec/facts.ts';
 import { settings } from './logs-and-exec/settings.ts';
+import { findStopEvents } from './logs-and-exec/stop-events.ts';
 import { stops } from './logs-and-exec/stops.tsx';
 
 const parts: readonly ControlOption[] = [
@@ -20,6 +21,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects: targetedPods,
   read,
   stops,
+  findStopEvents,
   ground: 'server',
   description:
     'kubectl, the API server and etcd are above a node. A wire leads down to the kubelet’s port 10250, and on to containerd, the container and its log file.',

@@ -4,6 +4,7 @@ import { Choice, type ControlOption, Slider, Switch } from '../kit/controls.tsx'
 import { Drawing } from './node-dies/drawing.tsx';
 import { type Facts, failedNodes, formatMinutesAndSeconds, lastSnapshotOf, read } from './node-dies/facts.ts';
 import { settings } from './node-dies/settings.ts';
+import { findStopEvents } from './node-dies/stop-events.ts';
 import { stops } from './node-dies/stops.tsx';
 
 const failures: readonly ControlOption[] = [
@@ -21,6 +22,8 @@ export const closeUp: CloseUp<Facts> = {
   subjects: failedNodes,
   read,
   stops,
+  findStopEvents,
+  hasManyPods: true,
   ground: 'quiet',
   description:
     'Two machines send heartbeats up to the API server’s records. One machine goes silent, and a stopwatch shows how long the control plane waits.',

@@ -14,6 +14,7 @@ import {
   subjects,
 } from './rollout/facts.ts';
 import { settings } from './rollout/settings.ts';
+import { findStopEvents } from './rollout/stop-events.ts';
 import { stops } from './rollout/stops.tsx';
 
 const seconds = (...values: readonly number[]): ControlOption[] =>
@@ -40,6 +41,8 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
+  findStopEvents,
+  hasManyPods: true,
   reason: (facts) =>
     countLostRequests(facts) === 0 && hasDeletion(facts) && facts.gapMs > 0
       ? ['With more traffic, a request could fall into that gap.']

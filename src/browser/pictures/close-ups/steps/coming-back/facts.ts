@@ -40,7 +40,7 @@ export interface Facts extends Omit<Finding, 'changes'> {
 
 const SUBJECTS_MAX = 8;
 
-const turnsOf = (run: Run): Turn[] =>
+export const turnsOf = (run: Run): Turn[] =>
   [...readReplicaSetTurns(run), ...readCustomTurns(run)].sort((a, b) => a.start.id - b.start.id);
 
 export const subjects = (run: Run): string[] =>

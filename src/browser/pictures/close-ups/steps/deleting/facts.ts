@@ -37,7 +37,7 @@ export interface Facts {
 export const deletedPods = (run: Run): string[] => podsOf(run).filter((pod) => findDeletionWrite(run, pod));
 
 /** The write that gave the Pod its `deletionTimestamp`. */
-const findDeletionWrite = (run: Run, key: string): TraceEvent<'etcd.put'> | undefined =>
+export const findDeletionWrite = (run: Run, key: string): TraceEvent<'etcd.put'> | undefined =>
   writesOf(run, key).find(({ data }) => (data.value as Pod).metadata.deletionTimestamp);
 
 export function read(run: Run, key: string): Facts | undefined {

@@ -70,12 +70,18 @@ export function targetedPods(run: Run): string[] {
   return asked.some((key) => pods.includes(key)) ? pods.filter((key) => asked.includes(key)) : pods;
 }
 
-export function read(run: Run, key: string): Facts | undefined {
-  const endOf = ({ finished }: PodCommand): number => finished?.id ?? run.events.length;
+const endOf = ({ finished }: PodCommand): number => finished?.id ?? 0;
+
+/** Returns the last finished command of each kind about a Pod, in the order in which they ended. */
+export function findDrawnCommands(run: Run, key: string): PodCommand[] {
   const all = readPodCommands(run).filter((command) => command.finished && isCommandAboutPod(command, key));
-  const commands = [...new Map(all.map((command) => [command.verb, command])).values()]
+  return [...new Map(all.map((command) => [command.verb, command])).values()]
     .sort((a, b) => endOf(a) - endOf(b))
     .slice(-TRIPS_MAX);
+}
+
+export function read(run: Run, key: string): Facts | undefined {
+  const commands = findDrawnCommands(run, key);
   const trips = commands.map((command) => readTrip(run, key, command));
   const [first, last] = [trips[0], trips.at(-1)];
   if (!first || !last) return undefined;

@@ -84,7 +84,7 @@ const isOff = ({ events }: Run, component: string): boolean =>
 const nodeNames = (run: Run): string[] =>
   objectsOf<Node>(run, 'Node', 1).map(({ metadata }) => metadata.name ?? '');
 
-const lastFault = (run: Run, node: string): Fault | undefined =>
+export const lastFault = (run: Run, node: string): Fault | undefined =>
   ofKind(run.events, 'fault.began').findLast((fault) => failureOf(fault, node));
 
 export const failedNodes = (run: Run): string[] => nodeNames(run).filter((node) => lastFault(run, node));

@@ -35,6 +35,8 @@ export type ProxySync = Period;
 export type LossReason = 'stopped' | 'early' | 'no rule' | 'other';
 
 export interface Facts {
+  /** The time on the cluster's clock from which all other times count. */
+  readonly zero: number;
   readonly axis: Period;
   readonly backends: readonly RolloutBackend[];
   readonly moreBackends: number;
@@ -96,6 +98,7 @@ export function read(run: Run, subject: string): Facts | undefined {
     return [at - zero, history ? shown.indexOf(history) : -1, outcome === 'answered'];
   });
   return {
+    zero,
     axis,
     backends: shown.map((history, index) => {
       const oldCount = shown.filter(({ createdAt }) => createdAt <= busy.from).length;
