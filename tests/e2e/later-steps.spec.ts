@@ -7,7 +7,7 @@ import type { Locator, Page } from '@playwright/test';
 import { cell, codeOf, pageOf, rewrite, run } from './cell-card.ts';
 import { closeUpOf, liveCloseUp, scrollToMiddle, sideOf, timeSliderOf } from './close-up-controls.ts';
 import { expect, findAxeViolations, test } from './fixtures.ts';
-import { kubectl } from './terminal.ts';
+import { kubectl, lastAnswer } from './terminal.ts';
 
 const WEBHOOK = 'steps/mutating-admission.ts';
 const SCORE = 'steps/score.ts';
@@ -66,10 +66,15 @@ test('the row of affected steps previews an edit in their pictures, and updates 
   await test.step('“Read step 13” shows the edited run in that step’s picture, but not at its card', async () => {
     await closeUp.getByRole('link', { name: 'Read step 13' }).click();
     await expect(noticeOf(page)).toContainText('With your change in step 7, no node can run nginx.');
-    await expect(noticeOf(page).getByText('Your change ends here.')).toBeVisible();
+    await expect(noticeOf(page).getByText('The text describes the original.')).toBeVisible();
     await expect(await liveCloseUp(page)).toContainText('No node is left for nginx.');
     await scrollToMiddle(cell(page, 'steps/filter.ts'));
     await expect(closeUp).toContainText('3 of 4 nodes pass');
+  });
+
+  await test.step('a step that the Pod never reaches links to the step where it stopped', async () => {
+    await page.goto(pageOf(BIND));
+    await expect(closeUp.getByRole('link', { name: 'step 13' })).toHaveAttribute('href', /filter\/$/);
   });
 });
 
@@ -77,19 +82,28 @@ test('later steps show an earlier step’s edit until it’s dismissed or reset'
   const closeUp = await makeSuggestedChange(page, SCORE);
   await page.goto(pageOf(BIND));
   await expect(noticeOf(page)).toContainText('With your change in step 14, nginx goes to node-2.');
-  await expect(noticeOf(page).getByRole('link', { name: 'step 18' })).toHaveAttribute('href', /cni-add\/$/);
   await expect(sideOf(closeUp, 'Original')).toHaveAttribute('aria-pressed', 'true');
   await noticeOf(page).getByRole('button', { name: 'Show mine' }).click();
   await expect(closeUp).toContainText('node-2 gets nginx');
 
   await page.goto(pageOf('steps/filter.ts'));
   await expect(noticeOf(page)).toBeHidden();
-  await page.goto(pageOf('steps/cni-add.ts'));
-  await expect(closeUp).toContainText('10.244.2.2');
-  await expect(page.locator('.pod-status')).toContainText(/node-2|running/);
-  await expect(await kubectl(page, 'get pods -o wide')).toContainText('node-2');
+
+  await test.step('“Edited” lasts on a step that the row doesn’t list', async () => {
+    await page.goto(pageOf('steps/runc.ts'));
+    await expect(noticeOf(page)).toContainText('The picture follows your change in step 14.');
+    await expect(page.locator('.pod-status')).toContainText('on node-2');
+    await expect(closeUp).toContainText('runc create starts an ordinary process.');
+    await expect(await kubectl(page, 'get pods -o wide')).toContainText('node-2');
+    await page.getByRole('link', { name: 'ssh node-1 crictl ps' }).press('Enter');
+    await expect(lastAnswer(page)).toContainText(/Running +nginx/);
+    await noticeOf(page).getByRole('button', { name: 'Show the original' }).click();
+    await expect(noticeOf(page)).toBeHidden();
+    await expect(await kubectl(page, 'get pods -o wide')).toContainText('node-1');
+  });
 
   await test.step('after Dismiss, opening the saved edit doesn’t bring the notice back', async () => {
+    await sideOf(closeUp, 'Edited').click();
     await noticeOf(page).getByRole('button', { name: 'Dismiss' }).click();
     await expect(sideOf(closeUp, 'Edited')).toBeHidden();
     await page.goto(pageOf(SCORE));
@@ -99,11 +113,10 @@ test('later steps show an earlier step’s edit until it’s dismissed or reset'
     await expect(noticeOf(page)).toBeHidden();
   });
 
-  await test.step('Run applies the edit to later steps again, and Reset in another tab hides the notice', async () => {
+  await test.step('selecting a step in the row applies the edit again, and Reset in another tab hides the notice', async () => {
     await page.goto(pageOf(SCORE));
     await closeUpOf(page);
-    await run(cell(page, SCORE));
-    await expect(closeUp.locator('.step-row:not([data-stale])')).toBeVisible();
+    await closeUp.locator('.step-row:not([data-stale])').getByRole('button', { name: 'Step 15' }).click();
     await page.goto(pageOf(BIND));
     await expect(sideOf(closeUp, 'Edited')).toBeVisible();
     const other = await context.newPage();
@@ -120,6 +133,8 @@ test.describe('on a phone', () => {
     page,
   }) => {
     const closeUp = await makeSuggestedChange(page, WEBHOOK);
+    await closeUp.getByRole('button', { name: '3 other steps change' }).tap();
+    await expect(rowOf(page).getByRole('button', { name: 'Step 21' })).toBeInViewport();
     await cell(page, WEBHOOK).getByRole('button', { name: 'Step 21' }).tap();
     await expect(closeUp.locator('[data-outlines="cgroup"]')).toBeInViewport();
     expect(await findAxeViolations(page, { part: '.step-row' })).toEqual([]);

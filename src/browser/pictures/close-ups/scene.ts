@@ -4,9 +4,10 @@
  */
 
 import { type ReaderCall, readCalls } from '../../../explain/questions/calls.ts';
-import { findPodFailure, type PodFailure } from '../../../explain/questions/pod-failure.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../explain/questions/run.ts';
+import { findPodFailure, type PodFailure } from '../../../explain/why/causes/diagnose-run.ts';
+import type { StepLink } from '../../state/run/remembered-edit.ts';
 import type { PodMoment } from '../../state/run/run.ts';
 import { BUSY_DAY, type CloseUp, type Goal, type Stop, VIEW_SEPARATOR } from './close-up.ts';
 import { describeWherePodStopped } from './where-it-stopped.ts';
@@ -21,6 +22,8 @@ export interface Scene {
   readonly facts?: unknown;
   /** A sentence that explains why there are no `facts`. */
   readonly stopped?: string;
+  /** The earlier step in which the Pod of a remembered edit has stopped. */
+  readonly stoppedAt?: StepLink;
   /** Whether the Pod bypassed the step, as opposed to stopping before it. */
   readonly isSkipped?: true;
   /** The first of the run's Pods that has failed, whether or not it's the subject. */

@@ -11,6 +11,8 @@ export interface RunName extends RunLabel {
   readonly of?: 'book' | 'what-if' | undefined;
   /** Whether the text is about an older run, because the current one is still being checked. */
   readonly isStale?: boolean;
+  /** A link to the card's list of affected steps. Only a narrow window shows it. */
+  readonly link?: RunLabel['action'];
   /** The switch "Edited | Original", if there's an edit to compare. */
   readonly sides?: SideSwitchProps | undefined;
 }
@@ -42,6 +44,11 @@ export const StepTop = ({
         {/* Only announce predefined runs to screen readers. The card announces the results of edits. */}
         <p aria-live={name.of ? 'polite' : 'off'} data-stale={name.isStale || undefined}>
           {name.text}
+          {name.link && (
+            <button type="button" class="to-step-row" onClick={name.link.press}>
+              {name.link.label}
+            </button>
+          )}
         </p>
         {name.action && <ToolButton {...name.action} />}
         {name.sides && <SideSwitch {...name.sides} />}

@@ -1,4 +1,4 @@
-/** Remembers this tab's most recent edit that affects later steps, so that those steps can mention and draw it. */
+/** Remembers this tab's most recent edit that affects other steps, so that their pages can mention and draw it. */
 import type { Program } from '../../../runtime/protocol.ts';
 import type { PictureFocus } from '../change/later-steps/difference.ts';
 
@@ -8,7 +8,11 @@ export const REMEMBERED_EDIT_KEY = 'one-pod.edit';
 export interface RememberedStep extends PictureFocus {
   /** The words after "With your change in step 7,". */
   readonly effect: string;
-  /** The address of the step's page. */
+}
+
+/** A step's number, and the address of its page. */
+export interface StepLink {
+  readonly step: number;
   readonly url: string;
 }
 
@@ -26,7 +30,9 @@ export interface RememberedEdit {
   readonly pod: string;
   /** The affected steps, by number. */
   readonly steps: Readonly<Record<number, RememberedStep>>;
-  /** Whether the affected steps' pictures start with the edited run, instead of the original. */
+  /** The step in which the Pod fails, if it does. */
+  readonly failsAt?: StepLink | undefined;
+  /** Whether the affected steps and all later ones draw the edited run, instead of the original. */
   readonly showsEdited: boolean;
 }
 

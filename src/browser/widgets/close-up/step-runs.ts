@@ -55,10 +55,14 @@ export interface LaterPicture {
   readonly program: Program;
   /** What the edit changes in that step. Undefined for the original run. */
   readonly caption: string | undefined;
+  /** The changed lines that the drawing doesn't show. */
+  readonly excerpt: readonly string[] | undefined;
 }
 
-/** An edit on an earlier step that affects this step. */
-interface EarlierEdit {
+/** An edit on another step, whose run this step can draw. */
+export interface EarlierEdit {
+  /** Whether the edit changes this step's own result. */
+  readonly isListed: boolean;
   readonly program: Program;
   readonly name: ReadonlySignal<RunName>;
   /** This step's scene of the edited run, while "Edited" is selected. */

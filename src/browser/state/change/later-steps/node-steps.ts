@@ -1,14 +1,14 @@
 /** Compares the Pod's volumes, sandbox and network in an edited run and in the original (steps 16 to 18). */
-import type { Container, Node } from '#engine';
-import type { CriRequest } from '../../../../engine/api/types/cri-v1.ts';
+import type { Container } from '#engine';
 import { readPodVeth } from '../../../../explain/questions/containers.ts';
-import { lastWarning } from '../../../../explain/questions/pod-failure.ts';
+import { findPodHistory } from '../../../../explain/questions/pod-history.ts';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
-import { objectsOf } from '../../../../explain/questions/versions.ts';
+import { listFailures } from '../../../../explain/why/causes/diagnose-run.ts';
 import { capitalized, formatList } from '../../../../explain/words.ts';
 import { spellCount } from '../../../base/words/format-count.ts';
 import { except, quoteError, type StepComparison, type StepDifference } from './difference.ts';
+import { sandboxConfigOf } from './products.ts';
 
 const volumesOf = ({ events }: PodLife): string[] =>
   ofKind(events, 'volume.mounted').map(({ data: { volume } }) =>
@@ -22,7 +22,7 @@ const initContainersOf = ({ containers }: PodLife): string[] =>
  * Returns how many events happen before the first exit of a container, provided that all have started by
  * then. The pictures of steps 16 and 17 stop there, because a crash belongs to steps 21 and 22.
  */
-function findPositionBeforeExit({ containers }: PodLife): number | undefined {
+export function findPositionBeforeExit({ containers }: PodLife): number | undefined {
   const exitIds = containers.flatMap(({ isInit, exits }) => (isInit ? [] : exits.map(({ id }) => id)));
   const firstExit = Math.min(...exitIds);
   const haveAllStarted = containers.every(({ starts: [start] }) => start && start.id < firstExit);
@@ -55,15 +55,10 @@ export const compareSync: StepComparison = (edited, original) => {
 };
 
 /** Says why a Pod that has a node never got as far as a sandbox. */
-function describeStalledSync({
-  run,
-  name,
-  node,
-  last,
-  events,
-  isDeleted,
-}: PodLife): StepDifference | undefined {
-  if (!objectsOf<Node>(run, 'Node').some(({ metadata }) => metadata.name === node))
+function describeStalledSync({ run, key, name, node, last, isDeleted }: PodLife): StepDifference | undefined {
+  const history = findPodHistory(run, key);
+  const { stage, quote } = (history && listFailures(run, history)[0]) ?? {};
+  if (stage === 'no node')
     return {
       title: `There’s no ${node}`,
       summary: `${name} is assigned to ${node}, which doesn’t exist.`,
@@ -71,26 +66,25 @@ function describeStalledSync({
       outlined: ['status'],
     };
   if (!last || isDeleted) return undefined;
-  if (ofKind(events, 'kubelet.pod').length === 0)
+  if (stage === 'unreported')
     return {
       title: `${node} doesn’t react`,
       summary: `The kubelet, which starts the Pods on ${node}, doesn’t pick up ${name}.`,
       verdict: `${name} stays Pending on ${node}.`,
       outlined: ['status'],
     };
-  if (last.status.phase === 'Failed')
+  if (stage === 'turned away')
     return {
       title: `${node} rejects it`,
       summary: `${node} refuses to run ${name}, with the reason ${last.status.reason}.`,
       verdict: `${name} is rejected by ${node}.`,
       outlined: ['status'],
     };
-  const warning = lastWarning(last, run.events);
-  const isVolume = warning?.reason === 'FailedMount';
+  const isVolume = stage === 'volume';
   return {
     title: isVolume ? 'A volume is missing' : `${node} gets stuck`,
     summary: `${node} can’t prepare ${isVolume ? 'a volume for ' : ''}${name}.`,
-    detail: isVolume ? undefined : quoteError(warning?.message),
+    detail: isVolume ? undefined : quoteError(quote),
     verdict: `${name} can’t start on ${node}.`,
     outlined: [isVolume ? 'error' : 'status'],
   };
@@ -103,9 +97,14 @@ const sandboxMembersOf = ({ containers }: PodLife): string[] =>
   containers.filter(({ isInit, starts }) => !isInit && starts.length > 0).map(({ spec }) => spec.name);
 
 const sharingOptions = [
-  ['hostPID', 'It sees the node’s processes', 'can see all of the node’s processes'],
-  ['hostIPC', 'It shares the node’s IPC', 'can use the node’s shared memory'],
-  ['shareProcessNamespace', 'Processes are shared', 'has one list of processes for all of its containers'],
+  ['hostPID', 'It sees the node’s processes', 'can see all of the node’s processes', /Options\.pid/],
+  ['hostIPC', 'It shares the node’s IPC', 'can use the node’s shared memory', /Options\.ipc|\/dev\/shm/],
+  [
+    'shareProcessNamespace',
+    'Processes are shared',
+    'has one list of processes for all of its containers',
+    /Options\.pid/,
+  ],
 ] as const;
 
 export const compareSandbox: StepComparison = (edited, original) => {
@@ -121,31 +120,37 @@ export const compareSandbox: StepComparison = (edited, original) => {
       outlined: ['error'],
     };
   const [members, before] = [sandboxMembersOf(edited), sandboxMembersOf(original)];
+  const hostname = findNewHostname(edited, original);
   if (members.length > before.length)
     return {
       title: `${capitalized(spellCount(members.length, 'container'))} share the sandbox`,
       summary: `The containers ${formatList(members)} share one sandbox, so they have the same network address.`,
+      detail: hostname && `Their hostname is ${hostname}.`,
       outlined: except(members, before),
       position: findPositionBeforeExit(edited),
     };
-  const hostname = last?.spec.hostNetwork ? undefined : last?.spec.hostname;
-  if (hostname && hostname !== (original.last?.spec.hostname ?? name))
+  if (hostname)
     return {
       title: 'It gets a different hostname',
       summary: `${name} gets the hostname ${hostname}.`,
       outlined: ['hostname row'],
       position: findPositionBeforeExit(edited),
     };
-  const [, title, effect] =
+  const [, title, effect, lines] =
     sharingOptions.find(([field]) => last?.spec[field] && !original.last?.spec[field]) ?? [];
-  if (title) return { title, summary: `${name} ${effect}.`, outlined: ['namespaces'] };
+  if (title && lines)
+    return { title, summary: `${name} ${effect}.`, outlined: ['namespaces'], covers: [lines] };
   return compareNameServers(edited, original);
 };
 
-function nameServersOf({ sandboxes }: PodLife): string {
-  const request = sandboxes.at(-1)?.called.data.request as CriRequest<'RunPodSandbox'> | undefined;
-  return formatList(request?.config.dnsConfig.servers ?? []);
+/** Returns the Pod's hostname if it has changed, unless it's a generated name. */
+function findNewHostname(edited: PodLife, original: PodLife): string | undefined {
+  const [hostname, before] = [edited, original].map((life) => sandboxConfigOf(life)?.hostname);
+  const { name, generateName } = edited.first?.metadata ?? {};
+  return hostname === before || (generateName && hostname === name) ? undefined : hostname;
 }
+
+const nameServersOf = (life: PodLife): string => formatList(sandboxConfigOf(life)?.dnsConfig.servers ?? []);
 
 const compareNameServers: StepComparison = (edited, original) => {
   const [servers, before] = [nameServersOf(edited), nameServersOf(original)];
@@ -155,6 +160,7 @@ const compareNameServers: StepComparison = (edited, original) => {
     title: 'It gets a different DNS server',
     summary: `${edited.name} looks up names at ${servers} instead of ${before}.`,
     outlined: ['namespaces'],
+    covers: [/resolv\.conf: nameserver/],
   };
 };
 
@@ -174,6 +180,7 @@ function compareHostPorts(edited: PodLife, original: PodLife): StepDifference | 
     port && {
       title: `It gets a port on ${node}`,
       summary: `${node} forwards its port ${port.hostPort} to ${name}’s port ${port.containerPort}.`,
+      covers: [new RegExp(`"hostPort":${port.hostPort}\\b`)],
       outlined: ['address'],
     }
   );
@@ -198,6 +205,12 @@ export const compareNetwork: StepComparison = (edited, original) => {
       summary: `${name} uses ${node}’s own address, ${last.status.hostIP}.`,
       detail,
       outlined: ['network'],
+      // The node's network comes with the node's DNS settings and hosts file.
+      covers: [
+        /Options\.network|portMappings/,
+        ...(last.spec.dnsConfig ? [] : ['/etc/resolv.conf: ']),
+        ...(last.spec.hostAliases ? [] : ['/etc/hosts: ']),
+      ],
     };
   return {
     title: node === original.node ? 'It gets a different address' : `It gets an address on ${node}`,

@@ -1,13 +1,13 @@
-/** Connects the notice about an edit on an earlier step, and draws that edit's run if the reader asks for it. */
+/** Connects the notice about an edit on another step, and draws that edit's run if the reader asks for it. */
 import { computed, effect, signal, untracked } from '@preact/signals';
-import { buildFocusedScene } from '../../../pictures/close-ups/focused-scene.ts';
 import type { Scene } from '../../../pictures/close-ups/scene.ts';
 import { runContinued } from '../../../state/run/continued-run.ts';
 import { type RememberedEdit, readRememberedEdit, rememberEdit } from '../../../state/run/remembered-edit.ts';
 import { pageWork } from '../../../state/saved-work/page-work.ts';
 import { savedTextOf } from '../../../state/saved-work/revision.ts';
 import type { Cell } from '../../cell/cell.ts';
-import type { StepRuns } from '../step-runs.ts';
+import type { EarlierEdit, StepRuns } from '../step-runs.ts';
+import { buildEditedScene } from './edited-scene.ts';
 
 export async function connectEarlierEdit(
   notice: HTMLElement,
@@ -15,20 +15,23 @@ export async function connectEarlierEdit(
   { step, store }: Cell,
 ): Promise<void> {
   const edit = readRememberedEdit();
-  const focus = edit?.steps[step];
+  const isClosed = signal(false);
   const close = (): void => {
+    isClosed.value = true;
     notice.hidden = true;
     runs.earlierEdit.value = undefined;
   };
-  if (!edit || !focus || !(await checkStillCurrent(edit))) return close();
+  if (!edit || !(await checkStillCurrent(edit))) return close();
 
+  const isListed = step in edit.steps;
+  const keepsOwnRun = !isListed && notice.hasAttribute('data-keeps-own-run');
   const showsEdited = signal(edit.showsEdited);
   const drawn = signal<Scene | 'running' | 'failed' | undefined>(undefined);
   const draw = async (): Promise<void> => {
     if (drawn.value && drawn.value !== 'failed') return;
     drawn.value = 'running';
     const run = await runContinued(edit.program, store.runtimes.sandbox);
-    drawn.value = run ? buildFocusedScene(runs.card.closeUp, run, edit.pod, focus) : 'failed';
+    drawn.value = run ? buildEditedScene(runs.card.closeUp, step, run, edit) : 'failed';
   };
   const choose = (isEdited: boolean): void => {
     showsEdited.value = isEdited;
@@ -39,7 +42,8 @@ export async function connectEarlierEdit(
     if (drawn.value === 'failed') return 'Couldn’t run your change, so this is the original.';
     return drawn.value === 'running' ? 'Running your change…' : `Your change in step ${edit.step}`;
   };
-  runs.earlierEdit.value = {
+  const offer: EarlierEdit = {
+    isListed,
     program: edit.program,
     scene: computed(() => (showsEdited.value && typeof drawn.value === 'object' ? drawn.value : undefined)),
     name: computed(() => ({
@@ -49,16 +53,25 @@ export async function connectEarlierEdit(
   };
 
   const toggle = notice.querySelector('[data-action="toggle"]') as HTMLElement;
-  toggle.addEventListener('click', () => choose(!showsEdited.peek()));
+  const focusPicture = (): void => document.getElementById('picture')?.focus({ preventScroll: true });
+  toggle.addEventListener('click', () => {
+    choose(!showsEdited.peek());
+    if (notice.hidden) focusPicture();
+  });
   effect(() => {
+    if (isClosed.value) return;
+    notice.hidden = !isListed && !showsEdited.value;
     toggle.textContent = showsEdited.value ? 'Show the original' : 'Show mine';
     notice.toggleAttribute('data-edited', showsEdited.value);
+    if (notice.hidden || keepsOwnRun) return;
+    // The picture keeps its switch even if the notice goes away, so that the reader can switch back.
+    runs.earlierEdit.value = offer;
     if (showsEdited.value) void untracked(draw);
   });
   notice.querySelector('[data-action="dismiss"]')?.addEventListener('click', () => {
     rememberEdit(undefined);
     close();
-    document.getElementById('picture')?.focus({ preventScroll: true });
+    focusPicture();
   });
 
   // Check again when the reader comes back from another tab, or with the Back button.
@@ -69,7 +82,7 @@ export async function connectEarlierEdit(
   document.addEventListener('visibilitychange', () => document.hidden || void recheck());
   (await pageWork()).listen((message) => {
     const hasChanged = message.type === 'revision' && message.revision.cell === edit.key;
-    if (!hasChanged || notice.hidden || savedTextOf(message.revision) === edit.savedText) return;
+    if (!hasChanged || isClosed.peek() || savedTextOf(message.revision) === edit.savedText) return;
     rememberEdit(undefined);
     close();
   });

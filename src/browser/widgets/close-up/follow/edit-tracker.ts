@@ -1,6 +1,6 @@
 /** Checks which later steps each run of an edited card affects, and holds the step that's selected. */
 import { batch, computed, effect, type ReadonlySignal, signal } from '@preact/signals';
-import { hasErrors } from '../../../../explain/questions/half-typed.ts';
+import { hasErrors, hasFailedRule } from '../../../../explain/questions/half-typed.ts';
 import type { CloseUpState } from '../../../pictures/close-ups/close-up-state.ts';
 import type { AffectedStep } from '../../../state/change/later-steps/edit-summary.ts';
 import type { EditFollower, FollowedEdit } from '../../../state/run/edit-follower.ts';
@@ -23,9 +23,13 @@ export class EditTracker {
   /** The card's last run, if it's an edited one that worked. */
   readonly #run = signal<PageRun | undefined>(undefined);
   readonly #subject = signal<string | undefined>(undefined);
+  readonly #isBlank = signal(false);
   readonly #checked = signal<CheckResult | undefined>(undefined);
   readonly #selectedStep = signal<number | undefined>(undefined);
+  readonly #wasRowUsed = signal(false);
 
+  /** Whether the reader has selected an entry of the row. */
+  readonly wasRowUsed: ReadonlySignal<boolean> = this.#wasRowUsed;
   /** The result of the last check. It stays while the next run is being checked. */
   readonly edit: ReadonlySignal<FollowedEdit | undefined> = computed(() => this.#checked.value?.edit);
   /** Whether the run in the picture is still being checked. */
@@ -39,10 +43,15 @@ export class EditTracker {
   readonly isStale: ReadonlySignal<boolean> = computed(
     () => this.isChecking.value || this.#checked.value?.run.cell?.code !== this.#cell.text.value,
   );
-  /** The selected later step, as long as the edit affects it. Undefined means this page's own step. */
+  /** The selected step, as long as the edit affects it. Undefined means this page's own step. */
   readonly selected: ReadonlySignal<AffectedStep | undefined> = computed(() => {
-    const number = this.#selectedStep.value ?? 0;
-    return this.edit.value?.later.find(({ step, lastStep }) => step <= number && number <= lastStep);
+    const { earlier = [], later = [] } = this.edit.value ?? {};
+    const number = this.#selectedStep.value;
+    if (number !== undefined)
+      return [...earlier, ...later].find(({ step, lastStep }) => step <= number && number <= lastStep);
+    // If this step has nothing to draw, show where the Pod stopped, unless that would hide a control in use.
+    const isReplaced = this.#isBlank.value && this.#run.value?.trigger !== 'control';
+    return isReplaced ? earlier.find(({ verdict }) => verdict) : undefined;
   });
 
   constructor(cell: Cell, card: CloseUpState, follower: EditFollower) {
@@ -51,13 +60,16 @@ export class EditTracker {
     cell.store.run.subscribe((run) => this.#handleRun(run));
     effect(() => {
       // A status label means that the picture shows something else, such as the original run.
-      if (!card.label.value) this.#subject.value = card.scene.value.subject;
+      if (card.label.value) return;
+      this.#subject.value = card.scene.value.subject;
+      this.#isBlank.value = card.scene.value.facts === undefined;
     });
     effect(() => this.#scheduleCheck());
   }
 
   select(step: number | undefined): void {
-    this.#selectedStep.value = step;
+    this.#selectedStep.value = step ?? this.#cell.step;
+    this.#wasRowUsed.value = true;
   }
 
   #handleRun(run: PageRun | undefined): void {
@@ -65,10 +77,12 @@ export class EditTracker {
     if (run?.cell?.key !== source.key || run.status === 'pending' || run.id === this.#run.peek()?.id) return;
     const isEdited = run.cell.code !== source.original && origin.peek().kind !== 'submission';
     batch(() => {
-      this.#run.value = isEdited && run.status === 'done' && !hasErrors(run) ? run : undefined;
+      this.#run.value =
+        isEdited && run.status === 'done' && (!hasErrors(run) || hasFailedRule(run.events)) ? run : undefined;
       // Clear a selected step that's no longer affected. Otherwise, its picture could come back while the
       // reader drags a slider, and replace that slider.
-      if (!isEdited || (run.trigger === 'control' && !this.selected.peek())) this.select(undefined);
+      if (!isEdited || (run.trigger === 'control' && !this.selected.peek()))
+        this.#selectedStep.value = undefined;
     });
   }
 

@@ -1,6 +1,6 @@
 /**
  * Shows an edit's effects on a step's page: how the Pod ends up (the verdict), a button for each affected
- * later step, and those steps' pictures. This module loads after the first edit.
+ * step, and those steps' pictures. This module loads after the first edit.
  */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
@@ -17,6 +17,7 @@ import type { LaterPicture, StepRuns } from '../step-runs.ts';
 import { EditTracker } from './edit-tracker.ts';
 import { LaterPictureView } from './later-picture.tsx';
 import { rememberCardEdit, rememberEdits } from './remember.ts';
+import { buildRowLink } from './row-link.ts';
 import { StepRow } from './step-row.tsx';
 
 const STORAGE_STEP = 10;
@@ -24,7 +25,7 @@ const STORAGE_STEP = 10;
 /** The text and components that the frame around the step's picture renders. */
 export interface LaterSteps {
   /** The text that replaces the run's name, such as "nginx still runs on node-1." */
-  readonly verdict: ReadonlySignal<Pick<RunName, 'text' | 'isStale'> | undefined>;
+  readonly verdict: ReadonlySignal<Pick<RunName, 'text' | 'isStale' | 'link'> | undefined>;
   Row(): ComponentChildren;
   Picture(props: { readonly picture: LaterPicture }): ComponentChildren;
 }
@@ -32,8 +33,8 @@ export interface LaterSteps {
 /** Starts tracking the card's edits. `element` is the page's `<one-pod-close-up>`. */
 export function showLaterSteps(element: HTMLElement, cell: Cell, runs: StepRuns): LaterSteps {
   const { store, source } = cell;
-  const { laterPaths = '', rootUrl = '' } = element.dataset;
-  const pathOf = (step: number): string => laterPaths.split(' ')[step - cell.step - 1] ?? '';
+  const { stepPaths = '', rootUrl = '' } = element.dataset;
+  const pathOf = (step: number): string => stepPaths.split(' ')[step - 1] ?? '';
   const urlOf = (step: number): string => new URL(rootUrl + pathOf(step), location.href).href;
   const follower = new EditFollower(createSandbox({ load: store.runtimes.load }));
   const tracker = new EditTracker(cell, runs.card, follower);
@@ -47,10 +48,10 @@ export function showLaterSteps(element: HTMLElement, cell: Cell, runs: StepRuns)
     runs.laterPicture.value = shown;
     element.dataset['tone'] = (shown ?? runs.card).closeUp.ground;
   });
-  const replacedStep = rememberEdits(cell, tracker, urlOf);
+  rememberEdits(cell, tracker, urlOf);
 
   const List = (): ComponentChildren => (
-    <StepRow tracker={tracker} replacedStep={replacedStep.value} isHidden={showsOriginal.value} />
+    <StepRow tracker={tracker} urlOf={urlOf} isHidden={showsOriginal.value} />
   );
   mount(<List />, (host) => document.getElementById(source.key)?.append(host));
 
@@ -63,7 +64,7 @@ export function showLaterSteps(element: HTMLElement, cell: Cell, runs: StepRuns)
       const [edit, step] = [tracker.edit.value, runs.laterPicture.value?.step];
       if (step && showsOriginal.value) return { text: `Step ${step}, without your change` };
       if (!isAtCard.value || runs.card.label.value || cell.origin.value.waitsForRun) return undefined;
-      if (edit) return { text: edit.verdict, isStale: tracker.isStale.value };
+      if (edit) return { text: edit.verdict, isStale: tracker.isStale.value, link: buildRowLink(edit) };
       return tracker.isChecking.value ? { text: 'Checking how your Pod ends up…', isStale: true } : undefined;
     }),
     Row() {
@@ -99,7 +100,7 @@ function trackSelectedPicture(
   });
   return computed(() => {
     const edit = tracker.edit.value;
-    const entry = edit?.later.find(({ step }) => step === loaded.value?.step);
+    const entry = edit && [...edit.earlier, ...edit.later].find(({ step }) => step === loaded.value?.step);
     if (!edit || !entry || !loaded.value) return undefined;
     const { step, closeUp } = loaded.value;
     const { program, life } = showsOriginal.value ? edit.original : edit.edited;
@@ -112,6 +113,7 @@ function trackSelectedPicture(
       closeUp,
       program,
       caption,
+      excerpt: showsOriginal.value ? undefined : entry.excerpt,
       scene: buildFocusedScene(closeUp, life.run, life.key, focus),
     };
   });

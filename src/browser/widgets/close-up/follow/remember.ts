@@ -1,57 +1,68 @@
-/** Saves a card's latest edit in sessionStorage, so that the pages of later steps can show its effects. */
-import { effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
+/** Saves a card's latest edit in sessionStorage, so that the pages of other steps can show its effects. */
+import { effect, untracked } from '@preact/signals';
 import { lowerFirst } from '../../../state/change/sentence.ts';
 import type { FollowedEdit } from '../../../state/run/edit-follower.ts';
-import { type RememberedStep, readRememberedEdit, rememberEdit } from '../../../state/run/remembered-edit.ts';
+import {
+  type RememberedEdit,
+  type RememberedStep,
+  readRememberedEdit,
+  rememberEdit,
+} from '../../../state/run/remembered-edit.ts';
 import type { Cell } from '../../cell/cell.ts';
 import type { EditTracker } from './edit-tracker.ts';
 
 type StepUrlLookup = (step: number) => string;
 
-/**
- * Remembers each edit that affects later steps, and forgets it as soon as the card's text changes. Returns
- * the number of the step whose remembered edit this card has replaced, if any.
- */
-export function rememberEdits(
-  cell: Cell,
-  tracker: EditTracker,
-  urlOf: StepUrlLookup,
-): ReadonlySignal<number | undefined> {
-  const replacedStep = signal<number | undefined>(undefined);
-  cell.text.subscribe((text) => {
+/** Remembers each edit that affects other steps, and forgets it as soon as the card's text changes. */
+export function rememberEdits(cell: Cell, tracker: EditTracker, urlOf: StepUrlLookup): void {
+  // "Edited" stays selected through further edits of the same card, until the card is reset.
+  let showsEdited = false;
+  const readOwnEdit = (): RememberedEdit | undefined => {
     const remembered = readRememberedEdit();
-    if (remembered?.key === cell.source.key && remembered.code !== text) rememberEdit(undefined);
+    return remembered?.key === cell.source.key ? remembered : undefined;
+  };
+  cell.text.subscribe((text) => {
+    const own = readOwnEdit();
+    showsEdited = text !== cell.source.original && (own?.showsEdited ?? showsEdited);
+    if (own && own.code !== text) rememberEdit(undefined);
   });
   effect(() => {
     const edit = tracker.isStale.value ? undefined : tracker.edit.value;
-    // Opening saved work also runs the card, but that isn't a new edit.
-    if (!edit?.later.length || !cell.runs.wasUsedByReader) return;
-    const previous = readRememberedEdit();
-    if (previous && previous.step !== cell.step) replacedStep.value = previous.step;
-    untracked(() => rememberCardEdit(cell, edit, urlOf, false));
+    // Opening saved work also runs the card, but that alone isn't a new edit.
+    const isUsed = tracker.wasRowUsed.value || cell.runs.wasUsedByReader;
+    showsEdited = readOwnEdit()?.showsEdited ?? showsEdited;
+    if (edit && isUsed && (showsEdited || edit.earlier.length + edit.later.length > 0))
+      untracked(() => rememberCardEdit(cell, edit, urlOf, showsEdited));
   });
-  return replacedStep;
 }
 
 export function rememberCardEdit(
   { step, source: { key }, text, draft }: Cell,
-  { later, edited }: FollowedEdit,
+  edit: FollowedEdit,
   urlOf: StepUrlLookup,
   showsEdited: boolean,
 ): void {
-  const steps: Record<number, RememberedStep> = {};
-  for (const { step: first, lastStep, summary, outlined, container, position } of later)
-    for (let number = first; number <= lastStep; number++)
-      steps[number] = { effect: lowerFirst(summary), url: urlOf(number), outlined, container, position };
   rememberEdit({
     step,
     url: `${location.pathname}#${key}`,
     key,
     code: text.peek(),
     savedText: draft.savedText,
-    program: edited.program,
-    pod: edited.life.key,
-    steps,
+    program: edit.edited.program,
+    ...summarizeEffects(edit, urlOf),
     showsEdited,
   });
+}
+
+/** Returns what the pages of other steps need to know about an edit's run. */
+export function summarizeEffects(
+  { earlier, here, later, edited }: FollowedEdit,
+  urlOf: StepUrlLookup,
+): Pick<RememberedEdit, 'pod' | 'steps' | 'failsAt'> {
+  const steps: Record<number, RememberedStep> = {};
+  for (const { step: first, lastStep, summary, outlined, container, position } of [...earlier, ...later])
+    for (let number = first; number <= lastStep; number++)
+      steps[number] = { effect: lowerFirst(summary), outlined, container, position };
+  const failed = [...earlier, here, ...later].find((entry) => entry?.verdict);
+  return { pod: edited.life.key, steps, failsAt: failed && { step: failed.step, url: urlOf(failed.step) } };
 }

@@ -74,7 +74,8 @@ function groupIntoBursts(run: Run): Burst[] {
 export const subjects = (run: Run): string[] => [...new Set(groupIntoBursts(run).map(([{ pod }]) => pod))];
 
 export const findBurst = (run: Run, pod: string): Burst | undefined =>
-  groupIntoBursts(run).findLast(([first]) => first.pod === pod);
+  groupIntoBursts(run).findLast(([first]) => first.pod === pod) ??
+  groupIntoBursts(run).findLast((burst) => burst.some((cycle) => cycle.pod === pod));
 
 export function read(run: Run, pod: string): Facts | undefined {
   const burst = findBurst(run, pod);

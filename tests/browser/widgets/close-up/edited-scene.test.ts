@@ -1,0 +1,82 @@
+/** Tests what the later steps' pages draw and say after "Show mine". */
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { expect, test } from 'vitest';
+import { createClock } from '../../../../src/browser/pictures/clock/clock.ts';
+import { readPodMoments } from '../../../../src/browser/pictures/close-ups/pod-moments.ts';
+import { type Scene, sourceOf, stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
+import { StillPicture } from '../../../../src/browser/pictures/close-ups/stage.tsx';
+import type { FollowedEdit } from '../../../../src/browser/state/run/edit-follower.ts';
+import type { PodMoment } from '../../../../src/browser/state/run/run.ts';
+import { buildEditedScene } from '../../../../src/browser/widgets/close-up/follow/edited-scene.ts';
+import { summarizeEffects } from '../../../../src/browser/widgets/close-up/follow/remember.ts';
+import { closeUpOf } from '../../../../src/build/book/still-close-up.ts';
+import { followEdit, inWebhook, stepAt, suggestedEditsOf } from '../../state/change/follow-edit.ts';
+import { nodeStore } from '../../state/run/node-sandbox.ts';
+
+interface ShownStep {
+  readonly scene: Scene;
+  readonly moments: readonly PodMoment[];
+  /** The drawing and the caption at the last stop. */
+  readonly html: string;
+}
+
+async function showMine(
+  edit: FollowedEdit,
+  step: number,
+  remembered = summarizeEffects(edit, (number) => `/step-${number}/`),
+): Promise<ShownStep> {
+  const { run } = edit.edited.life;
+  const closeUp = await closeUpOf(stepAt(step).name);
+  const scene = buildEditedScene(closeUp, step, run, remembered);
+  const clock = createClock(stopsOf(closeUp, scene));
+  return {
+    scene,
+    moments: readPodMoments(closeUp, scene, sourceOf(scene)?.run ?? run),
+    html: renderToString(h(StillPicture, { closeUp, scene, clock })),
+  };
+}
+
+const followWarmUp = async (step: number): Promise<FollowedEdit> =>
+  (await followEdit(step, ...suggestedEditsOf(step))) as FollowedEdit;
+
+test('with node-2 as the favorite, the picture, the bar and the terminal say node-2 on steps 15 to 23', async () => {
+  const edit = await followWarmUp(14);
+  const { store } = nodeStore();
+  store.setClusterSource({ firstRun: () => ({ program: edit.edited.program, trigger: 'page', title: '' }) });
+  for (let step = 15; step <= 23; step++) {
+    const { scene, moments, html } = await showMine(edit, step);
+    expect(scene.facts, `step ${step}`).toBeDefined();
+    // Step 15 also draws the nodes that don't get the Pod.
+    const texts = [step === 15 ? html.split('close-up-caption')[1] : html];
+    for (const moment of moments) {
+      store.pictureMoment.value = { ...moment, step, section: 'lesson' };
+      texts.push(moment.status, (await store.command({ kind: 'kubectl', line: 'get pods -o wide' })).stdout);
+    }
+    expect(texts.at(-1), `step ${step}`).toContain('node-2');
+    expect(new Set(texts.join().match(/node-\d/g)), `step ${step}`).toEqual(new Set(['node-2']));
+  }
+});
+
+test('the steps before a rejection draw the edited command, and those after it link to the rejection', async () => {
+  const edit = await followWarmUp(2);
+  expect((await showMine(edit, 4)).scene.subject).toBe('run nginx --image nginx -n shop');
+  expect((await showMine(edit, 6)).scene.subject).toContain('create pods');
+  for (const step of [8, 15, 23]) {
+    const { html, moments } = await showMine(edit, step);
+    expect(html).toContain('It stops in <a href="/step-7/">step 7</a>.');
+    expect(moments.map(({ status }) => status)).toEqual(['nginx was rejected']);
+  }
+});
+
+test('an edit that an earlier release remembered, without `failsAt`, still says why its Pod stopped', async () => {
+  const steps = { 7: { effect: 'the API server rejects nginx.', url: '/step-7/' } };
+  const { scene } = await showMine(await followWarmUp(2), 16, { pod: 'shop/nginx', steps });
+  expect(scene.stopped).toContain('namespaces "shop" not found');
+});
+
+test('a Pod that keeps exiting is drawn at its first start in step 16, and still gets to step 23', async () => {
+  const edit = (await followEdit(7, inWebhook("nginx.args = ['sleep', '5']"))) as FollowedEdit;
+  expect((await showMine(edit, 16)).html).toContain('will start after');
+  expect((await showMine(edit, 23)).html).toContain('isn’t Ready anymore');
+});
