@@ -91,7 +91,7 @@ async function expectSameResultInContainer(card: Locator): Promise<void> {
   const sentence = await card.locator('.result .sentence').textContent();
   const row = card.page().locator('#picture .step-row:not([data-stale])');
   await expect(row).toBeVisible();
-  const verdict = await card.page().locator('.close-up-name p').textContent();
+  const verdict = await card.page().locator('.close-up-name p').innerText();
   const results = async (): Promise<string[]> => (await announced()).filter((text) => text !== verdict);
   await expect.poll(results).toEqual([sentence]);
   const inSandbox = await answerOf(card);
@@ -165,6 +165,15 @@ test('step 7: Run switches to the WebContainer, and the terminal’s cluster sur
   await expectMenuText(card, 'has passed the test');
   await rewrite(card, (text) => text.replace("team: 'web'", "team: 'night'"));
   await expectRunIn(card, 'WebContainer');
+  await test.step('a score from another tab can be ticked, and runs in the WebContainer too', async () => {
+    const other = await open(await page.context().newPage());
+    await rewrite(other, favorNode2);
+    await card.getByRole('checkbox', { name: 'score (step 14)' }).check();
+    await other.page().close();
+    await expect(outputOf(card)).toContainText('node-2 runs');
+    await expectRunIn(card, 'WebContainer');
+    await expect(card.locator('.calls')).toContainText('YourScore: node-2 → 100');
+  });
   await kubectl(page, 'label pod nginx shift=late');
   await expect(page.locator('#terminal')).toContainText('labeled');
   standIn.fail('The kernel is gone');
@@ -218,7 +227,7 @@ test('no other origin is contacted before Run, or by Run where WebContainers are
   const expectNoExternalRequests = async (card: Locator): Promise<void> => {
     await expectRunIn(card, 'Sandbox');
     await waitForPrefetches(card.page());
-    await expectMenuText(card, 'doesn’t try a WebContainer here');
+    await expectMenuText(card, 'Uses the sandbox here');
     expect(elsewhere).toEqual([]);
   };
   const card = await open(page);
