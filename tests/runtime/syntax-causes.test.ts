@@ -1,4 +1,5 @@
 /** Checks that a syntax error is reported on the line that causes it, with a helpful message. */
+import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { CellException } from '../../src/runtime/errors/errors.ts';
 import { link } from '../../src/runtime/link/link.ts';
@@ -43,6 +44,9 @@ describe.each([
     ['  ports: [80, 443,', 'This [ is never closed.'],
     ['  port: Number(80,', 'This ( is never closed.'],
     ['  probe: { port: 80 } },', 'This } has no { to match.'],
+    ['  }', 'This } has no { to match.'],
+    ['  memory: 128Mi,', '128Mi has a unit'],
+    ['  cpu() { const limit = 500m; },', '500m has a unit'],
     ['  port: 80', 'A comma is missing'],
     ['  probe: { port: 80 }', 'A comma is missing'],
     ['  probe:\n    httpGet:\n      path: /\n      port: 80', 'looks like YAML'],
@@ -72,6 +76,15 @@ describe.each([
         hint: expect.stringContaining('copy its `rules`'),
       });
   });
+});
+
+test('an extra } anywhere in a webhook isn’t blamed on a missing comma', () => {
+  const code = readFileSync('content/cells/steps/mutating-admission/webhook.ts', 'utf8');
+  for (const { index } of code.matchAll(/(?<=[,;{])\n/g))
+    for (const extra of ['}', '\n}', '\n  }', '\n    }']) {
+      const text = code.slice(0, index) + extra + code.slice(index);
+      expect(errorOf(text)?.message, text).toBe('This } has no { to match.');
+    }
 });
 
 test('the error for a missing engine import suggests the line to add', () => {

@@ -11,7 +11,12 @@ import { CellException, syntaxSentence } from '../errors/errors.ts';
 import type { CellError, Program } from '../protocol.ts';
 import { type LinkedModule, originalPosition, resolve } from './linked-module.ts';
 import { type ImportStatement, readModule, undeclaredNames } from './module-syntax.ts';
-import { causeOfSyntaxError, findPastedManifest, withoutParametersAt } from './syntax-causes.ts';
+import {
+  causeOfSyntaxError,
+  findBareMillis,
+  findPastedManifest,
+  withoutParametersAt,
+} from './syntax-causes.ts';
 
 /** What '#engine' offers: names that exist when a program runs, and names that are types only. */
 export interface EngineNames {
@@ -110,8 +115,8 @@ export function readSource(source: string, file: string): LinkedModule {
   const isTypeScript = !file.endsWith('.js');
   const js = isTypeScript ? strip(source, file) : source;
   if (isTypeScript) refuseNamespaces(source, js, file);
-  const manifest = findPastedManifest(js);
-  if (manifest) throw new CellException({ name: 'SyntaxError', file, ...manifest });
+  const mistake = findPastedManifest(js) ?? findBareMillis(js);
+  if (mistake) throw new CellException({ name: 'SyntaxError', file, ...mistake });
   return { file, source, js, imports: importsOf({ file, source, js, imports: [] }) };
 }
 

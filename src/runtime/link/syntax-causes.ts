@@ -7,6 +7,7 @@ import type { Token } from 'sucrase/dist/parser/tokenizer/index.js';
 import { TokenType as tt } from 'sucrase/dist/parser/tokenizer/types.js';
 import * as traverser from 'sucrase/dist/parser/traverser/base.js';
 import { webhookAdvice } from '../../engine/workbench/trial/webhook-advice.ts';
+import { scanCode } from '../scan-code.ts';
 
 export interface SyntaxMistake {
   readonly line: number;
@@ -35,8 +36,10 @@ export function causeOfSyntaxError(source: string, reported: SyntaxMistake): Syn
     webhookConfigurationIn(source) ??
     yamlAround(lines, runaway?.line ?? line) ??
     runaway ??
+    findBareQuantity(source, line) ??
     findDanglingDot(tokens) ??
     findUnmatchedBracket(source, tokens) ??
+    findExtraBrace(source, reported) ??
     findMissingComma(tokens, lines, reported)
   );
 }
@@ -160,6 +163,21 @@ function webhookConfigurationIn(source: string): SyntaxMistake | undefined {
   return { ...yamlAt(before.split('\n').length, 1), hint: webhookAdvice(match[1]) };
 }
 
+/** Finds a number with a unit but no quotes, such as `128Mi`, `500m` or `30s`. */
+function findBareQuantity(source: string, line: number): SyntaxMistake | undefined {
+  const code = scanCode(source).bare.split('\n')[line - 1] ?? '';
+  const match = /(?<![\w$.])\d+(?:\.\d+)?(?:[KMGTPE]i?B?|ms|[kmsh])\b/.exec(code);
+  if (!match) return undefined;
+  const message = `${match[0]} has a unit, so it has to be a string.`;
+  return { line, column: match.index + 1, message, hint: `Put it in quotes: \`'${match[0]}'\`.` };
+}
+
+/** Finds a quantity such as `500m` without quotes. The parser accepts it as a decimal literal, but browsers don't. */
+export function findBareMillis(js: string): SyntaxMistake | undefined {
+  const token = /[^\w'"]\d+m\b/.test(js) && tokenize(js).find(({ type }) => type === tt.decimal);
+  return token ? findBareQuantity(js, token.line) : undefined;
+}
+
 /**
  * Finds a dot with no name after it. The parser accepts anything there, even `}` or the next line's `return`.
  */
@@ -193,13 +211,25 @@ function findUnmatchedBracket(source: string, tokens: readonly PositionedToken[]
     const isFirst = word.column === word.indent + 1;
     const hasLeft = inner && isFirst && word.indent < inner.indent + (closes ? 0 : 1);
     if (inner && hasLeft && surplus(inner.text) > 0) return neverClosed(inner);
-    if (closes && !isFirst && word.indent > inner.indent && surplus(inner.text) < 0)
+    if (closes && word.indent > inner.indent && surplus(inner.text) < 0)
       return causeAt(word, `This ${word.text} has no ${inner.text} to match.`);
     if (closes) open.pop();
     else if (Object.hasOwn(closerOf, word.text)) open.push(word);
   }
   const inner = open.at(-1);
   return inner && surplus(inner.text) > 0 ? neverClosed(inner) : undefined;
+}
+
+/** If the file has too many `}`, blames the last one that the parser reached. */
+function findExtraBrace(source: string, { line, column }: SyntaxMistake): SyntaxMistake | undefined {
+  const { bare } = scanCode(source);
+  if (bare.split('}').length <= bare.split('{').length) return undefined;
+  const reached = bare.split('\n', line).map((text, at) => (at === line - 1 ? text.slice(0, column) : text));
+  const at = reached.findLastIndex((text) => text.includes('}'));
+  const brace = reached[at]?.lastIndexOf('}');
+  return brace === undefined
+    ? undefined
+    : { line: at + 1, column: brace + 1, message: 'This } has no { to match.' };
 }
 
 /**
