@@ -2,7 +2,7 @@
  * Checks that editing a built-in plugin on its source page changes the scheduler's decision.
  * tests/engine/scheduler/swapped-plugins.test.ts covers every plugin in Node.js.
  */
-import { outputOf, rewrite, run } from './cell-card.ts';
+import { editorOf, outputOf, rewrite, run } from './cell-card.ts';
 import { expect, test } from './fixtures.ts';
 
 test('inverting a condition on NodeAffinity’s source page makes the scheduler avoid the Pod’s preferred node', async ({
@@ -10,6 +10,16 @@ test('inverting a condition on NodeAffinity’s source page makes the scheduler 
 }) => {
   await page.goto('source/scheduler/plugins/node-affinity.ts/');
   const card = page.locator('one-pod-cell');
+  await test.step('the first click leaves the line, Run and the output in view', async () => {
+    await card.locator('.code .line', { hasText: 'if (matchesNodeSelectorTerm(' }).click();
+    await expect(
+      editorOf(card)
+        .locator('.view-line, .cm-line')
+        .filter({ hasText: /if\s\(matchesNodeSelectorTerm/ }),
+    ).toBeInViewport();
+    await expect(card.locator('[data-action="run"]')).toBeInViewport();
+    await expect(outputOf(card)).toBeInViewport();
+  });
   await rewrite(card, (text) =>
     text.replace('if (matchesNodeSelectorTerm(', 'if (!matchesNodeSelectorTerm('),
   );

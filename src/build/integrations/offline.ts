@@ -4,11 +4,12 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
-import { join } from 'node:path';
+import { join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { brotliCompressSync, constants } from 'node:zlib';
 import type { AstroIntegration } from 'astro';
 import { BuildCache } from '../book/build-cache.ts';
+import { builtIns } from '../book/built-ins.ts';
 
 const worker = join(import.meta.dirname, '../../browser/widgets/offline/worker.js');
 
@@ -27,6 +28,10 @@ const leftOut = [
 ];
 const isLeftOut = (file: string): boolean =>
   leftOut.some((pattern) => pattern.test(file)) || !/\.\w+$/.test(file);
+
+/** Lists the source pages that are saved anyway: the editable built-in plugins, and their folders. */
+const listEditableSources = (): string[] =>
+  builtIns().flatMap(({ file }) => [file, posix.dirname(file)].map((path) => `source/${path}/index.html`));
 
 /**
  * The Astro integration. It hashes the built files, so it must run after anything that changes a script or
@@ -83,10 +88,11 @@ function listPagesWithAssets(folder: string, names: readonly string[], pattern: 
 }
 
 export async function writeWorker(folder: string): Promise<{ count: number; bytes: number }> {
+  const editable = listEditableSources();
   const names = (await readdir(folder, { recursive: true, withFileTypes: true }))
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name).slice(join(folder, '/').length).replaceAll('\\', '/'))
-    .filter((name) => !isLeftOut(name))
+    .filter((name) => !isLeftOut(name) || editable.includes(name))
     .sort();
   const fallbackFiles = listPagesWithAssets(folder, names, FALLBACK_PAGE);
   // The connection may drop while the worker is saving, so the most useful files come first.

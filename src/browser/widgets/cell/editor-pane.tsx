@@ -50,6 +50,8 @@ type CreateEditor = EditorModule['createEditor'];
 
 export function createPane(cell: EditedCell, createEditor: CreateEditor): EditorPane {
   let fileEditor: FileEditor | undefined;
+  // Read this before the static code is removed, which can make the page too short for its scroll position.
+  let scrolledTo: ScrollToOptions | undefined = { left: scrollX, top: scrollY, behavior: 'instant' };
   const dispose = (): void => {
     fileEditor?.editor.dispose();
     fileEditor = undefined;
@@ -61,6 +63,8 @@ export function createPane(cell: EditedCell, createEditor: CreateEditor): Editor
       if (fileEditor?.file !== cell.tabs.file) dispose();
       fileEditor ??= new FileEditor(cell, createEditor, parent);
       fileEditor.show(parent);
+      if (scrolledTo) scrollTo(scrolledTo);
+      scrolledTo = undefined;
       return fileEditor.hide;
     } catch (error) {
       void fallBackToStaticCode(cell, parent.parentElement, error);

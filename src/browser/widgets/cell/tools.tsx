@@ -1,6 +1,6 @@
 /** The row that a card's Tools button opens: Changes, History, Copy link, Download and so on. */
 import type { FunctionComponent, VNode } from 'preact';
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { codeIn, fileIn } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
@@ -34,10 +34,13 @@ export function Tools({ cell }: Props): VNode {
     ...(!cell.source.beside && { Download }),
     ...(cell.source.driver && !cell.source.firstFile && { Download: DownloadPart }),
   };
+  const row = useRef<HTMLDivElement>(null);
+  // On a built-in plugin's page, the Tools button sticks to the window, far above this row.
+  useEffect(() => void (cell.source.opens && row.current?.scrollIntoView({ block: 'center' })), []);
   const Panel = panels[open ?? ''];
   return (
     <>
-      <div class="tools" data-part="tools">
+      <div ref={row} class="tools" data-part="tools">
         {cell.extensions.get('tool')}
         {Object.entries(panels).map(([name, panel]) => (
           <button
