@@ -66,12 +66,7 @@ export function RuntimeChoices({ cell, button, close }: RuntimeChoicesProps): VN
   );
   return (
     <fieldset class="runtime-choices" aria-label="Where programs run" onKeyDown={leaveOnEscape}>
-      {choice(
-        'automatic',
-        'Automatic',
-        'Starts in the sandbox. Run uses a WebContainer once one has passed a test.',
-        offersWebContainer && !imported,
-      )}
+      {choice('automatic', 'Automatic', describeAutomatic(cell), offersWebContainer && !imported)}
       {choice('sandbox', 'Sandbox', 'Starts at once, and works offline.', !imported)}
       {choice(
         'webcontainer',
@@ -93,6 +88,19 @@ export function RuntimeChoices({ cell, button, close }: RuntimeChoicesProps): VN
   );
 }
 
+/** Says what Automatic does with this card's program, on this site and in this browser. */
+function describeAutomatic(cell: Cell): string {
+  const automatic = cell.store.runtimes.automatic.value;
+  const isPossible = offersWebContainer && crossOriginIsolated && !needsConsent(cell);
+  if (isPossible && needsNode(cell.program.files))
+    return 'Uses a WebContainer if one can start, because this program imports from Node.js.';
+  const isTried =
+    automatic === 'untried' ? shouldTryWebContainer() : automatic !== 'failed' && automatic !== 'unavailable';
+  return isPossible && isLessonCard(cell) && isTried
+    ? 'Starts in the sandbox. Run uses a WebContainer once one has passed a test.'
+    : 'Uses the sandbox here.';
+}
+
 /** Explains where this card's next run will happen. Returns '' if that's obvious from the selected option. */
 function describeNextRun(cell: Cell): string {
   const kind = cell.store.runtimes.kind.value;
@@ -101,19 +109,16 @@ function describeNextRun(cell: Cell): string {
     return 'This card has code from a link, a handout or a file, so it stays in the sandbox. If you choose WebContainer now, that code can use the internet.';
   if (kind === 'webcontainer') return '';
   if (needsNode(cell.program.files))
-    return kind === 'sandbox'
-      ? 'The sandbox simulates what this program imports from Node.js.'
-      : 'This program imports from Node.js, so Run uses a WebContainer if one can start.';
+    return kind === 'sandbox' ? 'The sandbox simulates what this program imports from Node.js.' : '';
   if (automatic === 'failed' || (typeof automatic === 'string' && hasFailedLately()))
     return 'A WebContainer didn’t work in this browser, so programs stay in the sandbox for up to a day.';
-  if (kind === 'sandbox') return '';
-  if (!isLessonCard(cell)) return 'Automatic keeps this program in the sandbox.';
+  if (kind === 'sandbox' || !isLessonCard(cell)) return '';
   if (automatic === 'trying') return 'A WebContainer is starting in the background.';
   if (typeof automatic === 'object')
     return 'A WebContainer has passed the test, so Run uses it. Typing stays in the sandbox.';
   return automatic === 'untried' && shouldTryWebContainer()
     ? 'Run starts a WebContainer in the background.'
-    : 'Automatic doesn’t try a WebContainer here.';
+    : '';
 }
 
 /**
