@@ -27,6 +27,8 @@ export const stepRules: readonly StepRule[] = [
 /** The names that a program gives to ticked plugins, because the book calls both plugins `Yours`. */
 export const TICKED_PLUGIN_NAMES = { filter: 'YourFilter', score: 'YourScore' } as const;
 
+export const NOT_JUDGED = 'The warm-up and the goals aren’t judged while a box is ticked.';
+
 export const ownRuleOf = (key: string): StepRule | undefined => stepRules.find((rule) => rule.key === key);
 
 /** Returns the rules that a card can run besides its own. Most cards have none. */

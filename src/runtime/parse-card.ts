@@ -43,7 +43,13 @@ function cardOf({ first, others }: CardFiles): Card {
   const used = names.filter((name) => (isYaml(name) ? namesFile(strings, name) : name in imported));
   const ruleFile = used.find(isRule);
   if (!ruleFile) return { first, others, used, kind: 'program', ruleFile: names.find(isRule) };
-  const ofRule = importedTabs(used.filter(isRule).map((name) => `import './${name}';`).join(''), others);
+  const ofRule = importedTabs(
+    used
+      .filter(isRule)
+      .map((name) => `import './${name}';`)
+      .join(''),
+    others,
+  );
   const rest = [first, ...Object.entries(imported).flatMap(([name, code]) => (name in ofRule ? [] : code))];
   const isMixed =
     HAS_HOOK.test(scanCode(first).bare) || rest.some((code) => DECLARES_RULE.test(scanCode(code).bare));

@@ -9,7 +9,12 @@ import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import manifest from '../../package.json' with { type: 'json' };
+import { zipProgram } from '../../src/browser/widgets/cell/download-program.ts';
+import { buildCardProgram } from '../../src/browser/widgets/cell/source.ts';
+import { readRuleFiles, tickRule } from '../../src/browser/widgets/cell/together/tick-rule.ts';
+import { readCard } from '../../src/build/book/card-files.ts';
 import { readPackInfo } from '../../src/build/workshop-pack/pack.ts';
+import { otherRulesOf } from '../../src/explain/step-rules.ts';
 import { PACK_FILE } from '../../src/workshop/pack/pack-zip.ts';
 import { installPackage } from '../cli/book-commands.ts';
 import { removeFolder } from '../cli/running-service.ts';
@@ -77,6 +82,19 @@ test('a downloaded program runs with the installed package, and finds its YAML',
   expect(execFileSync(process.execPath, ['runc.mts'], { cwd: folder, encoding: 'utf8' })).toContain(
     'ErrImagePull',
   );
+  await test.step('so does a card with all four rules', async () => {
+    const source = readCard('steps/mutating-admission.ts');
+    const text = otherRulesOf(source.key).reduce(
+      (ticked, rule) =>
+        tickRule(source.key, ticked, rule, readRuleFiles(readCard(rule.key).original, rule.file)),
+      source.original,
+    );
+    const zip = zipProgram(buildCardProgram(source, text.replace("'none'", "'node-2'")));
+    for (const [name, content] of Object.entries(unzipSync(zip))) writeFileSync(join(folder, name), content);
+    expect(
+      execFileSync(process.execPath, ['mutating-admission.mts'], { cwd: folder, encoding: 'utf8' }),
+    ).toContain('node-2 runs');
+  });
 });
 
 test('with the installed package, an instructor can add a mystery, hide steps and see each participant’s results', async () => {

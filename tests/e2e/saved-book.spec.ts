@@ -42,6 +42,18 @@ test('offline, a step opens without its trailing slash, and can be run and edite
   await expect(statusOf(card)).toHaveText('Ran');
   await expect(outputOf(card)).toContainText('has the highest total');
   await openEditor(card);
+  await test.step('its rule can be ticked on another step', async () => {
+    await card.getByRole('button', { name: 'Make this change' }).click();
+    await expect(outputOf(card)).toContainText('node-2 has the highest total');
+    await page.goto(server.url + pageOf('steps/mutating-admission.ts'));
+    await page.getByRole('checkbox', { name: 'score (step 14)' }).check();
+    await expect(outputOf(cell(page, 'steps/mutating-admission.ts'))).toContainText('node-2 runs');
+  });
+  await test.step('a built-in plugin runs', async () => {
+    await page.goto(`${server.url}source/scheduler/plugins/node-resources-fit.ts/`);
+    await run(page.locator('one-pod-cell'));
+    await expect(statusOf(page.locator('one-pod-cell'))).toHaveText('Ran');
+  });
   expect(errors).toEqual([]);
 });
 

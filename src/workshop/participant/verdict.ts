@@ -11,6 +11,7 @@ import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { isStepProgram } from '../../browser/widgets/cell/source.ts';
 import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
 import { goalKey } from '../../explain/progress-keys.ts';
+import { NOT_JUDGED, tickedRulesOf } from '../../explain/step-rules.ts';
 import { needsNode } from '../../runtime/needs-node.ts';
 import { PENDING_VERDICT } from '../protocol/saved-ranking.ts';
 import type { Practice } from './practice.ts';
@@ -77,6 +78,8 @@ export async function computeVerdict(
       task: '',
       verdict: describeError(run) ?? (await practice.describeVerdict(text)) ?? 'It has no bill yet.',
     };
+  if (tickedRulesOf(cell.source.key, text).length > 0)
+    return { task: '', verdict: describeError(run) ?? NOT_JUDGED };
   if (isStepProgram(cell.source)) {
     const step = document.getElementById('picture')?.dataset['closeUp'] ?? '';
     const closeUp = await loadCloseUpOf(cell.source.key);

@@ -2,12 +2,14 @@
  * Merges the rule (a plugin, hook or policy) that the reader wrote in a lesson into the workbench's files.
  */
 
+import { ownRuleOf, tickedRulesOf } from '../../../explain/step-rules.ts';
 import { lessonKey, type Workbench, workbenchKey } from '../../../explain/workbenches.ts';
 import { fileIn, isRule, joinFiles, withFile } from '../../../runtime/card-text.ts';
 import { importedTabs, parseCard } from '../../../runtime/parse-card.ts';
 import { scanCode } from '../../../runtime/scan-code.ts';
 import { WORKBENCH_FILES } from '../../state/saved-work/former-files.ts';
 import { owningCardOf } from '../../state/saved-work/owning-card.ts';
+import { untickAll } from '../../widgets/cell/together/tick-rule.ts';
 import { asWorkbenchProgram } from '../workbench/files/one-file-program.ts';
 import { type BookCard, findEditedFiles, withInputsOf, withRule } from '../workbench/files/with-rule.ts';
 
@@ -26,12 +28,14 @@ export type LessonWork = { readonly text: string; readonly tab?: string } | 'not
 export function mergeLessonWork(
   workbench: Workbench,
   book: BookCard,
-  { lesson, current }: LessonAndWorkbenchTexts,
+  { lesson: combined, current }: LessonAndWorkbenchTexts,
 ): LessonWork {
+  const key = lessonKey(workbench);
+  const lesson = untickAll(key, combined);
   // A lesson saved with the "Busy day" scheduler comparison on is already a whole workbench program.
-  if (owningCardOf(lessonKey(workbench), lesson) === workbenchKey(workbench)) return { text: lesson };
-  const { others, kind, ruleFile } = parseCard(lesson);
-  const tab = workbench.name === 'validate' ? policyFileOf(lesson) : kind !== 'program' && ruleFile;
+  if (owningCardOf(key, lesson) === workbenchKey(workbench)) return { text: lesson };
+  const { others } = parseCard(lesson);
+  const tab = ownRuleTabOf(key, lesson);
   if (!tab) return mergeSingleFileProgram(workbench, book, { lesson, current });
   // Lessons saved by older releases can contain edited workbench files, so carry those over too.
   const inputs = Object.entries(findEditedFiles(lesson, book)).filter(([name]) =>
@@ -50,12 +54,15 @@ export function mergeLessonWork(
   return text === current ? 'nothing new' : { text, tab };
 }
 
-/** Returns 'policy.yaml', or undefined if the lesson lacks that file or its program defines a hook inline. */
-function policyFileOf(lesson: string): string | undefined {
-  const { first, others } = parseCard(lesson);
-  return 'policy.yaml' in others && !/\b(?:validating|mutating)\s*[:,}]/.test(scanCode(first).bare)
-    ? 'policy.yaml'
-    : undefined;
+/** Returns the tab with the lesson's own rule, or undefined if the rule is inside its main program. */
+function ownRuleTabOf(key: string, lesson: string): string | undefined {
+  const { first, others, used } = parseCard(lesson);
+  const { file = '', kind } = ownRuleOf(key) ?? {};
+  if (kind !== 'policy') return used.includes(file) ? file : undefined;
+  // A rule that's still ticked has lines that the reader rewrote, which mustn't reach the workbench.
+  const hasInlineHook =
+    tickedRulesOf(key, lesson).length === 0 && /\b(?:validating|mutating)\s*[:,}]/.test(scanCode(first).bare);
+  return file in others && !hasInlineHook ? file : undefined;
 }
 
 /**

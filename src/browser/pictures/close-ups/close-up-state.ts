@@ -7,6 +7,7 @@
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import { hasErrors } from '../../../explain/questions/half-typed.ts';
 import { ofKind, type Run } from '../../../explain/questions/run.ts';
+import { tickedRulesOf } from '../../../explain/step-rules.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import type { RevisionReason } from '../../state/saved-work/revision.ts';
@@ -202,12 +203,13 @@ export class CloseUpState {
 
   /**
    * The text of the displayed program, for checking goals. Undefined if it hasn't run, has failed or is
-   * pending, or if the picture includes terminal commands.
+   * pending, or if the picture includes terminal commands or another step's rule.
    */
   readonly judgedText: ReadonlySignal<string | undefined> = computed(() => {
     const [run, latest] = [this.#run.value, this.#store.latest.value];
     const hasWorked = (each?: PageRun): boolean => each?.status === 'done' && !firstError(each);
     if (!hasWorked(run) || (this.#isRunOfProgram(latest) && !hasWorked(latest))) return undefined;
+    if (tickedRulesOf(this.closeUp.program, this.program.value).length > 0) return undefined;
     return this.isPending.value || this.label.value?.isElsewhere ? undefined : this.program.value;
   });
 

@@ -61,6 +61,7 @@ export class Draft {
   /** The last text seen in the mirror (the copy in localStorage), and whether the last write to it failed. */
   #mirrored: { readonly text: string | undefined; readonly isRefused?: boolean } | undefined;
   #opening: Promise<void> | undefined;
+  #isRevisionEnded = false;
 
   readonly text: ReadonlySignal<string> = this.#text;
   readonly origin: ReadonlySignal<Origin> = this.#origin;
@@ -176,6 +177,11 @@ export class Draft {
     });
   }
 
+  /** Makes the next edit start a new revision, so that the current text stays in the history. */
+  endRevision(): void {
+    this.#isRevisionEnded = true;
+  }
+
   /** Shows the text of a link or a submission, without saving it. */
   show(text: string, origin: Origin): void {
     this.#origins.remember(this.#text.peek(), this.#origin.peek());
@@ -240,7 +246,10 @@ export class Draft {
     }
     this.#addToHistory(this.#importMirrorEdit(work));
     const newest = this.#history.peek().at(-1);
-    this.#saveRevision(revise(newest, { ...change, cell: this.#source.key, tab: work.tab }, Date.now()));
+    this.#saveRevision(
+      revise(newest, { ...change, cell: this.#source.key, tab: work.tab }, Date.now(), this.#isRevisionEnded),
+    );
+    this.#isRevisionEnded = false;
     if (!this.#mirror || (this.#mirror.isTrusted && change.isFromOutside)) return;
     const isRefused = !this.#mirror.write(savedTextOf(change));
     this.#mirrored = { text: this.#mirror.read(), isRefused };

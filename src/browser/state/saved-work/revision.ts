@@ -52,9 +52,11 @@ export function revise(
   newest: Revision | undefined,
   change: Pick<Revision, 'cell' | 'tab' | 'reason' | 'text'> & OriginMarks,
   now: number,
+  isNewestEnded = false,
 ): Revision {
   const updatesNewest =
     newest !== undefined &&
+    !isNewestEnded &&
     newest.tab === change.tab &&
     newest.isFromOutside === change.isFromOutside &&
     newest.waitsForRun === change.waitsForRun &&

@@ -5,6 +5,7 @@
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ReaderCall } from '../../../explain/questions/calls.ts';
+import { tickedRulesOf } from '../../../explain/step-rules.ts';
 import type { RecordedCall } from '../../../runtime/protocol.ts';
 import type { Cell } from './cell.ts';
 import { isStepProgram, ruleFileOf } from './source.ts';
@@ -55,16 +56,22 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   const playing = failedRun || showsCall.value ? undefined : cell.playback.playingCall.value;
   const isLit = (group: readonly ReaderCall[]): boolean => group.some(({ id }) => id === playing);
   const first = pickInitialCalls(calls, cell.playback.drawnPod.value);
+  const isCombined = tickedRulesOf(cell.source.key, cell.text.value).length > 0;
+  // With other steps' rules, the limit applies to each rule, so that none is left out.
   const leaders = groupIdenticalCalls(first)
-    .slice(0, SHOWN_AT_FIRST)
-    .map(([call]) => call);
+    .map(([call]) => call)
+    .filter(
+      (call, at, all) =>
+        all.slice(0, at).filter((each) => !isCombined || each?.callee === call?.callee).length <
+        SHOWN_AT_FIRST,
+    );
   const shown = groups.filter((group) => showsAll || leaders.includes(group[0]) || isLit(group));
   // Expand the first patch or rejection reason by default, except on a step, whose picture already shows it.
   const openAtFirst = isStepProgram(cell.source) ? undefined : first.find(({ detail }) => detail);
   const open = opened === undefined ? openAtFirst : calls[opened];
   const differ = (field: 'callee' | 'object'): boolean =>
     calls.some((call) => call[field] !== calls[0]?.[field]);
-  const namesCallee = differ('callee');
+  const namesCallee = isCombined || differ('callee');
   const namesObject = differ('object');
   // The call panel needs recorded calls. There are none for policies and controllers, or for the story's
   // cards, which have no run of their own.
@@ -86,7 +93,9 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   return (
     <section
       class={`calls ${isOld ? 'old' : ''}`}
-      aria-label={`Calls in ${ruleFileOf(cell.text.value) ?? cell.tabs.file}`}
+      aria-label={
+        isCombined ? 'Calls to your rules' : `Calls in ${ruleFileOf(cell.text.value) ?? cell.tabs.file}`
+      }
     >
       <ul>
         <li class="title">{hasFailedSince ? 'Earlier calls' : 'Calls'}</li>

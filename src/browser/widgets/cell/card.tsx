@@ -84,6 +84,7 @@ export function CardText({ cell, colors, children }: RenderableProps<Props>): VN
   return (
     <>
       <NoticeList notices={cell.notices} />
+      {cell.extensions.get('aboveTabs')}
       <div class={`text ${isForeign(cell.origin.value) ? 'foreign' : ''}`} {...fileHandlers(cell)}>
         {!isVeiled && <FileTabs cell={cell} />}
         {children}

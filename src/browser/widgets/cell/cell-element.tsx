@@ -149,18 +149,22 @@ function readCellSource(element: HTMLElement): CellSource {
 
 /**
  * Applies the suggested change to the original program, and runs it. If this replaces the reader's edits,
- * Undo restores them.
+ * Undo restores them. Other steps' rules stay ticked.
  */
 async function makeSuggestedChange(cell: Cell): Promise<void> {
   const { source, text } = cell;
-  await cell.change(suggestedText(source), text.peek() === source.original ? 'typed' : 'solution');
+  const withTicks = cell.extensions.get('amendBookText') ?? ((bookText: string) => bookText);
+  const isUnedited = text.peek() === withTicks(source.original);
+  await cell.change(withTicks(suggestedText(source)), isUnedited ? 'typed' : 'solution');
   await cell.run();
 }
 
 /** Shows the reader's text and its last result from an earlier visit. */
 async function restore(cell: Cell): Promise<void> {
   const last = await (await cell.loadSavedDraft())?.lastRun(cell.source.key);
-  if (last && !cell.runs.result.peek()) cell.runs.showResult({ code: last.code, outputs: last.outputs });
+  // Not every run is saved, so the result may belong to an earlier text, such as the one before Reset.
+  if (last?.code === cell.text.peek() && !cell.runs.result.peek())
+    cell.runs.showResult({ code: last.code, outputs: last.outputs });
 }
 
 /**

@@ -17,6 +17,8 @@ export interface CardExtension {
   readonly view?: (colors: TokensByLine) => VNode;
   /** Extra buttons for a live class, such as "Ask for help". */
   readonly classButtons?: VNode;
+  /** An extra row to show above the tabs. */
+  readonly aboveTabs?: VNode;
   /** Returns a short note to show below a tab's name. */
   readonly noteOn?: (tab: string) => string;
   /** Returns the files whose tabs are currently hidden. */
@@ -34,6 +36,8 @@ export interface CardExtension {
   readonly controls?: CardControls;
   /** Transforms the card's text after each typed or pasted edit, for example to update another file. */
   readonly amendEdit?: (text: string) => string;
+  /** Transforms the text that "Make this change" writes, to preserve a part of the current text. */
+  readonly amendBookText?: (text: string) => string;
   /** Handlers for pasted text and dropped files. If one returns true, the card ignores that input. */
   readonly takeText?: (text: string) => boolean;
   readonly takeFiles?: (files: readonly File[]) => Promise<boolean>;

@@ -48,7 +48,8 @@ export function explainMistakes(
         unusedRuleHint(source, code) ??
         quantityHint(code) ??
         nodeFieldHint(code)?.hint ??
-        weightHint(code, settings),
+        weightHint(code, settings) ??
+        missingWebhookHint(source, code),
     };
   const frozenHint =
     ofKind(events, 'admission.failed').length > 0
@@ -177,6 +178,14 @@ const weightHint = (text: string, places: Places = {}): string | undefined =>
     ? 'A weight of 0 doesn’t turn a plugin off. The scheduler takes it as “not set”, and uses 1.'
     : undefined;
 
+/** Returns a hint if step 14's plugin reads the Pod's labels, but nothing in the program has added a label. */
+function missingWebhookHint({ key }: CellSource, text: string): string | undefined {
+  const readsLabels = /\bpod\.metadata\??\.labels\b(?!\W+run\b)/.test(fileIn(text, 'plugin.ts') ?? '');
+  return key === 'steps/score.ts' && readsLabels && !/mutating|labels| -[lf]/.test(splitFiles(text).first)
+    ? 'Your webhook isn’t part of this run, so the Pod only has the label `run`. Once you’ve edited the webhook in step 7, you can tick it above the tabs.'
+    : undefined;
+}
+
 const policyHint = (code: string): string | undefined =>
   /^kind: \w+AdmissionPolicy/m.test(codeIn(code))
     ? 'This tab takes TypeScript. To try a policy, paste it into `policy.yaml` on the workbench “Mutate” or “Validate”.'
@@ -228,7 +237,7 @@ const NO_QUANTITY = /label|annotation|nodeSelector|requested|allocatable|podRequ
  */
 function quantityHint(text: string): string | undefined {
   const code = codeIn(text);
-  const hasPluginFile = ruleFileOf(text) === 'plugin.ts';
+  const hasPluginFile = Object.keys(splitFiles(text).others).some((name) => name.endsWith('plugin.ts'));
   if (!hasPluginFile && !code.includes('NodeInfo')) return undefined;
   const resource = /\.(requested|nonZeroRequested|allocatable|podRequests)\.cpu\b/.exec(
     code.replace(/\/\/.*|status\W+allocatable/g, ''),

@@ -44,6 +44,8 @@ export interface CellSource {
   readonly outcome?: ExpectedEffect | undefined;
   /** What a step's program printed during the build. */
   readonly bookLines?: readonly OutputLine[] | undefined;
+  /** The original texts of the cards whose rules this card can run (see step-rules.ts), by key. */
+  readonly otherRules?: Readonly<Record<string, string>> | undefined;
   readonly starters?: readonly Starter[] | undefined;
   /** The range of lines that's visible at first. The others are folded. */
   readonly lines?: LineRange | undefined;

@@ -3,6 +3,7 @@
  * are in constants that the picture's controls can't edit.
  */
 import { computed } from '@preact/signals';
+import { tickedRulesOf } from '../../../explain/step-rules.ts';
 import { isWorkbench } from '../../../explain/workbenches.ts';
 import { readSettings } from '../../pictures/close-ups/settings.ts';
 import { isOlderWorkbenchProgram } from '../../state/saved-work/owning-card.ts';
@@ -16,6 +17,8 @@ export function offerNewerProgram(cell: Cell): void {
     const [text, places] = [cell.text.value, cell.places];
     const constants = readSettings(text);
     if (isWorkbench(key)) return isOlderWorkbenchProgram(constants);
+    // Ticking another step's rule can add a constant too.
+    if (tickedRulesOf(key, text).length > 0) return false;
     return hasMore(constants, readSettings(original)) && hasMore(places, readSettings(text, places));
   });
   const offer: Notice = {

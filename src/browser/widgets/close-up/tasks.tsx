@@ -2,6 +2,7 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
+import { tickedRulesOf } from '../../../explain/step-rules.ts';
 import { narrow } from '../../base/dom/narrow.ts';
 import { Controls } from '../../pictures/close-ups/frame.tsx';
 import { GoalRow, useAttempt } from '../../pictures/close-ups/goal.tsx';
@@ -42,6 +43,7 @@ export function showTasks(
       noteWarmUp(cell.step);
   });
   const isWarmUpDone = computed(() => pageProgress().marker.value.warmUps?.includes(cell.step) ?? false);
+  const isPaused = computed(() => tickedRulesOf(cell.source.key, cell.text.value).length > 0);
 
   // Delay a goal's check mark until the picture has finished playing.
   const hasPlayed = computed(() => runs.state.value !== card || playback.hasEnded.value);
@@ -86,7 +88,7 @@ export function showTasks(
         )}
         {index !== WARM_UP && (
           <div role="status">
-            {blocked.value === index && !done[index] && (
+            {blocked.value === index && !done[index] && !isPaused.value && (
               <div class="notice">
                 <p>{IN_THE_WAY}</p>
               </div>

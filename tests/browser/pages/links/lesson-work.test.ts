@@ -103,8 +103,8 @@ test('a validating webhook in the lesson’s program is merged', async () => {
   const { book, original, set, merge } = await open('validate');
   const hook = `{ name: 'a.example.com', rules: [{ operations: ['*'], resources: ['services'] }], review }`;
   const lesson = book.replace(
-    'const cluster = new Cluster()',
-    `const review = () => ({ allowed: false });\nconst cluster = new Cluster({ admission: { validating: [${hook}] } })`,
+    'const cluster = new Cluster({',
+    `const review = () => ({ allowed: false });\nconst cluster = new Cluster({ admission: { validating: [${hook}] },`,
   );
   const { shown } = await runText(merge(lesson, set({ level: 'baseline' }, original)));
   expect(shown.join()).toContain('a.example.com');

@@ -98,7 +98,7 @@ export const version2: Readonly<Record<string, ReleasedEmbed>> = {
   'defaulting-and-validation': step({
     defaults: { cpuLimit: '2', cpuRequest: '', memoryLimit: '' },
     edit: (text, old) =>
-      withSettings(text.replace('Cluster()', "Cluster({ nodes: [{ name: 'node-1', cpu: '4' }] })"), old, {
+      withSettings(text.replace(/nodeLabels:[^)]*,/, "nodes: [{ name: 'node-1', cpu: '4' }],"), old, {
         memoryLimit: field('pod.yaml', 'spec.containers.0.resources.limits.memory', { absent: '' }),
       }),
   }),

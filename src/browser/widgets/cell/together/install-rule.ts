@@ -52,8 +52,12 @@ export function installRule(key: string, program: string, rule: StepRule, keepsN
   const { kind, copy } = rule;
   assertUnused(program, namesOf(rule));
   if (kind === 'policy') return addStatement(program, 'after cluster', APPLY_POLICY);
-  if (kind === 'webhook') return addStatement(addOption(program, MUTATING, '[webhook]'), 'imports', IMPORT_WEBHOOK);
-  const prepared = hasTickedPlugin(program) && variableInOption(program, PLUGINS) ? program : addSchedulerSetup(key, program);
+  if (kind === 'webhook')
+    return addStatement(addOption(program, MUTATING, '[webhook]'), 'imports', IMPORT_WEBHOOK);
+  const prepared =
+    hasTickedPlugin(program) && variableInOption(program, PLUGINS)
+      ? program
+      : addSchedulerSetup(key, program);
   const { load, rename, weigh, add } = pluginLines(kind, copy, prepared);
   return [...(keepsName ? [] : [rename]), weigh, add].reduce(
     (text, line) => addStatement(text, 'before cluster', line),
@@ -65,7 +69,8 @@ export function uninstallRule(key: string, program: string, rule: StepRule): str
   const { kind, copy } = rule;
   let rest: string;
   if (kind === 'policy') rest = removeCode(program, APPLY_POLICY);
-  else if (kind === 'webhook') rest = removeCode(removeOption(program, MUTATING, '[webhook]'), IMPORT_WEBHOOK);
+  else if (kind === 'webhook')
+    rest = removeCode(removeOption(program, MUTATING, '[webhook]'), IMPORT_WEBHOOK);
   else {
     rest = Object.values(pluginLines(kind, copy, program)).reduce(removeCode, program);
     if (!hasTickedPlugin(rest)) rest = removeSchedulerSetup(key, rest);

@@ -6,8 +6,10 @@ import { splitStatements } from '../../../pictures/close-ups/places/statements.t
 
 const CLUSTER = 'cluster = new Cluster(';
 
-const noPlace = (): Error => new AmbiguousSettingError('needs one “const cluster = new Cluster({ … })” in your program');
-const inTheWay = (name = ''): Error => new AmbiguousSettingError(`can’t be switched, because your program has its own code for “${name}”`);
+const noPlace = (): Error =>
+  new AmbiguousSettingError('needs one “const cluster = new Cluster({ … })” in your program');
+const inTheWay = (name = ''): Error =>
+  new AmbiguousSettingError(`can’t be switched, because your program has its own code for “${name}”`);
 
 const isLineEnd = (program: string, at: number): boolean => /^(?:\r?\n|$)/.test(program.slice(at));
 
@@ -16,20 +18,27 @@ const insert = (program: string, at: number, piece: string, indent = ''): string
 
 /** Returns the index of the token after `new Cluster(`. */
 function findOptions(code: ScannedCode): number {
-  const [match, another] = code.matches(CLUSTER).filter(({ isCode, first }) => isCode && code.parents[first] === -1);
+  const [match, another] = code
+    .matches(CLUSTER)
+    .filter(({ isCode, first }) => isCode && code.parents[first] === -1);
   if (!match || another) throw noPlace();
   return match.last + 1;
 }
 
 /** Follows a path of keys into the options. Returns the token of the last value found, and the missing keys. */
-function followPath(code: ScannedCode, path: readonly string[]): { value: number; missing: readonly string[] } {
+function followPath(
+  code: ScannedCode,
+  path: readonly string[],
+): { value: number; missing: readonly string[] } {
   let value = findOptions(code);
   if (code.textAt(value) === ')') return { value, missing: path };
   for (const [depth, name] of path.entries()) {
     const findKey = (key: string): number =>
       code.tokens.findIndex(
         ({ text }, at) =>
-          code.parents[at] === value && /^[{,]$/.test(code.textAt(at - 1) ?? '') && text.replace(/['"]/g, '') === key,
+          code.parents[at] === value &&
+          /^[{,]$/.test(code.textAt(at - 1) ?? '') &&
+          text.replace(/['"]/g, '') === key,
       );
     // A variable or a spread (`...`) could hold any option.
     if (code.textAt(value) !== '{' || findKey('.') >= 0)
@@ -98,7 +107,9 @@ export function removeCode(program: string, piece: string): string {
   const endOf = (last: number): number => (/^[;,]$/.test(code.textAt(last + 1) ?? '') ? last + 1 : last);
   const match = code
     .matches(piece)
-    .findLast(({ isCode, first, last }) => isCode && code.endsStatement(first - 1) && code.endsStatement(endOf(last)));
+    .findLast(
+      ({ isCode, first, last }) => isCode && code.endsStatement(first - 1) && code.endsStatement(endOf(last)),
+    );
   if (!match) return program;
   const [from, to] = code.rangeOf(match.first, endOf(match.last));
   const gap = isLineEnd(program, to) ? /(?:\r?\n)?[ \t]*$/ : / ?$/;

@@ -33,7 +33,10 @@ function renameFiles(files: Files, rename: (name: string, index: number) => stri
   const names = new Map(Object.keys(files).map((name, index) => [name, rename(name, index)]));
   const newName = (name: string): string => names.get(name) ?? name;
   return Object.fromEntries(
-    Object.entries(files).map(([name, code]) => [newName(name), isYaml(name) ? code : code.replace(TAB_NAME, newName)]),
+    Object.entries(files).map(([name, code]) => [
+      newName(name),
+      isYaml(name) ? code : code.replace(TAB_NAME, newName),
+    ]),
   );
 }
 
@@ -47,12 +50,18 @@ export function isSameRule(one: Files, other: Files): boolean {
 export function tickRule(key: string, text: string, rule: StepRule, files: Files): string {
   const rest = tickedRulesOf(key, text).includes(rule) ? untickRule(key, text, rule) : text;
   const { first, others } = splitFiles(rest);
-  const taken = [fileNameOf(key), ...Object.keys(others), ...stepRules.flatMap(({ file, copy }) => [file, copy])];
+  const taken = [
+    fileNameOf(key),
+    ...Object.keys(others),
+    ...stepRules.flatMap(({ file, copy }) => [file, copy]),
+  ];
   const freeName = (name: string): string => {
     const prefixed = `${rule.kind}-${name}`;
     return taken.includes(prefixed) || prefixed in files ? freeName(prefixed) : prefixed;
   };
-  const copies = renameFiles(files, (name, index) => (index === 0 ? rule.copy : taken.includes(name) ? freeName(name) : name));
+  const copies = renameFiles(files, (name, index) =>
+    index === 0 ? rule.copy : taken.includes(name) ? freeName(name) : name,
+  );
   return joinFiles({
     first: installRule(key, first, rule, hasUniqueName(copies[rule.copy] ?? '', others)),
     others: { ...others, ...copies },

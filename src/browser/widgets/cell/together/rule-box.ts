@@ -1,0 +1,93 @@
+/** The state and the actions of one checkbox that runs another step's rule on a card. */
+import { computed, type ReadonlySignal } from '@preact/signals';
+import { type StepRule, tickedRulesOf } from '../../../../explain/step-rules.ts';
+import { type Files, fileIn } from '../../../../runtime/card-text.ts';
+import { type AmbiguousSettingError, catchAmbiguity } from '../../../pictures/close-ups/places/place.ts';
+import { Draft } from '../../../state/saved-work/draft.ts';
+import type { Origin } from '../../../state/saved-work/origin.ts';
+import type { RevisionReason } from '../../../state/saved-work/revision.ts';
+import type { Cell } from '../cell.ts';
+import { isSameRule, readRuleFiles, tickRule, untickRule } from './tick-rule.ts';
+
+export class RuleBox {
+  readonly rule: StepRule;
+  /** The draft of the rule's own card. It's only read here. */
+  readonly sourceDraft: Draft;
+  readonly #cell: Cell;
+  readonly #original: string;
+
+  /** @param original the book's text of the rule's own card */
+  constructor(cell: Cell, rule: StepRule, original: string) {
+    this.rule = rule;
+    this.sourceDraft = new Draft({ key: rule.key, original });
+    this.#cell = cell;
+    this.#original = original;
+  }
+
+  /** The rule's files on its own card, if the reader has edited the rule there. */
+  readonly #edited = computed((): Files | undefined => {
+    const [text, { file }] = [this.sourceDraft.text.value, this.rule];
+    const code = fileIn(text, file);
+    return code && code !== fileIn(this.#original, file) ? readRuleFiles(text, file) : undefined;
+  });
+
+  readonly isTicked: ReadonlySignal<boolean> = computed(() =>
+    tickedRulesOf(this.#cell.source.key, this.#cell.text.value).includes(this.rule),
+  );
+
+  get isListed(): boolean {
+    return this.isTicked.value || this.#edited.value !== undefined;
+  }
+
+  /** Why the box is disabled, if it is. */
+  get obstacle(): string | undefined {
+    const text = this.#textWith(!this.isTicked.value);
+    return typeof text === 'string' ? undefined : text.message;
+  }
+
+  /** Whether the rule has changed on its own card since it was copied. Edits to the copy don't count. */
+  get isOutdated(): boolean {
+    if (!this.isTicked.value || !this.#edited.value || this.#hasSameRule(this.#cell.text.value)) return false;
+    const history = this.#cell.draft.history.value;
+    const copied = history.findLast(({ text, reason }, at) => {
+      const before = this.#copyIn(history[at - 1]?.text ?? '');
+      return !(this.rule.copy in before) || (reason !== 'typed' && !isSameRule(before, this.#copyIn(text)));
+    });
+    return this.#cell.origin.value.kind === 'link' || !this.#hasSameRule(copied?.text ?? '');
+  }
+
+  toggle(): Promise<void> {
+    if (!this.isTicked.peek()) return this.#write(true, 'typed', this.sourceDraft.origin.peek());
+    // The reason `restored` offers Undo, for a copy that ticking again wouldn't bring back.
+    return this.#write(false, this.#hasSameRule(this.#cell.text.peek()) ? 'typed' : 'restored');
+  }
+
+  update(): Promise<void> {
+    return this.#write(true, 'restored', this.sourceDraft.origin.peek());
+  }
+
+  #copyIn(text: string): Files {
+    return readRuleFiles(text, this.rule.copy);
+  }
+
+  #hasSameRule(text: string): boolean {
+    return isSameRule(this.#copyIn(text), this.#edited.value ?? {});
+  }
+
+  #textWith(isTicked: boolean): string | AmbiguousSettingError {
+    const [{ key }, text] = [this.#cell.source, this.#cell.text.value];
+    return catchAmbiguity(() =>
+      isTicked ? tickRule(key, text, this.rule, this.#edited.value ?? {}) : untickRule(key, text, this.rule),
+    );
+  }
+
+  async #write(isTicked: boolean, reason: RevisionReason, from?: Origin): Promise<void> {
+    const [{ draft }, text] = [this.#cell, this.#textWith(isTicked)];
+    if (typeof text !== 'string') return;
+    // Save a link's text first, so that the history keeps its copy.
+    if (draft.origin.peek().kind === 'link') draft.write(draft.text.peek(), 'link');
+    draft.endRevision();
+    await this.#cell.write(text, reason, from);
+    draft.endRevision();
+  }
+}

@@ -1,0 +1,204 @@
+/** Tests the checkboxes that run another step's rule on a card. */
+import { afterEach, describe, expect, test, vi } from 'vitest';
+import { mergeLessonWork } from '../../../../src/browser/pages/links/lesson-work.ts';
+import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
+import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
+import { FROM_LINK, OWN } from '../../../../src/browser/state/saved-work/origin.ts';
+import { mergeHistories, type Revision } from '../../../../src/browser/state/saved-work/revision.ts';
+import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
+import { undo } from '../../../../src/browser/widgets/cell/reset.ts';
+import { RuleBox } from '../../../../src/browser/widgets/cell/together/rule-box.ts';
+import {
+  isSameRule,
+  readRuleFiles,
+  tickRule,
+  untickAll,
+  untickRule,
+} from '../../../../src/browser/widgets/cell/together/tick-rule.ts';
+import { readCard, readCardText } from '../../../../src/build/book/card-files.ts';
+import { readCalls } from '../../../../src/explain/questions/calls.ts';
+import { otherRulesOf, type StepRule, stepRules, tickedRulesOf } from '../../../../src/explain/step-rules.ts';
+import { type Workbench, workbenchAfter, workbenchKey } from '../../../../src/explain/workbenches.ts';
+import { fileIn, withFile } from '../../../../src/runtime/card-text.ts';
+import { runText } from '../../../content/run-cell.ts';
+import { recordedProgram, releases } from '../../../released/recordings.ts';
+
+const [webhook, policy, filter, score] = stepRules as [StepRule, StepRule, StepRule, StepRule];
+const book = ({ key }: StepRule): string => readCardText(key);
+
+const tick = (card: StepRule, text: string, rule: StepRule, source = book(rule)): string =>
+  tickRule(card.key, text, rule, readRuleFiles(source, rule.file));
+const tickAll = (card: StepRule, text: string, rules = otherRulesOf(card.key)): string =>
+  rules.reduce((ticked, rule) => tick(card, ticked, rule), text);
+
+const ordersOf = (rules: StepRule[]): StepRule[][] =>
+  rules.length < 2
+    ? [rules]
+    : rules.flatMap((rule, at) => ordersOf(rules.toSpliced(at, 1)).map((rest) => [rule, ...rest]));
+
+async function callsOf(text: string): Promise<string[]> {
+  const run = await runText(text);
+  expect(run.error).toBeUndefined();
+  return readCalls(run).map(({ callee, input, result }) => `${callee} ${input} ${result}`);
+}
+
+describe.each(stepRules)('on the card of step $step', (card) => {
+  test('ticking and unticking in any order restores the text', () => {
+    const orders = ordersOf(otherRulesOf(card.key));
+    for (const text of orders.map((order) => tickAll(card, book(card), order))) {
+      expect(tickedRulesOf(card.key, text)).toHaveLength(3);
+      for (const order of orders)
+        expect(order.reduce((rest, rule) => untickRule(card.key, rest, rule), text)).toBe(book(card));
+    }
+  });
+
+  test('ticking and unticking restores reformatted programs, and those of earlier releases', () => {
+    const program = fileIn(book(card)) ?? '';
+    const formats = [
+      program.replaceAll('\n', '\r\n'),
+      program.replaceAll(';', '').replaceAll("'", '"'),
+      program.replaceAll('\n', ' // Mine.\n'),
+      `\uFEFF${program.replaceAll('\n', ' \n')}\n`,
+    ].map((each) => withFile(book(card), undefined, each));
+    for (const text of [
+      ...formats,
+      ...releases.slice(1).map((release) => recordedProgram(card.key, release)),
+    ])
+      expect(untickAll(card.key, tickAll(card, text))).toBe(text);
+  });
+
+  test('all four rules are called, each under its own name', async () => {
+    const calls = await callsOf(tickAll(card, book(card)));
+    expect([...new Set(calls.map((call) => call.split(' ')[0]))]).toEqual([
+      'yours.example.com',
+      'no-privileged',
+      card === filter ? 'Yours' : 'YourFilter',
+      card === score ? 'Yours' : 'YourScore',
+    ]);
+  });
+
+  test('the workbench only takes the card’s own rule', () => {
+    const workbench = workbenchAfter(card.key) as Workbench;
+    const original = readCardText(workbenchKey(workbench));
+    const merge = (lesson: string) => mergeLessonWork(workbench, { original }, { lesson, current: original });
+    const edited = withFile(book(card), card.file, `${fileIn(book(card), card.file)}\n`);
+    const combined = tickAll(card, edited);
+    expect(merge(edited)).toMatchObject({ tab: card.file });
+    for (const text of [combined, combined.replace('[webhook]', '[webhook, another]')])
+      expect(merge(text)).toEqual(merge(edited));
+  });
+});
+
+test('ticking a plugin adds the nodes’ labels to a saved program that lacks them', async () => {
+  const saved = recordedProgram(policy.key, releases.at(-1));
+  const text = tick(policy, saved, filter, book(filter).replace('broken', 'hdd'));
+  expect(await callsOf(text)).toContain('YourFilter node-3 no');
+});
+
+test.each([
+  ["new (class { name = 'Yours'; #points = 7; score() { return this.#points; } })()", 'YourScore'],
+  ["{ name: 'Yours', create: () => ({ score: () => 7 }) }", 'YourScore'],
+  ["{ name: 'Mine', score: () => 7 }", 'Mine'],
+])('the ticked plugin %s runs as %s', async (plugin, name) => {
+  const source = withFile('', 'plugin.ts', `export const plugin = ${plugin};`);
+  expect(await callsOf(tick(filter, book(filter), score, source))).toContain(`${name} node-1 7`);
+});
+
+test('a rule’s imported tabs come along, and don’t replace the card’s tabs of the same name', async () => {
+  const withHelper = (rule: StepRule, old: string, value: string): string =>
+    withFile(
+      book(rule)
+        .replace(old, 'value')
+        .replace('export const plugin', "import { value } from './value.ts';\n$&"),
+      'value.ts',
+      `export const value = '${value}';`,
+    );
+  const [card, source] = [withHelper(score, "'none'", 'node-2'), withHelper(filter, "'broken'", 'hdd')];
+  const text = tick(score, card, filter, source);
+  expect(await callsOf(text)).toEqual(expect.arrayContaining(['YourFilter node-3 no', 'Yours node-2 100']));
+  expect(isSameRule(readRuleFiles(text, filter.copy), readRuleFiles(source, filter.file))).toBe(true);
+  expect(untickRule(score.key, text, filter)).toBe(card);
+});
+
+test('a ticked webhook joins the program’s own admission options', () => {
+  const text = book(score).replace('new Cluster({', '$& admission: { disabled: [] },');
+  expect(tick(score, text, webhook)).toContain('admission: { mutating: [webhook], disabled: [] }');
+  expect(untickAll(score.key, tick(score, text, webhook))).toBe(text);
+});
+
+describe('the webhook’s checkbox on step 14', () => {
+  const ofTeam = (team: string): string => book(webhook).replace("'web'", `'${team}'`);
+  afterEach(() => void vi.unstubAllGlobals());
+
+  async function open(saved: Partial<Revision> = {}): Promise<{ cell: Cell; box: RuleBox }> {
+    let stored: Revision[] = [
+      {
+        cell: webhook.key,
+        began: 0,
+        at: 0,
+        tab: '',
+        reason: 'typed',
+        text: ofTeam('db'),
+        waitsForRun: false,
+        ...saved,
+      },
+    ];
+    const work = {
+      tab: 'tab',
+      history: async (key: string) => stored.filter(({ cell }) => cell === key),
+      saveRevision: async (revision: Revision) => void (stored = mergeHistories(stored, [revision])),
+      listen() {},
+    };
+    vi.stubGlobal('document', { work, addEventListener() {} });
+    const cell = new Cell(readCard(score.key), new PageStore(new Runtimes(async () => '')), async () => {});
+    const box = new RuleBox(cell, webhook, book(webhook));
+    await Promise.all([cell.loadSavedDraft(), box.sourceDraft.load(work)]);
+    return { cell, box };
+  }
+
+  test('isn’t listed if only step 7’s program is edited', async () => {
+    expect((await open({ text: `// Mine.\n${book(webhook)}` })).box.isListed).toBe(false);
+  });
+
+  test('offers an update when the original changes, but not when the copy does', async () => {
+    const { cell, box } = await open();
+    await box.toggle();
+    await cell.write(cell.text.value.replace("'db'", "'copy'"), 'typed');
+    expect([box.isOutdated, box.sourceDraft.text.value]).toEqual([false, ofTeam('db')]);
+    box.sourceDraft.write(ofTeam('shop'), 'typed');
+    expect(box.isOutdated).toBe(true);
+    await box.update();
+    expect(box.isOutdated).toBe(false);
+    await box.toggle();
+    const teams = cell.draft.history.value.map(({ text }) => /team: '(\w+)'/.exec(text)?.[1]);
+    expect(teams).toEqual(['db', 'copy', 'shop', undefined]);
+  });
+
+  test.each([true, false])('copies the origin of a link’s code (waits for Run: %s)', async (waitsForRun) => {
+    const { cell, box } = await open({ isFromOutside: true, waitsForRun });
+    await box.toggle();
+    expect(cell.origin.value).toEqual({ kind: 'outside', waitsForRun, mayUseNetwork: false });
+    await box.toggle();
+    expect(cell.origin.value).toEqual(OWN);
+  });
+
+  test('lets Undo bring back a link’s copy, which still waits for Run', async () => {
+    const { cell, box } = await open();
+    const linked = tick(score, book(score), webhook, ofTeam('theirs'));
+    cell.draft.show(linked, FROM_LINK);
+    await box.toggle();
+    await undo(cell);
+    expect([cell.text.value, cell.origin.value.waitsForRun]).toEqual([linked, true]);
+  });
+
+  test.each([
+    ['const cluster = new Cluster(options);', 'new Cluster({ … })'],
+    ['const cluster = new Cluster({ ...options });', 'new Cluster({ … })'],
+    ['const cluster = new Cluster({ admission: { mutating } });', '“mutating”'],
+    ['const webhook = 1; const cluster = new Cluster();', '“webhook”'],
+  ])('is disabled, with a reason, for %s', async (program, reason) => {
+    const { cell, box } = await open();
+    await cell.write(program, 'typed');
+    expect(box.obstacle).toContain(reason);
+  });
+});

@@ -1,0 +1,63 @@
+/** Tests the checkboxes that run the reader's rules from other steps on a card. */
+import { devices } from '@playwright/test';
+import { cell, clickTool, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
+import { expect, test } from './fixtures.ts';
+import { openPage } from './own-pages.ts';
+
+const [WEBHOOK, SCORE] = ['steps/mutating-admission.ts', 'steps/score.ts'];
+const BOX = { name: 'webhook (step 7)' };
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+test('a webhook and a score run together, with the keyboard and from a link on a phone', async ({
+  page,
+  browser,
+}) => {
+  await page.goto(pageOf(WEBHOOK));
+  await rewrite(cell(page, WEBHOOK), (text) => text.replace("team: 'web'", "disk: 'ssd'"));
+  await run(cell(page, WEBHOOK));
+  await page.goto(`${pageOf(SCORE)}#${SCORE}`);
+  const card = cell(page, SCORE);
+  const box = card.getByRole('checkbox', BOX);
+
+  await test.step('the warm-up leaves the box ticked, and only counts once it’s unticked', async () => {
+    await expect(card.locator('.rule-boxes label')).toHaveText([BOX.name]);
+    await box.press('Space');
+    await card.getByRole('button', { name: 'Make this change' }).press('Enter');
+    await expect(outputOf(card)).toContainText('node-2 has the highest total');
+    await expect(card).toContainText('aren’t judged while a box is ticked');
+    await expect(card.locator('.task-bar')).not.toContainText('done');
+    await box.press('Space');
+    await expect(card.locator('.task-bar')).toContainText('1 of 2 tasks done');
+    await expect(box).toBeFocused();
+  });
+
+  await test.step('the old result doesn’t come back after Reset and a reload, but the code can', async () => {
+    await box.press('Space');
+    await card.getByRole('button', { name: 'Reset', exact: true }).press('Enter');
+    await expect(box).not.toBeChecked();
+    await page.reload();
+    await expect(outputOf(card)).not.toContainText('node-2');
+    await card.getByRole('button', { name: 'Undo reset' }).press('Enter');
+    await expect(box).toBeChecked();
+  });
+
+  await test.step('a link waits for Run in a new browser, and scores on the webhook’s label', async () => {
+    await rewrite(card, (text) =>
+      text.replace('node.name === favorite', 'node.labels.disk === pod.metadata.labels?.disk'),
+    );
+    await clickTool(card, 'Copy link');
+    const phone = await openPage(browser, devices['Pixel 7']);
+    await phone.goto(await card.getByRole('textbox', { name: /^Link to/ }).inputValue());
+    const linked = cell(phone, SCORE);
+    await expect(linked.getByRole('checkbox', BOX)).toBeChecked();
+    expect(await codeOf(linked)).toBe(await codeOf(card));
+    await expect(outputOf(linked)).not.toContainText('node-2');
+    await run(linked);
+    await expect(outputOf(linked)).toContainText('node-2 has the highest total');
+    await linked.getByRole('checkbox', BOX).tap();
+    await expect(linked.getByRole('tab')).toHaveText(['plugin.ts', 'score.ts']);
+    await expect(outputOf(linked)).not.toContainText('node-2');
+    await phone.context().close();
+  });
+});
