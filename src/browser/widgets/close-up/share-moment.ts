@@ -26,12 +26,12 @@ export function shareMoment(store: PageStore, runs: StepRuns, playback: Playback
     // Keep the old status while a new scene's moments load, so that the status bar doesn't flicker.
     if (shown.value?.scene !== scene.value) return;
     const { moments } = shown.value;
-    // A later step's picture always shows its last stop.
+    // Another step's picture always shows its last stop.
     const laterStep = runs.laterPicture.value?.step;
     const moment = (laterStep ? undefined : moments[stop.value]) ?? moments.at(-1);
     store.pictureMoment.value = moment && {
       ...moment,
-      ...(laterStep && { when: 'Later' }),
+      ...(laterStep && { when: laterStep < step ? 'Earlier' : 'Later' }),
       step: laterStep ?? step,
       run: sourceOf(scene.value)?.run,
       // The card's run may end before the later step. With 'lesson', commands use the picture's run.
