@@ -32,12 +32,17 @@ export const ServiceAccount = {
   name: 'ServiceAccount',
   handles: (attributes) => attributes.operation === 'CREATE' && concerns(attributes, 'pods'),
 
-  admit(attributes, { server }) {
+  async admit(attributes, { server }) {
     const { metadata, spec } = attributes.object as Pod;
     if (isMirror(metadata)) return checkMirror(attributes, spec);
     const name = spec.serviceAccountName || 'default';
     spec.serviceAccountName = name;
     spec.serviceAccount = name;
+    // A controller creates `default` just after its namespace, so look for that account up to ten times.
+    for (let tries = 1; name === 'default' && tries < 10; tries++) {
+      if (server.lookup('', 'serviceaccounts', attributes.namespace, name)) break;
+      await server.sim.sleep(`${100 + server.random.below(100)}ms`);
+    }
     const account = accountOf(attributes, name, server);
     if (spec.automountServiceAccountToken ?? account.automountServiceAccountToken ?? true) {
       mountToken(spec, () => VOLUME_PREFIX + server.random.suffix());

@@ -276,7 +276,9 @@ const inRange = (address: string): boolean => {
   return first === 10 && second !== undefined && second >= 96 && second < 112;
 };
 
-function randomAddress(random: RandomStream): string {
+export function randomAddress(random: Pick<RandomStream, 'below'>): string {
   const offset = STATIC_ADDRESSES + random.below(ADDRESSES - STATIC_ADDRESSES - 1) + 1;
-  return `10.${96 + (offset >> 16)}.${(offset >> 8) & 255}.${offset & 255}`;
+  const address = `10.${96 + (offset >> 16)}.${(offset >> 8) & 255}.${offset & 255}`;
+  // The highest draw is the broadcast address. A smaller bound would shift the addresses in saved runs.
+  return inRange(address) ? address : randomAddress(random);
 }

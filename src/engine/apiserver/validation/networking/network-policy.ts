@@ -56,7 +56,7 @@ function validateSpec(spec: Spec, oldCidrs: readonly string[], errors: ErrorList
   const { policyTypes = [] } = spec;
   if (policyTypes.length > 2)
     errors.invalid('spec.policyTypes', policyTypes, 'may not specify more than two policyTypes');
-  eachItem(policyTypes, 'spec.policyTypes', (type, at) => errors.oneOf(at, type, ['Ingress', 'Egress']));
+  else eachItem(policyTypes, 'spec.policyTypes', (type, at) => errors.oneOf(at, type, ['Ingress', 'Egress']));
 }
 
 const validatePort: Check<NetworkPolicyPort> = ({ protocol, port, endPort }, field, errors) => {
