@@ -3,11 +3,12 @@
  * As in a real cluster, the scheduler never talks to a kubelet directly. Both talk to the API server.
  */
 import { ApiClient } from '../api/client/client.ts';
+import { parseReference } from '../api/image-reference.ts';
 import { deepEqual } from '../api/object.ts';
 import { createAdmissionChain } from '../apiserver/admission/chain.ts';
 import { ApiServer } from '../apiserver/api-server.ts';
 import { Containerd } from '../containerd/containerd.ts';
-import { Registry } from '../containerd/images/registry.ts';
+import { isInCatalog, Registry } from '../containerd/images/registry.ts';
 import { systemd } from '../containerd/tasks/task.ts';
 import { Etcd } from '../etcd/etcd.ts';
 import { Kubelet } from '../kubelet/kubelet.ts';
@@ -61,7 +62,8 @@ export class Components implements ClusterParts {
     });
     const registry = new Registry(standIns.nonRoot);
     const pod = (key: string) => this.etcd.peek(`/registry/pods/${key}`)?.value;
-    Object.assign(standInsOf(sim), { options: standIns, pod });
+    const knowsUserOf = (image: string): boolean => isInCatalog(parseReference(image));
+    Object.assign(standInsOf(sim), { options: standIns, pod, knowsUserOf });
     this.server.seed(initialObjects(nodes, registry));
     this.network = new Network(sim, trace, this.server);
     systemd(sim).change = (change) => this.changeFaults(change);

@@ -144,6 +144,7 @@ async function startContainer(
   const { image } = await cri.call('ImageStatus', { image: { image: container.image ?? '' } });
   if (container.securityContext?.runAsNonRoot ?? pod.spec.securityContext?.runAsNonRoot)
     (await sim.load(() => import('./containers/run-as-non-root.ts'))).verifyRunAsNonRoot(
+      sim,
       pod,
       container,
       image,

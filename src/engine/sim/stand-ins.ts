@@ -35,6 +35,8 @@ interface StandIns {
   options: StandInOptions;
   /** Finds a Pod by `namespace/name`. A stand-in program reads its Pod to decide how to behave. */
   pod(key: string): unknown;
+  /** Whether the engine knows which user the real image runs as. */
+  knowsUserOf?(image: string): boolean;
 }
 
 export const standInsOf: PerSimulation<StandIns> = perSimulation(() => ({

@@ -16,6 +16,7 @@ import { MountNamespace } from '../linux/mounts.ts';
 import { LinuxProcess, PidNamespace, ProcessGroup } from '../linux/process.ts';
 import { SIGINT } from '../linux/signals.ts';
 import { StringOutput, TextInput } from '../linux/streams.ts';
+import { notesOf, notSimulated } from '../sim/notes.ts';
 import { type PerSimulation, perSimulation } from '../sim/per-simulation.ts';
 import { execute, isUnsimulated } from '../userland/execute.ts';
 import { Shell } from '../userland/shell/shell.ts';
@@ -74,6 +75,15 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
   };
   const root = createWorkstationRoot(programs, files);
   const namesBefore = Object.keys(readUserFiles(root));
+  const noteRemovedKubeconfig = (current: Readonly<Record<string, string>>): void => {
+    if (kubeconfig.context && kubeconfig.path in files && !(kubeconfig.path in current))
+      notesOf(sim).add(
+        notSimulated(
+          `removing ${kubeconfig.path}`,
+          'The original file comes back. To try kubectl without a kubeconfig, put KUBECONFIG=none before the command.',
+        ),
+      );
+  };
   const output = new StringOutput();
   const turns: Session['turns'] = [];
   const errors = {
@@ -92,6 +102,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
       files: readUserFiles(root),
       env: Object.fromEntries(process.environment),
     };
+    noteRemovedKubeconfig(inner.files);
     const editing = { ...inner, shell: (script: string) => runInShell(script, inner) };
     const isOnScreen = (stream: unknown): boolean => stream === output || stream === errors;
     const redirections = {
@@ -190,6 +201,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
   cancelTimer();
   history(sim).last = { exitCode, commandId: lastCommand()?.id };
   const after = readUserFiles(root);
+  noteRemovedKubeconfig(after);
   const written = Object.entries(after).filter(([name, text]) => files[name] !== text);
   const removed = namesBefore.filter((name) => !Object.hasOwn(after, name));
   // Report variables that were unset as empty, which kubectl treats the same way.

@@ -215,7 +215,13 @@ const usualPaths = [
 function hostPathsOf(volumes: ReturnType<typeof volumesOf>): (Need & { readonly type: string })[] {
   return volumes.flatMap(({ source, place }) => {
     const local = 'local' in source && source.local && { ...source.local, type: 'Directory' };
-    const { path = '', type: asked } = local || source.hostPath || {};
+    const { hostPath } = source;
+    // `FileOrCreate` needs the file's folder.
+    const folder = hostPath?.type === 'FileOrCreate' && {
+      path: String(hostPath.path).replace(/\/[^/]*$/, ''),
+      type: 'Directory',
+    };
+    const { path = '', type: asked } = local || folder || hostPath || {};
     const type = asked || (/^\/etc\/(?:localtime|machine-id|os-release)$/.test(path) ? 'File' : '');
     const isNeeded =
       /^(?:Directory|File|Socket|\w+Device)$/.test(type) && /^\/(?!(?:proc|sys|dev)?\/?$)/.test(path);

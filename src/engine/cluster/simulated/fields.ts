@@ -51,7 +51,7 @@ const removedVolumes = 'cephfs flocker glusterfs photonPersistentDisk quobyte rb
 const volumeRemarks = {
   csi: 'The nodes have no CSI drivers, so this fails with `FailedMount`. So do cloud disks, and the types that Kubernetes has removed. A stand-in creates and attaches the volumes of a StorageClass.',
   hostPath:
-    'The types `DirectoryOrCreate` and `FileOrCreate` create a missing path. With any other `type`, it fails with `FailedMount` until you create it with `ssh`.',
+    'The type `DirectoryOrCreate` creates a missing path, and `FileOrCreate` creates a missing file in an existing folder. With any other `type`, a missing path fails with `FailedMount` until you create it with `ssh`.',
 };
 
 const securityRemarks = {

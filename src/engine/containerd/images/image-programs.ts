@@ -78,6 +78,14 @@ export function programsOf({ reference, settings }: RegistryImage): ImageProgram
   };
 }
 
+/** Whether the image's C library is musl, as in Alpine. By default, the busybox image uses glibc. */
+export function usesMusl({ reference }: RegistryImage): boolean {
+  const { repository, tag } = originalOf(reference);
+  return /alpine|musl|^(library\/(caddy|traefik)|curlimages\/curl|nicolaka\/netshoot):/.test(
+    `${repository}:${tag}`,
+  );
+}
+
 /** Returns where the official images install one of their own programs, or undefined if we don't know. */
 export function installPathOf(program: string): string | undefined {
   if (/^(?:nginx|mysqld$)/.test(program)) return `/usr/sbin/${program}`;

@@ -84,19 +84,27 @@ const catalog: Readonly<Record<string, CatalogEntry>> = {
     layers: [29_777_766, 1_093, 916_032, 14_540_219, 98, 572],
     entrypoint,
     cmd: ['redis-server'],
+    groups: { 999: 999 },
   },
   'docker.io/library/postgres': {
     layers: [29_777_766, 1_161, 4_534_016, 8_066_304, 1_196_380, 116_303_214, 9_956],
     entrypoint,
     cmd: ['postgres'],
+    groups: { 70: 70, 999: 999 },
     stopSignal: 'SIGINT',
   },
   'docker.io/library/mysql': {
     layers: [47_305_817, 4_412_711, 129_702_334, 2_609],
     entrypoint,
     cmd: ['mysqld'],
+    groups: { 999: 999 },
   },
-  'docker.io/library/mongo': { layers: [29_727_061, 1_503_204, 248_920_331], entrypoint, cmd: ['mongod'] },
+  'docker.io/library/mongo': {
+    layers: [29_727_061, 1_503_204, 248_920_331],
+    entrypoint,
+    cmd: ['mongod'],
+    groups: { 999: 999 },
+  },
   'docker.io/library/memcached': {
     layers: [29_777_766, 1_255_044, 1_194],
     entrypoint,
@@ -115,6 +123,7 @@ const catalog: Readonly<Record<string, CatalogEntry>> = {
     layers: [49_279_531, 24_022_480, 64_397_142, 57_519_211],
     entrypoint,
     cmd: ['node'],
+    groups: { 1000: 1000 },
   },
   'docker.io/library/python': { layers: [49_279_531, 24_022_480, 64_397_142, 27_216_509], cmd: ['python3'] },
   'docker.io/library/golang': { layers: [49_279_531, 24_022_480, 92_357_041, 74_066_340], cmd: ['bash'] },
@@ -122,7 +131,11 @@ const catalog: Readonly<Record<string, CatalogEntry>> = {
 };
 
 /** The fallback for images that aren't in `catalog`. They run `/stand-in`, a placeholder program. */
-const unknownImage: CatalogEntry = { layers: [9_437_184], entrypoint: ['/stand-in'] };
+function unknownImage({ repository, tag }: ImageReference): CatalogEntry {
+  const entry = { layers: [9_437_184], entrypoint: ['/stand-in'] };
+  if (repository.endsWith('/nginx-unprivileged')) return { ...entry, user: '101', groups: { 101: 101 } };
+  return tag.includes('nonroot') ? { ...entry, user: '65532', groups: { 65532: 65_532 } } : entry;
+}
 
 /**
  * Captures the base name of a mirrored or renamed image. For example, both
@@ -192,7 +205,7 @@ function build(name: string, reference: ImageReference): BuiltImage {
     return { mediaType: `application/vnd.oci.image.${type}`, digest, size };
   };
   const known = catalog[repositoryOf(originalOf(reference))];
-  const { layers: sizes, onlyWaits, ...rest } = known ?? unknownImage;
+  const { layers: sizes, onlyWaits, ...rest } = known ?? unknownImage(reference);
   const version = rest.cmd?.[0] === 'nginx' ? [`NGINX_VERSION=${nginxVersion(reference.tag)}`] : [];
   const settings = { ...rest, env: [PATH, ...version] };
   // Two `known` images share their first layer if they have the same tag and the same first-layer size.

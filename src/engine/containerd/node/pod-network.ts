@@ -82,6 +82,7 @@ export function createPodNetwork(
   files: MountNamespace,
   wake: WakeServers,
   now: () => Micros = () => node.sim.now,
+  usesMusl = false,
 ): NetworkNamespace {
   const { sim } = node;
   const events = new TrafficEvents(node, ownSandbox);
@@ -137,6 +138,7 @@ export function createPodNetwork(
       sim,
       files,
       events,
+      usesMusl,
       settings: ownSandbox?.config.dnsConfig ?? { searches: [], servers: [NODE_GATEWAY] },
       reaches: async (server) =>
         typeof reach(node.cni.nodeAddress) !== 'string' &&

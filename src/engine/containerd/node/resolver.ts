@@ -35,18 +35,20 @@ interface Settings {
 export interface ResolverParts {
   readonly sim: Simulation;
   readonly files: MountNamespace;
+  /** The settings for a machine that has no /etc/resolv.conf. */
   readonly settings: Settings;
+  /** Whether programs use musl's resolver, as in Alpine, instead of glibc's. */
+  readonly usesMusl: boolean;
   readonly events: TrafficEvents;
   reaches(server: string): Promise<boolean>;
 }
 
 export function createResolver(parts: ResolverParts): Required<Pick<NetworkNamespace, 'ask' | 'resolve'>> {
-  const { sim, files, settings, events, reaches } = parts;
+  const { sim, files, events, reaches, usesMusl } = parts;
 
-  async function ask(
-    { name, type, server = settings.servers[0] ?? '' }: DnsQuestion,
-    wait: Wait,
-  ): Promise<DnsResult> {
+  async function ask(question: DnsQuestion, wait: Wait, isMusl = false): Promise<DnsResult> {
+    const settings = readResolvConf(files) ?? parts.settings;
+    const { name, type, server = settings.servers[0] ?? '' } = question;
     const result: DnsResult = { server, name: name.replace(/\.$/, ''), status: 'NXDOMAIN', records: [] };
     if (!server) return result;
     if (!(await reaches(server))) {
@@ -54,7 +56,7 @@ export function createResolver(parts: ResolverParts): Required<Pick<NetworkNames
       return { ...result, status: 'timeout' };
     }
     const cluster = server === DNS_SERVER ? await serviceNetworkOf(sim) : undefined;
-    const answers = expandSearchDomains(name, settings).map((full) => ({
+    const answers = expandSearchDomains(name, settings, isMusl).map((full) => ({
       name: full,
       records: cluster ? cluster.lookUp(full, type, upstream) : upstream(full, type),
     }));
@@ -72,7 +74,7 @@ export function createResolver(parts: ResolverParts): Required<Pick<NetworkNames
     async resolve(name, wait) {
       const listed = isIpv4(name) ? name : findInHostsFile(files, name.toLowerCase());
       if (listed) return { name, addresses: [listed] };
-      const { status, records } = await ask({ name, type: 'A' }, wait);
+      const { status, records } = await ask({ name, type: 'A' }, wait, usesMusl);
       const addresses = addressesIn(records);
       if (status !== 'timeout' && addresses.length === 0) return undefined;
       return { name: records.at(-1)?.name ?? name, addresses };
@@ -83,6 +85,19 @@ export function createResolver(parts: ResolverParts): Required<Pick<NetworkNames
 const addressesIn = (records: DnsResult['records']): string[] =>
   records.flatMap(({ type, value }) => (type === 'A' ? value : []));
 
+function readResolvConf(files: MountNamespace): Settings | undefined {
+  let text = '';
+  if (errnoOf(() => (text = files.read('/etc/resolv.conf', superuser)))) return undefined;
+  const lines = text.split('\n').map((line) => line.trimEnd().split(/\s+/));
+  const valuesOf = (...keywords: string[]): string[][] =>
+    lines.filter(([first = '']) => keywords.includes(first)).map((words) => words.slice(1));
+  return {
+    servers: valuesOf('nameserver').flatMap((words) => words.slice(0, 1)),
+    searches: valuesOf('search', 'domain').at(-1) ?? [],
+    options: valuesOf('options').flat(),
+  };
+}
+
 const findInHostsFile = (files: MountNamespace, name: string): string | undefined =>
   (errnoOf(() => files.read('/etc/hosts', superuser)) ? '' : files.read('/etc/hosts', superuser))
     .toLowerCase()
@@ -91,9 +106,11 @@ const findInHostsFile = (files: MountNamespace, name: string): string | undefine
     .find(([first = '#', ...names]) => /^\d/.test(first) && names.includes(name))?.[0];
 
 /** The full names that a name can stand for, in the order in which the resolver tries them. */
-function expandSearchDomains(name: string, { searches, options = [] }: Settings): string[] {
+function expandSearchDomains(name: string, { searches, options = [] }: Settings, isMusl: boolean): string[] {
   if (name.endsWith('.')) return [name.slice(0, -1)];
-  const ndots = Number(/ndots:(\d+)/.exec(options.join())?.[1] ?? 1);
+  const ndots = Number(/.*ndots:(\d+)/.exec(options.join())?.[1] ?? 1);
   const searched = searches.map((domain) => `${name}.${domain.replace(/\.$/, '')}`);
-  return name.split('.').length > ndots ? [name, ...searched] : [...searched, name];
+  if (name.split('.').length <= ndots) return [...searched, name];
+  // musl never tries the search domains for a name with at least `ndots` dots.
+  return isMusl ? [name] : [name, ...searched];
 }

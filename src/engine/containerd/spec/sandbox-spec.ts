@@ -3,19 +3,25 @@
  * Source: containerd 2.1, internal/cri/server/sandbox_run.go and podsandbox/sandbox_run_linux.go.
  */
 
+import { CriError } from '../../api/types/cri-v1.ts';
 import type { OciSpec } from '../../runc/oci-spec.ts';
 import type { SandboxConfig } from '../tasks/task.ts';
 import { volatileDirectory } from './oci-spec.ts';
 import { checkSeLinuxLevel, idMappings, userOf } from './security-context.ts';
 
-/** Applies the Pod's settings to the sandbox's config.json. An invalid SELinux level throws a CriError. */
+/** Applies the Pod's settings to the sandbox's config.json. An invalid setting throws a CriError. */
 export function securedSandboxSpec(id: string, spec: OciSpec, { linux: requested }: SandboxConfig): OciSpec {
-  const { namespaceOptions, runAsUser, privileged, selinuxOptions } = requested.securityContext;
+  const { namespaceOptions, runAsUser, runAsGroup, privileged, selinuxOptions } = requested.securityContext;
   const { user: name = '', role = '', type = '', level } = selinuxOptions ?? {};
   checkSeLinuxLevel(
     selinuxOptions,
     `failed to start sandbox "${id}": failed to generate sandbox container spec: failed to init selinux options &SELinuxOption{User:${name},Role:${role},Type:${type},Level:${level},}`,
   );
+  if (runAsGroup && !runAsUser)
+    throw new CriError(
+      'Unknown',
+      `failed to start sandbox "${id}": failed to generate sandbox container spec options: failed to generate user string: user group "${runAsGroup.value}" is specified without user`,
+    );
   const { network, pid, ipc } = namespaceOptions;
   const modes: Record<string, string | undefined> = { network, uts: network, pid, ipc };
   const namespaces = spec.linux.namespaces.filter(({ type }) => modes[type] !== 'NODE');

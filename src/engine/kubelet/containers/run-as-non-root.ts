@@ -7,12 +7,23 @@
 import type { DeepReadonly } from '../../api/object.ts';
 import type { Image } from '../../api/types/cri-v1.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
+import { notesOf } from '../../sim/notes.ts';
+import type { Simulation } from '../../sim/simulation.ts';
+import { standInsOf } from '../../sim/stand-ins.ts';
 import { StartError } from './start-error.ts';
 
 /** Throws a StartError if the container violates `runAsNonRoot`. */
-export function verifyRunAsNonRoot(...container: Parameters<typeof runAsNonRootError>): void {
-  const objection = runAsNonRootError(...container);
-  if (objection) throw new StartError('CreateContainerConfigError', objection);
+export function verifyRunAsNonRoot(
+  sim: Simulation,
+  ...[pod, container, image]: Parameters<typeof runAsNonRootError>
+): void {
+  const objection = runAsNonRootError(pod, container, image);
+  if (!objection) return;
+  if (objection.includes('image will run as root') && !standInsOf(sim).knowsUserOf?.(container.image ?? ''))
+    notesOf(sim).add(
+      `The stand-in for ${container.image} runs as root, so runAsNonRoot stops it. The real image may have another user. To start it here, set runAsUser.`,
+    );
+  throw new StartError('CreateContainerConfigError', objection);
 }
 
 /** Returns the error message if the container violates `runAsNonRoot`, or else undefined. */

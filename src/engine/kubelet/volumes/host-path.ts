@@ -2,7 +2,17 @@
 
 import type { HostPathVolumeSource } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
-import { directory, type FileNode, file, nodeAt, place } from '../../linux/files.ts';
+import { errnoOf } from '../../linux/errno.ts';
+import {
+  absolutePath,
+  directory,
+  type FileNode,
+  file,
+  find,
+  nodeAt,
+  parentOf,
+  place,
+} from '../../linux/files.ts';
 import { initialHosts } from '../../linux/machine.ts';
 import { systemDisk } from '../../linux/node-system.ts';
 import type { WorkerContext } from '../worker-context.ts';
@@ -24,7 +34,7 @@ function kindOf(node: FileNode): string {
 
 /**
  * Checks that the path matches the volume's `type`, if it has one, or throws a MountError. For the `OrCreate`
- * types, creates a missing path.
+ * types, creates a missing path. `FileOrCreate` doesn't create the file's folder.
  */
 export function setUpHostPath(
   { sim, nodeName, hostIP }: WorkerContext,
@@ -35,7 +45,18 @@ export function setUpHostPath(
   if (path === '/etc/hosts' && !nodeAt(disk, path)) place(disk, path, file(initialHosts(nodeName, hostIP)));
   const existing = nodeAt(disk, path);
   const kind = requiredKinds[type.replace('OrCreate', '')];
-  if (!existing && type.endsWith('OrCreate')) place(disk, path, kind === 'file' ? file('') : directory());
-  else if (kind && (!existing || kindOf(existing) !== kind))
+  if (!existing && type.endsWith('OrCreate')) {
+    const error = errnoOf(() => {
+      if (kind === 'file') find(disk, parentOf(absolutePath(path)));
+      place(disk, path, kind === 'file' ? file('') : directory());
+    });
+    if (!error) return;
+    // Go's MkdirAll names the file that's in the way.
+    let obstacle = absolutePath(path);
+    while (!nodeAt(disk, obstacle)) obstacle = parentOf(obstacle);
+    const call = kind === 'file' ? `open ${path}` : `mkdir ${obstacle}`;
+    throw new MountError(`${call}: ${error.message.toLowerCase()}`);
+  }
+  if (kind && (!existing || kindOf(existing) !== kind))
     throw new MountError(`hostPath type check failed: ${path} is not a ${kind}`);
 }
