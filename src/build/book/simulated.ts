@@ -52,6 +52,9 @@ export const idleKindRows = (): NamedRow[] =>
 
 export const flagRows = (): NamedRow[] =>
   Object.entries(simulatedFlags).flatMap(([names, flags]) => {
-    const text = flags.replace(/:| ?…/g, '');
+    const text = flags
+      .replace(/[:?…]|\|.*/g, '')
+      .replaceAll(',', ' ')
+      .trim();
     return text ? { names: names.split(' '), text: `\`${text}\`` } : [];
   });

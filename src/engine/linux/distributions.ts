@@ -16,6 +16,9 @@ const debian =
 export const systemPrograms = (system: Distribution): string[] =>
   (system === 'busybox' ? busybox : debian).split(' ');
 
+/** The contents of /etc/group. */
+export const GROUPS = 'root:x:0:\nbin:x:1:\ndaemon:x:2:\nwww-data:x:33:\nnogroup:x:65534:\n';
+
 const releases = {
   busybox: 'NAME="Alpine Linux"\nID=alpine\nVERSION_ID=3.22.2\n',
   debian: 'PRETTY_NAME="Debian GNU/Linux 13 (trixie)"\nNAME="Debian GNU/Linux"\nVERSION_ID="13"\nID=debian\n',
@@ -36,7 +39,7 @@ export function systemLayer(system: Distribution, programs: readonly string[]): 
   place(root, '/root', directory([], 0o700));
   place(root, '/tmp', directory([], 0o1777));
   place(root, '/etc/passwd', file(PASSWD));
-  place(root, '/etc/group', file('root:x:0:\nbin:x:1:\ndaemon:x:2:\nwww-data:x:33:\nnogroup:x:65534:\n'));
+  place(root, '/etc/group', file(GROUPS));
   place(root, '/etc/os-release', file(releases[system]));
   return root;
 }

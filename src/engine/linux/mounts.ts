@@ -303,7 +303,8 @@ export function checkDeviceAccess(device: Device, { hasAllDevices }: User): Devi
   return device;
 }
 
-function hasPermission(node: FileNode, user: User, access: number): boolean {
+/** Whether a file's mode allows the `access`, which is 4 for reading and 2 for writing. */
+export function hasPermission(node: FileNode, user: User, access: number): boolean {
   if (isCapable(user, 'DAC_OVERRIDE')) return true;
   if (node.uid === user.uid) return (node.mode & (access << 6)) !== 0;
   if (node.gid === user.gid || user.groups.includes(node.gid)) return (node.mode & (access << 3)) !== 0;

@@ -9,6 +9,7 @@ import { baseName, Errno, nodeAt } from '../linux/files.ts';
 import { ConnectionError } from '../linux/network.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 import { isLanguageError } from '../sim/language-errors.ts';
+import { awk } from './commands/awk.ts';
 import { dd } from './commands/bytes.ts';
 import * as dns from './commands/dns.ts';
 import * as editors from './commands/editors.ts';
@@ -23,7 +24,7 @@ import * as system from './commands/system.ts';
 import { tar } from './commands/tar.ts';
 import * as text from './commands/text.ts';
 import * as workloads from './commands/workloads.ts';
-import { UnknownOption, UsageError } from './options.ts';
+import { UsageError } from './options.ts';
 import { printf } from './printf.ts';
 import { isBusybox, NotExecutable, type Program } from './program.ts';
 import { appOf } from './servers/apps.ts';
@@ -36,11 +37,12 @@ import { dockerEntrypoint } from './servers/nginx-entrypoint.ts';
 import { nodeStandIn } from './servers/node.ts';
 import { unknownServer } from './servers/unknown-server.ts';
 import { noteReadOnlyFolders } from './servers/written-folders.ts';
-import { noteUnsimulatedFlag, noteUnsimulatedFlags } from './simulated-flags.ts';
+import { noteUnsimulatedFlags } from './simulated-flags.ts';
 import { test } from './test-expression.ts';
 
 /** The programs by name. Each export of the modules that are spread here is a program with that name. */
-const programs: Readonly<Record<string, Program>> = {
+export const programs: Readonly<Record<string, Program>> = {
+  awk,
   ...dns,
   ...editors,
   ...files,
@@ -61,10 +63,6 @@ const programs: Readonly<Record<string, Program>> = {
   true: () => 0,
   false: () => 1,
   pwd: (process) => process.finish(`${process.cwd}\n`),
-  echo: async (process, args) => {
-    const bare = args[0] === '-n';
-    return process.finish(`${args.slice(bare ? 1 : 0).join(' ')}${bare ? '' : '\n'}`);
-  },
   printf: (process, [format = '', ...values]) => process.finish(printf(format, values)),
   test,
   '[': (process, args) => test(process, args.slice(0, -1)),
@@ -142,7 +140,7 @@ export async function execute(process: LinuxProcess): Promise<number> {
 function runScript(process: LinuxProcess, script: string, argv: readonly string[]): Promise<number> {
   const [interpreter, ...argument] = interpreterOf(script) ?? [];
   // Linux refuses a script without `#!`, so the shell that tried to start it runs it itself.
-  if (interpreter === undefined) return runAndReportErrors(process, shell, argv);
+  if (interpreter === undefined) return runAndReportErrors(process, shell, argv, 'sh');
   const path = process.path(interpreter);
   const node = nodeAt(process.files.root, path);
   if (!node && !(interpreter.startsWith('/') && process.group.mayHave(path)))
@@ -210,7 +208,7 @@ function standInEntrypoint(process: LinuxProcess, args: readonly string[]): Prom
   const path = first && findExecutable(process, first);
   // Exclude nginx and httpd, because they need files that only their own images have.
   if (!path && Object.hasOwn(programs, first) && !/nginx|httpd/.test(first))
-    return runAndReportErrors(process, programs[first] as Program, args.slice(1));
+    return runAndReportErrors(process, programs[first] as Program, args.slice(1), first);
   const node = path ? process.files.find(path).node : undefined;
   const isCommand =
     node?.kind === 'file' && (node.text.startsWith('#!') || Object.hasOwn(programs, baseName(first)));
@@ -223,9 +221,9 @@ async function runAndReportErrors(
   process: LinuxProcess,
   program: Program,
   args: readonly string[],
+  caller: string = baseName(process.name),
 ): Promise<number> {
-  noteUnsimulatedFlags(process, args);
-  const caller = baseName(process.name);
+  noteUnsimulatedFlags(process, caller, args);
   try {
     return await program(process, args);
   } catch (error) {
@@ -237,7 +235,6 @@ async function runAndReportErrors(
     }
     if (!(error instanceof UsageError || error instanceof Errno || error instanceof ConnectionError))
       throw error;
-    if (error instanceof UnknownOption) noteUnsimulatedFlag(process, error.flag);
     if (!(error instanceof NotExecutable)) return process.fail(`${process.name}: ${error.message}`, 1);
     const what = describeExecFailure(caller, error.program.replace('\r', '\\r'), isBusybox(process));
     return process.fail(`${caller}: ${what}: ${error.message}`, error.code === 'ENOENT' ? 127 : 126);

@@ -1,8 +1,14 @@
 /** Reads a program's options, as getopt does. */
 export interface ParsedOptions {
-  /** Each flag's value, keyed by its letter or long name. A flag without a value maps to an empty string. */
+  /** Each flag's last value, keyed by its first name without dashes. It's empty for a flag without a value. */
   readonly flags: ReadonlyMap<string, string>;
   readonly operands: readonly string[];
+  /** The flags that aren't simulated, with their dashes. */
+  readonly unsimulated: readonly string[];
+  /** The first short flag that the spec doesn't have at all. It may take a value, so `operands` can be wrong. */
+  readonly unknown: string | undefined;
+  /** Returns all values of a repeated flag. */
+  all(name: string): string[];
 }
 
 /** Thrown when a program gets invalid arguments. */
@@ -10,41 +16,50 @@ export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
-/** Thrown for a flag that the simulated program doesn't know, although the real one may. */
-export class UnknownOption extends UsageError {
-  readonly flag: string;
-
-  constructor(letter: string) {
-    super(`unrecognized option: ${letter}`);
-    this.flag = `-${letter}`;
-  }
-}
-
 /**
- * Splits arguments into flags and operands. Throws UnknownOption for an unknown short flag.
- * @param letters the short flags, with a colon after each that takes a value, such as `qn:`
- * @param long the long flags that take a value, as in `--max-time 5`
+ * Splits arguments into flags and operands.
+ * @param spec the flags, such as `-q,--quiet -n: -i? … | -m:`. Commas separate a flag's names. `:` marks a value,
+ * and `?` an optional value in the same word. With `…`, the flags end at the first operand, because a command
+ * follows. The flags after `|` can be parsed, but aren't simulated.
+ * @param dashOperand matches the operands that start with a dash, such as negative numbers
  */
-export function readOptions(
-  args: readonly string[],
-  letters: string,
-  long: readonly string[] = [],
-): ParsedOptions {
-  const flags = new Map<string, string>();
+export function parseOptions(args: readonly string[], spec: string, dashOperand?: RegExp): ParsedOptions {
+  const entries = `${spec} |`.split(' ');
+  const namesIn = (entry: string): string[] => entry.replace(/[:?]$/, '').split(',');
+  // Whether long flags have one dash, as in `find -name`. Otherwise, each letter in `-qO` is a flag.
+  const hasWords = /^-\w\w/.test(spec);
+  const values: [name: string, value: string][] = [];
   const operands: string[] = [];
+  const unsimulated: string[] = [];
+  let unknown: string | undefined;
   const rest = [...args];
-  for (let argument = rest.shift(); argument !== undefined; argument = rest.shift()) {
-    if (argument === '--') {
-      operands.push(...rest);
-      break;
+  /** Records one flag. Returns whether more flags can follow in the same word. */
+  const read = (flag: string, attached: string | undefined): boolean => {
+    const index = entries.findIndex((each) => namesIn(each).includes(flag));
+    const entry = entries[index];
+    if (!entry || index > entries.indexOf('|')) unsimulated.push(flag);
+    if (!entry) {
+      if (flag.length === 2) unknown ??= flag;
+      return false;
     }
-    if (argument.startsWith('--')) {
-      const [name = '', value] = argument.slice(2).split(/=(.*)/s);
-      flags.set(name, value ?? (long.includes(name) ? (rest.shift() ?? '') : ''));
-    } else if (/^-./.test(argument)) readLetters(argument.slice(1), letters, flags, rest);
-    else operands.push(argument);
+    const takesValue = /[:?]$/.test(entry);
+    const value = takesValue && (attached ?? (entry.endsWith(':') && rest.shift()));
+    values.push([entry.replace(/^-+|[,:?].*/g, ''), value || '']);
+    return !takesValue;
+  };
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    if (word === '--') operands.push(...rest.splice(0));
+    else if (!/^-./.test(word) || dashOperand?.test(word))
+      operands.push(word, ...(entries.includes('…') ? rest.splice(0) : []));
+    else if (hasWords || word.startsWith('--')) {
+      const [flag = '', value] = word.split(/=(.*)/s);
+      read(flag, value);
+    } else
+      for (let at = 1; at < word.length; at++)
+        if (!read(`-${word[at]}`, word.slice(at + 1) || undefined)) break;
   }
-  return { flags, operands };
+  const all = (wanted: string): string[] => values.flatMap(([name, value]) => (name === wanted ? value : []));
+  return { flags: new Map(values), operands, unsimulated, unknown, all };
 }
 
 /**
@@ -60,18 +75,4 @@ export function optionOf(args: readonly string[], ...flags: readonly string[]): 
     }),
   );
   return values.at(-1);
-}
-
-function readLetters(argument: string, letters: string, flags: Map<string, string>, rest: string[]): void {
-  for (let at = 0; at < argument.length; at++) {
-    const letter = argument[at] as string;
-    const index = letters.indexOf(letter);
-    if (index < 0) throw new UnknownOption(letter);
-    if (letters[index + 1] !== ':') {
-      flags.set(letter, '');
-      continue;
-    }
-    flags.set(letter, argument.slice(at + 1) || (rest.shift() ?? ''));
-    return;
-  }
 }

@@ -97,16 +97,6 @@ export const isBusybox = ({ files }: LinuxProcess): boolean => files.exists('/bi
 /** Returns "can't" for busybox or "cannot" for GNU, for use in error messages. */
 export const cannot = (process: LinuxProcess): string => (isBusybox(process) ? "can't" : 'cannot');
 
-export const users: Readonly<Record<number, string>> = {
-  0: 'root',
-  33: 'www-data',
-  65534: 'nobody',
-  101: 'nginx',
-  11211: 'memcache',
-  999: 'redis',
-};
-export const userName = (id: number): string => users[id] ?? String(id);
-
 /** Looks up a host name, and returns its first address. */
 export const resolveHost = async (
   { network, wait }: LinuxProcess,

@@ -2,6 +2,7 @@
 
 import { ownValue } from '../api/own-value.ts';
 import { type FileNode, nodeAt, sizeOf } from '../linux/files.ts';
+import { hasPermission } from '../linux/mounts.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 
 /** Evaluates an expression. Returns 0 if it's true, 1 if it's false, and 2 if it's invalid. */
@@ -55,7 +56,17 @@ function evaluateTerm(process: LinuxProcess, rest: string[]): boolean {
   const node = nodeAt(process.files.root, process.path(operand), {
     follow: first !== '-L' && first !== '-h',
   });
-  return node !== undefined && (ownValue(unary, first)?.(node) ?? true);
+  if (!node) return false;
+  const { files, user } = process;
+  if (first === '-r') return hasPermission(node, user, 4);
+  if (first === '-w')
+    return (
+      hasPermission(node, user, 2) &&
+      (node.kind === 'device' || !files.mountOf(files.find(process.path(operand)).path).readOnly)
+    );
+  const check = ownValue(unary, first);
+  if (!check) process.notSimulated(`the flag ${first} of test`, "It's true for every file here.");
+  return check?.(node) ?? true;
 }
 
 function number(text: string): number {
@@ -79,6 +90,9 @@ const binary: Readonly<Record<string, (left: string, right: string) => boolean>>
 };
 
 const unary: Readonly<Record<string, (node: FileNode) => boolean>> = {
+  '-e': () => true,
+  '-b': (node) => node.kind === 'device' && node.block !== undefined,
+  '-c': (node) => node.kind === 'device' && !node.block,
   '-f': ({ kind }) => kind === 'file',
   '-d': ({ kind }) => kind === 'directory',
   '-L': ({ kind }) => kind === 'link',

@@ -1,11 +1,13 @@
 /** `column -t`: aligns the words of lines. Source: the manual of util-linux. */
 import type { LinuxProcess } from '../linux/process.ts';
-import { readOptions, UsageError } from '../userland/options.ts';
+import { UsageError } from '../userland/options.ts';
 import { joinLines, linesOf, readAll } from '../userland/program.ts';
+import { noteUnsimulatedFlags, readOptions } from '../userland/simulated-flags.ts';
 
 export async function column(process: LinuxProcess): Promise<number> {
+  noteUnsimulatedFlags(process);
   try {
-    const { flags, operands } = readOptions(process.argv.slice(1), 'ts:');
+    const { flags, operands } = readOptions('column', process.argv.slice(1));
     if (!flags.has('t')) throw new UsageError('this one only makes tables, so add -t');
     const { text, status } = await readAll(process, operands);
     const separator = flags.get('s');

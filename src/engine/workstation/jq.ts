@@ -1,6 +1,7 @@
 /** `jq`: filters JSON. Source: the manual of jq 1.7. */
 import type { LinuxProcess } from '../linux/process.ts';
 import { readAll } from '../userland/program.ts';
+import { noteUnsimulatedFlags, parseFlags } from '../userland/simulated-flags.ts';
 import { isTrue, runFilter } from './jq-filters.ts';
 import { type JqFilter, parseFilter } from './jq-parser.ts';
 import { formatJson, type Json } from './jq-values.ts';
@@ -19,18 +20,8 @@ function parseJsonStream(text: string): Json[] {
 
 export async function jq(process: LinuxProcess): Promise<number> {
   const [, ...words] = process.argv;
-  const letters = new Set<string>();
   const variables: Record<string, Json> = { $ENV: Object.fromEntries(process.environment) };
-  const operands: string[] = [];
-  const long: Readonly<Record<string, string>> = {
-    '--raw-output': 'r',
-    '--compact-output': 'c',
-    '--slurp': 's',
-    '--null-input': 'n',
-    '--exit-status': 'e',
-    '--sort-keys': 'S',
-    '--join-output': 'j',
-  };
+  const others: string[] = [];
   while (words.length > 0) {
     const word = words.shift() as string;
     if (word === '--arg' || word === '--argjson') {
@@ -41,10 +32,10 @@ export async function jq(process: LinuxProcess): Promise<number> {
         await process.printError('jq: invalid JSON text passed to --argjson');
         return 2;
       }
-    } else if (Object.hasOwn(long, word) && long[word]) letters.add(long[word]);
-    else if (/^-[a-zA-Z]+$/.test(word)) for (const letter of word.slice(1)) letters.add(letter);
-    else operands.push(word);
+    } else others.push(word);
   }
+  noteUnsimulatedFlags(process, 'jq', others);
+  const { flags, operands } = parseFlags('jq', others);
   const [text = '.', ...files] = operands;
   let filter: JqFilter;
   try {
@@ -55,20 +46,18 @@ export async function jq(process: LinuxProcess): Promise<number> {
   }
   let last: Json;
   try {
-    const { text: input, status } = letters.has('n')
-      ? { text: '', status: 0 }
-      : await readAll(process, files);
+    const { text: input, status } = flags.has('n') ? { text: '', status: 0 } : await readAll(process, files);
     if (status !== 0) return 2;
     const values = input.trim() ? parseJsonStream(input) : [];
-    const inputs = letters.has('n') ? [null] : letters.has('s') ? [values] : values;
+    const inputs = flags.has('n') ? [null] : flags.has('s') ? [values] : values;
     for (const value of inputs.flatMap((each) => runFilter(filter, each, variables))) {
       last = value;
-      const isRaw = letters.has('r') || letters.has('j');
+      const isRaw = flags.has('r') || flags.has('j');
       const shownValue =
         isRaw && typeof value === 'string'
           ? value
-          : formatJson(value ?? null, letters.has('c') || letters.has('j') ? '' : '  ', letters.has('S'));
-      await process.print(letters.has('j') ? shownValue : `${shownValue}\n`);
+          : formatJson(value ?? null, flags.has('c') ? '' : '  ', flags.has('S'));
+      await process.print(flags.has('j') ? shownValue : `${shownValue}\n`);
     }
   } catch (error) {
     if (!(error instanceof Error) || error.name !== 'Error') {
@@ -79,5 +68,5 @@ export async function jq(process: LinuxProcess): Promise<number> {
     await process.printError(`jq: error (at <stdin>:0): ${error.message}`);
     return 5;
   }
-  return letters.has('e') && !isTrue(last) ? 1 : 0;
+  return flags.has('e') && !isTrue(last) ? 1 : 0;
 }

@@ -1,6 +1,7 @@
 /** A minimal `minikube` for a cluster that's already running: start, status, ip, service and node. */
 import { ConnectionError } from '../linux/network.ts';
 import type { LinuxProcess } from '../linux/process.ts';
+import { noteUnsimulatedFlags, parseFlags } from '../userland/simulated-flags.ts';
 import { clusterNetworkOf } from './network.ts';
 
 /** Runs a minikube command. The `kubectl` callback runs kubectl in the same process. */
@@ -8,12 +9,14 @@ export async function minikube(
   process: LinuxProcess,
   kubectl: (args: readonly string[]) => Promise<number>,
 ): Promise<number> {
-  const [, command = '', ...args] = process.argv;
+  noteUnsimulatedFlags(process);
+  const { flags, operands } = parseFlags('minikube', process.argv.slice(1));
+  const [command = '', ...args] = operands;
   if (command === 'start' || command === 'status') {
     await process.print("This page's cluster is running. You don't need to start it.\n");
     return 0;
   }
-  const service = args.find((word) => !word.startsWith('-'));
+  const [service] = args;
   const isForNode = command === 'node' && (args[0] === 'stop' || args[0] === 'start');
   if (!isForNode && command !== 'ip' && (command !== 'service' || service === undefined)) {
     await process.printError(
@@ -29,6 +32,7 @@ export async function minikube(
         'get',
         'service',
         service,
+        ...(flags.has('n') ? [`--namespace=${flags.get('n')}`] : []),
         `--output=jsonpath={range .spec.ports[*]}http://${address}:{.nodePort}{"\\n"}{end}`,
       ]);
     await process.print(`${address}\n`);

@@ -10,12 +10,11 @@ import type { LinuxProcess } from '../linux/process.ts';
 import { SIGINT } from '../linux/signals.ts';
 import { type Login, logins, newLogin, ROOT_HOME, type SshClient } from '../linux/ssh-client.ts';
 import { chunksOf } from '../linux/streams.ts';
+import { noteUnsimulatedFlags, parseFlags } from '../userland/simulated-flags.ts';
 import { clusterNetworkOf } from './network.ts';
 
 const SSH_FAILED = 255;
 const NAMES_MAX = 12;
-/** The options that take a value. Only `-S` has an effect here. */
-const WITH_VALUE = /^-[FiJlopS]$/;
 const BECOMES_ROOT = /^(sudo (-i|-s|--login|bash|sh)|(sudo )?su( -| -l)?( root)?)$/;
 
 export interface SshTerminal {
@@ -27,7 +26,7 @@ export interface SshTerminal {
 }
 
 export async function ssh(process: LinuxProcess, terminal: SshTerminal): Promise<number> {
-  const { host: typed, command, continues } = readArguments(process.argv.slice(1));
+  const { host: typed, command, continues } = readArguments(process);
   const network = await clusterNetworkOf(process.sim);
   const host = network.machines().find((name) => network.addressOf(name) === typed) ?? typed;
   const refuse = (message: string): Promise<number> => {
@@ -69,17 +68,15 @@ export async function ssh(process: LinuxProcess, terminal: SshTerminal): Promise
   return result.exitCode;
 }
 
-function readArguments(args: readonly string[]): { host: string; command: string; continues: boolean } {
-  const words = [...args];
-  let [host, continues] = ['', false];
+function readArguments(process: LinuxProcess): { host: string; command: string; continues: boolean } {
   // Options can be before the host, or after it.
-  while (words[0] !== undefined && (words[0].startsWith('-') || !host)) {
-    const word = words.shift() ?? '';
-    if (WITH_VALUE.test(word)) words.shift();
-    if (word === '-S') continues = true;
-    if (!word.startsWith('-')) host = word.replace(/^.*@/, '');
-  }
-  return { host, command: words.join(' '), continues };
+  const before = parseFlags('ssh', process.argv.slice(1));
+  const [host = '', ...rest] = before.operands;
+  const after = parseFlags('ssh', rest);
+  noteUnsimulatedFlags(process);
+  noteUnsimulatedFlags(process, 'ssh', rest);
+  const continues = before.flags.has('S') || after.flags.has('S');
+  return { host: host.replace(/^.*@/, ''), command: after.operands.join(' '), continues };
 }
 
 const promptOf = (host: string, { cwd }: Login): string =>

@@ -3,8 +3,9 @@
  * Source: the official images of Debian, busybox and nginx.
  */
 
+import { ownValue } from '../../api/own-value.ts';
 import { PASSWD } from '../../linux/accounts.ts';
-import { systemLayer } from '../../linux/distributions.ts';
+import { GROUPS, systemLayer } from '../../linux/distributions.ts';
 import { errnoOf } from '../../linux/errno.ts';
 import {
   absolutePath,
@@ -22,10 +23,23 @@ import type { Task } from '../tasks/task.ts';
 import { volumesOf } from './image-folders.ts';
 import { installPathOf, lacksShell, mayHaveProgram, onlyProgram, programsOf } from './image-programs.ts';
 import { addNginx, nginxScripts } from './nginx-layers.ts';
-import type { RegistryImage } from './registry.ts';
+import { originalOf, type RegistryImage } from './registry.ts';
 
 /** The tools to add to an image whose full program list we don't know, because people often try them. */
 const likelyTools = 'curl wget ps ping nc nslookup dig host ip ifconfig netstat ss node sysctl'.split(' ');
+
+/** The line that each image adds to /etc/passwd. The suffix `-busybox` marks an image's Alpine variant. */
+const accounts: Readonly<Record<string, string>> = {
+  memcached: 'memcache:x:11211:11211::/home/memcache:/bin/sh',
+  mongo: 'mongodb:x:999:999::/data/db:/bin/sh',
+  mysql: 'mysql:x:999:999::/var/lib/mysql:/bin/bash',
+  nginx: 'nginx:x:101:101:nginx user:/nonexistent:/bin/false',
+  'nginx-busybox': 'nginx:x:101:101:nginx:/var/cache/nginx:/sbin/nologin',
+  node: 'node:x:1000:1000::/home/node:/bin/bash',
+  postgres: 'postgres:x:999:999::/var/lib/postgresql:/bin/bash',
+  'postgres-busybox': 'postgres:x:70:70::/var/lib/postgresql:/bin/sh',
+  redis: 'redis:x:999:999::/home/redis:/bin/sh',
+};
 
 /**
  * Builds a directory tree for each layer, base first. The image's own programs go in the largest non-base
@@ -53,9 +67,21 @@ export function buildImageLayers(image: RegistryImage): Directory[] {
   if (repository === 'library/busybox') add('/var/run', directory(), 0);
   if (open && !isBare) for (const name of likelyTools) add(`/usr/bin/${name}`, executable());
   for (const path of volumesOf(image)) add(path, directory());
+  const name = baseName(originalOf(image.reference).repository).replace('-unprivileged', '');
+  let [passwd, groups] = [PASSWD, GROUPS];
+  if (system === 'busybox') {
+    passwd = passwd.replace('/nonexistent', name === 'busybox' ? '/home' : '/');
+    groups = groups.replace('nogroup', 'nobody:x:65534:\nnogroup');
+    add('/etc/passwd', file(passwd), 0);
+    add('/etc/group', file(groups), 0);
+  }
+  const account = ownValue(accounts, `${name}-${system}`) ?? ownValue(accounts, name);
+  if (account) {
+    add('/etc/passwd', file(`${passwd}${account}\n`));
+    add('/etc/group', file(`${groups}${account.split(':', 3).join(':')}:\n`));
+  }
   if (own.includes('nginx')) {
     addNginx(add);
-    add('/etc/passwd', file(`${PASSWD}nginx:x:101:101:nginx user:/nonexistent:/bin/false\n`));
     for (const [index, path] of nginxScripts.entries()) add(path, executable(), index + 2);
   } else if (first === `/${baseName(first)}`) add(first, executable());
   if (repository.endsWith('/kubernetes-bootcamp'))

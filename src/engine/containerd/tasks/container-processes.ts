@@ -17,8 +17,9 @@ import { STEP } from '../../sim/step.ts';
 import { micros, millis } from '../../sim/time.ts';
 import { execute, findExecutable } from '../../userland/execute.ts';
 import { NotExecutable } from '../../userland/program.ts';
+import { findAccount } from '../../userland/user-names.ts';
 import { writableLayerOf } from '../images/image-layers.ts';
-import { mayHaveProgram } from '../images/image-programs.ts';
+import { mayHaveProgram, usesMusl } from '../images/image-programs.ts';
 import { originalOf } from '../images/registry.ts';
 import { cgroupOf, kernelOf, namespacesOf, ownerOfNamespace, runningOn, sandboxOf } from '../node/kernel.ts';
 import { runNodeProcesses } from '../node/node-processes.ts';
@@ -61,7 +62,7 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
   }
   const output = group.teeToListeners(log.output('stdout'), 0);
   const init = new LinuxProcess(group, {
-    ...processOptionsOf(task.spec),
+    ...processOptionsOf(task.spec, group.files),
     hostPid: node.runc.pid(task.id),
     input: group.terminal?.input ?? emptyInput,
     output,
@@ -100,7 +101,7 @@ function runPause(node: Node, sandbox: Sandbox): ProcessGroup {
   const group = (sandbox.processes = createProcessGroup(node, sandbox, files));
   if (sandbox.state !== 'SANDBOX_READY') return group;
   const pause = new LinuxProcess(group, {
-    ...processOptionsOf(sandbox.spec),
+    ...processOptionsOf(sandbox.spec, files),
     hostPid: node.runc.pid(sandbox.id),
   });
   pause.allocate(PAUSE_BYTES);
@@ -165,7 +166,7 @@ export function startAllProcesses(node: Node): void {
 }
 
 /** The command, environment, directory and user that a process gets from config.json. */
-export function processOptionsOf({ process, linux }: OciSpec): ProcessOptions {
+export function processOptionsOf({ process, linux }: OciSpec, files: MountNamespace): ProcessOptions {
   const { uid, gid, additionalGids } = process.user;
   const user: User = {
     uid,
@@ -182,7 +183,7 @@ export function processOptionsOf({ process, linux }: OciSpec): ProcessOptions {
   const environment = new Map(
     process.env.map((line) => line.split(/=(.*)/s).slice(0, 2) as [string, string]),
   );
-  if (!environment.has('HOME')) environment.set('HOME', uid === 0 ? '/root' : '/');
+  if (!environment.has('HOME')) environment.set('HOME', findAccount(files, 'passwd', uid)?.home || '/');
   return { argv: process.args, environment, cwd: process.cwd, user };
 }
 
@@ -203,7 +204,7 @@ function createProcessGroup(node: Node, owner: Sandbox | Task, files: MountNames
   return new ProcessGroup({
     sim: node.sim,
     files,
-    network: createPodNetwork(node, sandboxOf(owner), files, runPrograms, now),
+    network: createPodNetwork(node, sandboxOf(owner), files, runPrograms, now, usesMusl(owner.image)),
     uts: findNamespaceOwner('uts')?.uts ?? { hostname: spec.hostname ?? '' },
     pids: findNamespaceOwner('pid')?.pids ?? new PidNamespace(kernel.pids),
     image: originalOf(owner.image.reference),

@@ -229,7 +229,11 @@ async function start(
   if (!group.pids.parent) startAllProcesses(node);
   const lookup = lookPath(group.files, task.spec, cmd[0] ?? '');
   if ('path' in lookup || (/not found|no such file/.test(lookup.error) && group.mayHave(cmd[0] ?? '')))
-    return new LinuxProcess(group, { ...processOptionsOf(task.spec), argv: cmd, ...descriptors });
+    return new LinuxProcess(group, {
+      ...processOptionsOf(task.spec, group.files),
+      argv: cmd,
+      ...descriptors,
+    });
   throw new CriError(
     'Unknown',
     `failed to exec in container: failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${lookup.error}`,

@@ -3,6 +3,7 @@ import { type Input, type Output, TEXT_LENGTH_MAX } from '../../linux/streams.ts
 import { millis } from '../../sim/time.ts';
 import { UsageError } from '../options.ts';
 import { forEachOperand, isBusybox, type Program, tooMuchText } from '../program.ts';
+import { noteUnsimulatedUse } from '../simulated-flags.ts';
 
 const units: Readonly<Record<string, number>> = { K: 1_024, M: 1_048_576, G: 1_073_741_824 };
 
@@ -35,6 +36,8 @@ export async function copy(
 export const dd: Program = async (process, args) => {
   const { user, files } = process;
   const operands = new Map(args.map((argument) => argument.split('=') as [string, string]));
+  for (const word of args)
+    if (!/^(if|of|bs|count)=/.test(word)) noteUnsimulatedUse(process, `${word} in the arguments of dd`);
   const streams: { input: Input; output: Output } = { input: process.input, output: process.output };
   const status = await forEachOperand(
     process,

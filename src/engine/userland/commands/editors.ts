@@ -1,42 +1,49 @@
-/** The parts of `sed` and `awk` that one-liners use. Source: POSIX.1-2024, XCU sed and awk. */
-import { readOptions } from '../options.ts';
-import { forEachOperand, joinLines, linesOf, type Program, readAll } from '../program.ts';
-import { evaluateArithmetic } from '../shell/arithmetic.ts';
+/** The parts of `sed` that one-liners use. Source: POSIX.1-2024, XCU sed. */
+
+import { parentOf } from '../../linux/files.ts';
+import { UsageError } from '../options.ts';
+import { forEachOperand, isBusybox, joinLines, linesOf, type Program, readAll } from '../program.ts';
 import { posixToRegexSource } from '../shell/patterns.ts';
+import { readOptions } from '../simulated-flags.ts';
 import { describeUnsimulated } from '../unsimulated.ts';
 
 interface Edit {
   /** Whether the edit applies to a line. Line numbers start at 1. */
   readonly applies: (line: string, number: number, last: boolean) => boolean;
   readonly command: string;
-  readonly change?: (line: string) => string;
+  /** Applies an `s` command. With the flag `p`, it also adds a changed line to `output`. */
+  readonly change?: (line: string, output: string[]) => string;
 }
 
 /** Matches one sed command. It ends at a newline or semicolon, except inside a pattern or a replacement. */
 const ONE_EDIT = /(?:\/(?:\\.|[^/\\])*\/|s([^\w\s;\\])(?:(?:\\.|(?!\1)[^\\])*\1){2}|[^;\n])+/g;
 
-/** Matches the in-place flag and its optional backup suffix, as in `-i.bak`. */
-const IN_PLACE = /^(?:(-[nEr]*i)|--in-place=?)(.*)$/s;
-
-export const sed: Program = async (process, typed) => {
-  const suffix = typed.map((word) => IN_PLACE.exec(word)?.[2]).find(Boolean);
-  const args = typed.map((word) => word.replace(IN_PLACE, (_, letters?: string) => letters ?? '-i'));
-  const { flags, operands } = readOptions(args, 'nErie:f:');
-  const expressions = args.filter((_, at) => args[at - 1] === '-e');
-  const script = expressions.length > 1 ? expressions.join('\n') : (flags.get('e') ?? operands[0] ?? '');
+export const sed: Program = async (process, args) => {
+  const { flags, operands, all } = readOptions('sed', args);
+  const script = flags.has('e') ? all('e').join('\n') : (operands[0] ?? '');
   const files = flags.has('e') ? operands : operands.slice(1);
-  const extended = flags.has('E') || flags.has('r');
+  const [suffix, extended] = [flags.get('i'), flags.has('E')];
   // Parse the script again for each file, because line ranges such as `2,/end/` are stateful.
   const edits = (): Edit[] =>
     (script.match(ONE_EDIT) ?? [])
       .filter((text) => text.trim())
       .map((text) => parseEdit(text.trim(), extended));
-  const unknown = edits().find(({ command }) => !'spdq'.includes(command));
+  const unknown = edits().find(({ command }) => !/^[spdq]$/.test(command));
   if (unknown)
     return process.fail(`sed: ${describeUnsimulated(`The command ${unknown.command}`)} Use s, p, d or q.`);
   if (!flags.has('i')) {
     const { text, status } = await readAll(process, files);
     return process.finish(applyEdits(text, edits(), flags.has('n')), status);
+  }
+  if (files.length === 0) throw new UsageError('no input files');
+  // sed replaces a file by renaming a new one, which fails for a mounted file such as /etc/resolv.conf.
+  const mounted = files.find((name) => process.files.mounts.some(({ path }) => path === process.path(name)));
+  if (mounted) {
+    const unique = process.sim.random('mktemp').suffix(6);
+    const what = isBusybox(process)
+      ? `can't move '${mounted}${unique}' to '${mounted}'`
+      : `cannot rename ${parentOf(process.path(mounted))}/sed${unique}`;
+    return process.fail(`sed: ${what}: Device or resource busy`, isBusybox(process) ? 1 : 4);
   }
   return forEachOperand(process, files, (_, path) => {
     const text = process.files.read(path, process.user);
@@ -51,15 +58,19 @@ function applyEdits(text: string, edits: readonly Edit[], isQuiet: boolean): str
   for (const [index, line] of lines.entries()) {
     let current: string | undefined = line;
     let quits = false;
+    const printed = output.length;
     for (const { applies, command, change } of edits) {
       if (current === undefined || quits || !applies(current, index + 1, index === lines.length - 1))
         continue;
-      if (command === 's') current = change?.(current);
+      if (command === 's') current = change?.(current, output);
       else if (command === 'p') output.push(current);
       else if (command === 'd') current = undefined;
       else quits = true;
     }
     if (current !== undefined && !isQuiet) output.push(current);
+    // If the last line has no line break, sed doesn't add one.
+    if (index === lines.length - 1 && output.length > printed && !text.endsWith('\n'))
+      return output.join('\n');
     if (quits) break;
   }
   return joinLines(output);
@@ -73,7 +84,7 @@ function selectorOf(from: string, to: string | undefined, extended: boolean): Ed
   const matcherOf = (address: string): Edit['applies'] => {
     if (!address.startsWith('/'))
       return (_, number, last) => (address === '$' ? last : number === Number(address));
-    const pattern = new RegExp(posixToRegexSource(address.slice(1, -1), extended));
+    const pattern = compile(address.slice(1, -1), extended);
     return (line) => pattern.test(line);
   };
   const starts = matcherOf(from);
@@ -96,72 +107,43 @@ function parseEdit(text: string, extended: boolean): Edit {
   const [, from, to, not, rest = ''] = COMMAND.exec(text) ?? [];
   const selects = from === undefined ? () => true : selectorOf(from, to, extended);
   const applies: Edit['applies'] = (...line) => selects(...line) !== (not === '!');
-  const command = rest[0] ?? '';
-  if (command !== 's') return { applies, command };
-  const mark = rest[1] ?? '/';
-  const [, search = '', replacement = '', options = ''] = rest.split(new RegExp(`(?<!\\\\)\\${mark}`));
-  const expression = new RegExp(
-    posixToRegexSource(search, extended),
-    `${options.includes('g') ? 'g' : ''}${/i/i.test(options) ? 'i' : ''}`,
-  );
-  const by = replacement
-    .replaceAll(/\\?\$/g, '$$$$')
-    .replaceAll(/&|\\(.)/gs, (_, char: string | undefined) => {
-      if (char === undefined || char === '0') return '$&';
-      return /\d/.test(char) ? `$0${char}` : ({ n: '\n', t: '\t' }[char] ?? char);
-    });
-  return { applies, command, change: (line) => line.replace(expression, by) };
+  if (!rest.startsWith('s')) return { applies, command: rest };
+  const [, mark, search = '', replacement = '', options = ''] = SUBSTITUTION.exec(rest) ?? [];
+  if (!mark) throw new UsageError("unterminated `s' command");
+  const other = /[^gpiI\d\s]/.exec(options)?.[0];
+  if (other && !'emMw'.includes(other)) throw new UsageError("unknown option to `s'");
+  const unsimulated = other ?? replacement.match(/\\./g)?.find((pair) => /[ULEulxdo]/.test(pair));
+  if (unsimulated) throw new UsageError(describeUnsimulated(`${unsimulated} in the command s`));
+  const unescaped = search.replaceAll(/\\(.)/g, (pair, char) => (char === mark ? mark : pair));
+  const expression = compile(unescaped, extended, /i/i.test(options) ? 'gi' : 'g');
+  const first = Number(/\d+/.exec(options)?.[0] ?? 1);
+  const expand = (match: RegExpExecArray): string =>
+    replacement.replaceAll(/&|\\(.)/gs, (_, char = '0') =>
+      /\d/.test(char) ? (match[Number(char)] ?? '') : (escapes[char] ?? char),
+    );
+  const change: Edit['change'] = (line, output) => {
+    const endOf = (match: RegExpExecArray | undefined): number =>
+      match ? match.index + match[0].length : -1;
+    // Unlike JavaScript, sed skips an empty match that directly follows another match.
+    const chosen = [...line.matchAll(expression)]
+      .filter((match, at, all) => match[0] || match.index !== endOf(all[at - 1]))
+      .slice(first - 1, options.includes('g') ? undefined : first);
+    let [changed, end] = ['', 0];
+    for (const match of chosen)
+      [changed, end] = [changed + line.slice(end, match.index) + expand(match), endOf(match)];
+    changed += line.slice(end);
+    if (chosen.length > 0 && options.includes('p')) output.push(changed);
+    return changed;
+  };
+  return { applies, command: 's', change };
 }
 
-/**
- * A minimal `awk` that only runs `print` rules, such as `awk -F: '/pattern/ {print $1, $NF}'`, including
- * BEGIN and END.
- */
-export const awk: Program = async (process, args) => {
-  const { flags, operands } = readOptions(args, 'F:v:');
-  const [script = '', ...files] = operands;
-  const rules = [...script.matchAll(/(BEGIN|END|\/(?:\\.|[^/])*\/|[^{}]*?)\s*\{([^}]*)\}/g)].map(
-    ([, when = '', action = '']) => ({ when: when.trim(), action }),
-  );
-  if (rules.length === 0)
-    return process.fail("awk: this page's awk only runs rules such as '/pattern/ {print $1}'", 2);
-  const { text, status } = await readAll(process, files);
-  const separator = flags.get('F');
-  let output = '';
-  const run = (action: string, line: string, number: number): void => {
-    const fields = separator ? line.split(separator) : line.trim().split(/\s+/);
-    const value = (word: string): string => {
-      if (word.startsWith('"')) return word.slice(1, -1).replaceAll('\\n', '\n').replaceAll('\\t', '\t');
-      if (word === '$0') return line;
-      if (word === 'NR') return String(number);
-      if (word === 'NF') return String(fields.length);
-      const index = word === '$NF' ? fields.length : Number(/^\$(\d+)$/.exec(word)?.[1] ?? Number.NaN);
-      return Number.isNaN(index) ? word : (fields[index - 1] ?? '');
-    };
-    for (const statement of action.split(';')) {
-      const [, what] = /^\s*print\b\s*(.*)$/s.exec(statement) ?? [];
-      if (what === undefined) continue;
-      const parts = what.trim() ? what.split(/,(?=(?:[^"]*"[^"]*")*[^"]*$)/) : ['$0'];
-      output += `${parts.map((part) => (part.match(/"[^"]*"|\S+/g) ?? []).map(value).join('')).join(' ')}\n`;
-    }
-  };
-  const matches = (when: string, line: string, number: number): boolean => {
-    if (when === '') return true;
-    if (when.startsWith('/')) return new RegExp(when.slice(1, -1)).test(line);
-    const fields = separator ? line.split(separator) : line.trim().split(/\s+/);
-    const known = when.replaceAll(/\$(\d+)/g, (_, field: string) =>
-      String(Number(fields[Number(field) - 1]) || 0),
-    );
-    return (
-      evaluateArithmetic(known, { get: (name) => (name === 'NR' ? String(number) : '0'), set: () => {} }) !==
-      0
-    );
-  };
-  for (const { when, action } of rules) if (when === 'BEGIN') run(action, '', 0);
-  const lines = linesOf(text);
-  for (const [index, line] of lines.entries())
-    for (const { when, action } of rules)
-      if (when !== 'BEGIN' && when !== 'END' && matches(when, line, index + 1)) run(action, line, index + 1);
-  for (const { when, action } of rules) if (when === 'END') run(action, lines.at(-1) ?? '', lines.length);
-  return process.finish(output, status);
-};
+/** Splits an `s` command into its delimiter, pattern, replacement and flags. The delimiter can be in `[…]`. */
+const SUBSTITUTION = /^s(.)((?:\\.|\[\^?\]?[^\]]*\]|(?!\1)[^\\[])*)\1((?:\\.|(?!\1)[^\\])*)\1(.*)$/s;
+const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
+
+function compile(pattern: string, extended: boolean, flags = ''): RegExp {
+  if (!pattern) throw new UsageError(describeUnsimulated('An empty pattern'));
+  const unescaped = pattern.replaceAll(/\\(.)/g, (pair, char: string) => escapes[char] ?? pair);
+  return new RegExp(posixToRegexSource(unescaped, extended), `${flags}s`);
+}

@@ -1,99 +1,134 @@
 /** grep. Source: POSIX.1-2024, GNU grep 3.11. */
 import { errnoOf } from '../../linux/errno.ts';
+import { nodeAt } from '../../linux/files.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
-import { type ParsedOptions, readOptions } from '../options.ts';
+import { type ParsedOptions, UsageError } from '../options.ts';
 import { joinLines, linesOf, type Program, readAll } from '../program.ts';
-import { posixToRegexSource } from '../shell/patterns.ts';
+import { escapeRegexSource, posixToRegexSource } from '../shell/patterns.ts';
+import { readOptions } from '../simulated-flags.ts';
 
 interface Search {
   readonly process: LinuxProcess;
   readonly flags: ParsedOptions['flags'];
-  readonly expression: RegExp;
+  readonly expressions: readonly RegExp[];
 }
 
 export const grep: Program = async (process, args) => {
-  const { flags, operands } = readOptions(args, 'ivncqEFlowhHrRe:A:B:C:m:');
-  const patternFlag = flags.get('e');
-  const [first = '', ...rest] = operands;
-  const pattern = patternFlag ?? first;
-  const named = patternFlag === undefined ? rest : operands;
-  const source = flags.has('F')
-    ? pattern.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')
-    : posixToRegexSource(pattern, flags.has('E') || process.name === 'egrep');
-  const expression = new RegExp(flags.has('w') ? `\\b(?:${source})\\b` : source, flags.has('i') ? 'i' : '');
+  const { flags, operands, all } = readOptions('grep', args);
+  const patterns = (flags.has('e') ? all('e') : operands.slice(0, 1)).flatMap((text) => text.split('\n'));
+  if (patterns.length === 0) return process.fail('Usage: grep [OPTION]... PATTERNS [FILE]...', 2);
+  const named = operands.slice(flags.has('e') ? 0 : 1);
+  const expressions = patterns.map((pattern) => {
+    const source = flags.has('F') ? escapeRegexSource(pattern) : posixToRegexSource(pattern, flags.has('E'));
+    return new RegExp(
+      flags.has('w') ? `(?<!\\w)(?:${source})(?!\\w)` : source,
+      flags.has('i') ? 'gis' : 'gs',
+    );
+  });
   const descends = flags.has('r') || flags.has('R');
-  const files = descends
-    ? (named.length > 0 ? named : ['.']).flatMap((name) => filesBelow(process, name))
-    : named;
+  const below = (name: string): string[] => filesBelow(process, name, flags.has('R'));
+  const files = !descends
+    ? named
+    : named.length > 0
+      ? named.flatMap(below)
+      : below('.').map((name) => name.slice(2));
   const showsNames = flags.has('H') || (!flags.has('h') && (files.length > 1 || files[0] !== named[0]));
 
   let [matchCount, hasFailed] = [0, false];
-  for (const file of descends || files.length > 0 ? files : [undefined]) {
-    const name = file ?? '(standard input)';
-    const count = await searchIn({ process, flags, expression }, file, showsNames ? name : undefined);
+  for (const file of descends || files.length > 0 ? files : ['-']) {
+    const name = file === '-' ? '(standard input)' : file;
+    const count = await searchIn(
+      { process, flags, expressions },
+      file,
+      showsNames ? name : undefined,
+      matchCount > 0,
+    );
     hasFailed ||= count === undefined;
     matchCount += count ?? 0;
-    if (flags.has('c') && count !== undefined)
+    if (flags.has('q') && count) return 0;
+    if (flags.has('c') && !flags.has('q') && !flags.has('l') && count !== undefined)
       await process.print(`${showsNames ? `${name}:` : ''}${count}\n`);
     if (flags.has('l') && count) await process.print(`${name}\n`);
   }
   return hasFailed ? 2 : matchCount > 0 ? 0 : 1;
 };
 
-export { grep as egrep };
+export const egrep: Program = (process, args) => grep(process, ['-E', ...args]);
 
 /**
  * Lists the regular files in a folder, recursively. If `name` isn't a readable folder, returns just `name`.
  */
-function filesBelow(process: LinuxProcess, name: string): string[] {
+function filesBelow(
+  process: LinuxProcess,
+  name: string,
+  followsLinks: boolean,
+  parents: readonly string[] = [],
+): string[] {
   const { files, user } = process;
   const path = process.path(name);
   if (errnoOf(() => files.list(path, user)) || files.find(path).node.kind !== 'directory') return [name];
-  return files.list(path, user).flatMap(([entry, { kind }]) => {
+  // A link can lead back to a folder above it.
+  const real = files.find(path).path;
+  if (parents.includes(real)) return [];
+  return files.list(path, user).flatMap(([entry, node]) => {
     const inner = `${name.replace(/\/$/, '')}/${entry}`;
-    return kind === 'directory' ? filesBelow(process, inner) : kind === 'file' ? inner : [];
+    const { kind } = (followsLinks && nodeAt(files.root, process.path(inner))) || node;
+    if (kind === 'directory') return filesBelow(process, inner, followsLinks, [...parents, real]);
+    return kind === 'file' ? inner : [];
   });
+}
+
+/** Returns the parts of a line that `-o` prints. If several patterns match at one place, the longest match wins. */
+function findMatches(line: string, expressions: readonly RegExp[]): string[] {
+  let end = 0;
+  return expressions
+    .flatMap((expression) => [...line.matchAll(expression)])
+    .sort((a, b) => a.index - b.index || b[0].length - a[0].length)
+    .flatMap(({ 0: text, index }) => {
+      if (!text || index < end) return [];
+      end = index + text.length;
+      return text;
+    });
 }
 
 /** Prints what matches in a file, or in standard input. Returns how many lines match, or undefined if it can't be read. */
 async function searchIn(
-  { process, flags, expression }: Search,
-  file: string | undefined,
+  { process, flags, expressions }: Search,
+  file: string,
   label: string | undefined,
+  followsMatches: boolean,
 ): Promise<number | undefined> {
-  const matches = (line: string): boolean => expression.test(line) !== flags.has('v');
+  const matches = (line: string): boolean =>
+    expressions.some((each) => line.search(each) >= 0) !== flags.has('v');
   const isSilent = flags.has('q') || flags.has('c') || flags.has('l');
-  const everyMatch = new RegExp(expression, `${expression.flags}g`);
   const formatLine = (line: string, index: number): string[] => {
     const mark = matches(line) ? ':' : '-';
-    const texts = flags.has('o') ? (line.match(everyMatch) ?? []).filter(Boolean) : [line];
+    const texts = flags.has('o') ? findMatches(line, expressions) : [line];
     return texts.map(
       (text) => `${label ? label + mark : ''}${flags.has('n') ? `${index + 1}${mark}` : ''}${text}`,
     );
   };
   const around = Number(flags.get('C') ?? 0);
   const [before, after] = [Number(flags.get('B') ?? around), Number(flags.get('A') ?? around)];
-  if (file === undefined && before + after === 0) {
-    // Print each match as it arrives, so that `tail -f log | grep error` works.
-    let [index, count] = [-1, 0];
-    for await (const line of process.lines()) {
-      index++;
-      if (!matches(line)) continue;
-      count++;
-      if (flags.has('q')) break;
-      if (!isSilent) await process.print(joinLines(formatLine(line, index)));
-    }
-    return count;
+  if (!(before >= 0 && after >= 0)) throw new UsageError('invalid context length argument');
+  const hasContext = [...'ABC'].some((name) => flags.has(name));
+  const content = file === '-' ? undefined : await readAll(process, [file]);
+  if (content?.status) return undefined;
+  let [index, count, lastMatch, lastPrinted] = [-1, 0, Number.NEGATIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  const held: string[] = [];
+  // Print each match as it arrives, so that `tail -f log | grep error` works.
+  for await (const line of content ? linesOf(content.text) : process.lines()) {
+    index++;
+    if (matches(line)) [count, lastMatch] = [count + 1, index];
+    if (count > 0 && flags.has('q')) break;
+    if (isSilent) continue;
+    if (held.push(line) > before + 1) held.shift();
+    if (index > lastMatch + after) continue;
+    const first = index + 1 - held.length;
+    const isApart = hasContext && first > lastPrinted + 1 && (count > 1 || followsMatches);
+    const lines = held.splice(0).flatMap((each, at) => formatLine(each, first + at));
+    await process.print(joinLines(isApart ? ['--', ...lines] : lines));
+    lastPrinted = index;
   }
-  const { text, status } = await readAll(process, file === undefined ? [] : [file]);
-  const lines = linesOf(text);
-  const hits = new Set(lines.flatMap((line, index) => (matches(line) ? index : [])));
-  const isNear = (index: number): boolean =>
-    hits.has(index) ||
-    (before + after > 0 && [...hits].some((hit) => index >= hit - before && index <= hit + after));
-  if (!isSilent)
-    await process.print(
-      joinLines(lines.flatMap((line, index) => (isNear(index) ? formatLine(line, index) : []))),
-    );
-  return status ? undefined : hits.size;
+  return count;
 }

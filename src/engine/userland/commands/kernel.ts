@@ -5,7 +5,7 @@ import { Errno } from '../../linux/errno.ts';
 import { type Directory, directory, nodeAt } from '../../linux/files.ts';
 import { checkDeviceAccess, type Mount } from '../../linux/mounts.ts';
 import { leavesOf } from '../../linux/overlay.ts';
-import { readOptions, UsageError } from '../options.ts';
+import { UsageError } from '../options.ts';
 import {
   cannot,
   forEachOperand,
@@ -14,20 +14,22 @@ import {
   joinLines,
   type Program,
   reportErrno,
-  userName,
 } from '../program.ts';
+import { noteUnsimulatedUse, parseFlags, readOptions } from '../simulated-flags.ts';
+import { userName } from '../user-names.ts';
 
 export const hostname: Program = async (process, args) => {
   const { group, user } = process;
-  const name = args.find((argument) => !argument.startsWith('-'));
-  if (args.includes('-f') || args.includes('--fqdn')) {
+  const { flags, operands } = parseFlags('hostname', args);
+  const [name] = operands;
+  if (flags.has('f')) {
     const hosts = group.files.exists('/etc/hosts') ? group.files.read('/etc/hosts', user) : '';
     const lines = hosts.split('\n').map((line) => line.split(/\s+/));
     return process.finish(
       `${lines.find((names) => names.includes(group.hostname))?.[1] ?? group.hostname}\n`,
     );
   }
-  const wantsAddress = args.includes('-i') || args.includes('-I');
+  const wantsAddress = flags.has('i');
   if (name === undefined) return process.finish(`${wantsAddress ? group.network.address : group.hostname}\n`);
   return reportErrno(
     process,
@@ -45,12 +47,18 @@ const mountLine = ({ source, path, type, readOnly }: Mount): string =>
   `${source} on ${path} type ${type} (${readOnly ? 'ro' : 'rw'},relatime)`;
 
 export const mount: Program = async (process, args) => {
-  const { flags, operands } = readOptions(args, 't:o:r');
+  const { flags, operands, all } = readOptions('mount', args);
   const { files } = process;
   const [source, target = source] = operands;
   if (source === undefined || target === undefined)
-    return process.finish(joinLines(files.mounts.map(mountLine)));
-  const options = [...(flags.get('o')?.split(',') ?? []), ...flags.keys()];
+    return process.finish(
+      joinLines(
+        files.mounts.filter(({ type }) => flags.get('t')?.split(',').includes(type) ?? true).map(mountLine),
+      ),
+    );
+  const options = all('o').flatMap((list) => list.split(','));
+  for (const option of options)
+    if (!/^(ro|rw|remount)$/.test(option)) noteUnsimulatedUse(process, `the option ${option} of mount`);
   const readOnly = options.includes('ro') || flags.has('r');
   return reportErrno(
     process,
@@ -76,7 +84,7 @@ export const mount: Program = async (process, args) => {
 export const umount: Program = (process, args) =>
   forEachOperand(
     process,
-    readOptions(args, 'lf').operands,
+    readOptions('umount', args).operands,
     (_, path) => {
       checkSystemCall(process.user, 'umount2', 'SYS_ADMIN');
       process.user.onChange?.();
@@ -89,7 +97,7 @@ export const umount: Program = (process, args) =>
  * Creates a device file. Unless the container is privileged, its cgroup still blocks opening most devices.
  */
 export const mknod: Program = (process, args) => {
-  const [name = '', type, major, minor] = readOptions(args, 'm:').operands;
+  const [name = '', type, major, minor] = readOptions('mknod', args).operands;
   if (type !== 'b' && type !== 'c') throw new UsageError('on this page, use NAME b|c MAJOR MINOR');
   const { sim, files, nodeName } = process.group;
   return forEachOperand(process, [name], (_, path) => {
@@ -120,14 +128,14 @@ const orShell = (command: readonly string[]): readonly string[] => (command.leng
 
 const CLONE_NEWUSER = 0x1000_0000;
 const CLONE_NEWUTS = 0x0400_0000;
-const cloneFlags: readonly (readonly [short: string, long: string, flag: number])[] = [
-  ['U', 'user', CLONE_NEWUSER],
-  ['r', 'map-root-user', CLONE_NEWUSER],
-  ['u', 'uts', CLONE_NEWUTS],
-  ['m', 'mount', 0x2_0000],
-  ['i', 'ipc', 0x0800_0000],
-  ['p', 'pid', 0x2000_0000],
-  ['n', 'net', 0x4000_0000],
+const cloneFlags: readonly (readonly [short: string, flag: number])[] = [
+  ['U', CLONE_NEWUSER],
+  ['r', CLONE_NEWUSER],
+  ['u', CLONE_NEWUTS],
+  ['m', 0x2_0000],
+  ['i', 0x0800_0000],
+  ['p', 0x2000_0000],
+  ['n', 0x4000_0000],
 ];
 const NOBODY = 65_534;
 
@@ -136,12 +144,8 @@ const NOBODY = 65_534;
  * it.
  */
 export const unshare: Program = async (process, args) => {
-  const end = [...args, ''].findIndex((argument) => !argument.startsWith('-'));
-  const { flags } = readOptions(args.slice(0, end), 'Urumipnf');
-  const cloneMask = cloneFlags.reduce(
-    (sum, [short, long, flag]) => (flags.has(short) || flags.has(long) ? sum | flag : sum),
-    0,
-  );
+  const { flags, operands } = readOptions('unshare', args);
+  const cloneMask = cloneFlags.reduce((sum, [short, flag]) => (flags.has(short) ? sum | flag : sum), 0);
   const { group, user } = process;
   const status = await reportErrno(
     process,
@@ -157,14 +161,14 @@ export const unshare: Program = async (process, args) => {
     throw new UsageError(
       'the kernel would allow this, but on this page, you can only use either --user or --uts',
     );
-  const appearsAs = flags.has('r') || flags.has('map-root-user') ? 0 : NOBODY;
+  const appearsAs = flags.has('r') ? 0 : NOBODY;
   const childUser = cloneMask === CLONE_NEWUSER ? { ...user, appearsAs, capabilities: [] } : user;
   const childGroup = cloneMask === CLONE_NEWUTS ? group.with({ uts: { ...group.uts } }) : group;
-  return process.fork({ argv: orShell(args.slice(end)), user: childUser }, childGroup).run();
+  return process.fork({ argv: orShell(operands), user: childUser }, childGroup).run();
 };
 
 export const sysctl: Program = (process, args) => {
-  const { flags, operands } = readOptions(args, 'wnaq');
+  const { flags, operands } = readOptions('sysctl', args);
   const { files } = process;
   const all = (): string[] =>
     leavesOf(files.find('/proc/sys').node as Directory).map(([path]) => path.slice(1).replaceAll('/', '.'));
@@ -175,6 +179,7 @@ export const sysctl: Program = (process, args) => {
       const [name = '', value] = operand.split('=');
       const { path } = files.find(`/proc/sys/${name.replaceAll('.', '/')}`);
       if (value !== undefined) files.write(path, process.user, value);
+      if (value !== undefined && flags.has('q')) return;
       await process.print(`${flags.has('n') ? '' : `${name} = `}${files.read(path, process.user)}`);
     },
     (operand, { code, message }) => {
@@ -197,18 +202,18 @@ export const dmesg: Program = async (process) => {
 };
 
 export const lsns: Program = async (process, args) => {
-  const { flags } = readOptions(args, 't:p:', ['type']);
+  const { flags } = readOptions('lsns', args);
   const { group } = process;
   const all = [...group.processes].sort(([a], [b]) => a - b).map(([, each]) => each);
   const rows = all.flatMap((first) =>
     Object.entries(first.group.namespaces).flatMap(([type, id]) => {
       const members = all.filter((other) => other.group.namespaces[type] === id);
       const isWanted =
-        type === (flags.get('t') ?? flags.get('type') ?? type) &&
+        type === (flags.get('t') ?? type) &&
         (!flags.has('p') || members.some((member) => member.seenBy(group).pid === Number(flags.get('p'))));
       const { pid, uid } = first.seenBy(group);
       return members[0] === first && isWanted
-        ? [[id, type, members.length, pid, userName(uid), first.argv.join(' ')].map(String)]
+        ? [[id, type, members.length, pid, userName(process, uid), first.argv.join(' ')].map(String)]
         : [];
     }),
   );

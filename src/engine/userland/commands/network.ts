@@ -1,21 +1,25 @@
 /** Network clients: wget, curl, nc and ping. Source: busybox 1.37, curl 8.14. */
 
 import { readChunks } from '../../api/client/open-body.ts';
+import { rootCaConfigMap } from '../../api/root-ca.ts';
 import { errnoOf } from '../../linux/errno.ts';
 import { ConnectionError, type HttpResponse } from '../../linux/network.ts';
 import { waitUntil } from '../../linux/open-requests.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { bind, openClientSocket, openPingSocket, serve } from '../../linux/sockets.ts';
 import type { Output, Wait } from '../../linux/streams.ts';
-import { optionOf, type ParsedOptions, readOptions } from '../options.ts';
+import type { ParsedOptions } from '../options.ts';
 import { printf } from '../printf.ts';
-import { type Program, resolveHost } from '../program.ts';
+import { type Program, readAll, resolveHost } from '../program.ts';
+import { noteUnsimulatedUse, readOptions } from '../simulated-flags.ts';
 import { type ParsedUrl, parseUrl } from '../url.ts';
 import { parseSeconds } from './dates.ts';
 
 interface Fetched {
   readonly address: string;
   readonly response: HttpResponse;
+  /** The redirects that led to the response. */
+  readonly redirects?: readonly HttpResponse[];
   /** The wait function for reading the rest of the response. It enforces the client's timeout. */
   readonly wait: Wait;
 }
@@ -24,8 +28,8 @@ interface RequestOptions {
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
-  /** Whether the client accepts the server's certificate. */
-  readonly trustsServer: boolean;
+  /** Whether the client accepts a certificate from the cluster's CA. Throws if its CA file is unusable. */
+  trustsCluster(): boolean;
   /** How long the client waits before it gives up. */
   readonly timeoutSeconds: number;
   /** The timeout for just opening the connection, as in `curl --connect-timeout`. */
@@ -39,6 +43,29 @@ const NEEDS_TLS = { status: 400, headers: {}, body: 'Client sent an HTTP request
 /** The server accepted the connection, but didn't answer in time. */
 class AnswerTimeout extends ConnectionError {
   bytesReceived = 0;
+}
+
+/** curl's CA file is missing, or has no certificate. */
+class CaFileError extends ConnectionError {
+  constructor(file: string) {
+    super('unknown authority');
+    this.message = `error setting certificate file: ${file}`;
+  }
+}
+
+/** Whether a CA file has the cluster's certificate. Throws a CaFileError if it has none at all. */
+function hasClusterCa(process: LinuxProcess, file: string | undefined): boolean {
+  if (!file) return false;
+  let text = '';
+  errnoOf(() => (text = process.files.read(process.path(file), process.user)));
+  // Pods, nodes and the kubeconfig each have their own placeholder for the certificate.
+  const inPods = String(rootCaConfigMap('').data?.['ca.crt']).trim();
+  if ([inPods, 'The contents of ca.crt ', 'subject=CN=kubernetes\n'].some((each) => text.includes(each)))
+    return true;
+  // Our images leave out the bundle of public CAs.
+  if (text.includes('-----BEGIN CERTIFICATE-----') || file === '/etc/ssl/certs/ca-certificates.crt')
+    return false;
+  throw new CaFileError(file);
 }
 
 /** Sends an HTTP request. Rejects with a ConnectionError. */
@@ -55,9 +82,9 @@ async function fetchUrl(process: LinuxProcess, target: ParsedUrl, options: Reque
   if (address === undefined) throw new ConnectionError('unknown host');
   const listener = await network.connect(address, port, connecting);
   if (!listener.http) throw new ConnectionError('refused');
+  const isTrusted = secure && options.trustsCluster();
   if (secure && !listener.tls) throw new ConnectionError('not TLS');
-  if (listener.tls === true && secure && !options.trustsServer)
-    throw new ConnectionError('unknown authority');
+  if (listener.tls === true && secure && !isTrusted) throw new ConnectionError('unknown authority');
   if (listener.tls === true && !secure) return { address, response: NEEDS_TLS, wait };
   const request = {
     method: options.method,
@@ -109,28 +136,30 @@ async function fetchWithRedirects(
   const location = status >= 300 && status < 400 && headers['Location'];
   if (!location || hops === REDIRECTS_MAX) return fetched;
   const next = location.startsWith('/') ? { ...target, path: location } : parseUrl(location);
-  return fetchWithRedirects(process, next, options, hops + 1);
+  const last = await fetchWithRedirects(process, next, options, hops + 1);
+  return { ...last, redirects: [fetched.response, ...(last.redirects ?? [])] };
 }
 
 export const wget: Program = async (process, args) => {
-  const long = ['timeout', 'header', 'post-data', 'tries', 'output-document'];
-  const { flags, operands } = readOptions(args, 'qO:T:ScP:t:U:', long);
+  const { flags, operands, all } = readOptions('wget', args);
   const [url = ''] = operands;
+  if (operands.length > 1) process.notSimulated('wget with several URLs', 'It only gets the first one.');
   const target = parseUrl(url);
-  const quiet = flags.has('q') || flags.has('quiet');
-  const output =
-    flags.get('O') ??
-    flags.get('output-document') ??
-    (target.path.split('/').pop()?.split('?')[0] || 'index.html');
+  const quiet = flags.has('q');
+  const output = flags.get('O') ?? (target.path.split('/').pop()?.split('?')[0] || 'index.html');
   const fail = (message: string): Promise<number> => process.fail(`wget: ${message}`);
   try {
     const fetched = await fetchWithRedirects(process, target, {
       method: flags.has('post-data') ? 'POST' : 'GET',
-      headers: { 'user-agent': 'Wget', connection: 'close', ...headersOf(args) },
+      headers: {
+        'user-agent': flags.get('U') ?? 'Wget',
+        connection: 'close',
+        ...parseHeaders(all('header')),
+      },
       body: flags.get('post-data') ?? '',
-      trustsServer: true,
+      trustsCluster: () => true,
       dnsIgnoresTimeout: true,
-      timeoutSeconds: parseSeconds(flags.get('T') ?? flags.get('timeout') ?? '900') ?? 900,
+      timeoutSeconds: parseSeconds(flags.get('T') ?? '900') ?? 900,
     });
     const { address, response } = fetched;
     if (!quiet)
@@ -166,33 +195,49 @@ export const wget: Program = async (process, args) => {
 };
 
 export const curl: Program = async (process, args) => {
-  const { flags, operands } = readOptions(args, 'sSfLkvIiX:d:H:o:O:m:w:u:A:4', [
-    'max-time',
-    'connect-timeout',
-    'request',
-    'data',
-    'header',
-    'output',
-    'retry',
-    'write-out',
-    'cacert',
-    'resolve',
-    'user-agent',
-  ]);
-  const [url = ''] = operands;
-  if (!url) return process.fail("curl: try 'curl --help' or 'curl --manual' for more information", 2);
+  const options = readOptions('curl', args);
+  const { operands, all } = options;
+  if (!operands[0]) return process.fail("curl: try 'curl --help' or 'curl --manual' for more information", 2);
+  const parts: string[] = [];
+  for (const data of all('d')) {
+    const content = data.startsWith('@') ? await readAll(process, [data.slice(1)]) : undefined;
+    if (content?.status) return 26;
+    parts.push(content?.text.replaceAll(/[\r\n]/g, '') ?? data);
+  }
+  if ([...all('H'), ...all('w')].some((value) => value.startsWith('@')))
+    noteUnsimulatedUse(process, '@FILE in curl -H and -w');
+  // An unknown flag's value would look like another URL, so then only use the likeliest one.
+  const urls =
+    options.unsimulated.length > 0
+      ? [operands.find((word) => word.includes('://')) ?? operands[0]]
+      : operands;
+  let status = 0;
+  for (const [at, url] of urls.entries())
+    status = await transferUrl(process, options, url, parts.join('&'), all('o')[at]);
+  return status;
+};
+
+/** Sends one of curl's requests, and returns its exit code. */
+async function transferUrl(
+  process: LinuxProcess,
+  { flags, all }: ParsedOptions,
+  url: string,
+  body: string,
+  output = '-',
+): Promise<number> {
   const target = parseUrl(url);
-  const timeoutSeconds = Number(flags.get('m') ?? flags.get('max-time')) || 3_600;
-  const body = flags.get('d') ?? flags.get('data') ?? '';
-  const method =
-    flags.get('X') ??
-    flags.get('request') ??
-    (flags.has('I') || flags.has('head') ? 'HEAD' : body ? 'POST' : 'GET');
+  const timeoutSeconds = Number(flags.get('m')) || 3_600;
+  const method = flags.get('X') ?? (flags.has('I') ? 'HEAD' : flags.has('d') ? 'POST' : 'GET');
   const began = process.sim.now;
-  const isVerbose = flags.has('v') || flags.has('verbose');
-  const agent = flags.get('A') ?? flags.get('user-agent') ?? 'curl/8.14.1';
-  const fetch = flags.has('L') || flags.has('location') ? fetchWithRedirects : fetchUrl;
-  const headers = { 'user-agent': agent, accept: '*/*', ...headersOf(args) };
+  const isVerbose = flags.has('v');
+  const agent = flags.get('A') ?? 'curl/8.14.1';
+  const fetch = flags.has('L') ? fetchWithRedirects : fetchUrl;
+  const headers = {
+    'user-agent': agent,
+    accept: '*/*',
+    ...(flags.has('d') && { 'content-type': 'application/x-www-form-urlencoded' }),
+    ...parseHeaders(all('H')),
+  };
   let fetched: Fetched | undefined;
   let failure: readonly [status: number, message: string] | undefined;
   try {
@@ -200,25 +245,26 @@ export const curl: Program = async (process, args) => {
       method,
       headers,
       body,
-      trustsServer: ['k', 'insecure', 'cacert'].some((name) => flags.has(name)),
+      trustsCluster: () =>
+        flags.has('k') ||
+        hasClusterCa(process, flags.get('cacert') ?? process.environment.get('CURL_CA_BUNDLE')),
       timeoutSeconds,
       connectSeconds: Number(flags.get('connect-timeout')) || 135,
     });
     if (isVerbose) await process.printError(formatVerboseLog(target, method, headers, fetched));
     const { status } = fetched.response;
-    if (status >= 400 && (flags.has('f') || flags.has('fail')))
-      failure = [22, `The requested URL returned error: ${status}`];
-    else await showResponse(process, fetched, method, flags);
+    if (status >= 400 && flags.has('f')) failure = [22, `The requested URL returned error: ${status}`];
+    else await showResponse(process, fetched, method, flags, output);
   } catch (error) {
     if (!(error instanceof ConnectionError)) throw error;
     failure = curlFailure(error, target, Math.floor((process.sim.now - began) / 1_000));
     if (isVerbose) await process.printError(`* ${failure[1]}`);
   }
   const [exitCode = 0, errorMessage = ''] = failure ?? [];
-  const silent = (flags.has('s') || flags.has('silent')) && !flags.has('S') && !flags.has('show-error');
+  const silent = flags.has('s') && !flags.has('S');
   if (failure && !silent) await process.printError(`curl: (${exitCode}) ${errorMessage}`);
   const code = String(fetched?.response.status ?? '000');
-  await writeOut(process, flags.get('w') ?? flags.get('write-out') ?? '', {
+  await writeOut(process, flags.get('w') ?? '', {
     content_type: fetched?.response.headers['Content-Type'] ?? '',
     errormsg: errorMessage,
     exitcode: String(exitCode),
@@ -230,7 +276,7 @@ export const curl: Program = async (process, args) => {
     url,
   });
   return exitCode;
-};
+}
 
 /** Prints the format of `curl -w` with its variables filled in. curl does this even if the request failed. */
 function writeOut(
@@ -272,21 +318,26 @@ async function showResponse(
   fetched: Fetched,
   method: string,
   flags: ParsedOptions['flags'],
+  output: string,
 ): Promise<void> {
-  const { response } = fetched;
-  const fields = Object.entries(response.headers).map(([name, value]) => `${name}: ${value}\r\n`);
-  const head = `${statusLine(response)}\r\n${fields.join('')}\r\n`;
-  const shown =
-    (flags.has('I') || flags.has('i') || flags.has('head') ? head : '') +
-    (method === 'HEAD' ? '' : response.body);
-  const output = flags.get('o') ?? flags.get('output');
-  const file = output === undefined ? undefined : process.files.create(process.path(output), process.user);
+  const { response, redirects = [] } = fetched;
+  const head = [...redirects, response]
+    .flatMap((each) => [
+      statusLine(each),
+      ...Object.entries(each.headers).map((field) => field.join(': ')),
+      '',
+    ])
+    .map((line) => `${line}\r\n`)
+    .join('');
+  const shown = (flags.has('I') || flags.has('i') ? head : '') + (method === 'HEAD' ? '' : response.body);
+  const file = output === '-' ? undefined : process.files.create(process.path(output), process.user);
   await (file ? file.write(shown, process.wait) : process.print(shown));
   await writeRest(process, fetched, file ?? process.output);
 }
 
 function curlFailure(error: ConnectionError, { host, port }: ParsedUrl, millis: number): [number, string] {
   const { reason } = error;
+  if (error instanceof CaFileError) return [77, error.message];
   if (error instanceof AnswerTimeout)
     return [
       28,
@@ -302,14 +353,10 @@ function curlFailure(error: ConnectionError, { host, port }: ParsedUrl, millis: 
   return [7, `Failed to connect to ${host} port ${port} after ${millis} ms: Could not connect to server`];
 }
 
-/** Collects the headers from every `-H` and `--header` flag, with their names in lowercase. */
-function headersOf(args: readonly string[]): Record<string, string> {
+/** Parses lines such as `Host: web`, and puts the names in lowercase. */
+function parseHeaders(lines: readonly string[]): Record<string, string> {
   const headers: Record<string, string> = {};
-  for (const [index, argument] of args.entries()) {
-    const header =
-      /^(-H|--header)/.test(argument) &&
-      optionOf(args.slice(index, index + (/^(-H|--header)$/.test(argument) ? 2 : 1)), '-H', '--header');
-    if (!header) continue;
+  for (const header of lines) {
     const [name = '', value = ''] = header.split(/:\s*(.*)/s);
     headers[name.toLowerCase()] = value;
   }
@@ -337,10 +384,12 @@ const reasons: Readonly<Record<number, string>> = {
 const statusLine = ({ status }: HttpResponse): string => `HTTP/1.1 ${status} ${reasons[status] ?? ''}`;
 
 export const nc: Program = async (process, args) => {
-  const { flags, operands } = readOptions(args, 'vznw:lp:u46ke:s:');
+  const { flags, operands } = readOptions('nc', args);
   if (flags.has('l'))
     return listen(process, Number(flags.get('p') ?? operands.at(-1) ?? 0), flags.get('s') ?? operands.at(-2));
   const [host = '', port = ''] = operands;
+  if (flags.has('p') || flags.has('s') || operands.length > 2 || port.includes('-'))
+    noteUnsimulatedUse(process, 'nc with a source address or several ports');
   const address = await resolveHost(process, host);
   if (address === undefined) return process.fail(`nc: bad address '${host}'`);
   try {
@@ -384,7 +433,7 @@ function routersTo({ network }: LinuxProcess, address: string): number {
 }
 
 export const ping: Program = async (process, args) => {
-  const { flags, operands } = readOptions(args, 'c:w:W:i:q46');
+  const { flags, operands } = readOptions('ping', args);
   const [host = ''] = operands;
   const address = await resolveHost(process, host);
   if (address === undefined) return process.fail(`ping: bad address '${host}'`);

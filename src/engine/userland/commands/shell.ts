@@ -3,13 +3,14 @@
  */
 import { errnoOf } from '../../linux/errno.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
-import { isBusybox, type Program, userName } from '../program.ts';
+import { isBusybox, type Program } from '../program.ts';
 import { builtins } from '../shell/builtins.ts';
 import { createExecErrorFormatter, findOptionError, reportUnreadableScript } from '../shell/complaints.ts';
 import { readCommandLine } from '../shell/parser.ts';
 import { Shell } from '../shell/shell.ts';
 import { Leave } from '../shell/state.ts';
 import type { Dialect } from '../shell/syntax.ts';
+import { findAccount } from '../user-names.ts';
 
 export const shell: Program = async (process, args) => {
   // Find where the flags end. The word after `-o`, as in `-euo pipefail`, still belongs to them.
@@ -70,8 +71,9 @@ async function interact(process: LinuxProcess, runner: Shell, name: string): Pro
   }
 }
 
-function prompt({ cwd, user, group }: LinuxProcess, name: string): string {
+function prompt({ cwd, user, group, files }: LinuxProcess, name: string): string {
   const sign = user.uid === 0 ? '#' : '$';
-  if (name === 'bash') return `${userName(user.uid)}@${group.hostname}:${cwd}${sign} `;
+  if (name === 'bash')
+    return `${findAccount(files, 'passwd', user.uid)?.name ?? 'I have no name!'}@${group.hostname}:${cwd}${sign} `;
   return group.files.exists('/bin/busybox') ? `${cwd} ${sign} ` : `${sign} `;
 }

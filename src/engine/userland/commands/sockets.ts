@@ -1,8 +1,8 @@
 /** Commands that list listening sockets. Source: busybox 1.37 (netstat), iproute2 6.15 (ss). */
 import { ANY_PORT } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
-import { readOptions } from '../options.ts';
 import { formatColumns, joinLines, type Program } from '../program.ts';
+import { parseFlags, readOptions } from '../simulated-flags.ts';
 
 interface Socket {
   /** The local address and port, such as `0.0.0.0:80`. */
@@ -22,8 +22,11 @@ function socketsSeenBy({ network, group }: LinuxProcess): Socket[] {
 }
 
 export const netstat: Program = (process, args) => {
-  const withOwners = args.some((word) => /^-\w*p/.test(word));
-  const rows = socketsSeenBy(process).map(({ local, owner }) => {
+  const { flags } = parseFlags('netstat', args);
+  const withOwners = flags.has('p');
+  if (!flags.has('l') && !flags.has('a'))
+    process.notSimulated('open connections in netstat', 'It lists what listens.');
+  const rows = (flags.has('u') && !flags.has('t') ? [] : socketsSeenBy(process)).map(({ local, owner }) => {
     const last = withOwners ? `      ${owner ? `${owner.pid}/${owner.command}` : '-'}` : '';
     return `tcp        0      0 ${local.padEnd(23)} 0.0.0.0:*               LISTEN${last}`;
   });
@@ -32,17 +35,17 @@ export const netstat: Program = (process, args) => {
 };
 
 export const ss: Program = (process, args) => {
-  const { flags, operands } = readOptions(args, 'tulnapH4esx6');
+  const { flags, operands } = readOptions('ss', args);
   const has = (...names: readonly string[]): boolean => names.some((name) => flags.has(name));
-  const listens = has('l', 'listening', 'a', 'all') || operands.includes('listening');
+  const listens = has('l', 'a') || operands.includes('listening');
   if (!listens) process.notSimulated('open connections in ss', 'Use ss -tlnp to see what listens.');
-  const [tcp, udp] = [has('t', 'tcp'), has('u', 'udp')];
+  const [tcp, udp] = [has('t'), has('u')];
   // Take the port from a filter such as `sport = :6443`.
   const port = /:\d+/.exec(operands.join(' '))?.[0] ?? '';
   const rows = socketsSeenBy(process)
     .filter(({ local }) => listens && (tcp || !udp) && local.endsWith(port))
     .map(({ local, owner }) => {
-      const users = owner && has('p', 'processes') ? `users:(("${owner.command}",pid=${owner.pid}))` : '';
+      const users = owner && has('p') ? `users:(("${owner.command}",pid=${owner.pid}))` : '';
       return ['tcp', 'LISTEN', '0', '4096', local, '0.0.0.0:*', users];
     });
   const titles = ['Netid', 'State', 'Recv-Q', 'Send-Q', 'Local Address:Port', 'Peer Address:Port', 'Process'];

@@ -2,24 +2,20 @@
 
 import { checkSystemCall } from '../../linux/credentials.ts';
 import { Errno } from '../../linux/errno.ts';
+import { baseName } from '../../linux/files.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { SERVER_STOP_SIGNALS, signalNames, signalNumber } from '../../linux/signals.ts';
 import { StringOutput } from '../../linux/streams.ts';
 import { type Micros, micros } from '../../sim/time.ts';
-import { readOptions, UsageError } from '../options.ts';
-import {
-  cannot,
-  forEachOperand,
-  isBusybox,
-  joinLines,
-  type Program,
-  reportErrno,
-  userName,
-} from '../program.ts';
+import { UsageError } from '../options.ts';
+import { cannot, forEachOperand, isBusybox, joinLines, type Program, reportErrno } from '../program.ts';
+import { posixToRegexSource } from '../shell/patterns.ts';
+import { parseFlags, readOptions } from '../simulated-flags.ts';
+import { findAccount, groupName, userName } from '../user-names.ts';
 import { formatDate, noteTimeZone, parseSeconds } from './dates.ts';
 
 export const date: Program = async (process, args) => {
-  const { flags, operands } = readOptions(args, 'uRId:r:s:');
+  const { flags, operands } = readOptions('date', args);
   if (flags.has('s')) {
     const describeError = ({ message }: Errno): string => `${cannot(process)} set date: ${message}`;
     if (
@@ -32,7 +28,7 @@ export const date: Program = async (process, args) => {
       return 1;
     throw new UsageError("the kernel would allow this, but this page's clock can't be set");
   }
-  const usual = args.includes('-R') ? '%a, %d %b %Y %T %z' : '%a %b %e %H:%M:%S UTC %Y';
+  const usual = flags.has('R') ? '%a, %d %b %Y %T %z' : '%a %b %e %H:%M:%S UTC %Y';
   const format = operands[0]?.startsWith('+') ? operands[0].slice(1) : usual;
   if (!flags.has('u')) noteTimeZone(process);
   const unknown = format.match(/%./g)?.find((each) => formatDate(process.group.now, each) === each);
@@ -56,10 +52,12 @@ export const sleep: Program = async (process, args) => {
 };
 
 export const env: Program = async (process, args) => {
-  const environment = new Map(args[0] === '-i' ? [] : process.environment);
+  const { flags, operands, all } = readOptions('env', args);
+  const environment = new Map(flags.has('i') ? [] : process.environment);
+  for (const name of all('u')) environment.delete(name);
   // In `#!/usr/bin/env -S bash -e`, Linux passes on one argument, and `-S` splits it.
-  const words = args[0]?.startsWith('-S ') ? [...args[0].split(/ +/).slice(1), ...args.slice(1)] : args;
-  const rest = words.slice(words[0] === '-i' ? 1 : 0);
+  if (flags.has('S')) return env(process, [...(flags.get('S')?.match(/\S+/g) ?? []), ...operands]);
+  const rest = [...operands];
   while (/^\w+=/.test(rest[0] ?? '')) {
     const [name = '', value = ''] = (rest.shift() as string).split(/=(.*)/s);
     environment.set(name, value);
@@ -82,29 +80,45 @@ export const printenv: Program = async (process, args) => {
 };
 
 export const id: Program = async (process, args) => {
-  const { flags } = readOptions(args, 'ugnG');
-  const { appearsAs } = process.user;
+  const { flags, operands } = readOptions('id', args);
+  const [asked] = operands;
+  const account = asked === undefined ? undefined : findAccount(process.files, 'passwd', asked);
+  if (asked && !account)
+    return process.fail(isBusybox(process) ? `id: unknown user ${asked}` : `id: '${asked}': no such user`);
+  const other = account?.id ?? process.user.appearsAs;
   const { uid, gid, groups } =
-    appearsAs === undefined ? process.user : { uid: appearsAs, gid: appearsAs, groups: [] };
-  // Sort the group ids, as the kernel does.
-  const all = [...new Set([gid, ...groups])].sort((a, b) => a - b);
-  const named = (number: number): string =>
-    userName(number) === String(number) ? String(number) : `${number}(${userName(number)})`;
-  const show = (number: number): string => (flags.has('n') ? userName(number) : String(number));
-  if (flags.has('u')) return process.finish(`${show(uid)}\n`);
-  if (flags.has('g')) return process.finish(`${show(gid)}\n`);
-  if (flags.has('G')) return process.finish(`${all.map(show).join(' ')}\n`);
-  return process.finish(`uid=${named(uid)} gid=${named(gid)} groups=${all.map(named).join(',')}\n`);
+    other === undefined ? process.user : { uid: other, gid: account?.gid ?? other, groups: [] };
+  // The kernel sorts the group ids. Only busybox's long format doesn't move the primary group to the front.
+  const sorted = [gid, ...groups].sort((a, b) => a - b);
+  const all = [...new Set(isBusybox(process) && !flags.has('G') ? sorted : [gid, ...sorted])];
+  const isUser = flags.has('u');
+  const ids = isUser ? [uid] : flags.has('g') ? [gid] : flags.has('G') && all;
+  if (!ids) {
+    const named = (number: number, name = groupName(process, number)): string =>
+      name === String(number) ? name : `${number}(${name})`;
+    return process.finish(
+      `uid=${named(uid, userName(process, uid))} gid=${named(gid)} groups=${all.map((each) => named(each)).join(',')}\n`,
+    );
+  }
+  if (!flags.has('n')) return process.finish(`${ids.join(' ')}\n`);
+  const names = ids.map((number) => (isUser ? userName : groupName)(process, number));
+  const nameless = ids.filter((number, at) => names[at] === String(number));
+  const problem = isBusybox(process) ? 'unknown' : `cannot find name for ${isUser ? 'user' : 'group'}`;
+  for (const number of nameless) await process.printError(`id: ${problem} ID ${number}`);
+  return process.finish(`${names.join(' ')}\n`, Number(nameless.length > 0));
 };
 
 export const whoami: Program = async (process) => {
-  const name = userName(process.user.appearsAs ?? process.user.uid);
-  if (name === String(process.user.uid)) return process.fail(`whoami: unknown uid ${name}`);
-  return process.finish(`${name}\n`);
+  const uid = process.user.appearsAs ?? process.user.uid;
+  const account = findAccount(process.files, 'passwd', uid);
+  if (account) return process.finish(`${account.name}\n`);
+  return process.fail(
+    `whoami: ${isBusybox(process) ? 'unknown uid' : 'cannot find name for user ID'} ${uid}`,
+  );
 };
 
 export const uname: Program = async (process, args) => {
-  const { flags } = readOptions(args, 'asnrvmpio');
+  const { flags } = readOptions('uname', args);
   const parts: readonly (readonly [string, string])[] = [
     ['s', 'Linux'],
     ['n', process.group.hostname],
@@ -125,7 +139,7 @@ export const ps: Program = (process, args) => {
   const table = (header: string, row: (each: LinuxProcess) => string): Promise<number> =>
     process.finish(joinLines([header, ...all.map(row)]));
   const pid = (each: LinuxProcess, width: number): string => String(each.seenBy(group).pid).padStart(width);
-  const user = (each: LinuxProcess): string => userName(each.seenBy(group).uid).padEnd(8);
+  const user = (each: LinuxProcess): string => userName(process, each.seenBy(group).uid).padEnd(8);
   const terminal = (each: LinuxProcess): string => (each.terminal?.name ?? '?').padEnd(8);
   if (isBusybox(process))
     return table(
@@ -174,56 +188,69 @@ function sendSignal({ group, user }: LinuxProcess, pid: number, signal: number):
   }
 }
 
-/** Creates `pkill` (if `kills` is true) or `pgrep`. Both match processes by a substring of their name. */
+/** Creates a program that finds processes. `pgrep` and `pkill` take a pattern, and the others take exact names. */
 const createProcessMatcher =
-  (kills: boolean): Program =>
+  (name: 'pgrep' | 'pkill' | 'pidof' | 'killall'): Program =>
   async (process, args) => {
-    const { flags, operands } = readOptions(
-      args.map((argument) => (/^-[A-Z0-9]{2,}$|^-\d$/.test(argument) ? '-f' : argument)),
-      'flxno',
-    );
-    const signal =
-      signalNumber(args.find((argument) => /^-[A-Z0-9]+$/.test(argument))?.slice(1) ?? 'TERM') ?? 15;
+    const { flags, operands } = readOptions(name, args);
+    const signalWord = name.includes('kill') ? operands.find((word) => /^-\w/.test(word)) : undefined;
+    const signal = signalNumber(signalWord?.slice(1) ?? 'TERM');
+    if (signal === undefined) throw new UsageError(`bad signal name '${signalWord?.slice(1)}'`);
     const { group } = process;
-    const [pattern] = operands;
-    if (!pattern) throw new UsageError('no matching criteria specified');
-    const isFull = args.some((argument) => /^-[a-z]*f/.test(argument));
-    const matches = (other: LinuxProcess): boolean =>
-      other !== process && (isFull ? other.argv.join(' ') : other.command).includes(pattern);
+    const names = operands.filter((word) => word !== signalWord);
+    if (!names[0]) throw new UsageError('no matching criteria specified');
+    const source = posixToRegexSource(names[0], true);
+    const matches = (other: LinuxProcess): boolean => {
+      if (other === process) return false;
+      if (name === 'pidof' || name === 'killall')
+        return names.some((each) => baseName(each).slice(0, 15) === other.command);
+      return new RegExp(flags.has('x') ? `^(?:${source})$` : source).test(
+        flags.has('f') ? other.argv.join(' ') : other.command,
+      );
+    };
     const all = [...group.processes]
       .filter(([, other]) => matches(other))
       .map(([pid]) => pid)
       .sort((a, b) => a - b);
     const pids = flags.has('o') ? all.slice(0, 1) : flags.has('n') ? all.slice(-1) : all;
+    if (name === 'pidof' && pids.length > 0) return process.finish(`${pids.join(' ')}\n`);
     const status = await forEachOperand(
       process,
       pids.map(String),
       async (pid) => {
-        if (!kills) await process.print(`${pid}\n`);
-        else if (group.processes.has(Number(pid))) sendSignal(process, Number(pid), signal);
+        const other = group.processes.get(Number(pid));
+        if (name === 'pgrep') await process.print(`${pid}${flags.has('l') ? ` ${other?.command}` : ''}\n`);
+        else if (other) sendSignal(process, Number(pid), signal);
       },
       (pid, { message }) => `killing pid ${pid} failed: ${message}`,
     );
     return pids.length > 0 ? status : 1;
   };
 
-export const pkill: Program = createProcessMatcher(true);
-export const pgrep: Program = createProcessMatcher(false);
+export const pkill: Program = createProcessMatcher('pkill');
+export const pgrep: Program = createProcessMatcher('pgrep');
+export const pidof: Program = createProcessMatcher('pidof');
+export const killall: Program = createProcessMatcher('killall');
 
 export const timeout: Program = async (process, args) => {
-  const { operands } = readOptions(args[0]?.startsWith('-') ? args.slice(0, 3) : args.slice(0, 1), 's:k:t:');
-  const rest = args.slice(args.indexOf(operands[0] ?? '') + 1);
-  const child = process.fork({ argv: rest });
+  const { flags, operands, all } = readOptions('timeout', args);
+  // Before version 1.30, busybox takes the duration after -t.
+  const [duration = '', ...argv] = [...all('t'), ...operands];
+  const [span, signal] = [parseSeconds(duration), signalNumber(flags.get('s') ?? 'TERM')];
+  if (span === undefined) return process.fail(`timeout: invalid time interval '${duration}'`, 125);
+  if (signal === undefined) return process.fail(`timeout: '${flags.get('s')}': invalid signal`, 125);
+  const child = process.fork({ argv });
   if (!isBusybox(process)) forwardSignals(process, child);
+  if (span === 0) return child.run();
   let timedOut = false;
-  const cancel = process.sim.after(micros((parseSeconds(operands[0] ?? '0') ?? 0) * 1_000_000), () => {
+  const cancel = process.sim.after(micros(Math.round(span * 1_000_000)), () => {
     timedOut = true;
-    child.signal(15);
+    child.signal(signal);
   });
   const status = await child.run();
   cancel();
   if (!timedOut) return status;
-  return isBusybox(process) ? 143 : 124;
+  return isBusybox(process) || signal === 9 ? 128 + signal : 124;
 };
 
 function forwardSignals(process: LinuxProcess, child: LinuxProcess): void {
@@ -234,17 +261,17 @@ function forwardSignals(process: LinuxProcess, child: LinuxProcess): void {
  * A minimal init program. It runs as PID 1, starts the command as its child, and forwards stop signals to it.
  */
 export const tini: Program = (process, args) => {
-  const child = process.fork({ argv: args.slice(args.findIndex((argument) => !argument.startsWith('-'))) });
+  const child = process.fork({ argv: parseFlags('tini', args).operands });
   forwardSignals(process, child);
   return child.run();
 };
 
 /** Replaces this process with the given command. The priority is ignored. */
-export const nice: Program = (process, args) => process.exec(args.slice(args[0] === '-n' ? 2 : 0));
+export const nice: Program = (process, args) => process.exec(parseFlags('nice', args).operands);
 
 export const time: Program = async (process, args) => {
   const began = process.sim.now;
-  const status = await process.fork({ argv: args }).run();
+  const status = await process.fork({ argv: parseFlags('time', args).operands }).run();
   const span = ((process.sim.now - began) / 1_000_000).toFixed(2);
   await process.printError(`real\t0m ${span}s\nuser\t0m 0.00s\nsys\t0m 0.00s`);
   return status;
@@ -257,14 +284,9 @@ const WATCH_SECONDS_MIN = 0.1;
  * shows only the latest output.
  */
 export const watch: Program = async (process, args) => {
-  const words = [...args];
-  let interval = '2';
-  while (words[0]?.startsWith('-')) {
-    const [, value] = /^(?:-d?n|--interval=?)(.*)$/.exec(words.shift() ?? '') ?? [];
-    if (value !== undefined) interval = value || (words.shift() ?? '');
-  }
-  const every = Math.max(WATCH_SECONDS_MIN, parseSeconds(interval) ?? 2);
-  const command = words.join(' ');
+  const { flags, operands } = parseFlags('watch', args);
+  const every = Math.max(WATCH_SECONDS_MIN, parseSeconds(flags.get('n') ?? '2') ?? 2);
+  const command = operands.join(' ');
   if (!command) return process.fail('Usage: watch [-n SECONDS] COMMAND');
   for (;;) {
     const frame = new StringOutput();
@@ -275,7 +297,7 @@ export const watch: Program = async (process, args) => {
 };
 
 export const free: Program = (process, args) => {
-  const { flags } = readOptions(args, 'bkmgh');
+  const { flags } = readOptions('free', args);
   const divisor = flags.has('g') ? 1_048_576 : flags.has('m') ? 1_024 : flags.has('b') ? 1 / 1_024 : 1;
   const readable = (size: number): string =>
     size >= 1_048_576 ? `${(size / 1_048_576).toFixed(1)}Gi` : size > 0 ? `${size / 1_024}Mi` : '0B';
@@ -297,9 +319,8 @@ export const uptime: Program = (process) =>
 
 /** Runs its arguments as a command, as the same user. Options and variables can come first. */
 export const sudo: Program = (process, args) => {
-  const start = args.findIndex((word, at) => !word.startsWith('-') && args[at - 1] !== '-u');
-  if (start < 0) return 0;
-  const command = args.slice(start);
+  const command = parseFlags('sudo', args).operands;
+  if (command.length === 0) return 0;
   return process.fork({ argv: command[0]?.includes('=') ? ['env', ...command] : command }).run();
 };
 
@@ -308,9 +329,9 @@ export const arch: Program = (process) => process.finish('x86_64\n');
 export const tty: Program = (process, args) => {
   const name = process.isTerminal(0) && process.terminal?.name;
   const status = name ? 0 : 1;
-  if (args.some((argument) => ['-s', '--silent', '--quiet'].includes(argument))) return status;
+  if (parseFlags('tty', args).flags.has('s')) return status;
   return process.finish(name ? `/dev/${name}\n` : 'not a tty\n', status);
 };
 export const clear: Program = () => 0;
 
-export { nice as nohup, pgrep as pidof, pkill as killall };
+export { nice as nohup };

@@ -2,12 +2,14 @@
 import { packTar, type TarEntry, unpackTar } from '../../api/encoding/tar.ts';
 import { absolutePath, file, link, parentOf } from '../../linux/files.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
-import { readOptions, UsageError } from '../options.ts';
+import { UsageError } from '../options.ts';
 import { forEachOperand, isBusybox, joinLines, type Program, readAll } from '../program.ts';
+import { noteUnsimulatedUse, readOptions } from '../simulated-flags.ts';
 
 export const tar: Program = async (process, [first = '', ...rest]) => {
   const args = [first.startsWith('-') ? first : `-${first}`, ...rest];
-  const { flags, operands } = readOptions(args, 'cxtvmopzjJf:C:');
+  const { flags, operands } = readOptions('tar', args);
+  if (flags.has('v') && !flags.has('x')) noteUnsimulatedUse(process, 'the flag -v of tar -c and tar -t');
   if (['z', 'j', 'J'].some((letter) => flags.has(letter)))
     throw new UsageError("this page's tar doesn't support compression");
   if (!['c', 'x', 't'].some((letter) => flags.has(letter))) throw new UsageError('use -c, -x or -t');

@@ -1,8 +1,8 @@
 /** Programs that examples use to generate CPU or memory load. */
 
 import type { LinuxProcess } from '../../linux/process.ts';
-import { readOptions } from '../options.ts';
 import type { Program } from '../program.ts';
+import { readOptions } from '../simulated-flags.ts';
 import { parseByteSize } from './bytes.ts';
 
 /**
@@ -38,15 +38,15 @@ function piDigits(count: number): string {
 
 /** Generates CPU and memory load, as in `stress --vm 1 --vm-bytes 250M`. */
 export const stress: Program = async (process, args) => {
-  const { flags } = readOptions(args, 'c:m:i:d:t:v', ['vm', 'vm-bytes', 'vm-hang', 'cpu', 'io', 'timeout']);
-  const workers = Number(flags.get('vm') ?? flags.get('m') ?? 0);
+  const { flags } = readOptions('stress', args);
+  const workers = Number(flags.get('m') ?? 0);
   await process.print(
-    `stress: info: [${process.pid}] dispatching hogs: ${flags.get('cpu') ?? flags.get('c') ?? 0} cpu, ${flags.get('io') ?? 0} io, ${workers} vm, 0 hdd\n`,
+    `stress: info: [${process.pid}] dispatching hogs: ${flags.get('c') ?? 0} cpu, ${flags.get('i') ?? 0} io, ${workers} vm, 0 hdd\n`,
   );
-  const cores = Number(flags.get('cpu') ?? flags.get('c') ?? 0);
+  const cores = Number(flags.get('c') ?? 0);
   process.group.cgroup.keepBusy(cores);
   try {
-    const seconds = Number.parseInt(flags.get('timeout') ?? flags.get('t') ?? '0', 10);
+    const seconds = Number.parseInt(flags.get('t') ?? '0', 10);
     return await holdMemory(process, workers * parseByteSize(flags.get('vm-bytes') ?? '256M'), seconds);
   } finally {
     process.group.cgroup.keepBusy(-cores);

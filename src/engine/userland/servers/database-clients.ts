@@ -36,9 +36,14 @@ const mysqlAdmin: Program = async (process, args) => {
 
 /** Creates an SQL client that runs the statement given with `option`. Only `SELECT <number>` is supported. */
 const sqlClient =
-  (option: readonly [string, string], port: number, show: (value: string) => string): Program =>
+  (
+    option: readonly [string, string],
+    [portFlag, usualPort]: readonly [string, number],
+    show: (value: string) => string,
+  ): Program =>
   async (process, args) => {
     const host = optionOf(args, '-h', '--host') ?? 'localhost';
+    const port = Number(optionOf(args, portFlag, '--port') ?? usualPort);
     if (!(await canConnect(process, host, port)))
       return process.fail(`${process.name}: can't connect to the server on '${host}' (port ${port})`, 2);
     const [, value] = /^\s*select\s+(\d+)\s*;?\s*$/i.exec(optionOf(args, ...option) ?? '') ?? [];
@@ -53,8 +58,8 @@ export const databaseClients: Readonly<Record<string, Program>> = {
   mysqladmin: mysqlAdmin,
   psql: sqlClient(
     ['-c', '--command'],
-    5432,
+    ['-p', 5432],
     (value) => ` ?column? \n----------\n${value.padStart(9)}\n(1 row)\n\n`,
   ),
-  mysql: sqlClient(['-e', '--execute'], 3306, (value) => `${value}\n${value}\n`),
+  mysql: sqlClient(['-e', '--execute'], ['-P', 3306], (value) => `${value}\n${value}\n`),
 };

@@ -8,8 +8,9 @@ import { ownValue } from '../../api/own-value.ts';
 import { ConnectionError, type Listener } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { bind, serve } from '../../linux/sockets.ts';
-import { optionOf, readOptions } from '../options.ts';
+import { optionOf } from '../options.ts';
 import { linesOf, type Program, resolveHost } from '../program.ts';
+import { readOptions } from '../simulated-flags.ts';
 import { noteMemoryNeeds } from './memory-needs.ts';
 import { noteReadOnlyFolders } from './written-folders.ts';
 
@@ -163,7 +164,7 @@ function runRedisCommand(keys: Map<string, string>, words: readonly string[]): s
 
 /** Sends the command in the arguments to Redis. Without one, sends each line of standard input. */
 export const redisCli: Program = async (process, args) => {
-  const { flags, operands } = readOptions(args, 'h:p:a:n:');
+  const { flags, operands } = readOptions('redis-cli', args);
   const host = flags.get('h') ?? '127.0.0.1';
   const address = (await resolveHost(process, host)) ?? '';
   const port = Number(flags.get('p') ?? REDIS_PORT);

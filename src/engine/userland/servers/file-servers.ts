@@ -4,11 +4,12 @@ import type { HttpRequest, HttpResponse } from '../../linux/network.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { bind, hostAndPort, serve } from '../../linux/sockets.ts';
 import { formatDate } from '../commands/dates.ts';
-import { readOptions } from '../options.ts';
+import { parseOptions } from '../options.ts';
 import { daemonize, type Program, reportErrno } from '../program.ts';
+import { readOptions } from '../simulated-flags.ts';
 
 export const httpd: Program = async (process, args) => {
-  const { flags } = readOptions(args, 'fvp:h:c:r:u:');
+  const { flags } = readOptions('httpd', args);
   const [host, port] = hostAndPort(flags.get('p') ?? '80');
   const status = await reportErrno(
     process,
@@ -25,12 +26,14 @@ export const httpd: Program = async (process, args) => {
 export const python: Program = async (process, all) => {
   const args = all.filter((argument) => argument !== '-u');
   if (args[0] === '-m' && /^(http\.server|SimpleHTTPServer)$/.test(args[1] ?? '')) {
-    const { flags, operands } = readOptions(args.slice(2), 'b:d:p:', ['bind', 'directory', 'protocol']);
-    for (const flag of flags.keys())
-      if (!/^(b|bind|d|directory)$/.test(flag)) process.notSimulated(`the option ${flag} of http.server`);
-    const host = flags.get('b') ?? flags.get('bind') ?? '0.0.0.0';
+    const { flags, operands, unsimulated } = parseOptions(
+      args.slice(2),
+      '-b,--bind: -d,--directory: | -p,--protocol:',
+    );
+    for (const flag of unsimulated) process.notSimulated(`the flag ${flag} of http.server`);
+    const host = flags.get('b') ?? '0.0.0.0';
     const port = Number(operands[0] ?? 8000);
-    const folder = process.path(flags.get('d') ?? flags.get('directory') ?? '.');
+    const folder = process.path(flags.get('d') ?? '.');
     bind(process, port, host);
     await process.print(`Serving HTTP on ${host} port ${port} (http://${host}:${port}/) ...\n`);
     return serveFolder(process, { folder, host, port }, (line) => process.printError(line));

@@ -5,8 +5,10 @@ import { Errno, nodeAt } from '../../linux/files.ts';
 import { Interrupted } from '../../linux/process.ts';
 import { SIG_IGN, SIGTERM, signalNames, signalNumber } from '../../linux/signals.ts';
 import { kill } from '../commands/system.ts';
-import { type ParsedOptions, readOptions, UsageError } from '../options.ts';
+import { echo } from '../commands/text.ts';
+import { type ParsedOptions, UsageError } from '../options.ts';
 import { printf } from '../printf.ts';
+import { parseFlags, readOptions } from '../simulated-flags.ts';
 import { test } from '../test-expression.ts';
 import { describeUnsimulated } from '../unsimulated.ts';
 import { calculate, setArray, variableOf } from './arrays.ts';
@@ -21,7 +23,7 @@ export const builtins: Readonly<Record<string, Builtin>> = {
   ':': () => 0,
   true: () => 0,
   false: () => 1,
-  echo,
+  echo: ({ process }, args) => echo(process, args),
   printf: async (shell, args) => {
     const variable = args[0] === '-v' ? args[1] : undefined;
     const [format = '', ...values] = args.slice(variable ? 2 : Number(args[0] === '--'));
@@ -51,11 +53,12 @@ export const builtins: Readonly<Record<string, Builtin>> = {
   declare,
   typeset: declare,
   readonly: createAssignmentBuiltin((shell, name, value) => value !== undefined && shell.set(name, value)),
-  unset: (shell, names) => {
-    for (const name of names) {
+  unset: (shell, args) => {
+    const { flags, operands } = parseFlags('unset', args);
+    for (const name of operands) {
       if (name.includes('[')) shell.variables.delete(variableOf(shell, name));
-      else shell.unset(name);
-      shell.functions.delete(name);
+      else if (!flags.has('f')) shell.unset(name);
+      if (!flags.has('v')) shell.functions.delete(name);
     }
     return 0;
   },
@@ -68,9 +71,9 @@ export const builtins: Readonly<Record<string, Builtin>> = {
   exec,
   '.': source,
   source,
-  read: withOptions('read', 'rsa:p:', read),
-  mapfile: withOptions('mapfile', 't', mapfile),
-  readarray: withOptions('readarray', 't', mapfile),
+  read: withOptions('read', read),
+  mapfile: withOptions('mapfile', mapfile),
+  readarray: withOptions('readarray', mapfile),
   trap,
   wait,
   type: which,
@@ -82,23 +85,20 @@ export const builtins: Readonly<Record<string, Builtin>> = {
     args.every((each) => each === 'k=kubectl')
       ? 0
       : process.fail(`${describeUnsimulated('alias')} k already means kubectl.`),
-  umask: () => 0,
-  jobs: () => 0,
-  ulimit: () => 0,
+  umask: createIdleBuiltin('umask'),
+  jobs: createIdleBuiltin('jobs'),
+  ulimit: createIdleBuiltin('ulimit'),
 };
 
-async function echo({ process }: ShellState, args: readonly string[]): Promise<number> {
-  const flags = /^-[neE]+$/;
-  let at = 0;
-  while (flags.test(args[at] ?? '')) at++;
-  const options = args.slice(0, at).join('');
-  const text = args.slice(at).join(' ');
-  const shown = options.includes('e') ? printf('%b', [text]) : text;
-  return process.finish(options.includes('n') ? shown : `${shown}\n`);
+function createIdleBuiltin(name: string): Builtin {
+  return ({ process }) => {
+    process.notSimulated(`the shell's ${name}`);
+    return 0;
+  };
 }
 
 async function cd(shell: ShellState, args: readonly string[]): Promise<number> {
-  const [target = shell.get('HOME') ?? '/'] = args;
+  const [target = shell.get('HOME') ?? '/'] = parseFlags('cd', args).operands;
   const { process } = shell;
   const path = process.path(target === '-' ? (shell.get('OLDPWD') ?? '/') : target);
   if (nodeAt(process.files.root, path)?.kind !== 'directory')
@@ -126,15 +126,14 @@ function declare(shell: ShellState, args: readonly string[]): number | Promise<n
   })(shell, args);
 }
 
-/** Creates a builtin that parses the flags in `letters`, and fails with status 2 on any other short flag. */
+/** Creates a builtin that parses its flags, and fails with status 2 on an unknown short flag. */
 function withOptions(
   name: string,
-  letters: string,
   run: (shell: ShellState, options: ParsedOptions) => Promise<number>,
 ): Builtin {
   return async (shell, args) => {
     try {
-      return await run(shell, readOptions(args, letters));
+      return await run(shell, readOptions(name, args));
     } catch (error) {
       if (!(error instanceof UsageError)) throw error;
       return shell.process.fail(`${name}: ${error.message}`, 2);
@@ -163,7 +162,11 @@ function set(shell: ShellState, args: readonly string[]): number {
     const [sign, ...letters] = rest.shift() as string;
     for (const letter of letters) {
       const name = letter === 'o' ? (rest.shift() ?? '') : letter;
-      shell.options[sign === '-' ? 'add' : 'delete'](ownValue(optionLetters, name) ?? name);
+      const option = ownValue(optionLetters, name) ?? name;
+      // The shell's own flags, as in `sh -c` and `bash -il`, also arrive here.
+      if (sign === '-' && !/^([euxcils]|pipefail)$/.test(option))
+        shell.process.notSimulated(`the shell's option -${letter === 'o' ? `o ${name}` : letter}`);
+      shell.options[sign === '-' ? 'add' : 'delete'](option);
     }
   }
   if (rest.length > 0) shell.positional = rest.slice(Number(rest[0] === '--'));

@@ -41,18 +41,35 @@ export const namedClasses = (source: string): string =>
     .replaceAll('[:upper:]', 'A-Z')
     .replaceAll('[:lower:]', 'a-z')
     .replaceAll('[:space:]', '\\s')
+    .replaceAll('[:print:]', ' -~')
+    .replaceAll('[:graph:]', '!-~')
+    .replaceAll('[:cntrl:]', '\0-\x1f\x7f')
     .replaceAll('[:blank:]', ' \\t')
     .replaceAll('[:punct:]', '!-\\/:-@\\[-`{-~');
 
 /** Translates a POSIX regular expression. Unless it's `extended`, groups and repetitions need a backslash. */
 export function posixToRegexSource(pattern: string, extended: boolean): string {
-  const source = pattern.replaceAll(
-    /\\[\s\S]|\[(\^?)(\]?(?:\[:\w+:\]|[^\]])*)\]/g,
-    (escaped, not: string, set?: string) => (set === undefined ? escaped : `[${not}${classSource(set)}]`),
-  );
-  if (extended) return source;
-  return source.replaceAll(
-    /\\([(){}|+?])|([(){}|+?])/g,
-    (_, special: string, plain: string) => special ?? `\\${plain}`,
+  let previous = '(';
+  const translate = (token: string, rest: string): string => {
+    if (token === '\\<') return '\\b(?=\\w)';
+    if (token === '\\>') return '\\b(?<=\\w)';
+    if (extended) return token;
+    if (/^\\[(){}|+?]$/.test(token)) return token.slice(1);
+    // In a basic expression, `*` is literal at the start, and so are anchors in the middle.
+    const isFirst = previous === '(' || previous === '|';
+    const isLiteral =
+      '(){}|+?'.includes(token) ||
+      (token === '*' && (isFirst || previous === '^')) ||
+      (token === '^' && !isFirst) ||
+      (token === '$' && !/^($|\\[)|])/.test(rest));
+    return isLiteral ? `\\${token}` : token;
+  };
+  return pattern.replaceAll(
+    /\[(\^?)(\]?(?:\[:\w+:\]|[^\]])*)\]|\\?[\s\S]/g,
+    (token, not: string, set: string | undefined, at: number) =>
+      (previous =
+        set === undefined
+          ? translate(token, pattern.slice(at + token.length))
+          : `[${not}${classSource(set)}]`),
   );
 }

@@ -8,6 +8,7 @@ import type { LinuxProcess, ProcessOptions } from '../../linux/process.ts';
 import { signalNames } from '../../linux/signals.ts';
 import { LineReader, Pipe, StringOutput, TextInput } from '../../linux/streams.ts';
 import { NotExecutable } from '../program.ts';
+import { noteUnsimulatedFlags } from '../simulated-flags.ts';
 import { calculate } from './arrays.ts';
 import { assign } from './assignments.ts';
 import { builtins } from './builtins.ts';
@@ -332,6 +333,7 @@ export class Shell implements ShellState {
       for (const [variable, value] of assignments) this.process.environment.set(variable, value);
       try {
         if (body) return await this.#function(body, args);
+        noteUnsimulatedFlags(this.process, name, args);
         if (builtin) return await builtin(this, args);
       } finally {
         for (const each of restore) each();
