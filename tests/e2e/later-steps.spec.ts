@@ -53,13 +53,23 @@ test('the row of affected steps previews an edit in their pictures, and updates 
     await sideOf(page, 'Edited').click();
   });
 
+  await test.step('the row shows a changed file on the node, and links to a step that it didn’t run', async () => {
+    const edited = await codeOf(card);
+    const fields = "spec.subdomain = 'shop'; spec.terminationGracePeriodSeconds = 5;";
+    await rewrite(card, () => edited.replace('const limits', `${fields} const limits`));
+    await row.getByRole('button', { name: 'Step 20' }).click();
+    await expect(closeUp.getByRole('list', { name: 'Changed lines' })).toContainText('nginx.shop.default');
+    await expect(row.getByRole('link', { name: 'step 25' })).toHaveAttribute('href', /deleting\/$/);
+    await row.getByRole('button', { name: 'Step 13' }).click();
+  });
+
   await test.step('the step stays selected through a mistake and another edit', async () => {
     const edited = await codeOf(card);
     await rewrite(card, () => edited.replace("'1500m'", "'64"));
     await expect(row).toHaveAttribute('data-stale');
     await rewrite(card, () => edited.replace('1500m', '64'));
     await run(card);
-    await expect(closeUp).toContainText('nginx gets no node.');
+    await expect(closeUp).toContainText("nginx gets no node: 3 nodes don't have enough CPU.");
     await expect(row.getByRole('button', { pressed: true })).toHaveText('Step 13 No node fits');
   });
 

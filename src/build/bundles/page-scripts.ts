@@ -54,6 +54,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'explain/questions/pod-state.ts',
     'explain/questions/requests.ts',
     'explain/questions/versions.ts',
+    'explain/why/causes/diagnose-run.ts',
   ],
   shapes: [
     'browser/base/dom/use-size.ts',

@@ -12,6 +12,7 @@ export interface CriCall {
   readonly events: readonly TraceEvent[];
   /** The call's response, or undefined if the run ended first. */
   readonly answer: TraceEvent<'cri.answered'>['data'] | undefined;
+  readonly answeredAt?: number;
 }
 
 /** The name, namespace and UID of the Pod that a call of RunPodSandbox or PullImage is for. */
@@ -47,7 +48,7 @@ export function readCriCall(run: Run, called: TraceEvent<'cri.called'>): CriCall
   for (const event of run.events.slice(called.id)) {
     if (!causes.has(event.cause)) continue;
     if (event.kind === 'cri.answered' && event.cause === called.id)
-      return { called, events, answer: event.data };
+      return { called, events, answer: event.data, answeredAt: event.at };
     causes.add(event.id);
     events.push(event);
   }

@@ -20,6 +20,10 @@ export const hasErrors = (run: {
   hasBrokenYaml(run.events) ||
   hasUnreadableFile(run.events);
 
+/** Whether a scheduler plugin or an admission hook failed. Kubernetes handles that, so the run has an outcome. */
+export const hasFailedRule = (events: readonly TraceEvent[]): boolean =>
+  events.some(({ kind, data }) => kind === 'admission.failed' || (kind === 'cycle.failed' && data.error));
+
 /**
  * Whether a trial couldn't read a file of policies or objects. If so, don't keep showing the previous run's
  * verdict, which would look like a pass.

@@ -1,24 +1,30 @@
 /** Reads what happened to one Pod, from the request that created it until the end of the run. */
-import type { Container, OciSpec, Pod, TraceEvent } from '#engine';
+import type { OciSpec, Pod, TraceEvent } from '#engine';
 import type { CriRequest } from '../../engine/api/types/cri-v1.ts';
-import type { StartFailure } from '../admission/startup/failures.ts';
+import type { Observations } from '../admission/startup/observe.ts';
 import type { StartupOutcome } from '../admission/startup/outcome.ts';
+import type { StartFailure } from '../admission/startup/start-failure.ts';
 import { type CriCall, criCallsFor, pullsOf, specOf } from './containers.ts';
-import { truncateAtDeletion } from './deletion.ts';
 import { createNameShortener } from './generated-names.ts';
+import {
+  type ContainerHistory,
+  findPodHistory,
+  type PodHistory,
+  readContainerHistories,
+} from './pod-history.ts';
 import { listPodManifests } from './pod-manifests.ts';
 import { type PodCreate, podCreates, requestBehind } from './requests.ts';
-import { aboutPod, causesOf, isCreation, nameOf, ofKind, ofRequest, type Run } from './run.ts';
+import { causesOf, isCreation, nameOf, ofKind, ofRequest, type Run } from './run.ts';
 import { decidingCycleOf, type SchedulingCycle } from './scheduling.ts';
-import { writesOf } from './versions.ts';
 
 /** A run whose cluster kept running after the program ended, until it was clear whether its Pod works. */
 export interface ContinuedRun extends Run {
   readonly outcome: StartupOutcome;
+  readonly observed?: Observations | undefined;
 }
 
-export interface PodLife {
-  readonly run: ContinuedRun;
+export interface PodLife<Source extends Run = ContinuedRun> {
+  readonly run: Source;
   /** The Pod's key, such as `default/nginx`. */
   readonly key: string;
   /** The Pod's name in a sentence. A generated name is shortened, as in `web-…`. */
@@ -39,12 +45,9 @@ export interface PodLife {
   readonly containers: readonly ContainerLife[];
 }
 
-export interface ContainerLife {
-  readonly spec: Container;
+export interface ContainerLife extends ContainerHistory {
   /** The container's name in a sentence: the Pod's name for the main one, or else "The container cache". */
   readonly label: string;
-  /** Whether this is an init container that has to exit before the next one starts. */
-  readonly isInit: boolean;
   readonly pulls: readonly CriCall[];
   /** The event, the kubelet's config and the OCI spec with which the container was first created. */
   readonly created: TraceEvent<'container.state'> | undefined;
@@ -57,51 +60,51 @@ export interface ContainerLife {
   readonly failure: StartFailure | undefined;
 }
 
-export function readPodLife(whole: ContinuedRun, key: string): PodLife {
-  const run = truncateAtDeletion(whole, key);
-  const writes = writesOf(run, key);
-  const creation = writes.findLast(isCreation);
+export function readPodLife<Source extends Run & Partial<ContinuedRun>>(
+  run: Source,
+  key: string,
+  history: PodHistory | undefined = findPodHistory(run, key),
+): PodLife<Source> {
+  const { writes = [], events = [], last, deletion } = history ?? {};
+  const creation = writes.find(isCreation);
   const request = creation
     ? requestBehind(run, creation)
     : listPodRequests(run).findLast(({ pod }) => pod === key)?.request;
-  // Ignore the events before this Pod's creation, because an earlier Pod may have had the same name.
-  const isCurrent = ({ id }: TraceEvent): boolean => id > (creation?.id ?? 0);
-  const events = aboutPod(run, key).filter(isCurrent);
-  const last = writes.at(-1)?.data.value as Pod | undefined;
+  // Another Pod may have had the same name before or after this one.
+  const isCurrent = ({ called, answeredAt }: CriCall): boolean =>
+    called.id > (creation?.id ?? 0) && answeredAt !== undefined && answeredAt <= (deletion?.at ?? Infinity);
   const name = createNameShortener(writes)(nameOf(key));
-  const { containers = [], initContainers = [] } = last?.spec ?? {};
   return {
-    run: whole,
+    run,
     key,
     name,
-    request: ofRequest(whole, request ?? -1),
+    request: ofRequest(run, request ?? -1),
     events,
     first: creation?.data.value as Pod | undefined,
     last,
-    isDeleted: run !== whole,
+    isDeleted: deletion !== undefined,
     cycle: decidingCycleOf({ events }, key),
     node: last?.spec.nodeName,
-    sandboxes: criCallsFor(run, key, 'RunPodSandbox').filter(
-      ({ called, answer }) => answer && isCurrent(called),
-    ),
-    containers: [...containers, ...initContainers].map((spec, index) => ({
+    sandboxes: criCallsFor(run, key, 'RunPodSandbox').filter(isCurrent),
+    containers: (history ? readContainerHistories(history) : []).map(({ spec, ...rest }, index) => ({
+      ...rest,
       spec,
       label:
-        spec.name === name || (index === 0 && containers.length === 1) ? name : `The container ${spec.name}`,
-      isInit: index >= containers.length && spec.restartPolicy !== 'Always',
-      pulls: pullsOf(run, key, spec.image).filter(({ called }) => isCurrent(called)),
-      failure: whole.outcome.failures.find(({ container }) => container === spec.name),
-      ...readLifecycle(run, events, spec.name),
+        spec.name === name || (index === 0 && last?.spec.containers.length === 1)
+          ? name
+          : `The container ${spec.name}`,
+      pulls: pullsOf(run, key, spec.image).filter(isCurrent),
+      failure: run.outcome?.failures.find(({ container }) => container === spec.name),
+      wasStopped: ofKind(events, 'container.signaled').some(({ data }) => data.container === spec.name),
+      ...readLifecycle(run, rest.states),
     })),
   };
 }
 
 function readLifecycle(
   run: Run,
-  podEvents: readonly TraceEvent[],
-  container: string,
-): Pick<ContainerLife, 'created' | 'config' | 'oci' | 'starts' | 'exits' | 'wasStopped'> {
-  const states = ofKind(podEvents, 'container.state').filter(({ data }) => data.container === container);
+  states: ContainerHistory['states'],
+): Pick<ContainerLife, 'created' | 'config' | 'oci' | 'starts' | 'exits'> {
   const created = states.find(({ data }) => data.state === 'created');
   const [call] = created ? ofKind([...causesOf(run, created)], 'cri.called') : [];
   return {
@@ -110,7 +113,6 @@ function readLifecycle(
     oci: created && specOf(run, created.data.id),
     starts: states.filter(({ data }) => data.state === 'running'),
     exits: states.filter(({ data }) => data.state === 'exited'),
-    wasStopped: ofKind(podEvents, 'container.signaled').some(({ data }) => data.container === container),
   };
 }
 

@@ -18,7 +18,7 @@ import { claimRemarks, claimsOf, findDistantVolumes } from './claims.ts';
 import type { ClusterExport } from './cluster-export.ts';
 import type { DryRun, SchedulingAttempt } from './dry-run.ts';
 import { findExportGaps, hasUnknownScheduler, lacksVolumes } from './gaps.ts';
-import { type RefusalKind, refusalOf } from './messages/refusals.ts';
+import { failedPluginIn, type RefusalKind, refusalOf } from './messages/refusals.ts';
 import {
   hasTriedPreemption,
   isAboutPreference,
@@ -157,6 +157,13 @@ async function diagnose(run: DryRun, pod: ReadonlyPod, hasGaps: boolean): Promis
   const binding = waitingForVolume(cluster, pod);
   if (binding) return binding;
   if (attempt.scoringError) return invalidPreference(attempt.scoringError);
+  const plugin = failedPluginIn(reported);
+  if (plugin)
+    return {
+      wait: { kind: 'plugin failed', plugin },
+      step: 13,
+      remarks: [{ kind: 'plugin failed', quote: reported }],
+    };
   if (!reported || !hasGaps) return fits(attempt, reported);
   return { ...diagnoseFromMessage(reported), doubts: [{ kind: 'would fit', nodes: attempt.feasible }] };
 }

@@ -25,9 +25,13 @@ export function describeEditResult(
   const shorten = createNameShortener(run.events);
   const { facts, failure, stopped } = scene;
   const [caption, bookCaption] = [lastCaptionOf(closeUp, scene), lastCaptionOf(closeUp, book)];
+  // No picture suggests a replacement, such as 128Mi for 128m, so the card always does.
   const isFailureShown =
-    facts !== undefined && failure !== undefined && closeUp.showsFailure?.(facts, failure);
-  const failed = failure && !isFailureShown ? describePodFailure(failure, shorten) : [];
+    facts !== undefined &&
+    failure !== undefined &&
+    !failure.clue?.to &&
+    closeUp.showsFailure?.(facts, failure);
+  const failed = failure && !isFailureShown ? describePodFailure(failure, run) : [];
   if (facts === undefined) {
     const sentence = failed.length === 0 && stopped ? [clipMessage(shorten(stopped))] : failed;
     return sentence.length > 0

@@ -7,6 +7,7 @@ import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { formatCount, spellCount } from '../../base/words/format-count.ts';
 import { describeEtcdKey } from '../../base/words/kind-names.ts';
 import { describeNewFailure } from './failed-command.ts';
+import { describeKiller } from './failure-sentence.ts';
 import { describeMovedPods, formatList, type MovedPod } from './moved-pods.ts';
 import { describeFieldChange, type FieldChange, findFieldChanges, importanceOf } from './object-changes.ts';
 import {
@@ -123,7 +124,7 @@ const compareFamilySizes: DifferenceFinder = ({ before, after }) => {
   return undefined;
 };
 
-/** Finds a container that's OOM-killed, stuck or added in only one of the runs. */
+/** Finds a container that's killed, stuck or added in only one of the runs. */
 const compareContainers: DifferenceFinder = ({ before, after }) => {
   for (const pod of after.pods.values()) {
     const parts = describeContainerChange(pod, before.pods.get(pod.key));
@@ -136,9 +137,14 @@ function describeContainerChange(
   pod: PodFacts,
   other: PodFacts | undefined,
 ): readonly SentencePart[] | undefined {
-  if (pod.isOomKilled && !other?.isOomKilled) return ['runs out of memory and is ', { mark: 'killed' }];
+  const [killer, otherKiller] = [pod, other].map((each) => each?.failure && describeKiller(each.failure));
+  if (killer && killer !== otherKiller) return ['is ', { mark: 'killed' }, ` by ${killer}`];
+  const [isOomKilled, wasOomKilled] = [pod, other].map(
+    (each) => each?.failure?.clue?.kind === 'out of memory',
+  );
+  if (isOomKilled && !wasOomKilled) return ['runs out of memory and is ', { mark: 'killed' }];
   if (!other) return undefined;
-  if (other.isOomKilled && !pod.isOomKilled && pod.stage === 'running')
+  if (wasOomKilled && !isOomKilled && pod.stage === 'running')
     return [{ mark: "isn't killed" }, ' for running out of memory'];
   if (pod.stuck && pod.stuck !== other.stuck) return ['is stuck in ', { mark: pod.stuck }];
   const added = pod.containerNames.filter((name) => !other.containerNames.includes(name));
@@ -217,20 +223,12 @@ interface FinalState {
   readonly instead: string;
 }
 
-function describeFinalState({
-  stage,
-  stopping,
-  stuck,
-  lacksImage,
-  exitCodes,
-  restarts,
-}: PodFacts): FinalState {
+function describeFinalState({ stage, stopping, stuck, failure, exitCode, restarts }: PodFacts): FinalState {
   const ongoing = (text: string): FinalState => ({ now: text, instead: text });
   const again = restarts > 0 ? ' again and again' : '';
-  const exitCode = [...exitCodes.values()].find((code) => code !== undefined);
   if (stopping) return ongoing('stopping');
   if (stuck && exitCode === undefined) return ongoing(`stuck in ${stuck}`);
-  if (lacksImage) return ongoing('waiting for its image');
+  if (failure?.stage === 'not pulled') return ongoing('waiting for its image');
   if (exitCode)
     return {
       now: `exits with code ${exitCode}${again}`,

@@ -1,11 +1,16 @@
 /** The facts in a run's trace that we compare with another run's: its Pods, requests and stored objects. */
 
-import type { Pod, TraceEvent } from '#engine';
+import type { TraceEvent } from '#engine';
 import { createNameShortener, formatPodName } from '../../../explain/questions/generated-names.ts';
-import { type PodProgress, podsAfter } from '../../../explain/questions/pod-progress.ts';
-import { containerStatusesOf, isReady } from '../../../explain/questions/pod-state.ts';
+import {
+  type PodHistory,
+  readContainerHistories,
+  readPodHistories,
+} from '../../../explain/questions/pod-history.ts';
+import { containerStatusesOf, isReady, stuckReason } from '../../../explain/questions/pod-state.ts';
 import { nameOf, ofKind, PODS } from '../../../explain/questions/run.ts';
 import { decisionsOf, type SchedulingCycle } from '../../../explain/questions/scheduling.ts';
+import { listFailures, type PodFailure } from '../../../explain/why/causes/diagnose-run.ts';
 import { describeApiError } from '../../base/words/describe-api-error.ts';
 import { describeCycleFailure, describeNodeRefusals } from '../../base/words/describe-refusals.ts';
 import { type FailedCommand, failedCommandsIn } from './failed-command.ts';
@@ -14,7 +19,17 @@ import { type FailedCommand, failedCommandsIn } from './failed-command.ts';
  * The facts about one Pod. If its name is generated, `key` is numbered, as in `default/web-… 2`, so that it
  * can be matched with a Pod of another run.
  */
-export interface PodFacts extends Readonly<PodProgress> {
+export interface PodFacts {
+  readonly key: string;
+  readonly node: string | undefined;
+  readonly stage: 'stored' | 'bound' | 'created' | 'running' | 'exited';
+  /** Whether the Pod is being deleted. Its containers may still be running. */
+  readonly stopping: boolean;
+  /** Why a container can't start, such as `CrashLoopBackOff`. */
+  readonly stuck: string | undefined;
+  readonly failure: PodFailure | undefined;
+  /** The exit code of the first container that has exited, other than an init container that's done. */
+  readonly exitCode: number | undefined;
   /** The name to use in a sentence, such as "nginx" or "a Pod of web". */
   readonly name: string;
   /** The prefix of a generated name, such as `web` for `web-7887448d46-9bbr2`. */
@@ -25,11 +40,9 @@ export interface PodFacts extends Readonly<PodProgress> {
   /** Why no node could run it. */
   readonly unplaced?: string;
   /** The cluster's time when its first container was running. */
-  readonly runningAt?: number;
+  readonly runningAt: number | undefined;
   /** How often its containers were restarted. */
   readonly restarts: number;
-  /** Whether the kernel killed one of its containers for using too much memory. */
-  readonly isOomKilled: boolean;
   readonly isReady: boolean;
   readonly containerNames: readonly string[];
 }
@@ -87,8 +100,8 @@ interface OpenRequest {
 }
 
 export function readRunFacts(events: readonly TraceEvent[]): RunFacts {
+  const run = { events, untraced: [] };
   const shorten = createNameShortener(events);
-  const running = new Map<string, number>();
   const openRequests = new Map<number, OpenRequest>();
   const requests: RequestFacts[] = [];
   for (const [index, event] of events.entries()) {
@@ -128,10 +141,6 @@ export function readRunFacts(events: readonly TraceEvent[]): RunFacts {
         });
         break;
       }
-      case 'container.state':
-        if (event.data.state !== 'running' || event.data.container === 'pause') break;
-        if (!running.has(event.data.pod)) running.set(event.data.pod, event.at);
-        break;
     }
   }
   const objects = objectsIn(events);
@@ -142,17 +151,15 @@ export function readRunFacts(events: readonly TraceEvent[]): RunFacts {
     if (family) created.set(family, (created.get(family) ?? 0) + 1);
   }
   const decisions = decisionsOf({ events });
-  const pods = [...podsAfter(events)].map(([key, pod]): PodFacts => {
-    const runningAt = running.get(key);
-    const stored = objects.get(PODS + key);
-    const storedAt = stored?.position ?? events.length;
+  const stored = readPodHistories({ events }, true).filter(({ isRemoved }) => !isRemoved);
+  const pods = stored.map((history): PodFacts => {
+    const { key, writes, deletion } = history;
     return {
-      ...pod,
       name: formatPodName(shorten(nameOf(key))),
       family: familyOf(key),
-      ...decisionFacts(decisions.get(key), storedAt),
-      ...storedFacts(stored?.value as Pod | undefined),
-      ...(runningAt !== undefined && { runningAt }),
+      failure: deletion ? undefined : listFailures(run, history)[0],
+      ...decisionFacts(decisions.get(key), writes.at(-1)?.id ?? 0),
+      ...readProgress(history),
     };
   });
   const named = [...objects].filter(([key]) => shorten(key) === key);
@@ -211,16 +218,23 @@ function decisionFacts(
   };
 }
 
-function storedFacts(
-  pod: Pod | undefined,
-): Pick<PodFacts, 'restarts' | 'isOomKilled' | 'isReady' | 'containerNames'> {
-  const statuses = containerStatusesOf(pod);
+function readProgress(history: PodHistory): Omit<PodFacts, 'name' | 'failure' | 'decidedAt' | 'points'> {
+  const { key, last, events, deletion } = history;
+  const states = ofKind(events, 'container.state').filter(({ data }) => data.container !== 'pause');
+  const [exitCode] = readContainerHistories(history).flatMap((container) => {
+    const code = container.states.at(-1)?.data.exitCode;
+    return code === undefined || (container.isInit && code === 0) ? [] : code;
+  });
   return {
-    restarts: statuses.reduce((sum, { restartCount }) => sum + restartCount, 0),
-    isOomKilled: statuses.some(
-      ({ state, lastState }) => (state?.terminated ?? lastState?.terminated)?.reason === 'OOMKilled',
-    ),
-    isReady: isReady(pod),
-    containerNames: pod?.spec.containers.map(({ name }) => name) ?? [],
+    key,
+    node: last.spec.nodeName,
+    stage: states.at(-1)?.data.state ?? (last.spec.nodeName ? 'bound' : 'stored'),
+    stopping: deletion !== undefined,
+    stuck: stuckReason(last),
+    exitCode,
+    runningAt: states.find(({ data }) => data.state === 'running')?.at,
+    restarts: containerStatusesOf(last).reduce((sum, { restartCount }) => sum + restartCount, 0),
+    isReady: isReady(last),
+    containerNames: last.spec.containers.map(({ name }) => name),
   };
 }

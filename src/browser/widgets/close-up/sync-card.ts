@@ -2,13 +2,13 @@
  * Keeps a step's card in sync with its picture: the call that's playing, the final caption, and the summary
  * of an edit's effect.
  */
-import { computed, effect } from '@preact/signals';
+import { computed, effect, signal } from '@preact/signals';
 import { nameOf } from '../../../explain/questions/run.ts';
-import { describeEditResult } from '../../pictures/close-ups/answer.ts';
 import { withMarkedNames } from '../../pictures/close-ups/caption-names.tsx';
 import type { Playback } from '../../pictures/close-ups/playback.ts';
 import { callAt, stopsOf } from '../../pictures/close-ups/scene.ts';
 import type { Cell } from '../cell/cell.ts';
+import { drawFailedRuleOnLeave } from './draw-failed-rule.ts';
 import type { StepRuns } from './step-runs.ts';
 
 export function syncCardWithPicture(stepCell: Cell, runs: StepRuns, playback: Playback): void {
@@ -27,6 +27,15 @@ export function syncCardWithPicture(stepCell: Cell, runs: StepRuns, playback: Pl
       stepCell.playback.setCalls(scene.value.calls ?? []);
   });
 
+  drawFailedRuleOnLeave(stepCell);
+
+  // The wording of all failures is large, so it loads with the first edit.
+  const wording = signal<typeof import('../../pictures/close-ups/answer.ts') | undefined>(undefined);
+  stepCell.text.subscribe((text) => {
+    if (text !== card.original && !wording.peek())
+      import('../../pictures/close-ups/answer.ts').then((module) => (wording.value = module), console.warn);
+  });
+
   // Only update the summary for a finished run of the edited card, so that other runs and terminal commands
   // don't replace it.
   const edited = computed(() => {
@@ -38,7 +47,7 @@ export function syncCardWithPicture(stepCell: Cell, runs: StepRuns, playback: Pl
     if (!run || card.label.value || stepCell.store.side.value === 'without') return;
     stepCell.playback.showAnswer({
       run: run.id,
-      ...describeEditResult(closeUp, card.bookScene, scene.value, run),
+      ...wording.value?.describeEditResult(closeUp, card.bookScene, scene.value, run),
     });
   });
 

@@ -15,7 +15,6 @@ import { deepEqual } from '../../../engine/api/object.ts';
 import { quantityValue } from '../../../engine/api/quantities.ts';
 import { type ChangedPod, containersOf, type ProvidedObject } from './changed-pods.ts';
 import { findEndlessAddition, findEndlessInitAddition, neverExits } from './endless-containers.ts';
-import { lowestLimitIn, type StartFailure } from './failures.ts';
 import { findHiddenProgram } from './hidden-programs.ts';
 import {
   findUnknownInProbe,
@@ -25,6 +24,7 @@ import {
   type UnknownPart,
 } from './known.ts';
 import { findNewNeeds } from './needs.ts';
+import { lowestLimitIn, type StartFailure } from './start-failure.ts';
 import type { StartupWait } from './waits.ts';
 import { type PodWatchResult, watchPod } from './watch-pod.ts';
 

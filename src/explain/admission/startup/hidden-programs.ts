@@ -5,8 +5,8 @@ import { installPathOf, programsOf } from '../../../engine/containerd/images/ima
 import { Registry } from '../../../engine/containerd/images/registry.ts';
 import { baseName } from '../../../engine/linux/files.ts';
 import { type ChangedPod, containersOf } from './changed-pods.ts';
-import type { StartFailure } from './failures.ts';
 import { hasKnownImage } from './known.ts';
+import type { StartFailure } from './start-failure.ts';
 
 /** Matches the entrypoints of known images that are shell scripts. */
 const SCRIPT = /entrypoint\.sh$|^httpd-foreground$/;

@@ -1,7 +1,8 @@
 /** Decides how long to watch a Pod, and how it ended up. Both the Mutate workbench and the steps use this. */
 import type { Cluster, Pod } from '#engine';
-import { findFailures, findStalls, type StartFailure } from './failures.ts';
-import { snapshotPod } from './pod-snapshot.ts';
+import { findPodHistory, type PodHistory } from '../../questions/pod-history.ts';
+import { listFailures } from '../../why/causes/diagnose-run.ts';
+import { findStalls, type StartFailure, toStartFailure } from './start-failure.ts';
 import { listWaits, type StartupWait } from './waits.ts';
 
 export interface StartupOutcome {
@@ -21,14 +22,26 @@ export async function judgeStartup(
   minutes: number,
 ): Promise<StartupOutcome | undefined> {
   if (minutes < WATCH_MINUTES.least) return undefined;
-  const snapshot = snapshotPod(cluster, pod);
-  const failures = await findFailures(snapshot);
-  const waits = listWaits(snapshot).filter(({ until }) => until > minutes * 60);
+  const key = `${pod.metadata.namespace}/${pod.metadata.name}`;
+  // A Pod that the cluster started with has no history.
+  const history: PodHistory = findPodHistory(cluster.trace, key) ?? {
+    key,
+    last: pod,
+    writes: [],
+    events: [],
+    reports: [],
+  };
+  const failures: StartFailure[] = [];
+  for (const diagnosis of listFailures(cluster.trace, history)) {
+    const failure = await toStartFailure(diagnosis, history, cluster);
+    if (failure) failures.push(failure);
+  }
+  const waits = listWaits(history).filter(({ until }) => until > minutes * 60);
   if (failures.length === 0 && waits.some(({ until }) => until <= WATCH_MINUTES.most * 60)) return undefined;
   return {
-    failures: failures.length > 0 ? failures : findStalls(snapshot, waits),
+    failures: failures.length > 0 ? failures : findStalls(history, waits),
     minutes,
     late: waits,
-    hasSucceeded: snapshot.pod.status.phase === 'Succeeded',
+    hasSucceeded: history.last.status.phase === 'Succeeded',
   };
 }

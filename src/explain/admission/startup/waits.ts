@@ -4,7 +4,12 @@
  */
 import type { Probe } from '../../../engine/api/generated/core-v1.ts';
 import { sleepSecondsOf } from '../../manifest/commands.ts';
-import type { ContainerSnapshot, PodSnapshot, ProbeResult } from './pod-snapshot.ts';
+import {
+  type ContainerHistory,
+  type PodHistory,
+  readContainerHistories,
+} from '../../questions/pod-history.ts';
+import type { ProbeKind } from '../../why/causes/stages.ts';
 
 export interface StartupWait {
   /** The waiting container's name. Unset if the wait applies to the whole Pod. */
@@ -21,20 +26,22 @@ const START_SECONDS = 30;
 const REPORT_SECONDS = 5;
 
 /** Lists a Pod's waits, including any that are already over. */
-export function listWaits({ pod: { metadata, spec, status }, containers }: PodSnapshot): StartupWait[] {
+export function listWaits(history: PodHistory): StartupWait[] {
+  const { metadata, spec, status } = history.last;
+  const containers = readContainerHistories(history);
   if (status.phase === 'Succeeded' || status.phase === 'Failed') return [];
   const ageAt = (time: string | null | undefined): number =>
     time ? (Date.parse(time) - Date.parse(`${metadata.creationTimestamp}`)) / 1_000 : 0;
   const lastChange = Math.max(
     0,
-    ...containers.map(({ status: { state } }) =>
+    ...containers.map(({ status: { state } = {} }) =>
       ageAt(state?.running?.startedAt ?? state?.terminated?.finishedAt),
     ),
   );
   // The kubelet starts one container at a time, and reports none of them during a `postStart` hook.
   const hooks = containers
-    .filter(({ status }) => status.state?.waiting)
-    .map(({ container: { lifecycle: { postStart } = {} } }) => {
+    .filter(({ status }) => status?.state?.waiting)
+    .map(({ spec: { lifecycle: { postStart } = {} } }) => {
       const seconds = postStart?.sleep?.seconds ?? sleepSecondsOf(postStart?.exec?.command ?? []) ?? 0;
       return Number.isFinite(seconds) ? seconds : 0;
     });
@@ -42,11 +49,11 @@ export function listWaits({ pod: { metadata, spec, status }, containers }: PodSn
   return [
     { until: hooks.reduce((sum, seconds) => sum + seconds, lastChange) + START_SECONDS },
     ...(deadline ? [{ until: deadline + grace + REPORT_SECONDS, isEnd: true }] : []),
-    ...containers.flatMap((snapshot) => {
-      const startedAt = snapshot.status.state?.running?.startedAt;
-      return (startedAt ? containerWaits(snapshot, grace) : []).map((wait) => ({
+    ...containers.flatMap((container) => {
+      const startedAt = container.status?.state?.running?.startedAt;
+      return (startedAt ? containerWaits(container, grace) : []).map((wait) => ({
         ...wait,
-        container: snapshot.container.name,
+        container: container.spec.name,
         until: ageAt(startedAt) + wait.until + REPORT_SECONDS,
       }));
     }),
@@ -54,36 +61,37 @@ export function listWaits({ pod: { metadata, spec, status }, containers }: PodSn
 }
 
 /** Lists the waits of a running container, with `until` relative to the container's start. */
-function containerWaits(
-  { container, status, isInit, probes }: ContainerSnapshot,
-  grace: number,
-): StartupWait[] {
-  const { command = [], args = [], startupProbe, livenessProbe, readinessProbe } = container;
+function containerWaits(container: ContainerHistory, grace: number): StartupWait[] {
+  const { command = [], args = [], startupProbe, livenessProbe, readinessProbe } = container.spec;
+  const { started, ready } = container.status ?? {};
   const sleep = sleepSecondsOf([...command, ...args]) ?? Number.POSITIVE_INFINITY;
-  const killTimes = (probe: Probe | undefined, last: ProbeResult | undefined): number[] => {
-    if (!probe || (last && last.result !== 'failure')) return [];
+  const killTimes = (probe: Probe | undefined, last: string | undefined): number[] => {
+    if (!probe || (last && last !== 'failure')) return [];
     if (!last) return [maxSecondsFor(probe, 1)];
     const failed = maxSecondsFor(probe, probe.failureThreshold ?? 3);
     return [failed, failed + (probe.terminationGracePeriodSeconds ?? grace)];
   };
   // The other probes only begin once the startup probe has passed.
-  const times = status.started
-    ? killTimes(livenessProbe, probes.liveness)
-    : killTimes(startupProbe, probes.startup);
+  const times = started
+    ? killTimes(livenessProbe, lastResultOf(container, 'liveness'))
+    : killTimes(startupProbe, lastResultOf(container, 'startup'));
   if (
-    status.started &&
-    !status.ready &&
+    started &&
+    !ready &&
     readinessProbe &&
-    (probes.readiness?.result ?? 'success') === 'success'
+    (lastResultOf(container, 'readiness') ?? 'success') === 'success'
   )
     times.push(maxSecondsFor(readinessProbe, readinessProbe.successThreshold ?? 1));
   // A probe that begins late has its first run at most one period after the startup probe's last.
-  const delay = status.started && startupProbe ? maxSecondsFor(startupProbe, 1) : 0;
+  const delay = started && startupProbe ? maxSecondsFor(startupProbe, 1) : 0;
   return [
     ...times.map((until) => ({ until: until + delay })),
-    ...(Number.isFinite(sleep) ? [{ until: sleep, isEnd: !isInit }] : []),
+    ...(Number.isFinite(sleep) ? [{ until: sleep, isEnd: !container.isInit }] : []),
   ];
 }
+
+export const lastResultOf = ({ probes }: ContainerHistory, probe: ProbeKind): string | undefined =>
+  probes.findLast(({ data }) => data.probe === probe)?.data.result;
 
 /** Returns the most seconds that a probe can take to complete `runs` runs. */
 const maxSecondsFor = (

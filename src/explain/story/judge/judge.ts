@@ -1,6 +1,9 @@
+import { objectKey } from '../../../engine/api/object.ts';
 import { locateInManifest } from '../../manifest/diagnosis.ts';
+import { findPodHistory } from '../../questions/pod-history.ts';
 import { withClue } from '../../why/causes/cause.ts';
 import { clue } from '../../why/causes/clue.ts';
+import { listFailures } from '../../why/causes/diagnose-run.ts';
 import type { DocumentOutcome } from '../outcome.ts';
 import { isReadyOrSucceeded } from '../read/family.ts';
 import { keepsRestarting } from '../settle.ts';
@@ -20,7 +23,11 @@ export async function judgeOutcome(
 ): Promise<StoryVerdict | undefined> {
   const { cluster, run, family, attempts, followed, mismatches } = outcome;
   const [pod] = family.pods;
-  const isHealthy = pod && isReadyOrSucceeded(pod.last) && !keepsRestarting(pod, run.since(cluster.now));
+  // A Pod also ends as Succeeded if the kubelet killed its container, and the program exited with 0.
+  const history = pod?.last.status?.phase === 'Succeeded' && findPodHistory(run.trace, objectKey(pod.last));
+  const hasFailed = history && listFailures(run.trace, history)[0]?.stage === 'failed';
+  const isHealthy =
+    pod && !hasFailed && isReadyOrSucceeded(pod.last) && !keepsRestarting(pod, run.since(cluster.now));
   const stuck = pod && (isHealthy ? judgeFailedRequest(outcome) : await judgeStuckPod(outcome, pod));
   const finding = pod ? stuck : judgeMissingPod(outcome, webhook);
   if (!finding) return undefined;

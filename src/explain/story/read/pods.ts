@@ -1,14 +1,14 @@
 /** What happened to a Pod, from the scheduler's choice to its containers. */
 
-import type { TraceEvent } from '#engine';
-import type { Container, Pod } from '../../../engine/api/generated/core-v1.ts';
-import { fullImageName } from '../../../engine/api/image-reference.ts';
+import type { Pod } from '../../../engine/api/generated/core-v1.ts';
 import { objectKey } from '../../../engine/api/object.ts';
 import { podTable } from '../../../engine/apiserver/resources/pods/pod-table.ts';
 import { isStandIn } from '../../../engine/containerd/images/image-programs.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
-import { sandboxOf } from '../../questions/containers.ts';
 import { columnsOf } from '../../questions/pod-columns.ts';
+import { readPodHistories } from '../../questions/pod-history.ts';
+import { type ContainerLife, readPodLife } from '../../questions/pod-life.ts';
+import { ofKind } from '../../questions/run.ts';
 import type { SchedulingCycle } from '../../questions/scheduling.ts';
 import type { StoryContainer, StoryPod } from '../story.ts';
 import type { RunIndex, StoredObject } from './run.ts';
@@ -25,11 +25,16 @@ export function readStoryPod(
   added: readonly string[],
 ): StoryPod {
   const { last: pod, first, versions } = stored;
-  const isAbout = ({ data }: { readonly data: { readonly pod: string } }): boolean =>
-    data.pod === objectKey(pod);
-  const sandboxCall = callsFor(run, pod, 'RunPodSandbox')[0];
-  const sandboxAnswer = answerTo(run, sandboxCall);
-  const { initContainers = [], containers, volumes = [], nodeName, hostNetwork = false } = pod.spec;
+  const history = readPodHistories(run.trace, true).find(
+    ({ last }) => last.metadata.uid === pod.metadata.uid,
+  );
+  const {
+    events,
+    sandboxes: [sandbox],
+    containers,
+  } = readPodLife(run.trace, objectKey(pod), history);
+  const { volumes = [], nodeName, hostNetwork = false } = pod.spec;
+  const mainCount = pod.spec.containers.length;
   return definedOnly({
     name: pod.metadata.name ?? '',
     namespace: pod.metadata.namespace ?? '',
@@ -37,37 +42,27 @@ export function readStoryPod(
     node: nodeName,
     decidedAt: run.timeOf(decision?.selected ?? decision?.failed),
     boundAt: versions.find(({ object }) => object.spec.nodeName)?.at,
-    heardAt: run.timeOf(run.ofKind('kubelet.pod').find(isAbout)),
+    heardAt: run.timeOf(ofKind(events, 'kubelet.pod')[0]),
     volumes: volumes.map(({ name, ...source }) =>
       definedOnly({
         name,
         type: Object.keys(source)[0] ?? '',
-        mountedAt: run.timeOf(
-          run.ofKind('volume.mounted').find((each) => isAbout(each) && each.data.volume === name),
-        ),
+        mountedAt: run.timeOf(ofKind(events, 'volume.mounted').find(({ data }) => data.volume === name)),
       }),
     ),
     sandbox: definedOnly({
-      askedAt: run.timeOf(sandboxCall),
-      cabledAt: run.timeOf(
-        run
-          .ofKind('cni.answered')
-          .findLast((each) => !each.data.error && run.causeOf(each, 'cri.called') === sandboxCall),
-      ),
-      readyAt: sandboxAnswer?.data.error ? undefined : run.timeOf(sandboxAnswer),
+      askedAt: run.timeOf(sandbox?.called),
+      cabledAt: run.timeOf(ofKind(sandbox?.events ?? [], 'cni.answered').findLast(({ data }) => !data.error)),
+      readyAt: sandbox?.answeredAt && !sandbox.answer?.error ? run.since(sandbox.answeredAt) : undefined,
     }),
     ip: versions.find(({ object }) => object.status?.podIP)?.object.status?.podIP,
     usesHostNetwork: hostNetwork,
     owner: pod.metadata.ownerReferences?.[0]?.kind,
-    containers: [...initContainers, ...containers].map(
+    containers: [...containers.slice(mainCount), ...containers.slice(0, mainCount)].map(
       (container): StoryContainer => ({
         ...readContainer(run, pod, container),
-        role: containers.includes(container)
-          ? 'main'
-          : container.restartPolicy === 'Always'
-            ? 'sidecar'
-            : 'init',
-        isReaders: added.includes(container.name),
+        role: containers.indexOf(container) < mainCount ? 'main' : container.isInit ? 'init' : 'sidecar',
+        isReaders: added.includes(container.spec.name),
       }),
     ),
     statuses: statusesOf(stored),
@@ -101,15 +96,9 @@ export function formatPodTable(pods: readonly StoredObject<Pod>[], now: Micros):
 function readContainer(
   run: RunIndex,
   pod: Pod,
-  container: Container,
+  { spec: container, states, probes, pulls }: ContainerLife,
 ): Omit<StoryContainer, 'role' | 'isReaders'> {
   const { name, image = '' } = container;
-  const isAbout = ({
-    data,
-  }: {
-    readonly data: { readonly pod: string; readonly container: string };
-  }): boolean => data.pod === objectKey(pod) && data.container === name;
-  const states = run.ofKind('container.state').filter(isAbout);
   const runs = states
     .filter(({ data }) => data.state === 'created')
     .slice(0, RUNS_MAX)
@@ -123,14 +112,13 @@ function readContainer(
         exitCode: became('exited')?.data.exitCode,
       });
     });
-  const probes = run.ofKind('probe.finished').filter(isAbout).slice(0, PROBES_MAX);
   return definedOnly({
     name,
     image,
     isStandIn: isStandIn(image),
-    pull: pullOf(run, pod, image),
+    pull: pullOf(run, pulls),
     runs,
-    probes: probes.map(({ at, data }) => ({
+    probes: probes.slice(0, PROBES_MAX).map(({ at, data }) => ({
       at: run.since(at),
       probe: data.probe,
       passed: data.result === 'success',
@@ -142,30 +130,18 @@ function readContainer(
   });
 }
 
-function pullOf(run: RunIndex, pod: Pod, image: string): StoryContainer['pull'] {
-  const call = callsFor(run, pod, 'PullImage').find(
-    ({ data }) =>
-      fullImageName((data.request as { image?: { image: string } }).image?.image ?? '') ===
-      fullImageName(image),
-  );
-  const answer = answerTo(run, call);
-  if (!call || !answer) return undefined;
-  const layers = run.ofKind('layer.unpacked').filter((layer) => run.causeOf(layer, 'cri.called') === call);
+function pullOf(run: RunIndex, [pull]: ContainerLife['pulls']): StoryContainer['pull'] {
+  if (!pull?.answeredAt) return undefined;
   return {
-    from: run.since(call.at),
-    to: run.since(answer.at),
-    failed: answer.data.error !== undefined,
-    layers: layers.map(({ at, data }) => ({ bytes: data.bytes, at: run.since(at) })),
+    from: run.since(pull.called.at),
+    to: run.since(pull.answeredAt),
+    failed: pull.answer?.error !== undefined,
+    layers: ofKind(pull.events, 'layer.unpacked').map(({ at, data }) => ({
+      bytes: data.bytes,
+      at: run.since(at),
+    })),
   };
 }
-
-const callsFor = (run: RunIndex, pod: Pod, method: string): TraceEvent<'cri.called'>[] =>
-  run
-    .ofKind('cri.called')
-    .filter(({ data }) => data.method === method && sandboxOf(data)?.uid === pod.metadata.uid);
-
-const answerTo = (run: RunIndex, call: TraceEvent | undefined): TraceEvent<'cri.answered'> | undefined =>
-  call && run.ofKind('cri.answered').find(({ cause }) => cause === call.id);
 
 type Defined<T> = { [K in keyof T as undefined extends T[K] ? never : K]: T[K] } & {
   [K in keyof T as undefined extends T[K] ? K : never]?: Exclude<T[K], undefined>;

@@ -31,6 +31,11 @@ export function describeWait(
         `The scheduler can't place ${name}, because its preferred node affinity has an invalid value.`,
         'Invalid value in a preferred node affinity',
       ];
+    case 'plugin failed':
+      return [
+        `The scheduler can't place ${name}, because its plugin ${code(wait.plugin)} failed.`,
+        'A scheduler plugin failed',
+      ];
     case 'unseen':
       return [`No scheduler seems to have looked at ${name}.`, unseen];
     case 'no nodes exported':
@@ -90,6 +95,10 @@ function describeRemark(
     case 'invalid preference':
       return [
         'The API server accepts this value, but the scheduler fails on it whenever more than one node fits the Pod. Use a valid label value. `Gt` and `Lt` need a whole number without a sign or a unit.',
+      ];
+    case 'plugin failed':
+      return [
+        'An error in a plugin ends the whole attempt, even if a node fits. The scheduler keeps retrying.',
       ];
     case 'no condition':
       return [

@@ -44,6 +44,8 @@ export const stages = {
 
 export type PodStage = keyof typeof stages;
 
+export type ProbeKind = 'startup' | 'liveness' | 'readiness';
+
 export interface Diagnosis {
   readonly stage: PodStage;
   readonly clue?: Clue | undefined;
@@ -51,8 +53,20 @@ export interface Diagnosis {
   readonly quote?: string | undefined;
   readonly container?: string | undefined;
   readonly isInit?: boolean;
-  readonly exit?: Pick<ContainerStateTerminated, 'reason' | 'exitCode'> | undefined;
+  readonly exit?: Pick<ContainerStateTerminated, 'reason' | 'exitCode' | 'message'> | undefined;
   readonly restarts?: number;
+  /** How the previous run ended, for a restarted container that's running but not ready. */
+  readonly previous?: Diagnosis | undefined;
 }
+
+/** Returns the probe that got a container killed, or that keeps it from being ready. */
+export function probeOf({ stage, clue }: { stage: string; clue?: Clue | undefined }): ProbeKind | undefined {
+  const text = clue?.kind === 'killed by probe' ? clue.field : stage;
+  return (['startup', 'liveness', 'readiness'] as const).find((probe) => text?.startsWith(probe));
+}
+
+/** Whether the kubelet killed a container for a failed probe or hook. Its exit code then says nothing. */
+export const wasKilled = ({ clue }: Pick<Diagnosis, 'clue'>): boolean =>
+  clue?.kind === 'killed by probe' || clue?.kind === 'hook failed';
 
 export const stepOf = (stage: PodStage | undefined): AnswerStep | 0 => (stage ? stages[stage][0] : 0);

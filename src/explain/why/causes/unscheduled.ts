@@ -12,6 +12,7 @@ export type SchedulingWait =
   | { kind: 'gated' | 'other scheduler' | 'invalid preference' }
   | { kind: 'no fit'; nodeCount: number | undefined; reasons: readonly string[] }
   | { kind: 'no nodes' }
+  | { kind: 'plugin failed'; plugin: string }
   | { kind: 'refused'; reasons: readonly string[] }
   | { kind: 'fits' | 'fits now'; nodes: readonly string[] };
 
@@ -19,7 +20,7 @@ export type Scaling = 'scaling up' | 'node picked' | 'no scale-up' | 'scale-up f
 
 /** An extra note in a Pod's diagnosis. `quote` is the cluster's own message, if there is one. */
 export type Remark = { quote?: string | undefined; clue?: Clue } & (
-  | { kind: Scaling }
+  | { kind: Scaling | 'plugin failed' }
   | { kind: 'no condition' | 'scheduler name' | 'scheduler down' | 'unknown scheduler' | 'gates' }
   | { kind: 'tied to a node' | 'needs its volume' | 'no usual fix' | 'disagreement' | 'invalid preference' }
   // `surplus` is the sum of the message's per-reason node counts, minus its total number of nodes.

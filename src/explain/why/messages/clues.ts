@@ -9,6 +9,9 @@ import { FULL_QUOTA } from './refusals.ts';
 /** A pattern for each kind of clue. The first one that matches wins. */
 type Patterns = Partial<Record<ClueKind, RegExp>>;
 
+/** Matches runc's error for a memory limit that's too low to even create a container. */
+export const INIT_OUT_OF_MEMORY = /container init was OOM-killed[^:"]*/;
+
 const kubeletMessages: Patterns = {
   'no object': /(?<object>configmap|secret)s? "(?<name>.+?)" not found/i,
   'no key':
@@ -16,6 +19,7 @@ const kubeletMessages: Patterns = {
   'no host path': /hostPath type check failed: (?<value>\S+)/,
   'removed volume': /no longer supports (?<value>\w+) volumes/,
   'hook failed': /PostStartHook/,
+  'out of memory': INIT_OUT_OF_MEMORY,
   'attached elsewhere':
     /(?:Multi-Attach error|Waiting for detach)(?:.*used by (?<object>pod)\(s\) (?<name>[\w.-]+))?/,
   'mount failed': /^MountVolume.* for volume "(?<value>.+?)"/,

@@ -45,6 +45,10 @@ export const refusalOf = (reason = ''): RefusalKind =>
 export const insufficientResources = (reasons: readonly string[]): string[] =>
   reasons.flatMap((reason) => /^Insufficient (.+)/.exec(reason)?.[1] ?? []);
 
+/** Returns the plugin that a scheduler's error names, as in `running "Yours" filter plugin: …`. */
+export const failedPluginIn = (message = ''): string | undefined =>
+  /^running [^"]*"(.+?)"/.exec(message)?.[1];
+
 /** The taint that a reason names, as `key` or `key=value`. */
 export const taintIn = (reason = ''): string | undefined =>
   /taint \{(.*?): (.*?)\}/.exec(reason)?.slice(1).filter(Boolean).join('=');

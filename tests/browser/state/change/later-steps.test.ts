@@ -1,21 +1,12 @@
 /** Tests the row that lists the later steps that an edit affects, and what their pictures highlight. */
-import { h } from 'preact';
-import { renderToString } from 'preact-render-to-string';
 import { describe, expect, test } from 'vitest';
-import { createClock } from '../../../../src/browser/pictures/clock/clock.ts';
-import { lastCaptionOf } from '../../../../src/browser/pictures/close-ups/answer.ts';
-import { HEIGHT, WIDE } from '../../../../src/browser/pictures/close-ups/close-up.ts';
-import { buildFocusedScene } from '../../../../src/browser/pictures/close-ups/focused-scene.ts';
-import { stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
-import { Drawing } from '../../../../src/browser/pictures/close-ups/stage.tsx';
 import { read as readRestarts } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
 import { compareLives, pickUnfolded } from '../../../../src/browser/state/change/later-steps/edit-summary.ts';
 import type { FollowedEdit } from '../../../../src/browser/state/run/edit-follower.ts';
-import { closeUpOf } from '../../../../src/build/book/still-close-up.ts';
-import { followEdit, inWebhook, stepAt, suggestedEditsOf, type TextEdit } from './follow-edit.ts';
+import { drawStep, followEdit, inWebhook, suggestedEditsOf, type TextEdit } from './follow-edit.ts';
 
 const STILL_RUNS = 'nginx still runs on node-1.';
-const CANT_START = 'nginx can’t start on node-1.';
+const NO_IMAGE = 'can’t start: its node can’t get the image';
 const LIMITS = "nginx.resources = { limits: { cpu: '1500m', memory: '64Mi' } }";
 const SIDECAR = "spec.containers.push({ name: 'cache', image: 'redis' })";
 const DROP_ALL = "nginx.securityContext = { capabilities: { drop: ['ALL'] } }";
@@ -32,22 +23,6 @@ const rowOf = ({ verdict, later }: FollowedEdit): string[] => [
   verdict,
   ...later.map(({ step, lastStep, title }) => `${step}${lastStep > step ? `-${lastStep}` : ''}: ${title}`),
 ];
-
-async function drawStep({ later, edited: { life } }: FollowedEdit, step: number) {
-  const closeUp = await closeUpOf(stepAt(step).name);
-  const scene = buildFocusedScene(
-    closeUp,
-    life.run,
-    life.key,
-    later.find((each) => each.step === step) ?? {},
-  );
-  const clock = createClock(stopsOf(closeUp, scene));
-  const html = scene.facts
-    ? renderToString(h(Drawing, { closeUp, scene, clock, width: WIDE, height: HEIGHT }))
-    : '';
-  const outlined = [...html.matchAll(/data-outlines="(.*?)"/g)].map(([, name]) => name);
-  return { html, outlined, caption: scene.stopped ?? lastCaptionOf(closeUp, scene) };
-}
 
 async function expectRow(edit: FollowedEdit, row: readonly string[]): Promise<void> {
   expect(rowOf(edit)).toEqual(row);
@@ -74,44 +49,81 @@ describe('adding a line to step 7’s webhook lists the later steps whose result
       ['nginx now runs on node-3.', '13-15: The scheduler is skipped', '18: It gets an address on node-3'],
     ],
     ['spec.hostNetwork = true', [STILL_RUNS, '18: It uses the node’s address']],
-    ["nginx.resources = { requests: { cpu: '64' } }", ['nginx gets no node.', '13: No node fits']],
-    ["nginx.image = 'ngnix'", [CANT_START, '19: The pull fails']],
-    ['spec.securityContext = { runAsNonRoot: true }', [CANT_START, '20: The kubelet refuses']],
+    [
+      "nginx.resources = { requests: { cpu: '64' } }",
+      ["nginx gets no node: 3 nodes don't have enough CPU.", '13: No node fits'],
+    ],
+    ["nginx.image = 'ngnix'", [`nginx ${NO_IMAGE} ngnix.`, '19: The pull fails']],
+    [
+      'spec.securityContext = { runAsNonRoot: true }',
+      [
+        'nginx can’t start: the Pod forbids root, and the container would run as root.',
+        '20: The kubelet refuses',
+      ],
+    ],
     [
       DROP_ALL,
       [
-        'nginx keeps crashing on node-1.',
+        'nginx crashes with the error “Operation not permitted”.',
         '21: It starts without privileges, and exits',
         '22: nginx keeps crashing',
       ],
     ],
-    [PROBE, ['nginx keeps restarting on node-1.', '22: The probe keeps restarting nginx']],
+    [PROBE, ['nginx is killed by its liveness probe.', '22: The probe keeps restarting nginx']],
   ])('%s', async (line, row) => expectRow(await follow(7, inWebhook(line)), row));
 
   test.each([
-    ["metadata.name = 'web'", ['web runs on node-1.']],
-    ["nginx.name = 'Bad'", ['nginx is rejected.', '8: The Pod is invalid']],
+    ["metadata.name = 'web'", ['web runs on node-1.', '17: It gets a different hostname']],
+    [
+      "nginx.name = 'Bad'",
+      [
+        'nginx is rejected. The Pod is invalid: spec.containers[0].name: Invalid value: "Bad".',
+        '8: The Pod is invalid',
+      ],
+    ],
     [
       "spec.nodeName = 'node-9'",
-      ['nginx never starts.', '13-15: The scheduler is skipped', '16: There’s no node-9'],
+      [
+        'nginx stays Pending: there’s no node called node-9.',
+        '13-15: The scheduler is skipped',
+        '16: There’s no node-9',
+      ],
     ],
-    ["spec.schedulerName = 'mine'", ['nginx gets no node.', '13: No scheduler takes it']],
+    [
+      "spec.schedulerName = 'mine'",
+      [
+        'nginx gets no node: the scheduler that it names, mine, hasn’t looked at it.',
+        '13: No scheduler takes it',
+      ],
+    ],
     [
       `${NODE_NAME}; nginx.resources = { requests: { cpu: '64' } }`,
-      ['nginx is rejected by node-3.', '13-15: The scheduler is skipped', '16: node-3 rejects it'],
+      [
+        "nginx has failed: the node doesn't have enough cpu left.",
+        '13-15: The scheduler is skipped',
+        '16: node-3 rejects it',
+      ],
     ],
     [
       "nginx.resources = { limits: { 'nvidia.com/gpu': 1 } }",
-      ['nginx gets no node.', '8: The limit becomes a request', '13: No node fits'],
+      [
+        "nginx gets no node: 3 nodes don't have enough nvidia.com/gpu.",
+        '8: The limit becomes a request',
+        '13: No node fits',
+      ],
     ],
     [
       "nginx.resources = { limits: { memory: '1Mi' } }",
-      [CANT_START, '8: The limit becomes a request', '17: The sandbox fails'],
+      [
+        'nginx can’t start: its memory limit is too low.',
+        '8: The limit becomes a request',
+        '17: The sandbox fails',
+      ],
     ],
     [
       "nginx.resources = { limits: { memory: '4Mi' } }",
       [
-        'nginx keeps crashing on node-1.',
+        'nginx runs out of memory, and is killed.',
         '8: The limit becomes a request',
         '21: It runs out of memory',
         '22: nginx keeps crashing',
@@ -120,14 +132,14 @@ describe('adding a line to step 7’s webhook lists the later steps whose result
     [
       "spec.volumes.push({ name: 'empty' }); nginx.volumeMounts.push({ name: 'empty', mountPath: '/etc/nginx' })",
       [
-        'nginx keeps crashing on node-1.',
+        'nginx crashes with the error “No such file or directory”.',
         '16: A volume is added',
         '20: The container gets a volume',
         '21: nginx exits at once',
         '22: nginx keeps crashing',
       ],
     ],
-    ["nginx.image = 'NGINX'", [CANT_START, '19: The image’s name is invalid']],
+    ["nginx.image = 'NGINX'", [`nginx ${NO_IMAGE} NGINX.`, '19: The image’s name is invalid']],
     [
       "nginx.image = 'team/shop'",
       ['Your Pod runs a made-up image on node-1.', '19: A different image is pulled'],
@@ -139,16 +151,23 @@ describe('adding a line to step 7’s webhook lists the later steps whose result
     ["spec.hostname = 'shop'", [STILL_RUNS, '17: It gets a different hostname']],
     [
       "spec.volumes.push({ name: 'data', persistentVolumeClaim: { claimName: 'none' } })",
-      ['nginx gets no node.', '13: No node fits'],
+      ['nginx gets no node: persistentvolumeclaim "none" not found.', '13: No node fits'],
     ],
-    ["nginx.command = ['nope']", [CANT_START, '20: Its command is replaced', '21: The process can’t start']],
+    [
+      "nginx.command = ['nope']",
+      [
+        'nginx can’t start: the image has no program nope.',
+        '20: Its command is replaced',
+        '21: The process can’t start',
+      ],
+    ],
     [
       "nginx.lifecycle = { postStart: { exec: { command: ['false'] } } }",
-      ['nginx keeps restarting on node-1.', '22: nginx keeps restarting'],
+      ['nginx is killed by its postStart hook.', '22: The hook keeps restarting nginx'],
     ],
     [
       'nginx.readinessProbe = { httpGet: { port: 81 } }',
-      ['nginx runs on node-1, but isn’t ready.', '22: The probe fails', '23: It isn’t ready'],
+      ['nginx isn’t ready: its readiness probe fails.', '22: The probe fails', '23: It isn’t ready'],
     ],
     [
       'nginx.livenessProbe = { httpGet: { port: 81 }, initialDelaySeconds: 3600 }',
@@ -156,7 +175,7 @@ describe('adding a line to step 7’s webhook lists the later steps whose result
     ],
     [
       "spec.containers.push({ name: 'log', image: 'ngnix' })",
-      ['The container log can’t start on node-1.', '19: The pull fails'],
+      [`The container log ${NO_IMAGE} ngnix.`, '19: The pull fails'],
     ],
   ])('%s', { tags: ['slow'] }, async (line, row) => expectRow(await follow(7, inWebhook(line)), row));
 });
@@ -177,9 +196,13 @@ test.each<[number, TextEdit, string[]]>([
     ],
   ],
   [3, ['new Cluster()', 'new Cluster({ nodes: 1 })'], [STILL_RUNS, '13: It has fewer nodes to go to']],
-  [4, ['web --image nginx', 'web --image ngnix'], ['web can’t start on node-1.', '19: The pull fails']],
-  [5, ['O=system:masters', 'O=dev'], ['nginx is rejected.', '6: The request isn’t allowed']],
-  [13, ['image: nginx', 'image: ngnix'], [CANT_START, '19: The pull fails']],
+  [4, ['web --image nginx', 'web --image ngnix'], [`web ${NO_IMAGE} ngnix.`, '19: The pull fails']],
+  [
+    5,
+    ['O=system:masters', 'O=dev'],
+    ["nginx is rejected. You aren't allowed to create Pods.", '6: The request isn’t allowed'],
+  ],
+  [13, ['image: nginx', 'image: ngnix'], [`nginx ${NO_IMAGE} ngnix.`, '19: The pull fails']],
 ])(
   'followEdit finds later effects of an edit on step %i, even after the step’s program has ended',
   async (step, edit, row) => expectRow(await follow(step, edit), row),
@@ -200,7 +223,7 @@ test('a later picture only outlines what the edit caused, and has captions that 
 test('a delayed probe makes both the edited and the original run last longer', async () => {
   const edit = await follow(7, inWebhook(`${PROBE}; nginx.livenessProbe.initialDelaySeconds = 200`));
   const { verdict, edited, original } = edit;
-  expect(verdict).toBe('nginx keeps restarting on node-1.');
+  expect(verdict).toBe('nginx is killed by its liveness probe.');
   expect((await drawStep(edit, 22)).caption).toContain('The liveness probe got nginx restarted');
   expect([edited, original].map(({ life }) => life.run.outcome.minutes)).toEqual([4, 4]);
 });
@@ -230,9 +253,9 @@ test('a collapsed list keeps the step where the Pod stops, and the selected step
 
 test('followEdit says so if the Pod doesn’t get past the edited step', async () => {
   expect(await follow(9, ...suggestedEditsOf(9))).toMatchObject({
-    verdict: 'nginx is rejected.',
+    verdict: 'nginx is rejected by no-privileged: No nginx here.',
     later: [],
-    emptyNote: 'It doesn’t get past this step.',
+    notes: ['It doesn’t get past this step.'],
   });
 });
 
@@ -252,7 +275,8 @@ test.each(Array.from({ length: 22 }, (_, index) => index + 1))(
       verdict: STILL_RUNS,
       here: undefined,
       later: [],
-      emptyNote: 'We saw no difference in the later steps.',
+      earlier: [],
+      notes: ['We saw no difference in the later steps.'],
     });
   },
 );

@@ -35,7 +35,8 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: (facts, { kind }) => kind === 'no node' || (kind === 'ignored' && namesMissingNode(facts)),
+  showsFailure: (facts, { stage }) =>
+    stage === 'unscheduled' || (stage === 'no node' && namesMissingNode(facts)),
   reason: (facts) => (milestonesOf(facts).at(-1)?.attempt.isNodeMissing ? [MISSING_NODE_OUTCOME] : undefined),
   skipped: describeSkippedScheduling,
   ground: 'scheduler',

@@ -26,7 +26,7 @@ export const closeUp: CloseUp<Facts> = {
   stops,
   findStopEvents,
   showsFailure: ({ isNodeUnknown, isKubeletStopped, exitCode }, failure) =>
-    failure.kind === 'ignored'
+    ['unseen', 'no node', 'unreported'].includes(failure.stage)
       ? isNodeUnknown || isKubeletStopped
       : exitCode !== undefined && isPlainExit(failure),
   ground: 'quiet',

@@ -27,7 +27,7 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: (_, { kind }) => kind === 'no image',
+  showsFailure: (_, { stage }) => stage === 'not pulled',
   reason: ({ isMadeUp }) =>
     isMadeUp ? ['Our simulated registry accepts most names, so a real pull might fail.'] : undefined,
   ground: 'land',

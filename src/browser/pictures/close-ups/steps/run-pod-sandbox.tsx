@@ -17,7 +17,7 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: ({ previous }, { kind }) => kind === 'exited' && previous !== undefined,
+  showsFailure: ({ previous }, { exit }) => exit !== undefined && previous !== undefined,
   ground: 'land',
   canBeTall: true,
   description:

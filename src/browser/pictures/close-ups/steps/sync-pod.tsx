@@ -26,8 +26,8 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: ({ mountError, isHeard }, { kind }) =>
-    mountError !== undefined || !isHeard || kind === 'no image',
+  showsFailure: ({ mountError, isHeard }, { stage }) =>
+    mountError !== undefined || !isHeard || stage === 'not pulled',
   reason: describeLongestPhase,
   ground: 'land',
   canBeTall: true,

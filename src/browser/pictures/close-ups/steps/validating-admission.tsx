@@ -31,7 +31,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   ...onePod,
   ...withTable(onePod, judge),
   settings,
-  showsFailure: (facts, { kind }) => kind === 'rejected' && !facts.table && facts.gates.some(isClosed),
+  showsFailure: (facts, { stage }) => stage === 'rejected' && !facts.table && facts.gates.some(isClosed),
   Controls: () => (
     <>
       <Switch setting="sendsRisky" label="send risky" />

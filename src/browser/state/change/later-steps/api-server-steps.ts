@@ -1,10 +1,12 @@
-/** Compares what the API server did with the Pod in an edited run and in the original (steps 5 to 10). */
-import type { Pod } from '#engine';
+/** Compares what the API server did with the Pod in an edited run and in the original (steps 5 to 11). */
+import type { Pod, TraceEvent } from '#engine';
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import { type GateName, gatesOf } from '../../../../explain/questions/requests.ts';
 import { ofKind } from '../../../../explain/questions/run.ts';
 import { formatList } from '../../../../explain/words.ts';
 import { describeApiError } from '../../../base/words/describe-api-error.ts';
+import { changesIn, describeChange, type PodChange, sortReaderChangesFirst } from '../pod-changes.ts';
+import { clipMessage } from '../sentence.ts';
 import { except, quoteError, type StepComparison, type StepDifference } from './difference.ts';
 
 function describeRejection(
@@ -23,7 +25,7 @@ function describeRejection(
     summary: `${isAboutAccount ? 'The ServiceAccount ' : ''}${error}.`,
     // `describeApiError` leaves out a long reason, and then only has the status code.
     detail: error.endsWith(`answers ${status}`) ? quoteError(message) : undefined,
-    verdict: `${name} is rejected.`,
+    isFailure: true,
     outlined: ['error', 'decision'],
     position: response.id,
   };
@@ -63,9 +65,52 @@ export const compareAuthorization: StepComparison = (edited, original) => {
 const mutatorsOf = ({ request }: PodLife): string[] =>
   ofKind(request, 'admission.mutated').map(({ data }) => data.hook ?? data.plugin);
 
+const hookEditsOf = ({ request }: PodLife): TraceEvent<'admission.mutated'>[] =>
+  ofKind(request, 'admission.mutated').filter(({ data }) => data.hook);
+
+/** Names a change in a few words, such as "adds limits" or "sets image". */
+function formatChangeTitle({ verb, noun, name }: PodChange, changes: readonly PodChange[]): string {
+  if (!noun && (verb === 'added' || verb === 'set')) return `sets ${name}`;
+  const action = verb === 'added' ? 'adds' : verb === 'removed' ? 'removes' : 'changes';
+  if (!noun || noun === 'capability') return `${action} ${name}`;
+  const isOne = changes.filter((each) => each.noun === noun).length === 1;
+  return `${action} ${isOne ? `${/^[ai]/.test(noun) ? 'an' : 'a'} ${noun}` : `${noun}s`}`;
+}
+
+/** Reports what the reader's webhooks and policies do to the Pod, unless they do that in the original, too. */
+const compareHooks: StepComparison = (edited, original) => {
+  const edits = hookEditsOf(edited);
+  const before = changesIn(hookEditsOf(original)).map(describeChange);
+  const changes = sortReaderChangesFirst(changesIn(edits)).filter(
+    (each) => !before.includes(describeChange(each)),
+  );
+  if (changes[0]) {
+    const who = edits.every(({ data }) => data.binding) ? 'Your policy' : 'Your webhook';
+    return {
+      title: `${who} ${formatChangeTitle(changes[0], changes)}`,
+      summary: clipMessage(`${who} ${formatList(changes.map(describeChange), 'and', 2)}`),
+      outlined: edits.map(({ data }) => data.hook ?? ''),
+      isFromRule: true,
+    };
+  }
+  const failed = ofKind(edited.request, 'admission.failed').find(
+    ({ data }) => data.ignored && data.plugin.startsWith('Mutating'),
+  )?.data;
+  return (
+    failed && {
+      title: 'A failure is ignored',
+      summary: `${failed.hook} fails, so ${edited.name} goes on without its changes.`,
+      outlined: [failed.hook ?? ''],
+      isFromRule: true,
+    }
+  );
+};
+
 export const compareMutation: StepComparison = (edited, original) => {
   if (ofKind(edited.request, 'object.validated').length === 0)
     return describeRejection(edited, 'mutation', 'The Pod is rejected');
+  const fromHooks = compareHooks(edited, original);
+  if (fromHooks) return fromHooks;
   const [added] = except(mutatorsOf(edited), mutatorsOf(original));
   const [idle] = except(mutatorsOf(original), mutatorsOf(edited));
   const mutator = added ?? idle;
@@ -129,8 +174,45 @@ const isStoppedByPolicy = ({ request }: PodLife): boolean =>
   (ofKind(request, 'response.sent')[0]?.data.status ?? 500) < 500 ||
   ofKind(request, 'admission.failed').length > 0;
 
-export const comparePolicies: StepComparison = (edited) =>
-  isStoppedByPolicy(edited) ? describeRejection(edited, 'policy', 'A rule rejects the Pod') : undefined;
+/** What a policy does if it objects to a Pod, but lets it through. */
+const lenientActions: Readonly<Record<string, string>> = {
+  warned: 'warns',
+  audited: 'audits',
+  ignored: 'fails',
+};
+
+export const comparePolicies: StepComparison = (edited, original) => {
+  const rejection =
+    isStoppedByPolicy(edited) && describeRejection(edited, 'policy', 'A rule rejects the Pod');
+  if (rejection) return rejection;
+  const [objection, before] = [edited, original].map(
+    ({ request }) =>
+      ofKind(request, 'policy.evaluated').find(({ data }) => lenientActions[data.result])?.data,
+  );
+  if (!objection || objection.result === before?.result) return undefined;
+  const title = `Your policy ${lenientActions[objection.result]}`;
+  return {
+    title,
+    summary: `${title}, but lets ${edited.name} through.`,
+    outlined: [objection.policy],
+    isFromRule: true,
+  };
+};
+
+const warningsOf = ({ request }: PodLife): readonly string[] =>
+  ofKind(request, 'response.sent')[0]?.data.warnings ?? [];
+
+export const compareResponses: StepComparison = (edited, original) => {
+  const [warning, ...others] = except(warningsOf(edited), warningsOf(original));
+  if (!warning) return undefined;
+  const warnings = others.length > 0 ? `${others.length + 1} warnings` : 'a warning';
+  return {
+    title: `The answer has ${warnings}`,
+    summary: `The API server creates ${edited.name}, but answers with ${warnings}.`,
+    detail: `It says: ${clipMessage(warning.replace(/^Validation failed for .*?': /, ''))}`,
+    outlined: ['warning'],
+  };
+};
 
 export const compareStorage: StepComparison = ({ first, name, request }) => {
   if (first) return undefined;
@@ -139,7 +221,7 @@ export const compareStorage: StepComparison = ({ first, name, request }) => {
     title: 'The Pod isn’t stored',
     summary: `${name} isn’t written to the cluster’s database.`,
     detail: status === 201 ? 'The request is only a dry run.' : quoteError(message),
-    verdict: `${name} isn’t stored.`,
+    isFailure: true,
     outlined: ['error'],
   };
 };

@@ -7,8 +7,6 @@ import { truncateLine } from '../output-changes.ts';
 import { lowerFirst } from '../sentence.ts';
 import { byContainer, except, type StepComparison, type StepDifference } from './difference.ts';
 
-const MADE_UP_IMAGE_NOTE = 'We don’t know this image, so we made up its contents.';
-
 /** The texts for an image that the kubelet doesn't even try to pull, by the kubelet's reason. */
 const imageFailures: Readonly<Record<string, Pick<StepDifference, 'title' | 'detail'>>> = {
   InvalidImageName: { title: 'The image’s name is invalid' },
@@ -18,7 +16,7 @@ const imageFailures: Readonly<Record<string, Pick<StepDifference, 'title' | 'det
 const hasDownloaded = ({ pulls }: ContainerLife): boolean =>
   pulls.some(({ events }) => ofKind(events, 'layer.unpacked').length > 0);
 
-const imageOf = ({ spec }: ContainerLife): string => (spec.image ?? '').replace(/:latest$/, '');
+export const imageOf = ({ spec }: ContainerLife): string => (spec.image ?? '').replace(/:latest$/, '');
 
 export const compareImages: StepComparison = byContainer((edited, original, { node, containers }) => {
   const { label, pulls, created, failure } = edited;
@@ -27,11 +25,10 @@ export const compareImages: StepComparison = byContainer((edited, original, { no
     return {
       ...(imageFailures[failure.reason] ?? { title: 'The pull fails' }),
       summary: `${node} can’t download the image ${image}.`,
-      verdict: `${label} can’t start on ${node}.`,
+      isFailure: true,
       outlined: ['error'],
     };
   if (pulls.length === 0 && !created) return undefined;
-  const detail = hasMadeUpImage(edited) ? MADE_UP_IMAGE_NOTE : undefined;
   const verb = hasDownloaded(edited) ? 'downloads' : 'uses';
   const pastTense = hasDownloaded(edited) ? 'pulled' : 'used';
   if (!original) {
@@ -39,7 +36,6 @@ export const compareImages: StepComparison = byContainer((edited, original, { no
     return {
       title: `A second image is ${pastTense}`,
       summary: `${node} also ${verb} the image ${image}, for ${lowerFirst(label)}.`,
-      detail,
       outlined: ['name'],
     };
   }
@@ -47,7 +43,8 @@ export const compareImages: StepComparison = byContainer((edited, original, { no
     return {
       title: `A different image is ${pastTense}`,
       summary: `${node} ${verb} the image ${image} instead of ${imageOf(original)}.`,
-      detail,
+      // An image brings its own command, folder and volumes.
+      covers: [/^. process\.(args|cwd)|^. mounts: .*containerd.*\/volumes\//],
       outlined: ['name'],
     };
   const isDownloaded = hasDownloaded(edited);
@@ -66,7 +63,7 @@ const variablesOf = ({ config }: ContainerLife): string[] =>
   config?.envs?.map(({ key, value = '' }) => `${key}=${value}`) ?? [];
 
 const mountsOf = ({ spec }: ContainerLife): string[] =>
-  spec.volumeMounts?.map(({ mountPath }) => mountPath) ?? [];
+  spec.volumeMounts?.map(({ mountPath }) => mountPath.replace(/(?<=.)\/$/, '')) ?? [];
 
 export const compareConfigs: StepComparison = byContainer((edited, original, { node }) => {
   const { label, spec, created, failure } = edited;
@@ -75,7 +72,7 @@ export const compareConfigs: StepComparison = byContainer((edited, original, { n
     return {
       title: isKubelet ? 'The kubelet refuses' : 'No container is created',
       summary: `${isKubelet ? `The kubelet, which starts the Pods on ${node}, refuses to` : `${node} can’t`} create the container ${spec.name}.`,
-      verdict: `${label} can’t start on ${node}.`,
+      isFailure: true,
       outlined: ['error'],
     };
   }
@@ -95,13 +92,15 @@ export const compareConfigs: StepComparison = byContainer((edited, original, { n
     return {
       title: 'Its command is replaced',
       summary: `The container gets ${isFromImage ? 'its image’s' : 'the'} command line “${truncateLine(commandLineOf(edited))}”.`,
-      detail: hasMadeUpImage(edited) ? MADE_UP_IMAGE_NOTE : variablesSentence,
+      detail: variablesSentence,
+      covers: [/^. process\.args/, '+ process.env'],
       outlined: variablesSentence ? ['command', 'extras'] : ['command'],
     };
   if (variablesSentence)
     return {
       title: `The container gets ${variables.length > 1 ? `${variables.length} variables` : variables[0]}`,
       summary: variablesSentence,
+      covers: ['+ process.env'],
       outlined: ['extras'],
     };
   const [added] = except(mountsOf(edited), mountsOf(original));
@@ -110,6 +109,7 @@ export const compareConfigs: StepComparison = byContainer((edited, original, { n
     return {
       title: `The container ${added ? 'gets' : 'loses'} a volume`,
       summary: `The container ${added ? 'gets a' : 'has no'} volume at ${added ?? removed}.`,
+      covers: [`mounts: ${added ?? removed} `, ` ${added ?? removed}: `],
       outlined: ['extras'],
     };
   const folder = edited.oci?.process.cwd;
@@ -117,6 +117,7 @@ export const compareConfigs: StepComparison = byContainer((edited, original, { n
   return {
     title: 'It starts in another folder',
     summary: `${label} starts in ${folder}.`,
+    covers: ['process.cwd'],
     outlined: ['extras'],
   };
 });

@@ -22,8 +22,14 @@ export interface StepDifference extends PictureFocus {
   readonly summary: string;
   /** A second sentence, with the original's result, or a reason that the trace shows. */
   readonly detail?: string | undefined;
-  /** How the Pod ends up, if it fails in this step. */
-  readonly verdict?: string | undefined;
+  /** Whether the Pod fails in this step. */
+  readonly isFailure?: boolean;
+  /** Matches the changed lines that these texts account for, such as `+ process.cwd: /tmp` (see products.ts). */
+  readonly covers?: readonly (RegExp | string)[];
+  /** The other lines that differ in what the step produced. They're shown below its picture. */
+  readonly excerpt?: readonly string[];
+  /** Whether one of the reader's rules made this difference. Its button is never folded away. */
+  readonly isFromRule?: boolean;
   /** The last step of a difference that covers several. */
   readonly lastStep?: number;
   /** Whether this only repeats an earlier step's result. If so, it's only listed if nothing else is. */
@@ -43,22 +49,29 @@ export type ContainerComparison = (
   life: PodLife,
 ) => StepDifference | undefined;
 
+/** Pairs each container with the original one of the same name, or else by position if all were renamed. */
+export function pairContainers(
+  edited: PodLife,
+  original: PodLife,
+): [ContainerLife, ContainerLife | undefined][] {
+  const namesakeOf = ({ spec }: ContainerLife): ContainerLife | undefined =>
+    original.containers.find((each) => each.spec.name === spec.name);
+  const isRenamed = !edited.containers.some(namesakeOf);
+  return edited.containers.map((each, index) => [
+    each,
+    isRenamed ? original.containers[index] : namesakeOf(each),
+  ]);
+}
+
 /** Compares each container, and returns the first failure, or else the first difference. */
 export const byContainer =
   (compare: ContainerComparison): StepComparison =>
   (edited, original) => {
-    const namesakeOf = ({ spec }: ContainerLife): ContainerLife | undefined =>
-      original.containers.find((each) => each.spec.name === spec.name);
-    const isRenamed = !edited.containers.some(namesakeOf);
-    const differences = edited.containers.flatMap((container, index) => {
-      const difference = compare(
-        container,
-        isRenamed ? original.containers[index] : namesakeOf(container),
-        edited,
-      );
+    const differences = pairContainers(edited, original).flatMap(([container, before]) => {
+      const difference = compare(container, before, edited);
       return difference ? { ...difference, container: container.spec.name } : [];
     });
-    return differences.find(({ verdict }) => verdict) ?? differences[0];
+    return differences.find(({ isFailure }) => isFailure) ?? differences[0];
   };
 
 /** Returns the items that `others` doesn't have. */

@@ -1,4 +1,4 @@
-/** Says how an edited program's Pod ends up, and which later steps go differently than in the original run. */
+/** Says how an edited program's Pod ends up, and which steps go differently than in the original run. */
 
 import type { PodLife } from '../../../../explain/questions/pod-life.ts';
 import {
@@ -7,13 +7,16 @@ import {
   compareDefaults,
   compareMutation,
   comparePolicies,
+  compareResponses,
   compareStorage,
 } from './api-server-steps.ts';
 import { compareConfigs, compareImages } from './container-steps.ts';
 import type { StepComparison, StepDifference } from './difference.ts';
 import { compareRestarts, compareStatus } from './health-steps.ts';
 import { compareNetwork, compareSandbox, compareSync } from './node-steps.ts';
+import { describeAssumptions, describeUncalledRules, describeUnseenChanges } from './notes.ts';
 import { compareProcesses } from './process-step.ts';
+import { listProductChanges, withProductChanges } from './products.ts';
 import { compareBinding, compareFiltering, compareScoring } from './scheduler-steps.ts';
 import { describeVerdict } from './verdict.ts';
 
@@ -27,9 +30,12 @@ export interface EditSummary {
   readonly verdict: string;
   /** What differs in the edited step itself, if its comparison finds anything. */
   readonly here: AffectedStep | undefined;
+  /** The words on the edited step's own button. */
+  readonly hereTitle: string;
+  readonly earlier: readonly AffectedStep[];
   readonly later: readonly AffectedStep[];
-  /** What to say if `later` is empty. */
-  readonly emptyNote: string;
+  /** Sentences about what the steps' buttons don't show. The row makes a link of each "step 25" in them. */
+  readonly notes: readonly string[];
 }
 
 /** Each step's comparison. The steps that aren't listed only pass the Pod along. */
@@ -40,6 +46,7 @@ const comparisons: readonly (readonly [step: number, compare: StepComparison])[]
   [8, compareDefaults],
   [9, comparePolicies],
   [10, compareStorage],
+  [11, compareResponses],
   [13, compareFiltering],
   [14, compareScoring],
   [15, compareBinding],
@@ -55,41 +62,83 @@ const comparisons: readonly (readonly [step: number, compare: StepComparison])[]
 
 export function compareLives(edited: PodLife, original: PodLife, editedStep: number): EditSummary {
   const all = listAffectedSteps(edited, original);
-  const failed = all.find(({ verdict }) => verdict);
+  const failed = all.find(({ isFailure }) => isFailure);
   const later = all
     .filter(({ lastStep }) => lastStep > editedStep)
     .map((each) => ({ ...each, step: Math.max(each.step, editedStep + 1) }));
-  const unaffected = edited.isDeleted
-    ? 'Until then, we saw no difference in the later steps.'
-    : 'We saw no difference in the later steps.';
+  const earlier = all.filter(({ lastStep }) => lastStep < editedStep);
+  const here = all.find(({ step, lastStep }) => step <= editedStep && editedStep <= lastStep);
+  const unseen = failed
+    ? []
+    : describeUnseenChanges(
+        edited,
+        original,
+        all.map(({ step }) => step),
+      );
   return {
-    verdict: describeVerdict(edited, original, failed?.verdict),
-    here: all.find(({ step, lastStep }) => step === editedStep && lastStep === editedStep),
+    verdict: describeVerdict(edited, original),
+    here,
+    hereTitle: here?.title ?? formatUnchangedStep(edited, editedStep, earlier),
+    earlier,
     later: later.filter(({ isEcho }) => !isEcho || later.length === 1),
-    emptyNote: failed
-      ? `It doesn’t get past ${failed.step === editedStep ? 'this step' : `step ${failed.step}`}.`
-      : unaffected,
+    notes: [
+      // The edited step's own picture doesn't show these lines.
+      ...(here?.excerpt ? [`${here.summary} ${here.detail ?? ''}`.trim()] : []),
+      ...(later.length + unseen.length === 0 ? [describeNoLaterSteps(edited, editedStep, failed)] : unseen),
+      ...describeUncalledRules(edited, original),
+      ...describeAssumptions(edited, original),
+    ],
   };
 }
 
-function listAffectedSteps(edited: PodLife, original: PodLife): AffectedStep[] {
-  const hasStarted = edited.containers.some(({ starts }) => starts.length > 0);
-  const affected: AffectedStep[] = [];
-  for (const [step, compare] of comparisons) {
-    const difference = compare(edited, original);
-    if (difference) affected.push({ step, lastStep: step, ...difference });
-    // If only one of several containers fails, the others still go through the later steps.
-    if (difference?.verdict && !hasStarted) break;
-  }
-  return affected;
+const SCORE_STEP = 14;
+
+const hasStarted = ({ containers }: PodLife): boolean => containers.some(({ starts }) => starts.length > 0);
+
+function formatUnchangedStep(edited: PodLife, step: number, earlier: readonly AffectedStep[]): string {
+  if (earlier.some(({ isFailure }) => isFailure) && !hasStarted(edited)) return 'It never gets here';
+  if (step === SCORE_STEP && edited.cycle?.selected) return `${edited.cycle.selected.data.node} still wins`;
+  return earlier.some(({ isFromRule }) => isFromRule) ? 'This step' : 'Your change';
 }
 
-/** How many buttons for later steps are shown before the reader asks for more. */
+function describeNoLaterSteps(
+  { isDeleted }: PodLife,
+  step: number,
+  failed: AffectedStep | undefined,
+): string {
+  if (failed) return `It doesn’t get past ${failed.step === step ? 'this step' : `step ${failed.step}`}.`;
+  return `${isDeleted ? 'Until then, we' : 'We'} saw no difference in the later steps.`;
+}
+
+function listAffectedSteps(edited: PodLife, original: PodLife): AffectedStep[] {
+  const reached = new Map<number, StepDifference | undefined>();
+  for (const [step, compare] of comparisons) {
+    reached.set(step, compare(edited, original));
+    // If only one of several containers fails, the others still go through the later steps.
+    if (reached.get(step)?.isFailure && !hasStarted(edited)) break;
+  }
+  const changes = listProductChanges(
+    edited,
+    original,
+    [...reached.values()].filter((each) => each !== undefined),
+  );
+  return [...reached].flatMap(([step, specific]) => {
+    const difference = withProductChanges(
+      specific,
+      changes.filter((change) => change.step === step),
+      edited,
+    );
+    return difference ? { step, lastStep: step, ...difference } : [];
+  });
+}
+
+/** How many buttons for other steps are usually shown before the reader asks for more. */
 const UNFOLDED_MAX = 4;
 
-/** Picks the steps whose buttons always show: where the Pod fails, the selected one, then the earliest. */
+/** Picks the steps whose buttons show: where the Pod fails, the selected one, the rules', then the earliest. */
 export function pickUnfolded(steps: readonly AffectedStep[], selected?: AffectedStep): AffectedStep[] {
-  const ranked = new Set([steps.find(({ verdict }) => verdict), selected, ...steps]);
-  const picked = [...ranked].filter(Boolean).slice(0, UNFOLDED_MAX);
+  const failed = steps.find(({ isFailure }) => isFailure);
+  const needed = steps.filter((step) => step === failed || step === selected || step.isFromRule);
+  const picked = [...new Set([...needed, ...steps])].slice(0, Math.max(UNFOLDED_MAX, needed.length));
   return steps.filter((step) => picked.includes(step));
 }

@@ -1,25 +1,19 @@
 /** Compares restarts and the Pod's status in an edited run and in the original (steps 22 and 23). */
-import type { Pod } from '#engine';
-import type { Event } from '../../../../engine/api/generated/core-v1.ts';
 import { columnsOf } from '../../../../explain/questions/pod-columns.ts';
 import type { ContainerLife, PodLife } from '../../../../explain/questions/pod-life.ts';
 import { conditionOf, containerStatusesOf, isReady } from '../../../../explain/questions/pod-state.ts';
-import { ofKind } from '../../../../explain/questions/run.ts';
-import { objectsOf, writesOf } from '../../../../explain/questions/versions.ts';
 import { spellCount } from '../../../base/words/format-count.ts';
 import { clipMessage } from '../sentence.ts';
 import { byContainer, quoteError, type StepComparison, type StepDifference } from './difference.ts';
-
-/** The smallest delay in turning ready that's reported. The kubelet only checks once a second. */
-const NOTICEABLE_SECONDS = 3;
+import { measureStartup, NOTICEABLE_SECONDS } from './verdict.ts';
 
 export const compareRestarts: StepComparison = byContainer((edited, original, life) => {
-  const { label, spec, starts, exits, isInit, failure } = edited;
+  const { label, starts, exits, isInit, failure } = edited;
   if (starts.length === 0 || (isInit && !failure)) return undefined;
   if (exits.length > 0) return { ...describeExits(edited, life), outlined: ['status', 'probe'] };
-  const checks = ofKind(life.events, 'probe.finished')
+  const checks = edited.probes
     .map(({ data }) => data)
-    .filter(({ container, probe }) => container === spec.name && !original?.spec[`${probe}Probe`]);
+    .filter(({ probe }) => !original?.spec[`${probe}Probe`]);
   const latestOfEachProbe = [...new Map(checks.map((each) => [each.probe, each])).values()];
   const check = latestOfEachProbe.find(({ result }) => result !== 'success') ?? checks.at(-1);
   if (!check) return undefined;
@@ -37,31 +31,27 @@ function describeProbeError(output: string): string | undefined {
   return port ? `Nothing listens on port ${port}.` : quoteError(output);
 }
 
-function describeExits(container: ContainerLife, { name, node, last, run }: PodLife): StepDifference {
+function describeExits(container: ContainerLife, { name, node, last }: PodLife): StepDifference {
   const { label, spec, starts, exits, wasStopped, failure } = container;
   if (last?.status.reason)
     return {
       title: 'The node stops it',
       summary: `${node} stops ${name}, with the reason ${last.status.reason}.`,
-      verdict: `${name} is stopped by ${node}.`,
+      isFailure: true,
     };
-  if (failure?.probe && failure.symptom !== 'unready') {
+  if (failure?.cause === 'killed by probe' || failure?.cause === 'hook failed') {
     const isRestarted = failure.symptom === 'restarts';
+    const check = failure.probe ? 'probe' : 'hook';
     return {
-      title: `The probe ${isRestarted ? 'keeps restarting' : 'stops'} ${spec.name}`,
-      summary: `${label} fails its ${failure.probe} probe, so ${node} ${isRestarted ? 'keeps restarting' : 'stops'} it.`,
+      title: `The ${check} ${isRestarted ? 'keeps restarting' : 'stops'} ${spec.name}`,
+      summary: `${label} fails its ${failure.probe ?? 'postStart'} ${check}, so ${node} ${isRestarted ? 'keeps restarting' : 'stops'} it.`,
       detail: describeProbeError(failure.message),
-      verdict: `${label} ${isRestarted ? 'keeps restarting on' : 'is stopped by'} ${node}.`,
+      isFailure: true,
     };
   }
   const code = exits.at(-1)?.data.exitCode;
-  const ownExit = failure?.reason === 'OOMKilled' ? 'runs out of memory' : `exits with code ${code}`;
-  const hasHookFailed = objectsOf<Event>(run, 'Event').some(
-    ({ reason, involvedObject }) =>
-      reason === 'FailedPostStartHook' && involvedObject?.uid === last?.metadata.uid,
-  );
-  const stop = hasHookFailed && spec.lifecycle?.postStart ? 'fails its postStart hook' : 'gets stopped';
-  const exit = wasStopped ? stop : ownExit;
+  const ownExit = failure?.cause === 'out of memory' ? 'runs out of memory' : `exits with code ${code}`;
+  const exit = wasStopped ? 'gets stopped' : ownExit;
   // After a signal, which gives a code above 128, the log's last line says nothing about the exit.
   const detail =
     failure?.message && Number(code) <= 128 ? `Its log says: ${clipMessage(failure.message)}` : undefined;
@@ -70,7 +60,7 @@ function describeExits(container: ContainerLife, { name, node, last, run }: PodL
       title: 'It isn’t restarted',
       summary: `${label} ${exit}, and isn’t restarted.`,
       detail,
-      verdict: code === 0 ? undefined : `${label} fails on ${node}.`,
+      isFailure: code !== 0,
     };
   if (exits.length === 1)
     return { title: 'It’s restarted', summary: `${label} ${exit}, and ${node} restarts it.` };
@@ -79,7 +69,7 @@ function describeExits(container: ContainerLife, { name, node, last, run }: PodL
     title: `${spec.name} ${habit}`,
     summary: `${label} ${exit} again and again, and ${node} keeps restarting it.`,
     detail: code === 0 && !wasStopped ? 'With restartPolicy: Always, even a success is restarted.' : detail,
-    verdict: `${label} ${habit} on ${node}.`,
+    isFailure: true,
   };
 }
 
@@ -93,14 +83,13 @@ function formatStatus({ last, run }: PodLife): string | undefined {
 }
 
 /** Returns how many seconds after the start of its last container the Pod turned ready. */
-function secondsUntilReady({ run, key, containers }: PodLife): number {
-  const startedAt = Math.max(...containers.map(({ starts }) => starts[0]?.at ?? 0));
-  const ready = writesOf(run, key).find(({ at, data }) => at >= startedAt && isReady(data.value as Pod));
-  return ready ? Math.round((ready.at - startedAt) / 1_000_000) : 0;
+function secondsUntilReady(life: PodLife): number {
+  const { started, ready } = measureStartup(life);
+  return Math.round(ready - started);
 }
 
 export const compareStatus: StepComparison = (edited, original) => {
-  const { name, node, last, containers, isDeleted, run } = edited;
+  const { name, last, containers, isDeleted, run } = edited;
   if (isDeleted || !containers[0]?.starts.length) return undefined;
   const outlined = ['status'];
   const isSteady = containers.every(
@@ -114,7 +103,7 @@ export const compareStatus: StepComparison = (edited, original) => {
       title: 'It isn’t ready',
       summary: `${name} isn’t ready, so a Service would send it no requests.`,
       detail: probe ? `Its ${probe} probe fails.` : gate,
-      verdict: `${name} runs on ${node}, but isn’t ready.`,
+      isFailure: true,
       outlined,
     };
   }

@@ -39,7 +39,7 @@ export const compareSync: StepComparison = (edited, original) => {
     return {
       title: endless ? `${endless} doesn’t finish` : `It waits for ${init}`,
       summary: `${name} can’t start until the init container ${endless ?? init} has finished.`,
-      verdict: endless && `${name} keeps waiting for ${endless}.`,
+      isFailure: endless !== undefined,
       outlined: ['init'],
       position: findPositionBeforeExit(edited),
     };
@@ -62,7 +62,7 @@ function describeStalledSync({ run, key, name, node, last, isDeleted }: PodLife)
     return {
       title: `There’s no ${node}`,
       summary: `${name} is assigned to ${node}, which doesn’t exist.`,
-      verdict: `${name} never starts.`,
+      isFailure: true,
       outlined: ['status'],
     };
   if (!last || isDeleted) return undefined;
@@ -70,14 +70,14 @@ function describeStalledSync({ run, key, name, node, last, isDeleted }: PodLife)
     return {
       title: `${node} doesn’t react`,
       summary: `The kubelet, which starts the Pods on ${node}, doesn’t pick up ${name}.`,
-      verdict: `${name} stays Pending on ${node}.`,
+      isFailure: true,
       outlined: ['status'],
     };
   if (stage === 'turned away')
     return {
       title: `${node} rejects it`,
       summary: `${node} refuses to run ${name}, with the reason ${last.status.reason}.`,
-      verdict: `${name} is rejected by ${node}.`,
+      isFailure: true,
       outlined: ['status'],
     };
   const isVolume = stage === 'volume';
@@ -85,7 +85,7 @@ function describeStalledSync({ run, key, name, node, last, isDeleted }: PodLife)
     title: isVolume ? 'A volume is missing' : `${node} gets stuck`,
     summary: `${node} can’t prepare ${isVolume ? 'a volume for ' : ''}${name}.`,
     detail: isVolume ? undefined : quoteError(quote),
-    verdict: `${name} can’t start on ${node}.`,
+    isFailure: true,
     outlined: [isVolume ? 'error' : 'status'],
   };
 }
@@ -116,7 +116,7 @@ export const compareSandbox: StepComparison = (edited, original) => {
       title: 'The sandbox fails',
       summary: `${node} can’t create the sandbox, the space that ${name}’s containers would share.`,
       detail: error.includes('OOM-killed') ? 'The memory limit is too low even for that.' : undefined,
-      verdict: `${name} can’t start on ${node}.`,
+      isFailure: true,
       outlined: ['error'],
     };
   const [members, before] = [sandboxMembersOf(edited), sandboxMembersOf(original)];
@@ -192,7 +192,7 @@ export const compareNetwork: StepComparison = (edited, original) => {
     return {
       title: 'It gets no address',
       summary: `${node} can’t connect ${name} to the network.`,
-      verdict: `${name} can’t start on ${node}.`,
+      isFailure: true,
       outlined: ['error'],
     };
   const [address, before] = [addressOf(edited), addressOf(original)];

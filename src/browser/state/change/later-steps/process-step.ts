@@ -15,7 +15,13 @@ interface ProcessChange {
   readonly predicate: string;
   /** The `Part` of step 21's drawing that shows the change. */
   readonly part: string;
+  /** Matches the changed lines that this accounts for (see products.ts). */
+  readonly covers?: RegExp;
 }
+
+const CGROUP_LINES = /linux\.(resources|cgroup)|oomScoreAdj/;
+/** What `privileged: true` changes besides the capabilities. */
+const PRIVILEGED_LINES = /privileged|devices|(masked|readonly)Paths|mounts: \/sys|"cgroup"/;
 
 type ProcessComparison = (edited: OciSpec, original: OciSpec) => ProcessChange | undefined;
 
@@ -31,21 +37,30 @@ function formatLimits({ linux: { resources } }: OciSpec): string {
 const compareResources: ProcessComparison = (edited, original) => {
   const limits = formatLimits(edited);
   if (limits && limits !== formatLimits(original))
-    return { title: 'Linux enforces the limits', predicate: `may use at most ${limits}`, part: 'cgroup' };
+    return {
+      title: 'Linux enforces the limits',
+      predicate: `may use at most ${limits}`,
+      part: 'cgroup',
+      covers: CGROUP_LINES,
+    };
   if ((edited.linux.resources.cpu.shares ?? 0) <= (original.linux.resources.cpu.shares ?? 0))
     return undefined;
   return {
     title: 'It gets a larger CPU share',
     predicate: `${limits ? '' : 'has no limit, but '}gets a larger share of the CPU when the node is busy`,
+    covers: CGROUP_LINES,
     part: 'cgroup',
   };
 };
 
+const compareUsers: ProcessComparison = ({ process: { user } }, { process: { user: before } }) => {
+  if (user.uid === before.uid) return undefined;
+  const predicate = `starts as user ${user.uid}`;
+  return { title: `It ${predicate}`, predicate, part: 'privileges', covers: /user\.uid|runAsUser|, owner / };
+};
+
 const comparePrivileges: ProcessComparison = ({ process }, { process: before }) => {
-  const part = 'privileges';
-  const { uid } = process.user;
-  if (uid !== before.user.uid)
-    return { title: `It starts as user ${uid}`, predicate: `starts as user ${uid}`, part };
+  const [part, covers] = ['privileges', /process\.capabilities/];
   const [capabilities = [], originalCapabilities = []] = [
     process.capabilities.bounding,
     before.capabilities.bounding,
@@ -59,6 +74,7 @@ const comparePrivileges: ProcessComparison = ({ process }, { process: before }) 
       title: 'It starts without privileges',
       predicate: 'starts without any of root’s privileges',
       part,
+      covers,
     };
   if (gained.length + lost.length === 0) return undefined;
   if (capabilities.length === originalCapabilities.length)
@@ -66,11 +82,13 @@ const comparePrivileges: ProcessComparison = ({ process }, { process: before }) 
       title: 'It has other privileges',
       predicate: `starts with ${formatList(gained)} instead of ${formatList(lost)}`,
       part,
+      covers,
     };
   return {
     title: `It has ${capabilities.length > originalCapabilities.length ? 'more' : 'fewer'} privileges`,
     predicate: `starts with ${capabilities.length} of root’s privileges instead of ${originalCapabilities.length}`,
     part,
+    covers,
   };
 };
 
@@ -78,7 +96,12 @@ const compareGroups: ProcessComparison = ({ process: { user } }, { process: { us
   const groups = except(user.additionalGids.map(String), before.additionalGids.map(String));
   if (groups.length === 0) return undefined;
   const predicate = `starts in the group${groups.length > 1 ? 's' : ''} ${formatList(groups)}`;
-  return { title: 'It joins another group', predicate, part: 'privileges' };
+  return {
+    title: 'It joins another group',
+    predicate,
+    part: 'privileges',
+    covers: /user\.(gid|additional)|securityContext\.\w+Group|, owner /,
+  };
 };
 
 /** Builds a comparison for a setting that the edit may have turned on. */
@@ -88,32 +111,38 @@ const whenTurnedOn =
     isOn(edited) && !isOn(original) ? change : undefined;
 
 const processComparisons: readonly ProcessComparison[] = [
+  compareUsers,
   comparePrivileges,
   whenTurnedOn(({ root }) => root.readonly, {
     title: 'Its files are read-only',
     predicate: 'can’t write to its image’s files',
     part: 'root',
+    covers: /root\.readonly|mounts: \/etc\/(hostname|resolv)/,
   }),
   compareResources,
   compareGroups,
   whenTurnedOn(({ linux }) => linux.namespaces.some(({ type }) => type === 'user'), {
     title: 'It has its own user IDs',
     predicate: 'has user IDs of its own, so its root isn’t the node’s root',
+    covers: /idMappings|usernsOptions|"user"/,
     part: 'privileges',
   }),
   whenTurnedOn(({ linux }) => !linux.namespaces.some(({ type, path }) => type === 'pid' && !path), {
     title: 'It sees other processes',
     predicate: 'can see processes outside its container',
+    covers: /"pid"/,
     part: 'namespaces',
   }),
   whenTurnedOn(({ linux }) => linux.seccomp, {
     title: 'Its system calls are filtered',
     predicate: 'may only make the system calls that a filter allows',
+    covers: /seccomp/,
     part: 'privileges',
   }),
   whenTurnedOn(({ process }) => process.noNewPrivileges, {
     title: 'It can’t gain privileges',
     predicate: 'can’t gain privileges after it has started',
+    covers: /noNewPrivileges/,
     part: 'privileges',
   }),
 ];
@@ -135,24 +164,29 @@ export const compareProcesses: StepComparison = byContainer((edited, original, {
       failure && {
         title: 'The process can’t start',
         summary: `${node} can’t start the process of ${lowerFirst(label)}.`,
-        verdict: `${label} can’t start on ${node}.`,
+        isFailure: true,
         outlined: ['error'],
       }
     );
   const before = original?.oci;
   const changes = before ? processComparisons.flatMap((compare) => compare(oci, before) ?? []) : [];
+  if (edited.spec.lifecycle?.postStart && !original?.spec.lifecycle?.postStart && edited.exits.length === 0)
+    changes.push({ title: 'Its postStart hook runs', predicate: 'runs its postStart hook', part: 'process' });
+  const covers = changes.flatMap(({ covers }) => covers ?? []);
+  if (edited.spec.securityContext?.privileged) covers.push(PRIVILEGED_LINES);
   const [first, ...others] = changes;
   const outlined = changes.map(({ part }) => part);
   const detail =
     others.length > 0 ? `It also ${formatList(others.map(({ predicate }) => predicate))}.` : undefined;
   const exitCode = findEarlyExitCode(edited);
   if (exitCode === undefined)
-    return first && { title: first.title, summary: `${label} ${first.predicate}.`, detail, outlined };
+    return first && { title: first.title, summary: `${label} ${first.predicate}.`, detail, outlined, covers };
   if (failure?.reason === 'OOMKilled')
     return {
       title: 'It runs out of memory',
       summary: `${label} needs more memory than it may use, so Linux kills it at once.`,
       outlined: ['cgroup', 'process'],
+      covers,
     };
   // Don't say that nginx starts if its container runs some other program.
   if (!first && (edited.spec.command || edited.spec.args))
@@ -168,5 +202,6 @@ export const compareProcesses: StepComparison = byContainer((edited, original, {
     summary: `${label} ${first?.predicate ?? 'starts'}, and exits at once with code ${exitCode}.`,
     detail,
     outlined: [...outlined, 'process'],
+    covers,
   };
 });

@@ -16,9 +16,27 @@ const BIND_STEP = 15;
 
 const feasibleNodesOf = ({ cycle }: PodLife): readonly string[] => cycle?.filtered?.data.feasible ?? [];
 const nodesOf = ({ run }: PodLife): Node[] => objectsOf<Node>(run, 'Node');
-const describeNoNode = ({ name }: PodLife): string => `${name} gets no node.`;
+
+const isCustom = ({ cycle }: PodLife, plugin: string): boolean =>
+  cycle?.started.data.custom?.includes(plugin) ?? false;
+
+const customRefusalsOf = (life: PodLife): NodeRefusal[] =>
+  life.cycle?.filtered?.data.refused.filter(({ plugin }) => isCustom(life, plugin)) ?? [];
 
 export const compareFiltering: StepComparison = (edited, original) => {
+  const difference = compareFeasibleNodes(edited, original);
+  const before = customRefusalsOf(original).map(({ node }) => node);
+  const refusals = customRefusalsOf(edited).filter(({ node }) => !before.includes(node));
+  if (refusals.length === 0) return difference;
+  const nodes = refusals.map(({ node }) => node);
+  const summary = `Your filter rules out ${formatList(nodes)}.`;
+  const outlined = refusals.map(({ node, plugin }) => `${node} ${plugin}`);
+  return difference
+    ? { ...difference, detail: `${summary} ${difference.detail ?? ''}`.trim(), isFromRule: true }
+    : { title: `${formatNodes(nodes)} ruled out`, summary, outlined, isFromRule: true };
+};
+
+const compareFeasibleNodes: StepComparison = (edited, original) => {
   const { name, cycle } = edited;
   if (!cycle) return describeMissingCycle(edited);
   if (cycle.failed?.data.error?.point.endsWith('Filter')) return describePluginFailure(edited);
@@ -36,7 +54,7 @@ export const compareFiltering: StepComparison = (edited, original) => {
       title: 'No node fits',
       summary: `No node can run ${name}.`,
       detail: shortage ?? reasons ?? quoteError(early.at(-1)?.data.reasons[0]),
-      verdict: describeNoNode(edited),
+      isFailure: true,
       outlined:
         outlined.length > 0
           ? outlined
@@ -71,7 +89,9 @@ export const compareFiltering: StepComparison = (edited, original) => {
 function describeReasons({ first }: PodLife, refusals: readonly NodeRefusal[]): string | undefined {
   if (refusals.length === 0) return undefined;
   if (refusals.some(({ plugin }) => plugin !== 'NodeAffinity')) return `${describeNodeRefusals(refusals)}.`;
-  const labels = Object.entries(first?.spec.nodeSelector ?? {}).map((label) => label.join('='));
+  const labels = Object.entries(first?.spec.nodeSelector ?? {}).map((label) =>
+    label.filter(Boolean).join('='),
+  );
   return labels.length === 0 || first?.spec.affinity?.nodeAffinity
     ? 'It asks for a node with other labels.'
     : `It asks for a node that’s labeled ${formatList(labels)}.`;
@@ -120,7 +140,7 @@ function describeMissingCycle(edited: PodLife): StepDifference | undefined {
     title: 'No scheduler takes it',
     summary: `No scheduler looks for a node for ${name}.`,
     detail: gate ? `It’s waiting for the gate ${gate.name} to be removed.` : otherScheduler,
-    verdict: describeNoNode(edited),
+    isFailure: true,
     outlined: ['unscheduled'],
   };
 }
@@ -131,20 +151,64 @@ function describePluginFailure(edited: PodLife): StepDifference | undefined {
     failure && {
       title: 'Scheduling fails',
       summary: `The scheduler can’t place ${edited.name}, because ${describeCycleFailure(failure)}.`,
-      verdict: describeNoNode(edited),
+      isFailure: true,
       outlined: ['error'],
     }
+  );
+}
+
+/** Returns a plugin's weighted points for a node, or undefined if the node wasn't scored. */
+function pointsOf({ cycle }: PodLife, plugin: string, node: string): number | undefined {
+  const { nodes = [], plugins = [] } = cycle?.scored?.data ?? {};
+  const { weight = 0, normalized = [] } = plugins.find((each) => each.plugin === plugin) ?? {};
+  return nodes.includes(node) ? weight * (normalized[nodes.indexOf(node)] ?? 0) : undefined;
+}
+
+/** Lists the plugins whose points have moved toward some nodes, with those nodes. The reader's come first. */
+function listScoreShifts(edited: PodLife, original: PodLife): { plugin: string; favored: string[] }[] {
+  const { nodes = [], plugins = [] } = edited.cycle?.scored?.data ?? {};
+  return (
+    plugins
+      // Any request moves these plugins' points a little, and steps 13 and 21 report requests.
+      .filter(({ plugin }) => !plugin.startsWith('NodeResources'))
+      .flatMap(({ plugin }) => {
+        const shared = nodes.filter(
+          (node) => isCustom(edited, plugin) || pointsOf(original, plugin, node) !== undefined,
+        );
+        const gains = shared.map(
+          (node) => (pointsOf(edited, plugin, node) ?? 0) - (pointsOf(original, plugin, node) ?? 0),
+        );
+        const most = Math.max(...gains);
+        const favored = shared.filter((_, index) => gains[index] === most).sort();
+        return favored.length < shared.length ? { plugin, favored } : [];
+      })
+      .sort((a, b) => Number(isCustom(edited, b.plugin)) - Number(isCustom(edited, a.plugin)))
   );
 }
 
 export const compareScoring: StepComparison = (edited, original) => {
   const [winner, before] = [edited, original].map(({ cycle }) => cycle?.selected?.data.node);
   if (!winner) return describePluginFailure(edited);
-  if (winner === before) return undefined;
+  const [shift] = listScoreShifts(edited, original);
+  const isFromRule = shift !== undefined && isCustom(edited, shift.plugin);
+  const detail =
+    shift &&
+    `${isFromRule ? 'Your score favors' : `The points of ${shift.plugin} shift toward`} ${formatList(shift.favored)}.`;
+  if (winner === before)
+    return (
+      shift && {
+        title: `${winner} still wins`,
+        summary: `The scores change, but ${winner} still wins.`,
+        detail,
+        outlined: [winner, ...shift.favored],
+        isFromRule,
+      }
+    );
   return {
     title: `${winner} is chosen`,
     summary: `The scheduler chooses ${winner} instead of ${before}.`,
-    detail: feasibleNodesOf(edited).length === 1 ? 'It’s the only node left.' : undefined,
+    detail: feasibleNodesOf(edited).length === 1 ? 'It’s the only node left.' : detail,
+    isFromRule,
     outlined: [winner],
   };
 };
@@ -157,7 +221,7 @@ export const compareBinding: StepComparison = (edited, original) => {
       title: 'The choice isn’t saved',
       summary: `The scheduler chooses ${cycle.selected.data.node}, but that choice isn’t written into ${name}.`,
       detail: quoteError(cycle.failed?.data.message),
-      verdict: describeNoNode(edited),
+      isFailure: true,
       outlined: ['nodeName'],
     };
   return {

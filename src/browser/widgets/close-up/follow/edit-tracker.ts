@@ -51,7 +51,7 @@ export class EditTracker {
       return [...earlier, ...later].find(({ step, lastStep }) => step <= number && number <= lastStep);
     // If this step has nothing to draw, show where the Pod stopped, unless that would hide a control in use.
     const isReplaced = this.#isBlank.value && this.#run.value?.trigger !== 'control';
-    return isReplaced ? earlier.find(({ verdict }) => verdict) : undefined;
+    return isReplaced ? earlier.find(({ isFailure }) => isFailure) : undefined;
   });
 
   constructor(cell: Cell, card: CloseUpState, follower: EditFollower) {

@@ -63,6 +63,6 @@ export function summarizeEffects(
   for (const { step: first, lastStep, summary, outlined, container, position } of [...earlier, ...later])
     for (let number = first; number <= lastStep; number++)
       steps[number] = { effect: lowerFirst(summary), outlined, container, position };
-  const failed = [...earlier, here, ...later].find((entry) => entry?.verdict);
+  const failed = [...earlier, here, ...later].find((entry) => entry?.isFailure);
   return { pod: edited.life.key, steps, failsAt: failed && { step: failed.step, url: urlOf(failed.step) } };
 }

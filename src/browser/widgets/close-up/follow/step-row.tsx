@@ -28,7 +28,7 @@ export function StepRow({ tracker, isHidden, urlOf }: Props): ComponentChildren 
         key={entry.step}
         type="button"
         aria-pressed={entry === selected}
-        data-fails={entry.verdict && ''}
+        data-fails={entry.isFailure ? '' : undefined}
         onClick={() => tracker.select(entry.step)}
       >
         <small>{formatStepRange(entry)}</small> {entry.title}

@@ -5,7 +5,7 @@
 import type { ComponentChildren } from 'preact';
 import type { SelectorLoss } from '../../../../../explain/admission/selector-losses.ts';
 import type { StartupDoubt, StartupResult } from '../../../../../explain/admission/startup/check.ts';
-import type { StartFailure } from '../../../../../explain/admission/startup/failures.ts';
+import type { StartFailure } from '../../../../../explain/admission/startup/start-failure.ts';
 import { capitalized, code, formatList, formatNamed } from '../../../../../explain/words.ts';
 import { Message, withCode } from './answer.tsx';
 import { formatSymptom } from './startups.ts';
@@ -66,19 +66,20 @@ export function StartupReason({ startups }: { startups: readonly StartupResult[]
 }
 
 function describeFailure(
-  { symptom, exitCode, reason, probe, limit, hiddenProgram }: StartFailure,
+  { cause, symptom, exitCode, probe, limit, hiddenProgram }: StartFailure,
   container: string,
 ): string {
   const subject = capitalized(container);
   if (limit) return `No container can start with a memory limit of ${code(limit)}`;
   if (hiddenProgram) return `${subject} can’t start, because a mount hides ${code(hiddenProgram)}`;
   if (probe) return `${subject} fails its ${probe} probe`;
+  if (cause === 'hook failed') return `${subject} is killed by its postStart hook`;
   if (symptom === 'init') return `${subject} never exits, so the containers after it never start`;
   if (symptom === 'unfinished') return `${subject} keeps running after the Pod’s work is done`;
   if (symptom === 'stopped') return 'The kubelet ends the Pod';
   if (exitCode === undefined) return `The kubelet refuses ${container}`;
   if (exitCode === 0) return `${subject} exits, and the kubelet starts it again`;
-  if (reason === 'OOMKilled') return `${subject} needs more memory than its limit`;
+  if (cause === 'out of memory') return `${subject} needs more memory than its limit`;
   return `${subject} exits with code ${exitCode}`;
 }
 

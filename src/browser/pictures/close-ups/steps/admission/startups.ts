@@ -4,7 +4,7 @@
  */
 import { createContext } from 'preact';
 import type { StartupResult } from '../../../../../explain/admission/startup/check.ts';
-import type { Symptom } from '../../../../../explain/admission/startup/failures.ts';
+import type { Symptom } from '../../../../../explain/admission/startup/start-failure.ts';
 import type { TrialTable } from './rows.ts';
 
 export interface Startups {

@@ -1,5 +1,5 @@
-import type { PodFailure } from '../../../../../explain/questions/pod-failure.ts';
+import type { PodFailure } from '../../../../../explain/why/causes/diagnose-run.ts';
 
-/** Whether a failure is an ordinary container exit, as opposed to an OOM kill or any other problem. */
+/** Whether a failure is an ordinary container exit, as opposed to a kill or any other problem. */
 export const isPlainExit = (failure: PodFailure): boolean =>
-  failure.kind === 'exited' && failure.reason !== 'OOMKilled';
+  failure.exit !== undefined && !failure.quote && failure.clue?.kind !== 'out of memory';

@@ -71,9 +71,10 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
   const listing = facts.folders.length > 0 ? clamp(3 * searching) : 0;
   const hasBecome = starts > 0.6;
   const hasEnded = hasBecome && exitCode !== undefined;
-  const tone: Tone = failed > 0 || (hasEnded && exitCode) ? 'bad' : hasBecome ? 'good' : 'runtime';
+  const tone: Tone =
+    failed > 0 || (hasEnded && (exitCode || facts.isKilled)) ? 'bad' : hasBecome ? 'good' : 'runtime';
   const noteOf = (): string | undefined => {
-    if (hasEnded) return `exit ${exitCode}`;
+    if (hasEnded) return facts.isKilled ? 'killed' : `exit ${exitCode}`;
     if (error > 0) return 'ended';
     if (waits > 0.5 && !hasBecome) return 'waiting';
     return unshared > 0.5 && created.includes('pid') ? 'PID 1' : undefined;

@@ -58,6 +58,8 @@ export interface Facts {
   readonly failure?: { readonly stage: RuncStage; readonly message: string } | undefined;
   /** The container's exit code, if it started and has since exited. */
   readonly exitCode?: number | undefined;
+  /** Whether the kubelet has signaled the container to stop. */
+  readonly isKilled: boolean;
   /** The last line of the container's log, if the run includes a `kubectl logs` for it. */
   readonly lastLogLine?: string | undefined;
 }
@@ -129,6 +131,7 @@ export function read(
     done,
     failure: stage && { stage, message: readRuncError(run, answer.id, nodeOf(container)) },
     exitCode: stage ? undefined : containerStateOf(run, id)?.exitCode,
+    isKilled: ofKind(run.events, 'container.signaled').some(({ data }) => data.id === id),
     lastLogLine: lastLogLineOf(run.events.slice(answer.id), nameOf(pod)),
   };
 }

@@ -58,7 +58,8 @@ export function stops(facts: Facts): Stop[] {
       ) : (
         <>
           runc create found {name}
-          {facts.foundIn && ` in ${facts.foundIn}`}, so it starts. It exits with {exitCode}.
+          {facts.foundIn && ` in ${facts.foundIn}`}, so it starts.{' '}
+          {facts.isKilled ? 'Then the kubelet kills it.' : `It exits with ${exitCode}.`}
         </>
       ),
       exitCode,
