@@ -53,6 +53,15 @@ test('no keystroke is lost if Monaco loads while the reader types', async ({ pag
   await holdBackCompiler(page);
   const card = await typeWhileEditorLoads(page);
   await expect(editorOf(card)).toContainClass('monaco-editor');
+
+  await test.step('a plugin that throws is only drawn once the reader leaves the editor', async () => {
+    const picture = page.locator('#picture');
+    await page.keyboard.insertText('nod + ');
+    await expect(picture).toContainText('This is the last run that worked.');
+    await editorOf(card).locator(':focus').blur();
+    await expect(picture).toContainText('nginx gets no node: the plugin Yours failed');
+    await expect(outputOf(card).getByRole('button', { name: /line \d+/i })).toBeVisible();
+  });
 });
 
 test.describe('with warm workers', () => {
