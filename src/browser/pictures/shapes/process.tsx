@@ -14,6 +14,7 @@ const marks = {
   asleep: 'M-3.2-4.5V4.5M3.2-4.5V4.5',
   waiting: 'M-6 0h.1M0 0h.1M6 0h.1',
   stopping: 'M0-5.5V5M-4.5 1 0 5.5 4.5 1',
+  warning: 'M0-6V1M0 6h.1',
   unknown: 'M-3.5-3.5C-3-8 4.5-7.5 3.7-2.8 3.3-.8 0-.8 0 2M0 6.3h.1',
 };
 

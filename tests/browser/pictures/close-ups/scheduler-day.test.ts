@@ -42,7 +42,7 @@ const pseudoRandomCode = (seed: number, bound: number): string =>
   `([...pod.metadata.name + node.name + node.pods.map((p) => p.metadata.name)].reduce((h, c) => Math.imul(h ^ c.charCodeAt(0), 2654435761) >>> 3, ${seed}) % ${bound})`;
 
 test.each([
-  [`100 * ${share}`, false, 'gave every node 0. If it looks at other Pods, try a busy day.'],
+  [`100 * ${share}`, false, 'more of its CPU and memory stay free. Your plugin gave every node 0.'],
   ["node.name === 'node-3' ? 9 : 0", false, 'preferred node-3, but not by enough. node-1 still wins.'],
   ["node.name === 'node-1' ? 9 : 0", false, 'backed node-1, which would have won anyway.'],
   ["node.name === 'node-2' ? 3 : 0", false, 'wins a tie with'],

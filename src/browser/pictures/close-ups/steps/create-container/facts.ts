@@ -18,6 +18,8 @@ export interface Facts {
   readonly args: Words;
   /** The names of the container's environment variables, except those that the kubelet adds for Services. */
   readonly variables: Words;
+  /** The variables for Services, except those for the API server, which every container gets. */
+  readonly serviceVariables?: Words;
   /** The command line in config.json. */
   readonly result: Words;
   /**
@@ -37,12 +39,18 @@ export function read(run: Run, pod: string, _isEdited?: boolean, containerName?:
   const [call] = ofKind([...causesOf(run, created)], 'cri.called');
   if (!call) return undefined;
   const { config } = call.data.request as CriRequest<'CreateContainer'>;
+  const names = config.envs?.map(({ key }) => key) ?? [];
+  const variables = withoutServiceLinks(names);
+  const serviceVariables = names.filter(
+    (name) => !variables.includes(name) && !name.startsWith('KUBERNETES_'),
+  );
   return {
     entrypoint: created.data.image.entrypoint,
     cmd: created.data.image.cmd,
     command: config.command ?? [],
     args: config.args ?? [],
-    variables: withoutServiceLinks(config.envs?.map(({ key }) => key) ?? []),
+    variables,
+    ...(serviceVariables.length > 0 && { serviceVariables }),
     result: created.data.args ?? [],
   };
 }

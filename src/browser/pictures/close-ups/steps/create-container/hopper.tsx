@@ -27,12 +27,8 @@ interface HopperProps {
   readonly printed: number;
 }
 
-export function Hopper({
-  slots,
-  width,
-  facts: { result, variables },
-  printed,
-}: HopperProps): ComponentChildren {
+export function Hopper({ slots, width, facts, printed }: HopperProps): ComponentChildren {
+  const variables = [...facts.variables, ...(facts.serviceVariables ?? [])];
   const sheetWidth = Math.min(400, width - 2 * INSET - 16);
   const shoulder = TOP + SLOT_DEPTH - 2;
   return (
@@ -47,7 +43,7 @@ export function Hopper({
         </Text>
         <Part name="command">
           <Text x={10} y={37} anchor="start" color="var(--ink)" width={sheetWidth - 24} lines={2} isCode>
-            {result.join(' ')}
+            {facts.result.join(' ')}
           </Text>
         </Part>
         <Part name="extras">

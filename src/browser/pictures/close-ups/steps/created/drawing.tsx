@@ -12,6 +12,7 @@ import { Laptop } from '../../../world/scenery/outside.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { Box, Sheet, Tag, Tower } from '../../kit/basic-shapes.tsx';
 import { ApiServer, Disks, POD_BARS } from '../../kit/components.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { type Arm, buildCrossroads } from './crossroads.ts';
@@ -137,6 +138,13 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <Tag tone="kubectl" width={isWide ? 240 : 164} isCode>
           {done.words.replace(/ \(.*/, '')}
         </Tag>
+        {facts.hasWarning && (
+          <At spot={[isWide ? 140 : 124, isWide ? 0 : 16]}>
+            <Part name="warning">
+              <Tag tone="reader">Warning</Tag>
+            </Part>
+          </At>
+        )}
       </At>
       {stored && (
         <Wire way={[disk, [disk[0], 38], [record[0] + RECORD.width / 2, 38]]} tone="server" drawn={grown} />

@@ -32,6 +32,8 @@ export interface Facts {
   readonly client: string;
   /** When the client was done, and what it printed about the Pod. */
   readonly done: { readonly at: number; readonly words: string };
+  /** Whether the API server's answer has a Warning header. */
+  readonly hasWarning?: true;
   /** The Pod as it was first stored. Undefined for a dry run. */
   readonly stored?: Version;
   /** The Pod after the scheduler bound it to a node. */
@@ -91,6 +93,9 @@ export function read(run: Run, pod: string): Facts | undefined {
     pod: nameOf(pod),
     client,
     done: { at: (printed && finished ? finished : response).at - start, words: printed ?? '201 Created' },
+    ...(ofKind(request ?? [], 'response.sent').some(({ data }) => data.warnings?.length) && {
+      hasWarning: true,
+    }),
     ...(stored && { stored }),
     ...(bound && { bound }),
     ...(report && { reported: versionOf(report, start) }),

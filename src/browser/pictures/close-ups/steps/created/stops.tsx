@@ -27,7 +27,8 @@ export function stops(facts: Facts): Stop[] {
       name: 'Answer',
       caption: stored ? (
         <>
-          {who} is done after {formatCaptionTime(done.at)}.
+          {who} is done after {formatCaptionTime(done.at)}
+          {facts.hasWarning && ', and gets a warning'}.
         </>
       ) : (
         <>{who} gets “created”, but nothing is stored.</>

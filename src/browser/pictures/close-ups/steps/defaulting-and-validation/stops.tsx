@@ -8,7 +8,7 @@ import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { type Facts, RESOURCES, type Resource, type ResourceAmount, type ResourceAmounts } from './facts.ts';
 
-const names: Readonly<Record<Resource, string>> = { cpu: 'CPU', memory: 'memory' };
+const names: Readonly<Record<string, string>> = { cpu: 'CPU', memory: 'memory' };
 
 const withOrigin = (amounts: ResourceAmounts, origin: ResourceAmount['origin']): Resource[] =>
   RESOURCES.filter((resource) => amounts[resource]?.origin === origin);
@@ -23,7 +23,9 @@ export function details(facts: Facts): string {
 
 export function stops(facts: Facts): Stop[] {
   const { lines, limits, requests, mistakes, node } = facts;
-  const copied = withOrigin(requests, 'copied');
+  const copied = lines
+    .filter(({ origin, isLate, text }) => origin === 'copied' && !isLate && !text.endsWith(':'))
+    .map(({ text }) => text.trim().replace(/:.*/, ''));
   const isAdmitted =
     lines.some(({ isLate }) => isLate) ||
     withOrigin(requests, 'admission').length + withOrigin(limits, 'admission').length > 0;
@@ -63,11 +65,11 @@ export function stops(facts: Facts): Stop[] {
       shows: defaults,
       seconds: 2.4,
     },
-    first && {
+    first !== undefined && {
       name: 'Copy',
       caption: second
-        ? 'Both limits are copied into the missing requests.'
-        : `The ${names[first]} limit is copied into the missing request.`,
+        ? `${copied.length > 2 ? copied.length : 'Both'} limits are copied into the missing requests.`
+        : `The ${names[first] ?? first} limit is copied into the missing request.`,
       shows: copied,
       seconds: 1.4,
     },

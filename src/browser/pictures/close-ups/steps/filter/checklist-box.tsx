@@ -86,9 +86,15 @@ const taints = { none: ['no taint', 'none'], soft: ['soft taint', 'soft'], hard:
  * resource, because showing its free CPU would mislead.
  */
 function describeFinding(plugin: FilterPluginFacts, lane: FilterLane, room: number): Wordings {
-  if (plugin.name === 'NodeResourcesFit' && lane.stoppedBy === plugin.name && !lacksCpu(lane))
-    return [...insufficientResources(lane.reasons.map(({ text }) => text)).slice(0, 1), 'full'];
-  return describeTrait(plugin, lane, room);
+  if (plugin.name !== 'NodeResourcesFit' || lane.stoppedBy !== plugin.name || lacksCpu(lane))
+    return describeTrait(plugin, lane, room);
+  const [resource] = insufficientResources(lane.reasons.map(({ text }) => text));
+  // The only other reason is "Too many pods".
+  if (!resource) return ['full'];
+  const name = resource.replace(/.*\/|^ephemeral-/, '').replace(/^gpu$/, 'GPU');
+  return lane.traits.resources?.split(' ').includes(resource) === false
+    ? [`no ${name}`, 'none']
+    : [name, 'low'];
 }
 
 /**

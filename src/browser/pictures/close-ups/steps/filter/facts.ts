@@ -118,7 +118,7 @@ function readUnscheduled(run: Run, key: string): Facts | undefined {
 const readPodNeeds = (key: string, pod: Pod): Pick<Facts, 'pod' | 'selects' | 'requestMillis'> => ({
   pod: nameOf(key),
   selects: Object.entries(pod.spec.nodeSelector ?? {})
-    .map(([key, value]) => `${key.split('/').at(-1)}=${value}`)
+    .map(([key, value]) => `${key.split('/').at(-1)}${value && `=${value}`}`)
     .join(', '),
   requestMillis: cpuRequestOf(pod),
 });

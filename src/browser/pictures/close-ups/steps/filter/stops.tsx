@@ -8,6 +8,7 @@ import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { formatCpus } from '../scheduling/cpu.ts';
 import { formatNamesOrCount } from '../scheduling/day/stops.tsx';
+import { longNameOf } from '../scheduling/plugin-names.ts';
 import {
   countNodes,
   depthOf,
@@ -90,7 +91,7 @@ function describePluginResult(
   stopped: readonly FilterLane[],
   facts: Facts,
 ): ComponentChildren {
-  const name = <Name tone={toneOf(plugin)}>{plugin.name === 'Yours' ? 'Your plugin' : plugin.name}</Name>;
+  const name = <Name tone={toneOf(plugin)}>{longNameOf(plugin.name)}</Name>;
   const [first] = stopped;
   if (plugin.isSkipped && plugin.name === 'NodeAffinity') return 'This Pod doesn’t ask for any node labels.';
   if (plugin.isSkipped) return <>{name} has nothing to check for this Pod.</>;

@@ -42,6 +42,8 @@ export interface Facts {
   readonly program?: string | undefined;
   /** Whether the simulated registry doesn't know this image, and serves a placeholder under its name. */
   readonly isMadeUp: boolean;
+  /** Whether the layers' sizes are from a recording. We only recorded nginx, and none of its variants. */
+  readonly isSizeRecorded: boolean;
   /** The end of containerd's error message, or the kubelet's message if it didn't ask for a pull. */
   readonly error?: string | undefined;
   /** The seconds between consecutive pull attempts. Empty unless all of them failed. */
@@ -75,7 +77,7 @@ export function read(run: Run, pod: string, _isEdited?: boolean, containerName?:
   const refusal = nameError ? causeIn(nameError) : waitingMessage(run, pod, 'ErrImageNeverPull');
   if (!pull && !created && !refusal) return undefined;
   const requests = ofKind(pull?.events ?? [], 'registry.requested');
-  const { registry, tag } = parseReference(image);
+  const { registry, repository, tag } = parseReference(image);
   const pullError = pull?.answer?.error;
   return {
     backdrop: readBackdrop(run, pod),
@@ -91,6 +93,7 @@ export function read(run: Run, pod: string, _isEdited?: boolean, containerName?:
     layers: readLayers(pull, pullError ? undefined : created?.data.image?.layerBytes),
     program: created?.data.image?.cmd[0],
     isMadeUp: created?.data.image?.entrypoint[0] === '/stand-in',
+    isSizeRecorded: repository === 'library/nginx' && /^(?:latest|stable|[\d.]*)$/.test(tag),
     waits: pullError ? waitsOf(pulls.slice(0, MAX_TRIES)) : [],
     error: refusal ?? (pullError && causeIn(pullError).replace(/(sha256:\w{6})\w+/g, '$1…')),
   };

@@ -8,6 +8,7 @@ import { Box, CallPill, ErrorBox, PassOrFail, Station, Tower, UpcomingBox } from
 import { Part } from '../../kit/part.tsx';
 import { At, pointOnArc, type Spot, slot } from '../../kit/place.tsx';
 import { LINE_HEIGHT, Text, widthOf } from '../../kit/text.tsx';
+import { hasBookName } from '../scheduling/plugin-names.ts';
 import { Machine, PodCopy } from '../scheduling/shapes.tsx';
 import { buildBricks, buildPlaceholderBricks, sumOf } from './bricks.ts';
 import type { Facts, ScoredNode, ScorePluginFacts } from './facts.ts';
@@ -90,7 +91,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
               stroke={Math.ceil(time) === index + 1 ? 'var(--ink)' : undefined}
             />
             <Text color={BRICK_TEXT_COLOR} width={Math.min(104, left - 8)} isBold>
-              {`${stopNameOf(plugin)} ×${plugin.weight}`}
+              {`${hasBookName(plugin.name) ? 'Yours' : stopNameOf(plugin)} ×${plugin.weight}`}
             </Text>
           </g>
         </At>

@@ -3,6 +3,7 @@ import type { Node, Pod } from '#engine';
 import { nameOf, type Run } from '../../../../../explain/questions/run.ts';
 import { decidingCycleOf } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
+import { isControlPlaneTaint } from '../../../../../explain/why/messages/refusals.ts';
 import { allocatableCpuOf, cpuRequestOf, podsBefore } from '../scheduling/cpu.ts';
 import type { DayFacts } from '../scheduling/day/facts.ts';
 import { readScoreEffect, type ScoreEffect } from '../scheduling/effect.ts';
@@ -39,7 +40,8 @@ export interface Facts {
    * equally.
    */
   readonly effect?: ScoreEffect;
-  readonly areNodesEmpty?: boolean;
+  /** The nodes that Filter ruled out, apart from a tainted control plane. Only set with `effect`. */
+  readonly unasked?: readonly string[];
   readonly day?: DayFacts;
   /**
    * Why scheduling failed. `plugin` is the one that returned an error, and is unset if no node passed Filter.
@@ -71,6 +73,14 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
   const stored = podsBefore(run, scored.id);
   const [scoredPod, pods] = [stored.get(pod), [...stored.values()]];
   const effect = readScoreEffect(cycle);
+  const controlPlane = objects.filter(({ spec }) => spec.taints?.some(isControlPlaneTaint));
+  const unasked = (cycle.filtered?.data.refused ?? [])
+    .filter(
+      ({ node, plugin }) =>
+        plugin !== 'TaintToleration' || !controlPlane.some(({ metadata }) => metadata.name === node),
+    )
+    .map(({ node }) => node)
+    .sort();
   const tied = names.filter((name, at) => name !== winner && totals[at] === selected?.data.score).sort();
   // The nodes that the caption names are drawn, even if others have more points.
   const named = [
@@ -108,8 +118,7 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
     moreNodes: names.length - nodes.length,
     winner,
     tied,
-    ...(effect && (isEdited || effect.kind !== 'equal') && { effect }),
-    areNodesEmpty: pods.every(({ spec }) => !spec.nodeName),
+    ...(effect && (isEdited || effect.kind !== 'equal') && { effect, unasked }),
   };
 }
 
@@ -121,10 +130,20 @@ function freeCpuPercent(node: Node | undefined, pods: readonly Pod[]): number {
   return Math.max(0, Math.floor(100 - (100 * requested) / (allocatableCpuOf(node) || 1)));
 }
 
+/**
+ * Whether the points show that NodeResourcesFit has another strategy, such as MostAllocated. By default, it
+ * gives the average of the free CPU and the free memory, and so at least half of the free CPU.
+ */
+export function hasOtherRoomStrategy({ plugins, nodes }: Facts): boolean {
+  const at = plugins.findIndex(({ name }) => name === 'NodeResourcesFit');
+  return nodes.some(({ points, free }) => (points[at] ?? free) < free / 2 - 1);
+}
+
 export interface WinnerLead {
   readonly second: string;
   readonly points: number;
-  readonly hasMoreRoom: boolean;
+  /** How many percentage points more of the winner's CPU stay free. */
+  readonly extraRoom: number;
   /** The plugin that adds the most to the lead. */
   readonly thanksTo: ScorePluginFacts | undefined;
 }
@@ -140,7 +159,7 @@ export function leadOf({ plugins, nodes, winner }: Facts): WinnerLead | undefine
   return {
     second: second.name,
     points: first.total - second.total,
-    hasMoreRoom: first.free > second.free,
+    extraRoom: first.free - second.free,
     thanksTo: plugins[leads.indexOf(Math.max(...leads))],
   };
 }

@@ -5,7 +5,8 @@ import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { formatNamesOrCount } from '../scheduling/day/stops.tsx';
-import { type Facts, leadOf, type ScorePluginFacts } from './facts.ts';
+import { hasBookName, longNameOf } from '../scheduling/plugin-names.ts';
+import { type Facts, hasOtherRoomStrategy, leadOf, type ScorePluginFacts, type WinnerLead } from './facts.ts';
 
 /** A short name for some built-in plugins, and what they reward. */
 const builtInPlugins: Readonly<Record<string, readonly [stop: string, rewards: string]>> = {
@@ -21,8 +22,6 @@ const builtInPlugins: Readonly<Record<string, readonly [stop: string, rewards: s
 export const toneOf = ({ isReaders }: ScorePluginFacts): Tone => (isReaders ? 'reader' : 'scheduler');
 export const stopNameOf = ({ name, isReaders }: ScorePluginFacts): string =>
   (!isReaders && builtInPlugins[name]?.[0]) || name;
-
-const longNameOf = (name: string): string => (name === 'Yours' ? 'Your plugin' : name);
 
 export function stops(facts: Facts): Stop[] {
   const { plugins, nodes, moreNodes, winner, failure, pod } = facts;
@@ -53,12 +52,18 @@ export function stops(facts: Facts): Stop[] {
 
 function describePluginScores(
   { name, isReaders, weight }: ScorePluginFacts,
-  { nodes, moreNodes, day }: Facts,
+  facts: Facts,
   at: number,
 ): string {
+  const { nodes, moreNodes, day } = facts;
+  const prefersFuller = nodes.some((a) =>
+    nodes.some((b) => a.free < b.free && (a.points[at] ?? 0) > (b.points[at] ?? 0)),
+  );
+  const isConfigured =
+    day?.isConfigured || (name === 'NodeResourcesFit' && (prefersFuller || hasOtherRoomStrategy(facts)));
   // Don't use `builtInPlugins` with a custom scheduler configuration, which can reverse what a plugin
   // rewards. For example, MostAllocated makes NodeResourcesFit prefer full nodes.
-  const rewards = isReaders || day?.isConfigured ? undefined : builtInPlugins[name]?.[1];
+  const rewards = isReaders || isConfigured ? undefined : builtInPlugins[name]?.[1];
   if (rewards) return `rewards ${rewards}`;
   const most = Math.max(...nodes.map(({ points }) => points[at] ?? 0));
   const [best, ...others] = nodes.filter(({ points }) => points[at] === most);
@@ -69,9 +74,25 @@ function describePluginScores(
 }
 
 const creditOf = (plugin: ScorePluginFacts): string =>
-  plugin.name === 'Yours' ? 'your plugin' : `its ${stopNameOf(plugin)} score`;
+  hasBookName(plugin.name) ? 'your plugin' : `its ${stopNameOf(plugin)} score`;
 
 function describeResult(facts: Facts): ComponentChildren {
+  const { unasked = [], effect, winner, day, tied = [] } = facts;
+  if (unasked.length === 0 || day) return describeWinner(facts);
+  const nodes = formatNamesOrCount(unasked, 'node');
+  return effect?.kind === 'equal' && tied.length === 0 ? (
+    <>
+      <Name tone="good">{winner}</Name> wins. <Name tone="reader">Your plugin</Name> was never asked about{' '}
+      {nodes}, which step 13 ruled out.
+    </>
+  ) : (
+    <>
+      {describeWinner(facts)} Your plugin was never asked about {nodes}.
+    </>
+  );
+}
+
+function describeWinner(facts: Facts): ComponentChildren {
   const { failure, winner, pod, plugins, effect, tied = [] } = facts;
   if (failure && !failure.plugin)
     return `No node passed Filter, so there’s nothing to score. ${pod} stays Pending.`;
@@ -96,17 +117,16 @@ function describeResult(facts: Facts): ComponentChildren {
       {readerPlugins.length > 1 ? 'Your plugins' : longNameOf(readerPlugins[0]?.name ?? '')}
     </Name>
   );
-  if (effect?.kind === 'equal' && readerPlugins.length === 1) {
-    const next =
-      facts.areNodesEmpty && !facts.day
-        ? 'If it looks at other Pods, try a busy day.'
-        : `${winner} wins without its help.`;
-    return (
+  if (effect?.kind === 'equal' && readerPlugins.length === 1)
+    return facts.day ? (
       <>
-        {yours} gave every node {effect.points}. {next}
+        {yours} gave every node {effect.points}. {winner} wins without its help.
+      </>
+    ) : (
+      <>
+        {describeLead(facts, lead)} {yours} gave every node {effect.points}.
       </>
     );
-  }
   if (effect?.kind === 'outweighed')
     return (
       <>
@@ -132,8 +152,20 @@ function describeResult(facts: Facts): ComponentChildren {
         {readerPlugins.length === 1 && readerPlugins[0] ? creditOf(readerPlugins[0]) : 'your plugins'}.
       </>
     );
+  return describeLead(facts, lead);
+}
+
+function describeLead(facts: Facts, lead: WinnerLead): ComponentChildren {
+  const name = <Name tone="good">{facts.winner}</Name>;
   const credited = lead.thanksTo;
-  if (credited?.name === 'NodeResourcesFit' && lead.hasMoreRoom && !facts.day?.isConfigured)
+  const isForRoom = credited?.name === 'NodeResourcesFit' && !facts.day?.isConfigured;
+  if (isForRoom && lead.extraRoom < 0 && hasOtherRoomStrategy(facts))
+    return (
+      <>
+        {name} wins by {formatCount(lead.points, 'point')}, because Room prefers the fuller node.
+      </>
+    );
+  if (isForRoom && lead.extraRoom > 0 && !hasOtherRoomStrategy(facts))
     return (
       <>
         {name} wins by {formatCount(lead.points, 'point')}, because more of its CPU and memory stay free.

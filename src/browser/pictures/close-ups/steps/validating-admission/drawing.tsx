@@ -3,15 +3,17 @@
  * with lines to the Pod's fields that it reads.
  */
 import type { ComponentChildren } from 'preact';
-import { between, eased, mix } from '../../../clock/motion.ts';
+import { between, eased, mix, pop } from '../../../clock/motion.ts';
 import { Block, Line } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
+import { Badge } from '../../../shapes/process.tsx';
 import { facing, onGround, type Point, project, rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { arrowsAlong, wayThrough } from '../../../world/way.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
 import { CallPill, ErrorBox, PassOrFail, Tag } from '../../kit/basic-shapes.tsx';
 import { Disks, POD_BARS } from '../../kit/components.tsx';
+import { Part } from '../../kit/part.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { type Facts, type Gate, isClosed, isOff } from './facts.ts';
@@ -136,7 +138,9 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
             )}
             <At spot={lamp(gate)}>
               {!isIdle(gate) && (
-                <PassOrFail isGood={!isClosed(gate)} shown={between(shareOf(gate), READ, 0.9)} />
+                <Part name={gate.name}>
+                  <GateResult gate={gate} shown={between(shareOf(gate), READ, 0.9)} />
+                </Part>
               )}
             </At>
           </g>
@@ -169,6 +173,16 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
     </>
   );
 }
+
+/** Draws a tick or a cross, or else a warning sign for a check that objects but lets the Pod through. */
+const GateResult = ({ gate, shown }: { gate: Gate; shown: number }): ComponentChildren =>
+  ['warned', 'audited', 'ignored'].includes(gate.outcome) ? (
+    <At scale={pop(shown)}>
+      <Badge tone="reader" mark="warning" />
+    </At>
+  ) : (
+    <PassOrFail isGood={!isClosed(gate)} shown={shown} />
+  );
 
 /** Spreads up to `MAX_GATES` gates along the road. If there are more, the open ones are dropped first. */
 function placeGates(all: readonly Gate[]): PlacedGate[] {
