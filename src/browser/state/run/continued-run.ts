@@ -1,6 +1,5 @@
 /** Replays a program, and lets its cluster run on, because most programs end before their Pod could crash. */
 import type { ContinueUntil } from '../../../explain/admission/startup/continue-cluster.ts';
-import type { StartupOutcome } from '../../../explain/admission/startup/outcome.ts';
 import type { ContinuedRun } from '../../../explain/questions/pod-life.ts';
 import { CONTINUE } from '../../../runtime/assets.ts';
 import { BOOK_RUN_TIMEOUT_MS, type CellRuntime, type Program } from '../../../runtime/protocol.ts';
@@ -11,20 +10,29 @@ import type { RunRequest } from './run.ts';
 /** How long a canceled replay may go on. Killing it at once would discard a warmed-up worker. */
 const GRACE_MS = 1_000;
 
+/** A module that runs before the program, and notes its clusters and whether it asks for random numbers. */
 const COLLECT_CLUSTERS = `import { host } from '#engine';
 export const clusters = [];
+export const usage = { usesRandom: false };
+export const { random } = Math;
+Math.random = () => {
+  usage.usesRandom = true;
+  return random();
+};
 const { clusterCreated } = host;
 host.clusterCreated = (cluster, options) => {
   clusters.push(cluster);
+  usage.options = options;
   clusterCreated(cluster, options);
 };`;
 
 /** Returns the program with a new entry file, which runs the old entry and then continues its last cluster. */
 export function withContinuation({ files, entry }: Program, until: ContinueUntil): Program {
-  const main = `import { clusters } from './one-pod-clusters.ts';
+  const main = `import { clusters, random, usage } from './one-pod-clusters.ts';
 import './${entry}';
 const { showOutcome } = await ${CHUNK_LOADER}('${CONTINUE}');
-await showOutcome(clusters.at(-1), ${JSON.stringify(until)});`;
+await showOutcome(clusters.at(-1), ${JSON.stringify(until)}, usage);
+Math.random = random;`;
   return {
     files: { ...files, 'one-pod-clusters.ts': COLLECT_CLUSTERS, 'one-pod-continue.ts': main },
     entry: 'one-pod-continue.ts',
@@ -44,6 +52,6 @@ export async function runContinued(
   live.kill();
   const view = outputs.findLast((output) => output.kind === 'view')?.view;
   if (status !== 'done' || kept > 0 || view?.kind !== 'object') return undefined;
-  const { outcome } = view.value as { outcome?: StartupOutcome };
-  return outcome && { events, untraced, outcome };
+  const { outcome, observed } = view.value as Partial<ContinuedRun>;
+  return outcome && { events, untraced, outcome, observed };
 }

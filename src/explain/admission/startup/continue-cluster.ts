@@ -1,16 +1,23 @@
 /** Lets a program's cluster run on after the program has ended. This is the entry of continue.js. */
 import { type Cluster, display, type Pod } from '#engine';
+import { observe, type ProgramUsage } from './observe.ts';
 import { judgeStartup, type StartupOutcome, WATCH_MINUTES } from './outcome.ts';
 
 /** How long to continue: until it's clear whether a Pod such as `default/nginx` works, or a fixed time. */
 export type ContinueUntil = { readonly pod: string } | { readonly minutes: number };
 
 /** Continues a cluster, and displays the outcome for the page to read. */
-export async function showOutcome(cluster: Cluster, until: ContinueUntil): Promise<void> {
-  display({ outcome: await continueCluster(cluster, until) });
+export async function showOutcome(
+  cluster: Cluster,
+  until: ContinueUntil,
+  usage: ProgramUsage,
+  show: (value: object) => void = display,
+): Promise<void> {
+  const outcome = await continueCluster(cluster, until);
+  show({ outcome, observed: observe(cluster, usage, 'pod' in until ? until.pod : undefined) });
 }
 
-export async function continueCluster(cluster: Cluster, until: ContinueUntil): Promise<StartupOutcome> {
+async function continueCluster(cluster: Cluster, until: ContinueUntil): Promise<StartupOutcome> {
   for (let minutes = 1; ; minutes++) {
     await cluster.sleep('1m');
     const pod = 'pod' in until && cluster.pod(until.pod);

@@ -2,10 +2,6 @@
 import { expect, test } from 'vitest';
 import type { MutatingHook, SendOptions } from '#engine';
 import {
-  changesIn,
-  describeChange,
-} from '../../../../src/browser/pictures/close-ups/steps/admission/changes.ts';
-import {
   describeBroadRules,
   describeCoverage,
 } from '../../../../src/browser/pictures/close-ups/steps/admission/coverage-messages.ts';
@@ -19,6 +15,7 @@ import {
   indexByTitle,
   type TrialTable,
 } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
+import { changesIn, describeChange } from '../../../../src/browser/state/change/pod-changes.ts';
 import {
   binding,
   pod,

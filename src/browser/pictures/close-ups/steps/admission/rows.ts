@@ -32,9 +32,9 @@ import {
   type RuleVerdict,
 } from '../../../../../explain/questions/rule-verdicts.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { describeChange, findLastingChanges } from '../../../../state/change/pod-changes.ts';
 import { isSampleObject } from './book-objects.ts';
 import { describeFilledValues, describeRuleReads } from './caveat-messages.ts';
-import { describeChange, findLastingChanges } from './changes.ts';
 import { buildMarkedLines, type MarkedLine, rootOf } from './marked-lines.ts';
 import { findSharedChanges, findUndoneFields, type SharedChange } from './shared-changes.ts';
 

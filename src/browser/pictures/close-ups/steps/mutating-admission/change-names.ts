@@ -1,16 +1,12 @@
 /** Says what a plugin or webhook changed: in a word for the drawing, and in a clause for the caption. */
 import { formatCount } from '../../../../base/words/format-count.ts';
+import {
+  describeChange,
+  type PodChange,
+  sortReaderChangesFirst,
+} from '../../../../state/change/pod-changes.ts';
 import { truncateToWidth } from '../../kit/text.tsx';
-import { describeChange, type PodChange } from '../admission/changes.ts';
 import type { Mutator } from './facts.ts';
-
-/** The change that the unedited webhook makes. It's listed after the reader's own changes. */
-export const BOOK_CHANGE = 'added the label team=web';
-
-const sortReaderChangesFirst = (changes: readonly PodChange[]): PodChange[] =>
-  changes.toSorted(
-    (a, b) => Number(describeChange(a) === BOOK_CHANGE) - Number(describeChange(b) === BOOK_CHANGE),
-  );
 
 /** Summarizes changes in a clause, such as "set image to redis, and added the label team=web". */
 export function summarizeChanges(changes: readonly PodChange[]): string | undefined {

@@ -1,11 +1,11 @@
 /** Step 7's stops: one for each plugin and webhook of the run. */
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../../../base/words/format-count.ts';
+import { BOOK_CHANGE, describeChange } from '../../../../state/change/pod-changes.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name, truncateToWidth } from '../../kit/text.tsx';
-import { describeChange } from '../admission/changes.ts';
-import { BOOK_CHANGE, describeMutation, summarizeChanges } from './change-names.ts';
+import { describeMutation, summarizeChanges } from './change-names.ts';
 import { type Facts, FIRST_MUTATOR_STOP, hasEmptyMount, type Mutator } from './facts.ts';
 import { linesAt } from './line-history.ts';
 

@@ -1,7 +1,7 @@
 /** What a webhook changed in an object, as a person would say it: "added the container log". */
 import type { TraceEvent } from '#engine';
-import { deepEqual } from '../../../../../engine/api/object.ts';
-import { ofKind } from '../../../../../explain/questions/run.ts';
+import { deepEqual } from '../../../engine/api/object.ts';
+import { ofKind } from '../../../explain/questions/run.ts';
 
 export interface PodChange {
   readonly verb: 'added' | 'removed' | 'dropped' | 'stopped dropping' | 'set' | 'changed';
@@ -13,6 +13,14 @@ export interface PodChange {
   readonly name: string;
   readonly value?: string;
 }
+
+/** The change that step 7's unedited webhook makes. It's listed after the reader's own changes. */
+export const BOOK_CHANGE = 'added the label team=web';
+
+export const sortReaderChangesFirst = (changes: readonly PodChange[]): PodChange[] =>
+  changes.toSorted(
+    (a, b) => Number(describeChange(a) === BOOK_CHANGE) - Number(describeChange(b) === BOOK_CHANGE),
+  );
 
 /** What one entry of each list or map is called. */
 const nouns = new Map([

@@ -1,0 +1,66 @@
+/** Reads the facts about a run that its trace lacks, such as the files on a node. It needs the live cluster. */
+import { type Cluster, type ClusterOptions, host } from '#engine';
+import type { CriRequest } from '../../../engine/api/types/cri-v1.ts';
+import { type FileNode, nodeAt } from '../../../engine/linux/files.ts';
+import { diskOf } from '../../../engine/linux/machine.ts';
+import type { Simulation } from '../../../engine/sim/simulation.ts';
+
+/** What the wrapper around a replayed program has noticed. */
+export interface ProgramUsage {
+  /** The options of the program's last cluster. */
+  readonly options?: ClusterOptions;
+  readonly usesRandom: boolean;
+}
+
+export interface InstalledRule {
+  readonly kind: 'webhook' | 'policy' | 'filter' | 'score';
+  readonly name: string;
+}
+
+export interface Observations {
+  /** The lines of each hosts file, and a listing of each projected volume, by their path on the node. */
+  readonly files: Readonly<Record<string, readonly string[]>>;
+  /** The program's hooks and scheduler plugins. The trace only has those that a Pod reached. */
+  readonly rules: readonly InstalledRule[];
+  readonly usesRandom: boolean;
+}
+
+/** Observes the cluster that ran last. With `pod`, such as `default/nginx`, it only reads that Pod's files. */
+export const observe = (cluster: Cluster, usage: ProgramUsage, pod?: string): Observations => ({
+  files: readMountedFiles(cluster, pod),
+  rules: listRules(usage.options ?? {}),
+  usesRandom: usage.usesRandom,
+});
+
+function readMountedFiles({ trace }: Cluster, pod: string | undefined): Observations['files'] {
+  const files: Record<string, string[]> = {};
+  for (const { kind, actor, data } of trace.events) {
+    if (kind !== 'cri.called' || data.method !== 'CreateContainer') continue;
+    const { config, sandboxConfig } = data.request as CriRequest<'CreateContainer'>;
+    if (pod && pod !== `${sandboxConfig.metadata.namespace}/${sandboxConfig.metadata.name}`) continue;
+    const disk = diskOf(host.simulation as Simulation, actor.replace('kubelet/', ''));
+    for (const { hostPath } of config.mounts) {
+      const isHosts = hostPath.endsWith('/etc-hosts');
+      const node = nodeAt(disk, isHosts ? hostPath : `${hostPath}/..data`);
+      if (node) files[hostPath] = isHosts && node.kind === 'file' ? node.text.split('\n') : listFolder(node);
+    }
+  }
+  return files;
+}
+
+/** Lists a folder's files without their contents, which may be secret, and differ in each token. */
+const listFolder = (folder: FileNode): string[] =>
+  [...(folder.kind === 'directory' ? folder.entries : [])].map(
+    ([name, { mode, uid, gid }]) => `${name} (mode ${mode.toString(8)}, owner ${uid}:${gid})`,
+  );
+
+function listRules({ admission, scheduler }: ClusterOptions): InstalledRule[] {
+  const hooks = [...(admission?.mutating ?? []), ...(admission?.validating ?? [])];
+  const plugins = [...(scheduler?.plugins ?? []), ...(scheduler?.score ?? [])];
+  return [
+    ...hooks.map(({ name }): InstalledRule => ({ kind: 'webhook', name })),
+    ...(['filter', 'score'] as const).flatMap((kind) =>
+      plugins.filter(({ plugin }) => kind in plugin).map(({ plugin: { name } }) => ({ kind, name })),
+    ),
+  ];
+}

@@ -1,0 +1,134 @@
+/** Tests what a step's page says when its card also runs the reader's rules from other steps. */
+import { expect, test } from 'vitest';
+import { pickUnfolded } from '../../../../src/browser/state/change/later-steps/edit-summary.ts';
+import { readRuleFiles, tickRule } from '../../../../src/browser/widgets/cell/together/tick-rule.ts';
+import { stepRules } from '../../../../src/explain/step-rules.ts';
+import {
+  drawStep,
+  editCard,
+  inWebhook,
+  type PageAnswer,
+  readPage,
+  stepAt,
+  suggestedEditsOf,
+  type TextEdit,
+} from './follow-edit.ts';
+
+/** Edits the cards of some steps, ticks their rules on the card of `step`, and reads that step's page. */
+function runTogether(
+  step: number,
+  edits: Readonly<Record<number, readonly TextEdit[]>>,
+): Promise<PageAnswer> {
+  const textOf = (number: number): string => editCard(number, ...(edits[number] ?? []));
+  let text = textOf(step);
+  for (const rule of stepRules)
+    if (rule.step !== step && edits[rule.step])
+      text = tickRule(
+        `steps/${stepAt(step).name}.ts`,
+        text,
+        rule,
+        readRuleFiles(textOf(rule.step), rule.file),
+      );
+  return readPage(step, text);
+}
+
+const favorNode2: TextEdit[] = [["'none'", "'node-2'"]];
+const labelAndScore: Record<number, TextEdit[]> = {
+  7: [inWebhook("metadata.labels.disk = 'ssd'")],
+  14: [['node.name === favorite', 'node.labels.disk === pod.metadata.labels.disk']],
+};
+const ON_NODE_2 = ['15: It’s bound to node-2', '18: It gets an address on node-2'];
+const NEVER_ASKED = 'node-1 wins. Your plugin was never asked about node-2, which step 13 ruled out.';
+
+test('a webhook’s limits rule out the score’s favorite', async () => {
+  const { verdict, row, picture } = await runTogether(14, { 7: suggestedEditsOf(7), 14: favorNode2 });
+  expect(verdict).toBe('nginx still runs on node-1.');
+  expect(row).toEqual([
+    '7: Your webhook adds limits',
+    '8: The limits become requests',
+    '13: node-2 is too small',
+    'Here: node-1 still wins',
+    '21: Linux enforces the limits',
+  ]);
+  expect(picture.caption).toBe(NEVER_ASKED);
+});
+
+test('step 14 lists the webhook whose label the score reads', async () => {
+  const page = await runTogether(14, labelAndScore);
+  expect(page.row).toEqual(['7: Your webhook adds labels', 'Here: node-2 is chosen', ...ON_NODE_2]);
+  expect(page.picture.caption).toMatch(/^node-2 beats node-1 .* thanks to your plugin/);
+  expect((await drawStep(page, 7)).outlined).toEqual(['yours.example.com']);
+});
+
+test('step 7 lists the score that reads the webhook’s label', async () => {
+  const page = await runTogether(7, labelAndScore);
+  expect(page.verdict).toBe('nginx now runs on node-2.');
+  expect(page.row).toEqual(['Here: Your webhook adds a label', '14: node-2 is chosen', ...ON_NODE_2]);
+  expect((await drawStep(page, 14)).caption).toContain('thanks to your plugin');
+});
+
+test('a filter rules out the score’s favorite', async () => {
+  const { row, earlier, picture } = await runTogether(14, { 13: [["'broken'", "'ssd'"]], 14: favorNode2 });
+  expect(row).toEqual(['13: node-2 is ruled out', 'Here: node-1 still wins']);
+  expect(earlier[0]?.detail).toBe('Your filter rules out node-2. node-2 had a bad disk.');
+  expect(picture.caption).toBe(NEVER_ASKED);
+});
+
+test('the policy rejects a container that the webhook made privileged', async () => {
+  const { verdict, row, picture } = await runTogether(9, {
+    7: [inWebhook('nginx.securityContext = { privileged: true }')],
+  });
+  expect(verdict).toMatch(/^nginx is rejected by no-privileged/);
+  expect(row).toEqual(['7: Your webhook sets privileged', 'Here: A rule rejects the Pod']);
+  expect(picture.caption).toMatch(/^no-privileged .* rejects nginx/);
+});
+
+test('harmless rules are called under their own names, and only listed if they change something', async () => {
+  const { row, notes, picture } = await runTogether(13, {
+    7: [["'web'", "'shop'"]],
+    9: [['No privileged containers.', 'No.']],
+    14: [["'none'", "'nowhere'"]],
+  });
+  expect([...new Set(picture.scene.calls?.map(({ kind, callee }) => `${kind} ${callee}`))]).toEqual([
+    'webhook yours.example.com',
+    'policy no-privileged',
+    'filter Yours',
+    'score YourScore',
+  ]);
+  expect(row).toEqual(['7: Your webhook adds a label', 'Here: This step']);
+  expect(notes).toEqual(['We saw no difference in the later steps.']);
+});
+
+test('with all four warm-ups, the page names the rules that were never called', async () => {
+  const warmUps = Object.fromEntries(stepRules.map(({ step }) => [step, suggestedEditsOf(step)]));
+  const { verdict, row, notes } = await runTogether(14, warmUps);
+  expect(verdict).toMatch(/^nginx is rejected by no-privileged/);
+  expect(row).toEqual([
+    '7: Your webhook adds limits',
+    '9: A rule rejects the Pod',
+    'Here: It never gets here',
+  ]);
+  expect(notes).toEqual([
+    'It doesn’t get past step 9.',
+    'Your filter and your score were never called for nginx.',
+  ]);
+});
+
+test('a node selector on step 7 finds the label that step 13 draws', async () => {
+  const page = await runTogether(7, { 7: [inWebhook("spec.nodeSelector = { disk: 'ssd' }")] });
+  expect(page.verdict).toBe('nginx now runs on node-2.');
+  expect((await drawStep(page, 13)).html).toMatch(/data-node="node-2".*>ssd<.*data-node="node-3"/);
+});
+
+test('a score that loses is still listed, even in a folded row', async () => {
+  const { row, later } = await runTogether(7, {
+    7: [...suggestedEditsOf(7), inWebhook("nginx.env = [{ name: 'A' }, { name: 'A' }]")],
+    9: [...suggestedEditsOf(9), ['[Deny]', '[Audit]']],
+    14: [
+      ["'none'", "'node-3'"],
+      ['? 100', '? 10'],
+    ],
+  });
+  expect(row).toEqual(expect.arrayContaining(['9: Your policy audits', '14: node-1 still wins']));
+  expect(pickUnfolded(later).map(({ step }) => step)).toEqual([8, 9, 11, 14]);
+});
