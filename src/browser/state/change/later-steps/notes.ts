@@ -90,10 +90,9 @@ function listChangedFields(edited: PodLife, original: PodLife): string[] {
       }),
     ),
     ...pairContainers(edited, original).map(([container, before]) =>
-      (before ? [container, before] : []).map(({ spec: { name, lifecycle, ...spec } }) => ({
-        ...spec,
-        ...lifecycle,
-      })),
+      before
+        ? [container, before].map(({ spec: { name, lifecycle, ...spec } }) => ({ ...spec, ...lifecycle }))
+        : [{ preStop: container.spec.lifecycle?.preStop }, {}],
     ),
   ];
   const paths = pairs.flatMap(([after, before]) => findFieldChanges(before, after));
