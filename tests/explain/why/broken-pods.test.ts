@@ -182,7 +182,9 @@ for (const [index, [title, kind, words, broken]] of brokenPods.entries())
     expect(edit.verdict).toMatch(words);
     expect(readCardSentence(edit.edited.life.run)).toMatch(broken.isStall ? /^$/ : words);
     expect((await askWhy(edit)).kind).toBe(kind);
-    const story = await tellStory({ ...pastedInput(JSON.stringify(pod)), without: ['Secret', 'ConfigMap'] });
+    // Otherwise, the story would assume that the missing objects and images exist.
+    const without = ['Secret', 'ConfigMap', 'registry'];
+    const story = await tellStory({ ...pastedInput(JSON.stringify(pod)), without });
     expect(story.verdict?.kind).toBe(kind);
     if (broken.needsCluster) return;
     const { failures } = await watchPod(pod as Pod);
