@@ -76,6 +76,8 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
   const root = createWorkstationRoot(programs, files);
   const namesBefore = Object.keys(readUserFiles(root));
   const noteRemovedKubeconfig = (current: Readonly<Record<string, string>>): void => {
+    // The file doesn't matter while KUBECONFIG names other files.
+    if (env.KUBECONFIG && !env.KUBECONFIG.includes('.kube/config')) return;
     if (kubeconfig.context && kubeconfig.path in files && !(kubeconfig.path in current))
       notesOf(sim).add(
         notSimulated(

@@ -12,7 +12,10 @@ const FILES = ['~/.kube/config', '~/.kube/kuberc'];
 export async function restoreSettings({ cluster, workstation }: StartedMystery): Promise<void> {
   const { stdout } = await cluster.kubectl('true && env');
   const names = (stdout.match(/^[a-z_]\w*(?==)/gim) ?? []).filter((name) => !['HOME', 'PATH'].includes(name));
-  await cluster.kubectl(`rm -f ${FILES.join(' ')}; unset ${names.join(' ')}`);
+  // Removing the kubeconfig brings the original back. With KUBECONFIG set, the reader gets no note about that.
+  await cluster.kubectl(`rm -f ${FILES.join(' ')}; unset ${names.join(' ')}`, {
+    env: { KUBECONFIG: 'none' },
+  });
   for (const file of FILES) {
     const stdin = workstation.files[file];
     if (stdin !== undefined) await cluster.kubectl(`mkdir -p ~/.kube; cat > ${file}`, { stdin });
