@@ -42,6 +42,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'browser/pictures/output/whole-words.tsx',
     'browser/state/change/renamed-pod.ts',
     'explain/questions/run.ts',
+    'explain/why/pods.ts',
     'explain/words.ts',
     'runtime/errors/frozen-write.ts',
     'runtime/sandbox/node/module-names.ts',
@@ -54,7 +55,6 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'explain/questions/pod-state.ts',
     'explain/questions/requests.ts',
     'explain/questions/versions.ts',
-    'explain/why/causes/diagnose-run.ts',
   ],
   shapes: [
     'browser/base/dom/use-size.ts',
