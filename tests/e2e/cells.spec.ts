@@ -63,11 +63,13 @@ test('a card shows the errors and effects of an edited admission hook', async ({
     await expect(outputOf(card)).toContainText('not on a Friday');
     await expect(outputOf(card)).toContainText('failed calling webhook "add-team.example.com"');
     await expect(page.getByRole('button', { name: /^Line \d+$/ }).first()).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Opened call' })).toBeVisible();
   });
 
   await test.step('the next run has no error, and separates the reader’s change from those of built-in plugins', async () => {
     await rewrite(card, (source) => source.replace("'web'", "'data'"));
     await run(card);
+    await expect(page.getByRole('region', { name: 'Opened call' })).toBeHidden();
     await expect(statusOf(card)).toHaveText('Ran with your change');
     await expect(answerOf(page)).toHaveText(
       'With your change, nginx has the label team=data instead of team=web.',

@@ -30,14 +30,12 @@ test('a step’s call panel shows the arguments, updates after an edit, and show
 
   await rewrite(card, (text) => text.replace(RETURN, 'console.log(pod); return 1.5;'));
   await run(card);
+  await expect(page.locator('#picture').getByText('the plugin Yours failed')).toBeVisible();
+  await card.getByRole('button', { name: '→ failed' }).click();
   await expect(call.getByRole('alert')).toContainText('whole number');
   await expect(page.getByText('has to be a whole number').filter({ visible: true })).toHaveCount(1);
   await outputOf(card).locator('.logged-object summary').first().click();
   await expect(outputOf(card).locator('.logged-object pre').first()).toBeVisible();
-
-  await rewrite(card, (text) => text.replace(RETURN, 'return 8;'));
-  await run(card);
-  await expect(call).toBeHidden();
 });
 
 test('the Score workbench lists a plugin’s calls by day and Pod, and shows long logs 500 lines at a time', async ({

@@ -94,7 +94,6 @@ test('Monaco shows completions and errors across step 14’s tabs, and exposes t
     await run(card);
     await expect(statusOf(card)).toContainText('error');
     await expect(card.locator('.result')).toContainText('nginx stays Pending');
-    await page.getByRole('button', { name: 'Show the picture' }).click();
     await outputOf(card).getByRole('button', { name: 'plugin.ts, line 9' }).click();
     await expect(card.getByRole('textbox', { name: 'Editor for plugin.ts' })).toBeFocused();
     await clickTool(card, 'Changes');

@@ -14,7 +14,7 @@ const CALLS_BEFORE = 4;
 
 /**
  * Lists the first call that failed. If the reader pressed Run, also opens it, except in a narrow window,
- * where it would push the code off the screen.
+ * where it would push the code off the screen, or on a step's own card, where it would cover the picture.
  */
 export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
   // Ask for the last busy day, because a scheduler comparison stops on the day that fails.
@@ -33,7 +33,8 @@ export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
     failedDay: day,
     calls: isInTrace ? undefined : round.slice(-CALLS_BEFORE - 1).map(toListedCall),
   });
-  if (run.trigger === 'button' && run.cell?.original && !narrow.matches)
+  const hasRoom = !narrow.matches && !cell.source.key.startsWith('steps/');
+  if (run.trigger === 'button' && run.cell?.original && hasRoom)
     (await cell.load('the call', () => import('./call/open-call.tsx')))?.openCall(cell);
 }
 

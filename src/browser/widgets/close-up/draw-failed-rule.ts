@@ -21,8 +21,8 @@ export function drawFailedRuleOnLeave(cell: Cell): void {
     if (!isHeldBack || run.cell?.code !== cell.text.peek() || !hasFailedRule(run.events)) return;
     // An open call belongs to this run, so don't replace the run while the reader inspects it.
     if (runs.running.peek() || cell.playback.showsCall.peek()) return;
-    if (!card?.querySelector('.text')?.contains(document.activeElement))
-      void cell.run({ trigger: 'control' });
+    const editor = document.activeElement?.closest('.editor, textarea');
+    if (!editor || !card?.contains(editor)) void cell.run({ trigger: 'control' });
   };
   document.addEventListener('focusout', checkSoon);
   runs.running.subscribe(checkSoon);
