@@ -70,6 +70,15 @@ test.describe('with warm workers', () => {
           await page.keyboard.insertText('10 + ');
           await expect(card.locator('.calls')).toContainText(`→ ${added}`);
         }
+
+        await test.step('a plugin that throws is only drawn once the reader leaves the editor', async () => {
+          const picture = page.locator('#picture');
+          await page.keyboard.insertText('nod + ');
+          await expect(picture).toContainText('This is the last run that worked.');
+          await editorOf(card).locator(':focus').blur();
+          await expect(picture).toContainText('nginx gets no node: the plugin Yours failed');
+          await expect(outputOf(card).getByRole('button', { name: /line \d+/i })).toBeVisible();
+        });
       },
     );
 });

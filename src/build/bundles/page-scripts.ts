@@ -42,6 +42,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'browser/pictures/output/whole-words.tsx',
     'browser/state/change/renamed-pod.ts',
     'explain/questions/run.ts',
+    'explain/why/pods.ts',
     'explain/words.ts',
     'runtime/errors/frozen-write.ts',
     'runtime/sandbox/node/module-names.ts',
@@ -113,7 +114,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
   changes: [
     'browser/base/words/describe-api-error.ts',
     'browser/base/words/describe-refusals.ts',
-    'browser/state/change/generated-names.ts',
+    'explain/questions/generated-names.ts',
     'browser/state/change/output-changes.ts',
     'browser/state/change/output-lines.ts',
     'browser/state/change/timing-noise.ts',

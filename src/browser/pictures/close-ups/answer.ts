@@ -3,9 +3,9 @@
  * the step's question, so we use that caption if the edit changed it, and add any Pod failure.
  */
 import { type ComponentChildren, type FunctionComponent, isValidElement, toChildArray } from 'preact';
+import { createNameShortener } from '../../../explain/questions/generated-names.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import { describePodFailure } from '../../state/change/failure-sentence.ts';
-import { createNameShortener } from '../../state/change/generated-names.ts';
 import { describeRenamedPod } from '../../state/change/renamed-pod.ts';
 import { clipMessage, type SentencePair } from '../../state/change/sentence.ts';
 import { equalsIgnoringTiming } from '../../state/change/timing-noise.ts';
@@ -25,9 +25,13 @@ export function describeEditResult(
   const shorten = createNameShortener(run.events);
   const { facts, failure, stopped } = scene;
   const [caption, bookCaption] = [lastCaptionOf(closeUp, scene), lastCaptionOf(closeUp, book)];
+  // No picture suggests a replacement, such as 128Mi for 128m, so the card always does.
   const isFailureShown =
-    facts !== undefined && failure !== undefined && closeUp.showsFailure?.(facts, failure);
-  const failed = failure && !isFailureShown ? describePodFailure(failure, shorten) : [];
+    facts !== undefined &&
+    failure !== undefined &&
+    !failure.clue?.to &&
+    closeUp.showsFailure?.(facts, failure);
+  const failed = failure && !isFailureShown ? describePodFailure(failure, run) : [];
   if (facts === undefined) {
     const sentence = failed.length === 0 && stopped ? [clipMessage(shorten(stopped))] : failed;
     return sentence.length > 0

@@ -1,7 +1,8 @@
 /** Types and helpers for comparing one step in the reader's edited run and in the original run. */
+
+import type { ContainerLife, PodLife } from '../../../../explain/questions/pod-life.ts';
 import { causeIn } from '../../../../explain/questions/pod-state.ts';
 import { clipMessage } from '../sentence.ts';
-import type { ContainerJourney, Journey } from './journey.ts';
 
 /** Says where a step's picture shows a difference. */
 export interface PictureFocus {
@@ -21,8 +22,14 @@ export interface StepDifference extends PictureFocus {
   readonly summary: string;
   /** A second sentence, with the original's result, or a reason that the trace shows. */
   readonly detail?: string | undefined;
-  /** How the Pod ends up, if it fails in this step. */
-  readonly verdict?: string | undefined;
+  /** Whether the Pod fails in this step. */
+  readonly isFailure?: boolean;
+  /** Matches the changed lines that these texts account for, such as `+ process.cwd: /tmp` (see products.ts). */
+  readonly covers?: readonly (RegExp | string)[];
+  /** The other lines that differ in what the step produced. They're shown below its picture. */
+  readonly excerpt?: readonly string[];
+  /** Whether one of the reader's rules made this difference. Its button is never folded away. */
+  readonly isFromRule?: boolean;
   /** The last step of a difference that covers several. */
   readonly lastStep?: number;
   /** Whether this only repeats an earlier step's result. If so, it's only listed if nothing else is. */
@@ -33,31 +40,38 @@ export interface StepDifference extends PictureFocus {
  * Compares one step in both runs. Returns undefined if it went the same way, or if the edited Pod never
  * reached it.
  */
-export type StepComparison = (edited: Journey, original: Journey) => StepDifference | undefined;
+export type StepComparison = (edited: PodLife, original: PodLife) => StepDifference | undefined;
 
 /** Like `StepComparison`, for one container. `original` is undefined if the edit added the container. */
 export type ContainerComparison = (
-  edited: ContainerJourney,
-  original: ContainerJourney | undefined,
-  journey: Journey,
+  edited: ContainerLife,
+  original: ContainerLife | undefined,
+  life: PodLife,
 ) => StepDifference | undefined;
+
+/** Pairs each container with the original one of the same name, or else by position if all were renamed. */
+export function pairContainers(
+  edited: PodLife,
+  original: PodLife,
+): [ContainerLife, ContainerLife | undefined][] {
+  const namesakeOf = ({ spec }: ContainerLife): ContainerLife | undefined =>
+    original.containers.find((each) => each.spec.name === spec.name);
+  const isRenamed = !edited.containers.some(namesakeOf);
+  return edited.containers.map((each, index) => [
+    each,
+    isRenamed ? original.containers[index] : namesakeOf(each),
+  ]);
+}
 
 /** Compares each container, and returns the first failure, or else the first difference. */
 export const byContainer =
   (compare: ContainerComparison): StepComparison =>
   (edited, original) => {
-    const namesakeOf = ({ spec }: ContainerJourney): ContainerJourney | undefined =>
-      original.containers.find((each) => each.spec.name === spec.name);
-    const isRenamed = !edited.containers.some(namesakeOf);
-    const differences = edited.containers.flatMap((container, index) => {
-      const difference = compare(
-        container,
-        isRenamed ? original.containers[index] : namesakeOf(container),
-        edited,
-      );
+    const differences = pairContainers(edited, original).flatMap(([container, before]) => {
+      const difference = compare(container, before, edited);
       return difference ? { ...difference, container: container.spec.name } : [];
     });
-    return differences.find(({ verdict }) => verdict) ?? differences[0];
+    return differences.find(({ isFailure }) => isFailure) ?? differences[0];
   };
 
 /** Returns the items that `others` doesn't have. */
