@@ -57,6 +57,7 @@ test('the row of affected steps previews an edit in their pictures, and updates 
     const edited = await codeOf(card);
     const fields = "spec.subdomain = 'shop'; spec.terminationGracePeriodSeconds = 5;";
     await rewrite(card, () => edited.replace('const limits', `${fields} const limits`));
+    await run(card);
     await row.getByRole('button', { name: 'Step 20' }).click();
     await expect(closeUp.getByRole('list', { name: 'Changed lines' })).toContainText('nginx.shop.default');
     await expect(row.getByRole('link', { name: 'step 25' })).toHaveAttribute('href', /deleting\/$/);

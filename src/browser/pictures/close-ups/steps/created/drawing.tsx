@@ -139,7 +139,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           {done.words.replace(/ \(.*/, '')}
         </Tag>
         {facts.hasWarning && (
-          <At spot={[isWide ? 140 : 124, isWide ? 0 : 16]}>
+          <At spot={[-32, -120]}>
             <Part name="warning">
               <Tag tone="reader">Warning</Tag>
             </Part>

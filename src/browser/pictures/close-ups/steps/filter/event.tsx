@@ -26,7 +26,7 @@ interface Line {
 }
 
 /** Returns one line per reason, with its node count. They're sorted as strings, like in the real event. */
-function linesOf({ lanes }: Facts): Line[] {
+function linesOf({ lanes, event }: Facts): Line[] {
   const reasons = lanes.flatMap((lane) => lane.reasons.map((reason) => ({ ...reason, lane })));
   return [...new Set(reasons.map(({ text }) => text))]
     .map((text) => {
@@ -35,7 +35,8 @@ function linesOf({ lanes }: Facts): Line[] {
       const from = same.map(({ lane }) => lane);
       return {
         order: `${count} ${text}`,
-        text: `${count} ${shortReasons.get(from[0]?.stoppedBy ?? '') ?? text}`,
+        // The real event has no count if a PreFilter plugin rejected the Pod before any node was filtered.
+        text: event === undefined ? text : `${count} ${shortReasons.get(from[0]?.stoppedBy ?? '') ?? text}`,
         from,
       };
     })

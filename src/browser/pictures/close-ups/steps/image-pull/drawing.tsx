@@ -152,7 +152,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
       <Fade to={eased(downloading, 0.85, 1)}>
         <Label at={[gapMiddle, store[1] + 6]} title={formatTotalSize(downloads)} isMain />
         {!facts.isSizeRecorded && (
-          <Text x={gapMiddle} y={store[1] - 18}>
+          <Text x={gapMiddle} y={store[1] + 30}>
             (made up)
           </Text>
         )}
