@@ -18,7 +18,7 @@ test('inverting a condition on NodeAffinity’s source page makes the scheduler 
         .filter({ hasText: /if\s\(matchesNodeSelectorTerm/ }),
     ).toBeInViewport();
     await expect(card.locator('[data-action="run"]')).toBeInViewport();
-    await expect(outputOf(card)).toBeInViewport();
+    await expect(card.locator('.beside > .live')).toBeInViewport();
   });
   await rewrite(card, (text) =>
     text.replace('if (matchesNodeSelectorTerm(', 'if (!matchesNodeSelectorTerm('),

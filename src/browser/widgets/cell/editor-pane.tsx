@@ -64,6 +64,8 @@ export function createPane(cell: EditedCell, createEditor: CreateEditor): Editor
       fileEditor ??= new FileEditor(cell, createEditor, parent);
       fileEditor.show(parent);
       if (scrolledTo) scrollTo(scrolledTo);
+      // CodeMirror estimates the height of lines that are out of view, which adds up in a built-in plugin.
+      if (scrolledTo && cell.source.opens) fileEditor.editor.revealCursor('center');
       scrolledTo = undefined;
       return fileEditor.hide;
     } catch (error) {

@@ -87,8 +87,9 @@ export function createEditor(options: EditorOptions): Editor {
       return view.state.doc.toString();
     },
     setValue: replace,
-    revealCursor() {
-      if (view.hasFocus) view.dispatch({ scrollIntoView: true });
+    revealCursor(y = 'nearest') {
+      const effects = EditorView.scrollIntoView(view.state.selection.main, { y });
+      if (view.hasFocus) view.dispatch({ effects });
     },
     focus: () => view.focus(),
     reveal(line, column) {

@@ -13,7 +13,7 @@ export interface Editor {
   setOtherTabs?(tabs: Files): void;
   focus(): void;
   /** If the editor has the focus, scrolls just enough to show the cursor. */
-  revealCursor(): void;
+  revealCursor(position?: 'nearest' | 'center'): void;
   /** Puts the cursor on a line and column, both from 1, and shows it. */
   reveal(line: number, column: number): void;
   /** Selects the text between two offsets, and takes the focus. The cursor is at `head`. */
