@@ -21,7 +21,7 @@ test.beforeAll(async ({ browser }) => {
   page = await openPage(browser, { serviceWorkers: 'allow', editor: 'device' });
   await page.goto(server.url + pageOf('steps/post.ts'));
   await page.mouse.wheel(0, 100);
-  await expect(page.locator('[data-offline]')).toHaveText(/^Saved for offline, \d\.\d MB$/, {
+  await expect(page.locator('[data-offline]')).toHaveText(/^Saved for offline, \d+\.\d MB$/, {
     timeout: 150_000,
   });
   await server.close();

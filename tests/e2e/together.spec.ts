@@ -46,6 +46,7 @@ test('a webhook and a score run together, with the keyboard and from a link on a
     await rewrite(card, (text) =>
       text.replace('node.name === favorite', 'node.labels.disk === pod.metadata.labels?.disk'),
     );
+    await box.press('Space');
     await clickTool(card, 'Copy link');
     const phone = await openPage(browser, devices['Pixel 7']);
     await phone.goto(await card.getByRole('textbox', { name: /^Link to/ }).inputValue());

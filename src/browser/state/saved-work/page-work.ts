@@ -56,13 +56,16 @@ export class PageWork {
   }
 
   async saveRevision(revision: Revision): Promise<void> {
-    this.#channel?.postMessage({ type: 'revision', revision } satisfies TabMessage);
+    const message: TabMessage = { type: 'revision', revision };
+    this.#channel?.postMessage(message);
     const marker = readMarker();
-    if (!marker.texts.includes(revision.cell))
-      updateMarker({ ...marker, texts: [...marker.texts, revision.cell] });
+    const isFirst = !marker.texts.includes(revision.cell);
+    if (isFirst) updateMarker({ ...marker, texts: [...marker.texts, revision.cell] });
     rememberPort();
     void requestPersistentStorage();
     await this.#work.saveRevision(revision);
+    // Another tab may have opened this draft when the marker changed, before the database had the revision.
+    if (isFirst) this.#channel?.postMessage(message);
   }
 
   async markSolved(solved: SolvedExercise): Promise<void> {
