@@ -121,7 +121,7 @@ test('a plugin that rejects the Pod in PreFilter stops every node', async () => 
   const { facts, text, stops } = await withPlugin("preFilter: () => Status.unresolvable('not today')");
   expect(fatesOf(facts).map(([, fate]) => fate)).toEqual(['Mine', 'Mine', 'Mine', 'Mine']);
   expect(stops).toEqual(['Nodes', 'Mine', 'Result']);
-  expect(text).toContain('0/4 nodes are available 4 not today');
+  expect(text).toContain('0/4 nodes are available not today');
 });
 
 test('a plugin that returns Skip from PreFilter filters nothing', async () => {
