@@ -41,6 +41,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'browser/base/words/format-count.ts',
     'browser/pictures/output/whole-words.tsx',
     'browser/state/change/renamed-pod.ts',
+    'engine/userland/unsimulated.ts',
     'explain/questions/run.ts',
     'explain/why/pods.ts',
     'explain/words.ts',
