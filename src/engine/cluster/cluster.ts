@@ -272,9 +272,11 @@ export class Cluster implements Displayable {
    */
   scores(pod: string): Decision {
     checkArguments('scores', pod);
-    const decision = this.#components.scheduler.decision(pod);
+    const { scheduler } = this.#components;
+    const stored = this.pod(pod);
+    const decision = scheduler.decision(pod) ?? (stored && scheduler.explainSkipped(stored));
     if (decision) return decision;
-    if (!this.pod(pod)) throw noSuchPod(pod);
+    if (!stored) throw noSuchPod(pod);
     throw new Error(
       `The scheduler hasn't looked for a node for ${pod} yet. Wait for it with await cluster.until({ pod: '${pod}', condition: 'PodScheduled' }).`,
     );

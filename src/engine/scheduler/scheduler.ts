@@ -25,7 +25,7 @@ import { SchedulerCache } from './cache/cache.ts';
 import { UNFINISHED, WatchedObjects } from './cache/watched-resources.ts';
 import type { SchedulerConfiguration } from './configuration/scheduler-configuration.ts';
 import { defaultSetup, type SchedulerSetup } from './configuration/setup.ts';
-import { type Decision, decisionOf } from './decision.ts';
+import { Decision, decisionOf } from './decision.ts';
 import { EventRecorder } from './event-recorder.ts';
 import type { Extenders } from './extenders/extenders.ts';
 import { countAllNodes } from './fast-path/tallies.ts';
@@ -207,6 +207,22 @@ export class Scheduler {
   decision(podKey: string): Decision | undefined {
     const swapped = [...this.#contexts.values()].flatMap(({ framework }) => framework.swapped);
     return decisionOf(this.#trace.events, podKey, swapped, this.#cache.snapshot.names);
+  }
+
+  /** Explains why a Pod gets no attempt at all. Returns undefined if the Pod is only waiting for its turn. */
+  explainSkipped(pod: ReadonlyPod): Decision | undefined {
+    const { metadata, spec } = pod;
+    const skip = (reason: string): Decision =>
+      new Decision(
+        `${metadata.namespace}/${metadata.name}`,
+        [],
+        spec.nodeName,
+        `The scheduler skips ${metadata.name}, because ${reason}.`,
+      );
+    if (spec.nodeName) return skip(`it already has a node, ${spec.nodeName}`);
+    if (!this.#contexts.has(schedulerNameOf(pod)))
+      return skip(`it names another scheduler, ${spec.schedulerName}`);
+    return spec.schedulingGates?.length ? skip('it has a scheduling gate') : undefined;
   }
 
   /**

@@ -132,3 +132,14 @@ test('a score that loses is still listed, even in a folded row', async () => {
   expect(row).toEqual(expect.arrayContaining(['9: Your policy audits', '14: node-1 still wins']));
   expect(pickUnfolded(later).map(({ step }) => step)).toEqual([8, 9, 11, 14]);
 });
+
+test.each([
+  [13, "spec.nodeName = 'node-3'", /^nginx now runs on node-3/],
+  [14, "spec.nodeName = 'node-3'", /^nginx now runs on node-3/],
+  [14, "spec.schedulerName = 'mine'", /^nginx gets no node: .*mine/],
+  [14, "spec.schedulingGates = [{ name: 'wait' }]", /^nginx gets no node: .*gate/],
+])('step %i explains a webhook that bypasses the scheduler with %s', async (step, line, expected) => {
+  const { verdict, notes } = await runTogether(step, { 7: [inWebhook(line)] });
+  expect(verdict).toMatch(expected);
+  expect(notes.join()).toContain('never called');
+});
