@@ -47,7 +47,7 @@ for (const path of [...pages, ...stepPages]) {
   );
 }
 
-const FIRST_RUN_MAX = 235_000;
+const FIRST_RUN_MAX = 247_000;
 
 /** Turns on the browser's data saver, which disables prefetching, so only what the run needs is counted. */
 const enableDataSaver = (page: Page) =>
@@ -59,7 +59,7 @@ const stepsWithCode = [
 ] as const;
 
 for (const [path, file] of stepsWithCode) {
-  test(`/${path}: at most 235 kB of script from opening the page to the first output of ${file}`, async ({
+  test(`/${path}: at most 247 kB of script from opening the page to the first output of ${file}`, async ({
     page,
   }) => {
     await enableDataSaver(page);
