@@ -86,3 +86,4 @@ waived:
   direction:
     - Give it two more lines
     - To try that
+    - Change it below

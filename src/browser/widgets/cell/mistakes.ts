@@ -182,7 +182,7 @@ const weightHint = (text: string, places: Places = {}): string | undefined =>
 function missingWebhookHint({ key }: CellSource, text: string): string | undefined {
   const readsLabels = /\bpod\.metadata\??\.labels\b(?!\W+run\b)/.test(fileIn(text, 'plugin.ts') ?? '');
   return key === 'steps/score.ts' && readsLabels && !/mutating|labels| -[lf]/.test(splitFiles(text).first)
-    ? 'Your webhook isn’t part of this run, so the Pod only has the label `run`. Once you’ve edited the webhook in step 7, you can tick it above the tabs.'
+    ? 'Your webhook isn’t part of this run, so the Pod only has the label `run`. Tick “webhook (step 7)” at the top of this card. If that box isn’t there, edit the webhook in step 7 first.'
     : undefined;
 }
 

@@ -54,7 +54,7 @@ export function withTypeAdvice<ProblemType extends EditorProblem>(
 
 function adviceFor(message: string, program: string): string | undefined {
   if (message.endsWith("is possibly 'undefined'."))
-    return `${message} To read from it safely, write ?. after it. To change it, check it with an if first.`;
+    return `${message} To read from it safely, write “?.” after it. To change it, check it with an if first.`;
   if (/'NodeInfo'.* type 'Node'/.test(message))
     return "A plugin’s node is a NodeInfo. Write that type in place of Node, and import it from '#engine'.";
   const helper = READONLY_ARGUMENT_ERROR.exec(message);

@@ -1,6 +1,7 @@
 /** The buttons for this step and each other step that an edit affects: a row, or a list on a phone. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { WholeWords } from '../../../pictures/output/whole-words.tsx';
 import { type AffectedStep, pickUnfolded } from '../../../state/change/later-steps/edit-summary.ts';
 import type { EditTracker } from './edit-tracker.ts';
 
@@ -31,7 +32,10 @@ export function StepRow({ tracker, isHidden, urlOf }: Props): ComponentChildren 
         data-fails={entry.isFailure ? '' : undefined}
         onClick={() => tracker.select(entry.step)}
       >
-        <small>{formatStepRange(entry)}</small> {entry.title}
+        <small>{formatStepRange(entry)}</small>{' '}
+        <span>
+          <WholeWords text={entry.title} />
+        </span>
       </button>
     );
   const linkedNotes = notes
@@ -57,7 +61,10 @@ export function StepRow({ tracker, isHidden, urlOf }: Props): ComponentChildren 
         <div>
           {earlier.map(renderButton)}
           <button type="button" aria-pressed={!selected} onClick={() => tracker.select(undefined)}>
-            <small>Here</small> {hereTitle}
+            <small>Here</small>{' '}
+            <span>
+              <WholeWords text={hereTitle} />
+            </span>
           </button>
           {later.map(renderButton)}
           {foldedCount > 0 && (

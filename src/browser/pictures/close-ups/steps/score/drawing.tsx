@@ -41,6 +41,12 @@ function formatBrickLabel(points: string, reason: string, width: number, height:
   return widthOf(height > 2 * LINE_HEIGHT ? reason : both) < width - 4 ? both : points;
 }
 
+/** Returns a node's name, followed by its disk if there's room: "node-2 (ssd)". */
+function formatNodeTitle({ name, disk }: ScoredNode, width: number): string {
+  const both = `${name} (${disk})`;
+  return disk && widthOf(both) < width - 20 ? both : name;
+}
+
 /**
  * Returns a node's note: "soft taint" (PreferNoSchedule), or its CPUs and, with `showsFree`, how much is
  * free.
@@ -105,7 +111,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
             <At spot={[nodeX(index), FLOOR + 23]}>
               <Part name={node.name} padding={2}>
                 <Machine
-                  name={node.name}
+                  name={formatNodeTitle(node, brickWidth)}
                   width={brickWidth + 8}
                   tone={index === best && won > 0.9 ? 'good' : 'quiet'}
                 >

@@ -23,6 +23,8 @@ export interface ScoredNode {
   /** The percentage of the node's CPU that would stay free with the Pod, as NodeResourcesFit counts it. */
   readonly free: number;
   readonly isTainted: boolean;
+  /** The value of the node's label `disk`, or '' if it has none. */
+  readonly disk: string;
 }
 
 export interface Facts {
@@ -104,6 +106,7 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
           node,
           pods.filter((each) => each === scoredPod || each.spec.nodeName === name),
         ),
+        disk: node?.metadata.labels?.disk ?? '',
         isTainted: node?.spec.taints?.some(({ effect }) => effect === 'PreferNoSchedule') ?? false,
       };
     });
