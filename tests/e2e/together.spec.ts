@@ -1,13 +1,13 @@
 /** Tests the checkboxes that run the reader's rules from other steps on a card. */
 import { devices } from '@playwright/test';
 import { cell, clickTool, codeOf, outputOf, pageOf, rewrite, run } from './cell-card.ts';
-import { expect, test } from './fixtures.ts';
+import { expect, firstVisit, test } from './fixtures.ts';
 import { openPage } from './own-pages.ts';
 
 const [WEBHOOK, SCORE] = ['steps/mutating-admission.ts', 'steps/score.ts'];
 const BOX = { name: 'webhook (step 7)' };
 
-test.use({ viewport: { width: 1280, height: 720 } });
+test.use({ ...firstVisit, viewport: { width: 1280, height: 720 } });
 
 test('a webhook and a score run together, with the keyboard and from a link on a phone', async ({
   page,

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Checks that at each stop of a step's picture, the drawing, the Pod's status and kubectl agree. */
 
 import { expect, test } from 'vitest';

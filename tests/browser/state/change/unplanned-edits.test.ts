@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Tests that the row, the caption and the picture are true for edits that the book doesn't suggest. */
 import { expect, test } from 'vitest';
 import { host } from '../../../../src/engine/sim/host.ts';
