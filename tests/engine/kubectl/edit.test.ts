@@ -57,7 +57,7 @@ test('edit explains an unchanged file, an empty file, a changed apiVersion and e
   expect((await edit('cp /dev/null')).stderr).toBe('Edit cancelled, saved file was empty.\n');
   expect((await edit('false')).stderr).toBe('error: there was a problem with the editor "false"\n');
   expect((await edit('true', 'edit pods -l app=no')).exitCode).toBe(1);
-  expect((await edit('sed -i s/apps.v1/apps\\/v2/')).stderr).toMatch(
+  expect((await edit('sed -i s,apps.v1,apps/v2,')).stderr).toMatch(
     /^A copy of your changes has been stored to "\/tmp\/kubectl-edit-\d+.yaml"\nerror: At least one of apiVersion, kind and name was changed\n$/,
   );
   expect(await cluster.kubectl('edit deploy web')).toEqual({

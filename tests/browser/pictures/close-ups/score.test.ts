@@ -9,7 +9,9 @@ test('by default, node-1 wins by 3 points because it has more free resources', a
     ['node-2', 394, '1', false],
     ['node-3', 96, '2', true],
   ]);
-  expect(at('Taint').text).toMatch(/node-2 1 CPU (No taint \+100 ){3}300 node-3 soft taint 0 /);
+  expect(at('Taint').text).toMatch(
+    /node-2 \(ssd\) 1 CPU (No taint \+100 ){3}300 node-3 \(hdd\) soft taint 0 /,
+  );
   expect(at('Room').text).toMatch(/2 CPUs, 95% free .* 1 CPU, 90% free/);
   expect(caption).toBe('node-1 wins by 3 points, because more of its CPU and memory stay free.');
 });
