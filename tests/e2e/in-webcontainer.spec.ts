@@ -92,6 +92,7 @@ async function expectSameResultInContainer(card: Locator): Promise<void> {
   const sentence = await card.locator('.result .sentence').textContent();
   const row = card.page().locator('#picture .step-row:not([data-stale])');
   await expect(row).toBeVisible();
+  // biome-ignore lint/performance/useDomNodeTextContent: textContent would include the hidden link for phones.
   const verdict = await card.page().locator('.close-up-name p').innerText();
   const results = async (): Promise<string[]> => (await announced()).filter((text) => text !== verdict);
   await expect.poll(results).toEqual([sentence]);
