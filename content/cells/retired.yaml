@@ -115,6 +115,7 @@ mutating-admission:
   all-the-plugins-that-looked-at-your-pod: see-everything-that-admission-changed
   how-we-know-the-run-and-the-source-code: how-we-know
   use-it-on-your-cluster: workbench-mutate
+  the-same-step-in-a-few-lines: how-we-know
 
 defaulting-and-validation:
   what-if-you-set-a-limit: text
@@ -133,6 +134,7 @@ defaulting-and-validation:
   does-a-request-become-a-limit: what-if-you-set-a-limit
   who-added-what-to-your-pod: c02
   how-we-know-the-run-and-the-source-code: how-we-know
+  the-same-step-in-a-few-lines: how-we-know
 
 validating-admission:
   what-if-the-container-is-somewhere-else: text
@@ -190,6 +192,7 @@ created:
   dry-runs-and-generated-names: your-turn-create-only-one-pod
   how-we-know-the-answer-in-this-run: how-we-know
   source-code-what-kubectl-does-with-the-answer: how-we-know
+  the-same-step-in-a-few-lines: how-we-know
 
 watch-fan-out:
   handoff/your-watch.ts: { subject: nginx }
@@ -203,6 +206,7 @@ watch-fan-out:
   open-a-kubelets-watch: try-it
   how-we-know-the-first-message-that-the-kubelet-got-about-your-pod: how-we-know
   source-code-who-gets-a-message: how-we-know
+  the-same-step-in-a-few-lines: how-we-know
 
 filter:
   handoff/rule-out.ts: { subject: nginx }
@@ -221,6 +225,7 @@ filter:
   how-we-know-the-result-in-this-run: how-we-know
   source-code-how-nodes-are-checked: how-we-know
   use-it-on-your-cluster: workbench-filter
+  the-same-step-in-a-few-lines: how-we-know
 
 score:
   handoff/scores.ts: { subject: nginx }
@@ -237,6 +242,7 @@ score:
   source-code-how-the-scheduler-picks-a-node: how-we-know
   try-a-rule-on-your-own-nodes-and-pods: workbench-score
   use-it-on-your-cluster: workbench-score
+  the-same-step-in-a-few-lines: how-we-know
 
 bind:
   handoff/last-spot.ts: { subject: nginx }
@@ -251,6 +257,7 @@ bind:
   handoff/announce.ts: {}
   how-we-know-the-binding-in-this-run: how-we-know
   source-code-from-the-decision-to-the-binding: how-we-know
+  the-same-step-in-a-few-lines: how-we-know
 
 sync-pod:
   node/one-kubelet.ts: { subject: nginx }
@@ -372,6 +379,7 @@ status-patch:
   c43: text
   how-we-know-the-kubelets-patches: how-we-know
   source-code-how-the-kubelet-reports: how-we-know
+  the-same-step-in-a-few-lines: how-we-know
 
 first-request:
   life/first-request.ts: { subject: Service web }

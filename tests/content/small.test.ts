@@ -11,7 +11,7 @@ import { readCardText } from '../../src/build/book/card-files.ts';
 import { withEdits } from '../../src/build/book/mdx-cells.ts';
 import { readText } from '../../src/build/book/read-text.ts';
 import { sectionsOf } from '../../src/build/book/sections.ts';
-import { extractSmallFunction, readPartVariant, smallFiles } from '../../src/build/book/small.ts';
+import { readPartVariant, smallFiles } from '../../src/build/book/small.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { COURSE, courseExercises, LOOP_EXERCISE } from '../../src/explain/course.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
@@ -48,13 +48,6 @@ test('the files that run in the page only import each other, and use no timers',
   expect(code).not.toMatch(/setTimeout|setInterval|Date\b/);
   for (const name of ['scheduling.ts', 'kubelet.ts', 'docker-kubelet.ts', 'controller.ts'])
     expect(files[name]).not.toMatch(/from '\.\/(?:store|registry|api-server)/);
-});
-
-test('extractSmallFunction extracts a function or a method, but not an exercise’s answer', () => {
-  expect(extractSmallFunction('admission.ts', 'mutate')).toMatch(/^export function mutate.*\n.*\n\}$/);
-  expect(extractSmallFunction('store.ts', '#commit')).toMatch(/^#commit.*(\n {2}.*){5}\n\}$/);
-  expect(() => extractSmallFunction('store.ts', 'compact')).toThrow('has no function');
-  expect(() => extractSmallFunction('schedule.ts', 'schedule')).toThrow('answer');
 });
 
 const ALL = ['start scheduler', 'start kubelet node-1', 'start kubelet node-2'];

@@ -21,7 +21,6 @@ import CloseUp from '../../../components/StillPlace.astro';
 import SmallDownload from '../../../components/small/SmallDownload.astro';
 import SmallFile from '../../../components/small/SmallFile.astro';
 import SmallPages from '../../../components/small/SmallPages.astro';
-import SmallQuote from '../../../components/small/SmallQuote.astro';
 import SmallRun from '../../../components/small/SmallRun.astro';
 import ToWorkbench from '../../../components/ToWorkbench.astro';
 import TrueOrFalse from '../../../components/TrueOrFalse.astro';
@@ -51,7 +50,6 @@ export const components = {
   SmallDownload,
   SmallFile,
   SmallPages,
-  SmallQuote,
   SmallRun,
   Sources,
   ToWorkbench,

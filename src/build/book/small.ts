@@ -61,17 +61,3 @@ export function readSupportingFiles(part: string, driver = driverOf(part)): File
   files.delete(part);
   return Object.fromEntries(files);
 }
-
-/**
- * Returns the source of a function or method. It's found by name, because region markers would show up in the
- * readers' editors. `file` is relative to content/cells/small.
- */
-export function extractSmallFunction(file: string, name: string): string {
-  const path = `${FOLDER}/${file}`;
-  if (isSmallExercise(path))
-    throw new Error(`${path} is an exercise's answer, so link to the exercise instead.`);
-  const declaration = new RegExp(`^(?:(?:export )?(?:async )?function |( {2}))${name}\\(.*?^\\1\\}$`, 'ms');
-  const [code, indent] = declaration.exec(readText(path)) ?? [];
-  if (!code) throw new Error(`${path} has no function or method ${name}.`);
-  return indent ? code.replace(/^ {2}/gm, '') : code;
-}
