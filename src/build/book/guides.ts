@@ -51,7 +51,7 @@ export const guideGroups: readonly GuideGroup[] = [
         summary: 'Use a simulated cluster with your own kubectl.',
         searches: ['one-pod serve'],
       },
-      { name: 'build-your-own', summary: 'Write a small control plane, and run it on your computer.' },
+      { name: 'build-your-own', summary: 'Write a compact control plane, and run it on your computer.' },
     ],
   },
   {
@@ -61,6 +61,11 @@ export const guideGroups: readonly GuideGroup[] = [
         name: 'class',
         summary: 'Serve the book to a room, and follow the participants’ progress.',
         searches: ['one-pod book', 'running a class'],
+      },
+      {
+        name: 'class-reference',
+        summary: 'Look up an agenda’s fields, the contest’s rules, and the server’s limits.',
+        searches: ['agenda format'],
       },
       {
         name: 'mysteries',

@@ -3,7 +3,7 @@ import { readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { readText } from '../book/read-text.ts';
 
-export const packedPages = ['class', 'mysteries', 'kubectl', 'kubelet', 'kube-system'].map(
+export const packedPages = ['class', 'class-reference', 'mysteries', 'kubectl', 'kubelet', 'kube-system'].map(
   (name) => `docs/${name}.md`,
 );
 const EXAMPLES = 'content/mysteries';

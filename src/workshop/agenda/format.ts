@@ -1,4 +1,4 @@
-/** The schema of an agenda's YAML file. docs/class.md explains the fields. */
+/** The schema of an agenda's YAML file. docs/class-reference.md explains the fields. */
 import { type Document, isPair, isSeq, visit } from 'yaml';
 import * as z from 'zod';
 import type { FileFormat } from '../../explain/yaml-file/file-format.ts';
