@@ -52,7 +52,7 @@ plainTest.describe('WebKitGTK', { tag: '@soak' }, () => {
       if (TYPES.test(path)) await released;
       return false;
     };
-    const delayTypes = { pageHeaders: {}, answer };
+    const delayTypes = { answer };
     const address = { host: 'localhost', port: 0, strictPort: true, base: '/' };
     const site = await serve({ ...address, folder, isolation: true, middleware: delayTypes });
     try {

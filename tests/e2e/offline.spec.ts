@@ -91,7 +91,7 @@ test('if a host injects scripts and replaces one page, all other pages are still
     return true;
   };
   await server.close();
-  server = await start({ middleware: { pageHeaders: {}, answer } });
+  server = await start({ middleware: { answer } });
   await saveBook(page, 'glossary/', /^Saved for offline, except 1 file$/);
 
   requestedPaths.length = 0;

@@ -23,8 +23,6 @@ export interface SiteServerOptions extends ListenOptions {
 
 /** A handler that sees each request under the base path before the static files do. */
 export interface Middleware {
-  /** Extra headers to send with each HTML page. */
-  readonly pageHeaders: Readonly<Record<string, string>>;
   /**
    * Resolves to true if it has handled the request. `path` is relative to the base path, with no leading
    * slash.
@@ -51,7 +49,7 @@ export async function serve(options: SiteServerOptions): Promise<RunningServer> 
     files: typeof folder === 'string' ? filesIn(resolve(folder)) : folder,
     base,
     isolation: options.isolation,
-    pageHeaders: { ...options.pageHeaders, ...middleware?.pageHeaders },
+    pageHeaders: options.pageHeaders ?? {},
   });
   const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
     const path = (request.url ?? '/').split('?', 1)[0] ?? '/';

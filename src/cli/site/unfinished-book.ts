@@ -9,7 +9,6 @@ import type { BuildMessage } from './build-message.ts';
 import type { Middleware } from './site-server.ts';
 
 export class UnfinishedBook implements Middleware {
-  readonly pageHeaders = {};
   readonly #folder: string;
   readonly #progress = new EventEmitter().setMaxListeners(0);
   readonly #ready = new Set<string>();

@@ -102,12 +102,17 @@ export interface ClassOptions {
   readonly lockWaitMs?: number;
 }
 
+/**
+ * Returns the cookie that tells a page that there's a class (has-class.ts), such as `4321-one-pod-class=1`. It expires
+ * soon, because the next server at this address may not have one.
+ */
+function formatClassCookie({ headers }: IncomingMessage): string {
+  // Use the port that the browser asked for, which isn't ours behind a tunnel or a container's port mapping.
+  const port = /:(\d+)$/.exec(headers.host ?? '')?.[1];
+  return `${port ? `${port}-` : ''}one-pod-class=1; Path=/; Max-Age=300; SameSite=Strict`;
+}
+
 export class ClassRequests implements Middleware {
-  /**
-   * This cookie tells a page that there's a class. It expires soon, because the next server at this address may not
-   * have one.
-   */
-  readonly pageHeaders = { 'set-cookie': 'one-pod-class=1; Path=/; Max-Age=300; SameSite=Strict' };
   readonly #options: ClassOptions;
   readonly #course: Course;
   readonly #room: LiveRoom;
@@ -128,6 +133,8 @@ export class ClassRequests implements Middleware {
   }
 
   async answer(request: IncomingMessage, response: ServerResponse, path: string): Promise<boolean> {
+    // Every response renews the cookie. Pages poll the lesson, so it doesn't expire while one is open.
+    response.setHeader('set-cookie', formatClassCookie(request));
     if (!path.startsWith(PATH)) return false;
     const address = request.socket.remoteAddress ?? '';
     const {
@@ -232,12 +239,7 @@ export class ClassRequests implements Middleware {
     }
     switch (route) {
       case 'GET lesson':
-        // Renew the class cookie. Pages poll this route, so the cookie doesn't expire while one is open.
-        return {
-          status: 200,
-          body: course.lesson(this.#room.choice, store.code.handouts()),
-          headers: this.pageHeaders,
-        };
+        return { status: 200, body: course.lesson(this.#room.choice, store.code.handouts()) };
       case 'GET moment':
         return { status: 200, body: withoutCustomText(this.#room.moment) };
       case 'GET handouts/ID':

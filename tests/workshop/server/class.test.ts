@@ -5,7 +5,8 @@ import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
-import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest';
+import { isServedByClassServer } from '../../../src/browser/base/dom/has-class.ts';
 import { type RunningServer, serve } from '../../../src/cli/site/site-server.ts';
 import { ClassRequests } from '../../../src/workshop/server/class-requests.ts';
 import { ClassStore } from '../../../src/workshop/server/class-store.ts';
@@ -77,6 +78,26 @@ describe('the class server', () => {
     expect(await send({ path: '/' })).toMatchObject({ status: 200, body: 'first page' });
     expect((await send({ path: '/' })).headers['set-cookie']?.[0]).toContain('one-pod-class=1');
   });
+
+  test.for([
+    ['localhost:4321', '4321', true],
+    ['[::1]:4321', '4321', true],
+    ['localhost:4321', '8080', false],
+    ['localhost:14321', '4321', false],
+    ['localhost:4321', '', false],
+    ['class.example.com', '', true],
+  ] as const)(
+    'at %s sets a cookie that a page on port %j takes for a class: %s',
+    async ([host, port, is]) => {
+      onTestFinished(() => void vi.unstubAllGlobals());
+      for (const path of ['/', '/class/api/lesson']) {
+        const { headers } = await send({ path, headers: { host } });
+        vi.stubGlobal('document', { cookie: `other=1; ${headers['set-cookie']?.[0]?.split(';')[0]}` });
+        vi.stubGlobal('location', { port });
+        expect(isServedByClassServer()).toBe(is);
+      }
+    },
+  );
 
   test('lists named and anonymous participants, with the time when each result first arrived', async () => {
     const ada = await joinClass(' Ada \u202e Lovelace\n');

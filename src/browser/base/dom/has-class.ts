@@ -1,4 +1,6 @@
 /**
- * Whether the book is served by a classroom server. Only that server sets this cookie (class-requests.ts).
+ * Whether the book is served by a classroom server, which sets this cookie (class-requests.ts). All ports of a
+ * host share their cookies, so the name starts with the port, unless the server saw none in the address.
  */
-export const isServedByClassServer = (): boolean => document.cookie.includes('one-pod-class=');
+export const isServedByClassServer = (): boolean =>
+  new RegExp(`(^| )(${location.port}-)?one-pod-class=`).test(document.cookie);
