@@ -24,12 +24,12 @@ export const pages = [
   '4-node/',
   '5-first-breath/',
   '7-life/',
+  '6-epilogue/',
   '8-small/',
   '8-small/scheduler/',
   '8-small/controller/',
   '8-small/your-cluster/',
   '8-small/your-machine/',
-  '6-epilogue/',
   'lab/',
   'playground/',
 ] as const;
