@@ -31,17 +31,16 @@ test('the next and previous links connect the pages in reading order', () => {
   expect(readingOrder.slice(1).map((path) => neighborOf(path, 'prev'))).toEqual(readingOrder.slice(0, -1));
 });
 
-test('the “short path” links lead from the title page through six steps to the control plane course', () => {
-  const paths = ['pleg', 'first-request', 'deleting', 'coming-back', 'rollout', 'node-dies'].map(
-    (name) => stepPages.find((path) => path.endsWith(`/${name}/`)) ?? name,
-  );
-  const way = ['#short-path', ...paths.map((path) => `${path}?short-path`), '8-small/'];
+test('the “short path” links lead from the title page through 13 steps to the epilogue', () => {
+  const steps = [7, 13, 14, 17, 19, 21, 22, 23, 24, 25, 26, 27, 28].map((number) => stepPages[number - 1]);
+  const paths = [...steps, '6-epilogue/'] as string[];
+  const way = ['#short-path', ...paths.map((path) => `${path}?short-path`)];
   for (const [at, path] of paths.entries()) {
     const targets = [...textOf(path).matchAll(/<a data-replaces="\w+" href="([^"]*)"/g)].map(
       ([, href = '']) => new URL(href, baseUrl + path).href.replace(baseUrl, ''),
     );
-    expect(targets, path).toEqual([way[at], way[at + 2]]);
-    expect(/Short path, \d of \d/.exec(textOf(path))?.[0]).toBe(`Short path, ${at + 1} of 6`);
+    expect(targets, path).toEqual([way[at], way[at + 2]].filter(Boolean));
+    if (at < steps.length) expect(textOf(path), path).toContain(`Short path, ${at + 1} of 13`);
   }
 });
 
@@ -68,9 +67,9 @@ test('the epilogue names the statuses of a stuck Pod', () => {
     expect(textOf('6-epilogue/')).toMatch(new RegExp(`If stuck: <code[^>]*>${status}`));
 });
 
-test('the last questions page links to the control plane course and to the epilogue', () => {
-  expect(textOf('7-life/questions/')).toMatch(/8-small\/"[^>]*>Next: build your own/);
-  expect(textOf('7-life/questions/')).toMatch(/6-epilogue\/"[^>]*>all \d+ answers/);
+test('the last questions page leads to the epilogue, which leads to the control plane course', () => {
+  expect(textOf('7-life/questions/')).toMatch(/6-epilogue\/"[^>]*>Next: all the answers/);
+  expect(textOf('6-epilogue/')).toMatch(/8-small\/"[^>]*>Next: Build your own/);
 });
 
 test('the epilogue has the answer to every step’s question', () => {

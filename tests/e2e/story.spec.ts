@@ -361,27 +361,35 @@ test('at 200% zoom, a scene’s text is next to the picture, and a tablet’s pi
   await expect(page.locator('one-pod-story .picture')).toHaveCSS('width', '820px');
 });
 
-// The short path is a tour of six steps. built-pages.spec.ts follows it to the end.
-test('a step’s counter and links follow the six-step “short path” only for readers who chose it', async ({
+// built-pages.spec.ts follows the short path to its end.
+test('a step’s opening, counter and links follow the “short path” only for readers who chose it', async ({
   page,
 }) => {
   await page.goto('');
   const start = new URL('#short-path', page.url()).href;
   await page.getByRole('link', { name: 'Take the short path' }).click();
-  await page.waitForURL(/\/pleg\//);
+  await page.waitForURL(/\/mutating-admission\//);
   const [count, onward] = [page.locator('.bar .count'), page.locator('.step-ending').getByRole('link')];
   const targetsOf = (rel: string): Promise<string[]> =>
     page
       .locator(`a[rel="${rel}"]`)
       .evaluateAll((links) => [...new Set(links.map((link) => (link as HTMLAnchorElement).href))]);
-  await expect(count).toHaveText('Short path, 1 of 6');
+  await expect(count).toHaveText('Short path, 1 of 13');
+  const skipped = page.getByRole('note').filter({ hasText: 'Skipped:' });
+  await expect(skipped.getByRole('link')).toHaveText([1, 2, 3, 4, 5, 6].map((step) => RegExp(`^${step}\\s`)));
+  const linkTo = (name: string): Locator => page.locator('.lesson').getByRole('link', { name, exact: true });
+  await expect(linkTo('step 28')).toHaveAttribute('href', /node-dies\/\?short-path$/);
   expect(await targetsOf('prev')).toEqual([start]);
   // The header, the ending, the exercise and the end of the page all lead to the same step.
-  expect(await targetsOf('next')).toEqual([new URL('7-life/first-request/?short-path', start).href]);
+  expect(await targetsOf('next')).toEqual([new URL('3-handoff/filter/?short-path', start).href]);
   await expect(onward).toHaveText([/^Next on the short path/]);
-  await page.goto('5-first-breath/pleg/');
-  await expect(count).toHaveText('22 of 29');
-  await expect(onward).toHaveText([/^Next: .* \(step 23\)/]);
+  await page.goto('2-gate/mutating-admission/');
+  await expect(count).toHaveText('7 of 29');
+  await expect(skipped).toHaveCount(0);
+  await expect(onward).toHaveText([/^Next: .* \(step 8\)/]);
+  // Released links to the short path start at step 22.
+  await page.goto('5-first-breath/pleg/?short-path');
+  await expect(count).toHaveText('Short path, 7 of 13');
 });
 
 test.describe('without JavaScript', () => {

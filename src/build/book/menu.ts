@@ -1,8 +1,11 @@
 /** The site menu, which the header and the footer show. */
+import { formatReadingTime } from './reading-time.ts';
+import { shortPathStart, shortPathSteps } from './short-path.ts';
+import { bookSteps } from './steps.ts';
 
 interface MenuGroup {
   readonly title: string;
-  /** The group's links. A link has a `note` if its name doesn't say what it's for. */
+  /** The group's links. A link has a `note` if its name doesn't say what it's for, or how long it takes. */
   readonly places: readonly { readonly path: string; readonly name: string; readonly note?: string }[];
 }
 
@@ -11,7 +14,12 @@ export const menu: readonly MenuGroup[] = [
     title: 'Read',
     places: [
       { path: '', name: 'The story' },
-      { path: '#contents', name: 'The steps' },
+      { path: '#contents', name: 'The steps', note: `About ${formatReadingTime(bookSteps())}` },
+      {
+        path: shortPathStart(),
+        name: 'The short path',
+        note: `About ${formatReadingTime(shortPathSteps())}`,
+      },
     ],
   },
   {

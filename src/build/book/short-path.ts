@@ -1,28 +1,53 @@
-/** Defines the "short path", a reading order with only the steps that an app developer needs most. */
-import { cellsIn } from './mdx-cells.ts';
+/** Reads the short path, a reading order for one evening that skips about half of the steps. */
+import { z } from 'astro/zod';
+import { parse } from 'yaml';
+import { readText } from './read-text.ts';
 import { type BookStep, bookSteps } from './steps.ts';
+import { cacheUntilFilesChange } from './until-files-change.ts';
 
-const names = ['pleg', 'first-request', 'deleting', 'coming-back', 'rollout', 'node-dies'];
+const file = 'content/short-path.yaml';
 
-/** Five minutes to read a step, and two to try its program. */
-const MINUTES_PER_STEP = 7;
+const schema = z.strictObject({
+  steps: z.array(z.strictObject({ name: z.string(), meanwhile: z.string().optional() })),
+  epilogue: z.strictObject({ meanwhile: z.string().optional() }),
+});
 
-export const shortPath = (): BookStep[] => bookSteps().filter(({ name }) => names.includes(name));
-
-/** Returns a step's URL with `?short-path`, which makes its Back and Next links follow the short path. */
-export const shortPathUrl = ({ path }: BookStep): string => `${path}?short-path`;
-
-/**
- * Estimates the time for these steps, to the nearest five minutes. Counts only each step's first exercise.
- */
-export function estimateMinutes(steps: readonly Pick<BookStep, 'text'>[]): {
-  reading: number;
-  exercises: number;
-} {
-  const exercises = steps.map(({ text }) => cellsIn(text).find(({ exercise }) => exercise)?.minutes ?? 0);
-  const rounded = (minutes: number): number => 5 * Math.round(minutes / 5);
-  return {
-    reading: rounded(MINUTES_PER_STEP * steps.length),
-    exercises: rounded(exercises.reduce((sum, minutes) => sum + minutes, 0)),
-  };
+export interface ShortPathPage {
+  readonly path: string;
+  /** The path with `?short-path`, which makes the page's Back and Next links follow the short path. */
+  readonly url: string;
+  /** Undefined for the epilogue. */
+  readonly step: BookStep | undefined;
+  /** The steps between the short path's previous page and this one. */
+  readonly skipped: readonly BookStep[];
+  /** What happens in the skipped steps. */
+  readonly meanwhile: string | undefined;
 }
+
+/** Returns the short path's steps, followed by the epilogue. */
+export const shortPath = cacheUntilFilesChange(() => parseShortPath(readText(file)));
+
+/** Parses the short path's YAML. Throws if a step doesn't exist, or if a gap has no text. */
+export function parseShortPath(yaml: string): readonly ShortPathPage[] {
+  const { steps, epilogue } = schema.parse(parse(yaml));
+  const all = bookSteps();
+  const pages = steps.map(({ name, meanwhile }) => {
+    const step = all.find((each) => each.name === name);
+    if (!step) throw new Error(`${file}: there's no step ${name}`);
+    return { path: step.path, step, meanwhile };
+  });
+  return [...pages, { path: '6-epilogue/', step: undefined, meanwhile: epilogue.meanwhile }].map(
+    (page, at) => {
+      const skipped = all.slice(pages[at - 1]?.step.number ?? 0, page.step && page.step.number - 1);
+      if (skipped.length > 0 !== Boolean(page.meanwhile))
+        throw new Error(
+          `${file}: give ${page.path} a "meanwhile" if, and only if, steps are skipped before it`,
+        );
+      return { ...page, url: `${page.path}?short-path`, skipped };
+    },
+  );
+}
+
+export const shortPathSteps = (): BookStep[] => shortPath().flatMap(({ step }) => step ?? []);
+
+export const shortPathStart = (): string => shortPath()[0]?.url ?? '';
