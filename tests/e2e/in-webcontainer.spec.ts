@@ -67,14 +67,14 @@ const answerOf = (card: Locator): Promise<unknown> =>
     ),
   );
 
-/** Starts recording `aria-live="polite"` announcements, and returns a function that gets them. */
+/** Starts recording the messages of `announce`, and returns a function that gets them. */
 async function recordAnnouncements(page: Page): Promise<() => Promise<string[]>> {
   const announcements = await page.evaluateHandle(() => {
     const texts: string[] = [];
     new MutationObserver((changes) => {
       for (const { target } of changes) {
         const region = (target instanceof Element ? target : target.parentElement)?.closest(
-          '[aria-live="polite"]',
+          'body > [aria-live]',
         );
         if (region) texts.push(region.textContent);
       }

@@ -146,7 +146,7 @@ test('updating the first release’s offline copy waits for the reader, and keep
   await footer(page).click();
   const open = page.getByRole('button', { name: 'Open the new version' });
   await open.click();
-  await expect(page.getByRole('status').getByText('Close the book’s other tab first')).toBeVisible();
+  await expect(page.locator('[aria-live]').getByText('Close the book’s other tab first')).toBeVisible();
   await other.close();
   await Promise.all([page.waitForEvent('load'), open.click()]);
   await page.goto(`${server.url}${post}`);

@@ -23,7 +23,7 @@ for (const [size, details] of oneThenSoak([phone, desktop]))
       await expect(page.getByRole('button', { name: 'Apply' })).toBeInViewport({ ratio: 1 });
       await replaceText(editorOf(page), pod.replace('image', 'imag'));
       await page.getByRole('button', { name: 'Apply' }).click();
-      await expect(page.getByRole('alert').filter({ hasText: 'unknown field' })).toBeVisible();
+      await expect(page.locator('.problem[aria-live]').filter({ hasText: 'unknown field' })).toBeVisible();
       expect(await findAxeViolations(page)).toEqual([]);
 
       await replaceText(editorOf(page), pod);

@@ -28,7 +28,7 @@ test('picture controls used while reading only change the program once the reade
   const whatIf = page.locator('.what-if').first();
   await scrollToMiddle(whatIf);
   await whatIf.locator('.ask button').click();
-  await expect(whatIf.getByRole('status')).toContainText('2 of 4 nodes pass');
+  await expect(whatIf.locator('[aria-live]')).toContainText('2 of 4 nodes pass');
   await setControl(closeUp, 'disk', 'ssd', 'mouse');
   await expect(closeUp).toContainText('What if you cordon node-1? Showing your settings.');
   await closeUp.getByRole('button', { name: 'Reset' }).click();

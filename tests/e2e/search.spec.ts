@@ -42,7 +42,9 @@ test('the search page runs the query in its URL, fits a phone, and says when the
   await expect(results.nth(1)).toBeVisible();
   expect(await overflow(page)).toBeLessThanOrEqual(0);
   await page.getByRole('searchbox').fill('zyzzyva');
-  await expect(page.getByRole('status')).toHaveText('The book doesn’t mention “zyzzyva”.');
+  await expect(page.getByRole('main').locator('[aria-live]')).toHaveText(
+    'The book doesn’t mention “zyzzyva”.',
+  );
   await expect(results).toHaveCount(0);
 
   await test.step('reference/#name redirects to that export, and Back still works', async () => {

@@ -318,7 +318,7 @@ test.describe('in Firefox, from a file', () => {
     await expect.poll(textOf('.exercise .sentence')).toContain("Not solved yet. nginx isn't on node-1");
     // Check this before anything is saved, because the tests' Firefox shares storage between file:// pages.
     await open(MACHINE);
-    await expect.poll(textOf('.small-download [role="status"]')).toContain('Opened from a file, Firefox');
+    await expect.poll(textOf('.small-download [aria-live]')).toContain('Opened from a file, Firefox');
     await open(YOUR_CLUSTER.path);
     await expect.poll(textOf('.notices')).toContain('Paste them into their tabs.');
     await page.evaluate(

@@ -251,7 +251,7 @@ test('on a phone, changing a scene and undoing the change keep the right text in
     const watch = scene(page, 'watch');
     await button(watch, 'Stop the scheduler.').click();
     await expect(watch).toContainText('The older Pod keeps serving');
-    for (const part of [watch.getByRole('heading'), watch.locator('.invitation').getByRole('status')])
+    for (const part of [watch.getByRole('heading'), watch.locator('.invitation').locator('[aria-live]')])
       await expect.poll(() => isUncovered(part)).toBe(true);
     await button(watch, 'Undo').press('Enter');
     await expect(button(watch, 'Stop the scheduler.')).toBeFocused();

@@ -86,7 +86,7 @@ test('the terminal supports resizing, history, completion and the usual shortcut
   });
 
   await test.step('Tab completes the names in the live cluster, and lists the choices', async () => {
-    const spoken = page.locator('#terminal .choices [role="status"]');
+    const spoken = page.locator('#terminal .choices [aria-live]');
     await input.fill('delete pod ');
     await input.press('Tab');
     await expect(spoken).toHaveText('2 completions: nginx, web');

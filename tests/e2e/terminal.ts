@@ -6,7 +6,7 @@ export const terminalOf = (page: Page): Locator => page.locator('section[aria-la
 export const lineOf = (page: Page): Locator => terminalOf(page).locator('textarea[name="line"]');
 export const logOf = (page: Page): Locator => terminalOf(page).getByRole('log', { name: 'Terminal' });
 export const lastAnswer = (page: Page): Locator => page.locator('#terminal .answer').last();
-export const statusOf = (page: Page): Locator => page.locator('#terminal .status [role="status"]');
+export const statusOf = (page: Page): Locator => page.locator('#terminal .status [aria-live]');
 /** The text box of the terminal's editor, which opens for `vi`, `kubectl edit` or a manifest. */
 export const fileOf = (page: Page): Locator =>
   terminalOf(page).getByRole('region', { name: 'Editor' }).getByRole('textbox');

@@ -104,7 +104,7 @@ test('/why/ rejects unreadable text, combines a paste with a file, and clears bo
 }) => {
   await open(page);
   await paste(page, 'web   0/1   Pending');
-  await expect(page.getByRole('alert')).toContainText('Couldn’t read the pasted text.');
+  await expect(page.locator('[aria-live="assertive"]')).toContainText('Couldn’t read the pasted text.');
   await paste(
     page,
     yamlOf([

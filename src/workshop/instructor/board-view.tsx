@@ -71,7 +71,9 @@ export function BoardView({ board, hiddenPlaces = 0, announcedPlace = 0 }: Props
       </table>
       <footer>
         <BillLegend />
-        <p role="status">{rest}</p>
+        <p aria-live="polite" aria-atomic="true">
+          {rest}
+        </p>
       </footer>
     </div>
   );

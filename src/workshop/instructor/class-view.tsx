@@ -21,7 +21,7 @@ export function ClassView({ instructor }: { readonly instructor?: Instructor | u
     <div class="class-results">
       <header>
         <h1>Results</h1>
-        <p data-part="status" role="status">
+        <p data-part="status" aria-live="polite" aria-atomic="true">
           {instructor?.status}
         </p>
         {address && (
@@ -102,7 +102,7 @@ function RunningClass({ instructor, ...state }: ClassState & { readonly instruct
         <a href={`${GUIDE}#your-mysteries`}>add your own mystery</a>, save it in the folder{' '}
         <code>mysteries</code>.
       </p>
-      <p data-part="saved" role="status">
+      <p data-part="saved" aria-live="polite" aria-atomic="true">
         {instructor.savingStatus}
       </p>
       <ChoiceForm

@@ -39,7 +39,7 @@ export function ContestView({ instructor, card, submissions }: ContestProps): VN
         <ProjectLink href={BOARD_HASH} overlay={{ kind: 'ranking' }}>
           Project the ranking
         </ProjectLink>
-        <span role="status">
+        <span aria-live="polite" aria-atomic="true">
           {ranking.error.value ||
             `Ran ${finished.length} of ${rows.length - 1}${describeRound(ranking.round)}.`}
           {newer.length > 0 && ` The room has sent ${formatCount(newer.length, 'newer plugin')}.`}

@@ -157,7 +157,9 @@ function SendButtons({ cell, actions, reminder }: SendProps): VNode {
           {label}
         </button>
       ))}
-      <span role="status">{isCurrent ? last.message : reminder}</span>
+      <span aria-live="polite" aria-atomic="true">
+        {isCurrent ? last.message : reminder}
+      </span>
       {isCurrent && last.chooseAgain && (
         <button type="button" onClick={last.chooseAgain}>
           Choose files again

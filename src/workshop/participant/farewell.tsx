@@ -32,7 +32,9 @@ export function Farewell({ seat: { place, publicAddress } }: { readonly seat: Se
       <button type="button" class="main-button" onClick={save}>
         Save my work
       </button>
-      <p role="status">{status || null}</p>
+      <p aria-live="polite" aria-atomic="true">
+        {status || null}
+      </p>
       <p>
         To keep going at home,{' '}
         {publicAddress && (

@@ -40,7 +40,7 @@ export function HandoutOffer(): VNode | null {
   };
   return (
     <section class="class-invitation" aria-label="Handout">
-      <p role="status">
+      <p aria-live="polite" aria-atomic="true">
         Your instructor has handed out files for <b>{handout.title}</b>. If you open them, your own version
         stays saved.
       </p>

@@ -57,7 +57,9 @@ export function Invitation({ membership }: { readonly membership: Membership }):
       <button type="button" onClick={decline}>
         Not now
       </button>
-      <p role="status">{membership.error.value || null}</p>
+      <p aria-live="polite" aria-atomic="true">
+        {membership.error.value || null}
+      </p>
     </form>
   );
 }
@@ -90,7 +92,9 @@ export function MemberLine({ membership }: { readonly membership: Membership }):
         <button type="button" onClick={() => confirmDialog.current?.showModal()}>
           Leave
         </button>
-        <span role="status">{error && ` ${error}`}</span>
+        <span aria-live="polite" aria-atomic="true">
+          {error && ` ${error}`}
+        </span>
       </p>
       <dialog ref={confirmDialog} class="way-out" aria-label="Leave the class?">
         <h2>Leave the class?</h2>

@@ -35,7 +35,9 @@ function CopyableCode({ code }: { readonly code: string }): VNode {
       <button type="button" class="main-button" onClick={copy}>
         Copy the code
       </button>{' '}
-      <span role="status">{status}</span>
+      <span aria-live="polite" aria-atomic="true">
+        {status}
+      </span>
     </>
   );
 }

@@ -20,7 +20,7 @@ export function RoomBar({ name, attendance, onShow }: Props): VNode {
   const { moment, link, question, hints } = seat ?? {};
   return (
     <section class="class-bar" aria-label="Your class" data-lost={isLost || undefined}>
-      <p role="status">
+      <p aria-live="polite" aria-atomic="true">
         {isLost ? 'Can’t reach the instructor’s computer. Trying again…' : seat && renderStatus(seat)}
       </p>
       <span>{name}</span>

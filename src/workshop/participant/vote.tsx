@@ -59,7 +59,7 @@ export function Vote({ id, question, attendance }: Props): VNode {
           </button>
         ))}
       </div>
-      <p role="status" data-verdict={answer && ''}>
+      <p aria-live="polite" aria-atomic="true" data-verdict={answer && ''}>
         {status()}
       </p>
       {answer && (

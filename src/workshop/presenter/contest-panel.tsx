@@ -85,7 +85,7 @@ function RankingStatus({ instructor, state, isFinale }: ContestProps): VNode {
   const isUnfinished = finished.length < total;
   return (
     <>
-      <p role="status">
+      <p aria-live="polite" aria-atomic="true">
         {ranking.error.value || `Ran ${finished.length} of ${total}.`}
         {!isUnfinished &&
           newer.length > 0 &&

@@ -56,7 +56,8 @@ export function openProjector(
   document.adoptedStyleSheets.push(sheet);
   const bar = document.createElement('p');
   bar.className = 'projector-bar';
-  bar.setAttribute('role', 'status');
+  bar.setAttribute('aria-live', 'polite');
+  bar.setAttribute('aria-atomic', 'true');
   document.body.append(bar);
   // The page's "What if …?" buttons are hidden, so the W key cycles through them, and then back to the card's
   // run.

@@ -1,6 +1,9 @@
 /**
  * Tells a screen reader about a result. The result's own element can't be the live region: while a run settles, it
  * shows the previous result, a placeholder, and parts of the new one.
+ *
+ * For a live region that stays in the page, use `aria-live` instead of `role="status"` or `<output>`. Orca reads
+ * those as "statusbar", whether they're empty or not, and skips their text.
  */
 import { useEffect, useRef } from 'preact/hooks';
 

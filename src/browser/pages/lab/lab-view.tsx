@@ -29,7 +29,7 @@ function LabView({
       {lab && <Programs session={session} />}
       <section class="stage" aria-label="Shell">
         <div class="top">
-          <p data-part="status" role="status">
+          <p data-part="status" aria-live="polite" aria-atomic="true">
             {session.status}
           </p>
           {isClosed && isolation?.kind === 'isolated' && isolation.byWorker && (

@@ -26,7 +26,7 @@ function OfflinePanel(): VNode {
   };
   return (
     <>
-      <p data-part="status" role="status">
+      <p data-part="status" aria-live="polite" aria-atomic="true">
         {state && `${describeOfflineState(state)}.`}
         {state?.kind === 'impossible' && ` ${state.why}`}
       </p>

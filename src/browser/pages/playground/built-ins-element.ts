@@ -14,7 +14,7 @@ export class BuiltInsElement extends HTMLElement {
   }
 
   async #open(name: string): Promise<void> {
-    const status = this.querySelector('[role="status"]') as HTMLElement;
+    const status = this.querySelector('[aria-live]') as HTMLElement;
     status.textContent = `Loading ${name}…`;
     try {
       const [{ openCard }, response] = await Promise.all([

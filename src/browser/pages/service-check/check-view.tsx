@@ -38,7 +38,7 @@ function ServiceCheck(): VNode {
         <button type="button" onClick={press}>
           {label}
         </button>
-        <span role="status">
+        <span aria-live="polite" aria-atomic="true">
           {running && `Checking: ${running.name}`}
           {isDone && `${count('works')} of ${results.length} checks passed.`}
         </span>
@@ -92,7 +92,9 @@ function Report({ results }: { readonly results: readonly CheckResult[] }): VNod
         <button type="button" onClick={copy}>
           Copy the result
         </button>
-        <span role="status">{copyStatus}</span>
+        <span aria-live="polite" aria-atomic="true">
+          {copyStatus}
+        </span>
       </p>
       <pre data-part="report">{text}</pre>
     </>

@@ -51,7 +51,7 @@ export function ChallengeSheet({ sheet, cell, onLine, classButtons, onClose, onD
   return (
     <>
       <header>
-        <div role="status">
+        <div aria-live="polite" aria-atomic="true">
           <h2 data-solved={isStale ? undefined : verdict?.isSolved}>
             <TextWithCode of={headline} />
           </h2>

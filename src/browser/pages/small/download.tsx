@@ -56,7 +56,7 @@ export function Download({
     );
   return (
     <>
-      <div role="status">
+      <div aria-live="polite" aria-atomic="true">
         {trial?.warning && <p class="warning">{trial.warning}</p>}
         {hasFailed && <p class="warning">Couldn’t load the files. Check your connection and reload.</p>}
         {storageError && (

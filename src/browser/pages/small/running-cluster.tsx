@@ -65,7 +65,7 @@ export function RunningCluster({
             Run it
           </button>
         )}
-        <p class="visually-hidden" role="status">
+        <p class="visually-hidden" aria-live="polite" aria-atomic="true">
           {before ? headline : hasGrown && log.commands.at(-1)?.printed}
         </p>
       </header>

@@ -39,7 +39,7 @@ export function CopyLink({ page: { storyStore } }: PageProps): ComponentChildren
       >
         Copy link
       </button>
-      <output>
+      <span aria-live="polite" aria-atomic="true">
         {status?.message}
         {status?.address && (
           <input
@@ -49,7 +49,7 @@ export function CopyLink({ page: { storyStore } }: PageProps): ComponentChildren
             onFocus={({ currentTarget }) => currentTarget.select()}
           />
         )}
-      </output>
+      </span>
     </span>
   );
 }

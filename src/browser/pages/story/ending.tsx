@@ -76,7 +76,9 @@ export function Poster({ page }: PageProps): ComponentChildren {
         <button type="button" onClick={print}>
           Print
         </button>
-        <output>{failure}</output>
+        <span aria-live="polite" aria-atomic="true">
+          {failure}
+        </span>
       </p>
     </>
   );

@@ -56,7 +56,7 @@ export function Invitation({ page, id }: PageProps & { readonly id: string }): C
           <InlineText text={describeInvitation(story, scene)} />
         </span>
       </button>
-      <div role="status">
+      <div aria-live="polite" aria-atomic="true">
         {isRunning ? (
           <p>Running it again…</p>
         ) : (

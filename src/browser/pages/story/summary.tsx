@@ -118,7 +118,9 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
         <button type="button" onClick={() => openManifest(page, text)}>
           Edit your YAML
         </button>
-        <output>{storyStore.pending.value && 'Running…'}</output>
+        <span aria-live="polite" aria-atomic="true">
+          {storyStore.pending.value && 'Running…'}
+        </span>
       </p>
     </div>
   );

@@ -87,7 +87,7 @@ export function FileDrop({ store }: { readonly store?: WhyStore }): VNode {
           </button>
         </p>
       )}
-      <p ref={alert} data-part="error" role="alert">
+      <p ref={alert} data-part="error" aria-live="assertive" aria-atomic="true">
         {error ? <Sentence text={error} /> : null}
       </p>
     </>

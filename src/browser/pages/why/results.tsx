@@ -59,7 +59,7 @@ export function Results({ store }: { readonly store: WhyStore }): VNode | null {
           />
         ))}
       </div>
-      <p class="label" data-part="more" role="status">
+      <p class="label" data-part="more" aria-live="polite" aria-atomic="true">
         {describeUnlistedPods(list)}
       </p>
       <div ref={answerArea} class="answer" data-part="answer" aria-live="polite">

@@ -88,7 +88,7 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
           Open a file <input type="file" accept="application/json,.json" onChange={open} />
         </label>
       </ButtonsWithDeleteAll>
-      <p data-part="status" role="status">
+      <p data-part="status" aria-live="polite" aria-atomic="true">
         {status}
       </p>
       {isServedByClassServer() && (

@@ -107,7 +107,7 @@ function ByteViewer({ store, message = '', connection: first, onClose }: ByteVie
               takesFocus={connection === first}
             />
           ) : (
-            <p role="status">
+            <p aria-live="polite" aria-atomic="true">
               {hasFailed
                 ? 'Couldn’t load the bytes. Check your connection and try again.'
                 : 'Working out the bytes… If a command is still running, it has to finish first.'}

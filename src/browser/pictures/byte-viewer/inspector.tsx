@@ -110,7 +110,7 @@ export function Inspector({ layer, columns }: { readonly layer: Layer; readonly 
           </div>
         ))}
       </div>
-      <div class="meaning" role="status" tabIndex={0}>
+      <div class="meaning" aria-live="polite" aria-atomic="true" tabIndex={0}>
         <Meaning fields={fields} index={place.field} />
       </div>
     </div>

@@ -49,7 +49,7 @@ export function GoalRow({
         <circle cx="16" cy="16" r="15" />
         <path d={isReached ? 'm9.5 16.5 4.5 4.5 8.5-9.5' : 'M11 24V9h11l-3 4 3 4H11'} />
       </svg>
-      <p role="status">
+      <p aria-live="polite" aria-atomic="true">
         <span>{isMet ? 'Done:' : isReached ? 'Goal reached earlier:' : 'Goal:'}</span>{' '}
         {isMet ? findingOf(goal, scene) : goal?.text} {!isMet && goal?.idea && <span>{goal.idea} </span>}
         {small && <small>{small}</small>}

@@ -91,7 +91,9 @@ export function Menu({ items, children }: Props): VNode {
             </button>
           ))}
           {children}
-          <p role="status">{result?.message}</p>
+          <p aria-live="polite" aria-atomic="true">
+            {result?.message}
+          </p>
           {result?.code && (
             <input
               readOnly

@@ -141,7 +141,13 @@ export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cel
             Stop
           </button>
         )}
-        <span class="status" data-part="status" data-tone={status?.tone} role="status">
+        <span
+          class="status"
+          data-part="status"
+          data-tone={status?.tone}
+          aria-live="polite"
+          aria-atomic="true"
+        >
           {(isSlow || status?.tone !== 'running') && status?.text}
         </span>
         {cell.runs.running.value && isSlow && <span class="simulated">{cell.runs.progress}</span>}

@@ -38,7 +38,9 @@ export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   }, [copied]);
   return (
     <>
-      <p role="status">{message}</p>
+      <p aria-live="polite" aria-atomic="true">
+        {message}
+      </p>
       {address && (
         <input
           ref={field}

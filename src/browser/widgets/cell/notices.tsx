@@ -59,7 +59,7 @@ export class Notices {
  */
 export function NoticeList({ notices }: { readonly notices: Notices }): VNode {
   return (
-    <div class="notices" data-part="notices" role="status">
+    <div class="notices" data-part="notices" aria-live="polite" aria-atomic="true">
       {Object.keys(notices.byName.value).map(
         (name) => name !== 'runtime' && <NoticeView key={name} notices={notices} name={name} />,
       )}

@@ -119,7 +119,7 @@ export function ResultView({
       data-lasting={isLasting || undefined}
       aria-label={`Output of ${fileNameOf(firstFileOf(cell.source, result.code))}`}
     >
-      <p class="stale" role="status">
+      <p class="stale" aria-live="polite" aria-atomic="true">
         {isOld &&
           waits &&
           !cell.runs.running.value &&

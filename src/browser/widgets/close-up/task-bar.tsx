@@ -17,7 +17,7 @@ export function TaskBar({ task, done, choose }: Props): VNode {
   const [next, count] = [(task + 1) % done.length, done.filter(Boolean).length];
   return (
     <div class="task-bar">
-      <p role="status">
+      <p aria-live="polite" aria-atomic="true">
         <b data-done={done[task] || undefined}>{nameOfTask(task)}</b>
         {done[task] && <span class="visually-hidden">, done.</span>}
         {count > 0 && ` · ${count} of ${done.length} tasks done`}

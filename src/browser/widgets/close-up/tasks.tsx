@@ -87,7 +87,7 @@ export function showTasks(
           />
         )}
         {index !== WARM_UP && (
-          <div role="status">
+          <div aria-live="polite" aria-atomic="true">
             {blocked.value === index && !done[index] && !isPaused.value && (
               <div class="notice">
                 <p>{IN_THE_WAY}</p>

@@ -23,7 +23,7 @@ export function connectWhatIfs(runs: StepRuns, { clock }: Playback, showCue: () 
 
       const scene = state.scene.peek();
       const result = stopsOf(state.closeUp, scene).findLast(({ isMissed }) => !isMissed)?.caption;
-      const status = whatIf.querySelector('[role="status"]');
+      const status = whatIf.querySelector('[aria-live]');
       if (status) render(<>The picture now shows this: {withMarkedNames(result ?? scene.stopped)}</>, status);
     });
 }

@@ -47,7 +47,9 @@ export function YamlField({ draft, label, status, problems, startLine, onCursor 
       {draft.saveError.value && (
         <p role="alert">Your browser isn’t keeping this text. Save it as a file before you leave.</p>
       )}
-      <p role="status">{status}</p>
+      <p aria-live="polite" aria-atomic="true">
+        {status}
+      </p>
       <ul role="list" aria-label="Mistakes">
         {problems.map(({ line, message }, index) => (
           <li key={index}>

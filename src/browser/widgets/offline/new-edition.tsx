@@ -8,7 +8,7 @@ import { openNewEdition } from './offline.ts';
 /** Shows the banner, and returns a function that removes it. */
 export function offerNewEdition(message: string): () => void {
   const remove = mount(
-    <p class="new-edition" role="status">
+    <p class="new-edition" aria-live="polite" aria-atomic="true">
       {message}.
       <button type="button" onClick={() => void openNewEdition()}>
         Update

@@ -58,7 +58,7 @@ export function Search({ firstWords = '' }: { readonly firstWords?: string }): V
         onInput={({ currentTarget }) => setText(currentTarget.value)}
         onKeyDown={onKeyDown}
       />
-      <p class="label" role="status">
+      <p class="label" aria-live="polite" aria-atomic="true">
         {statusOf(results)}
       </p>
       <ol ref={list} role="list" onKeyDown={onKeyDown}>

@@ -63,7 +63,7 @@ export function FileView({ file, terminal }: Props): ComponentChildren {
       <p class="file-name">{file.name}</p>
       <div class="text" tabIndex={-1} ref={parent} />
       <div class="actions">
-        <span role="status">
+        <span aria-live="polite" aria-atomic="true">
           {isAsking.value ? 'Discard your changes?' : terminal.message.value || hints[mode.value]}
         </span>
         {!isAsking.value && (

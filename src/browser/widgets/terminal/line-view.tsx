@@ -66,7 +66,7 @@ export function LineView({ terminal, field }: Props): ComponentChildren {
   return (
     <>
       <Choices line={line} onPick={focus} />
-      <p class="match" role="status">
+      <p class="match" aria-live="polite" aria-atomic="true">
         {search?.hasFailed && (
           <span>
             No {search.found ? 'earlier ' : ''}command contains "{draft.text}".
@@ -142,7 +142,7 @@ function Choices({ line, onPick }: { readonly line: InputLine; onPick(): void })
   const spoken = choices.slice(0, SPOKEN_CHOICES_MAX).map(({ word }) => word);
   return (
     <div class="choices">
-      <span class="visually-hidden" role="status">
+      <span class="visually-hidden" aria-live="polite" aria-atomic="true">
         {choices.length > 0 &&
           `${choices.length} completions: ${spoken.join(', ')}${choices.length > spoken.length ? ', …' : ''}`}
       </span>

@@ -17,7 +17,9 @@ export function MomentNote({
   const note = describeMoment(store);
   return (
     <p class="moment" hidden={!note}>
-      <span role="status">{note?.text}</span>
+      <span aria-live="polite" aria-atomic="true">
+        {note?.text}
+      </span>
       {note?.action && (
         <button type="button" disabled={isBusy} onClick={note.action.press}>
           {note.action.label}

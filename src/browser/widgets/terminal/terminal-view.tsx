@@ -102,7 +102,9 @@ function Status({ terminal }: { readonly terminal: Terminal }): ComponentChildre
   const statusText = terminal.message.value || running?.status.value;
   return (
     <p class="status">
-      <span role="status">{statusText}</span>
+      <span aria-live="polite" aria-atomic="true">
+        {statusText}
+      </span>
       {running && statusText && (
         <button type="button" aria-keyshortcuts="Control+C" onClick={() => running.interrupt()}>
           Stop

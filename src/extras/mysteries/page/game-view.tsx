@@ -87,7 +87,7 @@ function Goal({ game: { variant, state } }: { readonly game: Game }): ComponentC
       data-solved={verdict?.solved || undefined}
     >
       <h2 id="goal">Goal</h2>
-      <p role="status">
+      <p aria-live="polite" aria-atomic="true">
         <span>{status}</span>
       </p>
       <ul role="list">

@@ -38,7 +38,7 @@ export function CopyButton({ label, copy, sources, isDisabled }: CopyProps): Com
       >
         {label}
       </button>
-      <output>
+      <span aria-live="polite" aria-atomic="true">
         {feedback?.words}
         {feedback?.text && (
           <textarea
@@ -49,7 +49,7 @@ export function CopyButton({ label, copy, sources, isDisabled }: CopyProps): Com
             onBlur={() => setFeedback(undefined)}
           />
         )}
-      </output>
+      </span>
     </span>
   );
 }

@@ -106,7 +106,7 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
             <MissingCall shown={shown} />
           </div>
         )}
-        <p class="call-note" role="status">
+        <p class="call-note" aria-live="polite" aria-atomic="true">
           {hasNoCalls && showsOutput && 'No plugin or webhook was called in this run.'}
           {shown && !showsOutput && describeCaveats(cell, shown, isOld)}
         </p>

@@ -26,7 +26,7 @@ export function NodeShell({ cell, signal }: { readonly cell: Cell; readonly sign
   }, [served]);
   return (
     <>
-      <p role="status">
+      <p aria-live="polite" aria-atomic="true">
         {failure ??
           (served ? (
             <>

@@ -32,7 +32,7 @@ export function RuntimeMenu({ cell }: { readonly cell: Cell }): VNode {
         )}
       </button>
       {open && <open.RuntimeChoices cell={cell} button={button} close={() => setOpen(undefined)} />}
-      <div class="runtime-notice" role="status">
+      <div class="runtime-notice" aria-live="polite" aria-atomic="true">
         <NoticeView notices={cell.notices} name="runtime" />
       </div>
     </>

@@ -40,7 +40,9 @@ function RuleBoxes({
       {listed.map((box) => (
         <Checkbox key={box.rule.kind} box={box} />
       ))}
-      <p role="status">{listed.some(({ isTicked }) => isTicked.value) && NOT_JUDGED}</p>
+      <p aria-live="polite" aria-atomic="true">
+        {listed.some(({ isTicked }) => isTicked.value) && NOT_JUDGED}
+      </p>
     </fieldset>
   );
 }
