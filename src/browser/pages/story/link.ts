@@ -8,22 +8,27 @@ import { isIntervention } from '../../../explain/story/interventions/interventio
 import type { RedactedInput } from '../../../explain/story/without-secrets.ts';
 import {
   BROKEN_LINK_MESSAGE,
-  LINK_CHARS_MAX,
+  createTooLongError,
   LinkError,
+  type LinkFormat,
   pack,
-  unpack,
+  unpackFields,
 } from '../../widgets/permalink/packing.ts';
 import { exampleOf, examples, switchNames } from './examples.ts';
 import type { Premise, StorySources } from './story-store.ts';
 
-const VERSION = 2;
-const UNPACKED_BYTES_MAX = 2_000_000;
+const FORMAT: LinkFormat = {
+  prefix: '#story',
+  version: 2,
+  bytesMax: 2_000_000,
+  subject: 'manifest',
+  ifTooLong: 'Send the file instead.',
+};
 /**
  * The largest manifest to try to encode. A longer one wouldn't fit in a link, and finding its Secrets would
  * take seconds.
  */
 const MANIFEST_CHARS_MAX = 600_000;
-const TOO_LARGE = 'This manifest is too large for a link. Send the file instead.';
 
 export interface StoryLink extends Premise {
   readonly scene: string;
@@ -87,7 +92,7 @@ const removeSecrets = async (input: StoryInput): Promise<RedactedInput> =>
   (await import('../../../explain/story/without-secrets.ts')).withoutSecrets(input);
 
 async function sanitizeInput(input: StoryInput): Promise<RedactedInput> {
-  if ((input.manifest?.length ?? 0) > MANIFEST_CHARS_MAX) throw new LinkError(TOO_LARGE);
+  if ((input.manifest?.length ?? 0) > MANIFEST_CHARS_MAX) throw createTooLongError(FORMAT);
   return exampleOf(input) ? { input, hadSecrets: false } : removeSecrets(input);
 }
 
@@ -104,16 +109,13 @@ export async function encodeStoryLink(
     programs[name] === originals[name] || programs[name],
   ]);
   const isTouched = interventions.length > 0;
-  const json = JSON.stringify({
+  const fields = {
     ...input,
     ...Object.fromEntries(programFields),
     ...(isTouched && { interventions }),
     scene,
-  });
-  const fragment = `#story${isTouched ? VERSION : 1}.${await pack(json)}`;
-  if (fragment.length > LINK_CHARS_MAX || new Blob([json]).size > UNPACKED_BYTES_MAX)
-    throw new LinkError(TOO_LARGE);
-  return { fragment, hadSecrets };
+  };
+  return { fragment: await pack(isTouched ? FORMAT : { ...FORMAT, version: 1 }, fields), hadSecrets };
 }
 
 /** Decodes a story's URL fragment. Rejects with a LinkError if it's invalid or from a newer version. */
@@ -121,10 +123,7 @@ export async function decodeStoryLink(
   fragment: string,
   originals: StorySources['originals'],
 ): Promise<StoryLink> {
-  const [, version, packed = ''] = /^#story(\d+)\.(.*)$/.exec(fragment) ?? [];
-  if (Number(version) > VERSION)
-    throw new LinkError('This link is from a newer version of the book. Reload the page.');
-  const fields = parseFields(await unpack(packed, UNPACKED_BYTES_MAX, 'manifest'));
+  const fields = await unpackFields(FORMAT, fragment);
   const { command, manifest, follow, without, interventions = [], scene } = fields;
   if (typeof command !== 'string' || typeof scene !== 'string') throw new LinkError(BROKEN_LINK_MESSAGE);
   if (!Array.isArray(interventions) || !interventions.every(isIntervention))
@@ -145,12 +144,4 @@ export async function decodeStoryLink(
     ...(interventions.length > 0 && { interventions }),
     scene,
   };
-}
-
-function parseFields(json: string): Record<string, unknown> {
-  try {
-    return { ...JSON.parse(json) };
-  } catch {
-    throw new LinkError(BROKEN_LINK_MESSAGE);
-  }
 }

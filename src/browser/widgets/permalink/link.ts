@@ -6,7 +6,7 @@
 
 import { isJsonObject } from '../../../engine/api/object.ts';
 import { steps } from '../../../engine/trace/steps.ts';
-import { BROKEN_LINK_MESSAGE, LINK_CHARS_MAX, LinkError, pack, unpack } from './packing.ts';
+import { BROKEN_LINK_MESSAGE, LinkError, type LinkFormat, pack, unpackFields } from './packing.ts';
 
 export { LinkError };
 
@@ -45,67 +45,29 @@ export interface Link {
 export const describeOmittedFiles = (names: readonly string[], whose: string): string =>
   `It leaves out ${whose} ${names.join(' and ')}, and uses the book’s instead.`;
 
-/** The maximum size of a link's decompressed contents. */
-const TEXT_BYTES_MAX = 200_000;
+const FORMAT: LinkFormat = {
+  prefix: '#v',
+  version: 1,
+  bytesMax: 200_000,
+  subject: 'program',
+  ifTooLong: 'Go to “Your work”, save it as a file, and send that.',
+};
 
 /** Encodes a link as a URL hash, `#v1.…`. Rejects with a LinkError if it's too long. */
-export async function encodeLink(link: Link): Promise<string> {
-  let json = JSON.stringify(link);
-  const bytes = new TextEncoder().encode(json).length;
-  let hash: string;
-  // Some sites drop a trailing `_` or `-` from links. Pad the JSON with spaces until the hash ends in
-  // something else.
-  do {
-    hash = `#v1.${await pack(json)}`;
-    json += ' ';
-  } while (/[_-]$/.test(hash));
-  if (hash.length > LINK_CHARS_MAX || bytes > TEXT_BYTES_MAX)
-    throw new LinkError(
-      'This program is too long for a link. Go to “Your work”, save it as a file, and send that.',
-    );
-  return hash;
-}
-
-/** Decodes a URL hash. Rejects with a LinkError if it's damaged, too long, or from a newer version. */
-export async function decodeLink(hash: string): Promise<Link> {
-  const [, version, packing, data = ''] = /^#v(\d+)\.(\w)\.(.*)$/.exec(hash) ?? [];
-  if (version !== undefined && version !== '1')
-    throw new LinkError(
-      'A newer version of the book made this link. Reload the page, or open the link there.',
-    );
-  if (hash.length > LINK_CHARS_MAX) throw new LinkError('This link is too long. This book didn’t make it.');
-  // Email programs wrap long lines, and some include the period or bracket after a link.
-  const [letters = ''] = /^[\w-]*/.exec(data.replace(/%(?:20|0D|0A)/gi, '')) ?? [];
-  // Links from the first release can end in `_` or `-`, which GitHub and others cut off, so try adding them
-  // back.
-  for (const lost of ['', '_', '-', '__', '-_', '_-', '--']) {
-    try {
-      return validateLink(parse(await unpack(`${packing}.${letters}${lost}`, TEXT_BYTES_MAX, 'program')));
-    } catch (error) {
-      if ((error as Error).message !== BROKEN_LINK_MESSAGE) throw error;
-    }
-  }
-  throw new LinkError(BROKEN_LINK_MESSAGE);
-}
-
-function parse(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    throw new LinkError(BROKEN_LINK_MESSAGE);
-  }
+export function encodeLink(link: Link): Promise<string> {
+  return pack(FORMAT, link);
 }
 
 /**
- * Validates parsed JSON as a link, and drops unknown top-level fields. Throws a LinkError if it's invalid.
+ * Decodes a URL hash, and drops unknown top-level fields. Rejects with a LinkError if it's damaged, too long, or from
+ * a newer version.
  */
-function validateLink(value: unknown): Link {
-  if (!isJsonObject(value)) throw new LinkError(BROKEN_LINK_MESSAGE);
-  const { cell, code, defaults, leftOut, seed, runtime, place } = value;
+export async function decodeLink(hash: string): Promise<Link> {
+  const { cell, code, defaults, leftOut, seed, runtime, place } = await unpackFields(FORMAT, hash);
   const isValid =
     isText(cell, 200) &&
     /^[\w-]+(?:[./][\w-]+)*$/.test(cell) &&
-    (code === undefined || isText(code, TEXT_BYTES_MAX)) &&
+    (code === undefined || isText(code, FORMAT.bytesMax)) &&
     (leftOut === undefined || isFileList(leftOut)) &&
     (seed === undefined || isCount(seed, 0, 2 ** 32 - 1)) &&
     (runtime === undefined || runtime === 'sandbox' || runtime === 'webcontainer') &&

@@ -4,11 +4,10 @@
  */
 
 import {
-  BROKEN_LINK_MESSAGE,
-  LINK_CHARS_MAX,
-  LinkError,
+  type LinkFormat,
   pack,
-  unpack,
+  unpackText,
+  unwrapLines,
 } from '../../../browser/widgets/permalink/packing.ts';
 import { MYSTERY_BYTES_MAX } from '../core/limits.ts';
 
@@ -29,32 +28,27 @@ export const formatMysteryHash = ({ name, seed }: MysteryAddress): string => `#$
 
 /** Parses a URL hash. Ignores the whitespace and trailing punctuation that email programs add to links. */
 export function parseMysteryHash(hash: string): MysteryAddress {
-  const [, name = '', seed] =
-    /^#?([\w.-]*[\w-])?(?:\/(\d{1,9})(?!\d))?/.exec(hash.replace(/%(?:20|0D|0A)/gi, '')) ?? [];
+  const [, name = '', seed] = /^#?([\w.-]*[\w-])?(?:\/(\d{1,9})(?!\d))?/.exec(unwrapLines(hash)) ?? [];
   return { name, seed: Number(seed) || 1 };
 }
 
 export const isPackedFile = (name: string): boolean => /^m\d+\./.test(name);
 
+const FORMAT: LinkFormat = {
+  prefix: 'm',
+  version: 1,
+  bytesMax: MYSTERY_BYTES_MAX,
+  subject: 'mystery',
+  ifTooLong: 'Shorten it, or hand out the file.',
+};
+
 /** Encodes a mystery's file for a URL hash. Rejects with a LinkError if it's too long. */
-export async function packFile(text: string): Promise<string> {
-  const name = `m1.${await pack(text)}`;
-  if (name.length > LINK_CHARS_MAX)
-    throw new LinkError('This mystery is too long for a link. Shorten it, or hand out the file.');
-  return name;
+export function packFile(text: string): Promise<string> {
+  return pack(FORMAT, text);
 }
 
 /**
  * Decodes the result of `packFile`. Rejects with a LinkError if it's damaged, too long, or from a newer
  * version.
  */
-export async function unpackFile(name: string): Promise<string> {
-  if (!name.startsWith('m1.'))
-    throw new LinkError(
-      'A newer version of the book made this link. Reload the page, or open the link there.',
-    );
-  if (name.length > LINK_CHARS_MAX) throw new LinkError('This link is too long. This book didn’t make it.');
-  const text = await unpack(name.slice('m1.'.length), MYSTERY_BYTES_MAX, 'mystery');
-  if (text === '') throw new LinkError(BROKEN_LINK_MESSAGE);
-  return text;
-}
+export const unpackFile = (name: string): Promise<string> => unpackText(FORMAT, name);

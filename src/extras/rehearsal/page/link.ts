@@ -2,19 +2,24 @@
 
 import {
   BROKEN_LINK_MESSAGE,
-  LINK_CHARS_MAX,
+  createTooLongError,
   LinkError,
+  type LinkFormat,
   pack,
-  unpack,
+  unpackFields,
 } from '../../../browser/widgets/permalink/packing.ts';
 import type { RedactedInput } from '../../../explain/story/without-secrets.ts';
 import { defaultSetup, NODES_MAX, type RehearsalSetup, START_SECONDS_MAX, sigterms } from '../core/report.ts';
 import { rehearsalExamples } from './examples.ts';
 
-const VERSION = 1;
-const UNPACKED_BYTES_MAX = 2_000_000;
+const FORMAT: LinkFormat = {
+  prefix: '#rehearsal',
+  version: 1,
+  bytesMax: 2_000_000,
+  subject: 'manifest',
+  ifTooLong: 'Send the file instead.',
+};
 const MANIFEST_CHARS_MAX = 600_000;
-const TOO_LARGE = 'This manifest is too large for a link. Send the file instead.';
 
 export interface RehearsalLink {
   readonly manifest: string;
@@ -48,7 +53,7 @@ const stripSecrets = async (manifest: string): Promise<RedactedInput> =>
   (await import('../../../explain/story/without-secrets.ts')).withoutSecrets({ command: '', manifest });
 
 async function cleanManifest(manifest: string): Promise<RedactedInput> {
-  if (manifest.length > MANIFEST_CHARS_MAX) throw new LinkError(TOO_LARGE);
+  if (manifest.length > MANIFEST_CHARS_MAX) throw createTooLongError(FORMAT);
   return rehearsalExamples.some((example) => example.manifest === manifest)
     ? { input: { command: '', manifest }, hadSecrets: false }
     : stripSecrets(manifest);
@@ -60,21 +65,12 @@ async function cleanManifest(manifest: string): Promise<RedactedInput> {
  */
 export async function encodeRehearsalLink({ manifest, setup }: RehearsalLink): Promise<EncodedLink> {
   const { input, hadSecrets } = await cleanManifest(manifest);
-  const json = JSON.stringify({ manifest: input.manifest, ...setup });
-  const fragment = `#rehearsal${VERSION}.${await pack(json)}`;
-  if (fragment.length > LINK_CHARS_MAX || new Blob([json]).size > UNPACKED_BYTES_MAX)
-    throw new LinkError(TOO_LARGE);
-  return { fragment, hadSecrets };
+  return { fragment: await pack(FORMAT, { manifest: input.manifest, ...setup }), hadSecrets };
 }
 
 /** Decodes a link's fragment. Rejects with a LinkError if it's damaged or from a newer version. */
 export async function decodeRehearsalLink(fragment: string): Promise<RehearsalLink> {
-  const [, version, packed = ''] = /^#rehearsal(\d+)\.(.*)$/.exec(fragment) ?? [];
-  if (Number(version) > VERSION)
-    throw new LinkError('This link is from a newer version of the book. Reload the page.');
-  const { manifest, nodes, startSeconds, sigterm } = parseLinkJson(
-    await unpack(packed, UNPACKED_BYTES_MAX, 'manifest'),
-  );
+  const { manifest, nodes, startSeconds, sigterm } = await unpackFields(FORMAT, fragment);
   const isIn = (value: unknown, min: number, max: number): value is number =>
     Number.isInteger(value) && Number(value) >= min && Number(value) <= max;
   if (typeof manifest !== 'string' || !isIn(nodes, 1, NODES_MAX) || !isIn(startSeconds, 0, START_SECONDS_MAX))
@@ -83,12 +79,4 @@ export async function decodeRehearsalLink(fragment: string): Promise<RehearsalLi
     ? (sigterm as RehearsalSetup['sigterm'])
     : defaultSetup.sigterm;
   return { manifest, setup: { nodes, startSeconds, sigterm: known } };
-}
-
-function parseLinkJson(json: string): Record<string, unknown> {
-  try {
-    return { ...JSON.parse(json) };
-  } catch {
-    throw new LinkError(BROKEN_LINK_MESSAGE);
-  }
 }

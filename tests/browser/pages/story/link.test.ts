@@ -5,10 +5,10 @@ import {
   encodeStoryLink,
   type StoryLink,
 } from '../../../../src/browser/pages/story/link.ts';
-import { pack } from '../../../../src/browser/widgets/permalink/packing.ts';
 import { readManifestFiles } from '../../../../src/explain/manifest/file-text.ts';
 import { readManifest } from '../../../../src/explain/manifest/read.ts';
 import type { StoryInput } from '../../../../src/explain/story/input.ts';
+import { deflated } from '../../widgets/permalink/deflated.ts';
 
 const originals = { webhook: 'the webhook', plugin: 'the plugin' };
 const roundTrip = async (link: StoryLink): Promise<StoryLink> =>
@@ -35,7 +35,7 @@ test('a story link only uses version 2 for interventions such as a cordon, and r
 });
 
 test('a version 1 link decodes, and a newer or truncated link is rejected', async () => {
-  const fragment = `#story1.${await pack('{"command":"","manifest":"kind: Pod","follow":0,"plugin":true,"scene":"check"}')}`;
+  const fragment = `#story1.${deflated('{"command":"","manifest":"kind: Pod","follow":0,"plugin":true,"scene":"check"}')}`;
   expect(await decodeStoryLink(fragment, originals)).toEqual({
     input: { command: '', manifest: 'kind: Pod', follow: 0 },
     programs: { plugin: 'the plugin' },
@@ -49,7 +49,7 @@ test('a version 1 link decodes, and a newer or truncated link is rejected', asyn
 
 test('a version 2 link decodes with its interventions', async () => {
   const json = '{"command":"run a --image b","scene":"watch","interventions":["cordon node-1"]}';
-  expect((await decodeStoryLink(`#story2.${await pack(json)}`, originals)).interventions).toEqual([
+  expect((await decodeStoryLink(`#story2.${deflated(json)}`, originals)).interventions).toEqual([
     'cordon node-1',
   ]);
 });

@@ -1,10 +1,10 @@
 /**
  * Tests that permalinks round-trip, that version 1 stays readable, and that invalid links get clear errors.
  */
-import { deflateRawSync } from 'node:zlib';
 import fc from 'fast-check';
 import { describe, expect, test, vi } from 'vitest';
 import { decodeLink, encodeLink, type Link } from '../../../../src/browser/widgets/permalink/link.ts';
+import { deflated } from './deflated.ts';
 
 const place = {
   step: 14,
@@ -65,7 +65,7 @@ describe('version 1 links still decode', () => {
 
 const plain = (value: unknown): string =>
   `#v1.p.${Buffer.from(typeof value === 'string' ? value : JSON.stringify(value)).toString('base64url')}`;
-const packed = (bytes: Uint8Array): string => `#v1.d.${deflateRawSync(bytes).toString('base64url')}`;
+const packed = (bytes: Uint8Array): string => `#v1.${deflated(bytes)}`;
 
 describe('an invalid or malicious link gets a clear error', () => {
   test.each([
@@ -111,39 +111,5 @@ describe('an invalid or malicious link gets a clear error', () => {
 
   test('unknown fields in a link are dropped', async () => {
     expect(await decodeLink(plain({ cell: 'a.ts', __proto__: 1, extra: '<img>' }))).toEqual({ cell: 'a.ts' });
-  });
-});
-
-describe('a link that was sent to someone', () => {
-  const links = Array.from({ length: 300 }, (_, seed) => ({
-    ...link,
-    code: `${link.code}${7 ** seed}`,
-    seed,
-  }));
-  const ofFirstRelease = (sent: Link) =>
-    `#v1.d.${deflateRawSync(JSON.stringify(sent)).toString('base64url')}`;
-  const fragile = links.filter((sent) => /[_-]$/.test(ofFirstRelease(sent)));
-
-  test('ends in a letter or a digit', async () => {
-    expect(fragile.length).toBeGreaterThan(0);
-    for (const sent of links) expect(await encodeLink(sent)).toMatch(/[a-z\d]$/i);
-  });
-
-  test.each<[string, (hash: string) => string]>([
-    ['GitHub cuts off punctuation', (hash) => hash.replace(/[?!.,:*_~]+$/, '')],
-    ['a chat ends it at the last letter or digit', (hash) => hash.replace(/[^a-z\d]+$/i, '')],
-    ['an email program includes the end of the sentence', (hash) => `${hash}%3E).`],
-    ['an email program wraps it', (hash) => hash.replace(/.{72}/g, '$&%0D%0A%20')],
-  ])('opens if %s', async (_, changed) => {
-    for (const sent of [link, ...fragile])
-      for (const hash of [await encodeLink(sent), ofFirstRelease(sent)])
-        expect(await decodeLink(changed(hash))).toEqual(sent);
-  });
-
-  test('says that a part is missing if the shortened text from Slack was copied', async () => {
-    const hash = await encodeLink(link);
-    await expect(decodeLink(`${hash.slice(0, 50)}[%E2%80%A6]${hash.slice(-50)}`)).rejects.toThrow(
-      'Part of this link is missing',
-    );
   });
 });

@@ -16,6 +16,7 @@ import {
   parseMysteryHash,
   unpackFile,
 } from '../../../../src/extras/mysteries/page/address.ts';
+import { deflated } from '../../../browser/widgets/permalink/deflated.ts';
 import { drawCause } from '../core/picture.ts';
 
 describe('a mystery’s URL hash', () => {
@@ -43,7 +44,9 @@ describe('a mystery’s URL hash', () => {
   });
 
   test('that is too long, truncated or from a newer version is rejected with a message', async () => {
-    await expect(unpackFile(await packFile('a'.repeat(MYSTERY_BYTES_MAX + 1)))).rejects.toThrow('too long');
+    const tooLong = 'a'.repeat(MYSTERY_BYTES_MAX + 1);
+    await expect(packFile(tooLong)).rejects.toThrow('too long');
+    await expect(unpackFile(`m1.${deflated(tooLong)}`)).rejects.toThrow('too long');
     await expect(unpackFile('m1.d.S8svyk0s')).rejects.toThrow('missing');
     await expect(unpackFile('m2.d.S8svyk0ssVIw5AIA')).rejects.toThrow('newer version');
   });

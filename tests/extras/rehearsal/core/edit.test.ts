@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { pack } from '../../../../src/browser/widgets/permalink/packing.ts';
 import { parseFieldPath } from '../../../../src/explain/manifest/lines.ts';
 import { applyEdits } from '../../../../src/extras/rehearsal/core/edit.ts';
 import { defaultSetup } from '../../../../src/extras/rehearsal/core/report.ts';
 import { decodeRehearsalLink, encodeRehearsalLink } from '../../../../src/extras/rehearsal/page/link.ts';
+import { deflated } from '../../../browser/widgets/permalink/deflated.ts';
 
 const edit = (text: string, field: string, value?: unknown) =>
   applyEdits(`kind: A\n---\nkind: B\n${text}`, [{ document: 1, path: parseFieldPath(field), value }]);
@@ -47,7 +47,7 @@ test('a rehearsal link includes the setup, but not the values of Secrets', async
 
 test('a rehearsal link in format version 1 can still be decoded', async () => {
   const json = '{"manifest":"kind: Pod","nodes":4,"startSeconds":15,"sigterm":"lingers"}';
-  expect(await decodeRehearsalLink(`#rehearsal1.${await pack(json)}`)).toEqual({
+  expect(await decodeRehearsalLink(`#rehearsal1.${deflated(json)}`)).toEqual({
     manifest: 'kind: Pod',
     setup: { nodes: 4, startSeconds: 15, sigterm: 'lingers' },
   });
