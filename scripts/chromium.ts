@@ -2,6 +2,7 @@
 import { spawnSync } from 'node:child_process';
 import { accessSync, constants, existsSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { chromium } from '@playwright/test';
 
 /**
@@ -59,7 +60,7 @@ export function findOrInstallChromium(): string {
 
 function installWithPlaywright(): string | undefined {
   console.log("No Chromium found: installing Playwright's own.");
-  run('npx', ['playwright', 'install', 'chromium']);
+  run(process.execPath, [fileURLToPath(import.meta.resolve('@playwright/test/cli')), 'install', 'chromium']);
   return findChromium();
 }
 
@@ -79,7 +80,7 @@ function throwNotInstalled(): never {
 }
 
 function run(command: string, parameters: readonly string[]): void {
-  spawnSync(command, parameters, { stdio: 'inherit', shell: process.platform === 'win32' });
+  spawnSync(command, parameters, { stdio: 'inherit' });
 }
 
 function isExecutable(path: string): boolean {

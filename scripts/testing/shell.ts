@@ -24,7 +24,9 @@ const noise =
 
 export function createShell(stage: string, progress: Progress, variables: NodeJS.ProcessEnv): Shell {
   return async ([command = '', ...args], { environment, isLive } = {}) => {
-    const child = spawn(command, needsShell ? args.map((arg) => `"${arg}"`) : args, {
+    // A shell needs one command line. Node.js has deprecated passing it separate arguments (DEP0190).
+    const commandLine = [command, ...args.map((arg) => `"${arg}"`)].join(' ');
+    const child = spawn(needsShell ? commandLine : command, needsShell ? [] : args, {
       stdio: ['ignore', 'pipe', 'pipe'],
       shell: needsShell,
       env: {

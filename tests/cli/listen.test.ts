@@ -70,7 +70,8 @@ test('loadOrCreateAuthority reuses the saved CA, and only the owner can read its
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-ca-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   expect(await loadOrCreateAuthority(folder)).toEqual(await loadOrCreateAuthority(folder));
-  expect(statSync(join(folder, 'ca.key')).mode & 0o077).toBe(0);
+  // Windows has no POSIX file modes.
+  if (process.platform !== 'win32') expect(statSync(join(folder, 'ca.key')).mode & 0o077).toBe(0);
 });
 
 test('a body over the limit gets 413, with or without a Content-Length', async () => {

@@ -126,7 +126,8 @@ export class Journal {
   readonly #kubelets: readonly string[];
   readonly #contents: EtcdContents;
   readonly #failed: (error: Error) => void;
-  #file: number;
+  /** The open file's descriptor. It's undefined after a rewrite has failed. */
+  #file: number | undefined;
   #bytesUntilRewrite = 0;
   /**
    * The latest sync to disk. After one fails, all later ones reject too, so no more writes are acknowledged.
@@ -141,12 +142,12 @@ export class Journal {
     this.#kubelets = cluster.kubelets;
     this.#contents = new EtcdContents(cluster);
     this.#failed = failed;
-    this.#file = this.#rewrite();
+    this.#rewrite();
   }
 
   /** Appends a write. It survives a kill once this returns, and a power failure once `saved()` resolves. */
   append(write: SavedWrite): void {
-    if (this.#error) return;
+    if (this.#error || this.#file === undefined) return;
     try {
       const line = formatRecord(write);
       appendFileSync(this.#file, line);
@@ -168,23 +169,28 @@ export class Journal {
 
   async close(): Promise<void> {
     await Promise.allSettled([this.#synced]);
-    closeSync(this.#file);
+    this.#closeFile();
+  }
+
+  #closeFile(): void {
+    if (this.#file !== undefined) closeSync(this.#file);
+    this.#file = undefined;
   }
 
   async #sync(): Promise<void> {
     this.#isSyncQueued = false;
     if (this.#error) throw this.#error;
-    if (this.#bytesUntilRewrite > 0) return promisify(fdatasync)(this.#file);
-    const old = this.#file;
-    this.#file = this.#rewrite();
-    closeSync(old);
+    if (this.#file !== undefined && this.#bytesUntilRewrite > 0) return promisify(fdatasync)(this.#file);
+    this.#rewrite();
   }
 
   /**
-   * Compacts the journal into a new file, and returns its open descriptor. The new file replaces the old one
+   * Compacts the journal into a new file, and opens that for appending. The new file replaces the old one
    * atomically, so a crash leaves one or the other.
    */
-  #rewrite(): number {
+  #rewrite(): void {
+    // Windows refuses to replace a file that's open.
+    this.#closeFile();
     const { revision, writes } = this.#contents;
     const header: Header = {
       format: FORMAT,
@@ -204,7 +210,7 @@ export class Journal {
     renameSync(`${this.#path}.new`, this.#path);
     syncFolder(dirname(this.#path));
     this.#bytesUntilRewrite = Math.max(bytes, GROWTH_BYTES_MIN);
-    return file;
+    this.#file = file;
   }
 }
 

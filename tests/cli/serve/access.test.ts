@@ -44,8 +44,10 @@ test('the server listens on loopback with TLS, uses the system clock, and stores
   const created = Date.parse(object.metadata.creationTimestamp ?? '');
   expect(created).toBeGreaterThan(before - 1_100);
   expect(created).toBeLessThan(Date.now() + 100);
-  for (const file of ['one-pod.kubeconfig', 'cluster.journal'])
-    expect(statSync(join(folder, file)).mode & 0o077).toBe(0);
+  // Windows has no POSIX file modes.
+  if (process.platform !== 'win32')
+    for (const file of ['one-pod.kubeconfig', 'cluster.journal'])
+      expect(statSync(join(folder, file)).mode & 0o077).toBe(0);
 });
 
 test('the server only accepts certificates from its own CA, and tokens from its token file', async () => {

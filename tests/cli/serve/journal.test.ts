@@ -1,7 +1,8 @@
-import { readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import fs, { fstatSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { syncBuiltinESMExports } from 'node:module';
 import { dirname, join } from 'node:path';
 import { crc32 } from 'node:zlib';
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Journal, readJournal } from '../../../src/cli/serve/journal.ts';
 import { temporaryFolder } from './served.ts';
 
@@ -64,6 +65,34 @@ test('compaction removes old records, and preserves the revision of a deletion',
   await journal.close();
   expect(readJournal(path)?.writes).toEqual([put('a', 2), put('c', 14)]);
 });
+
+test('compaction closes the journal before it replaces it, as Windows requires', async () => {
+  const { renameSync } = fs;
+  const opened = vi.spyOn(fs, 'openSync');
+  const renamed = vi.spyOn(fs, 'renameSync').mockImplementation((from, to) => {
+    const inode = statSync(to, { throwIfNoEntry: false })?.ino;
+    if (inode && opened.mock.results.some(({ value }) => inodeOf(value) === inode)) throw new Error('EPERM');
+    renameSync(from, to);
+  });
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    vi.restoreAllMocks();
+    syncBuiltinESMExports();
+  });
+  const { journal } = newJournal();
+  journal.append(put('b', 3, 'x'.repeat(9 << 20)));
+  await journal.saved();
+  await journal.close();
+  expect(renamed).toHaveBeenCalledTimes(2);
+});
+
+function inodeOf(descriptor: number): number | undefined {
+  try {
+    return fstatSync(descriptor).ino;
+  } catch {
+    return undefined; // The file has been closed.
+  }
+}
 
 test('after the disk has failed, no write counts as saved', async () => {
   const { path, journal, failed } = newJournal();
