@@ -7,8 +7,8 @@
  * Removes `engines`. npm warns about each package whose `engines` exclude the system's Node.js, although our
  * tools can run on the `node` package instead.
  *
- * Sets `engines` on the optional `node` package, so that npm only downloads it if the system's Node.js can't
- * run TypeScript files.
+ * Sets `engines` on the optional `node` package, so that npm only downloads it if the system's Node.js is too
+ * old to build the book.
  *
  * Removes download URLs, which depend on the registry.
  */
@@ -31,8 +31,11 @@ export interface Lock {
   packages: Record<string, LockedPackage>;
 }
 
-/** The versions of Node that can't run a TypeScript file, so that they need the `node` package. */
-const CANNOT_RUN_TYPESCRIPT = '<22.18 || >=23 <23.6';
+/**
+ * The versions of Node.js that need the `node` package. Our scripts use `import.meta.main`, which Node.js 23 to 24.1
+ * lack, and the `sitemap` package asks for 22.22.1.
+ */
+const TOO_OLD_TO_BUILD = '<22.22.1 || >=23 <24.2';
 
 const platform =
   /-(?<os>android|darwin|freebsd|linux|openbsd|win32)-(?<cpu>arm64|arm|ia32|x64)(?:-(?<libc>gnu|musl|msvc))?$/;
@@ -76,7 +79,7 @@ export function completeLock(lock: Lock): Lock {
       {
         ...locked,
         ...(resolved && !/^https?:/.test(resolved) && { resolved }),
-        ...(path === 'node_modules/node' && { engines: { node: CANNOT_RUN_TYPESCRIPT } }),
+        ...(path === 'node_modules/node' && { engines: { node: TOO_OLD_TO_BUILD } }),
       },
     ]);
   return { ...lock, packages: { '': project, ...Object.fromEntries(packages) } };

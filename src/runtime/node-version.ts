@@ -1,4 +1,4 @@
-/** The oldest Node.js that runs TypeScript without a flag. Keep it equal to `engines` in package.json. */
+/** The oldest Node.js that runs TypeScript without a flag. `engines` in package.json starts there too. */
 export const MIN_NODE_VERSION = '22.18';
 
 /** Returns the next Node.js version that runs TypeScript without a flag, or undefined if `version` does. */

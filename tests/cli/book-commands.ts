@@ -90,7 +90,7 @@ export async function runWorkbenchCommands(
   const { name } = workbenches.find((each) => each.step === (usesExtender(step) ? 'score' : step)) ?? {};
   const section = readFileSync(join(ROOT, `content/workbenches/${name}-workbench.mdx`), 'utf8');
   // Use the installed package. tests/e2e/site-package.spec.ts covers downloading it from the site.
-  const serve = `npx one-pod ${/<OnePodCommand args="(.*?)"/.exec(section)?.[1]}`.replace(
+  const serve = `npx --no-install one-pod ${/<OnePodCommand args="(.*?)"/.exec(section)?.[1]}`.replace(
     'plugin.ts',
     `$& ${download.flags}`,
   );

@@ -138,7 +138,7 @@ describe.runIf(process.platform === 'linux')('.ci/run', () => {
     onTestFinished(() => rmSync(bin, { recursive: true }));
     const npm = `case "$2" in test) ${quick};; test:slow) echo 5 passed, 0 failed;; esac`;
     // Fake these commands, so that the script installs nothing.
-    for (const [name, script] of Object.entries({ npm, npx: '', 'apt-get': '' }))
+    for (const [name, script] of Object.entries({ npm, 'apt-get': '' }))
       writeFileSync(join(bin, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
     const env = { PATH: [bin, process.env['PATH']].join(delimiter) };
     const { stdout, status } = spawnSync('bash', [join(root, '.ci/run')], { env, encoding: 'utf8' });

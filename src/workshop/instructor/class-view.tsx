@@ -43,7 +43,7 @@ const HowToStart = (): VNode => (
       package:
     </p>
     <pre>
-      <code>{'node serve.mjs --class\nnpx one-pod book --class'}</code>
+      <code>{'node serve.mjs --class\nnpx --no-install one-pod book --class'}</code>
     </pre>
     <p>
       The server prints two addresses. The one with the secret key is yours: open it in your browser, and
