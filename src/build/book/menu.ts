@@ -36,7 +36,7 @@ export const menu: readonly MenuGroup[] = [
     places: [
       { path: 'guides/', name: 'Guides' },
       { path: 'glossary/', name: 'Glossary' },
-      { path: 'errors/', name: 'Error messages' },
+      { path: 'errors/', name: 'Fix my Pod', note: 'Error messages' },
     ],
   },
   {

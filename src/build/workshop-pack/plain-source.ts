@@ -56,5 +56,5 @@ function folderPage(folder: string, content: string): string {
   return `<!doctype html><html lang="en"><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <title>src/engine/${folder} · ${escapeHtml(site.name)}</title><link rel="icon" href="${top}/../${site.logo ?? 'icon.svg'}">
 <style>html{color-scheme:light dark;font:1rem/1.5 system-ui;margin:1rem}pre{white-space:pre-wrap;overflow-wrap:anywhere}</style>
-<main><a href="${top}/../index.html">${escapeHtml(site.name)}</a><h1>src/engine/${folder}</h1>${content}</main><script src="${top}/mark-line.js"></script>`;
+<main><a href="${top}/../index.html">${escapeHtml(site.name)}</a> · <a href="${top}/../index.html#contents">Contents</a> · <a href="${top}/../search/index.html">Search</a><h1>src/engine/${folder}</h1>${content}</main><script src="${top}/mark-line.js"></script>`;
 }
