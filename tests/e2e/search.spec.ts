@@ -53,6 +53,12 @@ test('the search page runs the query in its URL, fits a phone, and says when the
     await page.goBack();
     await expect(page).toHaveURL(/search\//);
   });
+
+  await test.step('a workbench’s header opens the search', async () => {
+    await page.goto('workbench/score/');
+    await page.getByRole('banner').getByRole('link', { name: 'Search' }).click();
+    await expect(page.getByRole('searchbox', { name: 'Search the book' })).toBeFocused();
+  });
 });
 
 test('a glossary term shows its definition on hover and on keyboard focus', async ({ page }) => {
