@@ -32,6 +32,11 @@ export const createTooLongError = ({ subject, ifTooLong }: LinkFormat): LinkErro
 /** Packs a text as it is, or an object as JSON. Rejects with a LinkError if the link would be too long. */
 export async function pack(format: LinkFormat, data: string | object): Promise<string> {
   const isJson = typeof data !== 'string';
+  const encodeBytes = async (bytes: Uint8Array<ArrayBuffer>): Promise<string> => {
+    if (typeof CompressionStream !== 'function') return `p.${toBase64Url(bytes)}`;
+    const stream = new Blob([bytes]).stream().pipeThrough(new CompressionStream('deflate-raw'));
+    return `d.${toBase64Url(new Uint8Array(await new Response(stream).arrayBuffer()))}`;
+  };
   for (let text = isJson ? JSON.stringify(data) : data; ; text += ' ') {
     const bytes = new TextEncoder().encode(text);
     if (bytes.length > format.bytesMax) throw createTooLongError(format);
@@ -41,12 +46,6 @@ export async function pack(format: LinkFormat, data: string | object): Promise<s
     // A text can't be padded, so its link needs a suffix, such as a mystery's seed.
     if (!isJson || !/[_-]$/.test(packed)) return packed;
   }
-}
-
-async function encodeBytes(bytes: Uint8Array<ArrayBuffer>): Promise<string> {
-  if (typeof CompressionStream !== 'function') return `p.${toBase64Url(bytes)}`;
-  const stream = new Blob([bytes]).stream().pipeThrough(new CompressionStream('deflate-raw'));
-  return `d.${toBase64Url(new Uint8Array(await new Response(stream).arrayBuffer()))}`;
 }
 
 /** Removes the line breaks and spaces that email programs put into a long link. */
