@@ -192,6 +192,11 @@ export class Instructor {
     return 'text' in handout ? handout.text : undefined;
   }
 
+  async markHandled({ id }: Submission): Promise<void> {
+    const response = await this.#request('PUT', `handled/${id}`, {});
+    if (!response?.ok) this.status.value = `${describeServerError(response)} The request is still open.`;
+  }
+
   async withdrawHandout(handout: number): Promise<void> {
     const response = await this.#request('DELETE', `handouts/${handout}`);
     if (!response?.ok) this.status.value = `${describeServerError(response)} The room still has the handout.`;

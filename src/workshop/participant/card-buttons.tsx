@@ -12,8 +12,9 @@ import type { Membership } from '../client/membership.ts';
 import { checkTextSize, type SubmissionPurpose } from '../protocol/shared-code.ts';
 import { openHandout } from './handouts.tsx';
 import type { Practice } from './practice.ts';
+import { noteSentText } from './report-activity.ts';
 import { selectFilesToSend } from './sent-files.ts';
-import { computeVerdict, sendWithVerdict } from './verdict.ts';
+import { computeEntryVerdict, computeVerdict, sendWithVerdict } from './verdict.ts';
 
 interface ParticipantProps {
   readonly cell: Cell;
@@ -30,6 +31,12 @@ type Send = (
   asksAgain: boolean,
 ) => Promise<string | undefined>;
 
+/** Submits `text`, which is the part of the card's `fullText` that goes to the instructor. */
+type Submit = (fullText: string, text: string) => Promise<Response | 'refused' | undefined>;
+
+const ENTRY_REFUSED =
+  'Not entered. Get this version to run on all three clusters first. Any earlier entry still counts.';
+
 /**
  * The verdict promise of each card's latest submission, so that a late verdict can't replace a newer
  * submission.
@@ -41,8 +48,33 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
   const handout = pageLesson().value?.handouts.find((each) => each.cell === key);
   const [enteredText, setEnteredText] = useState<string>();
   const hasEditedEntry = enteredText !== undefined && enteredText !== cell.text.value;
+
+  const sendCode =
+    (purpose: SubmissionPurpose): Submit =>
+    (fullText, text) => {
+      const pendingVerdict = computeVerdict(cell, fullText, ownRun, practice);
+      latestVerdicts.set(cell, pendingVerdict);
+      noteSentText(cell, fullText);
+      return sendWithVerdict(
+        pendingVerdict,
+        (verdict) => membership.submit(key, text, { ...verdict, purpose }),
+        // Don't resend code that has changed since.
+        (first) =>
+          first?.ok === true && latestVerdicts.get(cell) === pendingVerdict && cell.text.peek() === fullText,
+      );
+    };
+  const enterContest: Submit = async (fullText, text) => {
+    latestVerdicts.delete(cell);
+    // Turn on the reminder now, because an edit during the check cancels this entry.
+    setEnteredText((entered) => entered ?? '');
+    const verdict = practice && (await computeEntryVerdict(cell, fullText, ownRun, practice));
+    if (!verdict) return 'refused';
+    const response = await membership.submit(key, text, { ...verdict, purpose: 'answer' });
+    if (response?.ok) setEnteredText(fullText);
+    return response;
+  };
   const createSender =
-    (purpose: SubmissionPurpose, confirmation: string): Send =>
+    (submit: Submit, confirmation: string): Send =>
     async (fullText, onSending) => {
       if (!membership.member.peek()) {
         membership.hasDeclined.value = false;
@@ -54,32 +86,20 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
         checkTextSize('submissions', text) ??
         shareCard({ way: 'submission', source: cell.source, text }, async (cleared) => {
           onSending([]);
-          const pendingVerdict = computeVerdict(cell, fullText, ownRun, practice);
-          latestVerdicts.set(cell, pendingVerdict);
-          // Don't resend a contest entry, which may already be in a ranking, or code that has changed since.
-          const canResend = (): boolean =>
-            !(practice && purpose === 'answer') &&
-            latestVerdicts.get(cell) === pendingVerdict &&
-            cell.text.peek() === fullText;
-          const response = await sendWithVerdict(
-            pendingVerdict,
-            (verdict) => membership.submit(key, cleared, { ...verdict, purpose }),
-            (first) => first?.ok === true && canResend(),
-          );
-          if (response?.ok && practice && purpose === 'answer') setEnteredText(fullText);
-          return describeOutcome(response, confirmation + except);
+          const response = await submit(fullText, cleared);
+          return response === 'refused' ? ENTRY_REFUSED : describeOutcome(response, confirmation + except);
         })
       );
     };
   const help = {
     label: 'Ask for help',
-    send: createSender('help', 'Sent. Your instructor sees that you need help.'),
+    send: createSender(sendCode('help'), 'Sent. Your instructor sees that you need help.'),
   };
   const answer = practice
-    ? { label: 'Enter the contest', send: createSender('answer', 'Entered. If you improve it, enter again.') }
+    ? { label: 'Enter the contest', send: createSender(enterContest, 'Entered. If you improve it, enter again.') }
     : {
         label: 'Offer my answer',
-        send: createSender('answer', 'Sent. Your instructor may show it to the room.'),
+        send: createSender(sendCode('answer'), 'Sent. Your instructor may show it to the room.'),
       };
   return (
     <>

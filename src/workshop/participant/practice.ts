@@ -71,6 +71,12 @@ export class Practice {
     return (this.#updating = this.#updating.then(runOthers));
   }
 
+  /** Whether a card's text has a bill on every cluster, as a plugin needs for a place in the ranking. */
+  hasAllBills(cardText: string): boolean {
+    const [text, bills] = [withClusterInView(cardText, 0), this.bills.peek()];
+    return contestClusters.every((_, index) => bills[index]?.text === text && 'bill' in bills[index].result);
+  }
+
   /**
    * Describes the plugin's main weakness, in a sentence by which the instructor's page can group plugins.
    * Resolves to undefined if a cluster has no result for this text.

@@ -1,6 +1,7 @@
 /** Tells the server that a participant is online, and whether they're trying the current task or have an error in it. */
 import type { ReadonlySignal } from '@preact/signals';
 import { unfinishedSeeds } from '../../browser/state/saved-work/mystery-attempts.ts';
+import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import type { CellElement } from '../../browser/widgets/cell/cell-element.tsx';
 import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import { sendClassRequest } from '../client/class-api.ts';
@@ -12,6 +13,11 @@ import { HEARTBEAT_MS, type RowLink, type Seat } from '../protocol/room.ts';
  */
 const CHECK_INTERVAL_MS = 2_000;
 
+/** The text that each card last sent to the instructor, or else the text that it first ran on this page. */
+const sentTexts = new WeakMap<object, string>();
+
+export const noteSentText = (cell: Cell, text: string): void => void sentTexts.set(cell, text);
+
 /** Starts reporting the participant's activity. Returns a function that stops reporting. */
 export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefined>): () => void {
   /** Each card's text at the previous check. */
@@ -22,12 +28,13 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
 
   const activityOn = ({ key = '', cell: program }: RowLink): 'trying' | 'error' | undefined => {
     if (!program) return unfinishedSeeds().has(key) ? 'trying' : undefined;
-    const { cell } = (document.getElementById(program) ?? {}) as Partial<CellElement>;
+    const cell = cardOf(program);
     if (!cell) return undefined;
     const [text, result] = [cell.text.peek(), cell.runs.result.peek()];
     const isSettled = texts.get(cell) === text && result?.code === text;
     const isEdited = text !== cell.source.original;
     texts.set(cell, text);
+    if (result && !sentTexts.has(cell)) noteSentText(cell, text);
     // A terminal command (`store.answer`) also counts, because some exercises are solved in the terminal.
     if (isEdited || result?.wasAskedFor || cell.store.answer.peek()) tried.add(cell);
     if (isEdited && isSettled && result?.outputs.some(({ kind }) => kind === 'error')) return 'error';
@@ -39,7 +46,7 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
     const { moment, link } = (!document.hidden && seat.peek()) || {};
     const task = moment?.kind === 'task' ? moment.id : moment?.kind === 'finale' && CONTEST_TASK_ID;
     const activity = task && link && activityOn(link);
-    const body = activity ? { task, activity } : document.hidden ? { isHidden: true } : {};
+    const body = activity ? { task, activity, hasEdited: hasEditedSinceSending(link) } : document.hidden ? { isHidden: true } : {};
     const now = { report: JSON.stringify(body), at: performance.now() };
     if (now.report === last.report && now.at - last.at < HEARTBEAT_MS) return;
     last = now;
@@ -47,4 +54,11 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
   };
   const timer = setInterval(checkActivity, CHECK_INTERVAL_MS);
   return () => clearInterval(timer);
+}
+
+const cardOf = (program = ''): Cell | undefined => (document.getElementById(program) as CellElement | null)?.cell;
+
+function hasEditedSinceSending(link: RowLink): boolean {
+  const cell = cardOf(link.cell);
+  return cell !== undefined && sentTexts.has(cell) && sentTexts.get(cell) !== cell.text.peek();
 }

@@ -42,6 +42,20 @@ export async function sendWithVerdict<Sent>(
 }
 
 /**
+ * Computes the verdict for a contest entry, however long its runs take. Resolves to undefined if the plugin
+ * lacks a bill. Such a plugin mustn't be sent, because it would replace an entry that works.
+ */
+export async function computeEntryVerdict(
+  cell: Cell,
+  text: string,
+  ownRun: ReadonlySignal<PageRun | undefined>,
+  practice: Practice,
+): Promise<TaskVerdict | undefined> {
+  const verdict = await computeVerdict(cell, text, ownRun, practice).catch(() => undefined);
+  return practice.hasAllBills(text) ? verdict : undefined;
+}
+
+/**
  * Waits until the card stops running. That includes checking its exercise, and any run that replaces this
  * one.
  */

@@ -173,7 +173,7 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
           {askedForHelp.map(({ verdict, people }) => (
             <div key={verdict}>
               <p>{verdict}</p>
-              <Names {...props} people={people} />
+              <Names {...props} people={people} isWaitingForHelp />
             </div>
           ))}
         </div>
@@ -208,7 +208,7 @@ const Group = ({
   </div>
 );
 
-function Names({ instructor, state, people }: NamesProps): VNode {
+function Names({ instructor, state, people, isWaitingForHelp }: NamesProps & { readonly isWaitingForHelp?: true }): VNode {
   const selected = useSignal<number | undefined>(undefined);
   const submission = people.find(({ number }) => number === selected.value)?.submission;
   const card = state.plan.cards.find(({ cell }) => cell === submission?.cell);
@@ -228,6 +228,16 @@ function Names({ instructor, state, people }: NamesProps): VNode {
               </button>
             ) : (
               <span>{name}</span>
+            )}
+            {sent && isWaitingForHelp && (
+              <button
+                type="button"
+                class="handled"
+                aria-label={`Mark as handled: ${name}`}
+                onClick={() => instructor.markHandled(sent)}
+              >
+                Mark as handled
+              </button>
             )}
           </li>
         ))}

@@ -30,19 +30,25 @@ export function groupParticipants(
   participants: ClassState['participants'],
   submissions: readonly Submission[],
 ): RoomGroups {
-  const all = participants.map((participant) => ({
-    number: participant.number,
-    name: formatParticipantName(participant, participants),
-    submission: submissions.findLast((each) => each.participant === participant.number),
-    activity: people.find(({ number }) => number === participant.number)?.activity ?? 'not-started',
-  }));
+  const all = participants.map((participant) => {
+    const { activity = 'not-started', hasEdited } = people.find(({ number }) => number === participant.number) ?? {};
+    const submission = submissions.findLast((each) => each.participant === participant.number);
+    return {
+      number: participant.number,
+      name: formatParticipantName(participant, participants),
+      submission,
+      activity,
+      // The verdict is about the code that was sent, so an edit makes it obsolete.
+      verdict: hasEdited ? describeEdit(activity) : (submission?.verdict ?? ''),
+    };
+  });
   const asking = all.filter(({ submission, activity }) => submission && needsHelp(submission, activity));
-  const verdicts = new Set(asking.map(({ submission }) => submission?.verdict ?? ''));
+  const verdicts = new Set(asking.map(({ verdict }) => verdict));
   return {
     askedForHelp: [...verdicts]
       .map((verdict) => ({
         verdict,
-        people: asking.filter(({ submission }) => submission?.verdict === verdict),
+        people: asking.filter((person) => person.verdict === verdict),
       }))
       .sort((a, b) => b.people.length - a.people.length),
     others: ORDER.map((activity) => ({
@@ -52,7 +58,11 @@ export function groupParticipants(
   };
 }
 
-function needsHelp({ purpose, isOutdated }: Submission, activity: ParticipantActivity): boolean {
+const describeEdit = (activity: ParticipantActivity): string =>
+  `The code has changed since they asked${activity === 'error' ? ', and it has an error' : ''}.`;
+
+function needsHelp({ purpose, isOutdated, isHandled }: Submission, activity: ParticipantActivity): boolean {
+  if (isHandled) return false;
   // Someone who's done can still ask, such as about the next goal, or after entering the contest.
   return purpose ? purpose === 'help' && !isOutdated : activity !== 'done';
 }

@@ -39,7 +39,12 @@ export interface Room {
   /** The ID of the browser that the room follows. */
   readonly browserId?: string | undefined;
   /** The number and current activity of each participant. */
-  readonly people: readonly { readonly number: number; readonly activity: ParticipantActivity }[];
+  readonly people: readonly {
+    readonly number: number;
+    readonly activity: ParticipantActivity;
+    /** Whether they've edited the current task's program since they last sent code. */
+    readonly hasEdited?: true;
+  }[];
   /** How many votes each choice of the current question has. Empty in any other row. */
   readonly votes: readonly number[];
 }

@@ -31,6 +31,8 @@ export interface Submission extends Handout, SubmissionDetails {
   readonly name: string;
   /** Whether this code failed, and its author has solved the task since. */
   readonly isOutdated?: true;
+  /** Whether the instructor has marked this request for help as handled. */
+  readonly isHandled?: true;
 }
 
 export type WithText<Shared> = Shared & { readonly text: string };

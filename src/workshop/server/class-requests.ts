@@ -17,6 +17,7 @@
  *     PUT    moment  RoomMoment                the instructor  moves the room; 409 if it doesn't follow the body's `source`
  *     GET    room                              the instructor  Room
  *     GET    submissions                       the instructor  Submission[]; submissions/ID is one, with its text
+ *     PUT    handled/ID {}                     the instructor  marks a request for help as handled
  *     POST   handouts { cell, text }           the instructor
  *     DELETE handouts/ID                       the instructor
  *     GET    ranking                           the instructor  SavedRankings
@@ -289,6 +290,7 @@ export class ClassRequests implements Middleware {
         withBody(body, submissionSchema, ({ cell, text, task, ...details }) => {
           const rejection = this.#checkCard('submissions', cell, text);
           if (rejection) return rejection;
+          room.recordSubmission(number);
           if (
             store.code.submit(number, cell, text, now(), { ...details, task: course.resolveTask(cell, task) })
           )
@@ -378,6 +380,11 @@ export class ClassRequests implements Middleware {
           'This code has been deleted, or replaced by a newer version.',
         );
       },
+      'PUT handled/ID': () =>
+        withBody(body, emptySchema, () => {
+          store.code.markHandled(id);
+          return { status: 204 };
+        }),
       'POST handouts': () =>
         withBody(body, handoutSchema, ({ cell, text }) => {
           const rejection = this.#checkCard('handouts', cell, text);

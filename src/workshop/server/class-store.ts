@@ -133,7 +133,7 @@ export class ClassStore {
    */
   deleteAll(): void {
     this.#database.exec(
-      "DELETE FROM participants; DELETE FROM handouts; DELETE FROM settings WHERE name IN ('round', 'finale', 'position', 'questions'); VACUUM",
+      "DELETE FROM participants; DELETE FROM handouts; DELETE FROM settings WHERE name IN ('round', 'finale', 'position', 'questions', 'handled'); VACUUM",
     );
   }
 

@@ -51,7 +51,21 @@ export class CodeStore {
 
   /** Lists all submissions without their text, oldest first. */
   submissions(): Submission[] {
-    return this.#query(`SELECT ${COLUMNS}, purpose FROM submissions ${WITH_NAMES} ORDER BY id`);
+    const handled = this.#readHandledIds();
+    return this.#query<Submission>(`SELECT ${COLUMNS}, purpose FROM submissions ${WITH_NAMES} ORDER BY id`).map(
+      (each) => (handled.includes(each.id) ? { ...each, isHandled: true } : each),
+    );
+  }
+
+  /** Marks a request for help as handled. The participant's next request has a new ID, so it's open again. */
+  markHandled(id: number): void {
+    const ids = this.submissions().flatMap((each) => (each.isHandled || each.id === id ? each.id : []));
+    this.#database.prepare("REPLACE INTO settings VALUES ('handled', ?)").run(JSON.stringify(ids));
+  }
+
+  #readHandledIds(): number[] {
+    const [row] = this.#query<{ value: string }>("SELECT value FROM settings WHERE name = 'handled'");
+    return JSON.parse(row?.value ?? '[]');
   }
 
   /**

@@ -30,6 +30,8 @@ interface Presence {
   offlineAt: number;
   /** The activity on each task, by task ID. Earlier tasks are kept, because the instructor may go back. */
   readonly activities: Map<string, ParticipantActivity>;
+  /** The IDs of the tasks whose programs the participant has edited since they last sent code. */
+  readonly editedTasks: Set<string>;
 }
 
 export class LiveRoom {
@@ -95,7 +97,7 @@ export class LiveRoom {
    * drops.
    */
   markOnline(number: number, forMs = OFFLINE_MS): Presence {
-    const presence = this.#presences.get(number) ?? { offlineAt: 0, activities: new Map() };
+    const presence = this.#presences.get(number) ?? { offlineAt: 0, activities: new Map(), editedTasks: new Set() };
     presence.offlineAt = Math.max(presence.offlineAt, this.#elapsed() + forMs);
     this.#presences.set(number, presence);
     return presence;
@@ -132,11 +134,16 @@ export class LiveRoom {
    * Records a participant's activity on the current task. A stale report about another task only marks them
    * online.
    */
-  recordActivity(number: number, { task, activity, isHidden }: ActivityRequest): ClassResponse {
-    const { activities } = this.markOnline(number, isHidden ? HIDDEN_OFFLINE_MS : OFFLINE_MS);
+  recordActivity(number: number, { task, activity, hasEdited, isHidden }: ActivityRequest): ClassResponse {
+    const { activities, editedTasks } = this.markOnline(number, isHidden ? HIDDEN_OFFLINE_MS : OFFLINE_MS);
     const current = this.#task;
     if (activity && current && task === current) activities.set(current, activity);
+    if (hasEdited && task === current) editedTasks.add(current);
     return { status: 204 };
+  }
+
+  recordSubmission(number: number): void {
+    this.#presences.get(number)?.editedTasks.clear();
   }
 
   /**
@@ -168,7 +175,11 @@ export class LiveRoom {
     return {
       moment: this.moment,
       browserId: this.#position.browserId,
-      people: participants.map(({ number }) => ({ number, activity: activityOf(number) })),
+      people: participants.map(({ number }) => ({
+        number,
+        activity: activityOf(number),
+        ...(this.#presences.get(number)?.editedTasks.has(this.#task ?? '') && { hasEdited: true }),
+      })),
       votes: question?.choices.map((_, at) => [...votes.values()].filter((each) => each === at).length) ?? [],
     };
   }

@@ -53,6 +53,7 @@ export type VoteRequest = z.infer<typeof voteSchema>;
 export const activitySchema = z.object({
   task: z.string().catch(''),
   activity: z.enum(['trying', 'error']).optional(),
+  hasEdited: z.boolean().default(false),
   isHidden: z.boolean().default(false),
 });
 
