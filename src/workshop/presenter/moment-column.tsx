@@ -6,6 +6,7 @@ import { Paragraphs } from '../slides/slide-frame.tsx';
 import type { SlideOverlay } from '../slides/slide-props.ts';
 import { SlideView } from '../slides/slide-view.tsx';
 import { EditCode } from './edit-code.tsx';
+import { SecondNextPrompt } from './second-next.tsx';
 import { EXTRA_MINUTES, type Slideshow } from './show.ts';
 import { collectNotes } from './slide-note.ts';
 import type { TeachingSession } from './teaching.tsx';
@@ -63,6 +64,7 @@ const Preview = ({ teaching }: Props): VNode => (
     <div class="preview" data-blank={teaching.show.state.isBlank || undefined} inert>
       <SlideView {...teaching.slideProps(true)} />
     </div>
+    <SecondNextPrompt teaching={teaching} />
   </div>
 );
 

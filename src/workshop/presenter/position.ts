@@ -83,7 +83,7 @@ function carryOverProgress(
 ): Partial<RowProgress> {
   const progress = state.progress[before.key] ?? {};
   if (!isCustomQuestion(before)) return progress;
-  if (after && isNewVote(before, after)) return { ...progress, lastSlide: '', voteId: undefined };
+  if (after && isNewVote(before, after)) return { ...progress, lastSlide: '', voteId: undefined, isRevealed: false };
   return { ...progress, voteId: voteIdOf(state, before.key) };
 }
 

@@ -7,6 +7,7 @@ import { SlideView } from '../slides/slide-view.tsx';
 import { CATALOG_LOAD_ERROR, fetchCatalog } from './fetch-catalog.ts';
 import { listenToKeys } from './keys.ts';
 import { enterFullScreen, keepScreenAwake, toggleFullScreen } from './screen.ts';
+import { SecondNextPrompt } from './second-next.tsx';
 import { startAgenda } from './start-agenda.tsx';
 import { TeachingSession } from './teaching.tsx';
 
@@ -38,6 +39,7 @@ export class ProjectorElement extends HTMLElement {
 const Projector = ({ teaching }: { readonly teaching: TeachingSession }): VNode => (
   <>
     <SlideView {...teaching.slideProps(false)} />
+    <SecondNextPrompt teaching={teaching} />
     {teaching.show.state.isBlank && <div class="projector-blank" />}
     <p class="projector-buttons">
       <button type="button" class="plain-button" onClick={() => teaching.show.move(-1)}>

@@ -22,6 +22,8 @@ export interface ShowState {
   readonly overlay?: SlideOverlay | undefined;
   /** Whether the projector shows a black screen. */
   readonly isBlank?: boolean;
+  /** The timestamp of a first Next in a task that has time left. A second Next then leaves the task. */
+  readonly firstNextAt?: number | undefined;
   readonly joinLine: string;
   /** The network address that the instructor picked for the join slide. */
   readonly joinAddress: string;
@@ -61,6 +63,8 @@ export interface RowProgress {
   readonly lastSlide?: string;
   /** Whether Next and Back pass over the row. */
   readonly isSkipped: boolean;
+  /** Whether the room has seen a quiz's answer, which closes its vote for good. */
+  readonly isRevealed?: boolean;
   /** The ID that the vote on a custom question had before the agenda was edited. */
   readonly voteId?: string | undefined;
 }

@@ -11,11 +11,13 @@ import { buildSlides, type Slide, type SlidePosition } from '../agenda/slides.ts
 import type { SlideOverlay } from '../slides/slide-props.ts';
 import { parseSavedAgenda } from './own-mysteries.ts';
 import { DELETED_ROW_KEY, findSlideIndex, followEdit, slideKeysOfRow, withDeletedRow } from './position.ts';
-import { enterRow, withClockToggled, withMinutesAdded } from './schedule.ts';
+import { enterRow, secondsLeft, withClockToggled, withMinutesAdded } from './schedule.ts';
 import type { SharedState } from './shared-state.ts';
 import { createInitialState, progressOf, type ShowState, withProgress } from './show-state.ts';
 
 export const EXTRA_MINUTES = 2;
+/** How long a second Next is accepted. It expires, so that two stray presses, minutes apart, don't add up. */
+const SECOND_NEXT_MS = 8_000;
 
 type Store = Pick<SharedState, 'value' | 'change'>;
 
@@ -120,30 +122,48 @@ export class Slideshow {
     return paginateAnswer(task.answer)[page] && { ...overlay, page };
   }
 
+  isWaitingForSecondNext(now: number): boolean {
+    const { firstNextAt } = this.state;
+    return firstNextAt !== undefined && now - firstNextAt < SECOND_NEXT_MS;
+  }
+
   /**
    * Handles Next (1) or Back (-1). If an overlay is open, turns its page or closes it instead of changing the
-   * slide. Returns the new slide, if it changed.
+   * slide. Leaving a task that has time left takes a second Next, and Back cancels the first. Returns the new
+   * slide, if it changed.
    */
   move(by: -1 | 1): Slide | undefined {
     if (this.state.isBlank) return void this.toggleBlank();
     const slide = this.state.overlay ? undefined : this.neighbor(by);
-    if (slide) this.goTo(slide);
-    else this.setOverlay(this.answerPage(by));
+    const isWaiting = this.isWaitingForSecondNext(Date.now());
+    if (!slide || (by === -1 && isWaiting)) return void this.setOverlay(this.answerPage(by));
+    if (by === 1 && !isWaiting && this.#cutsTaskShort(slide))
+      return void this.#store.change((state) => ({ ...state, firstNextAt: Date.now() }));
+    this.goTo(slide);
     return slide;
+  }
+
+  #cutsTaskShort(target: Slide): boolean {
+    const { row, slide, state } = this;
+    return row.kind === 'task' && target.row !== slide.row && secondsLeft(state, row, Date.now()) > 0;
   }
 
   goTo(position: SlidePosition): void {
     const row = this.agenda.rows[position.row];
     if (!row) return;
     const slide = slideKeysOfRow(this.agenda, row.key)[position.part] ?? '';
-    this.#changeInRow((state) => ({
+    const isLeavingAnswer = this.slide.kind === 'answer';
+    this.#changeInRow((before) => {
+      const state = isLeavingAnswer ? withProgress(before, before.row, { isRevealed: true }) : before;
+      return {
       ...(row.key === state.row ? state : enterRow(state, row, Date.now())),
       slide,
       movedAt: Math.max(Date.now(), state.movedAt + 1),
       deletedRow: row.key === DELETED_ROW_KEY ? state.deletedRow : undefined,
       overlay: undefined,
       isBlank: false,
-    }));
+      firstNextAt: undefined,
+    };});
   }
 
   /** Goes to the first slide of one of the book's agendas, and resets the clock. */
@@ -162,7 +182,7 @@ export class Slideshow {
   }
 
   setOverlay(overlay: SlideOverlay | undefined): void {
-    this.#store.change((state) => ({ ...state, overlay, isBlank: false }));
+    this.#store.change((state) => ({ ...state, overlay, isBlank: false, firstNextAt: undefined }));
   }
 
   toggleBlank(): void {

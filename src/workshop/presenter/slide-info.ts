@@ -8,6 +8,7 @@ import type { Slide } from '../agenda/slides.ts';
 import { formatOrdinal } from '../participant/bill-text.ts';
 import type { RoomMoment } from '../protocol/room.ts';
 import type { Slideshow } from './show.ts';
+import { progressOf } from './show-state.ts';
 import { voteIdOf } from './vote-id.ts';
 
 export function momentOf({ row, slide, hintsShown, state }: Slideshow): RoomMoment {
@@ -25,7 +26,7 @@ export function momentOf({ row, slide, hintsShown, state }: Slideshow): RoomMome
       return { kind: 'task', id: row.task.id, ...hints };
     case 'question': {
       const { question } = row;
-      const isOpen = slide.kind !== 'answer';
+      const isOpen = slide.kind !== 'answer' && !progressOf(state, row.key).isRevealed;
       if (!isCustom(question)) return { kind: 'question', id: question.id, isOpen };
       return { kind: 'question', id: voteIdOf(state, row.key), isOpen, custom: toCustomQuestion(question) };
     }

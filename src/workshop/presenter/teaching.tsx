@@ -134,7 +134,7 @@ export class TeachingSession {
  */
 function buildRoomCounts(instructor: Instructor, hasFinale: boolean): RoomCounts {
   const { participants = [], submissions = [] } = instructor.state.value ?? {};
-  const { people = [], votes = [] } = instructor.room ?? {};
+  const { people = [], votes = [], moment } = instructor.room ?? {};
   const [rows, { round, running }] = [instructor.contestRows, instructor.ranking];
   const best = hasFinale && round?.isFinale && !running.value ? rows.filter(({ place }) => place === 1) : [];
   return {
@@ -143,6 +143,7 @@ function buildRoomCounts(instructor: Instructor, hasFinale: boolean): RoomCounts
     joined: participants.length,
     done: people.filter(({ activity }) => activity === 'done').length,
     votes,
+    isVoteClosed: moment?.kind === 'question' && !moment.isOpen,
     plugins: selectContestEntries(submissions).length,
     board: buildBoard(rows, round),
     winners: best.flatMap(({ submission }) => submission?.name ?? []),

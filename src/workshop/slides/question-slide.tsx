@@ -52,7 +52,8 @@ function Status({ room, slide, question }: SlideProps & { readonly question: Cat
         <b>
           {room.votes.reduce((sum, count) => sum + count, 0)} of {room.joined}
         </b>{' '}
-        have voted{slide.kind === 'question' && '. Vote on your own device.'}
+        have voted
+        {room.isVoteClosed ? '. The vote is closed.' : slide.kind === 'question' && '. Vote on your own device.'}
       </p>
     );
   if (slide.kind === 'question') return <p>Pick an answer, and keep it to yourself.</p>;

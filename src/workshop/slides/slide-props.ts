@@ -46,6 +46,7 @@ export interface RoomCounts {
   readonly done: number;
   /** The number of votes for each choice of the current question. */
   readonly votes: readonly number[];
+  readonly isVoteClosed: boolean;
   /** How many have sent a plugin for the contest. */
   readonly plugins: number;
   /** The contest's leaderboard. Undefined until a ranking has begun. */
