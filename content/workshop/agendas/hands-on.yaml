@@ -164,9 +164,9 @@ rows:
       The scheduler writes down its choice, and the kubelet is watching.
     minutes: 1
     notes: >-
-      Read out the opening poll's counts, from the tab Results. C was
-      half right. Ask what happens if the scheduler is down for a
-      minute. New Pods wait in etcd, and it finds them when it's back.
+      If people voted by hand, read out the counts. C was half right.
+      Ask what happens if the scheduler is down for a minute. New Pods
+      wait in etcd, and it finds them when it's back.
 
   # The node
 

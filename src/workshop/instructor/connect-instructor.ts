@@ -11,6 +11,7 @@ import { CONTEST_CELL } from '../participant/contest.ts';
 import { runEntry } from '../participant/run-entry.ts';
 import type { Submission, WithText } from '../protocol/shared-code.ts';
 import { Instructor } from './instructor.ts';
+import { noteInterruptedRanking, resumeInterruptedRanking } from './interrupted-ranking.ts';
 import { Ranking } from './ranking.ts';
 
 /** The most plugins to run at once. It's low because the instructor's laptop also runs the server. */
@@ -29,14 +30,17 @@ export function connectInstructor(contest: DOMStringMap): ReadonlySignal<Instruc
     if (!key || key === currentKey) return;
     currentKey = key;
     instructor.peek()?.close();
-    instructor.value = new Instructor(key, createRanking(contest, key));
-    void whileOpening(instructor.value.poll());
+    const connected = (instructor.value = new Instructor(key, createRanking(contest, key)));
+    const firstPoll = connected.poll();
+    void whileOpening(firstPoll);
+    void firstPoll.then(() => resumeInterruptedRanking(connected));
   };
   connect();
   // A restarted server prints a URL that only differs in `#key=`. The instructor may open it in this tab
   // (`hashchange`) or in another (`storage`).
   addEventListener('hashchange', connect);
   addEventListener('storage', connect);
+  addEventListener('pagehide', () => instructor.value && noteInterruptedRanking(instructor.value));
   return instructor;
 }
 

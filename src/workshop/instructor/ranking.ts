@@ -80,6 +80,8 @@ export class Ranking {
   readonly error: Signal<string> = signal('');
   /** Which ranking is on the screen. New results are also added to this one. */
   readonly shown: Signal<keyof SavedRankings> = signal('practice');
+  /** Which ranking was started last. Unlike `shown`, it's set before the default scheduler has run. */
+  lastStarted: keyof SavedRankings = 'practice';
   readonly #saved = signal(NO_RANKINGS);
   /** The IDs of the submissions that are running. */
   readonly #runningIds = signal<readonly number[]>([]);
@@ -167,7 +169,7 @@ export class Ranking {
 
   /** Runs the submissions that have no bill yet, or all of them if the clusters or the days have changed. */
   run(submissions: readonly Submission[], isFinale: boolean): Promise<void> {
-    return this.#start(submissions, (stop) => this.#startRound(submissions, isFinale, stop));
+    return this.#start(submissions, isFinale, (stop) => this.#startRound(submissions, isFinale, stop));
   }
 
   /** Runs the finale's plugins that have no result, as after a reload in the middle of it. */
@@ -175,7 +177,7 @@ export class Ranking {
     const { entries = [], results, round } = this.#saved.peek().finale;
     this.shown.value = 'finale';
     if (entries.every(({ id }) => results[id])) return;
-    await this.#start(entries, async (stop) => {
+    await this.#start(entries, true, async (stop) => {
       const prepared = await this.#prepareRound(true, stop);
       if (!prepared || prepared.round.digests === round?.digests) return prepared?.baseline;
       this.error.value = 'Your cluster.yaml has changed since the finale began. Run the finale again.';
@@ -183,8 +185,10 @@ export class Ranking {
     });
   }
 
-  #start(submissions: readonly Submission[], begin: BeginRound): Promise<void> {
-    return this.running.peek() ? Promise.resolve() : (this.#work = this.#run(submissions, begin));
+  #start(submissions: readonly Submission[], isFinale: boolean, begin: BeginRound): Promise<void> {
+    if (this.running.peek()) return Promise.resolve();
+    this.lastStarted = isFinale ? 'finale' : 'practice';
+    return (this.#work = this.#run(submissions, begin));
   }
 
   async #run(submissions: readonly Submission[], begin: BeginRound): Promise<void> {

@@ -41,7 +41,7 @@ function bookNotesOf(slide: SlideContent): string | undefined {
       return 'Wait until everyone has entered their newest plugin. The finale has other days and other node names than the practice.';
     case 'ranking':
       return slide.isFinale
-        ? 'While the plugins run, ask who expects to be in the top three. Next then reveals them one by one. If a reload interrupts the run, press Back and then Next.'
+        ? 'While the plugins run, ask who expects to be in the top three. Next then reveals them one by one.'
         : 'This round is only practice. Ask the leaders for one tip. If there’s time left, press Back, and let people improve their plugins.';
     case 'podium':
       return podiumNotes[slide.place];

@@ -11,6 +11,7 @@ import type { Instructor } from '../instructor/instructor.ts';
 import { selectContestEntries } from '../protocol/contest-entries.ts';
 import type { RoomCounts, SlideProps } from '../slides/slide-props.ts';
 import { withMysteries } from './own-mysteries.ts';
+import { withRecalledVotes } from './recalled-votes.ts';
 import { secondsLeft } from './schedule.ts';
 import { SharedState } from './shared-state.ts';
 import { Slideshow } from './show.ts';
@@ -72,7 +73,7 @@ export class TeachingSession {
 
   /**
    * Goes to the next slide, and runs the plugins if it's a ranking. Reaching that slide in any other way
-   * (Back, a reload, a click on a row) doesn't run them.
+   * (Back, a click on a row) doesn't run them.
    */
   next(): void {
     if (this.isWaitingForFinale) return;
@@ -92,11 +93,12 @@ export class TeachingSession {
 
   slideProps(isPreview: boolean): SlideProps {
     const { catalog, agenda, row, slide, state, hintsShown } = this.show;
+    const questions = this.connectedInstructor?.state.value?.plan.customVotes ?? [];
     return {
       catalog: catalog.value,
       agendaTitle: agenda.title,
       title: row.title,
-      slide,
+      slide: slide.kind === 'markdown' ? { ...slide, markdown: withRecalledVotes(slide.markdown, questions) } : slide,
       overlay: state.overlay,
       joinLine: state.joinLine,
       // Only a task's slide shows the time, so the others aren't drawn again every second.
