@@ -7,11 +7,11 @@ import { challenges } from '../../../content/cells/small/challenges/texts.ts';
 import { bookCluster } from '../../browser/pages/small/book-cluster.ts';
 import { tabsIn } from '../../browser/pages/small/cluster-text.ts';
 import { challengeKey, LOOP_EXERCISE, YOUR_CLUSTER } from '../../explain/course.ts';
-import { progressKey } from '../../explain/mystery-keys.ts';
 import { type Workbench, workbenchKey, workbenchOf, workbenchPath } from '../../explain/workbenches.ts';
 import { buildVariant } from '../../extras/mysteries/core/variant.ts';
 import { fileIn } from '../../runtime/card-text.ts';
 import { type CatalogTask, CONTEST_TASK_ID } from '../../workshop/agenda/catalog.ts';
+import { CLASS_SEED, toMysteryTask } from '../../workshop/agenda/mystery-task.ts';
 import { CONTEST_CELL } from '../../workshop/protocol/contest-entries.ts';
 import { buildAnswerFile } from './answer-file.ts';
 import { readCard, readCardText } from './card-files.ts';
@@ -140,20 +140,5 @@ function clusterTasks(): CatalogTask[] {
   return [together, ...solvable];
 }
 
-/**
- * Returns a task for each mystery (a broken cluster to debug). A mystery has several variants, and a class
- * always plays the first, so that the hints and the answer fit.
- */
 const mysteryTasks = (): CatalogTask[] =>
-  bookMysteries().map(({ id, mystery }) => {
-    const { title, story, hints, causes } = buildVariant(mystery, 1);
-    return {
-      id: `mysteries/${id}`,
-      key: progressKey(id),
-      title,
-      text: story,
-      path: `mysteries/play/#${id}/1`,
-      hints: hints.map((text) => ({ text })),
-      answer: [{ file: 'commands', code: causes.flatMap(({ fix }) => fix).join('\n') }],
-    };
-  });
+  bookMysteries().map(({ id, mystery }) => toMysteryTask(id, buildVariant(mystery, CLASS_SEED)));

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { MIN_NODE_VERSION } from '../../runtime/node-version.ts';
 import { parseOptions } from '../../workshop/pack/options.ts';
-import { addPackAttribute, createZip, PACK_FILE, readPackFiles } from '../../workshop/pack/pack-zip.ts';
+import { addPackAttribute, type Contents, PACK_FILE, readPackFiles, readZip } from '../../workshop/pack/pack-zip.ts';
 import { runWorkshop, type Workshop } from '../../workshop/pack/workshop.ts';
 import { filesIn } from '../site/book-files.ts';
 import { UserError } from '../user-error.ts';
@@ -28,29 +28,29 @@ export async function run(args: string[]): Promise<void> {
   await runWorkshop({ ...options, host, ...openBook(), folder: process.cwd() });
 }
 
-function openBook(): Pick<Workshop, 'book' | 'zip'> {
+function openBook(): Pick<Workshop, 'book' | 'readPack'> {
   if (import.meta.url.endsWith('.ts')) {
     const dist = new URL('../../../dist/', import.meta.url);
     const { stat, read } = filesIn(fileURLToPath(dist));
     if (existsSync(new URL('index.html', dist)))
       return {
         book: { stat, read: async (path) => addPackAttribute(path, await read(path)) },
-        zip: () => read(PACK_FILE),
+        readPack: async () => readZip(await read(PACK_FILE)),
       };
     throw new UserError("The book hasn't been built. Run npm run build first.");
   }
   const archive = new URL(ARCHIVE, import.meta.url);
   const root = fileURLToPath(new URL('../', archive));
   if (existsSync(archive))
-    return { book: withTarball(readArchive(readFileSync(archive)), root), zip: () => zipPackage(root) };
+    return { book: withTarball(readArchive(readFileSync(archive)), root), readPack: () => readPackage(root) };
   throw new UserError(
     'This package was built without the book. Use the workshop pack, or pack it again without ONE_POD_BOOK=none.',
   );
 }
 
-/** Zips the installed package, and adds a `serve.mjs` so that it starts the same way as the workshop pack. */
-const zipPackage = async (root: string): Promise<Buffer> =>
-  createZip({
+/** Reads the installed package, and adds a `serve.mjs` so that it starts the same way as the workshop pack. */
+const readPackage = async (root: string): Promise<Contents> =>
+  ({
     ...(await readPackFiles(root, ['LICENSE', 'package.json', 'lib'])),
     'serve.mjs': Buffer.from("process.argv.splice(2, 0, 'book');\nawait import('./lib/one-pod.js');\n"),
     'README.txt': Buffer.from(

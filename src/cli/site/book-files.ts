@@ -27,11 +27,14 @@ export const filesIn = (folder: string): BookFiles => ({
   read: (path) => readFile(join(folder, path)),
 });
 
-/** Adds a file that's generated on the first request, and then cached. */
-export function withGeneratedFile(book: BookFiles, name: string, generate: () => Promise<Buffer>): BookFiles {
+/** Adds a file that's generated on the first request, and then cached until `cacheKey` changes. */
+export function withGeneratedFile(book: BookFiles, name: string, generate: () => Promise<Buffer>, cacheKey = (): string => ''): BookFiles {
+  let lastKey = '';
   let cached: Promise<BookFileInfo & { readonly content: Buffer }> | undefined;
-  const getFile = () =>
-    (cached ??= generate().then(
+  const getFile = () => {
+    const key = cacheKey();
+    if (key !== lastKey) [lastKey, cached] = [key, undefined];
+    return (cached ??= generate().then(
       (content) => ({
         content,
         bytes: content.length,
@@ -43,6 +46,7 @@ export function withGeneratedFile(book: BookFiles, name: string, generate: () =>
         throw error;
       },
     ));
+  };
   return {
     async stat(path) {
       if (path !== name) return book.stat(path);

@@ -6,13 +6,16 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { promisify } from 'node:util';
 import { deflateRaw } from 'node:zlib';
-import { Zip, ZipPassThrough } from 'fflate';
+import { unzipSync, Zip, ZipPassThrough } from 'fflate';
 import { PACK_ATTRIBUTE } from '../../runtime/site-marks.ts';
 
 /** The zip's path, relative to the book's root. */
 export const PACK_FILE = 'one-pod.zip';
 
-type Contents = Readonly<Record<string, Uint8Array>>;
+/** The folder in the zip that holds all of its files. */
+const ROOT = 'one-pod/';
+
+export type Contents = Readonly<Record<string, Uint8Array>>;
 
 /**
  * A zip entry that's already compressed with zlib, which saves 3% over fflate and doesn't block the server.
@@ -33,7 +36,7 @@ export async function createZip(contents: Contents): Promise<Buffer> {
     parts.push(part);
   });
   for (const [name, content] of Object.entries(contents)) {
-    const file = new DeflatedEntry(`one-pod/${name}`);
+    const file = new DeflatedEntry(ROOT + name);
     file.deflated = await promisify(deflateRaw)(content, { level: 9, memLevel: 9 });
     zip.add(file);
     file.push(content, true);
@@ -41,6 +44,9 @@ export async function createZip(contents: Contents): Promise<Buffer> {
   zip.end();
   return Buffer.concat(parts);
 }
+
+export const readZip = (zip: Uint8Array): Contents =>
+  Object.fromEntries(Object.entries(unzipSync(zip)).map(([name, content]) => [name.slice(ROOT.length), content]));
 
 /**
  * Reads the named files and folders in `root`, if they exist. Skips everything else, such as a class's

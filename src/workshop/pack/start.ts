@@ -10,7 +10,7 @@ import { unpackParts } from '../../cli/site/unpack-parts.ts';
 import { UsageError, UserError } from '../../cli/user-error.ts';
 import { MIN_NODE_VERSION } from '../../runtime/node-version.ts';
 import { parseOptions } from './options.ts';
-import { createZip, readPackFiles } from './pack-zip.ts';
+import { type Contents, readPackFiles } from './pack-zip.ts';
 import { runWorkshop } from './workshop.ts';
 
 const usage = `Serves the book to a room.
@@ -31,9 +31,9 @@ async function start(args: string[]): Promise<void> {
       'The book isn’t in this folder. Unpack the whole zip file, and start the server there.',
     );
   unpackParts(join(book, 'runtime'));
-  const zip = async (): Promise<Buffer> =>
-    createZip(await readPackFiles(folder, ['README.txt', 'LICENSE', 'serve.mjs', 'serve.py', 'book']));
-  await runWorkshop({ ...options, book: filesIn(book), zip, folder });
+  const readPack = (): Promise<Contents> =>
+    readPackFiles(folder, ['README.txt', 'LICENSE', 'serve.mjs', 'serve.py', 'book']);
+  await runWorkshop({ ...options, book: filesIn(book), readPack, folder });
 }
 
 try {

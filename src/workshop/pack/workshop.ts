@@ -4,7 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type BookFiles, withGeneratedFile } from '../../cli/site/book-files.ts';
+import type { BookFiles } from '../../cli/site/book-files.ts';
 import { formatGreeting, otherPortWarning } from '../../cli/site/greeting.ts';
 import { serverAddressesOf } from '../../cli/site/lan-addresses.ts';
 import { type RunningServer, serve } from '../../cli/site/site-server.ts';
@@ -12,14 +12,15 @@ import { UserError } from '../../cli/user-error.ts';
 import { asClassEdition } from '../server/class-edition.ts';
 import type { OpenedClass } from '../server/open-class.ts';
 import type { WorkshopOptions } from './options.ts';
-import { PACK_FILE } from './pack-zip.ts';
+import type { Contents } from './pack-zip.ts';
+import { withTakeHomeZip } from './take-home.ts';
 
 export interface Workshop extends WorkshopOptions {
   readonly book: BookFiles;
   /** The folder that contains class.sqlite and `mysteries/`. */
   readonly folder: string;
-  /** Makes the zip that a class's participants can take home. */
-  zip(): Promise<Buffer>;
+  /** Reads the files for the zip that a class's participants can take home. */
+  readPack(): Promise<Contents>;
 }
 
 /** Runs the server until Ctrl+C. Rejects with a UserError if the server can't start. */
@@ -39,7 +40,7 @@ export async function runWorkshop(workshop: Workshop): Promise<void> {
       console.log(classGreeting(opened, `http://localhost:${port}/`));
       await opened.begin(server);
     } else if (!workshop.class && existsSync(join(workshop.folder, 'mysteries'))) {
-      console.log('\nTo hand out the files in the folder “mysteries”, add --class.');
+      console.log('\nTo play or hand out the files in the folder “mysteries”, add --class.');
     }
     await interrupted;
     await server.close();
@@ -48,10 +49,10 @@ export async function runWorkshop(workshop: Workshop): Promise<void> {
   }
 }
 
-async function listen({ book, zip, port, host }: Workshop, opened?: OpenedClass): Promise<RunningServer> {
+async function listen({ book, readPack, port, host }: Workshop, opened?: OpenedClass): Promise<RunningServer> {
   try {
     return await serve({
-      folder: opened ? withGeneratedFile(asClassEdition(book), PACK_FILE, zip) : book,
+      folder: opened ? withTakeHomeZip(asClassEdition(book), readPack, () => opened.requests.visibleMysteries) : book,
       port,
       host,
       base: '/',

@@ -1,23 +1,31 @@
 /** Puts the instructor's edited agendas on the handout. */
 import { render } from 'preact';
-import { parseAgenda } from '../agenda/parse.ts';
+import { isServedByClassServer } from '../../browser/base/dom/has-class.ts';
+import type { CatalogTask } from '../agenda/catalog.ts';
+import { getJson } from '../client/class-api.ts';
+import { loadInstructorKey } from '../client/instructor-key.ts';
+import type { ClassPlan } from '../protocol/contents.ts';
 import { fetchCatalog } from './fetch-catalog.ts';
-import { withMysteriesNamedIn } from './own-mysteries.ts';
+import { parseSavedAgenda, withMysteries } from './own-mysteries.ts';
 import { PrintedHandout } from './printed-handout.tsx';
 import { loadEditedAgendas } from './saved-state.ts';
 
 export async function showEditedAgendas(host: HTMLElement): Promise<void> {
   const edited = Object.entries(loadEditedAgendas());
-  const catalog = edited.length > 0 && (await fetchCatalog(host));
-  if (!catalog) return;
+  const bookCatalog = edited.length > 0 && (await fetchCatalog(host));
+  if (!bookCatalog) return;
+  const catalog = withMysteries(bookCatalog, await fetchOwnMysteries());
   for (const [id, text] of edited) {
-    const [section, parsed] = [
-      document.getElementById(`for/${id}`),
-      parseAgenda(text, withMysteriesNamedIn(text, catalog)),
-    ];
-    const handout = section?.querySelector('.handout');
-    if (!handout || !('agenda' in parsed)) continue;
+    const handout = document.getElementById(`for/${id}`)?.querySelector('.handout');
+    const agenda = parseSavedAgenda(text, catalog);
+    if (!handout || !agenda) continue;
     handout.replaceChildren();
-    render(<PrintedHandout agenda={parsed.agenda} />, handout);
+    render(<PrintedHandout agenda={agenda} />, handout);
   }
+}
+
+async function fetchOwnMysteries(): Promise<CatalogTask[]> {
+  const key = isServedByClassServer() && loadInstructorKey();
+  const plan = key && (await getJson<ClassPlan>('plan', key));
+  return plan && 'own' in plan ? plan.own.map(({ task }) => task) : [];
 }

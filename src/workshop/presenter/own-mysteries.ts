@@ -1,24 +1,22 @@
 /** Adds the instructor's own mysteries (troubleshooting tasks) to the catalog, for use in an agenda. */
-import { progressKey } from '../../explain/mystery-keys.ts';
 import type { Agenda } from '../agenda/agenda.ts';
 import type { Catalog, CatalogTask } from '../agenda/catalog.ts';
+import { toMysteryTask } from '../agenda/mystery-task.ts';
 import { parseAgenda } from '../agenda/parse.ts';
-import type { ClassMystery } from '../protocol/contents.ts';
 
-type NamedMystery = Pick<ClassMystery, 'id' | 'title'>;
-
-const toTask = ({ id, title }: NamedMystery): CatalogTask => ({
-  id: `mysteries/${id}`,
-  key: progressKey(id),
-  title,
-  text: 'Find out what’s wrong with this cluster, and repair it.',
-  path: `mysteries/play/#${id}/1`,
-  hints: [],
-  answer: [],
+const toPlaceholder = (id: string): CatalogTask => ({
+  ...toMysteryTask(id, {
+    title: `The mystery “${id}”`,
+    story: 'Find out what’s wrong with this cluster, and repair it.',
+    hints: [],
+    causes: [],
+  }),
+  // A task without an answer would invalidate the row `show: answer/mysteries/ID`.
+  answer: [{ file: 'commands', code: '# The answer appears once the class server is running.' }],
 });
 
-export function withMysteries(catalog: Catalog, mysteries: readonly NamedMystery[]): Catalog {
-  const added = mysteries.map(toTask).filter(({ id }) => !catalog.tasks.some((task) => task.id === id));
+export function withMysteries(catalog: Catalog, mysteries: readonly CatalogTask[]): Catalog {
+  const added = mysteries.filter(({ id }) => !catalog.tasks.some((task) => task.id === id));
   return added.length > 0 ? { ...catalog, tasks: [...catalog.tasks, ...added] } : catalog;
 }
 
@@ -30,7 +28,7 @@ export function withMysteriesNamedIn(text: string, catalog: Catalog): Catalog {
   const ids = new Set(text.match(/(?<=mysteries\/)[a-z\d-]+/g));
   return withMysteries(
     catalog,
-    [...ids].map((id) => ({ id, title: `The mystery “${id}”` })),
+    [...ids].map(toPlaceholder),
   );
 }
 

@@ -36,7 +36,7 @@ export class TeachingSession {
     effect(() => {
       const mysteries = instructor.value?.state.value?.plan.own;
       // Keep the last list while the server restarts.
-      if (mysteries) mysteriesJson.value = JSON.stringify(mysteries);
+      if (mysteries) mysteriesJson.value = JSON.stringify(mysteries.map(({ task }) => task));
     });
     this.show = new Slideshow(
       computed(() => withMysteries(catalog, JSON.parse(mysteriesJson.value))),

@@ -2,6 +2,7 @@
  * Types for the steps and tasks that a class can work on. The build writes the book's into
  * `class/contents.json`.
  */
+import type { CatalogTask } from '../agenda/catalog.ts';
 import type { ContentChoice } from './lesson.ts';
 import type { ClassCard } from './shared-code.ts';
 
@@ -36,6 +37,11 @@ export interface ClassMystery {
   readonly difficulty: string;
 }
 
+export interface OwnMystery extends ClassMystery {
+  /** The story, hints and answer, for the slides and the handout. */
+  readonly task: CatalogTask;
+}
+
 /** A quiz or poll from the instructor's agenda, with the votes on it. */
 export interface CustomVote {
   /** The key under which the question's votes and results are saved. */
@@ -52,7 +58,7 @@ export interface CustomVote {
 export interface ClassPlan extends ClassContents {
   readonly choice: ContentChoice;
   /** The instructor's own mysteries, including hidden ones. */
-  readonly own: readonly ClassMystery[];
+  readonly own: readonly OwnMystery[];
   readonly customVotes: readonly CustomVote[];
   /**
    * Errors and warnings for the instructor's mystery files, as `mysteries/NAME.yaml:LINE:COLUMN: message`.

@@ -49,6 +49,7 @@ import {
   withBody,
 } from './http-helpers.ts';
 import { LiveRoom } from './live-room.ts';
+import type { InstructorMystery } from './mystery-folder.ts';
 import { markIfOutdated } from './outdated-code.ts';
 import { RateLimiter } from './rate-limiter.ts';
 import {
@@ -131,6 +132,11 @@ export class ClassRequests implements Middleware {
       new RowLookup(options.catalog, options.mysteries),
       () => this.#elapsed(),
     );
+  }
+
+  /** The instructor's mysteries that participants may read. */
+  get visibleMysteries(): InstructorMystery[] {
+    return this.#course.visibleMysteries(this.#room.choice);
   }
 
   async answer(request: IncomingMessage, response: ServerResponse, path: string): Promise<boolean> {

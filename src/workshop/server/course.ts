@@ -24,7 +24,7 @@ export class Course {
   lesson(choice: ContentChoice, handouts: readonly Handout[]): Lesson {
     return {
       ...choice,
-      mysteries: this.#visibleMysteries(choice).map(({ id, title, version }) => ({ id, title, version })),
+      mysteries: this.visibleMysteries(choice).map(({ id, title, version }) => ({ id, title, version })),
       handouts: handouts.flatMap((handout) => {
         const card = this.card(handout.cell);
         return card ? [{ ...handout, ...card }] : [];
@@ -34,11 +34,11 @@ export class Course {
 
   /** Returns the YAML of one of the instructor's mysteries, or undefined if it's missing or hidden. */
   mysteryText(id: string, choice: ContentChoice): string | undefined {
-    return this.#visibleMysteries(choice).find((mystery) => mystery.id === id)?.text;
+    return this.visibleMysteries(choice).find((mystery) => mystery.id === id)?.text;
   }
 
   plan(choice: ContentChoice, customVotes: readonly CustomVote[]): ClassPlan {
-    const own = this.#folder.all.map(({ id, title, difficulty }) => ({ id, title, difficulty }));
+    const own = this.#folder.all.map(({ id, title, difficulty, task }) => ({ id, title, difficulty, task }));
     return { ...this.#book, choice, own, customVotes, problems: this.#folder.problems };
   }
 
@@ -81,7 +81,7 @@ export class Course {
     };
   }
 
-  #visibleMysteries({ hiddenMysteries }: ContentChoice): InstructorMystery[] {
+  visibleMysteries({ hiddenMysteries }: ContentChoice): InstructorMystery[] {
     return this.#folder.all.filter(({ id }) => !hiddenMysteries.includes(id));
   }
 }

@@ -9,7 +9,9 @@ import { join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import { MYSTERY_BYTES_MAX } from '../../extras/mysteries/core/limits.ts';
 import { parseMystery } from '../../extras/mysteries/core/parse.ts';
-import type { ClassMystery } from '../protocol/contents.ts';
+import { buildVariant } from '../../extras/mysteries/core/variant.ts';
+import { CLASS_SEED, toMysteryTask } from '../agenda/mystery-task.ts';
+import type { OwnMystery } from '../protocol/contents.ts';
 import type { FolderMystery } from '../protocol/lesson.ts';
 
 export const FILES_MAX = 50;
@@ -20,7 +22,7 @@ const PROBLEMS_PER_FILE_MAX = 5;
 const BYTES_READ_MAX = 5 * MYSTERY_BYTES_MAX;
 const POLL_MS = 1_000;
 
-export interface InstructorMystery extends ClassMystery, FolderMystery {
+export interface InstructorMystery extends OwnMystery, FolderMystery {
   readonly text: string;
 }
 
@@ -178,7 +180,8 @@ export class MysteryFolder {
         .map(({ line, column, message }) =>
           withFolderPrefix(`${name}:${line}:${column}: Warning: ${message}`),
         );
-      return { stamp, mystery: { id, title, difficulty, version, text }, problems };
+      const task = toMysteryTask(id, buildVariant(mystery, CLASS_SEED));
+      return { stamp, mystery: { id, title, difficulty, version, text, task }, problems };
     } catch (error) {
       const { code = 'unknown error' } = error as NodeJS.ErrnoException;
       return withErrors(code, [`: Couldn’t read this file (${code}).`], previous?.mystery);

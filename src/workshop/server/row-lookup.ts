@@ -1,7 +1,6 @@
 /** Looks up an agenda row's step, question or task, in the book's catalog and the instructor's mysteries. */
 
-import { progressKey } from '../../explain/mystery-keys.ts';
-import { type Catalog, type CatalogQuestion, CONTEST_TASK_ID, type TaskHint } from '../agenda/catalog.ts';
+import { type Catalog, type CatalogQuestion, type CatalogTask, CONTEST_TASK_ID, type TaskHint } from '../agenda/catalog.ts';
 import { isCustom, toCatalogQuestion } from '../agenda/questions.ts';
 import {
   type AskedQuestion,
@@ -66,23 +65,18 @@ export class RowLookup {
   #revealedHintsOf(moment: RoomMoment): TaskHint[] | undefined {
     if (!('hintsShown' in moment) || !moment.hintsShown) return undefined;
     const id = moment.kind === 'finale' ? CONTEST_TASK_ID : moment.id;
-    return this.#catalog.tasks.find((task) => task.id === id)?.hints.slice(0, moment.hintsShown);
+    return this.#findTask(id)?.hints.slice(0, moment.hintsShown);
+  }
+
+  #findTask(id: string): CatalogTask | undefined {
+    return [...this.#catalog.tasks, ...this.#folder.all.map(({ task }) => task)].find((task) => task.id === id);
   }
 
   #findTaskLink(id: string): RowLink | undefined {
-    const task = this.#catalog.tasks.find((each) => each.id === id);
-    if (task) {
-      const { title, path, key, cell } = task;
-      return { title, path, ...(key && { key }), ...(cell && { cell }) };
-    }
-    const instructorMystery = this.#folder.all.find((mystery) => `mysteries/${mystery.id}` === id);
-    return (
-      instructorMystery && {
-        title: instructorMystery.title,
-        path: `mysteries/play/#${instructorMystery.id}/1`,
-        key: progressKey(instructorMystery.id),
-      }
-    );
+    const task = this.#findTask(id);
+    if (!task) return undefined;
+    const { title, path, key, cell } = task;
+    return { title, path, ...(key && { key }), ...(cell && { cell }) };
   }
 }
 
