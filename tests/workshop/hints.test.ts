@@ -22,7 +22,7 @@ test.for([
     const closeUp = (await loadCloseUpOf(`workbench/${name}.ts`)) as CloseUp;
     const verdicts = [];
     let text = readCardText(closeUp.program);
-    for (const hint of readWorkshopHints(name)) {
+    for (const hint of readWorkshopHints(name).filter(({ code }) => code)) {
       text = pasteHint(text, file, hint);
       const run = { ...(await runText(text)), outputs: [] } as unknown as PageRun;
       verdicts.push(computeGoalVerdict(name, closeUp, run).verdict);
@@ -38,4 +38,10 @@ test('only the contest’s first two hints have code', () => {
     false,
     false,
   ]);
+});
+
+test('the webhook’s first hint has no code, and names a comment in the starting file', () => {
+  const [first] = readWorkshopHints('mutate');
+  expect(first).toEqual({ text: expect.stringContaining('`Your code goes here`') });
+  expect(readCardText('workbench/mutate.ts')).toContain('// Your code goes here');
 });

@@ -127,7 +127,7 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution?]>>
 export const workbenchSolutions: Readonly<Record<Workbench['name'], readonly Solution[]>> = {
   mutate: [
     codeSolution({}, [
-      /metadata.labels = .*/,
+      /(?:\/\/ Your code.*\s+)?metadata.labels = .*/,
       `for (const c of [...(spec.initContainers ?? []), ...spec.containers]) {
         c.resources ??= {};
         c.resources.limits ??= {};

@@ -4,9 +4,9 @@ export const webhook: MutatingHook = {
   name: 'yours.example.com',
   rules: [{ operations: ['CREATE'], resources: ['pods'] }],
   reinvocationPolicy: 'Never',
-  // Gets each new Pod, and may change it.
   review({ object }) {
     const patch = patched(object, ({ metadata, spec }) => {
+      // Your code goes here. It can change each new Pod.
       metadata.labels = { ...metadata.labels, team: 'web' };
     });
     return { allowed: true, patch };

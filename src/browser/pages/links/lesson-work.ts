@@ -7,7 +7,7 @@ import { lessonKey, type Workbench, workbenchKey } from '../../../explain/workbe
 import { fileIn, isRule, joinFiles, withFile } from '../../../runtime/card-text.ts';
 import { importedTabs, parseCard } from '../../../runtime/parse-card.ts';
 import { scanCode } from '../../../runtime/scan-code.ts';
-import { WORKBENCH_FILES } from '../../state/saved-work/former-files.ts';
+import { isFormerBookFile, WORKBENCH_FILES } from '../../state/saved-work/former-files.ts';
 import { owningCardOf } from '../../state/saved-work/owning-card.ts';
 import { untickAll } from '../../widgets/cell/together/tick-rule.ts';
 import { asWorkbenchProgram } from '../workbench/files/one-file-program.ts';
@@ -44,7 +44,7 @@ export function mergeLessonWork(
   const rule = fileIn(lesson, tab) ?? '';
   const moving = Object.entries({ [tab]: rule, ...importedTabs(rule, others, { withTypes: true }) });
   const isKnown = [book.original, current].some((text) =>
-    moving.every(([name, code]) => fileIn(text, name) === code),
+    moving.every(([name, code]) => fileIn(text, name) === code || isFormerBookFile(code)),
   );
   if (isKnown && inputs.length === 0) return 'nothing new';
   const text = moving.reduce(

@@ -1,5 +1,5 @@
 /**
- * Recognizes leftover YAML files in work from earlier releases, in which a lesson and its workbench shared
+ * Recognizes leftover files in work from earlier releases, in which a lesson and its workbench shared
  * one card.
  */
 
@@ -7,13 +7,14 @@
 export const WORKBENCH_FILES: readonly string[] = ['cluster.yaml', 'scheduler.yaml', 'objects.yaml'];
 
 /**
- * Maps file length to checksum, for the book's earlier versions of `WORKBENCH_FILES`, pod.yaml and
- * risky.yaml.
+ * Maps file length to checksum, for the book's earlier versions of `WORKBENCH_FILES`, pod.yaml,
+ * risky.yaml and webhook.ts.
  */
 const checksums: Readonly<Record<number, number>> = {
   105: 4183607908,
   199: 218214737,
   213: 2458203671,
+  453: 292235961,
   2218: 1778056048,
   2219: 2273674432,
   2472: 1868775736,
