@@ -95,6 +95,11 @@ for (const [height, details] of oneThenSoak([720, 1080]))
       await liveCloseUp(page);
       await page.keyboard.press('w');
       await expect(page.locator('#picture pre')).toContainText("favorite = 'node-3'");
+      await page.goto('workbench/mutate/#projector');
+      await expect(lines.last()).toBeInViewport({ ratio: 0.9 });
+      expect((await lines.last().boundingBox())?.height, 'a workbench has larger type').toBeGreaterThan(
+        height / 25,
+      );
       await page.goto(`${pageOf('steps/validating-admission.ts')}#projector`);
       for (const file of ['risky.yaml', 'validating-admission.ts', 'policy.yaml']) {
         await page.keyboard.press('f');
