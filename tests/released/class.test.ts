@@ -52,6 +52,14 @@ async function startRecordedClass(): Promise<SendRequest> {
     });
 }
 
+/** That release put a wrong answer to a question into `used_solution`. It now has a column at the end. */
+const withWrongAnswerColumn = (csv: string): string =>
+  csv.replace(/^.+/gm, (line) => {
+    if (line.includes('used_solution')) return `${line},first_answer_wrong`;
+    const [, before, isWrong, after] = /^(.*,questions\/[^,]*,[^,]*,)(yes|no)(.*)/.exec(line) ?? [];
+    return isWrong ? `${before}no${after},${isWrong}` : `${line},`;
+  });
+
 test.each(['anybody', 'instructor'] as const)(
   'every GET route returns the recorded response for: %s',
   async (who) => {
@@ -60,7 +68,8 @@ test.each(['anybody', 'instructor'] as const)(
       const response = await send('GET', path, who === 'anybody' ? '' : undefined);
       // `response.text()` would drop the CSV's byte order mark.
       const text = Buffer.from(await response.arrayBuffer()).toString();
-      if (typeof recorded === 'string') expect(text, path).toBe(recorded);
+      if (typeof recorded === 'string')
+        expect(text, path).toBe(path.endsWith('.csv') ? withWrongAnswerColumn(recorded) : recorded);
       else expect(JSON.parse(text), path).toMatchObject(recorded);
     }
   },

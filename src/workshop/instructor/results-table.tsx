@@ -50,16 +50,14 @@ export function ResultsTable({ groups, participants, submissions, rows, round }:
         {columns.length > 0 && (
           <>
             <tr>
-              {groups.flatMap((group) =>
-                group.columns.map(({ cell, title }) => (
-                  <th key={cell} scope="col" class={group.isAssigned ? 'assigned' : 'task'} title={title}>
-                    <span>
-                      <TextWithCode of={title} />
-                      {cell === BILL_COLUMN.cell && when}
-                    </span>
-                  </th>
-                )),
-              )}
+              {columns.map(({ cell, title }) => (
+                <th key={cell} scope="col" class="task">
+                  <span>
+                    <TextWithCode of={title} />
+                    {cell === BILL_COLUMN.cell && when}
+                  </span>
+                </th>
+              ))}
             </tr>
             <tr class="totals">
               <th scope="row" colSpan={fixedTitles.length}>

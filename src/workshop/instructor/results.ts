@@ -19,8 +19,6 @@ export interface ResultColumn {
 export interface ColumnGroup {
   readonly title: string;
   readonly columns: readonly ResultColumn[];
-  /** Whether the class is working on these tasks, judging by the handouts and submissions. */
-  readonly isAssigned?: boolean;
 }
 
 export const hasSolved = ({ solved }: Participant, cell: string): boolean =>
@@ -70,8 +68,8 @@ export function buildColumnGroups(
     },
   ];
   const groups = [
-    ...groupByStep(isAssigned).map((group) => ({ ...group, isAssigned: true })),
-    { title: 'The contest', columns: hasContest ? [BILL_COLUMN] : [], isAssigned: true },
+    ...groupByStep(isAssigned),
+    { title: 'The contest', columns: hasContest ? [BILL_COLUMN] : [] },
     ...groupByStep((column) => hasResult(column) && !isAssigned(column)),
     { title: 'Your questions', columns: plan.customVotes.filter(hasResult) },
     { title: 'Mysteries', columns: plan.mysteries.map(columnOf).filter(hasResult) },

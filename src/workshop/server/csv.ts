@@ -2,6 +2,7 @@
  * Exports a class's results as CSV. A participant gets a line for each task that they solved, sent code for,
  * voted on, or whose solution they used, or one line if there's none. Each line repeats their contest result.
  */
+import { kindOfKey } from '../../explain/progress-keys.ts';
 import { sumOfBills, totalOf } from '../protocol/bill.ts';
 import type { ClassPlan, CustomVote } from '../protocol/contents.ts';
 import { isContestGoal, isForContest, selectContestEntries } from '../protocol/contest-entries.ts';
@@ -23,8 +24,11 @@ const COLUMNS = [
     'books_solution',
     'stuck',
     'vote',
+    'first_answer_wrong',
   ] as const),
 ];
+/** The columns that are left out if no line has a value for them. */
+const OPTIONAL_COLUMNS: readonly string[] = ['vote', 'first_answer_wrong'];
 type Line = Partial<Record<(typeof COLUMNS)[number], string | undefined>>;
 
 /**
@@ -57,7 +61,9 @@ export function buildResultsCsv(
       ...(entry && buildContestColumns(entry, ranking)),
     }));
   });
-  const columns = COLUMNS.filter((column) => column !== 'vote' || plan.customVotes.length > 0);
+  const columns = COLUMNS.filter(
+    (column) => !OPTIONAL_COLUMNS.includes(column) || lines.some((line) => line[column]),
+  );
   const rows = [columns, ...lines.map((line) => columns.map((column) => line[column] ?? ''))];
   // The byte order mark tells Excel that this is UTF-8.
   return `\uFEFF${rows.map((cells) => cells.map(quoteField).join(',')).join('\r\n')}\r\n`;
@@ -88,15 +94,21 @@ function buildTaskLines(
     }),
   );
   return [...new Set([...solvedAt.keys(), ...usedSolutions, ...stuck.keys(), ...chosen.keys()])].map(
-    (cell) => ({
-      exercise: escapeText(cell),
-      solved: solvedAt.get(cell),
-      used_solution: yesOrNo(usedSolutions.includes(cell)),
-      title: escapeText(tasks.get(cell)?.title ?? ''),
-      kind: tasks.get(cell)?.kind,
-      stuck: escapeText(stuck.get(cell) ?? ''),
-      vote: escapeText(chosen.get(cell) ?? ''),
-    }),
+    (cell) => {
+      // For a question, `usedSolutions` records a wrong first answer.
+      const isMarked = usedSolutions.includes(cell);
+      const isQuiz = kindOfKey(cell) === 'question' && tasks.get(cell)?.kind !== 'poll';
+      return {
+        exercise: escapeText(cell),
+        solved: solvedAt.get(cell),
+        used_solution: yesOrNo(isMarked && !isQuiz),
+        title: escapeText(tasks.get(cell)?.title ?? ''),
+        kind: tasks.get(cell)?.kind,
+        stuck: escapeText(stuck.get(cell) ?? ''),
+        vote: escapeText(chosen.get(cell) ?? ''),
+        first_answer_wrong: isQuiz ? yesOrNo(isMarked) : undefined,
+      };
+    },
   );
 }
 

@@ -251,6 +251,6 @@ test('the results CSV lists solved goals and questions', async () => {
     cells: ['goals/kubeconfig/1', 'questions/1-client/typo'],
   });
   expect(await (await ask('GET', 'participants.csv')).text()).toMatch(
-    /no,Reach prod\.,goal,{9}\r\n.*no,Who noticed\?,question,{9}\r\n$/,
+    /no,Reach prod\.,goal,{10}\r\n.*no,Who noticed\?,question,{10}no\r\n$/,
   );
 });
