@@ -94,8 +94,8 @@ rows:
   - task: workbench/mutate
     minutes: 13
     notes: >-
-      First press C, and show that the code goes below `const patch`.
-      Walk around, and show a hint every four minutes. Look out for
+      First press C, and point at the comment `Your code goes here`.
+      Walk around, and show a hint every three minutes. Look out for
       forgotten init containers, and for the quotes in `'128Mi'`.
     handout: |
       | In your code | What it is |
@@ -219,10 +219,8 @@ rows:
     minutes: 4
     slideNotes:
       - >-
-        The contest is about the scheduler's choice of a node. Each of
-        the scheduler's plugins gives a node 0 to 100 points, which
-        are multiplied by the plugin's weight. Taint's real name is
-        TaintToleration.
+        The contest builds on this. Each plugin gives a node 0 to 100
+        points, times its weight.
       - Room's real name is NodeResourcesFit. It spreads Pods out.
       - >-
         Ask what spreading does to a cloud bill. It keeps more nodes

@@ -30,7 +30,7 @@ export function MomentColumn({ teaching }: Props): VNode {
         <Actions show={show} />
         {show.state.overlay?.kind === 'code' && <EditCode teaching={teaching} />}
         {row.kind === 'join' && <JoinLineField show={show} />}
-        <Paragraphs text={collectNotes(row, show.slide)} />
+        <Paragraphs text={collectNotes(show.agenda, show.slide)} />
         {show.slide.row === 0 && <Preparation teaching={teaching} />}
         {row.kind === 'task' && <Hints show={show} task={row.task} />}
       </section>
@@ -169,6 +169,7 @@ function Hints({
         )}
       </p>
       {nextHint && <Paragraphs text={nextHint.text} />}
+      {nextHint?.code && <pre translate={false}>{nextHint.code}</pre>}
       <details>
         <summary>All hints</summary>
         <ol>

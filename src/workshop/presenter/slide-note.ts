@@ -1,13 +1,23 @@
 /** Collects the speaker notes for a slide, from the agenda and from the book. */
-import type { AgendaRow } from '../agenda/agenda.ts';
+import type { Agenda, AgendaRow } from '../agenda/agenda.ts';
 import type { CatalogQuestion } from '../agenda/catalog.ts';
-import { isPoll, letterOf } from '../agenda/questions.ts';
+import { isCustom, isPoll, letterOf } from '../agenda/questions.ts';
 import type { Slide, SlideContent } from '../agenda/slides.ts';
+import { fitToTime, withoutMissingSteps } from './fit-notes.ts';
 
 /** Returns a slide's notes as paragraphs. After a row's first slide, the row's notes move below what's new. */
-export function collectNotes(row: AgendaRow, slide: Slide): string {
-  const ofSlide = [row.slideNotes?.[slide.part], bookNotesOf(slide)];
+export function collectNotes(agenda: Agenda, slide: Slide): string {
+  const row = agenda.rows[slide.row] as AgendaRow;
+  const ofSlide = [row.slideNotes?.[slide.part], adaptBookNotes(agenda, slide)];
   return (slide.part === 0 ? [row.notes, ...ofSlide] : [...ofSlide, row.notes]).filter(Boolean).join('\n\n');
+}
+
+function adaptBookNotes(agenda: Agenda, slide: Slide): string {
+  const notes = bookNotesOf(slide) ?? '';
+  // The instructor wrote a custom question's explanation, so it stays as it is.
+  if ('question' in slide && isCustom(slide.question)) return notes;
+  const relevant = withoutMissingSteps(notes, agenda, slide);
+  return slide.kind === 'stop' || slide.kind === 'scene' ? fitToTime(relevant, agenda, slide) : relevant;
 }
 
 const podiumNotes: Readonly<Record<number, string>> = {

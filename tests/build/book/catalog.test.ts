@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { AGENDA_IDS, bookCatalog, loadBookAgenda } from '../../../src/build/book/catalog.ts';
-import { type AgendaRow, totalMinutes } from '../../../src/workshop/agenda/agenda.ts';
+import { totalMinutes } from '../../../src/workshop/agenda/agenda.ts';
 import { buildSlides } from '../../../src/workshop/agenda/slides.ts';
 import { listPartIds, listSubjects } from '../../../src/workshop/agenda/subjects.ts';
 import { collectNotes } from '../../../src/workshop/presenter/slide-note.ts';
@@ -32,8 +32,17 @@ test('the default agenda has 35 minutes of tasks, and each slide has enough time
     expect((60 * minutes) / count, title).toBeGreaterThanOrEqual(40);
     expect(slideNotes.length, title).toBeLessThanOrEqual(count);
   }
-  const notes = slides.map((slide) => collectNotes(agenda.rows[slide.row] as AgendaRow, slide));
+  const notes = slides.map((slide) => collectNotes(agenda, slide));
   expect(notes.filter((text, index) => !text || notes.indexOf(text) !== index)).toEqual([]);
+});
+
+test.for(AGENDA_IDS)('the notes of the agenda %s only name steps that it shows', async (id) => {
+  const agenda = await loadBookAgenda(id);
+  const shown = agenda.rows.flatMap((row) => (row.kind === 'step' ? row.step.number : []));
+  const named = buildSlides(agenda).flatMap(
+    (slide) => collectNotes(agenda, slide).match(/(?<=step )\d+/gi) ?? [],
+  );
+  expect(named.filter((number) => !shown.includes(Number(number)))).toEqual([]);
 });
 
 test('each task of the default agenda has a hint with code, and a row with its answer', async () => {
