@@ -6,6 +6,7 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { CONTEST_CELL } from '../../src/workshop/participant/contest.ts';
+import { selectFilesToSend } from '../../src/workshop/participant/sent-files.ts';
 import { readsPrices, withScoreBody } from '../workshop/instructor/plugins.ts';
 import { cell, codeOf, rewrite, run, statusOf } from './cell-card.ts';
 import { openResults } from './class-view.ts';
@@ -85,6 +86,23 @@ async function submit(page: Page, text?: string): Promise<void> {
   await expect(cardOf(page)).toContainText('Entered.');
 }
 
+/** Enters a plugin that the page would refuse, as a participant can by calling the server directly. */
+async function submitUnchecked(page: Page, text: string): Promise<void> {
+  const status = await page.evaluate(
+    async (body) => {
+      const { token } = JSON.parse(localStorage['one-pod.class']);
+      const headers = { 'content-type': 'application/json', authorization: `Bearer ${token}` };
+      return (await fetch('/class/api/submissions', { method: 'POST', headers, body })).status;
+    },
+    JSON.stringify({
+      cell: CONTEST_CELL,
+      text: selectFilesToSend(CONTEST_CELL, text).text,
+      purpose: 'answer',
+    }),
+  );
+  expect(status).toBe(204);
+}
+
 async function exportCsv(): Promise<string> {
   const [download] = await Promise.all([view.waitForEvent('download'), press(view, 'Export as CSV')]);
   return readFileSync(await download.path(), 'utf8');
@@ -143,17 +161,19 @@ test('a handout only opens when a participant asks, and doesn’t overwrite thei
   );
 });
 
-test('a participant’s code is only uploaded when they enter the contest, and isn’t run automatically', async () => {
+test('a participant’s code is only uploaded when they enter a plugin that runs, and isn’t run automatically', async () => {
   await run(cardOf(sam));
+  await press(sam, 'Enter the contest');
+  await expect(cardOf(sam)).toContainText('Not entered.');
   expect(codeSenders).toEqual([]);
-  await submit(sam);
   await submit(ada);
-  expect(codeSenders).toHaveLength(2);
+  expect(codeSenders).toHaveLength(1);
+  await submitUnchecked(sam, endlessLoop);
   await setRunLimit(sam);
 
   await expect(rows()).toHaveText(Array(3).fill(/Not run yet/));
   expect(view.frames()).toHaveLength(1);
-  await expect(view.locator('.verdict', { hasText: 'Sam' })).toContainText('1 participant: Error:');
+  await expect(view.locator('.verdict', { hasText: 'Ada' })).toContainText(/1 participant: It/);
   await press(view, 'Read: <b>Ada</b>');
   await expect(view.getByRole('dialog', { name: 'Ada' })).toContainText('const share = used');
   await view.keyboard.press('Escape');
@@ -178,7 +198,7 @@ test('participants’ code runs in the sandbox, which has no origin, no storage 
     ["throw new Error([origin, typeof localStorage].join(' and '));", /null and undefined/],
     [needsNode, /node:os/],
   ] as const) {
-    await submit(sam, text);
+    await submitUnchecked(sam, text);
     await expect(view.getByText('Ran 1 of 2')).toBeVisible();
     await press(view, 'Run');
     await expect(rows()).toHaveText([/Ada/, /default/, error]);
@@ -207,7 +227,7 @@ test('the rankings have no axe violations, and the instructor’s page fits a ph
 test('the finale’s ranking survives a newer submission and a server crash', async () => {
   const finale = await exportCsv();
   expect(finale).toMatch(/,<b>Ada<\/b>,.*,finale,1,74\.03,/);
-  await submit(sam, needsNode);
+  await submitUnchecked(sam, needsNode);
   await expect(view.getByText('The room has sent 1 newer plugin')).toBeVisible();
   await room.crash();
   await view.goto((await room.startClass(workshop.folder, address.port)).href);

@@ -8,6 +8,7 @@ import { join } from 'node:path';
 import type { Locator, Page, Request } from '@playwright/test';
 import { SHOW_ITEM } from '../../src/browser/state/saved-work/agendas.ts';
 import { CONTEST_CELL } from '../../src/workshop/participant/contest.ts';
+import type { ShowState } from '../../src/workshop/presenter/show-state.ts';
 import { isSoak } from '../soak.ts';
 import { cell, rewrite, run } from './cell-card.ts';
 import { collectErrors, expect, findAxeViolations, phone, whenReady } from './fixtures.ts';
@@ -67,13 +68,17 @@ const column = (): Locator => presenter.getByRole('region', { name: 'The room' }
 const next = (): Locator => presenter.getByRole('button', { name: /^Next/ });
 const press = (name: string | RegExp): Promise<void> => ada.getByRole('button', { name }).first().click();
 
-/** Presses Page Down until the Next button shows `label`, and then once more. */
+const savedState = (): Promise<ShowState> =>
+  presenter.evaluate((key) => JSON.parse(localStorage[key]), SHOW_ITEM);
+
+/** Presses Page Down until the Next button shows `label`, and then goes there. Ends tasks early. */
 async function pageDownTo(label: string): Promise<void> {
   for (let hasArrived = false; !hasArrived; ) {
     hasArrived = (await next().textContent())?.includes(label) ?? false;
     await presenter.keyboard.press('PageDown');
+    if ((await savedState()).firstNextAt) await presenter.keyboard.press('PageDown');
     // Both windows send each move. If the next move overtook one, the browser would log the server's 409.
-    const { movedAt } = await presenter.evaluate((key) => JSON.parse(localStorage[key]), SHOW_ITEM);
+    const { movedAt } = await savedState();
     await expect.poll(() => [sentMoves.get(presenter), sentMoves.get(projector)]).toEqual([movedAt, movedAt]);
   }
 }
@@ -124,8 +129,14 @@ test('Page Down on the presenter’s page moves a class through the whole defaul
     await expect(column()).toContainText('1 asked for help');
     expect(await findAxeViolations(presenter)).toEqual([]);
     await expect(slide()).not.toContainText(/Ada|Walk around|initContainers/);
+    await rewrite(card, (text) => text.replace('spec.nothing.here = 1;', 'metadata.labels = {};'));
+    await expect(column()).toContainText('The code has changed since they asked.');
+    await column().getByRole('button', { name: 'Mark as handled: Ada' }).click();
+    await expect(column()).not.toContainText('asked for help');
     await projector.keyboard.press('h');
-    await press('Hints (1)');
+    await expect(presenter.locator('.presenter-hints > pre')).toContainText("'128Mi'");
+    await projector.keyboard.press('h');
+    await press('Hints (2)');
     await press('Copy the code');
     await expect(ada.getByRole('dialog')).toContainText('Copied.');
     await press('Back to my page');
@@ -133,6 +144,15 @@ test('Page Down on the presenter’s page moves a class through the whole defaul
     await run(card);
     await expect(slide()).toContainText('1 of 1 are done');
     await expect(column()).toContainText('Ada (outdated)');
+  });
+
+  await test.step('one Next doesn’t end a task that has time left, and Back cancels it', async () => {
+    await projector.keyboard.press('PageDown');
+    for (const page of [presenter, projector])
+      await expect(page.getByRole('alert')).toContainText('press Next again');
+    await projector.keyboard.press('PageUp');
+    await expect(presenter.getByRole('alert')).toHaveCount(0);
+    await expect(slide()).toContainText('minutes left');
   });
 
   await test.step('a participant can change their vote, and sees the answer', async () => {
@@ -146,7 +166,12 @@ test('Page Down on the presenter’s page moves a class through the whole defaul
     await expect(ada.getByRole('dialog')).toContainText('Correct');
   });
 
-  await test.step('a participant’s contest entry appears in the practice ranking', async () => {
+  await test.step('a later slide recalls the opening poll’s votes', async () => {
+    await pageDownTo('Back to the poll');
+    await expect(slide().getByRole('listitem')).toContainText(['0 votes', '0 votes', '1 vote', '0 votes']);
+  });
+
+  await test.step('a participant’s contest entry appears in the practice ranking, and a broken one can’t replace it', async () => {
     await pageDownTo('Write a Score plugin');
     await openTask('Write a Score plugin');
     await ada.waitForURL(/score/);
@@ -157,12 +182,20 @@ test('Page Down on the presenter’s page moves a class through the whole defaul
     await run(card);
     await press('Enter the contest');
     await expect(column()).toContainText('1 of 1 has sent a plugin');
+    await rewrite(card, (text) => `oops(("\n${text}`);
+    await press('Enter the contest');
+    await expect(card).toContainText('Not entered.');
     await pageDownTo('Run a practice ranking');
     await expect(slide().getByRole('row', { name: /Ada/ })).toContainText(isSoak ? '$59.00' : '$33.70');
   });
 
-  await test.step('the finale reveals the winner, and the participant saves their work', async () => {
+  await test.step('the finale survives a reload and reveals the winner, and the participant saves their work', async () => {
+    // Hold back the plugin's code, so that the reload comes in the middle of the finale.
+    await presenter.route('**/api/submissions/*', () => undefined, { times: 1 });
+    const fetching = presenter.waitForRequest('**/api/submissions/*');
     await pageDownTo('Run the finale');
+    await fetching;
+    await presenter.reload();
     await expect(slide().getByRole('rowheader', { name: 'Not revealed yet' })).toBeVisible();
     await expect(next()).toContainText('Reveal 1st place');
     await pageDownTo('Reveal 1st place');

@@ -3,7 +3,13 @@ import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { MIN_NODE_VERSION } from '../../runtime/node-version.ts';
 import { parseOptions } from '../../workshop/pack/options.ts';
-import { addPackAttribute, type Contents, PACK_FILE, readPackFiles, readZip } from '../../workshop/pack/pack-zip.ts';
+import {
+  addPackAttribute,
+  type Contents,
+  PACK_FILE,
+  readPackFiles,
+  readZip,
+} from '../../workshop/pack/pack-zip.ts';
 import { runWorkshop, type Workshop } from '../../workshop/pack/workshop.ts';
 import { filesIn } from '../site/book-files.ts';
 import { UserError } from '../user-error.ts';
@@ -49,11 +55,10 @@ function openBook(): Pick<Workshop, 'book' | 'readPack'> {
 }
 
 /** Reads the installed package, and adds a `serve.mjs` so that it starts the same way as the workshop pack. */
-const readPackage = async (root: string): Promise<Contents> =>
-  ({
-    ...(await readPackFiles(root, ['LICENSE', 'package.json', 'lib'])),
-    'serve.mjs': Buffer.from("process.argv.splice(2, 0, 'book');\nawait import('./lib/one-pod.js');\n"),
-    'README.txt': Buffer.from(
-      `To open the book, run this with Node ${MIN_NODE_VERSION} or later:\n\n  node serve.mjs\n`,
-    ),
-  });
+const readPackage = async (root: string): Promise<Contents> => ({
+  ...(await readPackFiles(root, ['LICENSE', 'package.json', 'lib'])),
+  'serve.mjs': Buffer.from("process.argv.splice(2, 0, 'book');\nawait import('./lib/one-pod.js');\n"),
+  'README.txt': Buffer.from(
+    `To open the book, run this with Node ${MIN_NODE_VERSION} or later:\n\n  node serve.mjs\n`,
+  ),
+});

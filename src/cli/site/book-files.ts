@@ -28,7 +28,12 @@ export const filesIn = (folder: string): BookFiles => ({
 });
 
 /** Adds a file that's generated on the first request, and then cached until `cacheKey` changes. */
-export function withGeneratedFile(book: BookFiles, name: string, generate: () => Promise<Buffer>, cacheKey = (): string => ''): BookFiles {
+export function withGeneratedFile(
+  book: BookFiles,
+  name: string,
+  generate: () => Promise<Buffer>,
+  cacheKey = (): string => '',
+): BookFiles {
   let lastKey = '';
   let cached: Promise<BookFileInfo & { readonly content: Buffer }> | undefined;
   const getFile = () => {

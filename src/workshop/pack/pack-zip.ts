@@ -46,7 +46,9 @@ export async function createZip(contents: Contents): Promise<Buffer> {
 }
 
 export const readZip = (zip: Uint8Array): Contents =>
-  Object.fromEntries(Object.entries(unzipSync(zip)).map(([name, content]) => [name.slice(ROOT.length), content]));
+  Object.fromEntries(
+    Object.entries(unzipSync(zip)).map(([name, content]) => [name.slice(ROOT.length), content]),
+  );
 
 /**
  * Reads the named files and folders in `root`, if they exist. Skips everything else, such as a class's

@@ -18,6 +18,9 @@ export function withTakeHomeZip(
     if (files.length > 0) files.push(['mysteries/README.txt', Buffer.from(HOW_TO_PLAY)]);
     return createZip({ ...(await readPack()), ...Object.fromEntries(files) });
   };
-  const cacheKey = (): string => listMysteries().map(({ id, version }) => `${id} ${version}`).join();
+  const cacheKey = (): string =>
+    listMysteries()
+      .map(({ id, version }) => `${id} ${version}`)
+      .join();
   return withGeneratedFile(book, PACK_FILE, generate, cacheKey);
 }

@@ -49,10 +49,15 @@ export async function runWorkshop(workshop: Workshop): Promise<void> {
   }
 }
 
-async function listen({ book, readPack, port, host }: Workshop, opened?: OpenedClass): Promise<RunningServer> {
+async function listen(
+  { book, readPack, port, host }: Workshop,
+  opened?: OpenedClass,
+): Promise<RunningServer> {
   try {
     return await serve({
-      folder: opened ? withTakeHomeZip(asClassEdition(book), readPack, () => opened.requests.visibleMysteries) : book,
+      folder: opened
+        ? withTakeHomeZip(asClassEdition(book), readPack, () => opened.requests.visibleMysteries)
+        : book,
       port,
       host,
       base: '/',

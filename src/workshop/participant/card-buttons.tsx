@@ -96,7 +96,10 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
     send: createSender(sendCode('help'), 'Sent. Your instructor sees that you need help.'),
   };
   const answer = practice
-    ? { label: 'Enter the contest', send: createSender(enterContest, 'Entered. If you improve it, enter again.') }
+    ? {
+        label: 'Enter the contest',
+        send: createSender(enterContest, 'Entered. If you improve it, enter again.'),
+      }
     : {
         label: 'Offer my answer',
         send: createSender(sendCode('answer'), 'Sent. Your instructor may show it to the room.'),

@@ -46,7 +46,11 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
     const { moment, link } = (!document.hidden && seat.peek()) || {};
     const task = moment?.kind === 'task' ? moment.id : moment?.kind === 'finale' && CONTEST_TASK_ID;
     const activity = task && link && activityOn(link);
-    const body = activity ? { task, activity, hasEdited: hasEditedSinceSending(link) } : document.hidden ? { isHidden: true } : {};
+    const body = activity
+      ? { task, activity, hasEdited: hasEditedSinceSending(link) }
+      : document.hidden
+        ? { isHidden: true }
+        : {};
     const now = { report: JSON.stringify(body), at: performance.now() };
     if (now.report === last.report && now.at - last.at < HEARTBEAT_MS) return;
     last = now;
@@ -56,7 +60,8 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
   return () => clearInterval(timer);
 }
 
-const cardOf = (program = ''): Cell | undefined => (document.getElementById(program) as CellElement | null)?.cell;
+const cardOf = (program = ''): Cell | undefined =>
+  (document.getElementById(program) as CellElement | null)?.cell;
 
 function hasEditedSinceSending(link: RowLink): boolean {
   const cell = cardOf(link.cell);

@@ -26,10 +26,7 @@ export function withMysteries(catalog: Catalog, mysteries: readonly CatalogTask[
  */
 export function withMysteriesNamedIn(text: string, catalog: Catalog): Catalog {
   const ids = new Set(text.match(/(?<=mysteries\/)[a-z\d-]+/g));
-  return withMysteries(
-    catalog,
-    [...ids].map(toPlaceholder),
-  );
+  return withMysteries(catalog, [...ids].map(toPlaceholder));
 }
 
 /** Parses an agenda that was valid when it was saved. Returns undefined if it no longer is. */

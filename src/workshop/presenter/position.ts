@@ -83,7 +83,8 @@ function carryOverProgress(
 ): Partial<RowProgress> {
   const progress = state.progress[before.key] ?? {};
   if (!isCustomQuestion(before)) return progress;
-  if (after && isNewVote(before, after)) return { ...progress, lastSlide: '', voteId: undefined, isRevealed: false };
+  if (after && isNewVote(before, after))
+    return { ...progress, lastSlide: '', voteId: undefined, isRevealed: false };
   return { ...progress, voteId: voteIdOf(state, before.key) };
 }
 

@@ -4,7 +4,11 @@ import type { CustomVote } from '../protocol/contents.ts';
 
 /** Returns a list item's text, without its label and emphasis: `- **D: Tea**` has the text `Tea`. */
 const itemTextOf = (line: string): string | undefined =>
-  /^\s*(?:[-*+]|\d+\.) +(.*)/.exec(line)?.[1]?.replace(/\*\*|~~/g, '').replace(/^[A-F]: /, '').trim();
+  /^\s*(?:[-*+]|\d+\.) +(.*)/
+    .exec(line)?.[1]
+    ?.replace(/\*\*|~~/g, '')
+    .replace(/^[A-F]: /, '')
+    .trim();
 
 /** Appends each choice's votes to its list item. Only a question whose choices are all listed counts. */
 export function withRecalledVotes(markdown: string, questions: readonly CustomVote[]): string {

@@ -208,7 +208,12 @@ const Group = ({
   </div>
 );
 
-function Names({ instructor, state, people, isWaitingForHelp }: NamesProps & { readonly isWaitingForHelp?: true }): VNode {
+function Names({
+  instructor,
+  state,
+  people,
+  isWaitingForHelp,
+}: NamesProps & { readonly isWaitingForHelp?: true }): VNode {
   const selected = useSignal<number | undefined>(undefined);
   const submission = people.find(({ number }) => number === selected.value)?.submission;
   const card = state.plan.cards.find(({ cell }) => cell === submission?.cell);

@@ -31,7 +31,8 @@ export function groupParticipants(
   submissions: readonly Submission[],
 ): RoomGroups {
   const all = participants.map((participant) => {
-    const { activity = 'not-started', hasEdited } = people.find(({ number }) => number === participant.number) ?? {};
+    const { activity = 'not-started', hasEdited } =
+      people.find(({ number }) => number === participant.number) ?? {};
     const submission = submissions.findLast((each) => each.participant === participant.number);
     return {
       number: participant.number,

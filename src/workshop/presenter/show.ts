@@ -156,14 +156,15 @@ export class Slideshow {
     this.#changeInRow((before) => {
       const state = isLeavingAnswer ? withProgress(before, before.row, { isRevealed: true }) : before;
       return {
-      ...(row.key === state.row ? state : enterRow(state, row, Date.now())),
-      slide,
-      movedAt: Math.max(Date.now(), state.movedAt + 1),
-      deletedRow: row.key === DELETED_ROW_KEY ? state.deletedRow : undefined,
-      overlay: undefined,
-      isBlank: false,
-      firstNextAt: undefined,
-    };});
+        ...(row.key === state.row ? state : enterRow(state, row, Date.now())),
+        slide,
+        movedAt: Math.max(Date.now(), state.movedAt + 1),
+        deletedRow: row.key === DELETED_ROW_KEY ? state.deletedRow : undefined,
+        overlay: undefined,
+        isBlank: false,
+        firstNextAt: undefined,
+      };
+    });
   }
 
   /** Goes to the first slide of one of the book's agendas, and resets the clock. */

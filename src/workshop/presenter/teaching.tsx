@@ -98,7 +98,10 @@ export class TeachingSession {
       catalog: catalog.value,
       agendaTitle: agenda.title,
       title: row.title,
-      slide: slide.kind === 'markdown' ? { ...slide, markdown: withRecalledVotes(slide.markdown, questions) } : slide,
+      slide:
+        slide.kind === 'markdown'
+          ? { ...slide, markdown: withRecalledVotes(slide.markdown, questions) }
+          : slide,
       overlay: state.overlay,
       joinLine: state.joinLine,
       // Only a task's slide shows the time, so the others aren't drawn again every second.

@@ -52,9 +52,9 @@ export class CodeStore {
   /** Lists all submissions without their text, oldest first. */
   submissions(): Submission[] {
     const handled = this.#readHandledIds();
-    return this.#query<Submission>(`SELECT ${COLUMNS}, purpose FROM submissions ${WITH_NAMES} ORDER BY id`).map(
-      (each) => (handled.includes(each.id) ? { ...each, isHandled: true } : each),
-    );
+    return this.#query<Submission>(
+      `SELECT ${COLUMNS}, purpose FROM submissions ${WITH_NAMES} ORDER BY id`,
+    ).map((each) => (handled.includes(each.id) ? { ...each, isHandled: true } : each));
   }
 
   /** Marks a request for help as handled. The participant's next request has a new ID, so it's open again. */

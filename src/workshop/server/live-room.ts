@@ -97,7 +97,11 @@ export class LiveRoom {
    * drops.
    */
   markOnline(number: number, forMs = OFFLINE_MS): Presence {
-    const presence = this.#presences.get(number) ?? { offlineAt: 0, activities: new Map(), editedTasks: new Set() };
+    const presence = this.#presences.get(number) ?? {
+      offlineAt: 0,
+      activities: new Map(),
+      editedTasks: new Set(),
+    };
     presence.offlineAt = Math.max(presence.offlineAt, this.#elapsed() + forMs);
     this.#presences.set(number, presence);
     return presence;

@@ -1,6 +1,12 @@
 /** Looks up an agenda row's step, question or task, in the book's catalog and the instructor's mysteries. */
 
-import { type Catalog, type CatalogQuestion, type CatalogTask, CONTEST_TASK_ID, type TaskHint } from '../agenda/catalog.ts';
+import {
+  type Catalog,
+  type CatalogQuestion,
+  type CatalogTask,
+  CONTEST_TASK_ID,
+  type TaskHint,
+} from '../agenda/catalog.ts';
 import { isCustom, toCatalogQuestion } from '../agenda/questions.ts';
 import {
   type AskedQuestion,
@@ -69,7 +75,9 @@ export class RowLookup {
   }
 
   #findTask(id: string): CatalogTask | undefined {
-    return [...this.#catalog.tasks, ...this.#folder.all.map(({ task }) => task)].find((task) => task.id === id);
+    return [...this.#catalog.tasks, ...this.#folder.all.map(({ task }) => task)].find(
+      (task) => task.id === id,
+    );
   }
 
   #findTaskLink(id: string): RowLink | undefined {

@@ -53,7 +53,9 @@ function Status({ room, slide, question }: SlideProps & { readonly question: Cat
           {room.votes.reduce((sum, count) => sum + count, 0)} of {room.joined}
         </b>{' '}
         have voted
-        {room.isVoteClosed ? '. The vote is closed.' : slide.kind === 'question' && '. Vote on your own device.'}
+        {room.isVoteClosed
+          ? '. The vote is closed.'
+          : slide.kind === 'question' && '. Vote on your own device.'}
       </p>
     );
   if (slide.kind === 'question') return <p>Pick an answer, and keep it to yourself.</p>;

@@ -7,11 +7,11 @@ import {
   groupByVerdict,
 } from '../../../src/workshop/instructor/results.ts';
 import type { ClassPlan } from '../../../src/workshop/protocol/contents.ts';
-import { contents } from '../server/small-book.ts';
+import { contents, ownMystery } from '../server/small-book.ts';
 
 const plan: ClassPlan = {
   ...contents,
-  own: ['shop', 'later'].map((id) => ({ id, title: id, difficulty: 'easy' })),
+  own: ['shop', 'later'].map((id) => ownMystery(id)),
   choice: { hiddenSteps: [2], hiddenMysteries: ['later'] },
   customVotes: [
     { cell: 'questions/custom/a', title: 'Which?', choices: ['x', 'y'], right: 0, votes: { 1: 0 } },

@@ -2,8 +2,17 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, onTestFinished, test } from 'vitest';
-import { addPackAttribute, createZip, readPackFiles } from '../../../src/workshop/pack/pack-zip.ts';
+import { filesIn } from '../../../src/cli/site/book-files.ts';
+import {
+  addPackAttribute,
+  createZip,
+  PACK_FILE,
+  readPackFiles,
+  readZip,
+} from '../../../src/workshop/pack/pack-zip.ts';
+import { withTakeHomeZip } from '../../../src/workshop/pack/take-home.ts';
 import { createTempFolder, removeFolder } from '../../cli/running-service.ts';
+import { ownMystery } from '../server/small-book.ts';
 
 test('the participants’ zip contains the book and its server, but not class.sqlite', async () => {
   const folder = createTempFolder({ 'serve.mjs': 'server', 'class.sqlite': 'names' });
@@ -22,4 +31,15 @@ test('the participants’ zip contains the book and its server, but not class.sq
     ['one-pod/book/a/index.html', '<html lang="en" data-pack>é'],
     ['one-pod/serve.mjs', 'server'],
   ]);
+});
+
+test('the participants’ zip has the instructor’s mysteries, even if they’re added after a download', async () => {
+  const mysteries: ReturnType<typeof ownMystery>[] = [];
+  const readPack = async () => ({ 'serve.mjs': Buffer.from('server') });
+  const book = withTakeHomeZip(filesIn(import.meta.dirname), readPack, () => mysteries);
+  expect(Object.keys(readZip(await book.read(PACK_FILE)))).toEqual(['serve.mjs']);
+  mysteries.push(ownMystery('shop', 'title: Shop'));
+  expect(String(Buffer.from(readZip(await book.read(PACK_FILE))['mysteries/shop.yaml'] ?? []))).toBe(
+    'title: Shop',
+  );
 });

@@ -2,8 +2,12 @@
  * Tests `Practice`, which shows a participant their plugin's bill (node costs plus fines) on each of the
  * contest's three clusters. The runs are fake.
  */
+import { signal } from '@preact/signals';
 import { expect, test, vi } from 'vitest';
 import type { Comparison } from '#engine';
+import type { PageRun } from '../../../src/browser/state/run/run.ts';
+import type { Cell } from '../../../src/browser/widgets/cell/cell.ts';
+import { Extensions } from '../../../src/browser/widgets/cell/extensions.ts';
 import { fileIn, withFile } from '../../../src/runtime/card-text.ts';
 import {
   CONTEST_CELL,
@@ -14,6 +18,7 @@ import {
 } from '../../../src/workshop/participant/contest.ts';
 import { Practice } from '../../../src/workshop/participant/practice.ts';
 import { selectFilesToSend } from '../../../src/workshop/participant/sent-files.ts';
+import { computeEntryVerdict } from '../../../src/workshop/participant/verdict.ts';
 import { totalOf } from '../../../src/workshop/protocol/bill.ts';
 
 /**
@@ -95,6 +100,28 @@ test('a failed run shows an error instead of a bill, and the other clusters are 
   await practice.update(cardOf(1), fakeRun(cardOf(1)));
   expect(amounts()).toEqual([2, 'No.', 'It changes the days, so it can’t be ranked.']);
   expect(await practice.describeVerdict(cardOf(1))).toBe('It gets no bill on memory-runs-out.yaml.');
+});
+
+test.for([
+  { plugin: 'runs on every cluster', isEntered: true },
+  { plugin: 'fails on the card’s cluster', cardResult: { error: 'Oops.' }, isEntered: false },
+  { plugin: 'only fails on the last cluster', failsOn: others[1], isEntered: false },
+  { plugin: 'was edited after its last bills', billedText: cardOf(1), isEntered: false },
+])('a plugin that $plugin can replace a contest entry: $isEntered', async (example) => {
+  const text = cardOf(0);
+  const { billedText = text, cardResult = fakeRun(billedText), failsOn, isEntered } = example;
+  const { practice, run } = createPractice();
+  await practice.update(cardOf('p'));
+  run.mockImplementation(async (each) =>
+    fileIn(each, 'cluster.yaml') === failsOn ? { error: 'No.' } : fakeRun(each),
+  );
+  // Don't wait for the bills, as if the participant had pressed the button at once.
+  void practice.update(billedText, cardResult);
+  const cell = { runs: { running: signal(false) }, extensions: new Extensions() } as unknown as Cell;
+  const ownRun = signal({ status: 'done', cell: { code: text }, outputs: [] } as unknown as PageRun);
+  expect(await computeEntryVerdict(cell, text, ownRun, practice)).toEqual(
+    isEntered ? { task: '', verdict: 'It pays no fines.' } : undefined,
+  );
 });
 
 test('selectContestEntries includes a legacy step 14 submission, unless its author has one from the workbench', () => {

@@ -13,9 +13,9 @@ import type { Seat } from '../../../src/workshop/protocol/room.ts';
 import { ClassRequests } from '../../../src/workshop/server/class-requests.ts';
 import { ClassStore } from '../../../src/workshop/server/class-store.ts';
 import { smallCatalog } from '../agenda/small-catalog.ts';
-import { contents } from '../server/small-book.ts';
+import { contents, ownMystery } from '../server/small-book.ts';
 
-const shop = { id: 'shop', title: 'The shop', difficulty: 'easy', version: '1', text: '' } as const;
+const shop = ownMystery('shop');
 
 /** A class server with one participant, and one troubleshooting exercise (mystery) called `shop`. */
 export class FakeServer {
@@ -66,6 +66,7 @@ export class FakeServer {
     const request = { method, headers, socket: {}, iterator: () => [Buffer.from(String(body))] };
     const response = {
       on: () => undefined,
+      setHeader: () => undefined,
       writeHead: (code: number) => (status = code),
       write: (event: string) => this.seats.push(JSON.parse(event.slice('data:'.length))),
       end: (content: string) => (text = content),

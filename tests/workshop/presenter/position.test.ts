@@ -103,9 +103,9 @@ const voteOf = (show: Slideshow): string => (show.row.kind === 'question' ? name
 const nameOf = (moment: RoomMoment): string => `${moment.kind} ${'id' in moment ? moment.id : ''}`;
 
 /** Returns what a participant's device should show for this slideshow's current slide. */
-const expectedSeatOf = (show: Slideshow) => ({
+const expectedSeatOf = (show: Slideshow, revealedVotes: ReadonlySet<string>) => ({
   row: nameOf(momentOf(show)),
-  hasAnswer: show.slide.kind === 'answer',
+  hasAnswer: revealedVotes.has(`${show.state.browserId} ${show.row.minutes} ${voteOf(show)}`),
 });
 
 async function checkSequence(actions: readonly Action[]): Promise<void> {
@@ -121,8 +121,9 @@ async function checkSequence(actions: readonly Action[]): Promise<void> {
     );
   }
   const shownAnswers = new Set<string>();
+  const revealedVotes = new Set<string>();
   let leader = browsers[0];
-  let expectedSeat = expectedSeatOf(leader.show);
+  let expectedSeat = expectedSeatOf(leader.show, revealedVotes);
 
   for (const [step, action] of actions.entries()) {
     const browser = browsers[action.isSecondBrowser ? 1 : 0];
@@ -147,10 +148,11 @@ async function checkSequence(actions: readonly Action[]): Promise<void> {
       const answer = `${action.isSecondBrowser} ${row.minutes}`;
       if (action.kind === 'back') expect(shownAnswers).toContain(answer);
       shownAnswers.add(answer);
+      revealedVotes.add(`${browser.show.state.browserId} ${row.minutes} ${voteOf(browser.show)}`);
     }
 
     if (isMove && browser.key === server.key && browser.show.state.movedAt > movedAt) leader = browser;
-    if (leader.key === server.key) expectedSeat = expectedSeatOf(leader.show);
+    if (leader.key === server.key) expectedSeat = expectedSeatOf(leader.show, revealedVotes);
     // Check every new update, so that participants can't see a wrong row even briefly.
     for (const { moment, question } of server.seats.slice(Math.min(seatCount, server.seats.length - 1)))
       expect({ row: nameOf(moment), hasAnswer: question?.answer !== undefined }).toEqual(expectedSeat);

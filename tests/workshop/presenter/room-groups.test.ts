@@ -37,6 +37,7 @@ test('participants who asked for help come first, grouped by verdict, and the re
 test.for<[string, Partial<Submission>[], boolean]>([
   ['asks after entering the contest', [{ purpose: 'answer' }, { purpose: 'help' }], true],
   ['asked before solving the task', [{ purpose: 'help', isOutdated: true }], false],
+  ['was helped', [{ purpose: 'help', isHandled: true }], false],
   ['offers an answer', [{ purpose: 'answer' }], false],
 ])(
   'a participant who is done is only listed as needing help if their request isn’t outdated: %s',
@@ -49,3 +50,15 @@ test.for<[string, Partial<Submission>[], boolean]>([
     expect(askedForHelp.length > 0).toBe(needsHelp);
   },
 );
+
+test.for<[ParticipantActivity, string]>([
+  ['trying', 'The code has changed since they asked.'],
+  ['error', 'The code has changed since they asked, and it has an error.'],
+])('a request for help loses its old error after an edit: %s', ([activity, verdict]) => {
+  const { askedForHelp } = groupParticipants(
+    [{ number: 1, activity, hasEdited: true }],
+    [{ number: 1, name: 'Ada' } as Participant],
+    [{ participant: 1, verdict: 'Error: Oops.', purpose: 'help' } as Submission],
+  );
+  expect(askedForHelp).toMatchObject([{ verdict }]);
+});

@@ -12,6 +12,8 @@ let show: Slideshow;
 const wait = (minutes: number): void => void vi.setSystemTime(Date.now() + minutes * 60_000);
 const minutesLeft = (): number => secondsLeft(show.state, show.row, Date.now()) / 60;
 const forecast = () => forecastEnd(show.state, show.agenda, Date.now());
+/** Presses Next, and again if a task with time left asks for that. */
+const next = () => show.move(1) ?? (show.isWaitingForSecondNext(Date.now()) ? show.move(1) : undefined);
 const edit = (text: string): void => show.setAgendaText(show.file, text);
 
 beforeEach(() => {
@@ -28,7 +30,7 @@ afterEach(() => void vi.useRealTimers());
 
 test('Next visits every slide with the expected label, and Back returns to the first', () => {
   const seen = [];
-  for (let slide = show.move(1); slide; slide = show.move(1))
+  for (let slide = next(); slide; slide = next())
     seen.push([describeNextSlide(show.agenda, slide), Object.values(momentOf(show)).join(' ')]);
   expect(seen).toEqual([
     ['Why node-1?', 'step score'],
@@ -66,7 +68,7 @@ test('the contest’s answer can’t be shown until the finale has revealed the 
   show.goTo({ row: 4, part: 0 });
   for (const kind of ['ranking', 'last-call', 'ranking', 'podium', 'podium', 'podium']) {
     show.toggleOverlay('answer');
-    expect(show.move(1)?.kind).toBe(kind);
+    expect(next()?.kind).toBe(kind);
   }
   show.toggleOverlay('answer');
   expect(show.answerPage(1)).toEqual({ kind: 'answer', page: 1 });
@@ -95,6 +97,50 @@ test('Back only returns to a question’s answer if that answer was the last sli
   expect(show.move(-1)?.kind).toBe('answer');
 });
 
+describe('leaving a task', () => {
+  beforeEach(() => show.goTo({ row: 3, part: 0 }));
+
+  test('takes a second Next while it has time left', () => {
+    expect([show.move(1), show.slide.row]).toEqual([undefined, 3]);
+    expect(show.move(1)?.row).toBe(4);
+    expect(show.isWaitingForSecondNext(Date.now())).toBe(false);
+  });
+
+  test.each([
+    ['a minute has passed', () => wait(1)],
+    ['Back was pressed', () => show.move(-1)],
+  ])('takes two more presses if %s since the first', (_, interrupt) => {
+    show.move(1);
+    interrupt();
+    expect([show.move(1), show.slide.row]).toEqual([undefined, 3]);
+  });
+
+  test('takes one Next once its time is up', () => {
+    wait(10);
+    expect(show.move(1)?.row).toBe(4);
+  });
+
+  test('isn’t what the contest’s practice ranking does, so only the Next after that one asks', () => {
+    show.goTo({ row: 4, part: 0 });
+    expect([show.move(1)?.kind, show.move(1), show.move(1)?.kind]).toEqual([
+      'ranking',
+      undefined,
+      'last-call',
+    ]);
+  });
+});
+
+test('a quiz’s vote stays closed once its answer has been shown, until the instructor starts over', () => {
+  show.goTo({ row: 2, part: 1 });
+  show.move(-1);
+  expect(momentOf(show)).toMatchObject({ isOpen: true });
+  for (const by of [1, 1, -1, -1] as const) show.move(by);
+  expect([show.slide.kind, momentOf(show)]).toMatchObject(['question', { isOpen: false }]);
+  show.start('short');
+  show.goTo({ row: 2, part: 0 });
+  expect(momentOf(show)).toMatchObject({ isOpen: true });
+});
+
 test('Next unblanks a blank screen instead of changing the slide', () => {
   show.toggleBlank();
   expect([show.move(1), show.state.isBlank]).toEqual([undefined, false]);
@@ -121,7 +167,7 @@ test('a task keeps its time and its hints when you leave it and come back', () =
   wait(4);
   show.addMinutes();
   for (let press = 0; press < 3; press++) show.revealHint();
-  show.move(1);
+  next();
   wait(1);
   expect([minutesLeft(), show.hintsShown]).toEqual([9, 0]);
   show.move(-1);
@@ -239,8 +285,10 @@ describe('a custom question', () => {
     ],
   ])('starts a new vote when %s', (_, row) => {
     const id = voteIdOf(show.state, show.row.key);
+    for (const by of [-1, 1] as const) show.move(by);
     edit(withRows(quiz, pause, row));
     expect(show.slide).toMatchObject({ kind: 'question', row: 3 });
     expect(voteIdOf(show.state, show.row.key)).not.toBe(id);
+    expect(momentOf(show)).toMatchObject({ isOpen: true });
   });
 });

@@ -86,12 +86,18 @@ describe('the current agenda row', () => {
     expect(await next()).not.toHaveProperty('hints');
   });
 
-  test('can be one of the instructor’s mysteries', async () => {
+  test('can be one of the instructor’s mysteries, with its story, hints and answer', async () => {
     const folder = newFolder({ 'mysteries/shop.yaml': readExampleMystery('docs/mysteries.md') });
-    const { enter, follow, move } = await startRoom(folder);
-    await move({ kind: 'task', id: 'mysteries/shop' });
-    const next = await follow(await enter('Ada'));
-    expect((await next())?.link).toMatchObject({ path: 'mysteries/play/#shop/1', key: 'mysteries/shop' });
+    const { enter, follow, move, get } = await startRoom(folder);
+    await move({ kind: 'task', id: 'mysteries/shop', hintsShown: 1 });
+    const seat = await (await follow(await enter('Ada')))();
+    expect(seat?.link).toMatchObject({ path: 'mysteries/play/#shop/1', key: 'mysteries/shop' });
+    const [{ task }] = (await get('plan')).own;
+    expect(task).toMatchObject({
+      text: expect.stringContaining('its Service refuses'),
+      answer: [{ code: expect.stringContaining('kubectl') }],
+    });
+    expect(seat?.hints).toEqual([task.hints[0]]);
   });
 
   test('makes a hidden mystery (debugging exercise) available, and keeps it available if anyone has joined', async () => {
@@ -273,13 +279,13 @@ describe('a vote', () => {
     }
     await move(robot);
     expect(await exportLines()).toEqual([
-      'yes,Tea or coffee?,question,Tea',
-      'solved,yes,Tea or coffee?,question,Coffee',
+      'no,Tea or coffee?,question,Tea,yes',
+      'solved,no,Tea or coffee?,question,Coffee,yes',
     ]);
     await setAnswer(0);
     expect(await exportLines()).toEqual([
-      'solved,no,Tea or coffee?,question,Tea',
-      'yes,Tea or coffee?,question,Coffee',
+      'solved,no,Tea or coffee?,question,Tea,no',
+      'no,Tea or coffee?,question,Coffee,yes',
     ]);
     await move({ ...customVote, custom: { ...custom, title: 'Which?' } });
     expect(await exportLines()).toEqual(['no,Which?,poll,Tea', 'no,Which?,poll,Coffee']);

@@ -18,6 +18,17 @@ async function classWithAda() {
   return { ...started, ada, submit };
 }
 
+test('only the instructor can mark a request for help as handled, and the next request is open again', async () => {
+  const { ada, ask, get, key } = await classWithAda();
+  const askForHelp = () => ask('POST', 'submissions', ada, { cell, text: 'code', purpose: 'help' });
+  await askForHelp();
+  expect((await ask('PUT', 'handled/1', ada, {})).status).toBe(401);
+  await ask('PUT', 'handled/1', key, {});
+  expect(await get('submissions')).toMatchObject([{ isHandled: true }]);
+  await askForHelp();
+  expect((await get('submissions'))[0]).not.toHaveProperty('isHandled');
+});
+
 test('a submission arrives unchanged, and a newer one replaces it under a new ID', async () => {
   const { submit, get, ask } = await classWithAda();
   const text = '\uFEFF</script>\0 é 😀\r\n//# file=cluster.yaml\n';

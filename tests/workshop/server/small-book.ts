@@ -1,6 +1,9 @@
 /** A minimal book for the class server's tests, with two steps and a few tasks of each kind. */
+
 import { readFileSync } from 'node:fs';
+import { toMysteryTask } from '../../../src/workshop/agenda/mystery-task.ts';
 import type { ClassContents } from '../../../src/workshop/protocol/contents.ts';
+import type { InstructorMystery } from '../../../src/workshop/server/mystery-folder.ts';
 import type { RowCatalog } from '../../../src/workshop/server/row-lookup.ts';
 
 export const contents: ClassContents = {
@@ -92,3 +95,12 @@ export function readExampleMystery(guide: string): string {
     [...text.matchAll(/^( *)```yaml\r?\n(.*?)^ *```/gms)].find(([all]) => all.includes('story:')) ?? [];
   return block.replace(new RegExp(`^${indentation}`, 'gm'), '');
 }
+
+export const ownMystery = (id: string, text = ''): InstructorMystery => ({
+  id,
+  title: id,
+  difficulty: 'easy',
+  version: text,
+  text,
+  task: toMysteryTask(id, { title: id, story: 'It’s down.', hints: [], causes: [] }),
+});
