@@ -129,7 +129,7 @@ test('Page Down on the presenter’s page moves a class through the whole defaul
     await expect(column()).toContainText('1 asked for help');
     expect(await findAxeViolations(presenter)).toEqual([]);
     await expect(slide()).not.toContainText(/Ada|Walk around|initContainers/);
-    await rewrite(card, (text) => text.replace('spec.nothing.here = 1;', 'metadata.labels = {};'));
+    await rewrite(card, (text) => text.replace(/metadata.labels = .*/, 'metadata.labels = {};'));
     await expect(column()).toContainText('The code has changed since they asked.');
     await column().getByRole('button', { name: 'Mark as handled: Ada' }).click();
     await expect(column()).not.toContainText('asked for help');

@@ -5,6 +5,7 @@ import { useState } from 'preact/hooks';
 import type { PageRun } from '../../browser/state/run/run.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { shareCard } from '../../browser/widgets/cell/share-card.ts';
+import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
 import { readErrorMessage, sendClassRequest } from '../client/class-api.ts';
 import { loadInstructorKey } from '../client/instructor-key.ts';
 import { pageLesson } from '../client/lesson.ts';
@@ -31,8 +32,7 @@ type Send = (
   asksAgain: boolean,
 ) => Promise<string | undefined>;
 
-/** Submits `text`, which is the part of the card's `fullText` that goes to the instructor. */
-type Submit = (fullText: string, text: string) => Promise<Response | 'refused' | undefined>;
+type Post = (verdict: TaskVerdict) => Promise<Response | undefined>;
 
 const ENTRY_REFUSED =
   'Not entered. Get this version to run on all three clusters first. Any earlier entry still counts.';
@@ -49,32 +49,26 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
   const [enteredText, setEnteredText] = useState<string>();
   const hasEditedEntry = enteredText !== undefined && enteredText !== cell.text.value;
 
-  const sendCode =
-    (purpose: SubmissionPurpose): Submit =>
-    (fullText, text) => {
-      const pendingVerdict = computeVerdict(cell, fullText, ownRun, practice);
-      latestVerdicts.set(cell, pendingVerdict);
-      noteSentText(cell, fullText);
-      return sendWithVerdict(
-        pendingVerdict,
-        (verdict) => membership.submit(key, text, { ...verdict, purpose }),
-        // Don't resend code that has changed since.
-        (first) =>
-          first?.ok === true && latestVerdicts.get(cell) === pendingVerdict && cell.text.peek() === fullText,
-      );
-    };
-  const enterContest: Submit = async (fullText, text) => {
+  const sendCode = (text: string, post: Post): Promise<Response | undefined> => {
+    const pendingVerdict = computeVerdict(cell, text, ownRun, practice);
+    latestVerdicts.set(cell, pendingVerdict);
+    noteSentText(cell, text);
+    // Don't resend code that has changed since.
+    const canResend = (): boolean => latestVerdicts.get(cell) === pendingVerdict && cell.text.peek() === text;
+    return sendWithVerdict(pendingVerdict, post, (first) => first?.ok === true && canResend());
+  };
+  const enterContest = async (text: string, post: Post): Promise<Response | 'refused' | undefined> => {
     latestVerdicts.delete(cell);
     // Turn on the reminder now, because an edit during the check cancels this entry.
     setEnteredText((entered) => entered ?? '');
-    const verdict = practice && (await computeEntryVerdict(cell, fullText, ownRun, practice));
+    const verdict = practice && (await computeEntryVerdict(cell, text, ownRun, practice));
     if (!verdict) return 'refused';
-    const response = await membership.submit(key, text, { ...verdict, purpose: 'answer' });
-    if (response?.ok) setEnteredText(fullText);
+    const response = await post(verdict);
+    if (response?.ok) setEnteredText(text);
     return response;
   };
   const createSender =
-    (submit: Submit, confirmation: string): Send =>
+    (purpose: SubmissionPurpose, confirmation: string): Send =>
     async (fullText, onSending) => {
       if (!membership.member.peek()) {
         membership.hasDeclined.value = false;
@@ -86,23 +80,26 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
         checkTextSize('submissions', text) ??
         shareCard({ way: 'submission', source: cell.source, text }, async (cleared) => {
           onSending([]);
-          const response = await submit(fullText, cleared);
+          const deliver = practice && purpose === 'answer' ? enterContest : sendCode;
+          const response = await deliver(fullText, (verdict) =>
+            membership.submit(key, cleared, { ...verdict, purpose }),
+          );
           return response === 'refused' ? ENTRY_REFUSED : describeOutcome(response, confirmation + except);
         })
       );
     };
   const help = {
     label: 'Ask for help',
-    send: createSender(sendCode('help'), 'Sent. Your instructor sees that you need help.'),
+    send: createSender('help', 'Sent. Your instructor sees that you need help.'),
   };
   const answer = practice
     ? {
         label: 'Enter the contest',
-        send: createSender(enterContest, 'Entered. If you improve it, enter again.'),
+        send: createSender('answer', 'Entered. If you improve it, enter again.'),
       }
     : {
         label: 'Offer my answer',
-        send: createSender(sendCode('answer'), 'Sent. Your instructor may show it to the room.'),
+        send: createSender('answer', 'Sent. Your instructor may show it to the room.'),
       };
   return (
     <>
