@@ -59,3 +59,9 @@ test('taking the link down removes the route, while kubectl still says Running',
   expect(text).not.toContain('route:');
   expect(text).toContain('kubectl: 1/1 Running');
 });
+
+test('a Redis process is called redis, although kubectl run names its container nginx', async () => {
+  const { caption, text } = (await play(closeUp, { image: 'docker.io/library/redis:8' })).at('Start');
+  expect(caption).toBe('Only later do pause and redis start.');
+  expect(text).toContain('redis pause Pod’s network');
+});

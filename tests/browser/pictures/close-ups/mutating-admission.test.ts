@@ -184,3 +184,7 @@ test('the caption mentions a removed drop list, even if the hook also adds a cap
   const { at } = draw(closeUp, await runWith(`{ admission: { mutating: [${hooks}] } }`));
   expect(at('b.io').caption).toBe('b.io stopped dropping all capabilities, and added the capability KILL.');
 });
+
+test('the first stop marks each gap in the Pod’s lines with an ellipsis', async () => {
+  expect((await play(closeUp)).at('Sent').text).toMatch(/metadata: name: nginx … spec: .* resources: \{\} …/);
+});

@@ -49,7 +49,8 @@ export const closeUp: CloseUp<Facts> = {
         isWithoutContainer(facts) &&
         (facts.hasPause || (!!facts.packet && facts.packet.outcome !== 'lost')),
       finding: 'The address doesn’t need a container.',
-      hint: ({ packet }) => (packet?.outcome === 'lost' ? 'It’s cut off, but nginx still runs.' : undefined),
+      hint: ({ packet }) =>
+        packet?.outcome === 'lost' ? 'It’s cut off, but the container still runs.' : undefined,
     },
     {
       text: 'Get an answer from the Pod’s address while its container isn’t running.',
@@ -58,7 +59,9 @@ export const closeUp: CloseUp<Facts> = {
       hint({ packet }) {
         if (packet?.outcome === 'lost') return 'With the link down, nothing gets there.';
         if (packet?.outcome === 'refused') return 'It got there, but curl needs a server.';
-        return packet && packet.port === undefined ? 'nginx is running. Did the answer need it?' : undefined;
+        return packet && packet.port === undefined
+          ? 'The container is running. Did the answer need it?'
+          : undefined;
       },
     },
   ],

@@ -22,7 +22,7 @@ import {
 import { EDGE, Label, OmittedContainers } from '../node/labels.tsx';
 import { Seat } from '../node/seat.tsx';
 import { NodeStage, Runtime, Trays, VethPair } from '../node/stage.tsx';
-import type { Facts } from './facts.ts';
+import { type Facts, processNameOf } from './facts.ts';
 import { Plugin } from './plugin.tsx';
 import { Trip } from './trip.tsx';
 
@@ -89,7 +89,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
           key={name}
           spot={toScreen(camera, seatAt(index, 1))}
           radius={27 * camera.zoom}
-          name={name}
+          name={processNameOf(facts, name)}
           note={started <= 0.45 ? 'not yet' : running.includes(name) ? undefined : 'absent'}
           started={running.includes(name) ? between(started, 0.45, 1) : 0}
         />

@@ -15,9 +15,10 @@ import {
 } from '../../../../../explain/questions/containers.ts';
 import { truncateAtDeletion } from '../../../../../explain/questions/deletion.ts';
 import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
-import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
+import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
+import { shortImageName } from '../node/image-name.ts';
 
 export interface Packet {
   /** The destination port. Undefined for a ping. */
@@ -48,9 +49,18 @@ export interface Facts {
   readonly running: readonly string[];
   /** The first of the running containers. */
   readonly container?: string | undefined;
+  /**
+   * The container that has the Pod's name, and its image's short name. `kubectl run nginx --image redis` calls
+   * a Redis container nginx, so the picture uses the image's name instead.
+   */
+  readonly namesake?: { readonly name: string; readonly image: string } | undefined;
   /** What kubectl shows at the end, such as `1/1 Running`. */
   readonly status: string;
 }
+
+/** Returns the label of a container's process. */
+export const processNameOf = ({ namesake }: Facts, container: string): string =>
+  container === namesake?.name ? namesake.image : container;
 
 function missingFor(
   { data: { link, interfaces } }: TraceEvent<'packet.sent'>,
@@ -97,6 +107,9 @@ export function read(whole: Run, pod: string): Facts | undefined {
   const running = created.filter(({ data }) => isRunning(data.id)).map(({ data }) => data.container);
   const stored = writesOf(run, pod).findLast(({ id }) => !sent || id < sent.id);
   const columns = stored && columnsOf(stored.data.value as Pod, stored.at);
+  const namesake = (stored?.data.value as Pod | undefined)?.spec?.containers.find(
+    ({ name }) => name === nameOf(pod),
+  );
   return {
     backdrop: readBackdrop(run, pod),
     node,
@@ -114,5 +127,6 @@ export function read(whole: Run, pod: string): Facts | undefined {
     hasPause: ofKind(call.events, 'container.state').some(({ data }) => isRunning(data.id)),
     running,
     container: running[0],
+    namesake: namesake && { name: namesake.name, image: shortImageName(namesake.image ?? namesake.name) },
   };
 }

@@ -4,9 +4,11 @@
  */
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import type { Facts, Packet } from './facts.ts';
+import { type Facts, type Packet, processNameOf } from './facts.ts';
 
-export function stops({ cable, failure, packet, hasPause, container, running, isDeleted }: Facts): Stop[] {
+export function stops(facts: Facts): Stop[] {
+  const { cable, failure, packet, hasPause, running, isDeleted } = facts;
+  const container = facts.container && processNameOf(facts, facts.container);
   const empty: Stop = { name: 'Empty', caption: 'The Pod’s new network is empty, and cut off.' };
   const plugin: Stop = {
     name: 'Plugin',

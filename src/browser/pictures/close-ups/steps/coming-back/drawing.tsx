@@ -37,6 +37,8 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
   ];
   const read = Math.max(progress('Count'), progress('Read'));
   const roof: Spot = [width / 2, 266];
+  /** Where a name waits, right above the queue's box. */
+  const queued: Spot = [roof[0] + 96, 264];
   // If there are too many objects to draw, prefer those involved in this reconcile.
   const rankOf = ({ change, write, earlier }: TurnObject): number => (change || write ? 2 : earlier ? 0 : 1);
   const best = items.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(-ITEMS_MAX);
@@ -123,25 +125,26 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
         .map(({ spot }, index) => (
           <Traveler
             key={index}
-            way={[spot, ...pipe.slice(0, -6), [roof[0] + 44, 232]]}
+            way={[spot, ...pipe.slice(0, -6), queued]}
             share={staggered(watched, index, 1)}
             scale={0.8}
           >
             <Document bars={oldBars} isCopy />
           </Traveler>
         ))}
+      <At spot={[roof[0] + 64, 290]}>
+        <Box tone={tone} width={60} height={26} radius={6} fill="var(--card)" stroke="var(--solid)" />
+        <Text tone={tone} isBold>
+          queue
+        </Text>
+      </At>
       <At
-        spot={pointOnArc([roof[0] + 44, 232], roof, eased(read, 0, 0.3) - eased(progress('Retry'), 0, 1))}
+        spot={pointOnArc(queued, roof, eased(read, 0, 0.3) - eased(progress('Retry'), 0, 1))}
         opacity={eased(watched, 0.75, 1) - eased(read, 0.2, 0.35) + eased(progress('Retry'), 0, 0.3)}
       >
         <Tag tone={tone} width={140}>
           {subject.name}
         </Tag>
-        {read === 0 && (
-          <Text y={-24} tone={tone}>
-            queue
-          </Text>
-        )}
       </At>
       {writes.map(({ item, spot }, index) => (
         <g key={index}>

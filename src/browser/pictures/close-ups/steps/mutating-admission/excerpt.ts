@@ -5,7 +5,7 @@ export interface ExcerptLine {
   readonly line: TrackedLine;
   /** Whether the stop is about this line. Other rows are parents that give context. */
   readonly isFocus: boolean;
-  /** Whether the line after this one is left out. */
+  /** Whether to mark that the next line is left out. After a focus line, only a changed line counts. */
   readonly skips: boolean;
 }
 
@@ -82,9 +82,10 @@ export function selectExcerpt(
   const isFocus = (line: TrackedLine): boolean =>
     wanted.includes(line) ||
     (changed.length === 0 && line.added > 0 && wanted.some(({ added }) => added === line.added));
-  return lines.flatMap((line, at) =>
-    shown?.has(at)
-      ? { line, isFocus: isFocus(line), skips: at + 1 < lines.length && !shown.has(at + 1) }
-      : [],
-  );
+  return lines.flatMap((line, at) => {
+    if (!shown?.has(at)) return [];
+    const next = lines[at + 1];
+    const skips = next !== undefined && !shown.has(at + 1) && (!isFocus(line) || changed.includes(next));
+    return { line, isFocus: isFocus(line), skips };
+  });
 }

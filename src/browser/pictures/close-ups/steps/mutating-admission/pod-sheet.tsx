@@ -101,7 +101,7 @@ function ExcerptRow({ row, label, width, written, isDeleted }: RowProps): Compon
         </At>
       )}
       <Text x={4} anchor="start" tone={row.isFocus ? tone : undefined} width={textWidth} isCode>
-        {row.skips && !row.isFocus ? `${row.line.text} …` : row.line.text}
+        {row.skips ? `${row.line.text} …` : row.line.text}
       </Text>
       {label && (
         <Text x={width - 4} anchor="end" tone={tone} isBold>
