@@ -55,6 +55,9 @@ claims:
   user-namespace:
     - { source: pkg/kubelet/userns/userns_manager.go, function: UsernsManager.GetOrCreateUserNamespaceMappings }
   oom-killed:
+    - { cell: steps/runc.ts, whatIf: Run out of memory, holds: OOMKilled }
+    - { claim: runc/oom }
+  limit-in-cgroup:
     - { source: pkg/kubelet/kuberuntime/kuberuntime_container_linux.go, function: kubeGenericRuntimeManager.calculateLinuxResources }
   no-filter:
     - { ledger: c36 }
@@ -69,6 +72,7 @@ waived:
     - The second one looks up
     - This is where PID 1 waits
     - Your Pod's command has a typo
+    - Set a limit of 64 MiB
   said again:
     - Now comes the kubelet's
   comparison:

@@ -20,7 +20,7 @@ rows:
   - { task: contest, minutes: 12 }
   - { show: sync-pod, minutes: 4 }
   - { show: image-pull, minutes: 5, optional: true }
-  - { show: runc, minutes: 5 }
+  - { show: runc, whatIfs: [mistype-the-name], minutes: 5 }
   - say: Which of our guesses were wrong?
     title: Back to the guesses
     minutes: 6

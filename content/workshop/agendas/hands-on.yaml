@@ -197,6 +197,7 @@ rows:
 
   - show: runc
     stops: [cgroup, namespaces, files, privileges]
+    whatIfs: [mistype-the-name]
     minutes: 4
     optional: true
     slideNotes:

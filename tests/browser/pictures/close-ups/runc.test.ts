@@ -61,3 +61,13 @@ test('if nginx crashes on startup, the output shows the Error status and its cau
   );
   expect(shown.join('\n')).toMatch(/0\/1 +Error.*Permission denied/s);
 });
+
+test('a container that outgrows its memory limit is drawn as OOMKilled, but another exit with 137 isn’t', async () => {
+  const { at, text, caption } = await play(closeUp, { memory: '64Mi', command: ['tail', '/dev/zero'] });
+  expect(caption).toBe('tail starts, and needs more than 64 MiB. Linux kills it.');
+  expect(text).toMatch(/tail killed .* OOMKilled/);
+  expect(at('Wait').text).not.toContain('OOMKilled');
+  const exited = await play(closeUp, { memory: '64Mi', command: ['sh', '-c', 'exit 137'] });
+  expect(exited.text).toContain('exit 137');
+  expect(exited.text).not.toContain('OOMKilled');
+});

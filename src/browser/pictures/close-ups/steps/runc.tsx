@@ -19,6 +19,11 @@ const commands: readonly ControlOption[] = [
   [['ngnix'], 'ngnix'],
   [['nginx', '-v'], 'nginx -v'],
   [['sh', '-c', 'ngnix'], 'sh -c ngnix'],
+  [['tail', '/dev/zero'], 'tail /dev/zero'],
+];
+const memoryLimits: readonly ControlOption[] = [
+  ['', 'none'],
+  ['64Mi', '64Mi'],
 ];
 
 /** The most characters of a log line that the card quotes. The program's output has the whole line. */
@@ -35,8 +40,8 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   findStopEvents,
-  showsFailure: ({ failure, exitCode }, failed) =>
-    failure !== undefined || (exitCode !== undefined && isPlainExit(failed)),
+  showsFailure: ({ failure, exitCode, isOutOfMemory }, failed) =>
+    failure !== undefined || isOutOfMemory || (exitCode !== undefined && isPlainExit(failed)),
   reason(facts) {
     const { exitCode, lastLogLine, failure } = facts;
     if (exitCode && lastLogLine)
@@ -54,6 +59,7 @@ export const closeUp: CloseUp<Facts> = {
     <>
       <Choice setting="image" label="image" options={images} />
       <Choice setting="command" label="command" options={commands} />
+      <Choice setting="memory" label="memory limit" options={memoryLimits} />
     </>
   ),
   Drawing,

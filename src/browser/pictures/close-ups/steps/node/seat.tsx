@@ -4,6 +4,7 @@ import type { Tone } from '../../../shapes/tone.ts';
 import { Ball } from '../../kit/linux.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text, truncateToWidth } from '../../kit/text.tsx';
+import { type NodeCamera, PAUSE_SEAT, seatAt, toScreen } from './floor-plan.ts';
 import { ballOutline, easeDrop } from './scenery.tsx';
 import { Outline } from './stage.tsx';
 
@@ -45,3 +46,15 @@ export const Seat = memo<SeatProps>(
     );
   },
 );
+
+const PAUSE_RADIUS = 22;
+
+/** Draws the sandbox's pause process with its name. It isn't zoomed, so that the name stays readable. */
+export const PauseBall = memo<{ camera: NodeCamera; trays: number }>(({ camera, trays }) => {
+  const [x, y] = toScreen(camera, seatAt(PAUSE_SEAT, trays));
+  return (
+    <At spot={[Math.max(x + 7, PAUSE_RADIUS + 2), y + 16]}>
+      <Ball tone="quiet" radius={PAUSE_RADIUS} name="pause" />
+    </At>
+  );
+});

@@ -8,7 +8,6 @@ import { Layers } from '../../../shapes/layer.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { Cord, RuntimeBox, VolumeDrum } from '../../../shapes/node-parts.tsx';
 import { type Footprint, rimOf, silhouetteOf } from '../../../shapes/outline.ts';
-import { Process } from '../../../shapes/process.tsx';
 import { facing, pathThrough, shifted } from '../../../shapes/projection.ts';
 import { TrayHalf } from '../../../shapes/tray.tsx';
 import { Watcher } from '../../../shapes/watcher.tsx';
@@ -22,8 +21,6 @@ import {
   IMAGE_SIDE,
   KUBELET,
   type NodeCamera,
-  PAUSE_SEAT,
-  seatAt,
   squareAround,
   trayAt,
   volumeAt,
@@ -181,7 +178,7 @@ export const VethPair = memo<{ laid: number; unplugged?: number }>(({ laid, unpl
   );
 });
 
-/** Draws the Pod's finished sandbox with its pause process, or only its outline if it has stopped. */
+/** Draws the Pod's finished sandbox, or only its outline if it has stopped. */
 export const BuiltSandbox = memo<{ backdrop: Backdrop; isStopped?: boolean }>(
   ({ backdrop: { trays }, isStopped }) =>
     isStopped ? (
@@ -189,9 +186,6 @@ export const BuiltSandbox = memo<{ backdrop: Backdrop; isStopped?: boolean }>(
     ) : (
       <Pale>
         <Trays grown={Array(trays).fill(1)} />
-        <g transform={facing(seatAt(PAUSE_SEAT, trays))}>
-          <Process tone="quiet" radius={15} mark="asleep" />
-        </g>
       </Pale>
     ),
 );

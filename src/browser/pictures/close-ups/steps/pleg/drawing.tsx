@@ -24,7 +24,7 @@ import {
   toScreen,
 } from '../node/floor-plan.ts';
 import { CallArrow, EDGE, Label, LeaderLine, OmittedContainers, Plate } from '../node/labels.tsx';
-import { Seat } from '../node/seat.tsx';
+import { PauseBall, Seat } from '../node/seat.tsx';
 import { BuiltSandbox, Kubelet, NodeStage, Runtime } from '../node/stage.tsx';
 import { beatsOfKind, type PlayedBeat, playedAt } from '../pod-status/beats.ts';
 import { FAILURE_THRESHOLD, type Facts, isSuccess } from './facts.ts';
@@ -72,6 +72,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         <Kubelet isStopped={outage && outage.component !== 'containerd'} />
         <BuiltSandbox backdrop={backdrop} isStopped={!hasSandbox} />
       </NodeStage>
+      {hasSandbox && <PauseBall camera={camera} trays={backdrop.trays} />}
       <Label at={toScreen(camera, KUBELET, width === WIDE ? 26 : 36, 46)} title="kubelet" tone="kubelet" />
       <Label at={toScreen(camera, GEAR, 6, 57)} title="containerd" />
       <Fade to={time > 0 ? 1 : 0}>

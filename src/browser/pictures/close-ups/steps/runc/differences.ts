@@ -5,11 +5,14 @@ import type { Facts } from './facts.ts';
 export const ALL_CAPABILITIES = 41;
 const USUAL_CAPABILITIES = 14;
 
+export const formatMemoryLimit = ({ memoryLimitBytes }: Facts): string | undefined =>
+  memoryLimitBytes ? `${Math.round(memoryLimitBytes / 2 ** 20)} MiB` : undefined;
+
 /** Formats the container's CPU and memory limits, such as `['0.5 CPUs', '64 MiB']`. */
-export const formatLimits = ({ cpuLimit, memoryLimitBytes }: Facts): string[] => [
-  ...(cpuLimit ? [formatCount(cpuLimit, 'CPU')] : []),
-  ...(memoryLimitBytes ? [`${Math.round(memoryLimitBytes / 2 ** 20)} MiB`] : []),
-];
+export const formatLimits = (facts: Facts): string[] =>
+  [facts.cpuLimit ? formatCount(facts.cpuLimit, 'CPU') : undefined, formatMemoryLimit(facts)].filter(
+    (limit) => limit !== undefined,
+  );
 
 export const keepsAllPrivileges = ({ uid, capabilities }: Facts): boolean =>
   uid === 0 && capabilities >= ALL_CAPABILITIES;

@@ -28,6 +28,7 @@ import {
   toScreen,
 } from '../node/floor-plan.ts';
 import { EDGE, Label, OmittedContainers, Plate } from '../node/labels.tsx';
+import { PauseBall } from '../node/seat.tsx';
 import { BuiltSandbox, blockOutline, NodeStage, Outline } from '../node/stage.tsx';
 import { Changes } from './changes.tsx';
 import { ALL_CAPABILITIES, formatLimits } from './differences.ts';
@@ -71,10 +72,11 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
   const listing = facts.folders.length > 0 ? clamp(3 * searching) : 0;
   const hasBecome = starts > 0.6;
   const hasEnded = hasBecome && exitCode !== undefined;
+  const isFull = hasEnded && facts.isOutOfMemory;
   const tone: Tone =
     failed > 0 || (hasEnded && (exitCode || facts.isKilled)) ? 'bad' : hasBecome ? 'good' : 'runtime';
   const noteOf = (): string | undefined => {
-    if (hasEnded) return facts.isKilled ? 'killed' : `exit ${exitCode}`;
+    if (hasEnded) return facts.isKilled || isFull ? 'killed' : `exit ${exitCode}`;
     if (error > 0) return 'ended';
     if (waits > 0.5 && !hasBecome) return 'waiting';
     return unshared > 0.5 && created.includes('pid') ? 'PID 1' : undefined;
@@ -104,9 +106,10 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
           />
         </Fade>
         <At spot={project(foot)}>
-          <CgroupGlass grown={built('cgroup')} hasLid={formatLimits(facts).length > 0} />
+          <CgroupGlass grown={built('cgroup')} hasLid={formatLimits(facts).length > 0} isFull={isFull} />
         </At>
       </NodeStage>
+      <PauseBall camera={camera} trays={backdrop.trays} />
       <At spot={toScreen(camera, foot, 0, 4)} scale={1 + 0.12 * pulse(eased(starts, 0.1, 0.9))}>
         <Part name="process">
           <Ball
@@ -197,6 +200,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
           isMain
         />
       )}
+      {isFull && <Label at={corner} anchor="end" title="OOMKilled" note="out of memory" tone="bad" isMain />}
       <OmittedContainers at={[width - EDGE, 24]} anchor="end" backdrop={backdrop} drawn={[facts.container]} />
       {failure && (
         <At spot={[width / 2, height - EDGE]} opacity={error}>
@@ -209,16 +213,19 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
   );
 }
 
-/** Draws the cgroup as a glass that stands on the origin. It has a lid if the container has a limit. */
-const CgroupGlass = memo<{ grown: number; hasLid: boolean }>(({ grown, hasLid }) => {
+/**
+ * Draws the cgroup as a glass that stands on the origin. It has a lid if the container has a limit, and turns
+ * red when its memory is full.
+ */
+const CgroupGlass = memo<{ grown: number; hasLid: boolean; isFull: boolean }>(({ grown, hasLid, isFull }) => {
   const footprint = squareAround([0, 0, 0], 2 * GLASS_RADIUS, GLASS_RADIUS);
   const height = 2.3 * GLASS_RADIUS * ease(grown);
   return (
-    <g data-tone="runtime">
+    <g data-tone={isFull ? 'bad' : 'runtime'}>
       {grown > 0 && (
         <path
           d={silhouetteOf(footprint, height)}
-          fill="var(--card)"
+          fill={isFull ? 'var(--mid)' : 'var(--card)'}
           fill-opacity=".75"
           stroke="var(--solid)"
         />

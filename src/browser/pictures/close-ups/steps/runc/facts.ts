@@ -60,6 +60,8 @@ export interface Facts {
   readonly exitCode?: number | undefined;
   /** Whether the kubelet has signaled the container to stop. */
   readonly isKilled: boolean;
+  /** Whether the kubelet has reported the container as `OOMKilled`. */
+  readonly isOutOfMemory: boolean;
   /** The last line of the container's log, if the run includes a `kubectl logs` for it. */
   readonly lastLogLine?: string | undefined;
 }
@@ -102,8 +104,8 @@ export function read(
   const stage = answer.data.exitCode === 0 ? undefined : stages.find((each) => !done.includes(each));
   const { process, linux, annotations } = spec;
   const { quota = 0, period } = linux.resources.cpu;
-  const { hostPID, hostNetwork, shareProcessNamespace } =
-    (writesOf(run, pod).at(-1)?.data.value as Pod | undefined)?.spec ?? {};
+  const stored = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
+  const { hostPID, hostNetwork, shareProcessNamespace } = stored?.spec ?? {};
   const [program = ''] = process.args;
   const path = process.env.findLast((line) => line.startsWith('PATH='))?.slice('PATH='.length);
   const folders = path && !program.includes('/') ? path.split(':') : [];
@@ -132,8 +134,17 @@ export function read(
     failure: stage && { stage, message: readRuncError(run, answer.id, nodeOf(container)) },
     exitCode: stage ? undefined : containerStateOf(run, id)?.exitCode,
     isKilled: ofKind(run.events, 'container.signaled').some(({ data }) => data.id === id),
+    isOutOfMemory: exitReasonOf(stored, id) === 'OOMKilled',
     lastLogLine: lastLogLineOf(run.events.slice(answer.id), nameOf(pod)),
   };
+}
+
+/** Looks up why a container exited. Only the Pod's status has the reason. */
+function exitReasonOf(pod: Pod | undefined, id: string): string | undefined {
+  const { containerStatuses = [], initContainerStatuses = [] } = pod?.status ?? {};
+  return [...containerStatuses, ...initContainerStatuses]
+    .flatMap(({ state, lastState }) => [state?.terminated, lastState?.terminated])
+    .find((exit) => exit?.containerID?.endsWith(id))?.reason;
 }
 
 /** Matches the timestamp, level and process ID at the start of an nginx log line. */

@@ -5,4 +5,5 @@ import type { Places } from '../../places/place.ts';
 export const settings: Places = {
   image: field('pod.yaml', 'spec.containers.0.image'),
   command: field('pod.yaml', 'spec.containers.0.command', { absent: [] }),
+  memory: field('pod.yaml', 'spec.containers.0.resources.limits.memory', { absent: '' }),
 };

@@ -4,7 +4,7 @@ import type { StopEvents } from '../../stop-events.ts';
 import { type Facts, findProof, findRuncWork, stages } from './facts.ts';
 import { stopNames } from './stops.tsx';
 
-export function findStopEvents(run: Run, pod: string, { container }: Facts): StopEvents {
+export function findStopEvents(run: Run, pod: string, { container, isOutOfMemory }: Facts): StopEvents {
   const untilDeletion = truncateAtDeletion(run, pod);
   const work = findRuncWork(untilDeletion, pod, container);
   if (!work) return {};
@@ -14,7 +14,10 @@ export function findStopEvents(run: Run, pod: string, { container }: Facts): Sto
     Process: ofKind(events, 'runc.called').find(({ data }) => data.container === id),
     ...Object.fromEntries(stages.map((stage) => [stopNames[stage], findProof(work, stage)])),
     Wait: work.answer,
-    Start: ofKind(events, 'container.state').findLast(({ data }) => data.id === id),
+    // kubectl only shows OOMKilled once the kubelet has reported it.
+    Start: isOutOfMemory
+      ? events.at(-1)
+      : ofKind(events, 'container.state').findLast(({ data }) => data.id === id),
     // The error only shows in `kubectl describe` once the kubelet has reported it.
     Error: events.at(-1),
   };

@@ -3,7 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { ALL_CAPABILITIES, describeDifferences, formatLimits } from './differences.ts';
+import { shortImageName } from '../node/image-name.ts';
+import { ALL_CAPABILITIES, describeDifferences, formatLimits, formatMemoryLimit } from './differences.ts';
 import { type Facts, type RuncStage, stages } from './facts.ts';
 
 export const stopNames: Readonly<Record<RuncStage, string>> = {
@@ -24,7 +25,7 @@ export const baseName = (program: string): string => program.slice(program.lastI
  * name.
  */
 export const programNameOf = ({ program, image }: Facts): string =>
-  baseName(program.includes('entrypoint') ? image.replace(/[:@][^/]*$/, '') : program);
+  program.includes('entrypoint') ? shortImageName(image) : baseName(program);
 
 export function stops(facts: Facts): Stop[] {
   const { done, failure, program, exitCode, joined, created, image, capabilities } = facts;
@@ -53,7 +54,9 @@ export function stops(facts: Facts): Stop[] {
     search: [<>It looks for {name} in the container’s files, and finds it.</>, program],
     wait: ['runc create exits, and the process waits.', undefined],
     execve: [
-      exitCode === undefined ? (
+      facts.isOutOfMemory ? (
+        describeOutOfMemory(facts)
+      ) : exitCode === undefined ? (
         `runc start lets the same process become ${programNameOf(facts)}. ${difference}`
       ) : (
         <>
@@ -85,6 +88,15 @@ export function stops(facts: Facts): Stop[] {
     })),
     ...(failure ? [{ name: 'Error', caption: describeError(facts), seconds: 1.6 }] : []),
   ].filter((stop) => !('isMissed' in stop && stop.isMissed && failure));
+}
+
+function describeOutOfMemory(facts: Facts): ComponentChildren {
+  return (
+    <>
+      {programNameOf(facts)} starts, and needs more than {formatMemoryLimit(facts) ?? 'the node has'}.{' '}
+      <Name tone="bad">Linux kills it</Name>.
+    </>
+  );
 }
 
 function describePrivileges(kept: number): string {
