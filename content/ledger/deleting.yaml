@@ -11,6 +11,7 @@ claims:
     - { source: pkg/registry/core/pod/strategy.go, function: podStrategy.CheckGracefulDelete }
     - { recording: story/scenarios/delete-grace.json, at: kubectlWatch, holds: Terminating }
   hook:
+    - { claim: deleting/at-once }
     - { recording: story/scenarios/delete-prestop.json, at: [e0140, e0144], holds: [ExecSync, StopContainer, '27'] }
     - { source: pkg/kubelet/kuberuntime/kuberuntime_container.go, function: kubeGenericRuntimeManager.killContainer }
   signal:

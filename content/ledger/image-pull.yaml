@@ -71,6 +71,8 @@ claims:
   network-first:
     - { ledger: c29 }
 waived:
+  comparison:
+    - The real nginx image is about ten times
   said again:
     - kubectl describe pod shows the reason
     - The first part of a name

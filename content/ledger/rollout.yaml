@@ -3,7 +3,6 @@ claims:
     - { cell: steps/rollout.ts, holds: Lost requests }
   the-run:
     - { cell: steps/rollout.ts, holds: 'Lost requests: 4' }
-    - { recording: life/rollout-plain.json, at: runs.0.requests, holds: ["sent: 536", "lost: 10"] }
   the-way:
     - { source: pkg/proxy/topology.go, function: CategorizeEndpoints }
     - { source: pkg/proxy/iptables/proxier.go, function: Proxier.writeServiceToEndpointRules }
@@ -69,6 +68,7 @@ claims:
 waived:
   direction:
     - Give the container a preStop
+    - It goes next to the image
   guess:
     - There's always a Pod running
     - You might suspect that the old Pods

@@ -33,6 +33,9 @@ claims:
   one-cpu:
     - { recording: story/nginx.json, at: [e0013, e0014], holds: ["100", "209715200", "2000", "1000"] }
     - { recording: story/nginx.json, at: [e0017, e0021], holds: ["97", "94"] }
+  room-points:
+    - { claim: score/one-cpu }
+    - { claim: score/less-memory }
   less-memory:
     - { recording: story/nginx.json, at: [e0013, e0015, e0030], holds: ["2000", "17179869184", "96"] }
   spread-is-a-score:
