@@ -5,13 +5,12 @@ import { runtimeFolder } from '../../browser/state/run/runtime-folder.ts';
 import { pageWork } from '../../browser/state/saved-work/page-work.ts';
 import { createAssetLoader } from '../../runtime/assets.ts';
 import { createSandbox } from '../../runtime/sandbox/sandbox.ts';
-import { getJson, readErrorMessage, sendClassRequest } from '../client/class-api.ts';
+import { readErrorMessage, sendClassRequest } from '../client/class-api.ts';
 import { consumeKeyFromUrl } from '../client/instructor-key.ts';
 import { CONTEST_CELL } from '../participant/contest.ts';
 import { runEntry } from '../participant/run-entry.ts';
-import type { Submission, WithText } from '../protocol/shared-code.ts';
 import { Instructor } from './instructor.ts';
-import { noteInterruptedRanking, resumeInterruptedRanking } from './interrupted-ranking.ts';
+import { interruptRanking, resumeInterruptedRanking } from './interrupted-ranking.ts';
 import { Ranking } from './ranking.ts';
 
 /** The most plugins to run at once. It's low because the instructor's laptop also runs the server. */
@@ -40,7 +39,7 @@ export function connectInstructor(contest: DOMStringMap): ReadonlySignal<Instruc
   // (`hashchange`) or in another (`storage`).
   addEventListener('hashchange', connect);
   addEventListener('storage', connect);
-  addEventListener('pagehide', () => instructor.value && noteInterruptedRanking(instructor.value));
+  addEventListener('pagehide', () => instructor.value && interruptRanking(instructor.value));
   return instructor;
 }
 
@@ -57,7 +56,11 @@ function createRanking(
       const newest = (await (await pageWork()).history(CONTEST_CELL)).at(-1);
       return newest?.reason === 'reset' ? undefined : newest?.text;
     },
-    fetchText: (id) => getJson<WithText<Submission>>(`submissions/${id}`, key),
+    async fetchText(id) {
+      const response = await sendClassRequest('GET', `submissions/${id}`, key);
+      if (response && !response.ok) return { error: await readErrorMessage(response) };
+      return response?.json().catch(() => undefined);
+    },
     run: (texts, options) => runEntry(createSandbox({ load }), texts, options),
     async startFinale(round) {
       const response = await sendClassRequest('POST', 'finale', key, { round });

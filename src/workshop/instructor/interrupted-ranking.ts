@@ -6,13 +6,15 @@ import type { Instructor } from './instructor.ts';
 
 const KEY = 'one-pod.ranking';
 
-/** Call this when the page closes. */
-export function noteInterruptedRanking({ ranking }: Instructor): void {
+/** Notes a running ranking, and stops it. Call this when the page closes. */
+export function interruptRanking({ ranking }: Instructor): void {
   try {
     if (ranking.running.peek()) sessionStorage.setItem(KEY, ranking.lastStarted);
   } catch {
     // Without storage, the instructor presses "Run the rest".
   }
+  // Closing the page cancels its requests, and their errors mustn't be saved as the plugins' results.
+  void ranking.stop();
 }
 
 /** Call this once the class's submissions have loaded. */

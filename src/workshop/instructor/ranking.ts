@@ -32,6 +32,8 @@ import type { Submission } from '../protocol/shared-code.ts';
 import { hasBooksBills, isBooksSolution } from './books-solution.ts';
 import { withRenamedNodes } from './renamed-nodes.ts';
 
+const RETRY_MS = 1_000;
+
 export interface RankingOptions {
   /** The book's text of the contest card. */
   readonly original: string;
@@ -41,7 +43,8 @@ export interface RankingOptions {
   readonly otherClusters: readonly string[];
   /** The book's published solutions, for detecting copies. */
   readonly solutions: readonly string[];
-  fetchText(id: number): Promise<{ readonly text: string } | EntryFailure>;
+  /** Fetches a plugin's code. Resolves to undefined if the server doesn't respond. */
+  fetchText(id: number): Promise<{ readonly text: string } | EntryFailure | undefined>;
   /** Runs one plugin's programs (one per cluster) in order, and stops after the first failure. */
   run(texts: readonly string[], options: EntryOptions): Promise<(Comparison | EntryFailure)[]>;
   /** Has the server put everyone's newest plugin into the finale. */
@@ -289,7 +292,7 @@ export class Ranking {
     { clusters, seed, comparisons, tookMs }: Baseline,
     stop: AbortSignal,
   ): Promise<EntryResult> {
-    const submission = await this.#options.fetchText(id);
+    const submission = await this.#fetchWithRetries(id, stop);
     if ('error' in submission) return submission;
     const texts = clusters.map((text) => buildContestProgram(submission.text, text));
     const results = await this.#options.run(texts, {
@@ -312,6 +315,16 @@ export class Ranking {
     const isBooks = hasBooksBills(bills) || isBooksSolution(codeIn(submission.text), this.#options.solutions);
     const isUnrepeatable = results.some((result) => 'days' in result && result.repeats === false);
     return { bills, ...(isBooks && { isBooksSolution: true }), ...(isUnrepeatable && { isUnrepeatable }) };
+  }
+
+  /** Retries until the server responds, because a reload or an outage mustn't count as the plugin's failure. */
+  async #fetchWithRetries(id: number, stop: AbortSignal): Promise<{ readonly text: string } | EntryFailure> {
+    while (!stop.aborted) {
+      const submission = await this.#options.fetchText(id);
+      if (submission) return submission;
+      await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
+    }
+    return { error: 'The ranking was stopped.' };
   }
 
   /** Saves the newest ranking on the class's server, one request at a time. */

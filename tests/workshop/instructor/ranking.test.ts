@@ -305,10 +305,20 @@ test('a stopped ranking keeps its finished results, and resumes with the remaini
   await start();
   stop();
   expect(rows()).toEqual(['1 a 2', 'default 5', 'b', 'c']);
-  expect(run).toHaveBeenCalledTimes(3);
+  expect(run).toHaveBeenCalledTimes(2);
   await Promise.all([start(), start(true)]);
   expect(rows()).toEqual(['1 a 2', 'default 5', '2 b 9', '2 c 9']);
-  expect(run).toHaveBeenCalledTimes(5);
+  expect(run).toHaveBeenCalledTimes(4);
+});
+
+test('a plugin keeps its place if the first request for its code gets no response', async () => {
+  const fetchText = vi.fn<RankingOptions['fetchText']>(async () => ({ text: '[0]' }));
+  const { start, rows } = createContest(
+    { a: [0] },
+    { fetchText: fetchText.mockResolvedValueOnce(undefined) },
+  );
+  await start(true);
+  expect(rows()).toEqual(['1 a 2', 'default 5']);
 });
 
 test('stopping during the default scheduler’s run doesn’t show an error', async () => {
