@@ -1,6 +1,7 @@
 /** Smoke tests for any copy of the book. Each check needs a different part that loads on demand. */
 import { expect, type Page, type TestDetails } from '@playwright/test';
 import { soakUnless } from '../soak.ts';
+import { checkAgendaImages } from './agenda-images.ts';
 import { cell, pageOf, run, solve, statusOf } from './cell-card.ts';
 import { chooseStarter } from './workbench.ts';
 
@@ -83,6 +84,7 @@ const checks = {
     await expect(rows).toHaveCount(4);
     await page.goto(addressIn(root, 'workshop/handout/'));
     await expect(page.getByRole('heading', { level: 3 })).toHaveText(['1. <i>Go</i>']);
+    await checkAgendaImages(page, (path) => addressIn(root, path));
   },
   async 'the search'({ page, root }) {
     await page.goto(addressIn(root, 'search/'));

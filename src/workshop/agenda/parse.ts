@@ -1,4 +1,5 @@
 /** Parses an agenda's YAML file, and resolves its IDs against the book's catalog. */
+import type { ImagesByName } from '../../browser/state/saved-work/images.ts';
 import type { FieldMistake, YamlProblem } from '../../explain/yaml-file/file-format.ts';
 import { decodeTextFile } from '../../explain/yaml-file/file-text.ts';
 import { type RejectedFile, readYamlFile } from '../../explain/yaml-file/read-file.ts';
@@ -20,14 +21,23 @@ export interface ParsedAgenda {
   rowAtLine(line: number): number;
 }
 
-export function parseAgenda(input: Uint8Array | string, catalog: Catalog): ParsedAgenda | RejectedFile {
-  const result = readAgenda(input, catalog);
+/** @param images the saved images. Any other image gets a warning. */
+export function parseAgenda(
+  input: Uint8Array | string,
+  catalog: Catalog,
+  images: ImagesByName = new Map(),
+): ParsedAgenda | RejectedFile {
+  const result = readAgenda(input, catalog, images);
   if ('agenda' in result) return result;
   const text = decodeTextFile(input, agendaFormat);
   return typeof text === 'string' ? { problems: explainTypos(text, result.problems) } : result;
 }
 
-function readAgenda(input: Uint8Array | string, catalog: Catalog): ParsedAgenda | RejectedFile {
+function readAgenda(
+  input: Uint8Array | string,
+  catalog: Catalog,
+  images: ImagesByName,
+): ParsedAgenda | RejectedFile {
   const file = readYamlFile(input, agendaFormat, coerceScalars);
   if ('problems' in file) return file;
   const { title, about = '', rows: rawRows } = file.value;
@@ -48,7 +58,7 @@ function readAgenda(input: Uint8Array | string, catalog: Catalog): ParsedAgenda 
   if (rows.at(-1)?.kind !== 'end') rows.push(buildRow(END, { minutes: 0 }));
   return {
     agenda: { title, about, rows: withRowKeys(withStartTimes(rows)) },
-    warnings: findWarnings(file),
+    warnings: findWarnings(file, images),
     firstLines,
     rowAtLine: (line) =>
       Math.max(

@@ -3,7 +3,9 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import { formatCount } from '../../browser/base/words/format-count.ts';
+import { savedImages } from '../../browser/state/saved-work/images.ts';
 import { type AgendaRow, formatClock, totalMinutes } from '../agenda/agenda.ts';
+import { listRowWarnings } from '../agenda/warnings.ts';
 import { DELETED_ROW_KEY } from './position.ts';
 import type { Slideshow } from './show.ts';
 import { progressOf, type ShowState } from './show-state.ts';
@@ -53,8 +55,10 @@ export function AgendaColumn({ show, onEdit }: { readonly show: Slideshow; onEdi
   );
 }
 
-function describeStatus({ key, isOptional }: AgendaRow, state: ShowState): string {
+function describeStatus(row: AgendaRow, state: ShowState): string {
+  const { key, isOptional } = row;
   if (key === DELETED_ROW_KEY) return 'deleted, and shown until you move on';
   if (progressOf(state, key).isSkipped) return 'skipped';
+  if (listRowWarnings(row, savedImages.value).length > 0) return 'has a warning';
   return isOptional ? 'optional' : '';
 }

@@ -1,13 +1,15 @@
 /** The "Edit this agenda" view: a YAML editor with error messages, a preview, and a list of the available IDs. */
+import type { EditorView } from '@codemirror/view';
 import type { VNode } from 'preact';
-import { useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
-import { downloadAs } from '../../browser/base/dom/download.ts';
 import { formatCount } from '../../browser/base/words/format-count.ts';
 import { OpenFileButton, YamlField } from '../../browser/widgets/editor/yaml-field.tsx';
 import { totalMinutes } from '../agenda/agenda.ts';
 import type { Catalog } from '../agenda/catalog.ts';
+import { IMAGE_MB_MAX } from '../agenda/image-file.ts';
 import { listPartIds, listSubjects, type Verb } from '../agenda/subjects.ts';
+import { addImages, downloadAgenda, listPastedFiles, openFiles } from './agenda-files.ts';
 import type { EditableAgenda } from './editable-agenda.ts';
 import { RowPreview } from './row-preview.tsx';
 import type { Slideshow } from './show.ts';
@@ -25,21 +27,55 @@ export function AgendaEditor({ show, own, onClose }: AgendaEditorProps): VNode {
   const warnings = parsed?.warnings ?? [];
   const [startLine] = useState(parsed?.firstLines[show.slide.row] ?? 1);
   const [line, setLine] = useState(startLine);
-  const save = (): void => downloadAs(new Blob([draft.text.value], { type: 'text/yaml' }), `${file.id}.yaml`);
+  const editorRef = useRef<EditorView | undefined>(undefined);
+  /** Runs an action on files, and shows its message or its error. */
+  const report = async (action: (editor: EditorView) => string | Promise<string>): Promise<void> => {
+    try {
+      own.fileMessage.value = await action(editorRef.current as EditorView);
+    } catch (error) {
+      own.fileMessage.value = `${(error as Error).message} Your agenda hasn’t changed.`;
+    }
+  };
+  const open = (files: readonly File[]): Promise<void> => report((editor) => openFiles(own, editor, files));
+  const paste = (event: ClipboardEvent): void => {
+    const files = event.clipboardData ? listPastedFiles(event.clipboardData) : [];
+    if (files.length === 0) return;
+    event.preventDefault();
+    event.stopPropagation();
+    void open(files);
+  };
+  const dropped = own.dropped.value;
+  useLayoutEffect(() => {
+    if (!dropped) return;
+    own.dropped.value = undefined;
+    const editor = editorRef.current as EditorView;
+    if (dropped.point) editor.dispatch({ selection: { anchor: editor.posAtCoords(dropped.point, false) } });
+    void open(dropped.files);
+  });
   const verdict =
     problems.length > 0
       ? `This file has ${formatCount(problems.length, 'mistake')}, so the last agenda that worked is still in use.`
       : `✓ This agenda takes ${formatCount(totalMinutes(show.agenda), 'minute')}${warnings.length > 0 ? `, and has ${formatCount(warnings.length, 'warning')}` : ''}.`;
   return (
-    <section class="agenda-editor" aria-label="Edit this agenda">
+    <section class="agenda-editor" aria-label="Edit this agenda" onPasteCapture={paste}>
       <p class="presenter-buttons">
         <button type="button" class="main-button" onClick={onClose}>
           Done
         </button>
-        <button type="button" class="plain-button" onClick={save}>
+        <button type="button" class="plain-button" onClick={() => report(() => downloadAgenda(own))}>
           Download
         </button>
-        <OpenFileButton class="plain-button" onOpen={(picked) => own.openFile(picked)} />
+        <OpenFileButton
+          class="plain-button"
+          accept=".yaml,.yml,.txt,.zip"
+          onOpen={(picked) => open([picked])}
+        />
+        <OpenFileButton
+          class="plain-button"
+          label={`Add an image (up to ${IMAGE_MB_MAX} MB)`}
+          accept=".png,.jpg,.jpeg,.svg"
+          onOpen={(picked) => report((editor) => addImages(own, editor, [picked]))}
+        />
         {draft.undoable ? (
           <button type="button" class="plain-button" onClick={() => draft.write(draft.replacedText, 'typed')}>
             Back to the text before
@@ -58,9 +94,10 @@ export function AgendaEditor({ show, own, onClose }: AgendaEditorProps): VNode {
       <YamlField
         draft={draft}
         label="The agenda’s YAML"
-        status={own.openError.value || verdict}
+        status={own.fileMessage.value || verdict}
         problems={[...problems, ...warnings]}
         startLine={startLine}
+        editorRef={editorRef}
         onCursor={setLine}
       />
       <RowPreview parsed={parsed} line={line} catalog={show.catalog.value} />

@@ -1,6 +1,7 @@
 /** Puts the instructor's edited agendas on the handout. */
 import { render } from 'preact';
 import { isServedByClassServer } from '../../browser/base/dom/has-class.ts';
+import { watchImages } from '../../browser/state/saved-work/images.ts';
 import type { CatalogTask } from '../agenda/catalog.ts';
 import { getJson } from '../client/class-api.ts';
 import { loadInstructorKey } from '../client/instructor-key.ts';
@@ -14,6 +15,7 @@ export async function showEditedAgendas(host: HTMLElement): Promise<void> {
   const edited = Object.entries(loadEditedAgendas());
   const bookCatalog = edited.length > 0 && (await fetchCatalog(host));
   if (!bookCatalog) return;
+  await watchImages();
   const catalog = withMysteries(bookCatalog, await fetchOwnMysteries());
   for (const [id, text] of edited) {
     const handout = document.getElementById(`for/${id}`)?.querySelector('.handout');

@@ -1,7 +1,9 @@
 /** The presenter's middle column: the slide's preview, the overlay buttons, the notes, and Back and Next. */
 import type { ComponentChildren, VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
+import { savedImages } from '../../browser/state/saved-work/images.ts';
 import type { CatalogTask } from '../agenda/catalog.ts';
+import { listRowWarnings } from '../agenda/warnings.ts';
 import { Paragraphs } from '../slides/slide-frame.tsx';
 import type { SlideOverlay } from '../slides/slide-props.ts';
 import { SlideView } from '../slides/slide-view.tsx';
@@ -27,6 +29,11 @@ export function MomentColumn({ teaching }: Props): VNode {
       </h1>
       <Preview teaching={teaching} />
       <section class="notes" tabIndex={0} aria-label="Notes" key={`${show.slide.row}/${show.slide.part}`}>
+        {listRowWarnings(row, savedImages.value).map((warning) => (
+          <p key={warning} class="row-warning">
+            {warning}
+          </p>
+        ))}
         <Actions show={show} />
         {show.state.overlay?.kind === 'code' && <EditCode teaching={teaching} />}
         {row.kind === 'join' && <JoinLineField show={show} />}

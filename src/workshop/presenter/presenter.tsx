@@ -5,6 +5,7 @@
 import { type Signal, signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { clearHash } from '../../browser/base/dom/page-address.ts';
+import { watchImages } from '../../browser/state/saved-work/images.ts';
 import { pageWork } from '../../browser/state/saved-work/page-work.ts';
 import { site } from '../../explain/site.ts';
 import { ClassView } from '../instructor/class-view.tsx';
@@ -14,7 +15,7 @@ import type { SlideOverlay } from '../slides/slide-props.ts';
 import { AgendaColumn } from './agenda-column.tsx';
 import type { AgendaEditorProps } from './agenda-editor.tsx';
 import { ClockView } from './clock-view.tsx';
-import { EditableAgenda } from './editable-agenda.ts';
+import { type DroppedFiles, EditableAgenda } from './editable-agenda.ts';
 import { listenToKeys } from './keys.ts';
 import { MomentColumn } from './moment-column.tsx';
 import { RoomColumn } from './room-column.tsx';
@@ -43,7 +44,7 @@ export async function showPresenter(host: HTMLElement, teaching: TeachingSession
   const editableAgendas = new Map(
     show.catalog.peek().agendas.map((file) => [file.id, new EditableAgenda(show, file)]),
   );
-  const work = await pageWork();
+  const [work] = await Promise.all([pageWork(), watchImages()]);
   await Promise.all(
     [...editableAgendas.values()].map((agenda) => agenda.draft.open(work).then(() => agenda.syncToSlides())),
   );
@@ -51,9 +52,9 @@ export async function showPresenter(host: HTMLElement, teaching: TeachingSession
   view.subscribe(async (shown) => {
     if (shown === 'edit') Editor.value = (await import('./agenda-editor.tsx')).AgendaEditor;
   });
-  acceptDrops((file) => {
+  acceptDrops((dropped) => {
     view.value = 'edit';
-    void editableAgendas.get(show.file.id)?.openFile(file);
+    (editableAgendas.get(show.file.id) as EditableAgenda).dropped.value = dropped;
   });
   keepScreenAwake();
   shared.watchProjector();
@@ -85,18 +86,19 @@ function syncWithHash(show: Slideshow, view: Signal<View>): void {
   });
 }
 
-function acceptDrops(open: (file: File) => void): void {
+function acceptDrops(open: (dropped: DroppedFiles) => void): void {
   addEventListener(
     'dragover',
     (event) => event.dataTransfer?.types.includes('Files') && event.preventDefault(),
   );
   const drop = (event: DragEvent): void => {
-    const file = event.dataTransfer?.files[0];
-    if (!file) return;
-    // Keep the event from the editor, which would insert the file at the pointer.
+    const files = [...(event.dataTransfer?.files ?? [])];
+    if (files.length === 0) return;
+    // Keep the event from the editor, which would insert the file's text at the pointer.
     event.stopPropagation();
     event.preventDefault();
-    open(file);
+    const isOnText = event.target instanceof Element && event.target.closest('.cm-editor');
+    open({ files, point: isOnText ? { x: event.clientX, y: event.clientY } : undefined });
   };
   addEventListener('drop', drop, { capture: true });
 }

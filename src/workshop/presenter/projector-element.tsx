@@ -2,6 +2,7 @@
 import { render, type VNode } from 'preact';
 import { whileOpening } from '../../browser/base/dom/opening.ts';
 import { clearHash } from '../../browser/base/dom/page-address.ts';
+import { watchImages } from '../../browser/state/saved-work/images.ts';
 import { connectInstructor } from '../instructor/connect-instructor.ts';
 import { SlideView } from '../slides/slide-view.tsx';
 import { CATALOG_LOAD_ERROR, fetchCatalog } from './fetch-catalog.ts';
@@ -17,7 +18,7 @@ export class ProjectorElement extends HTMLElement {
   }
 
   async #open(): Promise<void> {
-    const catalog = await fetchCatalog(this);
+    const [catalog] = await Promise.all([fetchCatalog(this), watchImages()]);
     if (!catalog) return this.replaceChildren(CATALOG_LOAD_ERROR);
     const teaching = new TeachingSession(catalog, connectInstructor(this.dataset));
     const { show, shared } = teaching;

@@ -17,9 +17,14 @@ export function keepScreenAwake(): void {
 }
 
 export async function enterFullScreen(): Promise<void> {
+  const page = document.documentElement;
   try {
-    await document.documentElement.requestFullscreen();
-    // Let Escape close an overlay. Holding the key still ends full screen.
+    // Let Escape close an overlay. Holding the key still ends full screen. Firefox and Safari have the option
+    // `keyboardLock` for that, and Chromium has an API.
+    await page
+      .requestFullscreen({ keyboardLock: 'browser' } as FullscreenOptions)
+      // A browser may know the option, but not support it on this device.
+      .catch(() => page.requestFullscreen());
     await (navigator as KeyboardLock).keyboard?.lock(['Escape']);
   } catch {
     // The browser may reject either request, and iPhones don't have `requestFullscreen`.

@@ -31,7 +31,9 @@ export function MarkdownSlide({ markdown, ...props }: SlideProps & { readonly ma
 }
 
 function isTitleSlide(markdown: string): boolean {
-  const blocks = parseMarkdown(markdown).filter(({ type }) => type !== 'space');
+  const blocks = parseMarkdown(markdown).filter(
+    (block) => block.type !== 'space' && !(block.type === 'figure' && block.isLogo),
+  );
   const isOneLineEach = blocks.every((block) => 'text' in block && !block.text.includes('\n'));
   return isOneLineEach && blocks.length <= TITLE_LINES_MAX && markdown.length <= TITLE_CHARS_MAX;
 }

@@ -1,10 +1,13 @@
 /**
  * Draws an agenda's Markdown, on a slide or on the handout. Agendas get shared, so the text is untrusted: it's
- * never parsed as HTML, and none of its URLs becomes an attribute.
+ * never parsed as HTML, and none of its URLs becomes an attribute. An image's address only selects a saved image.
  */
-import type { MarkedToken, Token, Tokens } from 'marked';
+import type { Token, Tokens } from 'marked';
 import { type ComponentChildren, h, type VNode } from 'preact';
-import { IMAGE_MESSAGE, parseMarkdown } from '../agenda/markdown.ts';
+import { type SavedImage, SVG_TYPE } from '../../browser/state/saved-work/image-data.ts';
+import { imageNameOf } from '../../browser/state/saved-work/image-names.ts';
+import { savedImages } from '../../browser/state/saved-work/images.ts';
+import { decodeEntities, type MarkdownToken, parseMarkdown, plainTextOf } from '../agenda/markdown.ts';
 
 /** Markup that's nested deeper than this is shown as it was typed. */
 const DEPTH_MAX = 20;
@@ -22,15 +25,24 @@ export function MarkdownView({ markdown, ...options }: Options & { readonly mark
 
 type DrawChildren = (tokens: readonly Token[]) => ComponentChildren;
 
-function drawToken(token: MarkedToken, options: Options, depth: number): ComponentChildren {
+function drawToken(token: MarkdownToken, options: Options, depth: number): ComponentChildren {
   if (depth > DEPTH_MAX) return token.raw;
   const draw: DrawChildren = (tokens) =>
-    tokens.map((child) => drawToken(child as MarkedToken, options, depth + 1));
+    tokens.map((child) => drawToken(child as MarkdownToken, options, depth + 1));
   switch (token.type) {
     case 'heading':
       return h(`h${Math.min(6, options.topHeading + token.depth - 1)}`, {}, draw(token.tokens));
     case 'paragraph':
       return <p>{draw(token.tokens)}</p>;
+    case 'figure': {
+      const count = token.tokens.filter((child) => findImage(child as MarkdownToken)).length;
+      if (count === 0) return <p>{draw(token.tokens)}</p>;
+      return (
+        <figure data-logo={token.isLogo || undefined} style={{ '--images': count }}>
+          {draw(token.tokens)}
+        </figure>
+      );
+    }
     case 'blockquote':
     case 'strong':
     case 'em':
@@ -63,12 +75,17 @@ function drawToken(token: MarkedToken, options: Options, depth: number): Compone
       // An audience can't click a link, so show its address.
       return [
         draw(token.tokens),
-        token.raw.startsWith('[') && token.text !== token.href && ` (${token.href})`,
+        token.raw.startsWith('[') && token.text !== token.href && ` (${decodeEntities(token.href)})`,
       ];
-    case 'image':
-      return <mark>{IMAGE_MESSAGE}</mark>;
+    case 'image': {
+      const image = findImage(token);
+      // The whole room sees this, so a missing image leaves its description, and no warning.
+      return image ? drawImage(image, plainTextOf(token)) : draw(token.tokens);
+    }
     case 'text':
-      return token.tokens ? draw(token.tokens) : token.text.replace(/(?<=\p{L})'(?=\p{L})/gu, '’');
+      return token.tokens
+        ? draw(token.tokens)
+        : decodeEntities(token.text).replace(/(?<=\p{L})'(?=\p{L})/gu, '’');
     case 'escape':
     case 'html':
       return token.text;
@@ -76,6 +93,14 @@ function drawToken(token: MarkedToken, options: Options, depth: number): Compone
     case 'space':
       return undefined;
   }
+}
+
+const findImage = (token: MarkdownToken): SavedImage | undefined =>
+  token.type === 'image' ? savedImages.value.get(imageNameOf(token.href) ?? '') : undefined;
+
+function drawImage({ url, width, height }: SavedImage, description: string): VNode {
+  const pixels = url.startsWith(`data:${SVG_TYPE}`) ? undefined : width;
+  return <img src={url} alt={description} style={{ '--ratio': width / height, '--pixels': pixels }} />;
 }
 
 function drawTable({ header, rows }: Tokens.Table, draw: DrawChildren): VNode {

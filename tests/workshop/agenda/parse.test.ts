@@ -1,7 +1,10 @@
 import { expect, test } from 'vitest';
+import { type ParsedAgenda, parseAgenda } from '../../../src/workshop/agenda/parse.ts';
 import { buildSlides } from '../../../src/workshop/agenda/slides.ts';
+import { listRowWarnings } from '../../../src/workshop/agenda/warnings.ts';
+import { pngNamed } from '../../browser/state/saved-work/sample-images.ts';
 import { parseValid, problemsOf, withRows } from './agenda-text.ts';
-import { SMALL_AGENDA } from './small-catalog.ts';
+import { SMALL_AGENDA, smallCatalog } from './small-catalog.ts';
 
 const rowsOf = (input: string | Uint8Array) => parseValid(input).agenda.rows;
 
@@ -162,11 +165,28 @@ test('unquoted text with a # gets a warning that YAML reads the rest as a commen
   expect(warnings).toMatchObject([{ line: 4, message: expect.stringContaining('“#1 cause?” as a comment') }]);
 });
 
-test('an image gets a warning, unless it’s inside code', () => {
-  const { warnings } = parseValid(
-    withRows('{ slide: "- ![a](b.png)", minutes: 1 }', '{ slide: "`![a](b.png)`", minutes: 1 }'),
+test('a missing image, an image’s URL and a Mermaid block get warnings, but a saved image and code don’t', () => {
+  const text = withRows(
+    'slide: |\n  ![a](img/Logo.png) `![a](c.png)`\n  - ![a](b.png)\n\n  ```mermaid\n  a\n  ```\nminutes: 1',
+    '{ say: Hello, handout: "![a](https://example.com/logo.png)", minutes: 1 }',
   );
-  expect(warnings).toMatchObject([{ line: 4, message: expect.stringContaining('can’t show images') }]);
+  const images = new Map([['logo.png', pngNamed('logo.png')]]);
+  const { agenda, warnings } = parseAgenda(text, smallCatalog, images) as ParsedAgenda;
+  expect(warnings).toMatchObject([
+    { line: 6, message: expect.stringContaining('“b.png” is missing') },
+    { line: 8, message: expect.stringContaining('Mermaid') },
+    { line: 12, message: expect.stringContaining('from a URL') },
+  ]);
+  expect(agenda.rows.flatMap((row) => listRowWarnings(row, images))).toEqual(
+    warnings.map(({ message }) => message),
+  );
+});
+
+test('a slide’s title decodes entities, and can be an image’s description', () => {
+  const rows = rowsOf(
+    withRows('{ slide: "# A &rarr; B", minutes: 1 }', '{ slide: "![Our cluster](a.png)", minutes: 1 }'),
+  );
+  expect(rows.slice(1, 3).map(({ title }) => title)).toEqual(['A → B', 'Our cluster']);
 });
 
 test('an agenda is limited to 200 rows and 100 kB', () => {

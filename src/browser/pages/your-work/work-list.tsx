@@ -1,20 +1,19 @@
-/** Lists each program that the reader has changed or solved, on the "Your work" page. */
+/** Lists each program that the reader has changed or solved, and their images, on the "Your work" page. */
 import type { VNode } from 'preact';
 import { kindOfKey } from '../../../explain/progress-keys.ts';
 import { formatCount } from '../../base/words/format-count.ts';
-import { hasNoCard } from '../../state/saved-work/all-work.ts';
+import { type ExportedWork, hasNoCard } from '../../state/saved-work/all-work.ts';
 import { CLUSTER_NOTES } from '../../state/saved-work/cluster-notes.ts';
 import { withOwningCard } from '../../state/saved-work/owning-card.ts';
 import { isPassedText } from '../../state/saved-work/passed-texts.ts';
 import type { Revision } from '../../state/saved-work/revision.ts';
 import { isTerminalFile } from '../../state/saved-work/terminal-files.ts';
-import type { WorkContents } from '../../state/saved-work/work.ts';
 
 /** Where each program is in the book, by its key. */
 export type CellPlaces = Readonly<Record<string, { readonly title: string; readonly href: string }>>;
 
 interface WorkListProps {
-  readonly contents: WorkContents;
+  readonly contents: ExportedWork;
   readonly places: CellPlaces;
   readonly onRestore: (cell: string, text: string) => void;
 }
@@ -27,6 +26,7 @@ export function WorkList({ contents, places, onRestore }: WorkListProps): VNode 
         !['goal', 'question'].includes(kindOfKey(cell)) && !isPassedText(cell) && cell !== CLUSTER_NOTES,
     )
     .sort();
+  const imageNames = contents.images?.map(({ name }) => name).join(', ');
   return (
     <ul data-part="list" role="list">
       {cells.map((cell) => {
@@ -53,6 +53,11 @@ export function WorkList({ contents, places, onRestore }: WorkListProps): VNode 
           </li>
         );
       })}
+      {imageNames && (
+        <li>
+          Your agendas’ images <small>{imageNames}</small>
+        </li>
+      )}
     </ul>
   );
 }

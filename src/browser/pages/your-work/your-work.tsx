@@ -9,9 +9,14 @@ import { isServedByClassServer } from '../../base/dom/has-class.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
 import { formatCount } from '../../base/words/format-count.ts';
-import { deleteWork, exportWork, importWork, restoreText } from '../../state/saved-work/all-work.ts';
+import {
+  deleteWork,
+  type ExportedWork,
+  exportWork,
+  importWork,
+  restoreText,
+} from '../../state/saved-work/all-work.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
-import type { WorkContents } from '../../state/saved-work/work.ts';
 import { type CellPlaces, WorkList } from './work-list.tsx';
 
 export function showWork(element: HTMLElement): void {
@@ -22,7 +27,7 @@ export function showWork(element: HTMLElement): void {
 const loadWorkFileModule = () => import('../../state/saved-work/work-file.ts');
 
 function YourWork({ places }: { readonly places: CellPlaces }): VNode {
-  const [contents, setContents] = useState<WorkContents>();
+  const [contents, setContents] = useState<ExportedWork>();
   const [status, setStatus] = useState('');
   const lastAction = useRef(Promise.resolve());
 
@@ -131,12 +136,13 @@ async function deleteAll(): Promise<string> {
   return 'Deleted.';
 }
 
-function describeContents({ revisions, solved, read }: WorkContents): string {
+function describeContents({ revisions, solved, read, images = [] }: ExportedWork): string {
   const cells = new Set(revisions.map(({ cell }) => cell)).size;
   const keys = solved.map(({ cell }) => cell);
   const [goals, questions] = [countOfKind(keys, 'goal'), countOfKind(keys, 'question')];
   return [
     `${formatCount(revisions.length, 'version')} of ${formatCount(cells, 'program')}`,
+    images.length > 0 && formatCount(images.length, 'image'),
     formatCount(solved.length - goals - questions, 'solved exercise'),
     goals > 0 && `${formatCount(goals, 'goal')} reached`,
     questions > 0 && `${formatCount(questions, 'question')} answered`,

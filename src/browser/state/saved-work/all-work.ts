@@ -1,10 +1,13 @@
-/** Exports, imports and deletes everything that the reader has saved: all drafts, the terminal's files, and their progress. */
+/** Exports, imports and deletes everything that the reader has saved: drafts, files, images and progress. */
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { clearShareChoices } from '../../base/dom/share-choices.ts';
 import { deleteTerminalFiles } from '../terminal/page-files.ts';
-import { SHOW_ITEM } from './agendas.ts';
+import { isAgendaKey, SHOW_ITEM } from './agendas.ts';
 import { Draft } from './draft.ts';
 import { marksOf } from './file-origins.ts';
+import type { SavedImage } from './image-data.ts';
+import { renameImages } from './image-names.ts';
+import { deleteImages, importImages, loadImages } from './images.ts';
 import { mirroredKeys, mirrorOf } from './mirrors.ts';
 import { deleteAttempts } from './mystery-attempts.ts';
 import { FROM_OUTSIDE } from './origin.ts';
@@ -13,29 +16,46 @@ import { mergeHistories, revisionKeyOf, savedTextOf } from './revision.ts';
 import { addTerminalFile, isTerminalFile, terminalRevisions } from './terminal-files.ts';
 import type { WorkContents } from './work.ts';
 
-export async function exportWork(work: PageWork): Promise<WorkContents> {
+export interface ExportedWork extends WorkContents {
+  /** The images of an instructor's agendas. */
+  readonly images?: readonly SavedImage[];
+}
+
+export async function exportWork(work: PageWork): Promise<ExportedWork> {
   await syncMirrors(work);
   const { revisions, ...progress } = await work.contents();
-  return { revisions: [...revisions, ...terminalRevisions(revisions, work.tab)], ...progress };
+  return {
+    revisions: [...revisions, ...terminalRevisions(revisions, work.tab)],
+    ...progress,
+    images: await loadImages(),
+  };
 }
 
 /**
  * Imports exported work. Its code is untrusted, so it won't run until the reader presses Run. Returns
  * messages about files that were renamed or couldn't be saved.
  */
-export async function importWork(work: PageWork, contents: WorkContents): Promise<string[]> {
+export async function importWork(
+  work: PageWork,
+  { images = [], ...contents }: ExportedWork,
+): Promise<string[]> {
+  const notes: (string | undefined)[] = [];
+  const newNames = await importImages(images).catch(({ message }: Error) => void notes.push(message));
   await syncMirrors(work);
   const stored = new Map(
     (await work.contents()).revisions.map((revision) => [revisionKeyOf(revision), revision.text]),
   );
-  const revisions = mergeHistories([], contents.revisions).map((each) => {
+  const revisions = mergeHistories([], contents.revisions).map((imported) => {
+    const each =
+      newNames && isAgendaKey(imported.cell)
+        ? { ...imported, text: renameImages(imported.text, newNames) }
+        : imported;
     // If a stored revision has the same key but another text, change the imported one's `tab` so that both
     // survive.
     const clashes = (stored.get(revisionKeyOf(each)) ?? each.text) !== each.text;
     return { ...each, ...marksOf(FROM_OUTSIDE), tab: clashes ? `${each.tab} ${each.at}` : each.tab };
   });
   const newest = new Map(revisions.map((revision) => [revision.cell, revision]));
-  const notes: (string | undefined)[] = [];
   for (const [key, revision] of newest) {
     const text = savedTextOf(revision);
     // Pages without a card have no History button, so never replace a text that the reader already has there.
@@ -56,7 +76,7 @@ export async function deleteWork(work: PageWork): Promise<void> {
   browserStorage()?.removeItem(SHOW_ITEM);
   deleteAttempts();
   clearShareChoices();
-  await work.deleteAll();
+  await Promise.all([work.deleteAll(), deleteImages()]);
 }
 
 /** Whether a key's text is edited outside a card: in the terminal, the Lab page, or the mystery editor. */

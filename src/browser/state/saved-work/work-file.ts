@@ -2,25 +2,26 @@
 
 import { fileText } from '../../../engine/api/encoding/file-text.ts';
 import { isJsonObject } from '../../../engine/api/object.ts';
+import type { ExportedWork } from './all-work.ts';
+import { isSavedImage } from './image-data.ts';
 import type { Revision } from './revision.ts';
 import type { ReadStep, SolvedExercise } from './schema.ts';
-import type { WorkContents } from './work.ts';
 
 const FORMAT = 'one-pod work';
-/** The version of the format. Version 1 has no `read` list. */
+/** The version of the format. Version 1 has no `read` list. The list `images` is optional. */
 const VERSION = 2;
 
-export function writeWorkFile({ revisions: all, solved, read }: WorkContents): string {
+export function writeWorkFile({ revisions: all, solved, read, images = [] }: ExportedWork): string {
   // Omit the fields about trust, because all imported code is untrusted anyway.
   const revisions = all.map(({ isFromOutside, waitsForRun, ...revision }) => revision);
-  return `${JSON.stringify({ format: FORMAT, version: VERSION, revisions, solved, read }, null, 1)}\n`;
+  return `${JSON.stringify({ format: FORMAT, version: VERSION, revisions, solved, read, ...(images.length > 0 && { images }) }, null, 1)}\n`;
 }
 
-export const openWorkFile = async (file: Blob): Promise<WorkContents> =>
+export const openWorkFile = async (file: Blob): Promise<ExportedWork> =>
   readWorkFile(fileText(new Uint8Array(await file.arrayBuffer())));
 
 /** Parses and validates a work file. If it's invalid, throws an error with a message for the reader. */
-export function readWorkFile(text: string): WorkContents {
+export function readWorkFile(text: string): ExportedWork {
   const file = parse(text);
   if (!isJsonObject(file) || file['format'] !== FORMAT)
     throw new Error('This book didn’t save this file. Choose one that you made with “Save as a file”.');
@@ -28,7 +29,7 @@ export function readWorkFile(text: string): WorkContents {
     throw new Error(
       `A newer version of the book saved this file (format ${String(file['version'])}, and this page can read ${VERSION}). Open it there.`,
     );
-  const { revisions, solved } = file;
+  const { revisions, solved, images = [] } = file;
   const read = file['version'] === 1 ? [] : file['read'];
   if (!Array.isArray(revisions) || !Array.isArray(solved) || !Array.isArray(read))
     throw new Error(damaged('its lists are missing'));
@@ -36,6 +37,7 @@ export function readWorkFile(text: string): WorkContents {
   if (wrong >= 0) throw new Error(damaged(`program ${wrong + 1} of ${revisions.length} is incomplete`));
   if (!solved.every(isSolved)) throw new Error(damaged('the list of solved exercises is incomplete'));
   if (!read.every(isRead)) throw new Error(damaged('the list of steps you’ve read is incomplete'));
+  if (!Array.isArray(images) || !images.every(isSavedImage)) throw new Error(damaged('an image is invalid'));
   return {
     revisions: revisions.map(({ cell, began, at, tab, reason, text }: Revision) => ({
       cell,
@@ -47,6 +49,9 @@ export function readWorkFile(text: string): WorkContents {
     })),
     solved: solved.map(({ cell, at, step }: SolvedExercise) => ({ cell, at, step })),
     read: read.map(({ step, at }: ReadStep) => ({ step, at })),
+    ...(images.length > 0 && {
+      images: images.map(({ name, url, width, height }) => ({ name, url, width, height })),
+    }),
   };
 }
 

@@ -1,11 +1,10 @@
 /** Downloads all of a reader's work, with its history. */
 import { download } from '../../base/dom/download.ts';
-import { exportWork } from '../../state/saved-work/all-work.ts';
+import { type ExportedWork, exportWork } from '../../state/saved-work/all-work.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
-import type { WorkContents } from '../../state/saved-work/work.ts';
 import { writeWorkFile } from '../../state/saved-work/work-file.ts';
 
-export async function saveWorkFile(work: PageWork): Promise<WorkContents> {
+export async function saveWorkFile(work: PageWork): Promise<ExportedWork> {
   const contents = await exportWork(work);
   download(new Blob([writeWorkFile(contents)], { type: 'application/json' }), 'one-pod-work', 'json');
   return contents;

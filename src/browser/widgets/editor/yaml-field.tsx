@@ -1,7 +1,7 @@
 /** An editor for a YAML file that an instructor writes, such as a mystery or an agenda, with the list of its mistakes. */
 import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
-import type { VNode } from 'preact';
+import type { RefObject, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { YamlProblem } from '../../../explain/yaml-file/file-format.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
@@ -15,13 +15,24 @@ interface FieldProps {
   readonly problems: readonly YamlProblem[];
   /** The line that the cursor starts on, counted from 1. */
   readonly startLine?: number;
+  /** Gets the editor, for a parent that changes the text at the cursor. */
+  readonly editorRef?: RefObject<EditorView | undefined>;
   /** Called with the cursor's line, counted from 1, after each edit or move. */
   onCursor?(line: number): void;
 }
 
-export function YamlField({ draft, label, status, problems, startLine, onCursor }: FieldProps): VNode {
+export function YamlField({
+  draft,
+  label,
+  status,
+  problems,
+  startLine,
+  editorRef,
+  onCursor,
+}: FieldProps): VNode {
   const field = useRef<HTMLDivElement>(null);
-  const editor = useRef<EditorView | undefined>(undefined);
+  const ownRef = useRef<EditorView | undefined>(undefined);
+  const editor = editorRef ?? ownRef;
   useLayoutEffect(() => {
     const view = (editor.current = openEditor(draft, label, field.current as HTMLElement, onCursor));
     if (startLine) {
@@ -40,7 +51,7 @@ export function YamlField({ draft, label, status, problems, startLine, onCursor 
       unsubscribe();
       view.destroy();
     };
-  }, [draft, label, startLine, onCursor]);
+  }, [draft, label, startLine, editor, onCursor]);
   return (
     <div class="yaml-field">
       <div class="field" ref={field} />
@@ -64,19 +75,26 @@ export function YamlField({ draft, label, status, problems, startLine, onCursor 
   );
 }
 
-export function OpenFileButton(props: { readonly class: string; onOpen(file: File): Promise<void> }): VNode {
+interface ButtonProps {
+  readonly class: string;
+  readonly label?: string;
+  /** The file types to offer, as in the `accept` attribute. */
+  readonly accept?: string;
+  onOpen(file: File): Promise<void>;
+}
+
+export function OpenFileButton({
+  label = 'Open a file',
+  accept = '.yaml,.yml,.txt',
+  ...props
+}: ButtonProps): VNode {
   const open = async (input: HTMLInputElement): Promise<void> => {
     if (input.files?.[0]) await props.onOpen(input.files[0]);
     input.value = '';
   };
   return (
     <label class={`open-file ${props.class}`}>
-      Open a file{' '}
-      <input
-        type="file"
-        accept=".yaml,.yml,.txt"
-        onChange={({ currentTarget }) => void open(currentTarget)}
-      />
+      {label} <input type="file" accept={accept} onChange={({ currentTarget }) => void open(currentTarget)} />
     </label>
   );
 }
