@@ -127,6 +127,9 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'browser/state/terminal/watch-frames.ts',
     'engine/kubectl/command-line/shell-words.ts',
   ],
+  'owning-card': ['browser/state/saved-work/owning-card.ts', 'browser/state/saved-work/persistence.ts'],
+  // The slides' images also use idb, which would otherwise cost each step another request.
+  'page-work': ['browser/state/saved-work/page-work.ts'],
 };
 
 /** Matches Preact and Vite's preload helper. Every page needs them, so they go in the first group. */
