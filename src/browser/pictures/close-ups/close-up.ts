@@ -68,8 +68,8 @@ export interface CloseUp<Facts = unknown> {
   readonly canBeTall?: boolean;
   /** What the drawing looks like, for someone who can't see it. */
   readonly description: string;
-  /** Returns text to append to `description`: anything in this run's drawing that no caption mentions. */
-  details?(facts: Facts): string;
+  /** Returns what this run's drawing shows and no caption mentions, as a table for screen readers. */
+  table?(facts: Facts): FactTable | undefined;
   Controls(): ComponentChildren;
   /** Draws the contents of the SVG element. It must be a pure function of its props. */
   Drawing(props: DrawingProps<Facts>): ComponentChildren;
@@ -81,6 +81,9 @@ export interface CloseUp<Facts = unknown> {
   /** The reader's challenges. The first is about the question in the step's title, and the next is harder. */
   readonly goals: readonly Goal<Facts>[];
 }
+
+/** A table's rows. The first row has the columns' headings, and each row's first cell is its own heading. */
+export type FactTable = readonly (readonly (string | number)[])[];
 
 /** A keyframe of the animation, with its caption. A `<Cue>` in the step's text refers to it by name. */
 export interface Stop extends ClockStop {

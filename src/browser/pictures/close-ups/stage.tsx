@@ -8,6 +8,7 @@ import type { Clock } from '../clock/clock.ts';
 import { arrival } from '../clock/motion.ts';
 import { withMarkedNames } from './caption-names.tsx';
 import { BUSY_DAY, type CloseUp, HEIGHT, NARROW, TALL, VIEW_SEPARATOR, WIDE } from './close-up.ts';
+import { HiddenTable } from './hidden-table.tsx';
 import { openablesIn, PickContext } from './kit/openable.tsx';
 import { OutlinedParts } from './kit/part.tsx';
 import { callAt, type Scene, stopAt, stopsOf } from './scene.ts';
@@ -110,6 +111,7 @@ export function Stage({ closeUp, scene, clock, pick, isInColumn, children }: Pro
                 {...each}
               />
             ))}
+          {!children && <HiddenTable closeUp={closeUp} facts={scene.facts} />}
         </PickContext.Provider>
       )}
     </div>
@@ -154,18 +156,21 @@ export function Drawing({ closeUp, scene, clock, width, height }: StageProps & S
       data-tall={height === TALL || undefined}
       viewBox={`0 0 ${width} ${height}`}
       role={isDay ? 'group' : 'img'}
-      aria-label={isDay ? BUSY_DAY : `${closeUp.description} ${closeUp.details?.(scene.facts) ?? ''}`.trim()}
+      aria-label={isDay ? BUSY_DAY : closeUp.description}
     >
-      <OutlinedParts.Provider value={scene.outlined}>
-        <closeUp.Drawing
-          facts={scene.facts}
-          time={time}
-          progress={progress}
-          width={width}
-          height={height}
-          call={callAt(stops, scene, time)}
-        />
-      </OutlinedParts.Provider>
+      {/* Firefox would read an image's labels one by one, without their positions. */}
+      <g aria-hidden={!isDay || undefined}>
+        <OutlinedParts.Provider value={scene.outlined}>
+          <closeUp.Drawing
+            facts={scene.facts}
+            time={time}
+            progress={progress}
+            width={width}
+            height={height}
+            call={callAt(stops, scene, time)}
+          />
+        </OutlinedParts.Provider>
+      </g>
     </svg>
   );
 }

@@ -111,46 +111,57 @@ export function FleetPicture({
       role="img"
       aria-label={`The cluster. Nodes: ${fleet.nodes.length}. Pods: ${fleet.pods.length}. Ready: ${ready}.`}
     >
-      {service && (
-        <Requests stop={stop} layout={layout} seconds={playingSeconds} isLast={index === stops.length - 1} />
-      )}
-      {fleet.nodes.map((node) => {
-        const floor = layout.floors.get(node.name);
-        return floor && <NodeFloor key={node.name} node={node} floor={floor} layout={layout} />;
-      })}
-      {fleet.nodes.map((node, place) => {
-        const floor = layout.floors.get(node.name);
-        const wasDrained = Boolean(
-          stop.outageMicros === 0 &&
-            stops.slice(0, index).some((each) => each.fleet.nodes[place]?.isCordoned),
-        );
-        const [tone, reason] = (layout.hasLabels && nodeReason(node, fleet, wasDrained)) || [];
-        return (
-          <g key={node.name} data-node={node.name}>
-            {podsOn(node.name)}
-            {namesPods && floor && layout.hasLabels && (
-              <PodList
-                pods={fleet.pods.filter((pod) => pod.node === node.name)}
-                all={fleet.pods}
-                area={layout.areaBelow(floor, hasWaiting)}
-              />
-            )}
-            {floor && tone && reason && (
-              <At
-                spot={[floor.x + floor.width / 2, Math.max(floor.y - 3, noteHeight(reason, floor.width) + 1)]}
-              >
-                <Note tone={tone} width={floor.width}>
-                  {reason}
-                </Note>
-              </At>
-            )}
-          </g>
-        );
-      })}
-      {podsOn(undefined)}
-      <WaitingNote stops={stops.slice(0, index + 1)} area={layout.waiting} />
-      <OutageSnapshot stop={stop} area={layout.waiting} />
-      <Losses stop={stop} area={layout.budget} hasService={Boolean(service)} />
+      {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: It isn't focusable. Firefox would read each label. */}
+      <g aria-hidden="true">
+        {service && (
+          <Requests
+            stop={stop}
+            layout={layout}
+            seconds={playingSeconds}
+            isLast={index === stops.length - 1}
+          />
+        )}
+        {fleet.nodes.map((node) => {
+          const floor = layout.floors.get(node.name);
+          return floor && <NodeFloor key={node.name} node={node} floor={floor} layout={layout} />;
+        })}
+        {fleet.nodes.map((node, place) => {
+          const floor = layout.floors.get(node.name);
+          const wasDrained = Boolean(
+            stop.outageMicros === 0 &&
+              stops.slice(0, index).some((each) => each.fleet.nodes[place]?.isCordoned),
+          );
+          const [tone, reason] = (layout.hasLabels && nodeReason(node, fleet, wasDrained)) || [];
+          return (
+            <g key={node.name} data-node={node.name}>
+              {podsOn(node.name)}
+              {namesPods && floor && layout.hasLabels && (
+                <PodList
+                  pods={fleet.pods.filter((pod) => pod.node === node.name)}
+                  all={fleet.pods}
+                  area={layout.areaBelow(floor, hasWaiting)}
+                />
+              )}
+              {floor && tone && reason && (
+                <At
+                  spot={[
+                    floor.x + floor.width / 2,
+                    Math.max(floor.y - 3, noteHeight(reason, floor.width) + 1),
+                  ]}
+                >
+                  <Note tone={tone} width={floor.width}>
+                    {reason}
+                  </Note>
+                </At>
+              )}
+            </g>
+          );
+        })}
+        {podsOn(undefined)}
+        <WaitingNote stops={stops.slice(0, index + 1)} area={layout.waiting} />
+        <OutageSnapshot stop={stop} area={layout.waiting} />
+        <Losses stop={stop} area={layout.budget} hasService={Boolean(service)} />
+      </g>
     </svg>
   );
 }

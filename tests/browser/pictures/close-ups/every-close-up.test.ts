@@ -108,6 +108,20 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     expect(changed.facts).not.toEqual((await play(closeUp)).facts);
   });
 
+  test.runIf(closeUp.table)(
+    'the table for screen readers has a value in every cell, for any run',
+    async () => {
+      const played: DrawnCloseUp<unknown>[] = [];
+      for (const settings of [{}, ...solved]) played.push(await play(closeUp, settings));
+      expect(played[0]?.table.length).toBeGreaterThan(1);
+      for (const { table } of [...played, ...[...runs.values()].map((run) => draw(closeUp, run))])
+        for (const row of table) {
+          expect(row).not.toMatch(badValuePattern);
+          expect(row.split(' | ').filter(Boolean), row).toHaveLength(table[0]?.split(' | ').length ?? 0);
+        }
+    },
+  );
+
   test('lastCaptionOf matches the last caption that’s drawn', async () => {
     for (const settings of [{}, ...solved]) {
       const { scene, caption } = await play(closeUp, settings);

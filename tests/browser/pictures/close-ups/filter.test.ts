@@ -168,3 +168,17 @@ test('describeCycleFailure names the Filter plugin that threw', async () => {
   const { events } = await runWith(`{ scheduler: { plugins: [{ plugin: ${plugin} }] } }`);
   expect(ofKind(events, 'cycle.failed').map(({ data }) => describeCycleFailure(data))[0]).toBe('Mine failed');
 });
+
+test('the table for screen readers says which node fails which check', async () => {
+  const { table, html } = await play(closeUp, { cpu: '1500m' });
+  expect(table).toEqual([
+    'Node | Result | Cordon | Taint | Labels | Room | Yours',
+    expect.stringMatching(
+      /^control-plane \| out: .*taint.* \| passes \(open\) \| fails \(tainted\) \| not checked/,
+    ),
+    'node-1 | passes | passes (open) | passes (no taint) | skipped | passes (2\u00a0CPUs) | passes',
+    'node-2 | out: Insufficient cpu | passes (open) | passes (no taint) | skipped | fails (1\u00a0CPU) | not checked',
+    'node-3 | passes | passes (open) | passes (soft taint) | skipped | passes (2\u00a0CPUs) | passes',
+  ]);
+  expect(html, 'the drawing’s own labels are hidden').toMatch(/role="img"[^>]*><g aria-hidden="true">/);
+});

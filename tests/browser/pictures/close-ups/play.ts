@@ -47,6 +47,8 @@ export interface DrawnCloseUp<Facts> {
   readonly hint: string | undefined;
   /** The HTML as the build renders it, with both the wide and the narrow drawing. */
   readonly html: string;
+  /** The rows of the table for screen readers, with " | " between their cells. */
+  readonly table: readonly string[];
   /** The visible text, without the hint. */
   readonly text: string;
   /** The number of words in `text`, not counting code in the drawing. */
@@ -65,7 +67,8 @@ const textOf = (html: string): string =>
     .replaceAll('&lt;', '<')
     .replaceAll('&amp;', '&');
 
-const hiddenParts = /(?<=<\/svg>)<svg viewBox="0 0 360 .*?<\/svg>|<small>.*?<\/small>/gs;
+const hiddenParts =
+  /(?<=<\/svg>)<svg viewBox="0 0 360 .*?<\/svg>|<small>.*?<\/small>|<table aria-label="What.*?<\/table>/gs;
 
 const visibleText = (html: string): string =>
   textOf(html.replace(hiddenParts, '').replace(/<\/(?:div|p|span|button|text)>/g, ' ')).replace(/\s+/g, ' ');
@@ -129,6 +132,12 @@ function drawScene<Facts>(
       },
       get html() {
         return html();
+      },
+      get table() {
+        const table = /<table aria-label="What.*?<\/table>/s.exec(html())?.[0] ?? '';
+        return (table.match(/<tr>.*?<\/tr>/gs) ?? []).map((row) =>
+          textOf(row.replace(/<\/t[hd]><t[hd]/g, ' | <td')),
+        );
       },
       get text() {
         return visibleText(html());

@@ -92,3 +92,12 @@ test('the first stop shows placeholders for each node’s scores, and no totals'
   expect(text.match(/(Taint \+\? ){3}Room \+\? \?/g)).toHaveLength(3);
   expect(text).not.toContain(' 0 ');
 });
+
+test('the table for screen readers has each node’s points, and names the winner', async () => {
+  expect((await play(closeUp)).table).toEqual([
+    'Node | Total | Taint, weight 3 | Room, weight 1 | Yours, weight 3',
+    'node-1, the winner | 397 | 100 | 97 | 0',
+    'node-2 | 394 | 100 | 94 | 0',
+    'node-3 | 96 | 0 | 96 | 0',
+  ]);
+});

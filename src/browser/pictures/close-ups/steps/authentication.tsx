@@ -21,6 +21,22 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'server',
   description:
     'The Pod waits at the API server’s first gate. The gate checks the certificate’s signature, copies its name and group, and opens.',
+  table: ({ certificate, token, user }) => [
+    ['Field', 'Value'],
+    [
+      'Certificate',
+      certificate
+        ? [
+            `CN=${certificate.commonName}`,
+            ...certificate.organizations.map((name) => `O=${name}`),
+            certificate.verdict,
+          ].join(', ')
+        : 'none',
+    ],
+    ['Token', token],
+    ['User', user?.name ?? 'none'],
+    ['Groups', user?.groups.join(', ') || 'none'],
+  ],
   Controls: () => (
     <>
       <Choice

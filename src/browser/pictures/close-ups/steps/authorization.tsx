@@ -7,6 +7,7 @@ import { type AccessCheck, deciderOf, type Facts, read, subjects } from './autho
 import { settings } from './authorization/settings.ts';
 import { findStopEvents } from './authorization/stop-events.ts';
 import { stops } from './authorization/stops.tsx';
+import { table } from './authorization/table.ts';
 
 const questions: readonly ControlOption[] = [
   ['get pods --as jane', 'get pods'],
@@ -29,6 +30,7 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'server',
   description:
     'The API server’s gate has a door for each authorizer, and each request tries one door after another. The request is three words: who asks, a verb and a resource. The door RBAC compares them with a binding and its role.',
+  table,
   Controls: () => (
     <>
       <Choice

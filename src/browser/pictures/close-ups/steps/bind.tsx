@@ -10,6 +10,7 @@ import { type Attempt, type Facts, milestonesOf, read, rivalOf, subjects } from 
 import { settings } from './bind/settings.ts';
 import { findStopEvents } from './bind/stop-events.ts';
 import { stops } from './bind/stops.tsx';
+import { formatCpus } from './scheduling/cpu.ts';
 import { MISSING_NODE_OUTCOME } from './scheduling/missing-node.ts';
 import { describeSkippedScheduling } from './scheduling/skipped.ts';
 
@@ -42,6 +43,14 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'scheduler',
   description:
     'The scheduler adds the Pod to a node in its own list. Then a binding travels to the API server, which fills in the stored Pod’s nodeName. A watch carries the Pod on to the node. No road leads from the scheduler to the node.',
+  table: ({ listed, attempts }) => [
+    ['Node', 'Free before', 'Picked for'],
+    ...listed.map(({ name, cpuMillis, takenMillis }) => [
+      name,
+      formatCpus(Math.max(0, cpuMillis - takenMillis)),
+      attempts.flatMap(({ pod, node }) => (node === name ? pod : [])).join(', ') || 'no Pod',
+    ]),
+  ],
   Controls: () => (
     <>
       <Choice setting="cpu" label="nginx’s CPU" options={requests} />

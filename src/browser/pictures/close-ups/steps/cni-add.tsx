@@ -32,7 +32,12 @@ export const closeUp: CloseUp<Facts> = {
   canBeTall: true,
   description:
     'containerd starts a plugin, which lays a cable across the node to a tray, the Pod’s network. It gives the Pod’s end an address from the node’s range, and exits. Later, a packet travels through the cable.',
-  details: ({ status }) => `kubectl shows ${status}.`,
+  table: ({ range, cable, status }) => [
+    ['Part', 'Value'],
+    ['The node’s range', range ?? 'none'],
+    ['The Pod’s end of the cable', cable ? `${cable.podEnd}, ${cable.address}` : 'none'],
+    ['What kubectl shows', status],
+  ],
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />

@@ -23,6 +23,10 @@ export const closeUp: CloseUp<Facts> = {
   findStopEvents,
   ground: 'kubectl',
   description: 'Words fly from the command into the blanks of a template, which then goes to the API server.',
+  table: ({ words }) => [
+    ['Argument', 'Fields that it fills'],
+    ...words.map(({ text, paths }) => [text, paths.join(', ') || 'none']),
+  ],
   Controls: () => (
     <>
       <Choice setting="name" label="Name" options={optionsOf('nginx', 'web')} />

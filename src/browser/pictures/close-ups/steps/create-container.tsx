@@ -31,6 +31,19 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'land',
   description:
     'Each word of the command line is a chip. The image’s chips drop into two slots, the Pod’s chips knock them out, and containerd prints what’s left into config.json.',
+  table: ({ entrypoint, cmd, command, args, result, configError }) =>
+    configError
+      ? undefined
+      : [
+          ['Field', 'Value'],
+          ...Object.entries({
+            'The image’s ENTRYPOINT': entrypoint,
+            'The image’s CMD': cmd,
+            'The Pod’s command': command,
+            'The Pod’s args': args,
+            'config.json': result,
+          }).map(([field, words]) => [field, words.join(' ') || 'not set']),
+        ],
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />

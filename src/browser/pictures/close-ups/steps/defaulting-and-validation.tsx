@@ -6,7 +6,7 @@ import { Drawing } from './defaulting-and-validation/drawing.tsx';
 import { type Facts, read, subjects } from './defaulting-and-validation/facts.ts';
 import { settings } from './defaulting-and-validation/settings.ts';
 import { findStopEvents } from './defaulting-and-validation/stop-events.ts';
-import { details, stops } from './defaulting-and-validation/stops.tsx';
+import { stops, table } from './defaulting-and-validation/stops.tsx';
 
 const NONE: ControlOption = ['', 'none'];
 
@@ -24,7 +24,7 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'server',
   description:
     'The API server writes its defaults between your lines of the Pod. Then the Pod comes to a gate that checks it for mistakes.',
-  details,
+  table,
   Controls: () => (
     <>
       <Choice setting="cpuLimit" label="CPU limit" options={[NONE, ...optionsOf('2')]} />

@@ -7,6 +7,7 @@ import { countNodes, type Facts, read } from './filter/facts.ts';
 import { settings } from './filter/settings.ts';
 import { findStopEvents } from './filter/stop-events.ts';
 import { stops } from './filter/stops.tsx';
+import { table } from './filter/table.ts';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
 
 const disks = ['', 'ssd', 'hdd'].map((disk): ControlOption => [disk, disk || 'any']);
@@ -34,6 +35,7 @@ const onePod: CloseUp<Facts> = {
   ground: 'scheduler',
   description:
     'A checklist has a column for each node and a row for each plugin. A node is out at its first cross.',
+  table,
   Controls: () => (
     <>
       <Switch setting="isCordoned" label="Cordon node-1" />

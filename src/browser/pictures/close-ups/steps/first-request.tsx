@@ -28,6 +28,16 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'quiet',
   description:
     'An envelope has the Service’s address on it. Before it leaves the client’s node, the address of a Pod is stuck on instead.',
+  table: ({ backends, requests }) => [
+    ['Pod', 'Address', 'Ready', 'In the rules', 'Latest requests'],
+    ...backends.map(({ name, address, isReady, isInRules }) => [
+      name,
+      address,
+      isReady ? 'yes' : 'no',
+      isInRules ? 'yes' : 'no',
+      requests.filter((request) => request.address === address).length,
+    ]),
+  ],
   Controls: () => (
     <>
       <Group label="nginx in">

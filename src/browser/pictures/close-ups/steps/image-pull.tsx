@@ -34,12 +34,13 @@ export const closeUp: CloseUp<Facts> = {
   canBeTall: true,
   description:
     'The image’s name grows to its full length. A question goes from containerd to the registry, and the image’s layers come back to the node one by one. Labels say what’s in them.',
-  details: (facts) =>
+  table: (facts) =>
     facts.waits.length > 0
-      ? `The kubelet tries again after ${facts.waits.join(', ')} seconds.`
-      : groupLayers(facts)
-          .map(({ name, layers }) => `${name}: ${formatTotalSize(layers)}.`)
-          .join(' '),
+      ? [['Retry', 'Seconds of waiting'], ...facts.waits.map((seconds, at) => [at + 1, seconds])]
+      : [
+          ['Layers', 'Size'],
+          ...groupLayers(facts).map(({ name, layers }) => [name, formatTotalSize(layers)]),
+        ],
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />

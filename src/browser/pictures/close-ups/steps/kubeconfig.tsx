@@ -22,6 +22,17 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'kubectl',
   description:
     'The kubeconfig files lie side by side. A wire runs from the command to a context, to a cluster’s entry, and to that cluster.',
+  table: ({ files }) => [
+    ['File', 'Current context', 'Context', 'Cluster'],
+    ...files.map(({ path, current, context, cluster }) => [
+      path,
+      current ? `${current.name}, ${current.use}` : 'none',
+      context
+        ? `${context.name}, with cluster ${context.cluster} and user ${context.user}, ${context.use}`
+        : 'none',
+      cluster ? `${cluster.name} at ${cluster.host}, ${cluster.use}` : 'none',
+    ]),
+  ],
   Controls: () => (
     <>
       <Choice

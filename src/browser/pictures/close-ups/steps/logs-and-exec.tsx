@@ -25,7 +25,10 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'server',
   description:
     'kubectl, the API server and etcd are above a node. A wire leads down to the kubelet’s port 10250, and on to containerd, the container and its log file.',
-  details: ({ trips }) => trips.map(({ verb, error, printed }) => `${verb}: ${error ?? printed}.`).join(' '),
+  table: ({ trips }) => [
+    ['Command', 'Answer'],
+    ...trips.map(({ verb, error, printed }) => [verb, error ?? printed]),
+  ],
   Controls: () => (
     <>
       <Choice setting="stopped" label="stop" options={parts} />

@@ -1,4 +1,5 @@
 /** Step 7: the Pod passes a row of plugins and webhooks, and each one writes lines into it. */
+import { describeChange } from '../../../state/change/pod-changes.ts';
 import type { CloseUp } from '../close-up.ts';
 import { Switch } from '../kit/controls.tsx';
 import { type WithTable, withTable } from './admission/with-table.tsx';
@@ -23,6 +24,13 @@ export const onePod = {
   Drawing,
   ground: 'server',
   description: 'The Pod passes a row of plugins. Below them is its YAML, with the author of each new line.',
+  table: ({ mutators }: Facts) => [
+    ['Plugin or webhook', 'What it did'],
+    ...mutators.map(({ name, outcome, changes }) => [
+      name,
+      changes.flat().map(describeChange).join(', ') || outcome,
+    ]),
+  ],
 } as const;
 
 export const closeUp: CloseUp<WithTable<Facts>> = {

@@ -27,6 +27,17 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'quiet',
   description:
     'Two machines send heartbeats up to the API server’s records. One machine goes silent, and a stopwatch shows how long the control plane waits.',
+  table: ({ snapshots }) => [
+    ['Node', 'What kubectl shows', 'What really runs'],
+    ...(snapshots.at(-1)?.nodes ?? []).map(({ name, isDeleted, isReady, pods, running }) => [
+      name,
+      [
+        isDeleted ? 'deleted' : isReady ? 'Ready' : 'NotReady',
+        ...pods.map(({ number, status }) => `Pod ${number} ${status}`),
+      ].join(', '),
+      running.map((number) => `Pod ${number}`).join(', ') || 'nothing',
+    ]),
+  ],
   Controls: () => (
     <>
       <Choice setting="failure" label="node-1 loses" options={failures} />

@@ -32,6 +32,10 @@ export const closeUp: CloseUp<Facts> = {
   canBeTall: true,
   description:
     'The kubelet gets a list from containerd, and compares it with the last one. A container that exits leaves an empty place in the sandbox. On a time axis, arches show the waits before each restart.',
+  table: ({ reports }) => [
+    ['What kubectl shows', 'Ready', 'Restarts'],
+    ...reports.slice(-1).map(({ status, ready, restarts }) => [status, ready, restarts]),
+  ],
   Controls: () => (
     <>
       <Choice setting="script" label="nginx" options={scripts} />

@@ -20,6 +20,14 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'kubectl',
   description:
     'Envelopes travel from your laptop into the API server. Some replies drop into a box of cards. Below, each command has a list of its requests.',
+  table: ({ calls }) => [
+    ['Command', 'Requests and replies'],
+    ...calls.map(({ line, requests }) => [
+      line,
+      requests.map(({ method, path, status }) => `${method} ${path}: ${status ?? 'no reply'}`).join(', ') ||
+        'none',
+    ]),
+  ],
   Controls: () => (
     <>
       <Switch setting="emptyCache" label="empty cache" />

@@ -10,6 +10,8 @@ import { stops } from './run-pod-sandbox/stops.tsx';
 const victims = ['', 'nginx', 'pause'].map((name): ControlOption => [name, name || 'nothing']);
 const policies = optionsOf('Always', 'Never');
 
+const owners = { node: 'the node', pod: 'the Pod', process: 'each container' };
+
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/run-pod-sandbox.ts',
   settings,
@@ -22,6 +24,10 @@ export const closeUp: CloseUp<Facts> = {
   canBeTall: true,
   description:
     'On the node, the sandbox is a stack of trays, one for each Linux namespace that the Pod shares. A file holds the network’s tray open, and pause holds the others. The containers sit next to pause.',
+  table: ({ sandbox, error }) =>
+    error
+      ? undefined
+      : [['Namespace', 'Belongs to'], ...sandbox.namespaces.map(({ type, owner }) => [type, owners[owner]])],
   Controls: () => (
     <>
       <Choice setting="victim" label="kill" options={victims} />

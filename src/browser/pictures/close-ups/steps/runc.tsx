@@ -3,6 +3,7 @@
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type ControlOption } from '../kit/controls.tsx';
 import { isPlainExit } from './node/plain-exit.ts';
+import { listChanges } from './runc/changes.tsx';
 import { describeDifferences } from './runc/differences.ts';
 import { Drawing } from './runc/drawing.tsx';
 import { type Facts, read } from './runc/facts.ts';
@@ -55,6 +56,14 @@ export const closeUp: CloseUp<Facts> = {
   canBeTall: true,
   description:
     'A process gets a glass, its cgroup. It moves into the Pod’s trays, and gets a tray for its own Linux namespaces. The image slides under it, and it gives up most of its keys, which are root’s privileges. Then it becomes nginx.',
+  table: (facts) => [
+    ['Change', 'Before', 'After'],
+    ...listChanges(facts).map(([stage, title, before, after]) => [
+      title,
+      before,
+      facts.done.includes(stage) ? after : 'not reached',
+    ]),
+  ],
   Controls: () => (
     <>
       <Choice setting="image" label="image" options={images} />

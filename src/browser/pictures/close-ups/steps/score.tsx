@@ -9,7 +9,7 @@ import { Drawing } from './score/drawing.tsx';
 import { type Facts, read } from './score/facts.ts';
 import { settings } from './score/settings.ts';
 import { findStopEvents } from './score/stop-events.ts';
-import { stops } from './score/stops.tsx';
+import { stopNameOf, stops } from './score/stops.tsx';
 
 export const weights = [1, 2, 3, 4].map((weight): ControlOption => [weight, `×${weight}`]);
 const favorites = optionsOf('none', 'node-1', 'node-2', 'node-3');
@@ -35,6 +35,14 @@ const onePod: CloseUp<Facts> = {
   skipped: describeSkippedScheduling,
   ground: 'scheduler',
   description: 'Each plugin throws bricks onto the nodes. The Pod jumps onto the highest stack.',
+  table: ({ plugins, nodes, winner }) => [
+    ['Node', 'Total', ...plugins.map((plugin) => `${stopNameOf(plugin)}, weight ${plugin.weight}`)],
+    ...nodes.map(({ name, total, points }) => [
+      name === winner ? `${name}, the winner` : name,
+      total,
+      ...points,
+    ]),
+  ],
   Controls: () => (
     <>
       <Slider setting="yourWeight" label="Yours" options={weights} />

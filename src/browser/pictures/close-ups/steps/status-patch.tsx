@@ -36,7 +36,10 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'server',
   description:
     'A patch travels from the kubelet to the API server, and changes the stored status. A copy goes on to your laptop, where kubectl prints it. After a plain start, each stored version travels from its author through the API server to etcd.',
-  details: ({ versions }) => versions.map(({ news }, index) => `Version ${index + 1}: ${news}.`).join(' '),
+  table: ({ versions }) => [
+    ['Version', 'What’s new'],
+    ...versions.map(({ news }, index) => [index + 1, news]),
+  ],
   Controls: () => (
     <>
       <Slider setting="startSeconds" label="nginx loads" options={inSeconds(0, 2, 3, 4, 5, 6, 7, 8)} />

@@ -33,8 +33,10 @@ export const closeUp: CloseUp<Facts> = {
   canBeTall: true,
   description:
     'The kubelet works through a list of what the Pod needs. It mounts the volume itself. The rest are still outlines on the node, each with a request to containerd, and a bar for how long that will take.',
-  details: ({ phases }) =>
-    phases.map(({ name, millis }) => `${stopNames[name]}: ${formatMillis(millis)}.`).join(' '),
+  table: ({ phases }) => [
+    ['Part', 'Time'],
+    ...phases.map(({ name, millis }) => [stopNames[name], formatMillis(millis)]),
+  ],
   Controls: () => (
     <>
       <Switch setting="cached" item="nginx" label="image cached" />

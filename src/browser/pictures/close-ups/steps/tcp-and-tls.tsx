@@ -20,6 +20,15 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'kubectl',
   description:
     'A road leads from your laptop to the machine that answers. Its certificate comes back, and gets three checks.',
+  table: ({ deadEnd, today, until, host, isListed, peer }) =>
+    deadEnd
+      ? undefined
+      : [
+          ['Check', 'kubectl', 'Certificate'],
+          ['Date', `today is ${today}`, `valid until ${until}`],
+          ['Address', `calls ${host}`, isListed ? 'lists it' : 'doesn’t list it'],
+          ['Signer', 'trusts your CA', peer === 'forger' ? 'another CA' : 'your CA'],
+        ],
   Controls: () => (
     <>
       <Choice

@@ -25,6 +25,14 @@ export const onePod = {
   Drawing,
   ground: 'server',
   description: 'A Pod rides through gates to etcd. Each gate is wired to the fields that it reads.',
+  table: ({ gates }: Facts) => [
+    ['Check', 'Result', 'What it read'],
+    ...gates.map(({ name, level, outcome, reads }) => [
+      level ? `${name} (${level})` : name,
+      outcome,
+      reads ? reads.map(({ name, content }) => `${name}: ${content}`).join(', ') || 'nothing' : 'unknown',
+    ]),
+  ],
 } as const;
 
 export const closeUp: CloseUp<WithTable<Facts>> = {

@@ -28,6 +28,13 @@ export const closeUp: CloseUp<Facts> = {
   ground: 'quiet',
   description:
     'Pipes lead from the API server to four watchers. Each pipe has a filter, and the messages that pass it line up at the far end.',
+  table: ({ watchers }) => [
+    ['Watcher', 'Messages'],
+    ...watchers.map(({ role, node, deliveries }) => [
+      role === 'reader' ? 'you' : node ? `${node}’s ${role}` : role,
+      deliveries.flatMap(({ type }) => type ?? []).join(', ') || 'none',
+    ]),
+  ],
   Controls: () => (
     <>
       <Choice setting="fieldSelector" label="Your filter" options={selectors} />

@@ -42,71 +42,74 @@ export function Poster({
       role="img"
       aria-label={`Poster: what happens when you run ${story.command}`}
     >
-      <rect width={POSTER_WIDTH} height={height} fill="var(--paper)" />
-      <Still
-        script={buildScript(story)}
-        scene="poster"
-        width={POSTER_WIDTH}
-        height={height}
-        inset={{ left: COLUMN - 30, top: 6, right: 14, bottom: 44 }}
-      />
-      <g transform={`translate(${MARGIN})`}>
-        <g font-family="Literata" font-size="42" font-weight="600" letter-spacing="-.6">
-          <text y={top + 10}>What happens</text>
-          <text y={top + 56}>when you run</text>
-        </g>
-        <text
-          data-tone="kubectl"
-          y={top + 98}
-          class="world-code"
-          font-size={story.command.length > 40 ? 17 : 23}
-          font-weight="600"
-          fill="var(--accent)"
-        >
-          {truncateLabel(story.command, LONGEST_COMMAND)}
-        </text>
-        {lines.map(({ number, tone, who, does, scene }, row) => (
-          <g
-            key={number}
-            data-tone={tone}
-            transform={`translate(0 ${Math.round(top + 146 + row * pitch)})`}
-            font-size={pitch < 34 ? 17 : 19}
-          >
-            <circle cx="13" r="13" fill={scene.state === 'unreached' ? 'var(--solid)' : 'var(--accent)'} />
-            <text x="13" y="5" font-size="15" font-weight="600" text-anchor="middle" fill="var(--paper)">
-              {number}
-            </text>
-            <text x="38" y="6" fill={scene.state === 'unreached' ? 'var(--ink-soft)' : undefined}>
-              <tspan font-weight="600" fill="var(--accent)">
-                {who}
-              </tspan>
-              {` ${does}.`}
-            </text>
+      {/* biome-ignore lint/a11y/noAriaHiddenOnFocusable: It isn't focusable. Firefox would read each label. */}
+      <g aria-hidden="true">
+        <rect width={POSTER_WIDTH} height={height} fill="var(--paper)" />
+        <Still
+          script={buildScript(story)}
+          scene="poster"
+          width={POSTER_WIDTH}
+          height={height}
+          inset={{ left: COLUMN - 30, top: 6, right: 14, bottom: 44 }}
+        />
+        <g transform={`translate(${MARGIN})`}>
+          <g font-family="Literata" font-size="42" font-weight="600" letter-spacing="-.6">
+            <text y={top + 10}>What happens</text>
+            <text y={top + 56}>when you run</text>
           </g>
-        ))}
-        {takeaway.map((line, row) => (
           <text
-            key={line}
-            y={Math.round(end + 28 + row * 26)}
-            font-family="Literata"
-            font-size="17"
+            data-tone="kubectl"
+            y={top + 98}
+            class="world-code"
+            font-size={story.command.length > 40 ? 17 : 23}
             font-weight="600"
+            fill="var(--accent)"
           >
-            {line}
+            {truncateLabel(story.command, LONGEST_COMMAND)}
           </text>
-        ))}
-        {address && (
-          <text data-tone="kubectl" y={height - 50} font-size="18" font-weight="600" fill="var(--accent)">
-            {address.replace(/^https:\/\/|\/$/g, '')}
+          {lines.map(({ number, tone, who, does, scene }, row) => (
+            <g
+              key={number}
+              data-tone={tone}
+              transform={`translate(0 ${Math.round(top + 146 + row * pitch)})`}
+              font-size={pitch < 34 ? 17 : 19}
+            >
+              <circle cx="13" r="13" fill={scene.state === 'unreached' ? 'var(--solid)' : 'var(--accent)'} />
+              <text x="13" y="5" font-size="15" font-weight="600" text-anchor="middle" fill="var(--paper)">
+                {number}
+              </text>
+              <text x="38" y="6" fill={scene.state === 'unreached' ? 'var(--ink-soft)' : undefined}>
+                <tspan font-weight="600" fill="var(--accent)">
+                  {who}
+                </tspan>
+                {` ${does}.`}
+              </text>
+            </g>
+          ))}
+          {takeaway.map((line, row) => (
+            <text
+              key={line}
+              y={Math.round(end + 28 + row * 26)}
+              font-family="Literata"
+              font-size="17"
+              font-weight="600"
+            >
+              {line}
+            </text>
+          ))}
+          {address && (
+            <text data-tone="kubectl" y={height - 50} font-size="18" font-weight="600" fill="var(--accent)">
+              {address.replace(/^https:\/\/|\/$/g, '')}
+            </text>
+          )}
+          <text y={height - 26} font-size="15" fill="var(--ink-soft)">
+            <tspan font-weight="600" fill="var(--ink)">
+              {CREDIT}
+            </tspan>
+            , drawn from a simulated cluster. The steps and their order are from Saiyam Pathak’s article “What
+            Actually Happens When You Run kubectl run nginx”, at blog.kubesimplify.com.
           </text>
-        )}
-        <text y={height - 26} font-size="15" fill="var(--ink-soft)">
-          <tspan font-weight="600" fill="var(--ink)">
-            {CREDIT}
-          </tspan>
-          , drawn from a simulated cluster. The steps and their order are from Saiyam Pathak’s article “What
-          Actually Happens When You Run kubectl run nginx”, at blog.kubesimplify.com.
-        </text>
+        </g>
       </g>
     </svg>
   );

@@ -55,11 +55,15 @@ export function withTable<Facts extends object>(
     read,
     stops,
     findStopEvents,
+    table,
     Drawing,
-  }: Pick<CloseUp<Facts>, 'read' | 'stops' | 'findStopEvents' | 'Drawing'>,
+  }: Pick<CloseUp<Facts>, 'read' | 'stops' | 'findStopEvents' | 'table' | 'Drawing'>,
   judge: (requests: AdmissionsByTitle, run: Run) => Record<string, Judgment>,
 ): Required<
-  Pick<CloseUp<WithTable<Facts>>, 'subjects' | 'read' | 'stops' | 'findStopEvents' | 'Drawing' | 'panel'>
+  Pick<
+    CloseUp<WithTable<Facts>>,
+    'subjects' | 'read' | 'stops' | 'findStopEvents' | 'table' | 'Drawing' | 'panel'
+  >
 > {
   return {
     subjects(run) {
@@ -79,6 +83,7 @@ export function withTable<Facts extends object>(
     stops: (facts) => (facts.table ? tableStops(facts.table) : stops(facts)),
     findStopEvents: (run, subject, facts) =>
       facts.table ? {} : (findStopEvents?.(run, subject, facts) ?? {}),
+    table: (facts) => (facts.table ? undefined : table?.(facts)),
     Drawing: ({ facts, ...props }) =>
       facts.table ? (
         <Summary table={facts.table} width={props.width} />

@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { formatCount } from '../../../../base/words/format-count.ts';
-import type { Stop } from '../../close-up.ts';
+import type { FactTable, Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import { type Facts, RESOURCES, type Resource, type ResourceAmount, type ResourceAmounts } from './facts.ts';
 
@@ -16,10 +16,10 @@ const withOrigin = (amounts: ResourceAmounts, origin: ResourceAmount['origin']):
 const defaultsOf = ({ lines }: Facts): Facts['lines'] =>
   lines.filter(({ origin, text }) => origin === 'default' && !text.endsWith(':'));
 
-export function details(facts: Facts): string {
-  const added = defaultsOf(facts).map(({ text }) => text.trim());
-  return added.length > 0 ? `The defaults are ${added.join(', ')}.` : '';
-}
+export const table = (facts: Facts): FactTable => [
+  ['Field', 'Default'],
+  ...defaultsOf(facts).map(({ text }) => text.trim().split(/: (.*)/, 2)),
+];
 
 export function stops(facts: Facts): Stop[] {
   const { lines, limits, requests, mistakes, node } = facts;

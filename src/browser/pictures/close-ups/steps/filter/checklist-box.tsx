@@ -85,7 +85,7 @@ const taints = { none: ['no taint', 'none'], soft: ['soft taint', 'soft'], hard:
  * Describes what the plugin found on a node. If the node lacks a resource other than CPU, names that
  * resource, because showing its free CPU would mislead.
  */
-function describeFinding(plugin: FilterPluginFacts, lane: FilterLane, room: number): Wordings {
+export function describeFinding(plugin: FilterPluginFacts, lane: FilterLane, room: number): Wordings {
   if (plugin.name !== 'NodeResourcesFit' || lane.stoppedBy !== plugin.name || lacksCpu(lane))
     return describeTrait(plugin, lane, room);
   const [resource] = insufficientResources(lane.reasons.map(({ text }) => text));

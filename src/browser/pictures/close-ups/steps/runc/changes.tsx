@@ -26,21 +26,9 @@ interface ChangesProps {
   built(stage: RuncStage): number;
 }
 
-export function Changes({
-  facts,
-  left,
-  width,
-  isTall,
-  kept,
-  targets,
-  built,
-}: ChangesProps): ComponentChildren {
+export function listChanges(facts: Facts): [stage: Change, title: string, before: string, after: string][] {
   const { processes, image, isReadOnly, capabilities, uid } = facts;
-  const isUnchanged: Partial<Record<RuncStage, boolean>> = {
-    namespaces: processes === 'the node’s',
-    privileges: keepsAllPrivileges(facts),
-  };
-  const rows: [stage: Change, title: string, before: string, after: string][] = [
+  return [
     ['cgroup', 'Limits', 'none of its own', formatLimits(facts).join(', ') || 'no limits set'],
     ['namespaces', 'View', 'the whole node', `${processes} processes`],
     [
@@ -56,7 +44,22 @@ export function Changes({
       uid === 0 ? `${capabilities} of root’s ${ALL_CAPABILITIES}` : `those of user ${uid}`,
     ],
   ];
-  return rows.map(([stage, title, before, after], row) => {
+}
+
+export function Changes({
+  facts,
+  left,
+  width,
+  isTall,
+  kept,
+  targets,
+  built,
+}: ChangesProps): ComponentChildren {
+  const isUnchanged: Partial<Record<RuncStage, boolean>> = {
+    namespaces: facts.processes === 'the node’s',
+    privileges: keepsAllPrivileges(facts),
+  };
+  return listChanges(facts).map(([stage, title, before, after], row) => {
     const isDone = built(stage) > 0.7;
     const tone = !isDone ? 'quiet' : isUnchanged[stage] ? 'reader' : 'runtime';
     const hasKeys = stage === 'privileges';

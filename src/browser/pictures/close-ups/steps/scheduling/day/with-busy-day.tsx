@@ -80,6 +80,7 @@ export function withBusyDay<Facts extends { readonly pod: string; readonly day?:
       const stops = facts.day && !facts.pod ? dayStops(facts.day, point) : onePod.stops(facts);
       return facts.day ? stops.map((stop) => ({ ...stop, fillsIn: true })) : stops;
     },
+    table: (facts) => (facts.day && !facts.pod ? undefined : onePod.table?.(facts)),
     panel({ day, pod }) {
       return !pod && (day?.open || day?.unfolded) ? () => <FigurePanel day={day} /> : undefined;
     },
