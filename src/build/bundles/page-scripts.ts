@@ -13,6 +13,7 @@ import type { CodeSplittingGroup } from 'rolldown';
  */
 export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
   base: [
+    'browser/base/dom/announce.ts',
     'browser/base/dom/browser-storage.ts',
     'browser/base/dom/close-when-left.ts',
     'browser/base/dom/copy-text.ts',

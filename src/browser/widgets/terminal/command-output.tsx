@@ -2,6 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
+import { useAnnouncement } from '../../base/dom/announce.ts';
 import { WholeWords } from '../../pictures/output/whole-words.tsx';
 import type { CommandEntry } from '../../state/terminal/log.ts';
 import { lastFrame } from '../../state/terminal/watch-frames.ts';
@@ -10,6 +11,8 @@ import { splitAtRepeats } from './repeats.ts';
 
 /** More lines than this are shown as plain text, because an element for each would take too long. */
 const FITTING_LINES_MAX = 2_000;
+/** How much of a command's new output a screen reader speaks unasked. */
+const SPOKEN_CHARS_MAX = 2_000;
 
 export function CommandOutput({ entry }: { readonly entry: CommandEntry }): ComponentChildren {
   const { text, exitCode, signs = [] } = entry.printed.value;
@@ -20,11 +23,18 @@ export function CommandOutput({ entry }: { readonly entry: CommandEntry }): Comp
     if (answer && answer.scrollWidth > answer.clientWidth) answer.tabIndex = 0;
   }, [text]);
   const frame = lastFrame(entry.line, text);
+  const announced = useRef(0);
+  const takeNewText = (): string | undefined => {
+    const from = announced.current;
+    announced.current = text.length;
+    return element.current?.offsetParent ? text.slice(from, from + SPOKEN_CHARS_MAX) : undefined;
+  };
+  useAnnouncement(!frame && takeNewText, text.length);
   const lines = text === '' ? [] : (frame ?? text).trimEnd().split('\n');
   // Drop a running container's trailing prompt, because the input line below already shows it.
   if (exitCode === undefined && signs.includes(lines.at(-1) ?? '')) lines.pop();
   return (
-    <div class="answer" data-exit-code={exitCode} aria-live={frame ? 'off' : undefined} ref={element}>
+    <div class="answer" data-exit-code={exitCode} ref={element}>
       {text === '' && exitCode === undefined
         ? '…'
         : splitAtRepeats(lines).map(({ lines, isRepeat }, index) =>
@@ -41,7 +51,7 @@ export function CommandOutput({ entry }: { readonly entry: CommandEntry }): Comp
 function Repeats({ lines }: { readonly lines: readonly string[] }): ComponentChildren {
   const isOpen = useSignal(false);
   return (
-    <details aria-live="off" onToggle={({ currentTarget }) => (isOpen.value = currentTarget.open)}>
+    <details onToggle={({ currentTarget }) => (isOpen.value = currentTarget.open)}>
       <summary>{lines.length} more lines like these</summary>
       {isOpen.value && <Lines lines={lines} signs={[]} />}
     </details>
@@ -77,8 +87,9 @@ function OutputLine({ line: { cells, columns }, isTyped, isLast }: LineProps): C
   const [first = ''] = cells;
   const indent = indentOf(first);
   const kind = isTyped ? 'line typed' : cells.length > 1 || isLongValue(first) ? 'line row' : 'line';
+  // Each line is a `div`, because Orca can't read the text of a `span` that's displayed as a block.
   return (
-    <span class={kind} style={{ '--indent': indent, '--last-column': cells.slice(0, -1).join('').length }}>
+    <div class={kind} style={{ '--indent': indent, '--last-column': cells.slice(0, -1).join('').length }}>
       {cells.length > 1 ? (
         cells.map((text, at) => (
           <span key={at} class="cell" style={{ '--narrow': columns[at]?.narrow }}>
@@ -92,6 +103,6 @@ function OutputLine({ line: { cells, columns }, isTyped, isLast }: LineProps): C
         </>
       )}
       {!isLast && '\n'}
-    </span>
+    </div>
   );
 }

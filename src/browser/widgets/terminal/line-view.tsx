@@ -126,7 +126,8 @@ export function LineView({ terminal, field }: Props): ComponentChildren {
         </span>
       </form>
       <p id="terminal-keys" hidden>
-        Press Tab to complete a word, and Escape to leave the line. Type help for more.
+        Press Tab to complete a word, Shift+Tab to get to the output, and Escape to leave the terminal. Type
+        help for more.
       </p>
     </>
   );

@@ -84,7 +84,8 @@ const EntryView = ({ entry }: { readonly entry: TerminalEntry }): ComponentChild
   entry.kind === 'note' ? (
     <p class="note">{entry.text}</p>
   ) : (
-    <div class="entry">
+    // `CommandOutput` announces its own text, because Chromium reports a live region's new lines in any order.
+    <div class="entry" aria-live="off">
       <div class="command">
         <WholeWords text={`${entry.sign} ${entry.line}`} />
       </div>

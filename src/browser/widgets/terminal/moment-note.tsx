@@ -15,9 +15,11 @@ export function MomentNote({
   readonly isBusy: boolean;
 }): ComponentChildren {
   const note = describeMoment(store);
+  // Only announce what a command or the note's button changes. Scrolling through the text changes the note too.
+  const followsPress = isBusy || document.activeElement?.closest('#terminal .moment');
   return (
     <p class="moment" hidden={!note}>
-      <span aria-live="polite" aria-atomic="true">
+      <span aria-live={followsPress ? 'polite' : 'off'} aria-atomic="true">
         {note?.text}
       </span>
       {note?.action && (

@@ -58,7 +58,7 @@ export function TerminalView({
         <LogView log={terminal.log}>
           {note && <p class="note">{note}</p>}
           {suggestions.length > 0 && (
-            <p class="suggestions">
+            <p class="suggestions" aria-live="off">
               Try
               {suggestions.map((line) => (
                 <button key={line} type="button" onClick={() => suggest(line)}>
