@@ -28,6 +28,8 @@ export async function closeUpOf(page: Page): Promise<Locator> {
 /** Scrolls an element to the middle of the window, and waits two frames for the picture to react. */
 export const scrollToMiddle = (part: Locator): Promise<void> =>
   part.evaluate(async (element) => {
+    // Without a wheel event, a picture that has the keyboard's focus would take this for a screen reader's scrolling.
+    dispatchEvent(new WheelEvent('wheel'));
     element.scrollIntoView({ block: 'center', behavior: 'instant' });
     await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
   });

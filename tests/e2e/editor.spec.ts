@@ -95,6 +95,14 @@ for (const [kind, details] of oneThenSoak(kinds))
         await run(card);
         await expect(card.locator(marks)).toHaveCount(1);
         await resultOf(page).getByRole('button', { name: 'Line 2' }).click();
+        if (kind === 'monaco') {
+          await expect(editorOf(card).locator(':focus')).toHaveAccessibleName(/F8/);
+          await page.keyboard.press('F8');
+          await expect(card.locator('.marker-widget')).toContainText('on purpose');
+          for (const key of ['Escape', 'Tab']) await page.keyboard.press(key);
+          await expect(card.locator('.card button:focus')).toBeAttached();
+          await resultOf(page).getByRole('button', { name: 'Line 2' }).click();
+        }
         await page.keyboard.press('Home');
         await page.keyboard.type('//');
         await expect.poll(() => codeOf(card)).toContain("//throw new Error('on purpose');");

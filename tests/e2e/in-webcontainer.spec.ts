@@ -94,7 +94,8 @@ async function expectSameResultInContainer(card: Locator): Promise<void> {
   await expect(row).toBeVisible();
   // biome-ignore lint/performance/useDomNodeTextContent: textContent would include the hidden link for phones.
   const verdict = await card.page().locator('.close-up-name p').innerText();
-  const results = async (): Promise<string[]> => (await announced()).filter((text) => text !== verdict);
+  const results = async (): Promise<string[]> =>
+    (await announced()).filter((text) => !text.startsWith(verdict));
   await expect.poll(results).toEqual([sentence]);
   const inSandbox = await answerOf(card);
   await expectRunIn(card, 'WebContainer');

@@ -13,7 +13,11 @@ const WEBHOOK = 'steps/mutating-admission.ts';
 const SCORE = 'steps/score.ts';
 const BIND = 'steps/bind.ts';
 
-const rowOf = (page: Page): Locator => page.getByRole('group', { name: 'Steps that your change affects' });
+/** The picture's row in a wide window, or else the card's list. */
+const rowOf = (page: Page): Locator =>
+  page
+    .locator((page.viewportSize()?.width ?? 0) >= 992 ? '#picture' : 'one-pod-cell')
+    .getByRole('group', { name: 'Steps that your change affects' });
 const noticeOf = (page: Page): Locator => page.locator('#earlier-edit');
 
 async function makeSuggestedChange(page: Page, file: string): Promise<Locator> {

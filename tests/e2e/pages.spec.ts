@@ -176,5 +176,7 @@ test('an unknown URL shows a 404 page that links to the title page', async ({ pa
   consoleErrors.length = 0;
   await expect(page.getByRole('main')).toContainText('NotFound');
   await page.getByRole('link', { name: 'title page' }).click();
-  await expect(page.getByRole('heading', { level: 1 })).toContainText(`${site.name} One second`);
+  await expect(page.getByRole('heading', { level: 1 })).toContainText(
+    new RegExp(`${site.name}\u00a0One second`),
+  );
 });

@@ -52,9 +52,6 @@ export function Stage({ page }: PageProps): ComponentChildren {
         {scene !== 'poster' && <StopBar clock={clock} />}
         <CopyLink page={page} />
       </div>
-      <p class="visually-hidden" aria-live="polite">
-        {page.titles[scene]}
-      </p>
     </>
   );
 }

@@ -6,6 +6,7 @@
 import { computed, effect } from '@preact/signals';
 import { type ComponentChild, render } from 'preact';
 import type { Story } from '../../../explain/story/story.ts';
+import { announce } from '../../base/dom/announce.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { CopyLink } from './copy-link.tsx';
 import { Dialogs, runFiles } from './dialogs.tsx';
@@ -43,7 +44,7 @@ export class StoryElement extends HTMLElement {
       run: async (premise) => (await loadSandbox()).runInSandbox(this, premise),
     });
     const scroller = new SceneScroller(this, storyStore.scene, signal);
-    const page = createStoryPage(storyStore, {
+    const page: StoryPage = createStoryPage(storyStore, {
       titles: Object.fromEntries(
         sections.map((each) => [each.dataset['scene'], each.querySelector('h2')?.textContent]),
       ),
@@ -51,6 +52,7 @@ export class StoryElement extends HTMLElement {
       goTo: (scene, focusesNext) =>
         setTimeout(() => {
           scroller.goTo(storyStore.route.peek().includes(scene) || scene === 'onward' ? scene : 'send');
+          announce(page.titles[storyStore.scene.peek()] ?? '');
           if (focusesNext)
             setTimeout(() => this.querySelector<HTMLElement>('[data-next]')?.focus({ preventScroll: true }));
         }),

@@ -3,12 +3,13 @@
  * `CloseUpState`.
  */
 
-import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
+import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { ComponentChildren, VNode } from 'preact';
 import { BUSY_DAY, VIEW_SEPARATOR } from './close-up.ts';
 import type { CloseUpState } from './close-up-state.ts';
 import { Frame } from './frame.tsx';
 import type { FrameActions } from './frame-props.ts';
+import { trackPictureFocus } from './picture-focus.ts';
 import { createPlayback, type Playback } from './playback.ts';
 import type { Scene } from './scene.ts';
 import type { Settings } from './settings.ts';
@@ -19,6 +20,8 @@ export interface LiveCloseUp {
   readonly state: ReadonlySignal<CloseUpState>;
   set(settings: Settings): Promise<void>;
   readonly usedSettings?: ReadonlySignal<readonly Settings[]>;
+  /** The result of `trackPictureFocus`, if the page already has one. */
+  readonly hasFocus?: ReadonlySignal<boolean>;
   /** The top row of a step's close-up. */
   top?(actions: FrameActions): ComponentChildren;
   /** Returns content that replaces everything below the top row, or undefined for the usual picture. */
@@ -34,7 +37,7 @@ export function mountLiveCloseUp(figure: HTMLElement, live: LiveCloseUp): Playba
     computed(() => live.borrowedScene?.value ?? live.state.value.scene.value),
   );
   const { clock } = playback;
-  const hasFocus = signal(figure.matches(':focus-within'));
+  const hasFocus = live.hasFocus ?? trackPictureFocus(figure);
   const actions = createFrameActions(live, playback);
   const Live = (): VNode => {
     const state = live.state.value;
@@ -62,8 +65,6 @@ export function mountLiveCloseUp(figure: HTMLElement, live: LiveCloseUp): Playba
   effect(() => {
     figure.ariaBusy = live.state.value.isPending.value ? 'true' : null;
   });
-  figure.addEventListener('focusin', () => (hasFocus.value = true));
-  figure.addEventListener('focusout', () => (hasFocus.value = false));
   // Print the animation's last frame, because it makes sense without the others.
   addEventListener('beforeprint', () => clock.seek(clock.end.peek()));
   return playback;

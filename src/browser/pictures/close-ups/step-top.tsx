@@ -22,6 +22,8 @@ interface Props {
   readonly scene: Scene;
   /** The path of the picture's program, which is also the element ID of its card. */
   readonly program: string;
+  /** Whether the reader is using the picture. */
+  readonly hasFocus?: boolean;
   readonly toggleControls?: () => void;
   readonly items?: readonly MenuItem[];
   readonly pick?: ((subject: string) => void) | undefined;
@@ -37,12 +39,13 @@ export const StepTop = ({
   items = [],
   pick,
   changes,
+  hasFocus,
 }: Props): ComponentChildren => (
   <>
     <div class="close-up-top">
       <div class="close-up-name" data-run={name.of} data-pagefind-ignore>
-        {/* Only announce predefined runs to screen readers. The card announces the results of edits. */}
-        <p aria-live={name.of ? 'polite' : 'off'} data-stale={name.isStale || undefined}>
+        {/* Only announce a predefined run, after a press in the picture. The card announces edits. */}
+        <p aria-live={name.of && hasFocus ? 'polite' : 'off'} data-stale={name.isStale || undefined}>
           {name.text}
           {name.link && (
             <button type="button" class="to-step-row" onClick={name.link.press}>

@@ -31,7 +31,7 @@ export function ProgramError({
         <span class="whose">{errorSourceLabels[kind]}</span>{' '}
         {line !== undefined && (
           <>
-            {file && !isNamed && <span class="visually-hidden">{fileName}, </span>}
+            <SpokenPlace file={fileName} line={line} />
             <button type="button" class="place" onClick={() => onLine?.(line, column, file)}>
               {isNamed ? `${fileName}, line` : 'Line'} {line}
             </button>{' '}
@@ -58,3 +58,11 @@ export function ProgramError({
     </div>
   );
 }
+
+/**
+ * Repeats an error's place for screen readers. When Orca reads an alert, it skips the button that has the line
+ * number, and the ordinary spaces around this text.
+ */
+export const SpokenPlace = ({ file, line }: { file: string | undefined; line: number }): VNode => (
+  <span class="visually-hidden">{`\u00a0${file ? `${file}, ` : ''}line ${line}:\u00a0`}</span>
+);

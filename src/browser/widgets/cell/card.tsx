@@ -145,7 +145,7 @@ export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cel
           class="status"
           data-part="status"
           data-tone={status?.tone}
-          aria-live="polite"
+          aria-live={cell.runs.followsPress || status?.tone === 'solved' ? 'polite' : 'off'}
           aria-atomic="true"
         >
           {(isSlow || status?.tone !== 'running') && status?.text}

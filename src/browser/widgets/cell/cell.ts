@@ -114,6 +114,7 @@ export class Cell {
   applyTypedText(content: string): void {
     const text = withFile(this.text.peek(), this.tabs.open.peek(), content);
     this.#edit(this.extensions.get('amendEdit')?.(text) ?? text, 'typed');
+    this.runs.followsPress = false;
     void this.loadSavedDraft();
   }
 
@@ -140,6 +141,7 @@ export class Cell {
     if (reason !== 'typed') this.tabs.pickRuleIfNewlyUsed(text);
     this.draft.write(text, reason, from);
     if (this.text.peek() === this.source.original) this.draft.allowRuns();
+    this.runs.followsPress = true;
     this.runs.rerunAfterPause();
   }
 

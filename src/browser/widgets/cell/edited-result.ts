@@ -24,6 +24,7 @@ export { dockResult } from './dock.ts';
 export { showFailedCall } from './failed-calls.ts';
 export { explainMistakes } from './mistakes.ts';
 export { saveSolved } from './save-solved.ts';
+export { findSuggestedLine } from './suggested-line.ts';
 
 /**
  * Changed lines aren't highlighted in output longer than this, because drawing them would slow down typing.

@@ -2,23 +2,15 @@
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { useAnnouncement } from '../../base/dom/announce.ts';
-import { narrow } from '../../base/dom/narrow.ts';
 import { SideSwitch } from '../../base/dom/side-switch.tsx';
 import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
 import { Output } from '../../pictures/output/output.tsx';
+import { SpokenPlace } from '../../pictures/output/program-error.tsx';
 import type { Cell } from './cell.ts';
 import { cursorIn } from './cursor.ts';
 import { editedResult } from './explain.ts';
 import type { CardResultData } from './runs.ts';
-import {
-  changedLines,
-  fileNameOf,
-  firstFileOf,
-  hasSuggestedChange,
-  isStepProgram,
-  ruleFileOf,
-  suggestedText,
-} from './source.ts';
+import { fileNameOf, firstFileOf, isStepProgram, ruleFileOf } from './source.ts';
 import { useLazyModule } from './use-lazy-module.ts';
 
 const loadPicture = async () => (await import('./result-picture.tsx')).loadResultPicture();
@@ -51,13 +43,9 @@ export function ResultView({
   const isLasting = useDelayedFlag(isOld || cell.runs.running.value !== undefined);
   const waits = cell.origin.value.waitsForRun || cell.runs.didNotStart.value;
   const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.playback.ending.value;
-  // Only announce the result after Run. If a picture control started the run, screen readers get the
-  // picture's caption.
   const isFinal = !isOld && !cell.runs.running.value && !result.comparison?.isPending;
   useAnnouncement(
-    isFinal &&
-      result.wasAskedFor === true &&
-      (() => element.current?.querySelector('.sentence')?.textContent),
+    isFinal && cell.runs.followsPress && (() => element.current?.querySelector('.sentence')?.textContent),
     result.run,
   );
   const checks = cell.runs.checks.value;
@@ -164,6 +152,7 @@ export function ResultView({
       {!showsOriginal &&
         result.problems?.map(({ file, line, column, message }) => (
           <p key={`${file} ${line} ${message}`} class="type-problem" role="alert">
+            <SpokenPlace file={file} line={line} />
             <button type="button" onClick={() => void cell.editors.open(line, column, file)}>
               {file}, line {line}
             </button>{' '}
@@ -199,7 +188,7 @@ function bringIntoView(result: HTMLElement, cell: Cell): void {
     findCursorNear(result),
     runButtonOf(result),
     start,
-    findSuggestedLine(cell),
+    editedResult.peek()?.findSuggestedLine(cell),
     error,
   ])
     part?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
@@ -215,20 +204,4 @@ function findCursorNear(result: HTMLElement): Element | undefined {
   if (!cursor) return undefined;
   const distance = result.getBoundingClientRect().top - cursor.getBoundingClientRect().top;
   return Math.abs(distance) < innerHeight - RESERVED_HEIGHT ? cursor : undefined;
-}
-
-/**
- * Finds the line that "Make this change" edited, so that a narrow screen can scroll it clear of the pinned
- * picture.
- */
-function findSuggestedLine({ source, text }: Cell): Element | undefined {
-  const card = document.getElementById(source.key);
-  if (!card || !narrow.matches || !isStepProgram(source) || !hasSuggestedChange(source, text.peek()))
-    return undefined;
-  const suggested = suggestedText(source);
-  const [number = 0] = changedLines(source.original, suggested);
-  const wanted = suggested.split('\n')[number - 1]?.replace(/\s/g, '');
-  return [...card.querySelectorAll('.line, .cm-line, .view-line')].find(
-    (line) => line.textContent.replace(/\s/g, '') === wanted,
-  );
 }

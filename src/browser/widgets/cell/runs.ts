@@ -85,6 +85,11 @@ export class Runs {
   readonly panel: ReadonlySignal<ComponentChildren> = this.#panel;
   /** The longer time limit that the reader has asked for. It also applies to their next edits. */
   extendedTimeoutMs: number | undefined;
+  /**
+   * Whether the latest run follows a press, such as on Run or a checkbox. Screen readers only announce such a
+   * run. They stay quiet during typing, and read the picture's caption after one of its controls.
+   */
+  followsPress = false;
   readonly #draft: Draft;
   readonly #extensions: Extensions;
   readonly #run: (options: RunOptions) => Promise<void>;
@@ -117,6 +122,7 @@ export class Runs {
     this.cancelRerun();
     const { trigger = 'button', timeoutMs = this.extendedTimeoutMs } = options;
     this.#wasUsedByReader ||= trigger === 'button';
+    if (trigger !== 'typing') this.followsPress = trigger === 'button';
     const startId = ++this.#latestStartId;
     const patienceMs = this.#extensions.get('patienceMs');
     if (trigger === 'typing' && patienceMs) {

@@ -24,7 +24,7 @@ export function createEditor(options: EditorOptions): Editor {
   const unfollowTheme = followTheme();
   const editor = monaco.editor.create(options.parent, {
     model,
-    ariaLabel: `${options.label}. To leave it, press Escape and then Tab.`,
+    ariaLabel: `${options.label}. F8 goes to the next error. To leave the editor, press Escape and then Tab.`,
     // Use a textarea for input, because Chromium's EditContext leaves the text out of the accessibility tree.
     editContext: false,
     automaticLayout: true,
@@ -162,19 +162,16 @@ function closePopupsOnScroll(editor: monaco.editor.IStandaloneCodeEditor, parent
   editor.onDidDispose(() => document.removeEventListener('scroll', close, true));
 }
 
-/** Lets keyboard users leave the editor: right after Escape, Tab moves the focus instead of indenting. */
+/**
+ * Lets keyboard users leave the editor: right after Escape, Tab moves the focus instead of indenting. An Escape
+ * that closes a popup, such as F8's error message, counts too, because not everyone can see that one was open.
+ */
 function freeTabOnEscape(editor: monaco.editor.IStandaloneCodeEditor): void {
   const { Escape, Shift, Tab } = monaco.KeyCode;
   const indentAgain = (): void => editor.updateOptions({ tabFocusMode: false });
-  editor.addAction({
-    id: 'one-pod.free-tab',
-    label: 'Let Tab leave the editor',
-    keybindings: [Escape],
-    keybindingContext:
-      '!suggestWidgetVisible && !findWidgetVisible && !parameterHintsVisible && !renameInputVisible && !markersNavigationVisible && !referenceSearchVisible && !messageVisible',
-    run: () => editor.updateOptions({ tabFocusMode: true }),
+  editor.onKeyDown(({ keyCode }) => {
+    if (keyCode !== Shift && keyCode !== Tab) editor.updateOptions({ tabFocusMode: keyCode === Escape });
   });
-  editor.onKeyDown(({ keyCode }) => [Escape, Shift, Tab].includes(keyCode) || indentAgain());
   editor.onMouseDown(indentAgain);
   editor.onDidBlurEditorText(indentAgain);
 }

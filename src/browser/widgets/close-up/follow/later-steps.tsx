@@ -18,7 +18,7 @@ import { EditTracker } from './edit-tracker.ts';
 import { LaterPictureView } from './later-picture.tsx';
 import { rememberCardEdit, rememberEdits } from './remember.ts';
 import { buildRowLink } from './row-link.ts';
-import { StepRow } from './step-row.tsx';
+import { describeEdit, StepRow } from './step-row.tsx';
 
 const STORAGE_STEP = 10;
 
@@ -69,7 +69,7 @@ export function showLaterSteps(element: HTMLElement, cell: Cell, runs: StepRuns)
     }),
     Row() {
       const isNews = !tracker.isStale.value && cell.runs.wasUsedByReader;
-      useAnnouncement(isNews && (() => tracker.edit.peek()?.verdict));
+      useAnnouncement(isNews && (() => tracker.edit.value && describeEdit(tracker.edit.value)));
       return isAtCard.value && <List />;
     },
     Picture({ picture }) {

@@ -2,7 +2,11 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { WholeWords } from '../../../pictures/output/whole-words.tsx';
-import { type AffectedStep, pickUnfolded } from '../../../state/change/later-steps/edit-summary.ts';
+import {
+  type AffectedStep,
+  type EditSummary,
+  pickUnfolded,
+} from '../../../state/change/later-steps/edit-summary.ts';
 import type { EditTracker } from './edit-tracker.ts';
 
 interface Props {
@@ -14,6 +18,17 @@ interface Props {
 
 const formatStepRange = ({ step, lastStep }: AffectedStep): string =>
   step === lastStep ? `Step ${step}` : `Steps ${step} to ${lastStep}`;
+
+/** Says how the Pod ends up and what the row shows, for screen readers. */
+export function describeEdit({ verdict, earlier, later, notes }: EditSummary): string {
+  const steps = [...earlier, ...later].map((entry) => `${formatStepRange(entry)}: ${entry.title}.`);
+  return [
+    verdict,
+    ...(steps.length > 0 ? ['Your change affects other steps.'] : []),
+    ...steps,
+    ...notes,
+  ].join(' ');
+}
 
 export function StepRow({ tracker, isHidden, urlOf }: Props): ComponentChildren {
   const [showsAll, setShowsAll] = useState(false);

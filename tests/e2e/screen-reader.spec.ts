@@ -1,0 +1,118 @@
+/** Tests what a step gives to screen readers, and how it looks at 400% zoom and in forced colors. */
+import type { Locator, Page } from '@playwright/test';
+import { cell, openEditor, pageOf, statusOf } from './cell-card.ts';
+import { closeUpOf, sideOf } from './close-up-controls.ts';
+import { expect, test } from './fixtures.ts';
+import { kubectl, lastAnswer, lineOf, openKubectl } from './terminal.ts';
+
+const SCORE = 'steps/score.ts';
+
+/** Starts recording the changes to live regions. Returns a function that gets their text. */
+async function recordSpeech(page: Page): Promise<() => Promise<string>> {
+  const texts = await page.evaluateHandle(() => {
+    const spoken: string[] = [];
+    new MutationObserver((changes) => {
+      for (const { target } of changes) {
+        const region = (target instanceof Element ? target : target.parentElement)?.closest('[aria-live]');
+        if (region?.textContent && region.ariaLive !== 'off') spoken.push(region.textContent);
+      }
+    }).observe(document.body, { subtree: true, childList: true, characterData: true });
+    return spoken;
+  });
+  return () => texts.evaluate((spoken) => spoken.join('\n'));
+}
+
+/** Scrolls as a screen reader does, without a wheel or a key, and waits two frames for the page to react. */
+const scrollSilently = (page: Page, top: number): Promise<void> =>
+  page.evaluate(async (y) => {
+    scrollTo({ top: y, behavior: 'instant' });
+    await new Promise((resolve) => requestAnimationFrame(() => requestAnimationFrame(resolve)));
+  }, top);
+
+const backgroundOf = (part: Locator): Promise<string> =>
+  part.evaluate((element) => getComputedStyle(element).backgroundColor);
+
+test('a screen reader gets an edit’s result, and nothing for scrolling or typing', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await page.goto(pageOf(SCORE));
+  const [card, closeUp] = [cell(page, SCORE), await closeUpOf(page)];
+  const cardTop = await page.evaluate(() => scrollY);
+  await expect(page.locator('[role="status"], output, [role="alert"]:empty')).toHaveCount(0);
+
+  await test.step('scrolling past the what-ifs announces nothing, even with the terminal open', async () => {
+    await openKubectl(page);
+    await lineOf(page).blur();
+    const speech = await recordSpeech(page);
+    for (let top = 0; top < cardTop + 1_000; top += 250) await scrollSilently(page, top);
+    await scrollSilently(page, cardTop);
+    expect(await speech()).toBe('');
+    await lineOf(page).press('Escape');
+  });
+
+  await test.step('an edit announces the winner and the affected steps, and updates the picture’s table', async () => {
+    const speech = await recordSpeech(page);
+    await card.getByRole('button', { name: 'Make this change' }).press('Enter');
+    await expect.poll(speech).toMatch(/node-2.* Your change affects other steps\. Step 15: /);
+    await expect(closeUp.getByRole('row', { name: 'the winner' })).toContainText('node-2');
+  });
+
+  await test.step('the picture keeps the edit while it has the focus, until the reader scrolls by hand', async () => {
+    await sideOf(closeUp, 'Edited').focus();
+    await scrollSilently(page, 0);
+    await expect(closeUp.getByRole('button', { name: 'Step 15' })).toBeVisible();
+    await Promise.all([
+      page.evaluate(
+        () => new Promise((resolve) => addEventListener('scrollend', () => scrollY > 0 && resolve(scrollY))),
+      ),
+      page.keyboard.press('PageDown'),
+    ]);
+    await expect(closeUp.getByRole('button', { name: 'Step 15' })).toBeHidden();
+  });
+
+  await test.step('the card has its own list of the affected steps, which shows when it has the focus', async () => {
+    const speech = await recordSpeech(page);
+    const step = card.getByRole('button', { name: 'Step 15' });
+    await step.press('Enter');
+    await expect(step).toBeInViewport({ ratio: 0.9 });
+    await expect(closeUp.getByRole('link', { name: 'Read step 15' })).toBeVisible();
+    await expect.poll(speech).toContain('node-2');
+  });
+
+  await test.step('forced colors keep the winner’s name and the selected buttons visible', async () => {
+    await page.emulateMedia({ forcedColors: 'active', colorScheme: 'dark' });
+    expect(await backgroundOf(card.locator('mark').first())).toMatch(/^rgb\(/);
+    for (const group of [closeUp.locator('.sides'), closeUp.locator('.step-row')]) {
+      const [selected, other] = [true, false].map((pressed) =>
+        group.getByRole('button', { pressed }).first(),
+      );
+      for (const color of [await backgroundOf(other as Locator), 'rgb(0, 0, 0)'])
+        await expect(selected as Locator).not.toHaveCSS('background-color', color);
+    }
+    await page.emulateMedia({ forcedColors: 'none' });
+  });
+
+  await test.step('typing doesn’t announce the card’s status, but an error has its line', async () => {
+    await openEditor(card);
+    const speech = await recordSpeech(page);
+    await page.keyboard.press('ControlOrMeta+End');
+    await page.keyboard.insertText('\nnope();');
+    await expect(statusOf(card)).toContainText('error');
+    expect(await speech()).not.toMatch(/Running|Ran |Stopped/);
+    await expect(card.getByRole('alert').locator('.visually-hidden')).toHaveText(/plugin\.ts, line \d+:/);
+  });
+
+  await test.step('the terminal announces output in order, has a block for each line, and fits 400% zoom', async () => {
+    await page.setViewportSize({ width: 320, height: 256 });
+    const speech = await recordSpeech(page);
+    await kubectl(page, 'get nodes');
+    await expect.poll(speech).toMatch(/NAME.*\ncontrol-plane.*\nnode-1.*\nnode-2.*\nnode-3/);
+    await expect(lastAnswer(page).locator('div.line')).toHaveText([
+      /^NAME/,
+      /^control-plane/,
+      /^node-1/,
+      /^node-2/,
+      /^node-3/,
+    ]);
+    await expect(lineOf(page)).toBeInViewport({ ratio: 1 });
+  });
+});
