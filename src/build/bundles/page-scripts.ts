@@ -13,7 +13,6 @@ import type { CodeSplittingGroup } from 'rolldown';
  */
 export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
   base: [
-    'browser/base/dom/announce.ts',
     'browser/base/dom/browser-storage.ts',
     'browser/base/dom/close-when-left.ts',
     'browser/base/dom/copy-text.ts',
@@ -39,6 +38,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
   draft: ['browser/state/saved-work/draft.ts'],
   card: ['browser/widgets/cell/cell-element.tsx'],
   helpers: [
+    'browser/base/dom/announce.ts',
     'browser/base/words/format-count.ts',
     'browser/pictures/output/whole-words.tsx',
     'browser/state/change/renamed-pod.ts',

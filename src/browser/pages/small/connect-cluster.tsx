@@ -7,7 +7,7 @@ import { followKeyboard } from '../../base/dom/keyboard.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
-import { CardButtons, CardText, TypeProblem } from '../../widgets/cell/card.tsx';
+import { CardButtons, CardText, CardTypeProblem } from '../../widgets/cell/card.tsx';
 import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
 import type { TokensByLine } from '../../widgets/cell/code-lines.tsx';
 import { warmProgram } from '../../widgets/close-up/warm-program.ts';
@@ -69,7 +69,7 @@ function CardView({ card, colors }: { readonly card: ClusterCard; readonly color
   return (
     <>
       <CardText cell={card.cell} colors={colors} />
-      <TypeProblem cell={card.cell} />
+      <CardTypeProblem cell={card.cell} />
       <CardButtons cell={card.cell}>
         <button type="button" onClick={() => void openDownload(card)}>
           Download

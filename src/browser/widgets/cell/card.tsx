@@ -13,7 +13,7 @@ import { RuntimeMenu } from './node/runtime-menu.tsx';
 import { NoticeList } from './notices.tsx';
 import { PrintedCode } from './printed-code.tsx';
 import { resetActionOf } from './reset.ts';
-import { fileNameOf, linesInView } from './source.ts';
+import { linesInView } from './source.ts';
 import { useLazyModule } from './use-lazy-module.ts';
 
 interface Props {
@@ -48,7 +48,7 @@ export function Card({
       </CardText>
       {hasResult && <CardCalls cell={cell} />}
       <CardButtons cell={cell} />
-      <TypeProblem cell={cell} />
+      <CardTypeProblem cell={cell} />
       {hasResult && <CardResult cell={cell} />}
     </>
   );
@@ -75,6 +75,11 @@ function CardResult({ cell }: Pick<Props, 'cell'>): VNode | undefined {
   const result = cell.runs.result.value;
   const results = useLazyModule(cell, 'the output', loadResultView, !!(result ?? cell.runs.running.value));
   return result && results && <results.ResultView cell={cell} result={result} />;
+}
+
+export function CardTypeProblem({ cell }: Pick<Props, 'cell'>): VNode | undefined {
+  const results = useLazyModule(cell, 'the output', loadResultView, !!cell.editors.typeProblem.value);
+  return results && <results.TypeProblem cell={cell} />;
 }
 
 /** Draws the notices, the file tabs and the open file. `children` go after the tabs. */
@@ -181,25 +186,6 @@ function FoldButton({ cell }: Pick<Props, 'cell'>): VNode | null {
       {isUnfolded.value ? `Hide ${folded} lines` : `${folded} more lines`}
       {source.rest && !hasEditedEnd && `: ${source.rest}`}
     </button>
-  );
-}
-
-/**
- * Shows the editor's type error after a run without errors. Types aren't checked at run time, so a misspelled
- * field would otherwise go unnoticed.
- */
-export function TypeProblem({ cell }: Pick<Props, 'cell'>): VNode | null {
-  const problem = cell.editors.typeProblem.value;
-  const isSettled = cell.runs.result.value?.code === cell.text.value && cell.errors.length === 0;
-  if (!problem || !isSettled) return null;
-  const { file, line, column, message } = problem;
-  return (
-    <p class="type-problem">
-      <button type="button" onClick={() => void cell.editors.open(line, column, file)}>
-        Check {file !== fileNameOf(cell.tabs.file) && `${file}, `}line {line}:
-      </button>{' '}
-      {message}
-    </p>
   );
 }
 

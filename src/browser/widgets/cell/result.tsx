@@ -13,6 +13,8 @@ import type { CardResultData } from './runs.ts';
 import { fileNameOf, firstFileOf, isStepProgram, ruleFileOf } from './source.ts';
 import { useLazyModule } from './use-lazy-module.ts';
 
+export { TypeProblem } from './type-problem.tsx';
+
 const loadPicture = async () => (await import('./result-picture.tsx')).loadResultPicture();
 const loadLog = () => import('../../pictures/output/store-log.tsx');
 

@@ -8,7 +8,6 @@ import { Icon } from './icon.tsx';
 import { LineView } from './line-view.tsx';
 import { LogView } from './log-view.tsx';
 import { MomentNote } from './moment-note.tsx';
-import { openAsProgram } from './open-as-program.ts';
 
 interface Props {
   readonly terminal: Terminal;
@@ -85,7 +84,7 @@ function Tools({ terminal, makesPrograms }: Props): ComponentChildren {
           type="button"
           aria-label="Turn this into a program"
           title="Turn this into a program"
-          onClick={() => void openAsProgram(terminal)}
+          onClick={async () => (await import('./open-as-program.ts')).openAsProgram(terminal)}
         >
           <Icon name="code" />
         </button>
