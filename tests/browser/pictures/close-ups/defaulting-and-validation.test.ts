@@ -13,9 +13,9 @@ test('pod.yaml gets the same seven defaults as the Pod of kubectl run', async ()
 });
 
 test('defaults are marked with “+” as well as color, and their count matches the mutating admission step', async () => {
-  const { text, html } = await play(closeUp);
+  const { text, table } = await play(closeUp);
   expect(text.match(/\+ /g)).toHaveLength(7);
-  expect(/The defaults are (.*?)\."/.exec(html)?.[1]?.split(', ')).toHaveLength(7);
+  expect(table.slice(1)).toHaveLength(7);
   const earlier = (await play(step7)).at('Defaults');
   expect(earlier.text).toContain('Pod nginx, 22 lines');
   expect(earlier.caption).toBe('The API server fills in the namespace and 7 defaults.');

@@ -7,6 +7,7 @@ import type { ComponentChildren } from 'preact';
 import { createSandbox } from '../../../../runtime/sandbox/sandbox.ts';
 import { useAnnouncement } from '../../../base/dom/announce.ts';
 import { mount } from '../../../base/dom/mount.ts';
+import { narrow } from '../../../base/dom/narrow.ts';
 import type { CloseUp } from '../../../pictures/close-ups/close-up.ts';
 import { buildFocusedScene } from '../../../pictures/close-ups/focused-scene.ts';
 import { loadCloseUp } from '../../../pictures/close-ups/load-close-up.ts';
@@ -53,7 +54,16 @@ export function showLaterSteps(element: HTMLElement, cell: Cell, runs: StepRuns)
   const List = (): ComponentChildren => (
     <StepRow tracker={tracker} urlOf={urlOf} isHidden={showsOriginal.value} />
   );
-  mount(<List />, (host) => document.getElementById(source.key)?.append(host));
+  // In a wide window, the card's list only shows while it has the focus. Screen readers need it, because the
+  // picture's row goes away when they scroll up to it.
+  const isNarrow = signal(narrow.matches);
+  narrow.addEventListener('change', () => (isNarrow.value = narrow.matches));
+  const CardList = (): ComponentChildren => (
+    <div class={isNarrow.value ? undefined : 'visually-hidden'}>
+      <List />
+    </div>
+  );
+  mount(<CardList />, (host) => document.getElementById(source.key)?.append(host));
 
   const readWithEdit = (): void => {
     const edit = tracker.edit.peek();
