@@ -129,7 +129,7 @@ const entryPoints = [
   // Each of these is shown on the source page of the built-in plugin that it replaces.
   /^content\/cells\/(?:plugins|admission-plugins|authorizers)\//,
   // src/build/book/small.ts finds these by their folder.
-  /^content\/cells\/small\/driver\/(?:driver|check)\.ts$/,
+  /^content\/cells\/small\/(?:driver|chapters\/[\w-]+)\/(?:driver|check)\.ts$/,
   // src/build/book/recipes.ts finds these by their names.
   /^content\/recipes\/[\w-]+\.ts$/,
   // src/browser/pages/small/programs.ts starts these by their paths.

@@ -6,6 +6,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { basename, dirname, join, resolve } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { isPrinted } from '../../src/browser/state/change/written-sentence.ts';
+import { fileOfCell } from '../../src/build/book/card-files.ts';
 import { contentIndex } from '../../src/build/book/content-index.ts';
 import { withEdits } from '../../src/build/book/mdx-cells.ts';
 import { isSmallPart } from '../../src/build/book/small.ts';
@@ -69,7 +70,7 @@ describe('a program runs, and its suggested change alters the output as the book
         writeFileSync(join(folder, plugin), withEdits(opens, source, edits));
         writeFileSync(path, program.replace(`../../../src/engine/${opens}`, `./${plugin}`));
       }
-      const part = `content/cells/${file}`;
+      const part = `content/cells/${fileOfCell(file)}`;
       const runEdited = (text: string) => (isSmallPart(part) ? runAsBuilt(part, text) : runText(text));
       const rerun = await (opens ? runCell(path) : runEdited(withEdits(file, program, edits)));
       expect(rerun.error).toBeUndefined();

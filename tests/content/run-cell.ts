@@ -62,7 +62,7 @@ export async function runCell(
 ): Promise<CellRun> {
   if (file.endsWith('.yaml')) return runText(programOf(file));
   const path = resolve(CELLS_FOLDER, fileOfCell(file));
-  if (isSmallPart(`content/cells/${file}`)) return runAsBuilt(path);
+  if (isSmallPart(`content/cells/${fileOfCell(file)}`)) return runAsBuilt(path);
   const code = readFileSync(path, 'utf8');
   if (needsNode({ [file]: code })) return runAsBuilt(path);
   const isComparison = code.includes('compareSchedulers(');

@@ -39,6 +39,7 @@ test.describe('opened from a file', () => {
       'an exercise',
       'a workbench',
       'a policy',
+      'a chapter’s cell',
       'the course',
       'a mystery',
       'the rehearsal',

@@ -32,6 +32,7 @@ const checks = {
   },
   'a policy': (copy) => runStep(copy, 'steps/validating-admission.ts'),
   'a rollout': (copy) => runStep(copy, 'steps/rollout.ts'),
+  'a chapter’s cell': (copy) => runStep(copy, 'chapters/report.ts'),
   async 'the course'({ page, root }) {
     await page.goto(addressIn(root, '8-small/your-cluster/'));
     await page.getByRole('button', { name: 'Check my cluster' }).click();

@@ -71,7 +71,15 @@ test.describe(() => {
   test.beforeAll(() => chooseEditor(page, 'codemirror'));
   const checks = createCopyTests(
     () => ({ page, root: server.url }),
-    ['an exercise', 'a workbench', 'the course', 'a mystery', 'the rehearsal', 'the search'],
+    [
+      'an exercise',
+      'a workbench',
+      'a chapter’s cell',
+      'the course',
+      'a mystery',
+      'the rehearsal',
+      'the search',
+    ],
   );
   for (const check of checks) test(...check);
 });

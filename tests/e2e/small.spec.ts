@@ -344,6 +344,13 @@ test.describe('in a WebContainer', () => {
         await runBy(card, () => chooseRuntime(card, 'WebContainer'));
         await expect(menuOf(card)).toHaveText('Runs in: WebContainer');
         await expect(card.locator('.result .tray').first()).toHaveText('node-1nginx Running');
+        await test.step('a chapter’s cell runs there too', async () => {
+          await page.goto('5-first-breath/');
+          const inChapter = cell(page, 'chapters/report.ts');
+          await run(inChapter);
+          await expect(menuOf(inChapter)).toHaveText('Runs in: WebContainer');
+          await expect(inChapter.locator('.result')).toContainText(/nginx +Running +node-1 +1/);
+        });
         await closeAfterPage(page, standIn);
       },
     );

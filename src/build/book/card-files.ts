@@ -9,20 +9,26 @@ import { findTypeRanges } from '../../runtime/link/types-in-text.ts';
 import { needsNode } from '../../runtime/needs-node.ts';
 import { relativeImports, withoutImportFolder } from '../../runtime/scan-code.ts';
 import { readText } from './read-text.ts';
-import { driverOf, isSmallExercise, isSmallPart, readSupportingFiles, smallStarter } from './small.ts';
+import {
+  driverOf,
+  isChapterCell,
+  isSmallExercise,
+  isSmallPart,
+  readSupportingFiles,
+  smallStarter,
+} from './small.ts';
 
 const STARTER_OR_ANSWER = /^(?:starter-|solution\.|other-solution\.|near-miss-)/;
 
 /**
  * Returns the path of a cell's file, relative to content/cells. Falls back to `retired/`, because a program
- * that moves there keeps its key.
+ * that moves there keeps its key. A chapter's cell is in `small/chapters`, or shares its file with the course.
  */
 export function fileOfCell(key: string): string {
   if (isAbsolute(key)) return key;
-  const existing = [key, `retired/${basename(key)}`].find((file) =>
-    existsSync(resolve('content/cells', file)),
-  );
-  return existing ?? key;
+  const name = basename(key);
+  const files = isChapterCell(key) ? [`small/chapters/${name}`, `small/${name}`] : [key, `retired/${name}`];
+  return files.find((file) => existsSync(resolve('content/cells', file))) ?? key;
 }
 
 const folderOf = (file: string): string => resolve('content/cells', fileOfCell(file).replace(/\.ts$/, ''));
@@ -63,9 +69,10 @@ export function readCard(key: string, opens?: string): CellSource {
     const original = readText(resolve('src/engine', opens)).trimEnd();
     return { key, opens, original, beside: { [`content/cells/${key}`]: text } };
   }
-  const path = `content/cells/${key}`;
+  const firstFile = isChapterCell(key) ? fileOfCell(key) : undefined;
+  const path = `content/cells/${firstFile ?? key}`;
   if (isSmallPart(path))
-    return { key, original: text, driver: driverOf(path), beside: readSupportingFiles(path) };
+    return { key, firstFile, original: text, driver: driverOf(path), beside: readSupportingFiles(path) };
   if (!hasYamlAnswers(key)) return { key, original: text };
   const { first: program, others } = splitFiles(text);
   const [file, another] = Object.entries(others);

@@ -20,11 +20,17 @@ export const isSmallPart = (path: string): boolean => path.startsWith(`${FOLDER}
 export const isSmallExercise = (path: string): boolean =>
   [...courseExercises, LOOP_EXERCISE].some((key) => path === `content/cells/${key}`);
 
+/** Whether a key belongs to the cell on a chapter's opening page, such as `chapters/run.ts`. */
+export const isChapterCell = (key: string): boolean => key.startsWith('chapters/');
+
 /**
- * Returns a card's entry file: an exercise's fixed scenario, or else the driver that runs `commands.yaml`.
+ * Returns a card's entry file: an exercise's fixed scenario, the part's own `NAME/driver.ts`, or else the
+ * driver that runs `commands.yaml`.
  */
-export const driverOf = (part: string): string =>
-  isSmallExercise(part) ? part.replace(/\.ts$/, '/scenario.ts') : `${FOLDER}/driver/driver.ts`;
+export function driverOf(part: string): string {
+  const own = part.replace(/\.ts$/, isSmallExercise(part) ? '/scenario.ts' : '/driver.ts');
+  return existsSync(own) ? own : `${FOLDER}/driver/driver.ts`;
+}
 
 /**
  * Reads another version of a part, such as `NAME/starter.ts`, and adjusts its imports so that it can replace

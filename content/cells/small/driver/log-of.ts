@@ -27,6 +27,9 @@ export const PARTS: readonly Column[] = [
     file: 'schedule.ts',
   },
   { title: 'kubelets', tone: 'kubelet' },
+  // The chapters' cells have one kubelet, and its runtime.
+  { title: 'kubelet', tone: 'kubelet' },
+  { title: 'runtime', tone: 'runtime' },
   { title: 'custom', tone: 'scheduler', file: 'custom.ts' },
 ];
 

@@ -10,6 +10,7 @@ import { isWatch } from '../queries.ts';
 import { Registry } from '../registry.ts';
 import { Status } from '../status.ts';
 import type { Store } from '../store.ts';
+import { type Columns, columnsByKind } from '../tables.ts';
 import { changesBetween } from '../words.ts';
 import { bugOf } from './bugs.ts';
 import type { Entry, Thrown } from './entries.ts';
@@ -28,6 +29,13 @@ class NotingRegistry extends Registry {
   }
 }
 
+export interface NetworkOptions {
+  /** The part that the reader has written. */
+  own?: string | undefined;
+  /** The columns of kubectl's tables, by kind. */
+  columns?: Record<string, Columns>;
+}
+
 export class Network {
   readonly store: Store;
   /** The part that the reader has written. */
@@ -42,11 +50,15 @@ export class Network {
   /** One request at a time, so each run has the same order. */
   #last: Promise<unknown> = Promise.resolve();
 
-  constructor(store: Store, own?: string) {
+  constructor(
+    store: Store,
+    { own, columns = columnsByKind }: NetworkOptions,
+  ) {
     this.own = own;
     this.store = store;
     this.#registry = new NotingRegistry(store);
     this.#server = apiServer(store, {
+      columns,
       registry: this.#registry,
     });
     store.watch(store.revision, (change) => {

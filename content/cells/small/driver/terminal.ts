@@ -14,7 +14,11 @@ import { CheckedClient } from './checked-client.ts';
 import { captureConsole } from './console.ts';
 import type { Entry, Thrown } from './entries.ts';
 import { logOf, PARTS } from './log-of.ts';
-import { Network, URL_OF_SERVER } from './network.ts';
+import {
+  Network,
+  type NetworkOptions,
+  URL_OF_SERVER,
+} from './network.ts';
 import {
   type Bug,
   type Note,
@@ -24,9 +28,7 @@ import {
 
 export class UnknownCommand extends Error {}
 
-export interface Options {
-  /** The part that the reader has written. */
-  own?: string | undefined;
+export interface Options extends NetworkOptions {
   store?: Store | undefined;
   /** The objects in each file that a command names. */
   files?: Record<string, object[]> | undefined;
@@ -61,7 +63,7 @@ export class Terminal {
   readonly typed: Typed[] = [];
   /** These have a column even if they write nothing. */
   readonly writers = new Set<string>();
-  #network: Network;
+  readonly network: Network;
   #clients: CheckedClient[] = [];
   #kubelets = new Map<string, CheckedClient>();
   #kubectl: ReturnType<typeof kubectlAt>;
@@ -69,7 +71,7 @@ export class Terminal {
   constructor(options: Options = {}) {
     this.options = options;
     this.store = options.store ?? new Store();
-    this.#network = new Network(this.store, options.own);
+    this.network = new Network(this.store, options);
     if (options.files)
       host.files = Object.fromEntries(
         Object.entries(options.files).map(([name, objects]) => [
@@ -81,13 +83,13 @@ export class Terminal {
       );
     this.#kubectl = kubectlAt(URL_OF_SERVER, (request) => {
       const sender = this.typed.at(-1)?.by ?? 'kubectl';
-      return this.#network.exchange(sender, request);
+      return this.network.exchange(sender, request);
     });
   }
 
   /** The first error of any part. */
   get thrown(): Thrown | undefined {
-    return this.#network.thrown;
+    return this.network.thrown;
   }
 
   get bug(): Bug | undefined {
@@ -98,8 +100,8 @@ export class Terminal {
     this.writers.add('kubectl');
     await this.#settle(async () => {
       for (const node of nodes) this.#startKubelet(node);
-      await this.#network.rest();
-      this.#network.take();
+      await this.network.rest();
+      this.network.take();
       this.start('scheduler', scheduler);
       this.start('controller', controller);
       this.start('custom', custom);
@@ -122,7 +124,7 @@ export class Terminal {
       () =>
         this.options.shell?.(typed, this) ?? this.run(typed),
     );
-    typed.entries = this.#network.take();
+    typed.entries = this.network.take();
     return typed;
   }
 
@@ -132,8 +134,8 @@ export class Terminal {
       const part = PARTS.find(
         ({ file }) => file && file === place.file,
       );
-      const sender = part?.title ?? this.#network.sender;
-      this.#network.add({
+      const sender = part?.title ?? this.network.sender;
+      this.network.add({
         kind: 'log',
         sender,
         text,
@@ -142,7 +144,7 @@ export class Terminal {
     });
     try {
       await act();
-      await this.#network.rest();
+      await this.network.rest();
     } finally {
       release();
     }
@@ -150,7 +152,7 @@ export class Terminal {
 
   /** Adds a row that isn't a write. */
   log(sender: string, text: string): void {
-    this.#network.add({ kind: 'log', sender, text });
+    this.network.add({ kind: 'log', sender, text });
   }
 
   async run(typed: Typed, line = typed.line): Promise<void> {
@@ -193,7 +195,7 @@ export class Terminal {
   }
 
   start(name: string, part: typeof scheduler): CheckedClient {
-    const api = new CheckedClient(name, this.#network);
+    const api = new CheckedClient(name, this.network);
     this.#clients.push(api);
     this.writers.add(name);
     Promise.resolve(api).then(part).catch(api.onError);

@@ -60,7 +60,7 @@ export function markOutput(
 }
 
 /**
- * Returns the author's prewritten summary of the result, if this run is exactly the card's suggested change.
+ * Returns the author's prewritten summary of the result, if this run shows the card's suggested change.
  */
 export function findAuthoredSentence(
   { source, runs }: Cell,

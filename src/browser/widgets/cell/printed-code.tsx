@@ -62,7 +62,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
       (scrollFraction && box && scrollFraction * box.scrollHeight - box.clientHeight / 2);
     if (top) box?.scrollTo(0, top);
     // The files of "Your cluster" are longer than their pane, so the keyboard has to be able to scroll them.
-    if (cell.source.firstFile) box?.setAttribute('tabindex', '0');
+    if (cell.source.hiddenFile) box?.setAttribute('tabindex', '0');
   }, []);
 
   const showSelection = (): void =>

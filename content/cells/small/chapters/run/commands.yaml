@@ -1,0 +1,2 @@
+- kubectl run nginx --image nginx
+- kubectl get pods --show-labels

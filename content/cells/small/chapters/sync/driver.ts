@@ -1,0 +1,4 @@
+/** Runs commands.yaml with a kubelet that stops at sync.ts. */
+import { runOnNode } from '../node.ts';
+
+await runOnNode();
