@@ -25,8 +25,14 @@ async function outputOf(name: string, commands?: readonly string[], edit?: Edit)
 }
 
 test('each of the five phases has one cell, whose heading states its length', () => {
-  const paths = cells.map(({ path }) => path);
-  expect(paths).toEqual(['1-client/', '2-gate/', '3-handoff/', '4-node/', '5-first-breath/']);
+  // Saved work and links refer to these keys.
+  expect(cells.map(({ path, file }) => [path, file])).toEqual([
+    ['1-client/', 'chapters/run.ts'],
+    ['2-gate/', 'chapters/admission.ts'],
+    ['3-handoff/', 'chapters/scheduler.ts'],
+    ['4-node/', 'chapters/sync.ts'],
+    ['5-first-breath/', 'chapters/report.ts'],
+  ]);
   for (const { file, heading } of cells) {
     const lines = splitFiles(readCardText(file)).first.split('\n').length;
     expect(heading).toContain(`in ${lines} lines`);
