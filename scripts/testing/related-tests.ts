@@ -33,7 +33,7 @@ const testsOfContent: Readonly<Record<string, readonly string[]>> = {
   'content/cells/authorizers': ['tests/content/built-ins'],
   'content/cells/playground': ['tests/browser/pages/playground'],
   'content/cells/plugins': ['tests/content/plugin-cells'],
-  'content/cells/small': ['tests/content/small'],
+  'content/cells/small': ['tests/content/small', 'tests/content/chapter-cells'],
   'content/cells/workbench': ['tests/content/starters', `${CLOSE_UPS}/workbenches`],
   'content/glossary': ['tests/build/book/glossary'],
   'content/mysteries': ['tests/extras/mysteries/core/'],
