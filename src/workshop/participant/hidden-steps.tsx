@@ -64,7 +64,7 @@ export function createChoiceApplier(): (choice: ContentChoice) => void {
       <p class="class-left-out">
         Your instructor left this step out of the class. <a href={href}>{label}</a>
       </p>,
-      (host) => document.querySelector('main > header, .overview > header')?.append(host),
+      (host) => document.querySelector('main > header')?.append(host),
     );
   };
 }
