@@ -64,10 +64,21 @@ export async function writeIndex(root: string): Promise<number> {
     if (!needed.test(path)) continue;
     const file = join(root, 'pagefind', path);
     mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, content);
+    writeFileSync(file, path.endsWith('.js') ? withLoadErrors(Buffer.from(content).toString()) : content);
   }
   await close();
   return count;
+}
+
+/**
+ * Patches Pagefind's script, so that a search fails if a chunk of the index can't be loaded. Pagefind only logs
+ * that error, and then finds nothing.
+ */
+function withLoadErrors(script: string): string {
+  const ignoredError = /(?<="load_(?:index|filter)_chunk"\)\))\.catch\(\(\)=>\{\}\)/g;
+  if (script.match(ignoredError)?.length !== 2)
+    throw new Error('Pagefind loads its chunks differently now. Update or remove withLoadErrors.');
+  return script.replace(ignoredError, '');
 }
 
 function kindOf(file: string, { anchor, title, page, searches }: SearchEntry): SearchResultKind {

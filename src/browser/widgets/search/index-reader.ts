@@ -13,6 +13,7 @@ export interface SearchResult {
 }
 
 export interface Pagefind {
+  destroy(): Promise<void>;
   options(options: { ranking: Record<string, number> }): Promise<void>;
   search(
     words: string | null,
@@ -44,11 +45,28 @@ export class SearchIndex {
 
   /** Returns the results, best first. Rejects if the index can't be loaded, and tries again next time. */
   async find(question: string): Promise<SearchResult[]> {
-    this.#loading ??= load().catch((error: unknown) => {
-      this.#loading = undefined;
+    try {
+      // A deploy removes the chunks of the index that's open. The second attempt opens the new index.
+      return await this.#search(question).catch(() => this.#search(question));
+    } catch (error) {
+      dispatchEvent(new Event('check-release'));
       throw error;
-    });
-    return searchIndex(await this.#loading, question);
+    }
+  }
+
+  /** Searches the open index, and closes it if that fails. */
+  async #search(question: string): Promise<SearchResult[]> {
+    const loading = (this.#loading ??= load());
+    try {
+      return await searchIndex(await loading, question);
+    } catch (error) {
+      // An earlier search may have replaced the index already.
+      if (this.#loading === loading) {
+        this.#loading = undefined;
+        loading.then((index) => index.destroy()).catch(() => {});
+      }
+      throw error;
+    }
   }
 }
 
@@ -122,4 +140,4 @@ function resembles({ content, meta }: Result, words: readonly string[]): boolean
   return beginnings.some((beginning) => text.includes(beginning));
 }
 
-const load = (): Promise<Pagefind> => import(/* @vite-ignore */ address);
+const load = async (): Promise<Pagefind> => (await import(/* @vite-ignore */ address)).createInstance();
