@@ -14,6 +14,7 @@ import { noLazyStyles } from './src/build/bundles/page-styles.ts';
 import { drafts } from './src/build/integrations/drafts.ts';
 import { offline } from './src/build/integrations/offline.ts';
 import { programAssets } from './src/build/integrations/programs.ts';
+import { releaseCheck } from './src/build/integrations/release-check.ts';
 import { search } from './src/build/integrations/search.ts';
 import { workshopPack } from './src/build/integrations/workshop-pack.ts';
 import { projectUrls } from './src/cli/project-urls.ts';
@@ -64,6 +65,7 @@ export default defineConfig({
     thirdPartyNotices(),
     ...(site ? [sitemap({ filter: isText })] : []),
     pages(),
+    releaseCheck(),
     search(),
     ...(isDraft ? [] : [offline(), sitePackage(), workshopPack()]),
   ],

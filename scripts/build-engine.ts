@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { buildRuntimeAssets, runtimeSizes } from '../src/build/bundles/build-engine.ts';
 
-const folder = resolve(process.argv[2] ?? 'dist/runtime');
+const folder = resolve(process.argv[2] ?? '.cache/runtime');
 await buildRuntimeAssets(folder);
 for (const { name, bytes, brotliBytes, loaded } of await runtimeSizes(folder))
   console.log(`${name}: ${bytes} bytes, ${brotliBytes} brotli, ${loaded}`);

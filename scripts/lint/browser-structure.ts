@@ -14,6 +14,7 @@ const layers: Readonly<Record<string, readonly string[]>> = {
     'shell',
     'permalink',
     'offline',
+    'release',
     'cell',
     'close-up',
     'player',

@@ -55,7 +55,7 @@ export function createAssetLoader(folder: URL): LoadAsset {
     cache.set(name, loading);
     return loading;
   };
-  const fetchText = (name: string) => fetchTextOf(withVersion(new URL(name, folder)));
+  const fetchText = (name: string) => fetchTextOf(new URL(name, folder));
   const firstRun = () =>
     cached(FIRST_RUN, async () => JSON.parse(await fetchText(FIRST_RUN)) as Record<string, string>);
 
@@ -74,7 +74,7 @@ export function createAssetLoader(folder: URL): LoadAsset {
   let singleParts = 0;
   /**
    * Fetches one part. With a service worker, tries `ON_DEMAND` first: the offline cache has no single parts,
-   * and the server may be gone or have a newer release.
+   * and the server may be gone or have another release.
    */
   const fetchPart = async (name: string): Promise<string> => {
     const saved = navigator.serviceWorker?.controller && (await fromAllParts(name));
@@ -102,18 +102,10 @@ export async function prefetchEngine(load: LoadAsset): Promise<void> {
   if (location.protocol !== 'file:') await load(ON_DEMAND);
 }
 
-/**
- * Adds the runtime's version to a URL, to bypass stale caches. The page's Content-Security-Policy only allows
- * the sandbox script that it was built with, so an older one wouldn't run.
- */
-function withVersion(url: URL): URL {
-  const version = globalThis.document?.querySelector<HTMLMetaElement>('meta[name="runtime"]')?.content;
-  return version ? new URL(`?v=${version}`, url) : url;
-}
-
 async function fetchTextOf(url: URL): Promise<string> {
   const response = await fetch(url).catch(() => undefined);
-  if (!response?.ok)
-    throw new SandboxError({ reason: 'download', path: url.pathname, status: response?.status });
-  return response.text();
+  if (response?.ok) return response.text();
+  // A deploy may have removed the file. components/ReleaseCheck.astro handles this event.
+  if (response) globalThis.dispatchEvent?.(new Event('check-release'));
+  throw new SandboxError({ reason: 'download', path: url.pathname, status: response?.status });
 }

@@ -25,7 +25,7 @@ test('the book archive has only the pages and the on-demand scripts from the wor
     'book/empty.txt': Buffer.from(''),
     'book/a/é.png': picture,
     'book/from-file/page.js': Buffer.from('script'),
-    'book/runtime/on-demand.js': Buffer.from('onePodParts={"part.js":"run()"}'),
+    'book/runtime/0f3a9c21/on-demand.js': Buffer.from('onePodParts={"part.js":"run()"}'),
   };
   const zip = zipSync(
     Object.fromEntries(Object.entries(files).map(([name, all]) => [`one-pod/${name}`, all])),
@@ -35,7 +35,9 @@ test('the book archive has only the pages and the on-demand scripts from the wor
   const options = { port: 0, host: '127.0.0.1', base: '/', isolation: true, strictPort: true };
   const { url, close } = await serve({ ...options, folder: book });
   onTestFinished(close);
-  const texts = ['', 'empty.txt', 'runtime/part.js'].map(async (path) => (await fetch(url + path)).text());
+  const texts = ['', 'empty.txt', 'runtime/0f3a9c21/part.js'].map(async (path) =>
+    (await fetch(url + path)).text(),
+  );
   expect(await Promise.all(texts)).toEqual(['first\npage', '', 'run()']);
   expect(await (await fetch(`${url}a/é.png`)).bytes()).toEqual(picture);
   for (const path of ['serve.mjs', '..%2fserve.mjs', 'from-file/page.js', 'one-pod.tgz', 'a/'])

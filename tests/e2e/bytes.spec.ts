@@ -80,7 +80,7 @@ for (const [[path, file], details] of oneThenSoak(stepsWithCode, 1))
       await page.keyboard.press('Shift');
       // Wait for everything that the key press prefetches, so that all of it is counted.
       await page.locator('one-pod-close-up[data-ready]').waitFor();
-      await waitForFetchesToSettle(page, '/runtime/first-run.json');
+      await waitForFetchesToSettle(page, '/first-run.json');
       const { outputAt } = await runCell(page, file);
       const requests = await page.evaluate(
         (end) =>

@@ -76,7 +76,7 @@ export function countRounds(): void {
   let answered = 0;
   window.engineRequests = [];
   window.fetch = async (address, options) => {
-    const file = /\/runtime\/([^?]+)/.exec(String(address))?.[1];
+    const file = /\/runtime\/\w+\/(.+)/.exec(String(address))?.[1];
     const round = answered + 1;
     if (file) window.engineRequests.push({ file, round });
     const response = await fetch(address, options);

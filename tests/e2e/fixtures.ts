@@ -257,5 +257,4 @@ export async function waitForFetchesToSettle(page: Page, path: string): Promise<
 }
 
 /** Waits for the downloads that follow a first run: the rest of the engine, and the page's lazy scripts. */
-export const waitForPrefetches = (page: Page): Promise<void> =>
-  waitForFetchesToSettle(page, '/runtime/on-demand.js');
+export const waitForPrefetches = (page: Page): Promise<void> => waitForFetchesToSettle(page, '/on-demand.js');

@@ -18,7 +18,6 @@ test('a page’s styles, links and programs work if its URL lacks the trailing s
     isolation: false,
     strictPort: true,
   });
-  const runtime = page.waitForRequest(/first-run\.json/);
   for (const path of ['', '3-handoff/score/']) {
     const address = (host.url + path).slice(0, -1);
     await page.route(address, (route) => route.fulfill({ path: `dist/${path}index.html` }));
@@ -27,7 +26,6 @@ test('a page’s styles, links and programs work if its URL lacks the trailing s
     await expect(page.locator('body')).toHaveCSS('font-family', /Literata/);
   }
   await run(cell(page, 'steps/score.ts'));
-  expect((await runtime).url(), 'no cached runtime of an older version is used').toMatch(/\?v=[\da-f]{8}$/);
   await page.locator('a[rel="next"]').last().click();
   await expect(page).toHaveURL(`${host.url}3-handoff/bind/`);
   await closeAfterPage(page, host);

@@ -88,7 +88,7 @@ test.describe('as a reader', () => {
     await runByKey(card);
     const first = await outputOf(card).textContent();
     expect(
-      requestedPaths.some((path) => /runtime\/engine-drain-/.test(path)),
+      requestedPaths.some((path) => /runtime\/\w+\/engine-drain-/.test(path)),
       'the part came over the network',
     ).toBe(true);
     await waitForPrefetches(page);

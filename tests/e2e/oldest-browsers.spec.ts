@@ -75,13 +75,15 @@ plainTest('the scripts use nothing that the oldest browsers lack', () => {
     );
   const inlineScript = /<script(?![^>]* (?:src=|type="application\/json"))[^>]*>([\s\S]*?)<\/script>/g;
   const inline = [...read('index.html').matchAll(inlineScript)];
-  const { [PARTS_BY_PROGRAM]: _list, ...firstScripts } = JSON.parse(read(`runtime/${FIRST_RUN}`));
+  const { [PARTS_BY_PROGRAM]: _list, ...firstScripts } = JSON.parse(
+    read(files().find((file) => file.endsWith(FIRST_RUN)) ?? ''),
+  );
   // The other scripts in `runtime` are for Node.js, and `from-file` has copies of these.
   const bundles = [
     matching(/^_astro\/(?!monaco-|.*worker).*\.js$/i),
     matching(/^(?:_astro\/(?:monaco-|.*worker)|editor\/).*\.js$/i),
-    { ...matching(/^runtime\/(?:engine-|parser|past)/), ...firstScripts },
-    matching(/^(?:pagefind\/.*|service-worker)\.js$/),
+    { ...matching(/^runtime\/\w+\/(?:engine-|parser|past)/), ...firstScripts },
+    matching(/^(?:pagefind\/.*|service-worker|check-release)\.js$/),
     Object.fromEntries(inline.map(([, code], index) => [`script ${index + 1} of index.html`, code])),
   ];
   const found = bundles.flatMap((bundle) => [...tooNewInBundle(bundle)]);

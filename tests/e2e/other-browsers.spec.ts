@@ -5,6 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
+import { findRuntimePath } from '../../src/build/bundles/runtime-path.ts';
 import { readProgramAt, runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { SEPARATE_PARTS } from '../../src/runtime/assets.ts';
 import { CHUNK_LOADER } from '../../src/runtime/sandbox/messages.ts';
@@ -87,7 +88,8 @@ for (const { name, origin } of browsers) {
       }
 
       test('every part of the engine loads', async () => {
-        const { engine } = JSON.parse(readFileSync(join(root, 'dist/runtime/assets.json'), 'utf8'));
+        const dist = join(root, 'dist');
+        const { engine } = JSON.parse(readFileSync(join(dist, findRuntimePath(dist), 'assets.json'), 'utf8'));
         const source = `await Promise.all(${JSON.stringify([...engine, ...SEPARATE_PARTS, 'past.js'])}.map(${CHUNK_LOADER}));\nconsole.log('loaded');`;
         const result = await run(page, { files: { 'cell.ts': source } });
         expect(outputs(result)).toMatchObject([{ text: 'loaded' }]);

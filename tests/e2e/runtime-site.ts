@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Page } from '@playwright/test';
 import { buildRuntimeAssets, bundleScript } from '../../src/build/bundles/build-engine.ts';
+import { findRuntimePath } from '../../src/build/bundles/runtime-path.ts';
 import { isolationHeaders, servePage, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import type { DrivenPage } from './browsers/driven-page.ts';
 import type { RunRequest, RunResult } from './runtime-page.ts';
@@ -20,8 +21,10 @@ export interface RuntimeSite {
 /** The engine to run on: the book's real one, or the small fake in tests/runtime/fake-engine.ts. */
 export type TestedEngine = 'book' | 'small';
 
+const dist = resolve(import.meta.dirname, '../../dist');
+
 const folders: Record<TestedEngine, () => string | Promise<string>> = {
-  book: () => resolve(import.meta.dirname, '../../dist/runtime'),
+  book: () => join(dist, findRuntimePath(dist)),
   small: () => {
     smallEngine ??= buildSmallEngine();
     return smallEngine;

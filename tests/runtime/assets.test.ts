@@ -84,19 +84,13 @@ test('a network error names the engine chunk that couldn’t be loaded', async (
   );
 });
 
-test('the asset loader doesn’t use files that the browser cached for another version of the book', async () => {
-  let published = 'old';
-  const cache = new Map<string, string>();
-  vi.stubGlobal('fetch', async ({ href }: URL) => {
-    if (!cache.has(href)) cache.set(href, JSON.stringify({ 'frame.js': published }));
-    return new Response(cache.get(href));
-  });
-  const frameOfPage = (content: string): Promise<string> => {
-    vi.stubGlobal('document', { querySelector: () => ({ content }) });
-    return createAssetLoader(new URL('https://example.org/runtime/'))('frame.js');
-  };
-  expect(await frameOfPage('1')).toBe('old');
-  published = 'new';
-  expect(await frameOfPage('2')).toBe('new');
-  expect(await frameOfPage('1')).toBe('old');
+test('a file that the server no longer has makes the page check its release', async () => {
+  const events: string[] = [];
+  vi.stubGlobal('dispatchEvent', ({ type }: Event) => events.push(type));
+  await expect(loadFrom({})('frame.js')).rejects.toThrow('the network isn’t available');
+  expect(events).toEqual([]);
+  vi.stubGlobal('fetch', async () => new Response(null, { status: 404 }));
+  const load = createAssetLoader(new URL('https://example.org/runtime/0f3a9c21/'));
+  await expect(load('frame.js')).rejects.toThrow('the server answered with 404');
+  expect(events).toEqual(['check-release']);
 });

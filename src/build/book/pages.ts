@@ -2,17 +2,16 @@
  * An Astro integration that renders the most visited pages first, and post-processes each page right away.
  * This lets `npm start` serve the title page while the others are still being built.
  */
-import { createHash } from 'node:crypto';
-import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration, PathWithRoute, RouteData } from 'astro';
 import { projectUrls } from '../../cli/project-urls.ts';
 import type { BuildMessage } from '../../cli/site/build-message.ts';
 import { FIRST_RUN } from '../../runtime/assets.ts';
-import { buildRuntimeAssets } from '../bundles/build-engine.ts';
+import { bundleRuntimeAssets, writeRuntimeAssets } from '../bundles/build-engine.ts';
 import { PageStyles } from '../bundles/page-styles.ts';
 import { Preloads } from '../bundles/preloads.ts';
+import { hashRuntime } from '../bundles/runtime-path.ts';
 import { withWholeFlagsInCode } from './code-breaks.ts';
 import { withPolicy } from './content-security-policy.ts';
 import { normalizeText } from './read-text.ts';
@@ -47,7 +46,7 @@ const shouldBuild = (file: string): boolean =>
 export function pages(): AstroIntegration {
   let base = '/';
   let folder = '';
-  let runtime: Promise<void> | undefined;
+  let runtime: Promise<BuiltRuntime> | undefined;
   return {
     name: 'pages',
     hooks: {
@@ -60,7 +59,7 @@ export function pages(): AstroIntegration {
       'astro:build:setup': () => {
         const steps = bookSteps().filter(({ path }) => shouldBuild(`${path}index.html`));
         const programs = steps.map(({ name }) => `steps/${name}.ts`);
-        runtime ??= buildRuntimeAssets(join(folder, 'runtime'), { programs });
+        runtime ??= addRuntime(folder, programs);
         runtime.catch(() => {});
       },
       'astro:build:start': ({ setPrerenderer, logger }) => {
@@ -69,8 +68,6 @@ export function pages(): AstroIntegration {
         setPrerenderer((standard) => {
           const styles = new PageStyles(folder, base, (file) => notifyParent({ type: 'ready', file }));
           const preloads = new Preloads(folder, base);
-          let frame = '';
-          let version = '';
           let rendered: string | undefined;
           /**
            * Reports the previously rendered page as ready. Astro writes each page before it renders the next.
@@ -84,9 +81,6 @@ export function pages(): AstroIntegration {
             async getStaticPaths() {
               await runtime;
               makeStylesRelative(folder, base);
-              const firstRun = JSON.parse(readFileSync(join(folder, 'runtime', FIRST_RUN), 'utf8'));
-              frame = firstRun['frame.js'];
-              version = hashOfFiles(join(folder, 'runtime'));
               const fileOfPath = ({ pathname, route }: PathWithRoute): string =>
                 outputFileOf(pathname, route);
               const paths = sortByRenderOrder(await standard.getStaticPaths(), fileOfPath);
@@ -104,7 +98,11 @@ export function pages(): AstroIntegration {
               rendered = file;
               if (!response.headers.get('content-type')?.startsWith('text/html')) return result;
               const bundled = preloads.addTo(styles.mergeStyleLinks(await response.text()));
-              const html = postProcessHtml(bundled, { file, base, frame, version });
+              const html = postProcessHtml(bundled, {
+                file,
+                base,
+                ...(await (runtime as Promise<BuiltRuntime>)),
+              });
               return new Response(html, { status: response.status, headers: response.headers });
             },
             async teardown() {
@@ -127,21 +125,28 @@ export function outputFileOf(pathname: string, { type }: Pick<RouteData, 'type'>
   return path ? `${path}/index.html` : 'index.html';
 }
 
-function hashOfFiles(folder: string): string {
-  const hash = createHash('sha256');
-  for (const name of readdirSync(folder).sort()) hash.update(readFileSync(join(folder, name)));
-  return hash.digest('hex').slice(0, 8);
+interface BuiltRuntime {
+  readonly hash: string;
+  /** The script that runs in the sandbox's frame. */
+  readonly frame: string;
+}
+
+async function addRuntime(dist: string, programs: readonly string[]): Promise<BuiltRuntime> {
+  const assets = await bundleRuntimeAssets({ programs });
+  const hash = hashRuntime(assets);
+  await writeRuntimeAssets(join(dist, 'runtime', hash), assets);
+  return { hash, frame: JSON.parse(assets[FIRST_RUN] ?? '')['frame.js'] };
 }
 
 function postProcessHtml(
   rendered: string,
-  { file, base, frame, version }: { file: string; base: string; frame: string; version: string },
+  { file, base, frame, hash }: { file: string; base: string } & BuiltRuntime,
 ): string {
   // Normalize line endings, as a browser does before it checks a script's hash.
-  // src/runtime/assets.ts reads the runtime's version from the `<meta>` tag.
+  // runtime-folder.ts reads the runtime's hash from the `<meta>` tag.
   const html = withUntranslatedNames(withWholeFlagsInCode(normalizeText(rendered))).replace(
     '</head>',
-    `<meta name="runtime" content="${version}"></head>`,
+    `<meta name="runtime" content="${hash}"></head>`,
   );
   // 404.html keeps its absolute links, because a server shows it at any depth.
   const linked = file === '404.html' ? html : withRelativeLinks(html, file, base);

@@ -1,7 +1,6 @@
 /**
  * Bundles the code that runs readers' programs: the engine, the sandbox's frame and worker, and the scripts
- * for WebContainers. The site's build, the dev server and scripts/build-engine.ts all call
- * `buildRuntimeAssets`.
+ * for WebContainers.
  */
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -70,13 +69,24 @@ const realms = [
   ['engine', 'one-pod.js'],
 ];
 
-/** Empties `outdir`, and writes all runtime bundles to it. */
-export async function buildRuntimeAssets(
-  outdir: string,
-  { engine = ENGINE, readable = false, programs = [] }: RuntimeAssetsOptions = {},
-): Promise<void> {
+/** The text of each runtime file, by name. */
+export type RuntimeAssets = Readonly<Record<string, string>>;
+
+/** Empties `outdir`, and writes the runtime's files to it. */
+export async function writeRuntimeAssets(outdir: string, assets: RuntimeAssets): Promise<void> {
   await rm(outdir, { recursive: true, force: true });
   await mkdir(outdir, { recursive: true });
+  for (const [name, text] of Object.entries(assets)) await writeFile(join(outdir, name), text);
+}
+
+export const buildRuntimeAssets = async (outdir: string, options?: RuntimeAssetsOptions): Promise<void> =>
+  writeRuntimeAssets(outdir, await bundleRuntimeAssets(options));
+
+export async function bundleRuntimeAssets({
+  engine = ENGINE,
+  readable = false,
+  programs = [],
+}: RuntimeAssetsOptions = {}): Promise<RuntimeAssets> {
   const input = {
     engine,
     ...(engine === ENGINE && {
@@ -92,8 +102,8 @@ export async function buildRuntimeAssets(
     !readable,
   );
   for (const id of chunks.flatMap(({ moduleIds }) => moduleIds)) bundledModules.add(id);
-  await writeFile(join(outdir, PARTS_BY_PROGRAM), JSON.stringify(partsByProgram));
-  for (const { fileName, code } of chunks) await writeFile(join(outdir, fileName), code);
+  const files: Record<string, string> = { [PARTS_BY_PROGRAM]: JSON.stringify(partsByProgram) };
+  for (const { fileName, code } of chunks) files[fileName] = code;
   // Only one page needs each of the `SEPARATE_PARTS`, so leave them out of the files that every page fetches.
   const engineFiles = chunks.map(({ fileName }) => fileName).filter((name) => !SEPARATE_PARTS.includes(name));
 
@@ -117,25 +127,19 @@ export async function buildRuntimeAssets(
   const modules = Object.assign({}, ...chunks.map((chunk) => chunk.modules));
   const bundles = Object.entries({ ...scripts, worker, engine: { modules } });
   for (const realm of realms) assertNoDuplicateModules(bundles.filter(([name]) => realm.includes(name)));
-  for (const [name, { code }] of Object.entries(scripts)) await writeFile(join(outdir, name), code);
-  await writeFile(
-    join(outdir, 'assets.json'),
-    JSON.stringify({ engine: engineFiles, sandbox: Object.keys(sandboxScripts) }),
-  );
+  for (const [name, { code }] of Object.entries(scripts)) files[name] = code;
+  files['assets.json'] = JSON.stringify({ engine: engineFiles, sandbox: Object.keys(sandboxScripts) });
+
+  // Files in one JSON object take a single request, and compress better.
+  const pack = (names: readonly string[]): string =>
+    JSON.stringify(Object.fromEntries(names.map((name) => [name, files[name]])));
   const later = engineFiles.filter((name) => !initialFiles.includes(name));
-  await pack(outdir, ON_DEMAND, [...later, ...Object.keys(sandboxScripts)], 'onePodParts=');
+  files[ON_DEMAND] = `onePodParts=${pack([...later, ...Object.keys(sandboxScripts)])}`;
   // This order compresses best.
   const first = ['frame.js', ...initialFiles.toReversed(), PARTS_BY_PROGRAM];
-  await pack(outdir, FIRST_RUN, first);
-  await Promise.all(first.map((name) => rm(join(outdir, name))));
-}
-
-/** Combines files into one JSON object, which takes a single request and compresses better. */
-async function pack(outdir: string, file: string, names: readonly string[], prefix = ''): Promise<void> {
-  const texts = await Promise.all(
-    names.map(async (name) => [name, await readFile(join(outdir, name), 'utf8')] as const),
-  );
-  await writeFile(join(outdir, file), prefix + JSON.stringify(Object.fromEntries(texts)));
+  files[FIRST_RUN] = pack(first);
+  for (const name of first) delete files[name];
+  return files;
 }
 
 async function findLoadedModules(programs: readonly string[]): Promise<ModulesByProgram> {

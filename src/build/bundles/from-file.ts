@@ -19,8 +19,8 @@ const notBundled =
   /^(?:monaco|editor\.|editorWebWorker|ts\.worker|tsMode|typescript\.|shell\.|node-shell|search-dialog)/;
 const isLeftOut = (path: string): boolean => notBundled.test(basename(path));
 /**
- * The data files that pages fetch, each of which gets wrapped in a script. runtime/on-demand.js already is
- * one.
+ * The data files that pages fetch, each of which gets wrapped in a script. The runtime's on-demand.js
+ * already is one.
  */
 const fetched =
   /^(?:runtime\/.*\.json$|traces\/|stories\/|built-ins\/[^/]+\.json$|glossary\.json$|class\/(?:catalog|pictures)\.json$|mysteries\/files\/|pagefind\/(?!.*\.js$))/;
@@ -40,7 +40,7 @@ async function generateFiles(folder: string): Promise<Record<string, string>> {
     )
     .sort();
   const files = names
-    .filter((name) => fetched.test(name) || SEPARATE_PARTS.some((part) => name === `runtime/${part}`))
+    .filter((name) => fetched.test(name) || SEPARATE_PARTS.includes(name.replace(/^runtime\/\w+\//, '')))
     .map((name) => {
       const content = readFileSync(join(dist, name));
       const text = isText.test(name);

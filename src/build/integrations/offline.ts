@@ -19,12 +19,13 @@ const worker = join(import.meta.dirname, '../../browser/widgets/offline/worker.j
  * embeds.
  */
 const leftOut = [
-  /^runtime\/(?:runner|thread|one-program|one-pod|kubectl)\.js$/,
+  /^runtime\/\w+\/(?:runner|thread|one-program|one-pod|kubectl)\.js$/,
   // These scripts are also packed into on-demand.js (see src/runtime/assets.ts).
-  /^runtime\/(?:engine-.*|parser|past)\.js$/,
+  /^runtime\/\w+\/(?:engine-.*|parser|past)\.js$/,
   /^source\/|^from-file\/|^one-pod\.(?:zip|tgz)$/,
   /^_headers$|^_redirects$|^404\.html$|^cards\/|^embed\/|^\./,
-  /^service-worker\./,
+  // These two have to come from the server's current release.
+  /^service-worker\.|^check-release\./,
 ];
 const isLeftOut = (file: string): boolean =>
   leftOut.some((pattern) => pattern.test(file)) || !/\.\w+$/.test(file);

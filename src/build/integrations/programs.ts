@@ -3,7 +3,7 @@
  * and the headline run's program as `virtual:headline`. In development, it also serves `runtime/`, and
  * reloads the page when a program changes. In a build, src/build/book/pages.ts writes `runtime/`.
  */
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
@@ -11,7 +11,7 @@ import type { Plugin } from 'vite';
 import { isolationHeaders } from '../../cli/site/isolation-headers.ts';
 import { findTypeRanges } from '../../runtime/link/types-in-text.ts';
 import { normalizeImportedText, readText } from '../book/read-text.ts';
-import { buildRuntimeAssets, bundledModules } from '../bundles/build-engine.ts';
+import { bundledModules, bundleRuntimeAssets, type RuntimeAssets } from '../bundles/build-engine.ts';
 import { addMonaco } from '../bundles/build-monaco.ts';
 import { emitCallsModule } from '../bundles/emit-calls.ts';
 import { buildEngineDeclarations } from '../bundles/engine-declarations.ts';
@@ -23,7 +23,6 @@ const root = resolve(import.meta.dirname, '../../..');
 const runtimeSources = ['engine', 'runtime', 'explain'].map((name) => join(root, 'src', name));
 /** Cells are read from disk rather than imported, so Vite doesn't know that pages depend on them. */
 const cells = join(root, 'content/cells');
-const developmentAssets = join(root, '.cache/runtime');
 
 export function programAssets(): AstroIntegration {
   return {
@@ -76,7 +75,7 @@ function headline(): Plugin {
  * changes.
  */
 function serveRuntimeAssets(): Plugin {
-  let built: Promise<unknown> | undefined;
+  let built: Promise<RuntimeAssets> | undefined;
   return {
     name: 'runtime-assets',
     configureServer(server) {
@@ -94,20 +93,13 @@ function serveRuntimeAssets(): Plugin {
       });
       server.middlewares.use('/runtime/', (request, response, next) => {
         const name = (request.url ?? '').replace(/^\/|\?.*$/g, '');
-        if (!/^[\w.-]+$/.test(name)) return next();
-        built ??= buildRuntimeAssets(developmentAssets, { readable: true });
-        built
-          .then(() => readFile(join(developmentAssets, name), 'utf8'))
-          .then(
-            (text) => {
-              response.setHeader(
-                'Content-Type',
-                name.endsWith('.json') ? 'application/json' : 'text/javascript',
-              );
-              response.end(text);
-            },
-            (error: Error) => next(error),
-          );
+        if (!/^[\w.-]+\.js(?:on)?$/.test(name)) return next();
+        built ??= bundleRuntimeAssets({ readable: true });
+        built.then(({ [name]: text }) => {
+          if (text === undefined) return next();
+          response.setHeader('Content-Type', name.endsWith('.json') ? 'application/json' : 'text/javascript');
+          response.end(text);
+        }, next);
       });
     },
   };

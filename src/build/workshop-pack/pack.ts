@@ -11,6 +11,7 @@ import { rolldown } from 'rolldown';
 import { ON_DEMAND, parseParts } from '../../runtime/assets.ts';
 import { addPackAttribute, createZip, PACK_FILE } from '../../workshop/pack/pack-zip.ts';
 import { noticeOf, packagesOf } from '../book/third-party-notices.ts';
+import { findRuntimePath } from '../bundles/runtime-path.ts';
 import { packedDocs } from './packed-docs.ts';
 import { withPlainSource } from './plain-source.ts';
 
@@ -57,8 +58,9 @@ export function readPackInfo(dist = join(root, 'dist')): PackInfo {
  * servers extract from on-demand.js.
  */
 function readBookFiles(dist: string): Record<string, Uint8Array> {
-  const parts = Object.keys(parseParts(readFileSync(join(dist, 'runtime', ON_DEMAND), 'utf8')));
-  const leftOut = new Set([PACK_FILE, ...parts.map((name) => `runtime/${name}`)]);
+  const runtime = findRuntimePath(dist);
+  const parts = Object.keys(parseParts(readFileSync(join(dist, runtime, ON_DEMAND), 'utf8')));
+  const leftOut = new Set([PACK_FILE, ...parts.map((name) => `${runtime}/${name}`)]);
   const names = readdirSync(dist, { recursive: true, encoding: 'utf8' })
     .map((name) => name.replaceAll('\\', '/'))
     .filter(

@@ -34,8 +34,9 @@ export function readArchive(archive: Uint8Array): BookFiles {
     start += bytes;
   }
   // Split the engine's on-demand parts into separate files, as unpack-parts.ts does for the workshop pack.
-  for (const [name, text] of Object.entries(parseParts(String(files.get(`runtime/${ON_DEMAND}`) ?? '{}'))))
-    files.set(`runtime/${name}`, Buffer.from(text));
+  const packed = [...files.keys()].find((path) => path.endsWith(`/${ON_DEMAND}`)) ?? '';
+  for (const [name, text] of Object.entries(parseParts(String(files.get(packed) ?? '{}'))))
+    files.set(packed.replace(ON_DEMAND, name), Buffer.from(text));
   const version = crc32(archive).toString(36);
   return {
     async stat(path) {

@@ -19,8 +19,8 @@ export interface SiteOptions {
   readonly pageHeaders: Readonly<Record<string, string>>;
 }
 
-/** The folder of files with a content hash in their names, which browsers may cache forever. */
-const HASHED_FOLDER = '_astro/';
+/** Matches the files with a content hash in their paths, which browsers may cache forever. */
+const HASHED_FILE = /^(?:_astro|runtime)\//;
 /** Smaller files aren't compressed, because they fit into a packet or two anyway. */
 const COMPRESSED_BYTES_MIN = 1_000;
 
@@ -50,7 +50,7 @@ export class SiteFiles {
     const isPage = extension === '.html' || file === 'service-worker.js';
     const headers = {
       'content-type': contentTypes[extension] ?? 'application/octet-stream',
-      'cache-control': file.startsWith(HASHED_FOLDER) ? 'public, max-age=31536000, immutable' : 'no-cache',
+      'cache-control': HASHED_FILE.test(file) ? 'public, max-age=31536000, immutable' : 'no-cache',
       'x-content-type-options': 'nosniff',
       ...(status === 200 && { etag }),
       ...(this.#site.isolation && isSecureOrigin(request) && isolationHeaders),

@@ -5,6 +5,7 @@ Needs Python 3.7 or later, and no packages. Responds like serve.mjs, but has no 
 """
 import argparse
 import errno
+import glob
 import gzip
 import http.server
 import json
@@ -103,7 +104,7 @@ class Book(http.server.BaseHTTPRequestHandler):
         version = "%x-%x" % (about.st_size, int(about.st_mtime))
         extension = os.path.splitext(file)[1]
         content_type = CONTENT_TYPES.get(extension, "application/octet-stream")
-        hashed = file.startswith(os.path.join(ROOT, "_astro") + os.sep)
+        hashed = file.startswith(tuple(os.path.join(ROOT, name, "") for name in ("_astro", "runtime")))
         headers = {
             "Content-Type": content_type,
             "Cache-Control": "public, max-age=31536000, immutable" if hashed else "no-cache",
@@ -374,7 +375,8 @@ def main():
         sys.exit("The book isn’t in this folder. Unpack the whole zip file, and start the server there.")
     if options.offers_class:
         print("The class view needs Node 22.18 or later: node serve.mjs --class. The book is served without it.\n")
-    unpack_parts(os.path.join(ROOT, "runtime"))
+    for folder in glob.glob(os.path.join(glob.escape(ROOT), "runtime", "*")):
+        unpack_parts(folder)
     server = listen(re.sub(r"^\[(.+)\]$", r"\1", options.host), options.port)
     if hasattr(sys.stdout, "reconfigure"):
         sys.stdout.reconfigure(encoding="utf-8", errors="replace")

@@ -2,7 +2,7 @@
 import { runtimeFolder } from '../../browser/state/run/runtime-folder.ts';
 import type { SlideProps } from './slide-props.ts';
 
-export const bookFolder: URL = new URL('../', runtimeFolder);
+export const bookFolder: URL = new URL('../../', runtimeFolder);
 
 const LOCAL_HOSTNAME = /^(?:|(?:.*\.)?localhost|127(?:\.\d+){3}|\[::1\]|0\.0\.0\.0)$/;
 

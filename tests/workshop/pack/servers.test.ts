@@ -39,6 +39,8 @@ const options = {
 beforeAll(() => {
   mkdirSync(join(book, '2-gate'), { recursive: true });
   mkdirSync(join(book, '_astro'));
+  mkdirSync(join(book, 'runtime/0f3a9c21'), { recursive: true });
+  writeFileSync(join(book, 'runtime/0f3a9c21/story.js'), script);
   writeFileSync(join(folder, 'secret.txt'), 'secret');
   writeFileSync(join(folder, 'book-of-others'), 'secret');
   writeFileSync(join(book, 'index.html'), 'first page');
@@ -125,7 +127,8 @@ for (const [name, start] of Object.entries(servers)) {
       const { headers } = await ask('/');
       expect(headers['cache-control']).toBe('no-cache');
       expect(await ask('/', { 'if-none-match': headers.etag })).toMatchObject({ status: 304, body: '' });
-      expect((await ask('/_astro/page.DF1abBS2.js')).headers['cache-control']).toContain('immutable');
+      for (const path of ['/_astro/page.DF1abBS2.js', '/runtime/0f3a9c21/story.js'])
+        expect((await ask(path)).headers['cache-control']).toContain('immutable');
       expect(await ask('/', {}, 'HEAD')).toMatchObject({ status: 200, body: '' });
     });
   });

@@ -46,10 +46,10 @@ const pathOf = (address: URL | string): string =>
   decodeURI(new URL(address, document.baseURI).href.slice(BOOK.length).replace(/[?#].*/, ''));
 
 async function load(path: string): Promise<Uint8Array<ArrayBuffer> | string> {
-  const name = /^runtime\/(.*\.js)$/.exec(path)?.[1];
+  const [, folder, name] = /^(runtime\/\w+)\/(.*\.js)$/.exec(path) ?? [];
   const part = name && !SEPARATE_PARTS.includes(name) && name;
   if (!part) await injectScript(`from-file/files/${path}.js`);
-  else await (partsLoaded ??= injectScript(`runtime/${ON_DEMAND}`));
+  else await (partsLoaded ??= injectScript(`${folder}/${ON_DEMAND}`));
   const content = part ? onePodParts[part] : arrived.get(path);
   arrived.delete(path);
   if (content === undefined) throw new Error(`The book has no ${path}.`);

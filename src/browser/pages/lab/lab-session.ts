@@ -3,13 +3,13 @@ import { computed, type Signal, signal } from '@preact/signals';
 import { createAssetLoader } from '../../../runtime/assets.ts';
 import type { ClusterServer } from '../../../runtime/webcontainer/cluster-server.ts';
 import type { ContainerState } from '../../../runtime/webcontainer/page-container.ts';
+import { runtimeFolder } from '../../state/run/runtime-folder.ts';
 import { Draft } from '../../state/saved-work/draft.ts';
 import { labKey } from '../../state/saved-work/mirrors.ts';
 import { checkIsolation, type Isolation } from '../../widgets/offline/isolation.ts';
 import type { Lab } from './container.ts';
 import { programs } from './programs.ts';
 
-const ASSETS = new URL(import.meta.env.DEV ? '/runtime/' : '../runtime/', import.meta.url);
 /** How much of the control plane's output is shown. */
 const LOG_CHARACTERS_MAX = 20_000;
 const NOT_NEEDED = 'You don’t need it for the programs in the steps.';
@@ -102,7 +102,7 @@ export class LabSession {
       const mounted = Object.fromEntries(
         Object.keys(programs).map((file) => [file, this.#allowedText(file)]),
       );
-      this.lab.value = await Lab.boot({ load: createAssetLoader(ASSETS), programs: mounted });
+      this.lab.value = await Lab.boot({ load: createAssetLoader(runtimeFolder), programs: mounted });
     } catch (error) {
       this.#containerAbort.abort();
       this.phase.value = 'failed';

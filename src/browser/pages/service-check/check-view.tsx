@@ -5,7 +5,7 @@ import { createAssetLoader } from '../../../runtime/assets.ts';
 import { fromFileMessage } from '../../../runtime/webcontainer/boot-messages.ts';
 import { webContainerKey } from '../../../runtime/webcontainer/webcontainer-key.ts';
 import { copyText } from '../../base/dom/copy-text.ts';
-import { runtimeFolder } from '../../state/run/runtime-folder.ts';
+import { runtimeFolder, runtimeHash } from '../../state/run/runtime-folder.ts';
 import { createServiceChecks } from './checks.ts';
 import { type CheckResult, formatCheckReport, runChecks } from './results.ts';
 
@@ -77,10 +77,9 @@ function ResultItem({ result }: { readonly result: CheckResult }): VNode {
 
 function Report({ results }: { readonly results: readonly CheckResult[] }): VNode {
   const [copyStatus, setCopyStatus] = useState('');
-  const version = document.querySelector<HTMLMetaElement>('meta[name="runtime"]')?.content;
   const text = formatCheckReport(
     results,
-    `Checked on ${new Date().toISOString().slice(0, 10)} at ${new URL('..', location.href)}, ${webContainerKey ? 'with' : 'without'} a key, runtime ${version}, in ${navigator.userAgent}.`,
+    `Checked on ${new Date().toISOString().slice(0, 10)} at ${new URL('..', location.href)}, ${webContainerKey ? 'with' : 'without'} a key, runtime ${runtimeHash}, in ${navigator.userAgent}.`,
   );
   const copy = async (): Promise<void> =>
     setCopyStatus(

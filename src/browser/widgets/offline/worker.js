@@ -54,6 +54,8 @@ self.addEventListener('fetch', (event) => {
   const { request } = event;
   if (request.method !== 'GET' || !request.url.startsWith(root)) return;
   if (request.cache === 'only-if-cached' && request.mode !== 'same-origin') return;
+  // check-release.ts asks for the server's version of a page.
+  if (request.url.endsWith('?latest')) return;
   const opensPage = request.mode === 'navigate';
   const checking = opensPage ? leaveIfReplaced().catch(() => {}) : Promise.resolve();
   // On localhost, another project often reuses the port, so wait briefly for the check that this is still the
@@ -79,19 +81,36 @@ function decodePath(path) {
   }
 }
 
+const pathOf = (url) => decodePath(url.slice(root.length).replace(/[?#].*/, ''));
+const fileOf = (path) => (path === '' || path.endsWith('/') ? `${path}index.html` : path);
+const findSaved = (file) => files[file] && caches.match(keyOf(files[file]), { cacheName });
+const hasHashInPath = (file) => /^(?:_astro|runtime)\//.test(file);
+
 async function answer(request) {
-  const path = decodePath(request.url.slice(root.length).replace(/[?#].*/, ''));
-  const file = path === '' || path.endsWith('/') ? `${path}index.html` : path;
+  const path = pathOf(request.url);
+  const file = fileOf(path);
   // Add the trailing slash, because a page's links are relative to its folder.
-  if (!files[file] && files[`${path}/index.html`]) return Response.redirect(`${root}${path}/`);
-  const cached = files[file] && (await caches.match(keyOf(files[file]), { cacheName }));
-  if (cached) return withPolicies(cached, file);
+  if (!files[file] && files[`${path}/index.html`])
+    return Response.redirect(`${root}${path}/${new URL(request.url).search}`);
+  const saved = await findSaved(file);
+  if (saved && !(await mayNeedOtherRelease(request, file))) return withPolicies(saved, file);
   try {
-    return await fetch(request);
+    const response = await fetch(request);
+    return saved && !response.ok ? withPolicies(saved, file) : response;
   } catch (error) {
+    if (saved) return withPolicies(saved, file);
     if (request.mode !== 'navigate') throw error;
     return Response.redirect(`${root}offline/#${path}`);
   }
+}
+
+/**
+ * Whether a page that isn't saved asks for a file such as `glossary.json`, whose path is the same in every release.
+ * That page came from the server, so it may be newer than the saved file.
+ */
+async function mayNeedOtherRelease({ mode, referrer }, file) {
+  if (mode === 'navigate' || hasHashInPath(file) || !referrer.startsWith(root)) return false;
+  return !(await findSaved(fileOf(pathOf(referrer))));
 }
 
 // Saving
@@ -194,8 +213,7 @@ async function fetchWithRetries(file, signal) {
  */
 async function isOurs(file, hash, { headers }, content) {
   if (file.endsWith('.html')) return new TextDecoder().decode(content).includes(hash);
-  const hasHashInName = /^_astro\/|^runtime\/engine-/.test(file);
-  if (hasHashInName && /javascript|css/.test(headers.get('content-type'))) return true;
+  if (hasHashInPath(file) && /javascript|css/.test(headers.get('content-type'))) return true;
   return (await hashOf(content)) === hash;
 }
 

@@ -97,14 +97,18 @@ export class WorkerHost {
     return replies.at(-1);
   }
 
-  /** Requests a page or file through the worker. Returns undefined if the worker fails or doesn't respond. */
-  async open(path: string): Promise<Response | undefined> {
+  /**
+   * Requests a page or file through the worker. Returns undefined if the worker fails or doesn't respond.
+   * @param from the path of the page that asks
+   */
+  async open(path: string, from = ''): Promise<Response | undefined> {
     const mode = /\.\w+$/.test(path) ? 'cors' : 'navigate';
     let answer: Promise<Response> | undefined;
     const respondWith = (response: Promise<Response>) => {
       answer = response;
     };
-    await this.#send('fetch', { request: { method: 'GET', url: this.#root + path, mode }, respondWith });
+    const request = { method: 'GET', url: this.#root + path, mode, referrer: this.#root + from };
+    await this.#send('fetch', { request, respondWith });
     return answer?.catch(() => undefined);
   }
 

@@ -13,7 +13,7 @@ const book = await built({
   '3-handoff/score/index.html': htmlPage('Why node-1?'),
   '404.html': htmlPage('Not found'),
   '_astro/page.DXh8P1B_.js': 'const pod = 1; // a comment',
-  'runtime/first-run.json': '{ "engine": 1 }',
+  'runtime/0f3a9c21/first-run.json': '{ "engine": 1 }',
 });
 const saved = { kind: 'saved', bytes: expect.any(Number), missing: [] };
 
@@ -43,6 +43,29 @@ test('the worker downloads each file once, and then serves it offline', async ()
   expect(await (await browser.open('3-handoff/score/'))?.text()).toBe(book['3-handoff/score/index.html']);
 });
 
+test('the redirect that adds a trailing slash keeps the query', async () => {
+  await browser.install(book);
+  const redirect = await browser.open('3-handoff/score?q=kubelet');
+  expect(redirect?.headers.get('location')).toBe('https://example.org/book/3-handoff/score/?q=kubelet');
+});
+
+test('a saved page gets the saved data, and a page from the server gets the server’s', async () => {
+  await browser.install(await built({ ...book, 'glossary.json': 'saved' }));
+  browser.serve(await built({ ...book, 'glossary.json': 'newer' }));
+  const readFrom = async (page: string) => (await browser.open('glossary.json', page))?.text();
+  expect(await readFrom('3-handoff/score/')).toBe('saved');
+  expect(await readFrom('source/')).toBe('newer');
+  browser.host = offline;
+  expect(await readFrom('source/')).toBe('saved');
+});
+
+test('the offline copy leaves out the runtime’s files that are packed or need the network', async () => {
+  const names = ['engine-drain-d87d5ef0.js', 'parser.js', 'runner.js', 'on-demand.js'];
+  const runtime = Object.fromEntries(names.map((name) => [`runtime/0f3a9c21/${name}`, name]));
+  await browser.install(await built({ ...runtime, 'check-release.js': '' }));
+  expect(browser.asked).toEqual(['runtime/0f3a9c21/on-demand.js']);
+});
+
 test('a URL with a stray % gets the server’s 404', async () => {
   await browser.install(book);
   expect((await browser.open('100%/'))?.status).toBe(404);
@@ -69,7 +92,7 @@ test.each<[string, Host]>([
 });
 
 test('a file that the host replaces with other content isn’t cached, and isn’t retried on every visit', async () => {
-  const missing = ['3-handoff/score/index.html', 'runtime/first-run.json'];
+  const missing = ['3-handoff/score/index.html', 'runtime/0f3a9c21/first-run.json'];
   const host = changing(/score|json/, () => htmlPage('Please accept our cookies'));
   browser.host = host;
   await browser.install(book);
@@ -91,8 +114,8 @@ test('a file that the host replaces with other content isn’t cached, and isn�
     expect(browser.asked, `after ${pause} minutes`).toHaveLength(times * missing.length);
   }
 
-  await browser.install(await built({ ...book, 'runtime/first-run.json': '{ "engine": 2 }' }));
-  expect(browser.asked.slice(4)).toEqual(['runtime/first-run.json']);
+  await browser.install(await built({ ...book, 'runtime/0f3a9c21/first-run.json': '{ "engine": 2 }' }));
+  expect(browser.asked.slice(4)).toEqual(['runtime/0f3a9c21/first-run.json']);
 
   browser.host = asBuilt;
   expect(await browser.message('try again')).toEqual(saved);
@@ -106,7 +129,7 @@ test('updating from the first release’s service worker only downloads HTML, an
   expect(browser.asked.every((file) => file.endsWith('.html'))).toBe(true);
   browser.host = offline;
   expect(await (await browser.open('3-handoff/score/'))?.text()).toContain('Why node-2?');
-  expect(await (await browser.open('runtime/first-run.json'))?.json()).toEqual({ engine: 1 });
+  expect(await (await browser.open('runtime/0f3a9c21/first-run.json'))?.json()).toEqual({ engine: 1 });
 });
 
 test('an interrupted download continues where it stopped', async () => {
@@ -116,7 +139,7 @@ test('an interrupted download continues where it stopped', async () => {
   browser.host = asBuilt;
   browser.asked.length = 0;
   expect(await browser.message('save')).toEqual(saved);
-  expect(browser.asked).toEqual(['runtime/first-run.json']);
+  expect(browser.asked).toEqual(['runtime/0f3a9c21/first-run.json']);
 });
 
 test('a file that gets a 503 is reported as missing, and isn’t requested again on the next page', async () => {
@@ -124,7 +147,7 @@ test('a file that gets a 503 is reported as missing, and isn’t requested again
     file.endsWith('.json') ? new Response(null, { status: 503 }) : asBuilt(file, content);
   await browser.install(book);
   browser.asked.length = 0;
-  expect(await browser.message('save')).toEqual({ ...saved, missing: ['runtime/first-run.json'] });
+  expect(await browser.message('save')).toEqual({ ...saved, missing: ['runtime/0f3a9c21/first-run.json'] });
   expect(browser.asked).toEqual([]);
 });
 

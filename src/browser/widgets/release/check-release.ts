@@ -1,0 +1,71 @@
+/**
+ * The entry of check-release.js, which offers a reload if the server has another release of the open page.
+ * Pages of earlier releases load it too (components/ReleaseCheck.astro), so its URL must not change, and it can't
+ * rely on the page's scripts or style sheets.
+ */
+const BANNER_ID = 'book-updated';
+const BANNER_STYLE = `position: fixed; inset: 0.5rem 0.5rem auto; z-index: 100; display: flex; gap: 0.5rem;
+  align-items: center; inline-size: fit-content; margin: 0 auto; padding: 0.5rem 0.75rem; border-radius: 0.375rem;
+  border: 1px solid var(--rule-strong, GrayText); background: var(--paper-raised, Canvas);
+  box-shadow: 0 2px 12px #0004; font: 0.9375rem / 1.45 var(--sans, sans-serif)`;
+const BUTTON_STYLE = `flex: none; padding: 0.2rem 0.7rem; border: 1px solid var(--rule-strong, GrayText);
+  border-radius: var(--button-radius, 0.25rem); background: var(--paper, Canvas); color: inherit; font: inherit;
+  font-weight: 600; cursor: pointer`;
+
+/** Lists what identifies a page's release: its runtime's hash, and the names of its scripts and style sheets. */
+function listHashedNames(page: Document): string[] {
+  const elements = page.querySelectorAll(
+    'meta[name="runtime"], script[src*="_astro/"], link[rel="stylesheet"][href*="_astro/"]',
+  );
+  return [...elements].map((element) => {
+    const value =
+      element.getAttribute('content') ?? element.getAttribute('src') ?? element.getAttribute('href');
+    return value?.split('/').at(-1) ?? '';
+  });
+}
+
+/** Whether the server's version of this page needs other files. A network's sign-in page has none of ours. */
+async function isOutdated(): Promise<boolean> {
+  // The service worker leaves a request with this query to the server.
+  const response = await fetch(new URL('?latest', location.href), { cache: 'no-store' });
+  const latest = new DOMParser().parseFromString(await response.text(), 'text/html');
+  if (document.readyState === 'loading')
+    await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve));
+  const current = listHashedNames(document);
+  return listHashedNames(latest).some((name) => !current.includes(name));
+}
+
+async function reload(): Promise<void> {
+  const worker = navigator.serviceWorker?.controller;
+  // Only pages that can be saved have a version. The worker would serve the saved page again, so remove the
+  // worker. Its cache stays, and the next page installs the new worker, which only downloads what has changed.
+  if (worker && !worker.scriptURL.endsWith('?isolated') && document.querySelector('meta[name="version"]'))
+    await (await navigator.serviceWorker.getRegistration())?.unregister();
+  location.reload();
+}
+
+function createButton(label: string, press: () => void): HTMLButtonElement {
+  const button = Object.assign(document.createElement('button'), { type: 'button', textContent: label });
+  button.style.cssText = BUTTON_STYLE;
+  button.addEventListener('click', press);
+  return button;
+}
+
+function offerReload(): void {
+  if (document.getElementById(BANNER_ID)) return;
+  const banner = Object.assign(document.createElement('p'), { id: BANNER_ID });
+  banner.setAttribute('role', 'alert');
+  banner.style.cssText = BANNER_STYLE;
+  banner.append(
+    'The book was updated. Reload the page to continue.',
+    createButton('Reload', () => void reload()),
+    createButton('Later', () => banner.remove()),
+  );
+  document.body.prepend(banner);
+}
+
+isOutdated().then(
+  (outdated) => outdated && offerReload(),
+  // The server can't be reached. Whatever failed to load has its own message.
+  () => {},
+);
