@@ -35,5 +35,5 @@ steps:
 
 epilogue:
   meanwhile: >-
-    The short path leaves out one last question: where does `kubectl logs` get a Pod’s log? The API server
-    asks the kubelet, which reads a file on the node.
+    You’ve reached the end of the short path. It left out the last step, where `kubectl logs` has the API
+    server ask the kubelet for a file on the node.

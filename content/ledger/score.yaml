@@ -90,7 +90,7 @@ waived:
   said again:
     - If only one node is left
   direction:
-    - Once you've edited your webhook in step 7
+    - Your plugin can then score on a label
     - Open the formula behind Room
     - Try your plugin on 30 busy days
     - Remove --v=10

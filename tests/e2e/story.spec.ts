@@ -375,6 +375,7 @@ test('a step’s opening, counter and links follow the “short path” only for
       .locator(`a[rel="${rel}"]`)
       .evaluateAll((links) => [...new Set(links.map((link) => (link as HTMLAnchorElement).href))]);
   await expect(count).toHaveText('Short path, 1 of 13');
+  await expect(page.locator('main > header')).toContainText('Step 7 · The API server');
   const skipped = page.getByRole('note').filter({ hasText: 'Skipped:' });
   await expect(skipped.getByRole('link')).toHaveText([1, 2, 3, 4, 5, 6].map((step) => RegExp(`^${step}\\s`)));
   const linkTo = (name: string): Locator => page.locator('.lesson').getByRole('link', { name, exact: true });
