@@ -1,4 +1,6 @@
 claims:
+  watches:
+    - { cell: chapters/scheduler.ts, holds: ['scheduler: nginx → node-1'] }
   three-moves:
     - { claim: story/filter-and-score }
     - { claim: story/binding }

@@ -4,6 +4,8 @@ claims:
     - { claim: story/sync }
     - { claim: story/network }
     - { claim: story/pull }
+  ask-runtime:
+    - { cell: chapters/sync.ts, holds: [ask runtime, container created] }
   created:
     - { cell: chapters/sync.ts, holds: [ContainerCreating, container created] }
   real:
