@@ -203,6 +203,8 @@ export class MountNamespace {
     const parent = this.#writableParent(path, user);
     if (parent.remove) parent.remove(baseName(path));
     else parent.entries.delete(baseName(path));
+    // Wake `tail -F`, which then looks for a new file with this name.
+    if (node.kind === 'file') for (const notify of node.readers ?? []) notify();
     this.#free(node);
   }
 

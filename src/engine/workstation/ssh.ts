@@ -75,6 +75,8 @@ function readArguments(process: LinuxProcess): { host: string; command: string; 
   const after = parseFlags('ssh', rest);
   noteUnsimulatedFlags(process);
   noteUnsimulatedFlags(process, 'ssh', rest);
+  const user = /^(.*)@/.exec(host)?.[1] ?? after.flags.get('l') ?? before.flags.get('l') ?? 'root';
+  if (user !== 'root') process.notSimulated(`ssh as the user ${user}`, 'It logs in as root here.');
   const continues = before.flags.has('S') || after.flags.has('S');
   return { host: host.replace(/^.*@/, ''), command: after.operands.join(' '), continues };
 }

@@ -71,7 +71,7 @@ export class TestContainer {
           ['HOME', '/root'],
         ]),
         cwd: '/',
-        user: { uid: 0, gid: 0, groups: [], capabilities: ['CAP_DAC_OVERRIDE', 'CAP_FOWNER'] },
+        user: { uid: 0, gid: 0, groups: [], capabilities: ['CAP_DAC_OVERRIDE', 'CAP_FOWNER', 'CAP_NET_RAW'] },
         input: new TextInput(stdin),
         output,
         errors,

@@ -67,6 +67,8 @@ test.each([
   ['A=1 env -u A sh -c \'echo "[$A]"\'', '[]\n'],
   ['timeout -s KILL 1 sleep 5; echo $?', '137\n'],
   ['A=1; unset -f A; echo $A', '1\n'],
+  ['perl -Mstrict -wle \'print "a"\'; perl -e \'print "b"\' c', 'a\nb'],
+  ['bash --noprofile --norc -c "echo a"', 'a\n'],
 ])('%s prints what the real program prints', async (script, stdout) => {
   expect(await run(script)).toMatchObject({ stdout, stderr: '', notes: [] });
 });
@@ -92,9 +94,40 @@ test.each([
   'read -t 1',
   'export -n A',
   'test -S n',
+  'wget -t 3 10.0.0.1',
+  'nice -n 5 true',
+  'timeout 1 nc -l -p 80',
+  'mysql -u root -e "SELECT 1"',
+  'mysqladmin ping -psecret',
+  'psql -U jane',
+  'timeout 2 nc -lk -p 5432 & sleep 1; PGPASSWORD=a psql -c "SELECT 1"',
+  'perl -ne \'print "a"\' n',
+  'perl -MJSON -e \'print "a"\'',
+  'bash --posix -c true',
+  'bash --dump-strings -c true',
 ])('%s says what isn’t simulated', async (script) => {
   const { stderr, notes } = await run(script);
   expect(stderr + notes.join()).toMatch(/n't simulate/);
+});
+
+test.each([
+  ['-F', 'mv n old; sleep 2; echo new > n', '3\nnew\nmore\n'],
+  ['-F', 'rm n; echo new > n', '3\nnew\nmore\n'],
+  ['-F', 'echo a longer text > m; mv m n', '3\na longer text\nmore\n'],
+  ['-f', 'rm n; echo new > n', '3\n'],
+])('tail %s after `%s` prints %j', async (flag, replace, stdout) => {
+  const script = `timeout 9 tail -n1 ${flag} n & sleep 1; ${replace}; sleep 2; echo more >> n; wait`;
+  expect(await run(script)).toMatchObject({ stdout, notes: [] });
+});
+
+test('ping -W waits that long for an answer that doesn’t come', async () => {
+  const container = new TestContainer();
+  for (const name of ['ping', 'time']) container.install(name);
+  container.group.network.isReachable = async (address) => address === '10.0.0.1';
+  const { stdout } = await container.sh(
+    'for n in 1 2; do time ping -c1 -W3 10.0.0.$n; done 2>&1 | grep real',
+  );
+  expect(stdout).toMatch(/^real\t0m 0\.\d+s\nreal\t0m 3\.\d+s\n$/);
 });
 
 test('every program is in the table of flags, unless it checks its own arguments', () => {
@@ -105,6 +138,6 @@ test('every program is in the table of flags, unless it checks its own arguments
       .sort()
       .join(' '),
   ).toBe(
-    '[ ash bash dash dd dig docker-entrypoint.sh echo false host ip kill nslookup perl printf python python3 sh stand-in test true',
+    '[ ash bash dash dd dig docker-entrypoint.sh echo false host ip kill nslookup printf python python3 sh stand-in test true',
   );
 });

@@ -37,6 +37,21 @@ test('an ssh session keeps its working directory, variables and exit code until 
   expect((await enterLine(cluster, 'ssh -o ConnectTimeout=1 node-1')).login?.sign).toBe('root@node-1:~#');
 });
 
+test('ssh says that keys, options and users other than root aren’t simulated', async () => {
+  const cluster = new Cluster();
+  for (const [login, note] of [
+    ['-l root node-1', /^$/],
+    ['-i key node-1', /flag -i of ssh/],
+    ['node-1 -o Port=2', /flag -o of ssh/],
+    ['-l ada node-1', /ssh as the user ada/],
+    ['jane@node-1', /ssh as the user jane/],
+  ] as const)
+    expect(await enterLine(cluster, `ssh ${login} hostname`)).toMatchObject({
+      stdout: 'node-1\n',
+      stderr: expect.stringMatching(note),
+    });
+});
+
 test('ssh fails for an unknown or unreachable node', async () => {
   const cluster = new Cluster({ faults: [{ node: 'node-2' }] });
   for (const line of ['ssh nowhere', 'ssh node-2', 'ssh']) {

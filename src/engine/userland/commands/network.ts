@@ -185,6 +185,8 @@ export const wget: Program = async (process, args) => {
     return 0;
   } catch (error) {
     if (!(error instanceof ConnectionError)) throw error;
+    if (flags.has('t') && flags.get('t') !== '1')
+      process.notSimulated('retries with wget -t', 'It only tries once here.');
     if (error.reason === 'unknown host') return fail(`bad address '${target.host}'`);
     if (error.reason === 'timeout') return fail('download timed out');
     if (error.reason === 'reset') return fail('error getting response');
@@ -385,8 +387,11 @@ const statusLine = ({ status }: HttpResponse): string => `HTTP/1.1 ${status} ${r
 
 export const nc: Program = async (process, args) => {
   const { flags, operands } = readOptions('nc', args);
-  if (flags.has('l'))
+  if (flags.has('l')) {
+    if (!flags.has('k'))
+      process.notSimulated('that nc -l ends after one connection', 'It keeps listening here, as with -k.');
     return listen(process, Number(flags.get('p') ?? operands.at(-1) ?? 0), flags.get('s') ?? operands.at(-2));
+  }
   const [host = '', port = ''] = operands;
   if (flags.has('p') || flags.has('s') || operands.length > 2 || port.includes('-'))
     noteUnsimulatedUse(process, 'nc with a source address or several ports');
@@ -451,6 +456,9 @@ export const ping: Program = async (process, args) => {
       `64 bytes from ${address}: seq=${turn} ttl=${TTL - routersTo(process, address)} time=0.${String(112 + ((turn * 37) % 60))} ms\n`,
     );
   }
+  // `-W` is how long ping waits for a first answer, after it has sent its last packet.
+  const waitSeconds = parseSeconds(flags.get('W') ?? '');
+  if (received === 0 && waitSeconds) await process.sleep(`${waitSeconds}s`);
   const lost = Math.round((100 * (count - received)) / (count || 1));
   await process.print(
     `\n--- ${host} ping statistics ---\n${count} packets transmitted, ${received} packets received, ${lost}% packet loss\n`,

@@ -10,18 +10,27 @@ import { readCommandLine } from '../shell/parser.ts';
 import { Shell } from '../shell/shell.ts';
 import { Leave } from '../shell/state.ts';
 import type { Dialect } from '../shell/syntax.ts';
+import { noteUnsimulatedUse } from '../simulated-flags.ts';
 import { findAccount } from '../user-names.ts';
+
+/** bash's flags for skipping its startup files, which our shell never reads. */
+const STARTUP_FILE_FLAGS = ['--noprofile', '--norc'];
 
 export const shell: Program = async (process, args) => {
   // Find where the flags end. The word after `-o`, as in `-euo pipefail`, still belongs to them.
   const end = args.findIndex(
-    (argument, at) => !/^--?[a-z]+$/i.test(argument) && !/^-[a-z]*o$/i.test(args[at - 1] ?? ''),
+    (argument, at) =>
+      !/^(-[a-z]+|--[a-z][a-z-]*)$/i.test(argument) && !/^-[a-z]*o$/i.test(args[at - 1] ?? ''),
   );
-  const options = (end < 0 ? args : args.slice(0, end)).filter((option) => !option.startsWith('--'));
+  const flags = end < 0 ? args : args.slice(0, end);
+  const options = flags.filter((flag) => !flag.startsWith('--'));
   const [first, ...rest] = end < 0 ? [] : args.slice(/^--?$/.test(args[end] ?? '') ? end + 1 : end);
   const name = process.name.split('/').pop() ?? 'sh';
   const isCommand = options.some((option) => /^-.*c/.test(option));
   const dialect = dialectOf(process, name);
+  for (const flag of flags)
+    if (flag.startsWith('--') && !(dialect === 'bash' && STARTUP_FILE_FLAGS.includes(flag)))
+      noteUnsimulatedUse(process, `the flag ${flag} of ${name}`);
   const usageError = findOptionError(dialect, args[end], isCommand && first === undefined);
   if (usageError) return process.fail(`${process.name}: ${usageError}`, 2);
   let script = first;

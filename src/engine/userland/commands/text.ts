@@ -3,7 +3,7 @@
 import { base64 as toBase64 } from '../../api/encoding/base64.ts';
 import { fromBase64, textOrBytes } from '../../api/encoding/base64-text.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
-import { ZEROS } from '../../linux/files.ts';
+import { type FileNode, nodeAt, ZEROS } from '../../linux/files.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { chunksOf } from '../../linux/streams.ts';
 import { type ParsedOptions, UsageError } from '../options.ts';
@@ -153,10 +153,10 @@ export const tail: Program = async (process, args) => {
       await process.printError(`tail: can't open '${operand}': No such file or directory`);
     while (!process.files.exists(path)) await process.sleep('1s');
   }
-  let length = 0;
+  let shown = '';
   const status = await printExcerpts(process, excerpt, async (file) => {
     const { text, status } = await readAll(process, [file], true);
-    if (file === operand) length = text.length;
+    if (file === operand) shown = text;
     // A count of `3` means the last three lines, and `+3` means from the third line on.
     return process.finish(
       sliceExcerpt(text, excerpt, sign === '+' ? Math.max(0, count - 1) : -count || text.length),
@@ -165,19 +165,33 @@ export const tail: Program = async (process, args) => {
   });
   if (status !== 0 || !(flags.has('f') || flags.has('F')) || operand === undefined) return status;
   if (files.length > 1) process.notSimulated('tail -f with several files', 'It only follows the first one.');
-  return follow(process, operand, length);
+  return follow(process, operand, shown, flags.has('F'));
 };
 
-/** `tail -f`: writes what's added to a file, until a signal ends it. */
-async function follow(process: LinuxProcess, operand: string, length: number): Promise<number> {
-  const { node } = process.files.find(process.path(operand));
+/**
+ * `tail -f`: writes what's added to a file, until a signal ends it.
+ * @param byName whether to switch to a new file with the same name, as `tail -F` does after a log is rotated
+ */
+async function follow(
+  process: LinuxProcess,
+  operand: string,
+  start: string,
+  byName: boolean,
+): Promise<number> {
+  const path = process.path(operand);
+  const { node } = process.files.find(path);
   if (node.kind !== 'file') return process.waitForSignal();
-  for (let shown = length; ; ) {
-    if (node.text.length < shown) shown = 0;
-    const text = node.text.slice(shown);
-    shown = node.text.length;
+  for (let shown = start; ; ) {
+    // If the file has been overwritten, start again from its beginning.
+    const text = node.text.slice(node.text.startsWith(shown) ? shown.length : 0);
+    shown = node.text;
+    const current: FileNode | undefined = byName ? nodeAt(process.files.root, path) : node;
     if (text) await process.print(text);
-    else
+    else if (!current) await process.sleep('1s');
+    else if (current !== node) {
+      await process.printError(`tail: ${operand} has been replaced; following end of new file`);
+      return follow(process, operand, '', byName);
+    } else
       await process.wait<void>('more text in a file', (wake) => {
         const changed = (): void => {
           node.readers?.delete(changed);

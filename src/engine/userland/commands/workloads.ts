@@ -2,7 +2,7 @@
 
 import type { LinuxProcess } from '../../linux/process.ts';
 import type { Program } from '../program.ts';
-import { readOptions } from '../simulated-flags.ts';
+import { noteUnsimulatedUse, readOptions } from '../simulated-flags.ts';
 import { parseByteSize } from './bytes.ts';
 
 /**
@@ -10,16 +10,21 @@ import { parseByteSize } from './bytes.ts';
  * Kubernetes docs.
  */
 export const perl: Program = async (process, args) => {
-  const script = args.at(-1) ?? '';
+  const { flags, all } = readOptions('perl', args);
+  for (const module of all('M'))
+    if (!/^(bignum=bpi|strict|warnings)$/.test(module))
+      noteUnsimulatedUse(process, `perl's module ${module}`);
+  if (all('e').length > 1) noteUnsimulatedUse(process, 'perl with several -e');
+  const script = flags.get('e') ?? '';
+  const end = flags.has('l') ? '\n' : '';
   const digits = /\bbpi\((\d+)\)/.exec(script)?.[1];
   if (digits !== undefined) {
     // Use 2 ms of CPU time per digit, so that 2,000 digits take a few seconds.
     await process.compute(`${Number(digits) * 2}ms`);
-    return process.finish(`${piDigits(Number(digits))}\n`);
+    return process.finish(piDigits(Number(digits)) + end);
   }
   const text = /^\s*print\s+(["'])(.*)\1;?\s*$/.exec(script)?.[2];
   if (text === undefined) return process.fail("This page's perl only prints a text, or pi with bpi(DIGITS).");
-  const end = args.some((argument) => /^-\w*l/.test(argument)) ? '\n' : '';
   return process.finish(text.replaceAll('\\n', '\n') + end);
 };
 

@@ -46,6 +46,9 @@ const sqlClient =
     const port = Number(optionOf(args, portFlag, '--port') ?? usualPort);
     if (!(await canConnect(process, host, port)))
       return process.fail(`${process.name}: can't connect to the server on '${host}' (port ${port})`, 2);
+    for (const name of ['PGPASSWORD', 'MYSQL_PWD'])
+      if (process.environment.has(name))
+        process.notSimulated(`the password in ${name}`, 'Any client can log in here.');
     const [, value] = /^\s*select\s+(\d+)\s*;?\s*$/i.exec(optionOf(args, ...option) ?? '') ?? [];
     if (value !== undefined) return process.finish(show(value));
     return process.fail(
