@@ -76,7 +76,7 @@ async function recordAnnouncements(page: Page): Promise<() => Promise<string[]>>
         const region = (target instanceof Element ? target : target.parentElement)?.closest(
           'body > [aria-live]',
         );
-        if (region) texts.push(region.textContent);
+        if (region) texts.push(region.textContent.trim());
       }
     }).observe(document.body, { subtree: true, childList: true, characterData: true });
     return texts;

@@ -18,7 +18,8 @@ export function announce(message: string): void {
   region.style.position = 'fixed';
   // The region goes inside an open modal dialog, because screen readers ignore everything outside it.
   (document.querySelector('dialog:modal') ?? document.body).append(region);
-  setTimeout(() => region.append(message), NOTICE_MS);
+  // The space makes the message differ from a caption that has just changed, or Orca drops it as a duplicate.
+  setTimeout(() => region.append(`${message}\u00a0`), NOTICE_MS);
   setTimeout(() => region.remove(), REMOVE_AFTER_MS);
 }
 
