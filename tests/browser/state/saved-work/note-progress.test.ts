@@ -22,12 +22,14 @@ test('solved goals and questions are stored together, each only once', async () 
   vi.stubGlobal('localStorage', { getItem: items.get.bind(items), setItem: items.set.bind(items) });
   vi.stubGlobal('document', {});
   vi.stubGlobal('addEventListener', () => {});
-  for (const key of [goal, question, goal]) {
-    noteSolved(key, key === goal ? 14 : 0);
-    await vi.dynamicImportSettled();
-  }
+  const savedKeys = (): string[] => saveProgress.mock.calls.map(([{ solved }]) => solved[0].cell);
+  // `vi.dynamicImportSettled` would also wait for the imports of other test files in this worker.
+  noteSolved(goal, 14);
+  await expect.poll(savedKeys).toEqual([goal]);
+  noteSolved(goal, 14);
+  noteSolved(question, 0);
+  await expect.poll(savedKeys).toEqual([goal, question]);
   expect(readMarker().solved).toEqual({ [goal]: 14, [question]: 0 });
-  expect(saveProgress).toHaveBeenCalledTimes(2);
 });
 
 test('progress and warm-ups that an earlier release saved are read unchanged', () => {
