@@ -64,7 +64,7 @@ test('if nginx crashes on startup, the output shows the Error status and its cau
 
 test('a container that outgrows its memory limit is drawn as OOMKilled, but another exit with 137 isn’t', async () => {
   const { at, text, caption } = await play(closeUp, { memory: '64Mi', command: ['tail', '/dev/zero'] });
-  expect(caption).toBe('tail starts, and needs more than 64 MiB. Linux kills it.');
+  expect(caption).toBe('tail needs more than 64 MiB. Linux kills it, so it exits with 137.');
   expect(text).toMatch(/tail killed .* OOMKilled/);
   expect(at('Wait').text).not.toContain('OOMKilled');
   const exited = await play(closeUp, { memory: '64Mi', command: ['sh', '-c', 'exit 137'] });

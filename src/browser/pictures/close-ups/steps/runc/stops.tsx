@@ -93,8 +93,8 @@ export function stops(facts: Facts): Stop[] {
 function describeOutOfMemory(facts: Facts): ComponentChildren {
   return (
     <>
-      {programNameOf(facts)} starts, and needs more than {formatMemoryLimit(facts) ?? 'the node has'}.{' '}
-      <Name tone="bad">Linux kills it</Name>.
+      {programNameOf(facts)} needs more than {formatMemoryLimit(facts) ?? 'the node has'}.{' '}
+      <Name tone="bad">Linux kills it</Name>, so it exits with {facts.exitCode}.
     </>
   );
 }
