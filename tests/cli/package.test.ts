@@ -54,7 +54,7 @@ test('npm pack works on an installed copy of the package', async () => {
 test('the links in the package’s README and docs work', () => {
   const installed = join(folder, 'node_modules/one-pod');
   const withoutExamples = (page: string): string =>
-    readFileSync(join(installed, page), 'utf8').replace(/^```.*?^```/gms, '');
+    readFileSync(join(installed, page), 'utf8').replace(/^```.*?^```|`[^`\n]+`/gms, '');
   const linksIn = (page: string): string[] =>
     [...withoutExamples(page).matchAll(/\]\((?!https?:)([^)]+)\)/g)].map(([, link = '']) =>
       link.startsWith('#') ? page + link : join(dirname(page), link),
