@@ -3,4 +3,4 @@ import { isServedByClassServer } from '../../browser/base/dom/has-class.ts';
 import { whileOpening } from '../../browser/base/dom/opening.ts';
 
 if (isServedByClassServer())
-  void whileOpening(import('./participant.tsx').then(({ mountClassWidgets }) => mountClassWidgets()));
+  void whileOpening(import('./start-participant.ts').then(({ startParticipant }) => startParticipant()));
