@@ -7,6 +7,9 @@ import type { EditorKind } from '../../src/browser/widgets/editor/load-editor.ts
  */
 export const chooseEditor = (target: BrowserContext | Page, kind: EditorKind): Promise<unknown> =>
   target.addInitScript((chosen) => {
+    // A file always gets CodeMirror. If it used localStorage this early, Chromium would now and then give it an
+    // empty one.
+    if (location.protocol === 'file:') return;
     try {
       localStorage.setItem('one-pod.editor', chosen);
     } catch {
