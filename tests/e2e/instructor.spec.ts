@@ -1,5 +1,4 @@
 /** Tests the instructor's pages, and keyboard control of the projector view. */
-import { site } from '../../src/explain/site.ts';
 import { isSoak, oneThenSoak } from '../soak.ts';
 import { codeOf, editorOf, pageOf, statusOf } from './cell-card.ts';
 import { liveCloseUp } from './close-up-controls.ts';
@@ -143,13 +142,13 @@ test('the projector’s arrow keys pass through the questions and opening pages 
   await page.goto('3-handoff/watch-fan-out/#projector');
   await expect(bar).toContainText('program 1 of');
   await page.keyboard.press('ArrowLeft');
-  await expect(bar).toContainText(`The scheduler · ${site.name} · → next`);
+  await expect(bar).toContainText('The scheduler · → next');
   await expect(page.getByRole('figure')).toBeVisible();
   await expect(page.getByRole('banner')).toBeHidden();
   await page.keyboard.press('ArrowLeft');
   await expect(bar).toContainText('Three questions');
   await page.keyboard.press('ArrowRight');
-  await expect(bar).toContainText(`The scheduler · ${site.name}`);
+  await expect(bar).toContainText('The scheduler · → next');
   await page.keyboard.press('ArrowRight');
   await expect(page).toHaveURL(/3-handoff\/watch-fan-out\/#projector/);
 });
