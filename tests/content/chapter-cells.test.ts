@@ -91,7 +91,7 @@ describe('the kubelet', () => {
   test('restarts a crashed container in the same sandbox, and counts the restarts', async () => {
     const crash = 'crash nginx';
     const output = await outputOf('report', [...START, RUN, crash, crash, 'kubectl get pods', 'ask runtime']);
-    expect(output).toContain('nginx Running node-1 2');
+    expect(output).toContain('nginx Running 2');
     expect(output).toContain('nginx: sandbox at 10.244.1.2, container running');
   });
 

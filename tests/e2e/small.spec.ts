@@ -349,7 +349,7 @@ test.describe('in a WebContainer', () => {
           const inChapter = cell(page, 'chapters/report.ts');
           await run(inChapter);
           await expect(menuOf(inChapter)).toHaveText('Runs in: WebContainer');
-          await expect(inChapter.locator('.result')).toContainText(/nginx +Running +node-1 +1/);
+          await expect(inChapter.locator('.result')).toContainText(/nginx +Running +1/);
         });
         await closeAfterPage(page, standIn);
       },

@@ -19,8 +19,8 @@ const HELP =
   `start scheduler, start kubelet ${NODE}, ask runtime, ` +
   'or crash POD.';
 
+// A column for the only node wouldn't fit on a phone.
 const podColumns: Columns = {
-  ...columnsByKind['Pod'],
   Status: ({ status }) => status?.reason ?? status?.phase,
   Restarts: ({ status }) => Object(status).restarts ?? 0,
 };
