@@ -143,7 +143,7 @@ test('the projector’s arrow keys pass through the questions and opening pages 
   await expect(bar).toContainText('program 1 of');
   await page.keyboard.press('ArrowLeft');
   await expect(bar).toContainText('The scheduler · → next');
-  await expect(page.getByRole('figure')).toBeVisible();
+  await expect(page.getByRole('figure', { name: 'The scheduler compares' })).toBeVisible();
   await expect(page.getByRole('banner')).toBeHidden();
   await page.keyboard.press('ArrowLeft');
   await expect(bar).toContainText('Three questions');
