@@ -43,10 +43,10 @@ test('the runtime menu works by keyboard and fits a phone, and a booting WebCont
 
   await chooseRuntime(card, 'WebContainer');
   await expect(noticeOf(card)).toContainText('Starting a WebContainer');
-  await card.locator('.go').getByRole('button', { name: 'Use the sandbox' }).click();
+  await card.locator('.go').getByRole('button', { name: 'Use a Web Worker' }).click();
   await expect(outputOf(card)).toHaveText('the browser');
   await expect(noticeOf(card)).toBeHidden();
-  await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
+  await expect(menuOf(card)).toHaveText('Runs in: Web Worker');
   await silent.close();
 });
 
@@ -68,7 +68,7 @@ test('the chosen runtime survives a page load, and a WebContainer’s internal e
   await run(card);
   await expect(outputOf(card)).toHaveText('Node.js');
 
-  await chooseRuntime(card, 'Sandbox');
+  await chooseRuntime(card, 'Web Worker');
   await expect(outputOf(card)).toHaveText('the browser');
   await closeAfterPage(page, standIn);
 });
@@ -94,10 +94,10 @@ test('if StackBlitz can’t be reached, the card says so, and the program still 
   await expect(noticeOf(card)).toContainText(
     'StackBlitz didn’t answer, so the WebContainer hasn’t started. Your browser or your network may be blocking StackBlitz.',
   );
-  await expect(noticeOf(card)).toContainText('Your program runs in the sandbox instead.');
+  await expect(noticeOf(card)).toContainText('Your program runs in a Web Worker instead.');
   await expect(outputOf(card)).toHaveText('the browser');
-  await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
-  await expect(menuOf(await open(page))).toHaveText('Runs in: Sandbox');
+  await expect(menuOf(card)).toHaveText('Runs in: Web Worker');
+  await expect(menuOf(await open(page))).toHaveText('Runs in: Web Worker');
 });
 
 test.describe('on a host that can’t send the cross-origin isolation headers', () => {
@@ -132,7 +132,7 @@ test.describe('on a host that can’t send the cross-origin isolation headers', 
     await expect(outputOf(card)).toHaveText('Node.js');
     await menuOf(card).click();
     await card.getByRole('button', { name: 'Remove the service worker' }).click();
-    await expect(menuOf(card)).toHaveText('Runs in: Sandbox');
+    await expect(menuOf(card)).toHaveText('Runs in: Web Worker');
     expect(await page.evaluate(() => crossOriginIsolated)).toBe(false);
     await closeAfterPage(page, host, standIn);
   });

@@ -53,9 +53,9 @@ async function expectMenuText(card: Locator, text: string): Promise<void> {
   await menuOf(card).click();
 }
 
-async function expectRunIn(card: Locator, place: 'Sandbox' | 'WebContainer'): Promise<void> {
+async function expectRunIn(card: Locator, place: 'Web Worker' | 'WebContainer'): Promise<void> {
   await run(card);
-  await expect(menuOf(card)).toHaveText(new RegExp(`^Ran in (the|a) ${place}$`, 'i'));
+  await expect(menuOf(card)).toHaveText(`Ran in a ${place}`);
   await expect(statusOf(card)).toHaveText(/^Ran(?: with your change)?$/);
   await expect(card.locator('.notice:not([data-notice="link"]), .error')).toHaveCount(0);
 }
@@ -86,7 +86,7 @@ async function recordAnnouncements(page: Page): Promise<() => Promise<string[]>>
 
 async function expectSameResultInContainer(card: Locator): Promise<void> {
   const announced = await recordAnnouncements(card.page());
-  await expectRunIn(card, 'Sandbox');
+  await expectRunIn(card, 'Web Worker');
   await expectMenuText(card, 'has passed the test');
   await expect(card).not.toContainText('Comparing with');
   const sentence = await card.locator('.result .sentence').textContent();
@@ -125,7 +125,7 @@ test('step 14: Run switches to the WebContainer, but typing, linked code and fai
   });
   expect(inThePast.stdout).toBe('node/node-1 cordoned\n');
   await card.evaluate(({ cell }: CellElement) => cell.run({ trigger: 'typing' }));
-  await expect(menuOf(card)).toHaveText('Ran in the sandbox');
+  await expect(menuOf(card)).toHaveText('Ran in a Web Worker');
 
   await rewrite(
     card,
@@ -134,20 +134,20 @@ test('step 14: Run switches to the WebContainer, but typing, linked code and fai
   await expectRunIn(card, 'WebContainer');
   await expect(outputOf(card)).toContainText(/programs have no network.*waits in real time/s);
   await rewrite(card, () => 'console.log(typeof process, typeof globalThis.Buffer);');
-  await expectRunIn(card, 'Sandbox');
+  await expectRunIn(card, 'Web Worker');
   await expect(outputOf(card)).toContainText('undefined undefined');
   await expectMenuText(card, 'has passed the test');
 
   await page.goto(page.url() + (await encodeLink({ cell: SCORE, code: 'console.log(1);' })));
   expect(await codeOf(card)).toContain('console.log(1);');
-  await expectRunIn(card, 'Sandbox');
+  await expectRunIn(card, 'Web Worker');
   await rewrite(card, () => 'console.log(2);');
-  await expectRunIn(card, 'Sandbox');
+  await expectRunIn(card, 'Web Worker');
   await card.evaluate(({ cell }: CellElement) => cell.write(cell.source.original, 'reset'));
 
   // Only the sandbox has this global.
   await rewrite(card, (text) => `importScripts.name;\n${favorNode2(text)}`);
-  await expectRunIn(card, 'Sandbox');
+  await expectRunIn(card, 'Web Worker');
   await expect(outputOf(card)).toContainText('node-2');
   await expectMenuText(card, 'didn’t work in this browser');
 
@@ -164,7 +164,7 @@ test('step 7: Run switches to the WebContainer, and the terminal’s cluster sur
   const standIn = await serveStandIn();
   await setWebContainerOrigin(page, standIn.origin);
   const card = await open(page, 'steps/mutating-admission.ts');
-  await expectRunIn(card, 'Sandbox');
+  await expectRunIn(card, 'Web Worker');
   await expectMenuText(card, 'has passed the test');
   await rewrite(card, (text) => text.replace("team: 'web'", "team: 'night'"));
   await expectRunIn(card, 'WebContainer');
@@ -193,19 +193,19 @@ test('programs stay in the sandbox if the WebContainer doesn’t respond, or giv
   const different = await serveStandIn({ lacks: 'the same trace' });
   await setWebContainerOrigin(page, silent.origin);
   const card = await open(page);
-  await expectRunIn(card, 'Sandbox');
+  await expectRunIn(card, 'Web Worker');
   await expectMenuText(card, 'is starting in the background');
-  await expectRunIn(card, 'Sandbox');
+  await expectRunIn(card, 'Web Worker');
 
   await page.reload();
   await page.evaluate(
     (url) => void Object.assign(globalThis, { WEBCONTAINER_API_IFRAME_URL: url }),
     different.origin,
   );
-  const reason = page.waitForEvent('console', (message) => message.text().includes('stay in the sandbox'));
-  await expectRunIn(card, 'Sandbox');
+  const reason = page.waitForEvent('console', (message) => message.text().includes('stay in a Web Worker'));
+  await expectRunIn(card, 'Web Worker');
   expect((await reason).text()).toMatch(/Event \d+ is/);
-  await expectRunIn(card, 'Sandbox');
+  await expectRunIn(card, 'Web Worker');
   await page.reload();
   await expectMenuText(card, 'didn’t work in this browser');
   await closeAfterPage(page, silent, different);
@@ -227,9 +227,9 @@ test('no other origin is contacted before Run, or by Run where WebContainers are
     return each;
   };
   const expectNoExternalRequests = async (card: Locator): Promise<void> => {
-    await expectRunIn(card, 'Sandbox');
+    await expectRunIn(card, 'Web Worker');
     await waitForPrefetches(card.page());
-    await expectMenuText(card, 'Uses the sandbox here');
+    await expectMenuText(card, 'Uses a Web Worker here');
     expect(elsewhere).toEqual([]);
   };
   const card = await open(await watch(page));
@@ -268,7 +268,7 @@ test('a manually chosen WebContainer without worker threads runs a step’s YAML
   expect(standIn.spawned).toContain('node engine/one-program.js');
 
   await page.keyboard.press('Escape');
-  await runBy(card, () => chooseRuntime(card, 'Sandbox'));
+  await runBy(card, () => chooseRuntime(card, 'Web Worker'));
   await expect.poll(() => answerOf(card)).toEqual(inNode);
   await closeAfterPage(page, standIn);
 });

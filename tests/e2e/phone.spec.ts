@@ -183,7 +183,7 @@ for (const [path, details] of oneThenSoak(['2-gate/mutating-admission/', scorePa
       await expect(closeUp).toBeInViewport({ ratio: 0.99 });
       await expect(sideOf(closeUp, 'Edited')).toHaveAttribute('aria-pressed', 'true');
 
-      await test.step('“Ran with your change” and “in the sandbox” share a line', async () => {
+      await test.step('“Ran with your change” and “in a Web Worker” share a line', async () => {
         await run(card);
         await expect(statusOf(card)).toHaveText('Ran with your change');
         const [status, menu] = await Promise.all([statusOf(card).boundingBox(), menuOf(card).boundingBox()]);

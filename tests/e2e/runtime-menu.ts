@@ -10,7 +10,7 @@ export const setWebContainerOrigin = (page: Page, origin: string) =>
 
 export const menuOf = (card: Locator): Locator => card.getByRole('button', { name: /^(?:Runs|Ran) in/ });
 
-export async function chooseRuntime(card: Locator, runtime: 'Sandbox' | 'WebContainer'): Promise<void> {
+export async function chooseRuntime(card: Locator, runtime: 'Web Worker' | 'WebContainer'): Promise<void> {
   await menuOf(card).click();
   await card.getByRole('group', { name: 'Where programs run' }).getByText(runtime, { exact: true }).click();
 }

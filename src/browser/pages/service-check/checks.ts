@@ -79,11 +79,11 @@ export function createServiceChecks(load: LoadAsset): readonly ServiceCheckDefin
         const why = node.whyPlain?.replace(/\s+/g, ' ').slice(0, 600);
         return `Node.js ${version}, on the ${why ? `plain path. The fast path failed: ${why}` : 'fast path'}`;
       },
-      advice: `Close other tabs to free memory, and try again. If it still fails, readers get the sandbox. ${REPORT}`,
+      advice: `Close other tabs to free memory, and try again. If it still fails, readers get a Web Worker. ${REPORT}`,
       isNeeded: true,
     },
     {
-      name: 'Its trace is the same as in the sandbox',
+      name: 'Its trace is the same as in a Web Worker',
       run: () => sameAsInSandbox(headline, /Running/),
       advice: `Build with PUBLIC_DEFAULT_RUNTIME=sandbox, because pictures may differ. ${REPORT}`,
     },

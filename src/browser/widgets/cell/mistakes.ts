@@ -26,10 +26,10 @@ interface Explained {
 
 const NODE_GLOBAL = /\b(?:Buffer|process)\b/;
 const NODE_GLOBAL_HINT =
-  'The sandbox doesn’t have `Buffer` or `process`, which belong to Node.js. For base64, use `btoa` and `atob`.';
+  'The Web Worker doesn’t have `Buffer` or `process`, which belong to Node.js. For base64, use `btoa` and `atob`.';
 
 const CONCAT_HINT =
-  'The sandbox doesn’t have `Buffer`. A request’s chunks are strings here, so use `chunks.join("")`.';
+  'The Web Worker doesn’t have `Buffer`. A request’s chunks are strings here, so use `chunks.join("")`.';
 
 const NO_CLUSTER = /\bcluster is not defined|variable: cluster$/;
 const NO_CLUSTER_HINT =

@@ -1,7 +1,7 @@
 /** Errors for what Node.js has, and the sandbox doesn't. */
 
 export const describeMissing = (what: string): { message: string; hint: string } => ({
-  message: `The sandbox doesn't have ${what}.`,
+  message: `The Web Worker doesn't have ${what}.`,
   hint: 'It only simulates enough of Node.js for a small HTTP server. The rest needs a WebContainer, or Node.js on your machine.',
 });
 

@@ -40,7 +40,7 @@ async function send(request: HttpRequest, ports: Ports, scope: EventTarget): Pro
   const url = new URL(request.url);
   if (url.protocol === 'https:')
     throw new Error(
-      "the sandbox doesn't have TLS. Use http://localhost, or run the program with Node.js on your machine.",
+      "the Web Worker doesn't have TLS. Use http://localhost, or run the program with Node.js on your machine.",
     );
   const server = ports.get(Number(url.port || 80));
   if (!server) return { failure: 'refused' };

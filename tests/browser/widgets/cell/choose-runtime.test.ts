@@ -33,7 +33,7 @@ test('while a WebContainer boots, the card offers the sandbox, and switching bac
   const { place, start, notice } = await waitingCard();
   expect(notice()).toMatchObject({
     message: expect.stringContaining('Starting a WebContainer.'),
-    actions: [{ label: 'Use the sandbox' }],
+    actions: [{ label: 'Use a Web Worker' }],
   });
   notice()?.actions?.[0]?.press();
   expect(await place).toBe('sandbox');
@@ -51,5 +51,5 @@ test('if the WebContainer can’t run programs, the card says so and falls back 
   });
   await vi.advanceTimersByTimeAsync(40_000);
   expect([await place, kind.value]).toEqual(['sandbox', 'sandbox']);
-  expect(notice()?.message).toMatch(/doesn’t run programs\..* Your program runs in the sandbox instead\.$/);
+  expect(notice()?.message).toMatch(/doesn’t run programs\..* Your program runs in a Web Worker instead\.$/);
 });

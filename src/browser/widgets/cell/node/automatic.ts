@@ -44,7 +44,7 @@ export async function tryContainer(runtimes: Runtimes): Promise<void> {
     if (!health.signal.aborted)
       automatic.value = withFallback(container, sandbox, health, document.runLimitMs);
   } catch (error) {
-    console.info('Programs stay in the sandbox.', error);
+    console.info('Programs stay in a Web Worker.', error);
     health.abort();
   }
 }

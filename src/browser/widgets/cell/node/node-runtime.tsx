@@ -65,7 +65,7 @@ async function waitForChosenContainer(cell: Cell, runSignal: AbortSignal): Promi
   const waiting = new AbortController();
   for (const signal of [runSignal, choice]) signal.addEventListener('abort', () => waiting.abort(), waiting);
   const showProgress = (words: string): void => {
-    const actions = [{ label: 'Use the sandbox', press: () => chooseRuntime(cell.store, 'sandbox') }];
+    const actions = [{ label: 'Use a Web Worker', press: () => chooseRuntime(cell.store, 'sandbox') }];
     cell.notices.show('runtime', { message: words, tone: 'plain', actions });
     cell.showStatusText('Waiting for Node.js…', 'running');
   };
@@ -77,7 +77,10 @@ async function waitForChosenContainer(cell: Cell, runSignal: AbortSignal): Promi
   cell.notices.show(
     'runtime',
     hasFailed
-      ? { message: `${withSuggestedFix(failure)} Your program runs in the sandbox instead.`, tone: 'warning' }
+      ? {
+          message: `${withSuggestedFix(failure)} Your program runs in a Web Worker instead.`,
+          tone: 'warning',
+        }
       : undefined,
   );
   if (hasFailed) {
@@ -123,7 +126,7 @@ async function prepareForNodeImports(
     const target = canSimulate(imports) ? inSandbox('') : undefined;
     askForConsent(
       cell,
-      target ? 'This program stays in the sandbox.' : describeNodeImports(imports),
+      target ? 'This program stays in a Web Worker.' : describeNodeImports(imports),
       runAgain,
     );
     if (!target) cell.showStatusText('Didn’t run', 'failed');
@@ -161,7 +164,7 @@ function isReadyFor(cell: Cell, imports: readonly string[]): boolean {
 async function waitForNode(cell: Cell, imports: readonly string[], runSignal: AbortSignal): Promise<void> {
   const waiting = new AbortController();
   const action = canSimulate(imports)
-    ? { label: 'Use the sandbox', press: () => waiting.abort('The WebContainer hadn’t started yet.') }
+    ? { label: 'Use a Web Worker', press: () => waiting.abort('The WebContainer hadn’t started yet.') }
     : { label: 'Stop waiting', press: () => cell.runs.running.peek()?.abort() };
   const showProgress = (words: string): void =>
     cell.notices.show('node', {

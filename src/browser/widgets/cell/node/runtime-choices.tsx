@@ -67,7 +67,7 @@ export function RuntimeChoices({ cell, button, close }: RuntimeChoicesProps): VN
   return (
     <fieldset class="runtime-choices" aria-label="Where programs run" onKeyDown={leaveOnEscape}>
       {choice('automatic', 'Automatic', describeAutomatic(cell), offersWebContainer && !imported)}
-      {choice('sandbox', 'Sandbox', 'Starts at once, and works offline.', !imported)}
+      {choice('sandbox', 'Web Worker', 'Starts at once, and works offline.', !imported)}
       {choice(
         'webcontainer',
         'WebContainer',
@@ -97,8 +97,8 @@ function describeAutomatic(cell: Cell): string {
   const isTried =
     automatic === 'untried' ? shouldTryWebContainer() : automatic !== 'failed' && automatic !== 'unavailable';
   return isPossible && isLessonCard(cell) && isTried
-    ? 'Starts in the sandbox. Run uses a WebContainer once one has passed a test.'
-    : 'Uses the sandbox here.';
+    ? 'Starts in a Web Worker. Run uses a WebContainer once one has passed a test.'
+    : 'Uses a Web Worker here.';
 }
 
 /** Explains where this card's next run will happen. Returns '' if that's obvious from the selected option. */
@@ -106,16 +106,16 @@ function describeNextRun(cell: Cell): string {
   const kind = cell.store.runtimes.kind.value;
   const automatic = cell.store.runtimes.automatic.value;
   if (needsConsent(cell))
-    return 'This card has code from a link, a handout or a file, so it stays in the sandbox. If you choose WebContainer now, that code can use the internet.';
+    return 'This card has code from a link, a handout or a file, so it stays in a Web Worker. If you choose WebContainer now, that code can use the internet.';
   if (kind === 'webcontainer') return '';
   if (needsNode(cell.program.files))
-    return kind === 'sandbox' ? 'The sandbox simulates what this program imports from Node.js.' : '';
+    return kind === 'sandbox' ? 'The Web Worker simulates what this program imports from Node.js.' : '';
   if (automatic === 'failed' || (typeof automatic === 'string' && hasFailedLately()))
-    return 'A WebContainer didn’t work in this browser, so programs stay in the sandbox for up to a day.';
+    return 'A WebContainer didn’t work in this browser, so programs stay in a Web Worker for up to a day.';
   if (kind === 'sandbox' || !isLessonCard(cell)) return '';
   if (automatic === 'trying') return 'A WebContainer is starting in the background.';
   if (typeof automatic === 'object')
-    return 'A WebContainer has passed the test, so Run uses it. Typing stays in the sandbox.';
+    return 'A WebContainer has passed the test, so Run uses it. Typing stays in a Web Worker.';
   return automatic === 'untried' && shouldTryWebContainer()
     ? 'Run starts a WebContainer in the background.'
     : '';

@@ -9,7 +9,7 @@ import { runtimeChoiceFor } from './card-runtime.ts';
 import type { RuntimeChoicesProps } from './runtime-choices.tsx';
 import './runtime-menu.css';
 
-const NAMES = { automatic: 'Automatic', sandbox: 'Sandbox', webcontainer: 'WebContainer' } as const;
+const NAMES = { automatic: 'Automatic', sandbox: 'Web Worker', webcontainer: 'WebContainer' } as const;
 
 export function RuntimeMenu({ cell }: { readonly cell: Cell }): VNode {
   const button = useRef<HTMLButtonElement>(null);
@@ -27,7 +27,7 @@ export function RuntimeMenu({ cell }: { readonly cell: Cell }): VNode {
           <>
             {/* After a status such as "Ran with your change", this finishes the sentence. */}
             <span class={cell.status.value?.leadsToRuntime ? 'visually-hidden' : undefined}>Ran </span>
-            in {place === 'sandbox' ? 'the sandbox' : 'a WebContainer'}
+            in {place === 'sandbox' ? 'a Web Worker' : 'a WebContainer'}
           </>
         )}
       </button>

@@ -30,7 +30,7 @@ export function showSandboxNotice(
   const missing = imports.filter((name) => !simulatedModule(name));
   const simulated = imports.some((name) => simulatedModule(name) === 'http')
     ? 'This server is simulated, so only the program’s cluster can reach it.'
-    : 'The sandbox simulates what this program imports from Node.js.';
+    : 'The Web Worker simulates what this program imports from Node.js.';
   const words = `${missing.length > 0 ? describeNodeImports(missing) : simulated} ${why}`.trim();
   if (lastMessages.get(cell) !== words)
     cell.notices.show('runtime', { message: words, tone: missing.length > 0 ? 'warning' : 'plain' });
