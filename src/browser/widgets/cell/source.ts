@@ -29,6 +29,8 @@ export interface CellSource {
   readonly firstFile?: string | undefined;
   /** A file that has no tab, because the page edits it in another way. */
   readonly hiddenFile?: string | undefined;
+  /** Files of the draft that this card neither shows nor runs, such as those of later chapters. */
+  readonly unusedFiles?: readonly string[] | undefined;
   /** Set for an exercise in which the reader edits YAML, and the program is hidden. */
   readonly yaml?: YamlExercise | undefined;
   /** The file that the card opens on. By default, it opens on its first file. */
@@ -97,7 +99,11 @@ export function buildCardProgram(source: CellSource, text: string): Program {
   const path = editedPath(source);
   const entry = source.driver ?? (source.opens === undefined ? path : `content/cells/${source.key}`);
   const yaml = yamlExerciseOf(source, text);
-  const { files } = programOfText(text, yaml?.name ?? path);
+  const files = Object.fromEntries(
+    Object.entries(programOfText(text, yaml?.name ?? path).files).filter(
+      ([file]) => !source.unusedFiles?.includes(fileNameOf(file)),
+    ),
+  );
   return { files: { ...source.beside, ...(yaml && { [entry]: yaml.program }), ...files }, entry };
 }
 
@@ -116,6 +122,9 @@ export function tabsOf(source: CellSource, text: string): Files {
   return Object.keys(others).some(isRule) ? { ...others, [entry]: program } : files;
 }
 
+export const canOpen = ({ hiddenFile, unusedFiles }: CellSource, name: string): boolean =>
+  name !== hiddenFile && !unusedFiles?.includes(name);
+
 /**
  * Returns the names of the visible tabs. A workbench hides the book's YAML files that the program doesn't
  * read, except for `open`.
@@ -128,7 +137,7 @@ export function shownTabs(source: CellSource, text: string, open?: string): stri
         isWorkbench(source.key) && files[name] === originals[name] && !parseCard(text).used.includes(name)
       : workbenchOf(source.key) !== undefined && isFormerBookFile(files[name]);
   const names = Object.keys(files)
-    .filter((name) => name !== source.hiddenFile)
+    .filter((name) => canOpen(source, name))
     .filter((name) => name === open || !isYaml(name) || !isUnread(name));
   // Put the default tab first, such as the policy file on the Validate workbench.
   return names.some(isRule)

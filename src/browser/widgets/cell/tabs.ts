@@ -3,7 +3,7 @@ import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { fileIn, isRule, isYaml, splitFiles } from '../../../runtime/card-text.ts';
 import { parseCard } from '../../../runtime/parse-card.ts';
 import type { LineRange } from '../editor/editor.ts';
-import { type CellSource, firstFileOf, linesInView } from './source.ts';
+import { type CellSource, canOpen, firstFileOf, linesInView } from './source.ts';
 
 export class Tabs {
   readonly #picked = signal<string | undefined>(undefined);
@@ -22,7 +22,8 @@ export class Tabs {
    * is missing, as in older saved work.
    */
   readonly open: ReadonlySignal<string | undefined> = computed(() =>
-    this.picked.value === this.#source.hiddenFile || fileIn(this.#text.value, this.picked.value) === undefined
+    !canOpen(this.#source, this.picked.value ?? '') ||
+    fileIn(this.#text.value, this.picked.value) === undefined
       ? undefined
       : this.picked.value,
   );
@@ -72,7 +73,9 @@ export class Tabs {
   /** Switches to a file that differs between the two texts. Stays on the open file if that one differs. */
   pickChanged(before: string, after: string): void {
     const tabs = [this.open.peek(), ...Object.keys(splitFiles(after).others), undefined];
-    const changed = tabs.filter((tab) => fileIn(after, tab) !== fileIn(before, tab));
+    const changed = tabs.filter(
+      (tab) => canOpen(this.#source, tab ?? '') && fileIn(after, tab) !== fileIn(before, tab),
+    );
     if (changed.length > 0) this.#picked.value = changed[0];
   }
 

@@ -1,0 +1,79 @@
+/** What a chapter's run outputs. The page draws it. */
+import type { Command, Row, StoreLog } from '../driver/store-log.ts';
+import type { KubeObject } from '../objects.ts';
+
+/** The client that sent a request. A kubelet has a `node`. */
+export interface Sender {
+  part: 'kubectl' | 'scheduler' | 'kubelet';
+  node?: string;
+}
+
+export interface Sandbox {
+  /** The Pod's name. A recreated Pod may have two sandboxes. */
+  pod: string;
+  address: string;
+  container?: 'created' | 'running' | 'exited';
+  restarts: number;
+}
+
+/** What a node's runtime has, whatever was reported. */
+export interface RuntimeContents {
+  images: string[];
+  sandboxes: Sandbox[];
+}
+
+export interface NodeScore {
+  node: string;
+  /** What `score` returned. Absent if `filter` said no. */
+  points?: number;
+}
+
+/** `pod` is the name of the Pod that the event is about. */
+export type ChapterEvent =
+  | { type: 'status-dropped'; pod: string }
+  | { type: 'mutated'; pod: string; by: Sender }
+  | {
+      type: 'rejected';
+      pod: string;
+      by: Sender;
+      /** `server` is the API server's own check. */
+      at: 'mutate' | 'validate' | 'server';
+      message: string;
+    }
+  | { type: 'stored'; by: Sender; object: KubeObject }
+  | { type: 'deleted'; by: Sender; object: KubeObject }
+  | { type: 'scored'; pod: string; scores: NodeScore[] }
+  | {
+      type: 'runtime';
+      pod: string;
+      node: string;
+      action: 'sandbox' | 'pull' | 'create' | 'start' | 'exit' | 'remove';
+      /** Why the runtime didn't do it. */
+      refusal?: string;
+      /** What the runtime has afterward. */
+      contents: RuntimeContents;
+    }
+  | {
+      type: 'curl';
+      pod: string;
+      /** The node that the request reached. */
+      node?: string;
+      result: 'no-pod' | 'no-address' | 'unreachable' | 'refused' | 'welcome';
+    };
+
+export interface ChapterRow extends Row {
+  /** An error or a `console.log` has none. */
+  event?: ChapterEvent;
+}
+
+export interface ChapterCommand extends Command {
+  rows: ChapterRow[];
+}
+
+export interface ChapterLog extends StoreLog {
+  /** How many of the five files ran, from 0 to 5. */
+  fileCount: number;
+  /** The Nodes, before the first command. */
+  initialNodes: KubeObject[];
+  commands: ChapterCommand[];
+}

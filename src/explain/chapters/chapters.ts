@@ -1,0 +1,48 @@
+/** The five chapters that build one cluster. Each adds a file, and runs its own commands on the files so far. */
+
+/** The key of the draft that the chapters share. It's also their first file's path, below content/cells. */
+export const CHAPTERS_KEY = 'cluster/run.ts';
+
+export const CHAPTER_FILES = ['run.ts', 'admission.ts', 'scheduler.ts', 'sync.ts', 'report.ts'] as const;
+export type ChapterFile = (typeof CHAPTER_FILES)[number];
+
+export interface ClusterChapter {
+  /** From 1 to 5. It's also the number of files that run. */
+  readonly number: number;
+  readonly slug: string;
+  readonly file: ChapterFile;
+  /** The book's commands. The reader's own follow them. */
+  readonly commands: readonly string[];
+}
+
+const NGINX = 'kubectl run nginx --image nginx';
+const REDIS = 'kubectl run redis --image redis --labels team=data';
+const GET = 'kubectl get pods';
+const CURL = 'curl nginx';
+
+export const clusterChapters: readonly ClusterChapter[] = [
+  { number: 1, slug: '1-client', file: 'run.ts', commands: [NGINX, GET, CURL] },
+  {
+    number: 2,
+    slug: '2-gate',
+    file: 'admission.ts',
+    commands: [
+      NGINX,
+      REDIS,
+      'kubectl run miner --image miner --labels team=nobody',
+      'kubectl run helper --image miner',
+      CURL,
+    ],
+  },
+  { number: 3, slug: '3-handoff', file: 'scheduler.ts', commands: [NGINX, REDIS, GET, CURL] },
+  {
+    number: 4,
+    slug: '4-node',
+    file: 'sync.ts',
+    commands: [NGINX, REDIS, 'kubectl run blog --image nginx', 'kubectl delete pod blog', GET, CURL],
+  },
+  { number: 5, slug: '5-first-breath', file: 'report.ts', commands: [NGINX, REDIS, GET, CURL] },
+];
+
+/** Returns the name of the draft's hidden file with the commands that the reader typed in a chapter. */
+export const commandsFileOf = ({ number }: ClusterChapter): string => `commands-${number}.yaml`;

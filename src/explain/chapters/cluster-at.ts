@@ -1,0 +1,50 @@
+/** Replays a chapter's log. A moment is the number of rows that have happened, counted over all commands. */
+import type {
+  ChapterEvent,
+  ChapterLog,
+  ChapterRow,
+  RuntimeContents,
+} from '../../compact/chapters/chapter-log.ts';
+import type { KubeObject } from '../../compact/objects.ts';
+
+export type EventOf<Type extends ChapterEvent['type']> = Extract<ChapterEvent, { type: Type }>;
+
+export interface ClusterState {
+  /** The stored Pods, by name. */
+  readonly pods: ReadonlyMap<string, KubeObject>;
+  readonly nodes: ReadonlyMap<string, KubeObject>;
+  /** What each node's runtime has, by the node's name. An unused runtime is missing. */
+  readonly runtimes: ReadonlyMap<string, RuntimeContents>;
+  /** The events so far. */
+  readonly events: readonly ChapterEvent[];
+}
+
+export const rowsOf = (log: ChapterLog): ChapterRow[] => log.commands.flatMap(({ rows }) => rows);
+
+/** Returns the moment at which the first `count` commands have ended. */
+export const momentAfter = (log: ChapterLog, count: number): number =>
+  log.commands.slice(0, count).flatMap(({ rows }) => rows).length;
+
+/** Returns the cluster at a moment, by default at the end. */
+export function clusterAt(log: ChapterLog, moment?: number): ClusterState {
+  const events = rowsOf(log)
+    .slice(0, moment)
+    .flatMap(({ event }) => event ?? []);
+  const pods = new Map<string, KubeObject>();
+  const nodes = new Map(log.initialNodes.map((node) => [node.metadata.name, node]));
+  const runtimes = new Map<string, RuntimeContents>();
+  for (const event of events) {
+    if (event.type === 'runtime') runtimes.set(event.node, event.contents);
+    if (event.type !== 'stored' && event.type !== 'deleted') continue;
+    const { kind, metadata } = event.object;
+    const objects = { Pod: pods, Node: nodes }[kind];
+    if (event.type === 'stored') objects?.set(metadata.name, event.object);
+    else objects?.delete(metadata.name);
+  }
+  return { pods, nodes, runtimes, events };
+}
+
+export const eventsOfType = <Type extends ChapterEvent['type']>(
+  { events }: ClusterState,
+  type: Type,
+): EventOf<Type>[] => events.filter((event): event is EventOf<Type> => event.type === type);
