@@ -2,7 +2,7 @@
 import type { OciSpec, Pod, TraceEvent } from '#engine';
 import type { CriRequest } from '../../engine/api/types/cri-v1.ts';
 import type { Observations } from '../admission/startup/observe.ts';
-import type { StartupOutcome } from '../admission/startup/outcome.ts';
+import type { TimedOutcome } from '../admission/startup/outcome.ts';
 import type { StartFailure } from '../admission/startup/start-failure.ts';
 import { type CriCall, criCallsFor, pullsOf, specOf } from './containers.ts';
 import { createNameShortener } from './generated-names.ts';
@@ -19,7 +19,7 @@ import { decidingCycleOf, type SchedulingCycle } from './scheduling.ts';
 
 /** A run whose cluster kept running after the program ended, until it was clear whether its Pod works. */
 export interface ContinuedRun extends Run {
-  readonly outcome: StartupOutcome;
+  readonly outcome: TimedOutcome;
   readonly observed?: Observations | undefined;
 }
 

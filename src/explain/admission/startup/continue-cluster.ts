@@ -1,7 +1,7 @@
 /** Lets a program's cluster run on after the program has ended. This is the entry of continue.js. */
 import { type Cluster, display, type Pod } from '#engine';
 import { observe, type ProgramUsage } from './observe.ts';
-import { judgeStartup, type StartupOutcome, WATCH_MINUTES } from './outcome.ts';
+import { judgeStartup, type TimedOutcome, WATCH_MINUTES } from './outcome.ts';
 
 /** How long to continue: until it's clear whether a Pod such as `default/nginx` works, or a fixed time. */
 export type ContinueUntil = { readonly pod: string } | { readonly minutes: number };
@@ -17,14 +17,15 @@ export async function showOutcome(
   show({ outcome, observed: observe(cluster, usage, 'pod' in until ? until.pod : undefined) });
 }
 
-async function continueCluster(cluster: Cluster, until: ContinueUntil): Promise<StartupOutcome> {
+async function continueCluster(cluster: Cluster, until: ContinueUntil): Promise<TimedOutcome> {
   for (let minutes = 1; ; minutes++) {
     await cluster.sleep('1m');
+    const at = cluster.now;
     const pod = 'pod' in until && cluster.pod(until.pod);
     if (pod) {
       const outcome = await judgeStartup(cluster, pod as Pod, minutes);
-      if (outcome) return outcome;
+      if (outcome) return { ...outcome, at };
     } else if (minutes >= ('minutes' in until ? until.minutes : WATCH_MINUTES.least))
-      return { failures: [], minutes, late: [], hasSucceeded: false };
+      return { failures: [], minutes, late: [], hasSucceeded: false, at };
   }
 }

@@ -1,5 +1,5 @@
 /** Decides how long to watch a Pod, and how it ended up. Both the Mutate workbench and the steps use this. */
-import type { Cluster, Pod } from '#engine';
+import type { Cluster, Micros, Pod } from '#engine';
 import { findPodHistory, type PodHistory } from '../../questions/pod-history.ts';
 import { listFailures } from '../../why/causes/diagnose-run.ts';
 import { findStalls, type StartFailure, toStartFailure } from './start-failure.ts';
@@ -11,6 +11,11 @@ export interface StartupOutcome {
   /** What the Pod was still waiting for after `minutes`, such as a probe with a long initial delay. */
   readonly late: readonly StartupWait[];
   readonly hasSucceeded: boolean;
+}
+
+export interface TimedOutcome extends StartupOutcome {
+  /** The cluster's time when the Pod was judged. */
+  readonly at: Micros;
 }
 
 export const WATCH_MINUTES = { least: 2, most: 10 } as const;
