@@ -5,13 +5,14 @@
  * `node scripts/released.ts VERSION` writes the list for a new release. It never changes a list that exists.
  */
 
-import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { builtIns } from '../src/build/book/built-ins.ts';
 import { fileOfCell } from '../src/build/book/card-files.ts';
 import { chapterSlugs } from '../src/build/book/chapters.ts';
 import { guides } from '../src/build/book/guides.ts';
 import { movedSources } from '../src/build/book/moved-sources.ts';
+import { programFileExists } from '../src/build/book/program-file.ts';
 import { readPublicSurface } from '../src/build/book/public-surface.ts';
 import { retiredPrograms } from '../src/build/book/retired.ts';
 import { bookSteps } from '../src/build/book/steps.ts';
@@ -75,7 +76,7 @@ function programs(): string[] {
     ...retired,
     ...builtIns().map(({ program }) => program),
     ...legacyProgressKeys.values(),
-  ].filter((file) => existsSync(join('content/cells', fileOfCell(file))));
+  ].filter((file) => programFileExists(join('content/cells', fileOfCell(file))));
 }
 
 if (import.meta.main) {

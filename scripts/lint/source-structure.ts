@@ -2,7 +2,7 @@
 import { importsOf, isCode } from './imports.ts';
 import type { Rule, SourceFile } from './tidy.ts';
 
-const CORE = ['src/engine', 'src/runtime', 'src/explain'];
+const CORE = ['src/engine', 'src/runtime', 'src/compact', 'src/explain'];
 
 /** The allowed imports of the CLI's entry points, which also load the workshop and the extras. */
 const COMMAND_ENTRY = [...CORE, 'src/cli', 'src/workshop', 'src/extras', 'package.json'];
@@ -14,7 +14,11 @@ const COMMAND_ENTRY = [...CORE, 'src/cli', 'src/workshop', 'src/extras', 'packag
 const mayImport: Readonly<Record<string, readonly string[]>> = {
   'src/engine': [],
   'src/runtime': ['src/engine'],
-  'src/explain': ['src/engine', 'src/runtime'],
+  'src/compact/driver': ['src/engine', 'src/runtime', 'src/compact'],
+  'src/compact/chapters': ['src/engine', 'src/runtime', 'src/compact'],
+  // Readers download these modules, and run them without the rest of the project.
+  'src/compact': [],
+  'src/explain': ['src/engine', 'src/runtime', 'src/compact'],
   'src/cli/main.ts': COMMAND_ENTRY,
   'src/cli/book/command.ts': COMMAND_ENTRY,
   'src/cli': [...CORE, 'package.json'],

@@ -101,15 +101,15 @@ export const pluginsImportOnlyTheEngine: Rule = (files) =>
 
 const PROGRAM_WIDTH = 64;
 const testedOnly = /\/(?:check|scenario|(?:near-miss-|challenges\/)[\w-]+)\.ts$/;
-/** Matches lines that can't be wrapped: an import of a built-in plugin, or a long media type. */
-const unbreakable = /^import .*\/src\/engine\/|PartialObjectMetadata/;
+/** Matches lines that can't be wrapped: an import from src, or a long media type. */
+const unbreakable = /^(?:import|\} from) .*\/src\/(?:engine|compact)\/|PartialObjectMetadata/;
 
 /**
  * Limits line length in the book's programs, so that they don't wrap. Biome won't break strings or comments.
  */
 export const programsFitThePage: Rule = (files) =>
   files
-    .filter(({ path }) => /^content\/cells\/.*\.ts$/.test(path) && !testedOnly.test(path))
+    .filter(({ path }) => /^(?:content\/cells|src\/compact)\/.*\.ts$/.test(path) && !testedOnly.test(path))
     .flatMap(({ path, text }) =>
       text.split('\n').flatMap((line, index) => {
         const { length } = [...line];
@@ -129,11 +129,13 @@ const entryPoints = [
   // Each of these is shown on the source page of the built-in plugin that it replaces.
   /^content\/cells\/(?:plugins|admission-plugins|authorizers)\//,
   // src/build/book/small.ts finds these by their folder.
-  /^content\/cells\/small\/(?:driver|chapters\/[\w-]+)\/(?:driver|check)\.ts$/,
+  /^(?:src\/compact\/driver|content\/cells\/small\/chapters\/[\w-]+)\/driver\.ts$/,
+  // A documented command starts this.
+  /^content\/cells\/small\/serve\.ts$/,
   // src/build/book/recipes.ts finds these by their names.
   /^content\/recipes\/[\w-]+\.ts$/,
   // src/browser/pages/small/programs.ts starts these by their paths.
-  /^content\/cells\/small\/(?:driver\/your-cluster|challenges\/check-challenge)\.ts$/,
+  /^(?:src\/compact\/driver\/your-cluster|content\/cells\/small\/challenges\/check-challenge)\.ts$/,
   // retired.test.ts checks that each of these is in the list of retired programs.
   /^content\/cells\/retired\//,
   // Close-ups, their styles and workbench programs are looked up by the name of their step or workbench.

@@ -26,6 +26,7 @@ const inFolder = (folder: string, ...names: string[]): string[] =>
 const programSweeps = inFolder('tests/content', 'cells', 'exercises', 'errors', 'starters', 'yaml-exercises');
 const textSweeps = [...inFolder('tests/build/book', 'prose'), ...programSweeps];
 const closeUpSweeps = inFolder(CLOSE_UPS, 'every-close-up', 'findings', 'answer', 'edited-files');
+const compactTests = ['tests/compact/', 'tests/content/small', 'tests/content/chapter-cells'];
 
 /** Maps content to its tests where their names differ. Keys and values are path prefixes. */
 const testsOfContent: Readonly<Record<string, readonly string[]>> = {
@@ -33,13 +34,14 @@ const testsOfContent: Readonly<Record<string, readonly string[]>> = {
   'content/cells/authorizers': ['tests/content/built-ins'],
   'content/cells/playground': ['tests/browser/pages/playground'],
   'content/cells/plugins': ['tests/content/plugin-cells'],
-  'content/cells/small': ['tests/content/small', 'tests/content/chapter-cells'],
+  'content/cells/small': compactTests,
   'content/cells/workbench': ['tests/content/starters', `${CLOSE_UPS}/workbenches`],
   'content/glossary': ['tests/build/book/glossary'],
   'content/mysteries': ['tests/extras/mysteries/core/'],
   'content/questions': ['tests/content/questions'],
   'content/recipes': ['tests/build/book/recipes'],
   'content/story': ['tests/explain/story/', 'tests/build/book/prose'],
+  'src/compact': compactTests,
 };
 
 const stepPart =
@@ -56,7 +58,8 @@ export function findRelatedTests(path: string, testFiles: readonly string[]): Re
   const step = stepPart.exec(path)?.[1];
   if (step && exists(`content/steps/${step}.mdx`)) return findStepTests(step, path, testFiles);
   if (/^components\b|\.(?:astro|css)$/.test(path)) return { needsPage: true };
-  if (/^(?:content|docs)\b|\.md$/.test(path)) return findContentTests(path, testFiles);
+  if (/^(?:content|docs|src\/compact(?!\/chapters))\b|\.md$/.test(path))
+    return findContentTests(path, testFiles);
   if (!/^(?:src|scripts|tests)\b(?!\/e2e)/.test(path)) return undefined;
   const own = /\.\w+$/.test(path) ? testsNamedAfter(path, testFiles) : [];
   const near = [...testsAround(path, testFiles), ...testsOfImporters(path, testFiles)];

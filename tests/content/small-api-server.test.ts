@@ -1,7 +1,7 @@
 /** Tests the API server of the small control plane, which readers build in content/cells/small. */
 import { expect, test } from 'vitest';
-import { apiServer } from '../../content/cells/small/api-server.ts';
-import { Store } from '../../content/cells/small/store.ts';
+import { apiServer } from '../../src/compact/api-server.ts';
+import { Store } from '../../src/compact/store.ts';
 
 const PODS = '/api/v1/namespaces/default/pods';
 const SETS = '/apis/apps/v1/namespaces/default/replicasets';

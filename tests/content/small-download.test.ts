@@ -7,9 +7,10 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { replicaSet } from '../../content/cells/small/driver/manifests.ts';
+import { readProgramFile } from '../../src/build/book/program-file.ts';
 import { readText } from '../../src/build/book/read-text.ts';
 import { readPartVariant } from '../../src/build/book/small.ts';
+import { replicaSet } from '../../src/compact/driver/manifests.ts';
 import { runToEnd } from '../interop/real-programs.ts';
 import { FakeDocker } from './fake-docker.ts';
 import { serveDownload, unzipDownload } from './small-download.ts';
@@ -69,7 +70,7 @@ test('the downloaded control plane supports kubectl run, apply, label, scale and
 });
 
 const edited = (name: string, from: string, to: string) => ({
-  [name]: readText(`content/cells/small/${name}`).replace(from, to),
+  [name]: readProgramFile(`content/cells/small/${name}`).replace(from, to),
 });
 
 const createSet = (url: string, set: object) =>

@@ -2,11 +2,11 @@
  * Tests the driver, which runs the small control plane's components together and logs their writes and bugs.
  */
 import { expect, test } from 'vitest';
-import { check, storeLogIn } from '../../content/cells/small/driver/check.ts';
-import { replicaSet } from '../../content/cells/small/driver/manifests.ts';
-import { startCluster } from '../../content/cells/small/driver/terminal.ts';
-import { readText } from '../../src/build/book/read-text.ts';
+import { readProgramFile } from '../../src/build/book/program-file.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { check, storeLogIn } from '../../src/compact/driver/check.ts';
+import { replicaSet } from '../../src/compact/driver/manifests.ts';
+import { startCluster } from '../../src/compact/driver/terminal.ts';
 
 const RUN = 'kubectl run nginx --image nginx';
 
@@ -51,7 +51,7 @@ test('if two ReplicaSets fight over the same Pods, the driver stops the controll
 
 async function runEdited(name: string, from: string, to: string) {
   const part = `content/cells/small/${name}.ts`;
-  const text = readText(part);
+  const text = readProgramFile(part);
   const { outputs } = await runAtBuild(part, { text: text.replace(from, to) });
   return { outputs, file: part, line: text.slice(0, text.indexOf(from)).split('\n').length };
 }

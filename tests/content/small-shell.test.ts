@@ -3,9 +3,9 @@
  * Kubernetes.
  */
 import { expect, test } from 'vitest';
-import { replicaSet } from '../../content/cells/small/driver/manifests.ts';
-import { shell } from '../../content/cells/small/driver/shell.ts';
-import { startCluster, type Terminal } from '../../content/cells/small/driver/terminal.ts';
+import { replicaSet } from '../../src/compact/driver/manifests.ts';
+import { shell } from '../../src/compact/driver/shell.ts';
+import { startCluster, type Terminal } from '../../src/compact/driver/terminal.ts';
 
 async function clusterAfter(lines: string[]): Promise<Terminal> {
   const cluster = await startCluster({ shell, files: { 'web.yaml': [replicaSet('web', 2)] } });

@@ -6,13 +6,13 @@
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
-import { check, storeLogIn } from '../../content/cells/small/driver/check.ts';
 import { readCardText } from '../../src/build/book/card-files.ts';
 import { withEdits } from '../../src/build/book/mdx-cells.ts';
-import { readText } from '../../src/build/book/read-text.ts';
+import { readProgramFile } from '../../src/build/book/program-file.ts';
 import { sectionsOf } from '../../src/build/book/sections.ts';
 import { readPartVariant, smallFiles } from '../../src/build/book/small.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { check, storeLogIn } from '../../src/compact/driver/check.ts';
 import { COURSE, courseExercises, LOOP_EXERCISE } from '../../src/explain/course.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
 import { expectSentence } from './sentences.ts';
@@ -133,7 +133,7 @@ describe.each([...courseExercises, LOOP_EXERCISE])('the exercise %s', (key) => {
     .map((name) => basename(name, '.ts'));
 
   test('both solutions pass', async () => {
-    for (const text of [readText(part), readPartVariant(part, 'other-solution')]) {
+    for (const text of [readProgramFile(part), readPartVariant(part, 'other-solution')]) {
       const results = await resultsOf(text);
       expect(results.filter(({ passed }) => !passed)).toEqual([]);
       expectSentence(results.at(-1)?.outcome);
@@ -154,7 +154,7 @@ describe.each([...courseExercises, LOOP_EXERCISE])('the exercise %s', (key) => {
 
   test('the starter has the solution’s imports and signature', () => {
     const headOf = (text: string): string | undefined => /^.*?^\): /ms.exec(text)?.[0];
-    expect(headOf(readCardText(key))).toBe(headOf(readText(part)));
+    expect(headOf(readCardText(key))).toBe(headOf(readProgramFile(part)));
   });
 });
 

@@ -91,7 +91,7 @@ plainTest('the scripts use nothing that the oldest browsers lack', () => {
 });
 
 plainTest('the programs use nothing that the oldest browsers lack', () => {
-  const programs = globSync('content/cells/**/*.ts').map(
+  const programs = globSync('{content/cells,src/compact}/**/*.ts').map(
     (file) => [file, readFileSync(file, 'utf8')] as const,
   );
   const inBrowser = programs.filter(([file, text]) => !needsNode({ [file]: text }));

@@ -8,6 +8,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { withTabs } from '../../src/browser/pages/small/cluster-text.ts';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
+import { readProgramFile } from '../../src/build/book/program-file.ts';
 import { readPartVariant, smallFiles } from '../../src/build/book/small.ts';
 import { serve } from '../../src/cli/site/site-server.ts';
 import { challengeKey, coursePages, YOUR_CLUSTER } from '../../src/explain/course.ts';
@@ -29,9 +30,7 @@ const CLUSTER = YOUR_CLUSTER.key;
 const SCHEDULE = smallFiles()['schedule.ts'] ?? '';
 const ONLY_NODE_2 = SCHEDULE.replace('room > 0', "node.metadata.name === 'node-2'");
 const challengeSolution = (id: string): string =>
-  readFileSync(`content/cells/small/challenges/${id}/solution.ts`, 'utf8')
-    .replaceAll('../../', './')
-    .trimEnd();
+  readProgramFile(`content/cells/small/challenges/${id}/solution.ts`).replaceAll('../../', './').trimEnd();
 
 /** Downloads the course's zip, and returns the files that differ from the book's. */
 async function downloadChangedFiles(page: Page): Promise<Record<string, string>> {

@@ -5,8 +5,8 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { Client } from '../../content/cells/small/client.ts';
-import { scheduler } from '../../content/cells/small/scheduler.ts';
+import { Client } from '../../src/compact/client.ts';
+import { scheduler } from '../../src/compact/scheduler.ts';
 import { serveDownload } from '../content/small-download.ts';
 import { followLastPage } from '../content/small-last-page.ts';
 import { startRealCluster } from './real-cluster.ts';

@@ -49,7 +49,7 @@ test('findTypeRanges returns undefined for code that needs the full parser', () 
 
 test('every program in the book, and every built-in plugin, can run without the parser', () => {
   const files = globSync(
-    ['content/cells/**/*.ts', 'src/engine/{scheduler,apiserver/admission}/plugins/*.ts'],
+    ['{content/cells,src/compact}/**/*.ts', 'src/engine/{scheduler,apiserver/admission}/plugins/*.ts'],
     { cwd: root, exclude: ['**/check.ts', '**/near-miss-*'] },
   );
   expect(files.length).toBeGreaterThan(200);

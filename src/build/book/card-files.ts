@@ -8,6 +8,7 @@ import { isRule, isYaml, joinFiles, splitFiles } from '../../runtime/card-text.t
 import { findTypeRanges } from '../../runtime/link/types-in-text.ts';
 import { needsNode } from '../../runtime/needs-node.ts';
 import { relativeImports, withoutImportFolder } from '../../runtime/scan-code.ts';
+import { programFileExists } from './program-file.ts';
 import { readText } from './read-text.ts';
 import {
   driverOf,
@@ -28,7 +29,7 @@ export function fileOfCell(key: string): string {
   if (isAbsolute(key)) return key;
   const name = basename(key);
   const files = isChapterCell(key) ? [`small/chapters/${name}`, `small/${name}`] : [key, `retired/${name}`];
-  return files.find((file) => existsSync(resolve('content/cells', file))) ?? key;
+  return files.find((file) => programFileExists(resolve('content/cells', file))) ?? key;
 }
 
 const folderOf = (file: string): string => resolve('content/cells', fileOfCell(file).replace(/\.ts$/, ''));

@@ -1,6 +1,6 @@
 /** The code of an exercise's answer, for the solutions page and the projector. */
 import { answerFile } from './card-files.ts';
-import { readText } from './read-text.ts';
+import { readProgramFile } from './program-file.ts';
 import { isSmallPart, readPartVariant } from './small.ts';
 
 /** @param file the exercise's path, relative to content/cells */
@@ -13,7 +13,7 @@ export function readExerciseAnswer(
   if (isSmallPart(part) && which !== 'solution')
     return { code: readPartVariant(part, which), language: 'ts' };
   return {
-    code: readText(`content/cells/${path}`).trimEnd(),
+    code: readProgramFile(`content/cells/${path}`).trimEnd(),
     language: path.endsWith('.yaml') ? 'yaml' : 'ts',
   };
 }

@@ -1,21 +1,20 @@
 /**
- * Reads the files of the "Build your own" control plane in content/cells/small. Each card edits one file (a
- * "part"), and a driver runs them all. The folder is a working program, so an exercise's file holds its
- * solution. Paths are relative to the repository's root, unless noted.
+ * Reads the files of the "Build your own" course. Each card edits one module of the compact control plane (a
+ * "part"), and a driver runs them all. An exercise's module holds its solution. Unless noted, paths are those
+ * in a program, such as `content/cells/small/store.ts` (see src/explain/course-folder.ts).
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { posix } from 'node:path';
 import { courseExercises, LOOP_EXERCISE } from '../../explain/course.ts';
+import { COMPACT_FOLDER, COURSE_FOLDER } from '../../explain/course-folder.ts';
 import type { Files } from '../../runtime/card-text.ts';
 import { relativeImports, withoutImportFolder } from '../../runtime/scan-code.ts';
-import { readText } from './read-text.ts';
-
-const FOLDER = 'content/cells/small';
+import { readProgramFile } from './program-file.ts';
 
 /** The file that checks all of the course's exercises, as a path below content/cells. */
 export const SMALL_CHECK = 'small/driver/check.ts';
 
-export const isSmallPart = (path: string): boolean => path.startsWith(`${FOLDER}/`);
+export const isSmallPart = (path: string): boolean => path.startsWith(`${COURSE_FOLDER}/`);
 
 export const isSmallExercise = (path: string): boolean =>
   [...courseExercises, LOOP_EXERCISE].some((key) => path === `content/cells/${key}`);
@@ -29,7 +28,7 @@ export const isChapterCell = (key: string): boolean => key.startsWith('chapters/
  */
 export function driverOf(part: string): string {
   const own = part.replace(/\.ts$/, isSmallExercise(part) ? '/scenario.ts' : '/driver.ts');
-  return existsSync(own) ? own : `${FOLDER}/driver/driver.ts`;
+  return existsSync(own) ? own : `${COURSE_FOLDER}/driver/driver.ts`;
 }
 
 /**
@@ -37,21 +36,21 @@ export function driverOf(part: string): string {
  * `NAME.ts`.
  */
 export const readPartVariant = (part: string, which: string): string =>
-  withoutImportFolder(readText(part.replace(/\.ts$/, `/${which}.ts`)), '../').trimEnd();
+  withoutImportFolder(readProgramFile(part.replace(/\.ts$/, `/${which}.ts`)), '../').trimEnd();
 
 /** Returns the initial code of a part's card: `NAME/starter.ts` if it exists, or else the part itself. */
 export const smallStarter = (part: string): string =>
   existsSync(part.replace(/\.ts$/, '/starter.ts'))
     ? readPartVariant(part, 'starter')
-    : readText(part).trimEnd();
+    : readProgramFile(part).trimEnd();
 
 /** Reads the control plane's top-level TypeScript files, keyed by file name. */
 export const smallFiles = (): Files =>
   Object.fromEntries(
-    readdirSync(FOLDER)
+    readdirSync(COMPACT_FOLDER)
       .filter((name) => name.endsWith('.ts'))
       .sort()
-      .map((name) => [name, readText(`${FOLDER}/${name}`).trimEnd()]),
+      .map((name) => [name, readProgramFile(`${COURSE_FOLDER}/${name}`).trimEnd()]),
   );
 
 /** Reads a part's driver and everything that it imports, except the part itself, keyed by path. */
@@ -59,7 +58,7 @@ export function readSupportingFiles(part: string, driver = driverOf(part)): File
   const files = new Map<string, string>();
   const add = (path: string): void => {
     if (files.has(path)) return;
-    const text = readText(path).trimEnd();
+    const text = readProgramFile(path).trimEnd();
     files.set(path, text);
     for (const { path: name } of relativeImports(text)) add(posix.join(posix.dirname(path), name));
   };

@@ -3,18 +3,18 @@
  * the challenges' solutions.
  */
 import type { ChallengeId } from '../../../content/cells/small/challenges/texts.ts';
-import type { StoreLog } from '../../../content/cells/small/driver/store-log.ts';
 import { bookCluster } from '../../browser/pages/small/book-cluster.ts';
 import { COMMANDS_FILE, tabsIn } from '../../browser/pages/small/cluster-text.ts';
 import { CLUSTER_DRIVER } from '../../browser/pages/small/programs.ts';
 import { readLogOrError } from '../../browser/pages/small/run-in-background.ts';
 import { buildCardProgram, type CellSource, fileNameOf } from '../../browser/widgets/cell/source.ts';
+import type { StoreLog } from '../../compact/driver/store-log.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
 import { isYaml } from '../../runtime/card-text.ts';
 import { findTypeRanges } from '../../runtime/link/types-in-text.ts';
 import { withoutImportFolder } from '../../runtime/scan-code.ts';
 import { prerender } from '../prerender/prerender.ts';
-import { readText } from './read-text.ts';
+import { readProgramFile } from './program-file.ts';
 import { readSupportingFiles } from './small.ts';
 
 export async function prerenderCluster(): Promise<{ source: CellSource; log: StoreLog }> {
@@ -43,4 +43,7 @@ export async function prerenderCluster(): Promise<{ source: CellSource; log: Sto
 
 /** Reads a challenge's solution, with its import paths adjusted for the editor. */
 export const challengeSolution = (id: ChallengeId): string =>
-  withoutImportFolder(readText(`content/cells/small/challenges/${id}/solution.ts`), '../../').trimEnd();
+  withoutImportFolder(
+    readProgramFile(`content/cells/small/challenges/${id}/solution.ts`),
+    '../../',
+  ).trimEnd();

@@ -14,6 +14,7 @@ const CODE = [
   'src/build/layouts',
   'src/build/pages',
   'src/cli/site',
+  'src/compact',
   'src/workshop',
   'src/extras',
   'src/runtime',

@@ -23,6 +23,7 @@ const root = resolve(import.meta.dirname, '../../..');
 const runtimeSources = ['engine', 'runtime', 'explain'].map((name) => join(root, 'src', name));
 /** Cells are read from disk rather than imported, so Vite doesn't know that pages depend on them. */
 const cells = join(root, 'content/cells');
+const programSources = [cells, join(root, 'src/compact')];
 
 export function programAssets(): AstroIntegration {
   return {
@@ -79,13 +80,14 @@ function serveRuntimeAssets(): Plugin {
   return {
     name: 'runtime-assets',
     configureServer(server) {
-      server.watcher.add([...runtimeSources, cells]);
+      server.watcher.add([...runtimeSources, ...programSources]);
       countFileChange();
       server.watcher.on('all', (_event, file) => {
         countFileChange();
         const changesRuntime = runtimeSources.some((folder) => file.startsWith(folder));
         if (changesRuntime) built = undefined;
-        if (changesRuntime || file.startsWith(cells)) server.ws.send({ type: 'full-reload' });
+        if (changesRuntime || programSources.some((folder) => file.startsWith(folder)))
+          server.ws.send({ type: 'full-reload' });
       });
       server.middlewares.use(`/${ENGINE_TYPES}`, (_request, response) => {
         response.setHeader('Content-Type', 'application/json');

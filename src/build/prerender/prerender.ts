@@ -13,7 +13,7 @@ import { needsNode } from '../../runtime/needs-node.ts';
 import { exitCodes, type Output, type Program } from '../../runtime/protocol.ts';
 import { relativeImports } from '../../runtime/scan-code.ts';
 import { readCardText } from '../book/card-files.ts';
-import { readText } from '../book/read-text.ts';
+import { readProgramFile } from '../book/program-file.ts';
 import { driverOf, isSmallPart } from '../book/small.ts';
 import { loadPrerenderEngine, type PrerenderEngine } from './prerender-engine.ts';
 import { runInNode } from './prerender-node.ts';
@@ -148,7 +148,10 @@ async function runProgram({ root, program, engine, timeoutMs }: BuildRun): Promi
 export async function readProgramAt(root: string, path: string, text = readCardText(path)): Promise<Program> {
   const pathOf = (file: string): string => relative(root, file).replaceAll('\\', '/');
   const entry = isSmallPart(pathOf(path)) ? driverOf(pathOf(path)) : pathOf(path);
-  const texts = (await importedFiles(resolve(root, entry))).map((file) => [pathOf(file), readText(file)]);
+  const texts = (await importedFiles(resolve(root, entry))).map((file) => [
+    pathOf(file),
+    readProgramFile(file),
+  ]);
   const cardFiles = programOfText(text, pathOf(path)).files;
   return { entry, files: { ...Object.fromEntries(texts), ...cardFiles } };
 }
@@ -157,7 +160,7 @@ export async function readProgramAt(root: string, path: string, text = readCardT
 async function importedFiles(path: string, visited: string[] = []): Promise<string[]> {
   if (visited.includes(path)) return visited;
   visited.push(path);
-  for (const { path: specifier, isDynamic } of relativeImports(readText(path)))
+  for (const { path: specifier, isDynamic } of relativeImports(readProgramFile(path)))
     if (!isDynamic) await importedFiles(resolve(dirname(path), specifier), visited);
   return visited;
 }

@@ -21,7 +21,10 @@ export interface CheckResult {
 /** Grades a run. A program without a Cluster has no trace, so its check reads `outputs`. */
 export type Check = (events: readonly TraceEvent[], outputs?: readonly Output[]) => readonly CheckResult[];
 
-const files = import.meta.glob<{ readonly check: Check }>('/content/cells/*/*/check.ts');
+const files: Record<string, () => Promise<{ readonly check: Check }>> = {
+  ...import.meta.glob<{ readonly check: Check }>('/content/cells/*/*/check.ts'),
+  '/content/cells/small/driver/check.ts': () => import('../../compact/driver/check.ts'),
+};
 
 /** Loads an exercise's check. `file` is relative to content/cells. */
 export async function loadCheck(file: string): Promise<Check> {

@@ -15,9 +15,12 @@ import { relink } from '../../../src/runtime/link/linked-module.ts';
 import { isSoak } from '../../soak.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
-const sources = globSync('{src/engine,src/runtime,src/explain,src/browser,content/cells}/**/*.ts', {
-  cwd: root,
-}).sort();
+const sources = globSync(
+  '{src/engine,src/runtime,src/compact,src/explain,src/browser,content/cells}/**/*.ts',
+  {
+    cwd: root,
+  },
+).sort();
 
 test('the bundled type stripper gives the same output as the full package', { tags: ['slow'] }, async () => {
   const folder = await mkdtemp(join(tmpdir(), 'one-pod-stripper-'));

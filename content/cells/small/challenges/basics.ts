@@ -1,8 +1,8 @@
 /** What every challenge also asks: a cluster keeps what it could do before. */
-import type { Stage } from '../driver/play.ts';
-import { type Judge, ofKind } from '../driver/seen.ts';
-import { hasLabels } from '../objects.ts';
-import { roomOn } from '../scheduling.ts';
+import type { Stage } from '../../../../src/compact/driver/play.ts';
+import { type Judge, ofKind } from '../../../../src/compact/driver/seen.ts';
+import { hasLabels } from '../../../../src/compact/objects.ts';
+import { roomOn } from '../../../../src/compact/scheduling.ts';
 import { hasEnded, isWeb, nameOf, nodeOf, wrongCount } from './pods.ts';
 
 /** No node has this label at first. */

@@ -1,6 +1,6 @@
 /** What the challenges' checks ask about Pods. */
-import type { Seen } from '../driver/seen.ts';
-import { hasLabels, type KubeObject } from '../objects.ts';
+import type { Seen } from '../../../../src/compact/driver/seen.ts';
+import { hasLabels, type KubeObject } from '../../../../src/compact/objects.ts';
 
 export const nameOf = (pod: KubeObject): string => pod.metadata.name;
 export const nodeOf = (pod: KubeObject | undefined): string => pod?.spec?.nodeName ?? '';

@@ -1,8 +1,8 @@
 /** Says what a cluster that never rests keeps doing. The part that reaches its limit first may not be at fault. */
-import type { Entry } from '../driver/entries.ts';
-import { PARTS } from '../driver/log-of.ts';
-import type { KubeObject } from '../objects.ts';
-import { changesBetween } from '../words.ts';
+import type { Entry } from '../../../../src/compact/driver/entries.ts';
+import { PARTS } from '../../../../src/compact/driver/log-of.ts';
+import type { KubeObject } from '../../../../src/compact/objects.ts';
+import { changesBetween } from '../../../../src/compact/words.ts';
 import { nameOf, nodeOf } from './pods.ts';
 
 const isSame = (a: KubeObject | undefined, b: KubeObject | undefined): boolean =>

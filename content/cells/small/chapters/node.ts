@@ -1,15 +1,18 @@
 /** Runs commands.yaml on one node with a pretend runtime. */
-import type { Client } from '../client.ts';
-import { node } from '../driver/manifests.ts';
-import { runCommands } from '../driver/run-commands.ts';
+import type { Client } from '../../../../src/compact/client.ts';
+import { node } from '../../../../src/compact/driver/manifests.ts';
+import { runCommands } from '../../../../src/compact/driver/run-commands.ts';
 import {
   Terminal,
   type Typed,
   UnknownCommand,
-} from '../driver/terminal.ts';
-import type { KubeObject } from '../objects.ts';
-import { Store } from '../store.ts';
-import { type Columns, columnsByKind } from '../tables.ts';
+} from '../../../../src/compact/driver/terminal.ts';
+import type { KubeObject } from '../../../../src/compact/objects.ts';
+import { Store } from '../../../../src/compact/store.ts';
+import {
+  type Columns,
+  columnsByKind,
+} from '../../../../src/compact/tables.ts';
 import { Runtime } from './runtime.ts';
 import { syncPods } from './sync.ts';
 

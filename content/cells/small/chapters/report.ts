@@ -1,4 +1,7 @@
-import { type Client, podPath } from '../client.ts';
+import {
+  type Client,
+  podPath,
+} from '../../../../src/compact/client.ts';
 import type { Runtime } from './runtime.ts';
 
 /** Keeps a node's containers running, and reports on them. */

@@ -1,4 +1,4 @@
-import type { Server } from '../api-server.ts';
+import type { Server } from '../../../../src/compact/api-server.ts';
 
 const API = 'https://api-server/api/v1';
 

@@ -3,8 +3,8 @@
  * records what a node has, and refuses calls that come too
  * early, as containerd would.
  */
-import type { Network } from '../driver/network.ts';
-import type { KubeObject } from '../objects.ts';
+import type { Network } from '../../../../src/compact/driver/network.ts';
+import type { KubeObject } from '../../../../src/compact/objects.ts';
 
 export interface Container {
   pod: KubeObject;

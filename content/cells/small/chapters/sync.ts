@@ -1,4 +1,7 @@
-import { type Client, podPath } from '../client.ts';
+import {
+  type Client,
+  podPath,
+} from '../../../../src/compact/client.ts';
 import type { Runtime } from './runtime.ts';
 
 /** Asks the runtime for whatever a node's Pods lack. */

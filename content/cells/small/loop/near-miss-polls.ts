@@ -1,5 +1,5 @@
-import type { Client } from '../client.ts';
-import type { KubeObject } from '../objects.ts';
+import type { Client } from '../../../../src/compact/client.ts';
+import type { KubeObject } from '../../../../src/compact/objects.ts';
 
 /**
  * Whenever something changes in `own` or in `other`, this

@@ -1,8 +1,8 @@
-import { replicaSet } from '../driver/manifests.ts';
-import { play, type Stage } from '../driver/play.ts';
-import { type Judge, namesOf, ofKind } from '../driver/seen.ts';
-import { hasLabels, type KubeObject } from '../objects.ts';
-import type { ReplicaSet } from '../replica-set.ts';
+import { replicaSet } from '../../../../src/compact/driver/manifests.ts';
+import { play, type Stage } from '../../../../src/compact/driver/play.ts';
+import { type Judge, namesOf, ofKind } from '../../../../src/compact/driver/seen.ts';
+import { hasLabels, type KubeObject } from '../../../../src/compact/objects.ts';
+import type { ReplicaSet } from '../../../../src/compact/replica-set.ts';
 import { SlowController, WATCHES } from './slow-controller.ts';
 
 const controller = new SlowController();

@@ -1,10 +1,22 @@
 /** A controller that commands can pause, so that races show. */
-import { type Client, Refused } from '../client.ts';
-import { Mistake } from '../driver/bugs.ts';
-import type { Terminal, Typed } from '../driver/terminal.ts';
-import { loop } from '../loop.ts';
-import { hasLabels, type KubeObject } from '../objects.ts';
-import { podOf, type ReplicaSet } from '../replica-set.ts';
+import {
+  type Client,
+  Refused,
+} from '../../../../src/compact/client.ts';
+import { Mistake } from '../../../../src/compact/driver/bugs.ts';
+import type {
+  Terminal,
+  Typed,
+} from '../../../../src/compact/driver/terminal.ts';
+import { loop } from '../../../../src/compact/loop.ts';
+import {
+  hasLabels,
+  type KubeObject,
+} from '../../../../src/compact/objects.ts';
+import {
+  podOf,
+  type ReplicaSet,
+} from '../../../../src/compact/replica-set.ts';
 
 export const WATCHES = { own: '/replicasets', other: '/pods' };
 

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { apiServer } from '../api-server.ts';
-import { Client } from '../client.ts';
-import { startParts } from '../parts.ts';
-import { Store } from '../store.ts';
+import { apiServer } from '../../../../src/compact/api-server.ts';
+import { Client } from '../../../../src/compact/client.ts';
+import { startParts } from '../../../../src/compact/parts.ts';
+import { Store } from '../../../../src/compact/store.ts';
 
 test('nginx gets a node, and runs', async () => {
   // A whole cluster, without a port and without Docker.

@@ -1,6 +1,6 @@
-import type { Client } from '../client.ts';
-import { hasLabels } from '../objects.ts';
-import { podOf, type ReplicaSet } from '../replica-set.ts';
+import type { Client } from '../../../../src/compact/client.ts';
+import { hasLabels } from '../../../../src/compact/objects.ts';
+import { podOf, type ReplicaSet } from '../../../../src/compact/replica-set.ts';
 
 /** Called whenever a Pod or a ReplicaSet changes. */
 export async function reconcile(api: Client, set: ReplicaSet): Promise<void> {

@@ -1,6 +1,6 @@
-import type { Client } from '../client.ts';
-import { hasLabels, type KubeObject } from '../objects.ts';
-import type { Candidate } from '../scheduling.ts';
+import type { Client } from '../../../../src/compact/client.ts';
+import { hasLabels, type KubeObject } from '../../../../src/compact/objects.ts';
+import type { Candidate } from '../../../../src/compact/scheduling.ts';
 
 /** Picks a node for a Pod that has none. */
 export async function schedule(api: Client, pod: KubeObject, candidates: Candidate[]): Promise<void> {

@@ -1,9 +1,9 @@
-import { node } from '../driver/manifests.ts';
-import { play } from '../driver/play.ts';
-import type { Choose } from '../driver/random-runs.ts';
-import { type Finding, namesOf, ofKind, type Seen } from '../driver/seen.ts';
-import { hasLabels, type KubeObject, type Labels } from '../objects.ts';
-import { roomOn } from '../scheduling.ts';
+import { node } from '../../../../src/compact/driver/manifests.ts';
+import { play } from '../../../../src/compact/driver/play.ts';
+import type { Choose } from '../../../../src/compact/driver/random-runs.ts';
+import { type Finding, namesOf, ofKind, type Seen } from '../../../../src/compact/driver/seen.ts';
+import { hasLabels, type KubeObject, type Labels } from '../../../../src/compact/objects.ts';
+import { roomOn } from '../../../../src/compact/scheduling.ts';
 
 const podFor = (nodeSelector: Labels, metadata: object): object => ({
   apiVersion: 'v1',

@@ -1,9 +1,12 @@
-import type { Client } from '../client.ts';
-import { hasLabels, type KubeObject } from '../objects.ts';
+import type { Client } from '../../../../src/compact/client.ts';
+import {
+  hasLabels,
+  type KubeObject,
+} from '../../../../src/compact/objects.ts';
 import {
   type Candidate,
   keepScheduling,
-} from '../scheduling.ts';
+} from '../../../../src/compact/scheduling.ts';
 
 function filter(
   pod: KubeObject,

@@ -1,10 +1,11 @@
 /** The default files and commands of the "Your cluster" page, joined into one text. */
-import admission from '../../../../content/cells/small/admission.ts?raw';
+
 import web from '../../../../content/cells/small/controller/web.yaml?raw';
-import custom from '../../../../content/cells/small/custom.ts?raw';
-import reconcile from '../../../../content/cells/small/reconcile.ts?raw';
-import schedule from '../../../../content/cells/small/schedule.ts?raw';
-import update from '../../../../content/cells/small/update.ts?raw';
+import admission from '../../../compact/admission.ts?raw';
+import custom from '../../../compact/custom.ts?raw';
+import reconcile from '../../../compact/reconcile.ts?raw';
+import schedule from '../../../compact/schedule.ts?raw';
+import update from '../../../compact/update.ts?raw';
 import { FIRST_COMMAND, withCommands, withTabs } from './cluster-text.ts';
 
 const tabs = Object.entries({

@@ -4,7 +4,7 @@
  */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { type Challenge, challenges } from '../../../../content/cells/small/challenges/texts.ts';
-import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
+import type { StoreLog } from '../../../compact/driver/store-log.ts';
 import { challengeKey } from '../../../explain/course.ts';
 import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';

@@ -1,7 +1,7 @@
 /** Makes the prerendered log and challenges of the "Your cluster" page interactive. */
 import { computed, effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
-import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
+import type { StoreLog } from '../../../compact/driver/store-log.ts';
 import { ChallengeSheet } from './challenge-sheet.tsx';
 import { Challenges } from './challenges.tsx';
 import type { ClusterCard } from './cluster-card.ts';

@@ -1,5 +1,5 @@
 /** Builds the messages about a run for the "Your cluster" page and its download. */
-import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
+import type { StoreLog } from '../../../compact/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
 import { podsIn } from '../../pictures/output/trays.tsx';
 import { fileNameOf } from '../../widgets/cell/source.ts';

@@ -1,17 +1,17 @@
 /** Builds the programs that test a reader's cluster: the nginx test and the challenge checks. */
 import type { ChallengeId } from '../../../../content/cells/small/challenges/texts.ts';
 import { YOUR_CLUSTER } from '../../../explain/course.ts';
+import { COURSE_FOLDER, toProgramFile } from '../../../explain/course-folder.ts';
 import { type Files, programOfText } from '../../../runtime/card-text.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import { FIRST_COMMAND, withCommands } from './cluster-text.ts';
 
-const FOLDER = 'content/cells/small';
-
 const sources = import.meta.glob<string>(
   [
-    '../../../../content/cells/small/*.ts',
-    '../../../../content/cells/small/{driver,challenges}/**/*.ts',
+    '/src/compact/*.ts',
+    '/src/compact/driver/*.ts',
+    '/content/cells/small/challenges/**/*.ts',
     '!**/{*solution,near-miss-*}.ts',
   ],
   { query: '?raw', import: 'default', eager: true },
@@ -20,10 +20,10 @@ const sources = import.meta.glob<string>(
 const book: Files = Object.fromEntries(
   Object.entries(sources)
     .filter(([path, text]) => !needsNode({ [path]: text }))
-    .map(([path, text]) => [path.slice(path.indexOf(FOLDER)), text]),
+    .map(([path, text]) => toProgramFile(path.slice(1), text)),
 );
 
-export const CLUSTER_DRIVER = `${FOLDER}/driver/your-cluster.ts`;
+export const CLUSTER_DRIVER = `${COURSE_FOLDER}/driver/your-cluster.ts`;
 
 const filesWith = (text: string): Files => ({
   ...book,
@@ -37,7 +37,7 @@ export const buildNginxProgram = (text: string): Program => ({
 });
 
 export function buildChallengeProgram(text: string, id: ChallengeId): Program {
-  const entry = `${FOLDER}/challenges/run.ts`;
+  const entry = `${COURSE_FOLDER}/challenges/run.ts`;
   const code = `import { checkChallenge } from './check-challenge.ts';\nawait checkChallenge('${id}');`;
   return { files: { ...filesWith(text), [entry]: code }, entry };
 }

@@ -1,7 +1,7 @@
 /** The command prompt below the log on the "Your cluster" page, with suggested commands to click. */
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
-import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
+import type { StoreLog } from '../../../compact/driver/store-log.ts';
 import { COMMANDS_MAX, parseCommandLines } from './cluster-text.ts';
 
 interface Props {

@@ -3,8 +3,8 @@
  * shows.
  */
 
-import { storeLogIn } from '../../../../content/cells/small/driver/check.ts';
-import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
+import { storeLogIn } from '../../../compact/driver/check.ts';
+import type { StoreLog } from '../../../compact/driver/store-log.ts';
 import type { CellError, CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
 import { runLimitMs } from '../../state/run/run-limit.ts';
 

@@ -1,7 +1,7 @@
 /** The right side of "Your cluster". The nodes and the prompt stay in view, and the log scrolls between them. */
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { Note } from '../../../../content/cells/small/driver/store-log.ts';
+import type { Note } from '../../../compact/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { LogSheet } from '../../pictures/output/store-log.tsx';

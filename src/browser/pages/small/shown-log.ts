@@ -3,7 +3,7 @@
  * half-typed code usually has some.
  */
 import { effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
-import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
+import type { StoreLog } from '../../../compact/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { CardResultData } from '../../widgets/cell/runs.ts';

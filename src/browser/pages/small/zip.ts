@@ -1,5 +1,6 @@
-/** Packs the reader's small control plane into a zip file, as a project that plain Node.js can run. */
+/** Packs the reader's compact control plane into a zip file, as a project that plain Node.js can run. */
 import { strToU8, zipSync } from 'fflate';
+import { shortenCompactImports } from '../../../explain/course-folder.ts';
 import type { Files } from '../../../runtime/card-text.ts';
 import { MIN_NODE_VERSION } from '../../../runtime/node-version.ts';
 import { withoutImportFolder } from '../../../runtime/scan-code.ts';
@@ -42,7 +43,7 @@ const TSCONFIG = {
 
 const sources = import.meta.glob<string>(
   [
-    '../../../../content/cells/small/*.ts',
+    '../../../compact/*.ts',
     '../../../../content/cells/small/controller/web.yaml',
     '../../../../content/cells/small/project/*',
   ],
@@ -53,7 +54,7 @@ const sources = import.meta.glob<string>(
 const bookFiles: Files = Object.fromEntries(
   Object.entries(sources).map(([path, text]) => [
     path.replace(/.*\//, ''),
-    withoutImportFolder(text.replaceAll('\r\n', '\n'), '../').trimEnd(),
+    withoutImportFolder(shortenCompactImports(text.replaceAll('\r\n', '\n')), '../').trimEnd(),
   ]),
 );
 

@@ -4,14 +4,8 @@
  */
 import { createContext, type VNode } from 'preact';
 import { useContext, useState } from 'preact/hooks';
-import { storeLogIn } from '../../../../content/cells/small/driver/check.ts';
-import type {
-  Column,
-  Command,
-  Note,
-  Row,
-  StoreLog,
-} from '../../../../content/cells/small/driver/store-log.ts';
+import { storeLogIn } from '../../../compact/driver/check.ts';
+import type { Column, Command, Note, Row, StoreLog } from '../../../compact/driver/store-log.ts';
 import { toYaml } from '../../../explain/object-text.ts';
 import type { Output } from '../../../runtime/protocol.ts';
 import { formatCount } from '../../base/words/format-count.ts';

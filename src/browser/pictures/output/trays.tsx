@@ -1,6 +1,6 @@
 /** Draws the nodes of the "Build your own" control plane, each as a tray with its Pods. */
 import type { VNode } from 'preact';
-import type { ShownPod, StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
+import type { ShownPod, StoreLog } from '../../../compact/driver/store-log.ts';
 
 /** The most Pods or free slots to draw for a node. Beyond that, a count is shown. */
 const PLACES_SHOWN = 8;

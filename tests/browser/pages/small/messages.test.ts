@@ -1,5 +1,4 @@
 import { expect, test } from 'vitest';
-import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
 import { bookCluster } from '../../../../src/browser/pages/small/book-cluster.ts';
 import {
   describeEdit,
@@ -9,6 +8,7 @@ import {
 import { buildNginxProgram } from '../../../../src/browser/pages/small/programs.ts';
 import { readLogOrError } from '../../../../src/browser/pages/small/run-in-background.ts';
 import { runAtBuild } from '../../../../src/build/prerender/prerender.ts';
+import type { StoreLog } from '../../../../src/compact/driver/store-log.ts';
 
 async function runNginx(text: string) {
   const program = buildNginxProgram(text);

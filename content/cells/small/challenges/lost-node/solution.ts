@@ -1,5 +1,5 @@
-import type { Client } from '../../client.ts';
-import { loop } from '../../loop.ts';
+import type { Client } from '../../../../../src/compact/client.ts';
+import { loop } from '../../../../../src/compact/loop.ts';
 
 /** Deletes each Pod whose node is gone. */
 export function custom(api: Client): Promise<void> {

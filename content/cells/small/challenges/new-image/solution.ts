@@ -1,6 +1,12 @@
-import type { Client } from '../../client.ts';
-import { hasLabels, type KubeObject } from '../../objects.ts';
-import { podOf, type ReplicaSet } from '../../replica-set.ts';
+import type { Client } from '../../../../../src/compact/client.ts';
+import {
+  hasLabels,
+  type KubeObject,
+} from '../../../../../src/compact/objects.ts';
+import {
+  podOf,
+  type ReplicaSet,
+} from '../../../../../src/compact/replica-set.ts';
 
 const imageOf = (pod: KubeObject) =>
   pod.spec?.containers?.[0]?.image;

@@ -1,6 +1,9 @@
 /** Runs commands.yaml, and hands `kubectl run` to run.ts. */
-import { runCommands } from '../../driver/run-commands.ts';
-import { Terminal, type Typed } from '../../driver/terminal.ts';
+import { runCommands } from '../../../../../src/compact/driver/run-commands.ts';
+import {
+  Terminal,
+  type Typed,
+} from '../../../../../src/compact/driver/terminal.ts';
 import { run } from '../run.ts';
 
 const RUN = /^kubectl run ([^\s-]\S*) --image[ =](\S+)$/;
