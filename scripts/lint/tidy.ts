@@ -102,7 +102,7 @@ export const pluginsImportOnlyTheEngine: Rule = (files) =>
 const PROGRAM_WIDTH = 64;
 const testedOnly = /\/(?:check|scenario|(?:near-miss-|challenges\/)[\w-]+)\.ts$/;
 /** Matches lines that can't be wrapped: an import from src, or a long media type. */
-const unbreakable = /^(?:import|\} from) .*\/src\/(?:engine|compact)\/|PartialObjectMetadata/;
+const unbreakable = /^(?:import|export|\} from) .*\/src\/(?:engine|compact)\/|PartialObjectMetadata/;
 
 /**
  * Limits line length in the book's programs, so that they don't wrap. Biome won't break strings or comments.
@@ -110,6 +110,8 @@ const unbreakable = /^(?:import|\} from) .*\/src\/(?:engine|compact)\/|PartialOb
 export const programsFitThePage: Rule = (files) =>
   files
     .filter(({ path }) => /^(?:content\/cells|src\/compact)\/.*\.ts$/.test(path) && !testedOnly.test(path))
+    // No page shows the chapters' driver.
+    .filter(({ path }) => !path.startsWith('src/compact/chapters/'))
     .flatMap(({ path, text }) =>
       text.split('\n').flatMap((line, index) => {
         const { length } = [...line];

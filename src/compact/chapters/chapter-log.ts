@@ -1,9 +1,5 @@
 /** What a chapter's run outputs. The page draws it. */
-import type {
-  Command,
-  Row,
-  StoreLog,
-} from '../driver/store-log.ts';
+import type { Command, Row, StoreLog } from '../driver/store-log.ts';
 import type { KubeObject } from '../objects.ts';
 
 /** The client that sent a request. A kubelet has a `node`. */
@@ -51,13 +47,7 @@ export type ChapterEvent =
       type: 'runtime';
       pod: string;
       node: string;
-      action:
-        | 'sandbox'
-        | 'pull'
-        | 'create'
-        | 'start'
-        | 'exit'
-        | 'remove';
+      action: 'sandbox' | 'pull' | 'create' | 'start' | 'exit' | 'remove';
       /** Why the runtime didn't do it. */
       refusal?: string;
       /** What the runtime has afterward. */
@@ -68,12 +58,7 @@ export type ChapterEvent =
       pod: string;
       /** The node that the request reached. */
       node?: string;
-      result:
-        | 'no-pod'
-        | 'no-address'
-        | 'unreachable'
-        | 'refused'
-        | 'welcome';
+      result: 'no-pod' | 'no-address' | 'unreachable' | 'refused' | 'welcome';
     };
 
 export interface ChapterRow extends Row {

@@ -3,10 +3,13 @@ import { host } from '#engine';
 import type { Thrown } from './entries.ts';
 import type { Bug, Place } from './store-log.ts';
 
+/** As `own`, this stands for the five chapters' files. */
+export const CHAPTERS = 'run|admission|scheduler|sync|report';
 const NAMES = 'admission|update|schedule|reconcile|custom';
 /** loop.ts is only the reader's in its own exercise. */
 function ownFiles(own?: string): RegExp {
-  const names = own === 'loop' ? own : NAMES;
+  const names =
+    own === 'loop' || own === CHAPTERS ? own : NAMES;
   return new RegExp(
     String.raw`\b((?:${names})\.ts)[^:/]*:(\d+):\d+\)?$`,
   );
@@ -14,6 +17,8 @@ function ownFiles(own?: string): RegExp {
 /** Safari's frames name the function, but not its file. */
 const OWN_FUNCTION =
   /^(mutate|validate|update|schedule|reconcile)@/;
+const CHAPTER_FUNCTION =
+  /^(run|score|placePods|sync|cleanUp|keepRunning|report)@/;
 
 /** A bug that JavaScript itself doesn't complain about. */
 export class Mistake extends Error {
@@ -32,7 +37,11 @@ function ownFrameOf(
   const frames = `${Object(error).stack}`.split('\n');
   return (
     frames.find((frame) => ownFiles(own).test(frame)) ??
-    frames.find((frame) => OWN_FUNCTION.test(frame))
+    frames.find(
+      (frame) =>
+        OWN_FUNCTION.test(frame) ||
+        (own === CHAPTERS && CHAPTER_FUNCTION.test(frame)),
+    )
   );
 }
 
@@ -78,8 +87,12 @@ export function bugWords({
 }
 
 /** Has the page show the error, and mark its line. */
-export function report({ sender, bug, error }: Thrown): void {
-  const part = bug.file?.replace('.ts', '') ?? sender;
-  const stack = ownFrameOf(error, part) ?? Object(error).stack;
+export function report(
+  { sender, bug, error }: Thrown,
+  own?: string,
+): void {
+  const part = (bug.file ?? sender).replace('.ts', '');
+  const stack =
+    ownFrameOf(error, own ?? part) ?? Object(error).stack;
   host.readerError(part, { ...bug, stack });
 }

@@ -22,8 +22,12 @@ export class CheckedClient extends Client {
   /** For each call under way: what to say if nothing waits. */
   #calls = new Set<Mistake>();
 
-  constructor(name: string, network: Network) {
-    super(URL_OF_SERVER, network.connect(name));
+  constructor(
+    name: string,
+    network: Network,
+    server = network.connect(name),
+  ) {
+    super(URL_OF_SERVER, server);
     this.#name = name;
     this.#network = network;
     this.onError = (error) => {
@@ -67,12 +71,12 @@ export class CheckedClient extends Client {
           this.#network.list(this.#name, kind),
         )
       : super.list(path);
-    return this.#follow('list', call);
+    return this.follow('list', call);
   }
 
   override create(pod: KubeObject): Promise<void> {
     expectKind('create', 'Pod', pod);
-    return this.#follow('create', super.create(pod));
+    return this.follow('create', super.create(pod));
   }
 
   override update(object: KubeObject): Promise<void> {
@@ -81,12 +85,12 @@ export class CheckedClient extends Client {
         'api.update needs a Pod, a Node or a ReplicaSet.',
         'Change the copy that you read, and pass all of it.',
       );
-    return this.#follow('update', super.update(object));
+    return this.follow('update', super.update(object));
   }
 
   override delete(pod: KubeObject): Promise<void> {
     expectKind('delete', 'Pod', pod);
-    return this.#follow('delete', super.delete(pod));
+    return this.follow('delete', super.delete(pod));
   }
 
   override bind(
@@ -95,7 +99,7 @@ export class CheckedClient extends Client {
   ): Promise<void> {
     expectKind('bind', 'Pod', pod);
     expectKind('bind', 'Node', node);
-    return this.#follow('bind', super.bind(pod, node));
+    return this.follow('bind', super.bind(pod, node));
   }
 
   override async attempt(
@@ -163,7 +167,8 @@ export class CheckedClient extends Client {
     this.onError(new Mistake(message, hint));
   }
 
-  #follow<Result>(
+  /** Lets `attempt` notice if nothing awaits this call. */
+  follow<Result>(
     method: string,
     call: Promise<Result>,
   ): Promise<Result> {

@@ -111,7 +111,7 @@ function commandOf(
   };
 }
 
-function rowOf(
+export function rowOf(
   entry: Entry,
   column: number,
   own?: string,
@@ -161,7 +161,7 @@ function rowOf(
   }
 }
 
-function nodesOf(
+export function nodesOf(
   terminal: Terminal,
 ): Pick<StoreLog, 'nodes' | 'waiting'> {
   const pods = terminal.objects('Pod').map(shownPod);

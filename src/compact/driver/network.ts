@@ -18,7 +18,7 @@ import type { Entry, Thrown } from './entries.ts';
 export const URL_OF_SERVER = 'http://127.0.0.1:8080';
 
 /** Notes what the hooks did with the last request. */
-class NotingRegistry extends Registry {
+export class NotingRegistry extends Registry {
   noted: { changes?: string; isRefused?: true } = {};
 
   override admit(sent: KubeObject): void {
@@ -34,6 +34,8 @@ export interface NetworkOptions {
   own?: string | undefined;
   /** The columns of kubectl's tables, by kind. */
   columns?: Record<string, Columns>;
+  /** Replaces the rules for writing, and their hooks. */
+  registry?: NotingRegistry;
 }
 
 export class Network {
@@ -52,11 +54,11 @@ export class Network {
 
   constructor(
     store: Store,
-    { own, columns = columnsByKind }: NetworkOptions,
+    { own, columns = columnsByKind, registry }: NetworkOptions,
   ) {
     this.own = own;
     this.store = store;
-    this.#registry = new NotingRegistry(store);
+    this.#registry = registry ?? new NotingRegistry(store);
     this.#server = apiServer(store, {
       columns,
       registry: this.#registry,

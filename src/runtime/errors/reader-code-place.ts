@@ -13,8 +13,14 @@ export function withReaderCodePlace(message: RunMessage, program: Program): RunM
  * Points an error at the plugin or hook named in `readerCode`. If no file defines it, the position is
  * unchanged.
  */
-export function placeReaderCode({ readerCode, ...error }: CellError, { files }: Program): CellError {
+export function placeReaderCode({ readerCode, ...error }: CellError, { files, entry }: Program): CellError {
   if (readerCode === undefined) return error;
+  // The entry's own imports come first, because a supporting file may use the same name.
+  for (const file of namespaceImportsOf({ files, entry })) {
+    const lines = files[file]?.split('\n') ?? [];
+    const line = lines.findIndex((text) => TOP_LEVEL_NAME.exec(text)?.[1] === readerCode) + 1;
+    if (line > 0) return { ...error, file, line, column: 1 };
+  }
   for (const [file, source] of Object.entries(files)) {
     const name = indexOfName(source, readerCode);
     if (name === -1) continue;
@@ -24,6 +30,14 @@ export function placeReaderCode({ readerCode, ...error }: CellError, { files }: 
   }
   return error;
 }
+
+const TOP_LEVEL_NAME = /^(?:export )?(?:async )?(?:function|const) (\w+)/;
+
+/** Returns the files whose exports the entry passes on whole, such as the five chapters' files. */
+const namespaceImportsOf = ({ files, entry }: Program): string[] =>
+  [...(files[entry] ?? '').matchAll(/^import \* as \w+ from '\.\/(.+)'/gm)].map(
+    ([, name]) => entry.replace(/[^/]*$/, '') + name,
+  );
 
 /**
  * Returns the offset of `name: 'Nobody'` or `name = 'Nobody'`, or else of a declaration called `Nobody`, or

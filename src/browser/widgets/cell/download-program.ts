@@ -1,6 +1,7 @@
 /** Saves a card's files as a zip. The program imports the installed package, so plain Node.js can run it. */
 
 import { strToU8, zipSync } from 'fflate';
+import { CHAPTERS_FOLDER, WITHOUT_ENTRY } from '../../../explain/chapters/program.ts';
 import { isYaml } from '../../../runtime/card-text.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import { withImportPaths } from '../../../runtime/scan-code.ts';
@@ -21,6 +22,22 @@ export const zipProgram = ({ files }: Program): Uint8Array<ArrayBuffer> =>
       ]),
     ),
   );
+
+/** Node.js looks for `one-pod` in the folders above, so this package needs no installation of its own. */
+const PACKAGE = { private: true, type: 'module', imports: { '#engine': 'one-pod' } };
+
+/** Zips a chapter's program as the folder `cluster`. Its files keep their names, which errors refer to. */
+export const zipChapterProgram = ({ files }: Program): Uint8Array<ArrayBuffer> =>
+  zipSync(
+    Object.fromEntries(
+      Object.entries({ ...files, 'package.json': JSON.stringify(PACKAGE, null, 2) })
+        .filter(([path]) => path !== WITHOUT_ENTRY)
+        .map(([path, text]) => [`cluster/${path.replace(`${CHAPTERS_FOLDER}/`, '')}`, strToU8(`${text}\n`)]),
+    ),
+  );
+
+export const downloadChapterProgram = (program: Program): void =>
+  downloadAs(new Blob([zipChapterProgram(program)], { type: 'application/zip' }), 'cluster.zip');
 
 export const downloadProgram = (program: Program): void =>
   downloadAs(

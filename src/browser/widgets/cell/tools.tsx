@@ -1,6 +1,7 @@
 /** The row that a card's Tools button opens: Changes, History, Copy link, Download and so on. */
 import type { FunctionComponent, VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
+import { CHAPTERS_KEY } from '../../../explain/chapters/chapters.ts';
 import { codeIn, fileIn } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
@@ -33,6 +34,7 @@ export function Tools({ cell }: Props): VNode {
     'Copy link': CopyLink,
     ...(!cell.source.beside && { Download }),
     ...(cell.source.driver && !cell.source.firstFile && { Download: DownloadPart }),
+    ...(cell.source.key === CHAPTERS_KEY && { Download }),
   };
   const row = useRef<HTMLDivElement>(null);
   // On a built-in plugin's page, the Tools button sticks to the window, far above this row.
@@ -90,9 +92,12 @@ export function Tools({ cell }: Props): VNode {
 }
 
 function Download({ cell }: Props): VNode {
+  const isChapter = cell.source.key === CHAPTERS_KEY;
   const save = async (): Promise<void> => {
     const { program } = cell;
-    (await cell.load('the download', () => import('./download-program.ts')))?.downloadProgram(program);
+    const downloads = await cell.load('the download', () => import('./download-program.ts'));
+    if (isChapter) downloads?.downloadChapterProgram(program);
+    else downloads?.downloadProgram(program);
   };
   useEffect(() => void save(), []);
   // By itself, Node.js only removes types, which isn't enough for an enum.
@@ -102,7 +107,7 @@ function Download({ cell }: Props): VNode {
       Unzip the files in a folder where the <code>one-pod</code> package is installed, and run{' '}
       <code>
         node {flag}
-        {cell.program.entry.replace(/\.ts$/, '.mts')}
+        {isChapter ? 'cluster/main.ts' : cell.program.entry.replace(/\.ts$/, '.mts')}
       </code>
       .
     </p>

@@ -1,0 +1,1 @@
+export { ChapterClient as Client } from '../../../src/compact/chapters/chapter-client.ts';

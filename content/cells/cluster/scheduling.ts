@@ -1,0 +1,1 @@
+export { pickNode } from '../../../src/compact/chapters/pick-node.ts';

@@ -1,0 +1,127 @@
+/** An API server, three nodes, and the reader's files. */
+import { CHAPTERS } from '../driver/bugs.ts';
+import { node } from '../driver/manifests.ts';
+import { Terminal, type Typed } from '../driver/terminal.ts';
+import type { KubeObject, Labels } from '../objects.ts';
+import { Store } from '../store.ts';
+import { type Columns, columnsByKind } from '../tables.ts';
+import { ChapterClient } from './chapter-client.ts';
+import { Journal } from './journal.ts';
+import type { Pod } from './objects.ts';
+import { PodRegistry } from './pod-registry.ts';
+import { Runtime } from './pretend-runtime.ts';
+import { callExport, FunctionMistake, type ReaderFiles } from './reader-files.ts';
+
+export interface Kubelet {
+  api: ChapterClient;
+  /** The name of this kubelet's node. */
+  node: string;
+  runtime: Runtime;
+}
+
+const NODES: [name: string, room: number, labels: Labels][] = [
+  ['node-1', 5, {}],
+  ['node-2', 2, { disk: 'ssd' }],
+  ['node-3', 3, { disk: 'hdd' }],
+];
+/** A crash and its restart take four rounds. */
+const ROUNDS_MAX = 10;
+
+export class CompactCluster {
+  readonly files: ReaderFiles;
+  readonly terminal: Terminal;
+  readonly journal: Journal;
+  /** By the node's name. */
+  readonly runtimes = new Map<string, Runtime>();
+  /** The columns of kubectl's tables, by kind. */
+  readonly columns: Record<string, Columns> = { ...columnsByKind };
+  #clients: ChapterClient[] = [];
+  #reporters: Kubelet[] = [];
+
+  /** @param shell runs one command */
+  constructor(files: ReaderFiles, shell: (typed: Typed, cluster: CompactCluster) => Promise<void>) {
+    this.files = files;
+    const store = new Store();
+    for (const [name, room, disk] of NODES) {
+      const labels = { ...disk, 'kubernetes.io/hostname': name };
+      store.put(`nodes/${name}`, node(name, room, labels) as KubeObject);
+    }
+    this.terminal = new Terminal({
+      store,
+      own: CHAPTERS,
+      columns: this.columns,
+      registry: new PodRegistry(store, this),
+      shell: async (typed, terminal) => {
+        if (terminal.typed.length === 1) await this.#startParts();
+        for (const limited of [...this.#clients, ...this.runtimes.values()]) limited.resetLimits();
+        await shell(typed, this);
+        await this.#relistUntilSettled();
+      },
+    });
+    this.journal = new Journal(this.terminal);
+    for (const [at, [name]] of NODES.entries())
+      this.runtimes.set(name, new Runtime(name, `10.244.${at + 1}`, this.journal));
+  }
+
+  storedPod(name: string): Pod | undefined {
+    return this.terminal.store.get(`pods/${name}`) as Pod | undefined;
+  }
+
+  async #startParts(): Promise<void> {
+    const { files } = this;
+    if (files['scheduler.ts']) {
+      const api = this.#connect('scheduler', 'scheduler.ts');
+      this.#call('scheduler.ts', 'schedule', api).catch(api.onError);
+    }
+    for (const [node, runtime] of this.runtimes) {
+      if (files['sync.ts']) {
+        const api = this.#connect(node, 'sync.ts');
+        this.#call('sync.ts', 'start', { api, node, runtime }).catch(api.onError);
+      }
+      if (files['report.ts']) {
+        const api = this.#connect(node, 'report.ts');
+        this.#reporters.push({ api, node, runtime });
+      }
+    }
+    await this.terminal.network.rest();
+  }
+
+  #connect(name: string, file: string): ChapterClient {
+    const api = new ChapterClient(name, file, this.journal);
+    this.#clients.push(api);
+    return api;
+  }
+
+  async #call(file: string, name: string, argument: ChapterClient | Kubelet): Promise<void> {
+    await callExport(this.files, file, name, argument);
+  }
+
+  /**
+   * A real kubelet lists its containers every second. We have
+   * no timers, so ours list them until nothing changes.
+   */
+  async #relistUntilSettled(): Promise<void> {
+    if (this.#reporters.length === 0) return;
+    const { journal } = this;
+    const { store, network } = this.terminal;
+    await network.rest();
+    for (let round = 0; round < ROUNDS_MAX; round++) {
+      const [revision, event] = [store.revision, journal.lastEvent];
+      // Don't await the reader's code, which may never finish.
+      for (const kubelet of this.#reporters)
+        void kubelet.api.attempt(() => this.#call('report.ts', 'report', kubelet));
+      await network.rest();
+      if (revision === store.revision && event === journal.lastEvent) return;
+    }
+    this.#reporters = [];
+    journal.fail(
+      'report.ts',
+      new FunctionMistake(
+        'report',
+        `report.ts never settles, so we stopped it after ${ROUNDS_MAX} rounds.`,
+        'Each round changed a container or a status. Check that ' +
+          "it leaves a running container alone, and that sync.ts doesn't undo its work.",
+      ),
+    );
+  }
+}

@@ -1,0 +1,77 @@
+/** Runs a chapter's commands, and outputs a `ChapterLog`. */
+import { host, readFile } from '#engine';
+import { bugWords, CHAPTERS, report } from '../driver/bugs.ts';
+import { nodesOf } from '../driver/log-of.ts';
+import { textOf } from '../driver/store-log.ts';
+import type { ChapterCommand, ChapterLog } from './chapter-log.ts';
+import { CompactCluster } from './cluster.ts';
+import { noteOn } from './notes.ts';
+import { FunctionMistake, type ReaderFiles } from './reader-files.ts';
+import { bugWithFile, COLUMNS, rowsOfEntries } from './rows.ts';
+import { shell } from './shell.ts';
+
+/** The page refuses a view that's much longer than this. */
+const CHARS_MAX = 400_000;
+const LOG_IS_FULL = 'The log is full, so the run ends before this command. Remove some commands.';
+
+/** Reads the commands in a file, each after a dash. */
+export function readCommands(file: string): string[] {
+  // A link may lack the file.
+  if (host.files && !(file in host.files)) return [];
+  return readFile(file)
+    .split('\n')
+    .filter((line) => line.startsWith('- '))
+    .map((line) => line.slice(2).trim());
+}
+
+export async function runCluster(files: ReaderFiles, lines: string[]): Promise<void> {
+  const cluster = new CompactCluster(files, shell);
+  const { terminal } = cluster;
+  const log: ChapterLog = {
+    kind: 'store-log',
+    fileCount: Object.keys(files).length,
+    initialNodes: terminal.objects('Node'),
+    columns: COLUMNS,
+    commands: [],
+    folded: lines.lastIndexOf('clear') + 1,
+    ...nodesOf(terminal),
+  };
+  let chars = 0;
+  for (const line of lines) {
+    const command = chars <= CHARS_MAX && (await runCommand(line, cluster));
+    chars += JSON.stringify(command).length;
+    if (command && chars <= CHARS_MAX) {
+      log.commands.push(command);
+      Object.assign(log, nodesOf(terminal));
+    } else log.commands.push({ line, printed: LOG_IS_FULL, failed: true, rows: [], more: 0 });
+  }
+
+  const { thrown } = terminal;
+  if (thrown) {
+    const { error } = thrown;
+    report(error instanceof FunctionMistake ? { ...thrown, sender: error.functionName } : thrown, CHAPTERS);
+    log.bug = bugWithFile(thrown);
+  }
+  host.output(log as never, formatLog(log));
+}
+
+async function runCommand(line: string, cluster: CompactCluster): Promise<ChapterCommand> {
+  const typed = await cluster.terminal.type(line);
+  return {
+    line,
+    printed: typed.printed.join('\n'),
+    failed: typed.failed,
+    note: typed.note ?? noteOn(typed, cluster),
+    rows: rowsOfEntries(typed.entries),
+    more: 0,
+  };
+}
+
+/** The log as Node.js prints it, with its notes and its bug. */
+function formatLog(log: ChapterLog): string {
+  const commands = log.commands.map((command) => ({
+    ...command,
+    printed: [command.printed, command.note?.words].filter(Boolean).join('\n'),
+  }));
+  return textOf({ ...log, commands, problem: log.bug && bugWords(log.bug) });
+}

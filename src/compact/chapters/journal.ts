@@ -1,0 +1,53 @@
+/** Adds events, errors and notes to the current command. */
+import type { Logged } from '../driver/entries.ts';
+import type { Network } from '../driver/network.ts';
+import type { Terminal } from '../driver/terminal.ts';
+import type { ChapterEvent, Sender } from './chapter-log.ts';
+
+export interface EventEntry extends Logged {
+  event?: ChapterEvent;
+}
+
+/** A kubelet's client has the name of its node. */
+export const senderOf = (client: string): Sender =>
+  client === 'kubectl' || client === 'scheduler' ? { part: client } : { part: 'kubelet', node: client };
+
+export class Journal {
+  readonly network: Network;
+  lastEvent: ChapterEvent | undefined;
+  #terminal: Terminal;
+  #outcomes = new Map<string, string>();
+
+  constructor(terminal: Terminal) {
+    this.#terminal = terminal;
+    this.network = terminal.network;
+  }
+
+  /** @param sender the title of a column in the log */
+  record(sender: string, text: string, event: ChapterEvent): void {
+    const entry: EventEntry = { kind: 'log', sender, text, event };
+    this.lastEvent = event;
+    this.network.add(entry);
+  }
+
+  /**
+   * Whether an attempt ended differently the last time. Parts
+   * retry whenever they wake, which would flood the log.
+   */
+  isNews(attempt: string, outcome: unknown): boolean {
+    const last = this.#outcomes.get(attempt);
+    this.#outcomes.set(attempt, JSON.stringify(outcome));
+    return last !== this.#outcomes.get(attempt);
+  }
+
+  /** Reports an error in one of the reader's files. */
+  fail(file: string, error: unknown): void {
+    this.network.fail(file, error);
+  }
+
+  /** A command only keeps its first note. */
+  note(words: string): void {
+    const typed = this.#terminal.typed.at(-1);
+    if (typed) typed.note ??= { words };
+  }
+}

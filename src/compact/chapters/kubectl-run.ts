@@ -1,0 +1,98 @@
+/** Reads the arguments of `kubectl run`, and calls run.ts. */
+import { Refused } from '../client.ts';
+import type { Typed } from '../driver/terminal.ts';
+import type { Labels } from '../objects.ts';
+import { ChapterClient } from './chapter-client.ts';
+import type { CompactCluster } from './cluster.ts';
+import type { Journal } from './journal.ts';
+import { callExport } from './reader-files.ts';
+
+const FILE = 'run.ts';
+const FLAG = /^(?:(--image|--labels|--namespace)(?:=|$)|(-[ln])=?)(.*)/;
+
+/** A command has failed. The shell prints the message. */
+export class CommandError extends Error {}
+
+/** kubectl's client, which stops at any error of the server. */
+class RunClient extends ChapterClient {
+  constructor(typed: Typed, pod: string, journal: Journal) {
+    const server = journal.network.connect('kubectl');
+    super('kubectl', FILE, journal, async (request) => {
+      const { lastEvent } = journal;
+      const response = await server(request);
+      const [, warning] = response.headers.get('Warning')?.split('"') ?? [];
+      if (warning) typed.printed.push(`Warning: ${warning}`);
+      if (response.ok) return response;
+      const { reason, message } = await response.json();
+      // A bad name or path fails before admission has a say.
+      if (request.method !== 'GET' && journal.lastEvent === lastEvent)
+        journal.record('API server', `rejects ${pod}`, {
+          type: 'rejected',
+          pod,
+          by: { part: 'kubectl' },
+          at: 'server',
+          message,
+        });
+      throw new Refused(`Error from server (${reason}): ${message}`);
+    });
+  }
+
+  override send(method: string, path: string, object?: object): Promise<Response> {
+    return this.follow('send', super.send(method, path, object));
+  }
+}
+
+export async function kubectlRun(
+  words: string[],
+  typed: Typed,
+  { files, journal }: CompactCluster,
+): Promise<void> {
+  if (!files[FILE]) throw new CommandError("There's no run.ts yet, so nothing is sent.");
+  const { name, image, labels } = parseArguments(words);
+  const api = new RunClient(typed, name, journal);
+  let failure: string | undefined = "run.ts didn't finish.";
+  // Don't await the reader's code, which may never finish.
+  void api.attempt(async () => {
+    try {
+      const line = await callExport(files, FILE, 'run', api, name, image, labels);
+      if (line !== undefined)
+        typed.printed.push(typeof line === 'object' ? JSON.stringify(line) : String(line));
+      failure = undefined;
+    } catch (error) {
+      if (error instanceof Refused) failure = error.message;
+      throw error;
+    }
+  });
+  await journal.network.rest();
+  if (failure) throw new CommandError(failure);
+}
+
+function parseArguments(words: string[]): { name: string; image: string; labels: Labels } {
+  const flags: Record<string, string | undefined> = {};
+  let name: string | undefined;
+  for (let at = 0; at < words.length; at++) {
+    const word = words[at] ?? '';
+    const [, long, short, value] = FLAG.exec(word) ?? [];
+    // `--labels` and `-l` share their first letter.
+    const letter = long?.[2] ?? short?.[1];
+    if (letter) flags[letter] = value || word.endsWith('=') ? value : words[++at];
+    else if (!name && !word.startsWith('-')) name = word;
+    else
+      throw new CommandError(
+        `Our kubectl run doesn't take ${word}. It takes a name, ` +
+          '--image and --labels. Set other fields in run.ts.',
+      );
+  }
+  const { i: image, l: labels, n: namespace = 'default' } = flags;
+  if (!image) throw new CommandError('error: required flag(s) "image" not set');
+  if (!name) throw new CommandError('error: NAME is required for run');
+  if (namespace !== 'default') throw new CommandError('This cluster only has the namespace default.');
+  return { name, image, labels: labels ? parseLabels(labels) : { run: name } };
+}
+
+function parseLabels(text: string): Labels {
+  const pairs = text.split(',').map((pair) => pair.split('='));
+  if (pairs.some((pair) => pair.length !== 2 || !pair[0]))
+    throw new CommandError(`error: unexpected label spec: ${text}`);
+  return Object.fromEntries(pairs);
+}

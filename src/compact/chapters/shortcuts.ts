@@ -1,0 +1,75 @@
+/** `curl POD` and `crash POD`, which are our own shortcuts. */
+import type { ChapterEvent } from './chapter-log.ts';
+import type { CompactCluster } from './cluster.ts';
+import { programIn } from './images.ts';
+import { CommandError } from './kubectl-run.ts';
+import { imageOf } from './objects.ts';
+
+type CurlResult = Extract<ChapterEvent, { type: 'curl' }>['result'];
+
+const TARGET = /^(?:(https?):\/\/)?([^/:?]+)(?::(\d+))?([^?]*)/;
+const ADDRESS = /^\d+(\.\d+){3}$/;
+const PORTS: Record<string, string> = { nginx: '80', redis: '6379' };
+const USAGE = "Our curl takes a Pod's name or its IP address, as in curl nginx.";
+
+const listSandboxes = ({ runtimes }: CompactCluster) =>
+  [...runtimes].flatMap(([node, runtime]) =>
+    runtime.listSandboxes().map((sandbox) => ({ ...sandbox, node, runtime })),
+  );
+
+/** Connects to the stored Pod's address. Returns the answer. */
+export function curl(words: string[], cluster: CompactCluster): string {
+  const { journal, terminal } = cluster;
+  const [target = '', ...others] = words.filter((word) => !/^-[sSLf]+$/.test(word));
+  const [, scheme, host, port = scheme === 'https' ? '443' : '80', path = ''] = TARGET.exec(target) ?? [];
+  if (!host || host.startsWith('-') || others.length > 0) {
+    terminal.log('kubectl', 'sends nothing');
+    throw new CommandError(USAGE);
+  }
+  const stored = cluster.storedPod(host);
+  const address = ADDRESS.test(host) ? host : stored?.status?.podIP;
+  const sandbox = listSandboxes(cluster).find((each) => each.address === address);
+  const pod = (stored ?? sandbox?.pod)?.metadata.name ?? host;
+  const record = (result: CurlResult, chip: string): void =>
+    journal.record('kubectl', chip, { type: 'curl', pod, ...(sandbox && { node: sandbox.node }), result });
+  function fail(result: CurlResult, chip: string, message: string): never {
+    record(result, chip);
+    throw new CommandError(message);
+  }
+
+  if (!address && !stored) {
+    if (/\.|^localhost$|^node-/.test(host)) journal.note(USAGE);
+    fail('no-pod', 'no such Pod', `There's no Pod called ${host}.`);
+  }
+  if (!address) fail('no-address', 'no address', `${host} has no address.`);
+  if (!sandbox) fail('unreachable', 'no answer', `${address}: no route to host`);
+  const { node, container } = sandbox;
+  const program = container?.state === 'running' && programIn(imageOf(container.pod));
+  if (!program || PORTS[program] !== port) {
+    if (program) journal.note(`${program} is running, but it doesn't listen on port ${port}.`);
+    fail('refused', `${node} refuses`, `${address}: connection refused`);
+  }
+  if (program === 'nginx' && /^(\/|\/index\.html)?$/.test(path)) {
+    record('welcome', `${node} answers`);
+    return 'Welcome to nginx!';
+  }
+  terminal.log('kubectl', `reaches ${node}`);
+  if (program === 'nginx') return '404 Not Found';
+  journal.note(`${program} listens on this port, but it doesn't speak HTTP.`);
+  throw new CommandError(`${address}: empty reply from server`);
+}
+
+/** Ends a Pod's process, without telling the kubelet. */
+export function crash([name, ...others]: string[], cluster: CompactCluster): void {
+  if (!name || others.length > 0 || cluster.runtimes.has(name))
+    throw new CommandError("crash takes one Pod's name, as in crash nginx.");
+  const stored = cluster.storedPod(name);
+  // A deleted Pod's container may still be running.
+  const sandbox = listSandboxes(cluster).find(
+    ({ pod: { metadata }, container }) =>
+      container?.state === 'running' &&
+      (stored ? metadata.uid === stored.metadata.uid : metadata.name === name),
+  );
+  if (!sandbox) throw new CommandError(stored ? `${name} isn't running.` : `There's no Pod called ${name}.`);
+  sandbox.runtime.stopContainer(sandbox.pod);
+}
