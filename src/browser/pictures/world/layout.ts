@@ -153,7 +153,7 @@ function buildWriter(id: string, tone: Tone, corners: readonly Point[]): Writer 
 }
 
 /** Builds a station's paths. Its pipe leaves the API server at `u = outlet`, and runs along `v = lane`. */
-function buildStation(id: string, tone: Tone, at: Point, outlet: number, lane: number): Station {
+export function buildStation(id: string, tone: Tone, at: Point, outlet: number, lane: number): Station {
   const [u, v] = at;
   const isBehind = v < 0;
   const [door, street, entrance] = isBehind ? [v + 76, -178, -27] : [NODES_V, 142, 27];

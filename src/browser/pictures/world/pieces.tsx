@@ -1,21 +1,15 @@
 /** Turns a `WorldState` into a list of SVG pieces, ordered from back to front. */
-import type { ComponentChildren, VNode } from 'preact';
-import { clamp } from '../clock/motion.ts';
-import { Cordon } from '../shapes/cordon.tsx';
-import { Document, Envelope, Slip } from '../shapes/document.tsx';
-import { Layers } from '../shapes/layer.tsx';
-import { Badge } from '../shapes/process.tsx';
-import { facing, shifted } from '../shapes/projection.ts';
+import type { VNode } from 'preact';
 import { Watcher } from '../shapes/watcher.tsx';
-import { ETCD, GATES, type Station, TOWER, type WorldLayout } from './layout.ts';
+import { GATES, type Station, scoreAt, type WorldLayout } from './layout.ts';
 import { GateSigns, Hall, LitTrack, TowerAndGates, Webhook } from './scenery/api-server.tsx';
 import { Base, CONTROLLERS_BASE, SCHEDULER_BASE, Stack } from './scenery/deciders.tsx';
 import { DiskTicks, Etcd } from './scenery/etcd.tsx';
 import { DottedTrail, LitRoad, Pipe, Roads } from './scenery/lanes.tsx';
+import { boostAt, isBehindServer, Moving } from './scenery/mover.tsx';
 import { NodePlot } from './scenery/node.tsx';
 import { Laptop, LaptopIsland, Registry, SCREEN_FONT_SIZE, Screen } from './scenery/outside.tsx';
-import { Runc } from './scenery/sandbox.tsx';
-import type { Cargo, Mover, WorldState } from './state.ts';
+import type { Mover, WorldState } from './state.ts';
 import { isInTower } from './traffic.ts';
 
 export const sheets = ['roads', 'deciders', 'server', 'nodes', 'traffic'] as const;
@@ -35,9 +29,6 @@ export interface Piece {
 
 /** The smallest text that's shown, in px. */
 const MIN_READABLE_PX = 13;
-
-/** Returns the factor by which moving objects are enlarged when zoomed out, so that they stay visible. */
-export const boostAt = (zoom: number): number => clamp(1.12 / zoom, 1, 1.4);
 
 export function buildPieces(layout: WorldLayout, state: WorldState, zoom: number): Piece[] {
   const pieces: Piece[] = [];
@@ -97,7 +88,7 @@ export function buildPieces(layout: WorldLayout, state: WorldState, zoom: number
   add('scheduler base', 'scheduler', <Base {...SCHEDULER_BASE} />);
   addWatcher(layout.scheduler);
   for (const [index, stack] of state.scores.entries())
-    add(`stack ${index}`, 'scheduler', <Stack index={index} stack={stack} />);
+    add(`stack ${index}`, 'scheduler', <Stack at={scoreAt(index)} stack={stack} />);
   add('etcd', 'etcd', <Etcd isOff={state.disks.map((_, member) => state.stopped.has(`disk ${member}`))} />);
   add('ticks', 'etcd', <DiskTicks disks={state.disks} />);
   addMovers(movers.filter(isBehindServer));
@@ -146,35 +137,4 @@ export function buildPieces(layout: WorldLayout, state: WorldState, zoom: number
     );
   addMovers(movers.filter((mover) => !isBehindServer(mover)));
   return pieces;
-}
-
-const isBehindServer = ({ at: [u, v] }: Mover): boolean =>
-  (u > TOWER - 60 && u < ETCD - 70 && v < 20 && v > -130) || (v < -130 && v > -200 && u > 0);
-
-function Moving({ mover: { at, cargo, size }, boost }: { mover: Mover; boost: number }): ComponentChildren {
-  const isInHall = Math.abs(at[1]) < 30 && at[0] > 10 && at[0] < ETCD - 60;
-  const isTrueSize = isInHall || cargo.shape === 'layer' || cargo.shape === 'watcher';
-  return <g transform={facing(shifted(at, 0, 0, 3), isTrueSize ? size : size * boost)}>{shapeOf(cargo)}</g>;
-}
-
-function shapeOf(cargo: Cargo): VNode {
-  switch (cargo.shape) {
-    case 'document':
-    case 'copy':
-      return <Document bars={cargo.bars} isCopy={cargo.shape === 'copy'} />;
-    case 'slip':
-      return <Slip tone={cargo.tone} />;
-    case 'envelope':
-      return <Envelope tone={cargo.tone} />;
-    case 'layer':
-      return <Layers at={[0, 0, -3]} tone={cargo.tone} />;
-    case 'watcher':
-      return <Watcher at={[-30, -28, -3]} tone={cargo.tone} awake={1} />;
-    case 'runc':
-      return <Runc />;
-    case 'barrier':
-      return <Cordon at={[-24, -10, -3]} width={48} depth={20} />;
-    case 'badge':
-      return <Badge tone={cargo.tone} mark={cargo.mark} />;
-  }
 }

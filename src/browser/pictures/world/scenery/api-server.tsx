@@ -38,7 +38,7 @@ export const gateSigns = [
 ] as const;
 
 /** Draws the hall's floor, its back wall, and the entrance ramp with a lane for each kind of client. */
-export const Hall = memo<object>(() => {
+export const Hall = memo<{ clients?: readonly Tone[] }>(({ clients }) => {
   const ramp = (from: number, to: number): string =>
     `${pathThrough([
       [10, from, 0],
@@ -70,9 +70,11 @@ export const Hall = memo<object>(() => {
         ])}
         fill="var(--base-front)"
       />
-      {lanes.map(([tone, v]) => (
-        <path key={tone} data-tone={tone} d={ramp(v - 9.5, v + 9.5)} fill="var(--mid)" />
-      ))}
+      {lanes
+        .filter(([tone]) => clients?.includes(tone) ?? true)
+        .map(([tone, v]) => (
+          <path key={tone} data-tone={tone} d={ramp(v - 9.5, v + 9.5)} fill="var(--mid)" />
+        ))}
       <path
         transform={onGround([0, 0, DECK])}
         d="M37-37C60-37 56-11 84-11H440V11H84C56 11 60 37 37 37Z"
@@ -111,8 +113,13 @@ export const LitTrack = memo<{ to: number }>(({ to }) => {
   );
 });
 
+interface GatesProps {
+  /** The positions of the gates to draw. By default, all of `GATES`. */
+  readonly gates?: readonly number[];
+}
+
 /** The tower, and the hall's gates and front wall. The roof and most of that wall are cut away. */
-export const TowerAndGates = memo<object>(() => (
+export const TowerAndGates = memo<GatesProps>(({ gates = GATES }) => (
   <g data-tone="server">
     <g transform={facing([TOWER, 0, 0])}>
       <ServerTower sill={DECK} />
@@ -122,7 +129,7 @@ export const TowerAndGates = memo<object>(() => (
       size={[HALL_END - HALL_START - 20, 9, 15]}
       radius={2}
     />
-    {GATES.toReversed().map((u) => (
+    {gates.toReversed().map((u) => (
       <g key={u} transform={facing([u, 0, DECK])}>
         <Block at={[0, 9 - HALF_WIDTH, 0]} size={[14, 7, WALL_HEIGHT]} radius={2} />
         <Block at={[0, HALF_WIDTH - 11, 0]} size={[14, 12, WALL_HEIGHT]} radius={2} />
@@ -133,30 +140,32 @@ export const TowerAndGates = memo<object>(() => (
 ));
 
 /** Draws each gate's sign, which turns green once a write has passed. A rejecting gate is red and barred. */
-export const GateSigns = memo<{ passed: number; rejecting: number | undefined }>(({ passed, rejecting }) =>
-  GATES.map((u, gate): ComponentChildren => {
-    const tone = gate === rejecting ? 'bad' : gate < passed ? 'good' : 'server';
-    const bars = repeatPath(5, (bar) =>
-      pathThrough([
-        [u, bar * 18 - 34, DECK + 2],
-        [u, bar * 18 - 34, ROOF - 2],
-      ]),
-    );
-    return (
-      <g key={u} data-tone={tone}>
-        {tone === 'bad' && <Line d={bars} color="var(--pen)" width={4} />}
-        <g transform={facing(signAt(gate), 1.1)}>
-          <circle
-            r="12"
-            fill={tone === 'server' ? 'var(--deep)' : 'var(--pen)'}
-            stroke="#fff"
-            stroke-width="1.4"
-          />
-          <path d={gateSigns[gate]} fill="#fff" fill-rule="evenodd" />
+export const GateSigns = memo<GatesProps & { passed: number; rejecting: number | undefined }>(
+  ({ gates, passed, rejecting }) =>
+    GATES.map((u, gate): ComponentChildren => {
+      if (gates && !gates.includes(u)) return null;
+      const tone = gate === rejecting ? 'bad' : gate < passed ? 'good' : 'server';
+      const bars = repeatPath(5, (bar) =>
+        pathThrough([
+          [u, bar * 18 - 34, DECK + 2],
+          [u, bar * 18 - 34, ROOF - 2],
+        ]),
+      );
+      return (
+        <g key={u} data-tone={tone}>
+          {tone === 'bad' && <Line d={bars} color="var(--pen)" width={4} />}
+          <g transform={facing(signAt(gate), 1.1)}>
+            <circle
+              r="12"
+              fill={tone === 'server' ? 'var(--deep)' : 'var(--pen)'}
+              stroke="#fff"
+              stroke-width="1.4"
+            />
+            <path d={gateSigns[gate]} fill="#fff" fill-rule="evenodd" />
+          </g>
         </g>
-      </g>
-    );
-  }),
+      );
+    }),
 );
 
 /** Draws the reader's webhook outside the hall, wired to the third gate (mutating admission). */

@@ -27,10 +27,10 @@ export function topOfStack(index: number, { bricks }: ScoreStack): Point {
   return [u + 19, v + 19, bricks.reduce((top, { height }) => top + height, z + MACHINE_HEIGHT)];
 }
 
-export const Stack = memo<{ index: number; stack: ScoreStack }>(({ index, stack }) => {
+export const Stack = memo<{ at: Point; scale?: number; stack: ScoreStack }>(({ at, scale, stack }) => {
   let top = MACHINE_HEIGHT;
   return (
-    <g data-tone="quiet" transform={facing(scoreAt(index))}>
+    <g data-tone="quiet" transform={facing(at, scale)}>
       <SmallNode />
       {stack.bricks.map(({ height, tone, landed }, brick) => {
         const z = top;

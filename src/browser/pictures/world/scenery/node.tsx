@@ -34,9 +34,10 @@ interface PlotProps {
   /** The state of each node in `plot.nodes`, in the same order. */
   readonly states: readonly (NodeState | undefined)[];
   readonly awake: number;
+  readonly hasKubelet?: boolean;
 }
 
-export const NodePlot = memo<PlotProps>(({ plot, states, awake }) => {
+export const NodePlot = memo<PlotProps>(({ plot, states, awake, hasKubelet = true }) => {
   const { width, depth, nodes } = plot;
   const state = states[0] ?? CLOSED;
   const isGroup = nodes.length > 1;
@@ -51,7 +52,7 @@ export const NodePlot = memo<PlotProps>(({ plot, states, awake }) => {
       <Shadow at={[0, 0, -FLOOR]} of={[width, depth, 10]} length={mix(24, 10, open)} />
       <Block material="base" at={[0, 0, -FLOOR]} size={[width, depth, FLOOR]} radius={8} />
       {open > 0 && !isGroup && <Inside state={state} wall={mix(CASE_HEIGHT, 30, open)} />}
-      {open > 0 && <Watcher at={KUBELET} tone="kubelet" awake={awake} isStopped={isStopped} />}
+      {open > 0 && hasKubelet && <Watcher at={KUBELET} tone="kubelet" awake={awake} isStopped={isStopped} />}
       {open > 0 && !isGroup && <Workload plot={plot} node={nodes[0] ?? ''} state={state} />}
       {isGroup &&
         farthestFirst(nodes, (node) => floorOf(plot, node)).map((node) => (
@@ -61,7 +62,9 @@ export const NodePlot = memo<PlotProps>(({ plot, states, awake }) => {
         <g transform={facing([0, 0, open * 70])}>
           <Case width={width} depth={depth} isOn={!isStopped} />
         </g>
-        <Watcher at={KUBELET} tone="kubelet" awake={awake} above={CASE_HEIGHT} isStopped={isStopped} />
+        {hasKubelet && (
+          <Watcher at={KUBELET} tone="kubelet" awake={awake} above={CASE_HEIGHT} isStopped={isStopped} />
+        )}
       </Fade>
       {state.isCordoned && !isGroup && <Cordon at={[-4, -4, -FLOOR]} width={width + 8} depth={depth + 8} />}
     </g>

@@ -7,7 +7,7 @@ import { type Camera, fitCamera, mixCameras, onScreen, type ScreenBox } from '..
 import { type Label, type PlacedLabel, placeLabels } from '../labels.ts';
 import { Legend, legendSizeOf } from '../legend.tsx';
 import { isFaded, Labels, renderSheets, transformOf } from '../picture.tsx';
-import { boostAt } from '../pieces.tsx';
+import { boostAt } from '../scenery/mover.tsx';
 import { buildCardContent, DocumentCard } from './card.tsx';
 import { buildFrame, type StoryFrame, type StoryScript } from './frame.ts';
 import { type Canvas, canvasFor, type Glide, placementOf } from './glide.ts';

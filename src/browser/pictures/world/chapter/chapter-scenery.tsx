@@ -1,0 +1,110 @@
+/** Draws the parts of the world that a chapter's cluster has so far, from back to front. */
+import type { ComponentChildren } from 'preact';
+import { Line } from '../../shapes/block.tsx';
+import { lidOf } from '../../shapes/outline.ts';
+import { facing, rounded } from '../../shapes/projection.ts';
+import { Watcher } from '../../shapes/watcher.tsx';
+import { GATES, type Station } from '../layout.ts';
+import { GateSigns, Hall, LitTrack, TowerAndGates } from '../scenery/api-server.tsx';
+import { Base, Stack } from '../scenery/deciders.tsx';
+import { DiskTicks, Etcd } from '../scenery/etcd.tsx';
+import { Land } from '../scenery/ground.tsx';
+import { LitRoad, Pipe, Roads } from '../scenery/lanes.tsx';
+import { boostAt, isBehindServer, Moving } from '../scenery/mover.tsx';
+import { NodePlot } from '../scenery/node.tsx';
+import { Laptop, LaptopIsland, Screen } from '../scenery/outside.tsx';
+import type { WorldState } from '../state.ts';
+import { isInTower } from '../traffic.ts';
+import { pathAlong } from '../way.ts';
+import {
+  ADMISSION_GATES,
+  type ChapterStage,
+  type ChapterView,
+  PLATFORM,
+  STACK_SCALE,
+  stackAt,
+} from './stage.ts';
+
+interface ChapterSceneryProps {
+  readonly stage: ChapterStage;
+  readonly state: WorldState;
+  readonly view: ChapterView;
+}
+
+export function ChapterScenery({ stage, state, view }: ChapterSceneryProps): ComponentChildren {
+  const { x, y, zoom } = view.camera;
+  const { files, writers, scheduler, hasKubelets } = stage;
+  const gates = files.includes('admission.ts')
+    ? Object.values(ADMISSION_GATES).map((gate) => GATES[gate])
+    : [];
+  const plots = [...stage.plots].toReversed();
+  const drawPipe = ({ id, pipe, tone }: Station): ComponentChildren => (
+    <Pipe key={id} way={pipe} tone={tone} lit={state.pipes[id] ?? 0} />
+  );
+  const drawMovers = (isBehind: boolean): ComponentChildren =>
+    state.movers
+      .filter((mover) => !isInTower(mover.at) && isBehindServer(mover) === isBehind)
+      .map((mover) => <Moving key={mover.key} mover={mover} boost={boostAt(zoom)} />);
+  return (
+    <g transform={`translate(${rounded(x)} ${rounded(y)}) scale(${rounded(zoom, 4)})`}>
+      <Land end={stage.end} />
+      <LaptopIsland />
+      <Roads of={writers} />
+      {writers.map(({ id, road, tone }) =>
+        state.roads[id] ? <LitRoad key={id} way={road} tone={tone} share={state.roads[id]} /> : null,
+      )}
+      {!scheduler && view.chapter === 3 && (
+        <Line
+          d={lidOf([PLATFORM.width, PLATFORM.depth, 20], 0)}
+          transform={facing(PLATFORM.at)}
+          color="var(--rule-strong)"
+          width={2}
+          dashes="8 10"
+        />
+      )}
+      {scheduler && (
+        <>
+          <Base {...PLATFORM} />
+          <Watcher
+            at={scheduler.at}
+            tone={state.readers.has(scheduler.id) ? 'reader' : scheduler.tone}
+            awake={state.awake[scheduler.id] ?? 0}
+          />
+          {drawPipe(scheduler)}
+          {state.scores.map((stack, index) => (
+            <Stack key={index} at={stackAt(index)} scale={STACK_SCALE} stack={stack} />
+          ))}
+        </>
+      )}
+      <Etcd isOff={[false]} />
+      <DiskTicks disks={state.disks} />
+      {drawMovers(true)}
+      <Hall clients={writers.map(({ tone }) => tone)} />
+      <LitTrack to={Math.round(state.checkedTo)} />
+      <TowerAndGates gates={gates} />
+      <GateSigns
+        gates={gates}
+        passed={GATES.filter((u) => u < state.checkedTo).length}
+        rejecting={state.rejectingGate}
+      />
+      {hasKubelets && plots.map(([, { kubelet }]) => drawPipe(kubelet))}
+      {plots.map(([name, plot]) => (
+        <NodePlot
+          key={name}
+          plot={plot}
+          states={[state.nodes[name]]}
+          awake={state.awake[plot.kubelet.id] ?? 0}
+          hasKubelet={hasKubelets}
+        />
+      ))}
+      <Laptop />
+      <Screen lines={state.screen} isReadable={false} />
+      {state.trails.map(({ way, share, tone }, index) => (
+        <g key={index} data-tone={tone}>
+          <Line d={pathAlong(way, share)} color="var(--solid)" width={8} dashes=".1 16" />
+        </g>
+      ))}
+      {drawMovers(false)}
+    </g>
+  );
+}

@@ -1,0 +1,75 @@
+/** Draws a chapter's run. A page that shows it must import chapter-world.css. */
+import type { ComponentChildren } from 'preact';
+import { useMemo } from 'preact/hooks';
+import type { ChapterLog } from '../../../../compact/chapters/chapter-log.ts';
+import type { ChapterFile } from '../../../../explain/chapters/chapters.ts';
+import { CalloutBox, CalloutLeader } from './callout-shapes.tsx';
+import { layOutCallouts } from './callouts.ts';
+import { ChapterScenery } from './chapter-scenery.tsx';
+import { describePicture } from './describe.ts';
+import { buildChapterFrame } from './frame.ts';
+import { buildStage, buildView } from './stage.ts';
+
+export interface ChapterWorldProps {
+  readonly log: ChapterLog;
+  /** The chapter whose part the camera frames, from 1 to 5. */
+  readonly chapter: number;
+  /** The number of rows that have played. At 3.4, the fourth row is 40% played. */
+  readonly time: number;
+  readonly edited: readonly ChapterFile[];
+  /** The size to lay the picture out for, in px. It scales to fill a parent of another size. */
+  readonly width: number;
+  readonly height: number;
+  /** Makes the files' names buttons. */
+  readonly onOpenFile?: ((file: ChapterFile) => void) | undefined;
+}
+
+export function ChapterWorld({
+  log,
+  chapter,
+  time,
+  edited,
+  width,
+  height,
+  onOpenFile,
+}: ChapterWorldProps): ComponentChildren {
+  const stage = useMemo(() => buildStage(log), [log]);
+  const view = buildView(chapter, width, height);
+  const frame = buildChapterFrame(stage, time, edited);
+  const callouts = layOutCallouts(stage, frame, view, edited);
+  const viewBox = `0 0 ${width} ${height}`;
+  return (
+    <div class="chapter-world">
+      <svg viewBox={viewBox} font-size={view.fontSize} aria-hidden="true">
+        <ChapterScenery stage={stage} state={frame.state} view={view} />
+        {callouts.map((callout, index) => (
+          <CalloutLeader key={index} {...callout} />
+        ))}
+        {callouts.map((callout, index) => (
+          <CalloutBox key={index} {...callout} fontSize={view.fontSize} />
+        ))}
+      </svg>
+      <ul class="visually-hidden" aria-label="What the picture shows">
+        {describePicture(stage, frame).map((sentence, index) => (
+          <li key={index}>{sentence}</li>
+        ))}
+      </ul>
+      {onOpenFile && (
+        <div class="chapter-world-files" style={{ '--px': `min(100cqw / ${width}, 100cqh / ${height})` }}>
+          {callouts.map(
+            ({ file, box: { left, top, right, bottom } }) =>
+              file && (
+                <button
+                  key={file}
+                  type="button"
+                  aria-label={`Open ${file}${edited.includes(file) ? ' (edited)' : ''}`}
+                  style={`--x:${(left + right - width) / 2};--y:${(top + bottom - height) / 2};--width:${right - left};--height:${bottom - top}`}
+                  onClick={() => onOpenFile(file)}
+                />
+              ),
+          )}
+        </div>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,122 @@
+/** Reads the facts that a chapter's picture shows at one moment. The labels and the text alternative share them. */
+import type { ChapterLog, NodeScore, Sandbox } from '../../../../compact/chapters/chapter-log.ts';
+import { hasFinished, type KubeObject } from '../../../../compact/objects.ts';
+import {
+  type ClusterState,
+  clusterAt,
+  type EventOf,
+  rowsOf,
+} from '../../../../explain/chapters/cluster-at.ts';
+
+export interface SandboxFacts extends Sandbox {
+  /** Whether the database no longer has the Pod that this sandbox was made for. */
+  readonly isOrphan: boolean;
+}
+
+export interface NodeFacts {
+  readonly name: string;
+  /** For example, `['room 2', 'ssd']`. */
+  readonly traits: readonly string[];
+  readonly isCordoned: boolean;
+  readonly images: readonly string[];
+  readonly sandboxes: readonly SandboxFacts[];
+}
+
+export interface ScoreFacts extends NodeScore {
+  /** The node's traits when it was scored, before the Pod took up room. */
+  readonly traits: readonly string[];
+  /** Whether the Pod was then bound to this node. */
+  readonly isChosen: boolean;
+}
+
+export interface ChapterFacts {
+  readonly pods: readonly KubeObject[];
+  readonly nodes: readonly NodeFacts[];
+  /** Each Pod's latest rejection, unless the same client has since stored that Pod. */
+  readonly rejected: readonly EventOf<'rejected'>[];
+  readonly hasDroppedStatus: boolean;
+  /** The scheduler's latest decision. */
+  readonly scoring: { readonly pod: string; readonly scores: readonly ScoreFacts[] } | undefined;
+}
+
+const MAX_STACKS = 3;
+
+export function readFacts(log: ChapterLog, moment: number): ChapterFacts {
+  const cluster = clusterAt(log, moment);
+  const rejected = new Map<string, EventOf<'rejected'>>();
+  for (const event of cluster.events) {
+    if (event.type === 'rejected') rejected.set(event.pod, event);
+    if (event.type === 'stored' && rejected.get(event.object.metadata.name)?.by.part === event.by.part)
+      rejected.delete(event.object.metadata.name);
+  }
+  return {
+    pods: [...cluster.pods.values()],
+    nodes: log.initialNodes.map(({ metadata }) => readNode(cluster, metadata.name)),
+    rejected: [...rejected.values()],
+    hasDroppedStatus: cluster.events.some(({ type }) => type === 'status-dropped'),
+    scoring: readScoring(log, moment),
+  };
+}
+
+function readNode(cluster: ClusterState, name: string): NodeFacts {
+  // Compare addresses, because a deleted Pod's sandbox has the same name as its replacement's.
+  let orphans: Sandbox[] = [];
+  let sandboxes: Sandbox[] = [];
+  const isIn = (list: Sandbox[], { address }: Sandbox): boolean =>
+    list.some((each) => each.address === address);
+  for (const event of cluster.events) {
+    if (event.type === 'deleted' && event.object.kind === 'Pod')
+      orphans.push(...sandboxes.filter(({ pod }) => pod === event.object.metadata.name));
+    if (event.type !== 'runtime' || event.node !== name) continue;
+    sandboxes = event.contents.sandboxes;
+    orphans = orphans.filter((orphan) => isIn(sandboxes, orphan));
+  }
+  return {
+    name,
+    traits: readTraits(cluster, name),
+    isCordoned: cluster.nodes.get(name)?.spec?.unschedulable ?? false,
+    images: cluster.runtimes.get(name)?.images ?? [],
+    sandboxes: sandboxes.map((each) => ({
+      ...each,
+      isOrphan: isIn(orphans, each) || !cluster.pods.has(each.pod),
+    })),
+  };
+}
+
+function readTraits({ nodes, pods }: ClusterState, name: string): string[] {
+  const node = nodes.get(name);
+  if (!node) return ['deleted'];
+  const bound = [...pods.values()].filter((pod) => pod.spec?.nodeName === name && !hasFinished(pod));
+  const disk = node.metadata.labels?.disk;
+  return [`room ${Number(node.status?.allocatable?.pods ?? 0) - bound.length}`, ...(disk ? [`${disk}`] : [])];
+}
+
+function readScoring(log: ChapterLog, moment: number): ChapterFacts['scoring'] {
+  const events = rowsOf(log)
+    .slice(0, moment)
+    .map(({ event }) => event);
+  const index = events.findLastIndex((event) => event?.type === 'scored');
+  const scored = events[index];
+  if (scored?.type !== 'scored') return undefined;
+  const cluster = clusterAt(log, index);
+  const binding = events
+    .slice(index)
+    .find(
+      (event): event is EventOf<'stored'> =>
+        event?.type === 'stored' &&
+        event.by.part === 'scheduler' &&
+        event.object.metadata.name === scored.pod,
+    );
+  const rank = ({ points }: NodeScore): number => points ?? -Number.MAX_VALUE;
+  const best = scored.scores.toSorted((a, b) => rank(b) - rank(a)).slice(0, MAX_STACKS);
+  return {
+    pod: scored.pod,
+    scores: scored.scores
+      .filter((score) => best.includes(score))
+      .map((score) => ({
+        ...score,
+        traits: readTraits(cluster, score.node),
+        isChosen: score.node === binding?.object.spec?.nodeName,
+      })),
+  };
+}

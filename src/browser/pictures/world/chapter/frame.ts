@@ -1,0 +1,174 @@
+/** Computes one frame of a chapter's picture. At time 3.4, three rows have happened, and the next is 40% played. */
+import type { ChapterEvent, ChapterRow } from '../../../../compact/chapters/chapter-log.ts';
+import type { ChapterFile } from '../../../../explain/chapters/chapters.ts';
+import { clusterAt, type EventOf, rowsOf } from '../../../../explain/chapters/cluster-at.ts';
+import { between, clamp, eased } from '../../clock/motion.ts';
+import { type Point, shifted, sideways } from '../../shapes/projection.ts';
+import type { Tone } from '../../shapes/tone.ts';
+import { DISK, LAPTOP, type Station } from '../layout.ts';
+import { wrapForScreen } from '../scenery/outside.tsx';
+import { emptyState, type ScoreStack, type WorldState } from '../state.ts';
+import { sendCopy } from '../traffic.ts';
+import { arcBetween } from '../way.ts';
+import { type ChapterFacts, readFacts, type ScoreFacts } from './facts.ts';
+import { buildNodeState, sandboxAt } from './runtimes.ts';
+import { type ChapterStage, rejectedAt } from './stage.ts';
+import { barsOf, drawWrite, REJECTED_BARS } from './writes.ts';
+
+export interface ChapterFrame {
+  readonly state: WorldState;
+  /** The facts to label. They change when the playing row takes effect. */
+  readonly facts: ChapterFacts;
+  /** The command's latest row that has taken effect. */
+  readonly lastRow: ChapterRow | undefined;
+}
+
+export const KEYBOARD: Point = shifted(LAPTOP, 80, 60, 8);
+const MAX_DOCUMENTS = 5;
+const MAX_REJECTED = 3;
+const POINTS_PER_BRICK = 10;
+const MAX_BRICKS = 7;
+const BRICK_HEIGHT = 15;
+
+export function buildChapterFrame(
+  stage: ChapterStage,
+  time: number,
+  edited: readonly ChapterFile[],
+): ChapterFrame {
+  const { log } = stage;
+  const rows = rowsOf(log);
+  const moment = clamp(Math.ceil(time), 0, rows.length);
+  const share = clamp(time - moment + 1);
+  const row = rows[moment - 1];
+  const event = row?.event;
+  const [before, after] = [readFacts(log, Math.max(0, moment - 1)), readFacts(log, moment)];
+  const kubelet = notifiedKubelet(stage, event);
+  // A row takes effect before its end, which leaves time for the watch event, or for reading the result.
+  const effectAt = kubelet ? 0.6 : event?.type === 'runtime' ? 0.3 : event?.type === 'scored' ? 0.5 : 0.85;
+  const hasEffect = share >= effectAt;
+  const facts = hasEffect ? after : before;
+  const command = log.commands.find((each) => row && each.rows.includes(row));
+  const lastRow = command?.rows
+    .slice(0, command.rows.indexOf(row as ChapterRow) + Number(hasEffect))
+    .findLast((each) => each.event);
+
+  const state = emptyState();
+  state.screen = wrapForScreen(command?.line ?? '');
+  if (edited.includes('scheduler.ts')) state.readers.add('scheduler');
+  state.scores = buildStacks(
+    facts.scoring?.scores ?? [],
+    state.readers.has('scheduler') ? 'reader' : 'scheduler',
+    event?.type === 'scored' && hasEffect ? between(share, effectAt, 0.95) : 1,
+  );
+  for (const [index, node] of (event?.type === 'runtime' ? after : facts).nodes.entries())
+    state.nodes[node.name] = buildNodeState(before.nodes[index] ?? node, node, share);
+  drawDocuments(state, facts, event);
+
+  if (event?.type === 'curl') drawCurl(state, stage, event, between(share, 0, effectAt));
+  else if (event?.type === 'runtime') drawRuntimeCall(state, stage, event, share);
+  else if (event) {
+    const name = 'pod' in event ? event.pod : event.object.metadata.name;
+    const stored = before.pods.find(({ metadata }) => metadata.name === name);
+    const pod = 'object' in event ? event.object : stored;
+    const travel = between(share, 0, effectAt);
+    if (event.type !== 'scored') {
+      const isNew = !stored && (pod?.kind ?? 'Pod') === 'Pod';
+      drawWrite(state, stage, { event, earlier: clusterAt(log, moment - 1).events, isNew, share: travel });
+    }
+    const watcher = event.type === 'scored' ? stage.scheduler : kubelet;
+    if (watcher && pod)
+      sendCopy(state, watcher, {
+        key: 'copy',
+        cargo: { shape: 'copy', bars: event.type === 'deleted' ? REJECTED_BARS : barsOf(pod) },
+        share: kubelet ? between(share, effectAt, 1) : travel,
+        isLit: true,
+        pile: 0,
+      });
+  }
+  return { state, facts, lastRow };
+}
+
+/** Returns the kubelet that learns of another client's write through its watch. */
+function notifiedKubelet(
+  { hasKubelets, plots }: ChapterStage,
+  event: ChapterEvent | undefined,
+): Station | undefined {
+  if (!hasKubelets || !event || !('object' in event) || event.by.part === 'kubelet') return undefined;
+  return plots.get(event.object.spec?.nodeName ?? '')?.kubelet;
+}
+
+/** Builds stacks that shrink to fit. If there are negative scores, the lowest one is at ground level. */
+function buildStacks(scores: readonly ScoreFacts[], tone: Tone, grown: number): ScoreStack[] {
+  const values = scores.map(({ points = 0 }) => clamp(points, -1e300, 1e300));
+  const ground = Math.min(0, ...values);
+  const perBrick = Math.max(POINTS_PER_BRICK, (Math.max(...values) - ground) / MAX_BRICKS);
+  return scores.map(({ points }, index) => {
+    const count = points === undefined ? 0 : Math.min(MAX_BRICKS, ((values[index] ?? 0) - ground) / perBrick);
+    return {
+      isRefused: points === undefined,
+      isCordoned: false,
+      bricks: Array.from({ length: Math.ceil(count) }, (_, brick) => ({
+        height: BRICK_HEIGHT * Math.min(1, count - brick),
+        tone,
+        landed: between(grown * (MAX_BRICKS + 1), brick, brick + 2),
+      })),
+    };
+  });
+}
+
+/** Draws the stored Pods on the database, and the rejected Pods beside the API server. */
+function drawDocuments(state: WorldState, facts: ChapterFacts, playing: ChapterEvent | undefined): void {
+  const pods = facts.pods.slice(-MAX_DOCUMENTS);
+  for (const [index, pod] of pods.entries()) {
+    const at = sideways(DISK, (index - (pods.length - 1) / 2) * Math.min(44, 110 / pods.length));
+    state.movers.push({
+      key: `stored ${index}`,
+      at,
+      cargo: { shape: 'document', bars: barsOf(pod) },
+      size: 0.85,
+    });
+  }
+  // The Pod that's being rejected is still at its gate.
+  const count = facts.rejected.filter((event) => event !== playing).length;
+  for (let index = 0; index < Math.min(MAX_REJECTED, count); index++)
+    state.movers.push({
+      key: `rejected ${index}`,
+      at: rejectedAt(index),
+      cargo: { shape: 'document', bars: REJECTED_BARS },
+      size: 0.8,
+    });
+}
+
+function drawRuntimeCall(
+  state: WorldState,
+  { plots }: ChapterStage,
+  event: EventOf<'runtime'>,
+  share: number,
+): void {
+  const [plot, node] = [plots.get(event.node), state.nodes[event.node]];
+  // A container exits by itself, and the kubelet isn't told.
+  if (!plot || !node || event.action === 'exit') return;
+  state.awake[plot.kubelet.id] = 1;
+  state.nodes[event.node] = { ...node, turns: share };
+}
+
+/** Draws curl's request and the answer. They go straight to the node and back, past the API server. */
+function drawCurl(
+  state: WorldState,
+  { plots }: ChapterStage,
+  { node = '', pod, result }: EventOf<'curl'>,
+  share: number,
+): void {
+  const plot = plots.get(node);
+  if (!plot) return;
+  const way = arcBetween(KEYBOARD, shifted(sandboxAt(plot, state.nodes[node], pod), -26, -8, 14), -10);
+  const [there, back] = [eased(share, 0, 0.5), eased(share, 0.55, 1)];
+  const tone = there < 1 ? 'kubectl' : result === 'welcome' ? 'good' : 'bad';
+  state.trails.push({ way, share: there, tone });
+  state.movers.push({
+    key: 'curl',
+    at: way.at(there - 0.9 * back),
+    cargo: { shape: 'envelope', tone },
+    size: 1.2,
+  });
+}

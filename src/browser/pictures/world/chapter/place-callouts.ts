@@ -1,0 +1,153 @@
+/**
+ * Measures and places callouts, which are labels that can hold a small table. Unlike the story's labels,
+ * they grow with the reader's Pods, so a callout that doesn't fit loses rows, or is left out.
+ */
+import type { ChapterFile } from '../../../../explain/chapters/chapters.ts';
+import { clamp } from '../../clock/motion.ts';
+import type { Point, ScreenPoint } from '../../shapes/projection.ts';
+import type { Tone } from '../../shapes/tone.ts';
+import { onScreen, type ScreenBox } from '../camera.ts';
+import { estimateEmWidth, overlap } from '../labels.ts';
+import type { ChapterView } from './stage.ts';
+
+export interface CalloutRow {
+  readonly cells: readonly string[];
+  readonly tone?: Tone | undefined;
+  /** Whether the latest event was about this row. It's then highlighted. */
+  readonly isCurrent?: boolean;
+}
+
+export interface Callout {
+  readonly title: string;
+  /** Quieter text after the title. */
+  readonly aside?: string;
+  /** Centered lines below the title. */
+  readonly notes?: readonly string[];
+  readonly rows?: readonly CalloutRow[];
+  readonly tone: Tone;
+  /** Whether it's filled with its tone. */
+  readonly isLoud?: boolean;
+  /** Whether it heads a group of callouts. It then has no line to `at`. */
+  readonly isHeading?: boolean;
+  readonly file?: ChapterFile;
+  readonly at: Point;
+  /** The preferred gap from `at`, in em. For example, `[0, -1]` is centered, and ends 1 em above `at`. */
+  readonly gap: ScreenPoint;
+  /** Whether to show it even if `at` is outside the picture, or there's only room far from `at`. */
+  readonly isEssential?: boolean;
+}
+
+export interface PlacedCallout extends Callout {
+  readonly box: ScreenBox;
+  /** Where `at` appears, unless it's outside the picture. */
+  readonly anchor: ScreenPoint | undefined;
+  /** The left edge of each column of `rows`, in px from the callout's left edge. */
+  readonly columns: readonly number[];
+}
+
+/** These lengths are in em. */
+export const LINE_HEIGHT = 1.2;
+export const PADDING = 0.45;
+export const COLUMN_GAP = 0.6;
+const FARTHEST_MOVE = 4;
+
+const MARGIN_PX = 4;
+
+/** Places callouts in order, each in the free spot that's nearest to the one that it prefers. */
+export function placeCallouts(
+  callouts: readonly Callout[],
+  view: ChapterView,
+  obstacles: readonly ScreenBox[],
+): PlacedCallout[] {
+  const { fontSize } = view;
+  const taken = [...obstacles];
+  return callouts.flatMap((callout) => {
+    const [x, y] = onScreen(view.camera, callout.at);
+    const isVisible = x > 0 && x < view.width && y > 0 && y < view.height;
+    if (!isVisible && !callout.isEssential) return [];
+    const startOf = (anchor: number, gap: number, length: number): number =>
+      anchor + gap * fontSize + ((Math.sign(gap) - 1) * length) / 2;
+    for (const limit of [Math.floor(view.height / fontSize / 4), 3, 2, 1]) {
+      const shown = { ...callout, rows: limitRows(callout.rows ?? [], limit) };
+      const { size, columns } = measure(shown, fontSize);
+      const wanted = [startOf(x, callout.gap[0], size[0]), startOf(y, callout.gap[1], size[1])] as const;
+      const box = findFreeBox(
+        wanted,
+        size,
+        view,
+        taken,
+        callout.isEssential ? Infinity : FARTHEST_MOVE * fontSize,
+      );
+      if (!box) continue;
+      taken.push(box);
+      return { ...shown, box, columns, anchor: isVisible ? ([x, y] as const) : undefined };
+    }
+    return [];
+  });
+}
+
+/** Shortens a table to `limit` lines. It keeps the current row, then those with a problem, then the first. */
+function limitRows(rows: readonly CalloutRow[], limit: number): readonly CalloutRow[] {
+  if (rows.length <= limit) return rows;
+  const rank = ({ isCurrent, tone }: CalloutRow): number => (isCurrent ? 2 : Number(tone === 'bad'));
+  const shown = rows.toSorted((a, b) => rank(b) - rank(a)).slice(0, limit - 1);
+  const rest = shown.length ? `and ${rows.length - shown.length} more` : `${rows.length} Pods`;
+  return [...rows.filter((row) => shown.includes(row)), { cells: [rest] }];
+}
+
+/** Estimates a text's width in em. Characters such as CJK and emoji are about twice as wide as Latin ones. */
+const widthOf = (text = ''): number => estimateEmWidth(text.replace(/[\u2500-\uffff@%]/g, 'nn')) * 1.03;
+
+function measure(
+  { title, aside, notes = [], rows = [], file }: Callout,
+  fontSize: number,
+): { size: ScreenPoint; columns: number[] } {
+  // A row with one cell spans all columns.
+  const table = rows.filter(({ cells }) => cells.length > 1);
+  const starts = [0];
+  for (let column = 0; table.some(({ cells }) => column < cells.length); column++)
+    starts.push(
+      (starts[column] ?? 0) + Math.max(...table.map(({ cells }) => widthOf(cells[column]))) + COLUMN_GAP,
+    );
+  const width = Math.max(
+    file ? title.length * 0.6 : widthOf(title) + (aside ? COLUMN_GAP + widthOf(aside) : 0),
+    ...notes.map(widthOf),
+    ...rows.map(({ cells }) => widthOf(cells[0])),
+    Math.max(...starts) - COLUMN_GAP,
+  );
+  const toPx = (em: number): number => Math.round(em * fontSize);
+  return {
+    size: [toPx(width + 2 * PADDING), toPx((1 + notes.length + rows.length) * LINE_HEIGHT + PADDING)],
+    columns: starts.map((start) => toPx(start + PADDING)),
+  };
+}
+
+function findFreeBox(
+  [x, y]: ScreenPoint,
+  [width, height]: ScreenPoint,
+  view: ChapterView,
+  taken: readonly ScreenBox[],
+  farthest: number,
+): ScreenBox | undefined {
+  // On each axis, the nearest free spot is either at the wanted position, or next to another box.
+  const within = (starts: number[], last: number): Set<number> =>
+    new Set(last < MARGIN_PX ? [] : starts.map((start) => Math.round(clamp(start, MARGIN_PX, last))));
+  const lefts = within(
+    [x, ...taken.flatMap(({ left, right }) => [left - width - 3, right + 3])],
+    view.width - width - MARGIN_PX,
+  );
+  const tops = within(
+    [y, ...taken.flatMap(({ top, bottom }) => [top - height - 3, bottom + 3])],
+    view.height - height - MARGIN_PX,
+  );
+  let best: ScreenBox | undefined;
+  let shortest = farthest;
+  for (const left of lefts)
+    for (const top of tops) {
+      const distance = Math.hypot(left - x, top - y);
+      const box = { left, top, right: left + width, bottom: top + height };
+      if (distance < shortest && !taken.some((other) => overlap(box, other)))
+        [best, shortest] = [box, distance];
+    }
+  return best;
+}

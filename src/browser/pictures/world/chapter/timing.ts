@@ -1,0 +1,23 @@
+import type { ChapterRow } from '../../../../compact/chapters/chapter-log.ts';
+
+/** Returns how long a row of a chapter's log takes to play. */
+export function rowDurationMs({ event }: ChapterRow): number {
+  switch (event?.type) {
+    case undefined:
+      return 60;
+    case 'status-dropped':
+    case 'mutated':
+      return 700;
+    case 'rejected':
+    case 'scored':
+      return 1200;
+    case 'stored':
+      return event.by.part === 'scheduler' ? 1400 : 900;
+    case 'deleted':
+      return 1600;
+    case 'runtime':
+      return 400;
+    case 'curl':
+      return event.node ? 1600 : 300;
+  }
+}
