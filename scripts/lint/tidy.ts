@@ -132,6 +132,8 @@ const entryPoints = [
   /^content\/cells\/(?:plugins|admission-plugins|authorizers)\//,
   // src/build/book/small.ts finds these by their folder.
   /^(?:src\/compact\/driver|content\/cells\/small\/chapters\/[\w-]+)\/driver\.ts$/,
+  // src/build/book/still-cluster.ts finds these by their challenge's ID.
+  /^content\/cells\/small\/challenges\/[\w-]+\/solution\.ts$/,
   // A documented command starts this.
   /^content\/cells\/small\/serve\.ts$/,
   // src/build/book/recipes.ts finds these by their names.

@@ -3,7 +3,7 @@
  * message. A near miss is a typical wrong answer, stored as NAME/near-miss-WHAT.ts or .yaml.
  *
  * The solution must also pass with another seed and other node names. If a check compares nodes, or under
- * `npm run soak`, every answer is tried that way. small.test.ts covers the small control plane's exercises.
+ * `npm run soak`, every answer is tried that way. small.test.ts covers the compact control plane's exercises.
  */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';

@@ -133,7 +133,7 @@ test('step 14 runs a plugin that prefers SSDs, has an extra export and has no we
   });
 });
 
-test("an error in another file of the small control plane names that file, and marks none of the card's lines", () => {
+test("an error in another file of the compact control plane names that file, and marks none of the card's lines", () => {
   const card = readCard('small/store.ts');
   const explained = (name: string) => {
     const error = { name: 'TypeError', message: 'Oops', file: `content/cells/small/${name}`, line: 7 };

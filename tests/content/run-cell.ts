@@ -120,7 +120,7 @@ export async function runText(text: string, rewound?: RewindRequest): Promise<Ce
   }
 }
 
-/** Runs a program as the build does. Needed if it starts servers, or is part of the small control plane. */
+/** Runs a program as the build does. Needed if it starts servers, or is part of the compact control plane. */
 export async function runAsBuilt(path: string, text?: string): Promise<CellRun> {
   try {
     const { outputs, trace, untraced } = await runAtBuild(path, { text });

@@ -1,4 +1,4 @@
-/** Tests the API server of the small control plane, which readers build in content/cells/small. */
+/** Tests the API server of the compact control plane. */
 import { expect, test } from 'vitest';
 import { apiServer } from '../../src/compact/api-server.ts';
 import { Store } from '../../src/compact/store.ts';

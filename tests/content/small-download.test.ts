@@ -1,6 +1,6 @@
 // @module-tag slow
 /**
- * Tests the downloadable small control plane, with plain Node.js, our kubectl, and a fake `docker` on the
+ * Tests the downloadable compact control plane, with plain Node.js, our kubectl, and a fake `docker` on the
  * PATH.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 /**
- * Unzips the small control plane's download into a temporary folder and starts it. Cleans up after the test.
+ * Unzips the compact control plane's download into a temporary folder and starts it. Cleans up after the test.
  */
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,5 +1,5 @@
 /**
- * Tests the driver, which runs the small control plane's components together and logs their writes and bugs.
+ * Tests the driver, which runs the compact control plane's components together and logs their writes and bugs.
  */
 import { expect, test } from 'vitest';
 import { readProgramFile } from '../../src/build/book/program-file.ts';

@@ -1,4 +1,4 @@
-/** Runs the shell commands on the last page of the small control plane's course, and checks their output. */
+/** Runs the shell commands on the last page of the compact control plane's course, and checks their output. */
 import { expect, vi } from 'vitest';
 import { readText } from '../../src/build/book/read-text.ts';
 

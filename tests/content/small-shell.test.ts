@@ -1,5 +1,5 @@
 /**
- * Tests the shell on the page "Your cluster", and its notes on how the small control plane differs from
+ * Tests the shell on the page "Your cluster", and its notes on how the compact control plane differs from
  * Kubernetes.
  */
 import { expect, test } from 'vitest';

@@ -1,6 +1,6 @@
 // @module-tag slow
 /**
- * Tests the course in which readers build a small control plane: its text, its exercises, and kubectl's
+ * Tests the course in which readers build a compact control plane: its text, its exercises, and kubectl's
  * output.
  */
 import { readdirSync } from 'node:fs';

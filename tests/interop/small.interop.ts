@@ -1,5 +1,5 @@
 /**
- * Tests the small control plane, a minimal Kubernetes that readers can download, with the real kubectl and
+ * Tests the compact control plane, a minimal Kubernetes that readers can download, with the real kubectl and
  * Docker. Also tests its scheduler with the real API server.
  */
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -12,7 +12,7 @@ import { followLastPage } from '../content/small-last-page.ts';
 import { startRealCluster } from './real-cluster.ts';
 import { kubectl, runToEnd, skipUnlessInstalled, start } from './real-programs.ts';
 
-test("the real kubectl's common commands work on the small control plane", async (context) => {
+test("the real kubectl's common commands work on the compact control plane", async (context) => {
   skipUnlessInstalled(context, 'kubectl');
   const { kubeconfig, folder } = await serveDownload();
   const run = (line: string, env = {}): Promise<string> => kubectl(kubeconfig, line, { cwd: folder, env });
@@ -68,7 +68,7 @@ test("the real kubectl's common commands work on the small control plane", async
   await expect(run('get pod nginx')).rejects.toThrow('(NotFound)');
 });
 
-test('the small control plane runs nginx in a real Docker, and removes its containers on exit', async (context) => {
+test('the compact control plane runs nginx in a real Docker, and removes its containers on exit', async (context) => {
   skipUnlessInstalled(context, 'kubectl', 'docker');
   const docker = (...args: string[]) => runToEnd('docker', args);
   if ((await docker('image', 'inspect', 'nginx')).exitCode !== 0)
@@ -87,7 +87,7 @@ test('the small control plane runs nginx in a real Docker, and removes its conta
   expect(await filteredDocker('ps -aq')).toBe('');
 });
 
-test("the small control plane's scheduler binds Pods on the real API server", async (context) => {
+test("the compact control plane's scheduler binds Pods on the real API server", async (context) => {
   const cluster = await startRealCluster(context, [{ name: 'node-1' }, { name: 'node-2' }]);
   const proxy = start('kubectl', [
     `--kubeconfig=${cluster.kubeconfig}`,

@@ -1,5 +1,5 @@
 /**
- * Checks that earlier releases' versions of the small control plane (content/cells/small), and readers'
+ * Checks that earlier releases' versions of the compact control plane (src/compact), and readers'
  * answers to its exercises, still run with the current versions of its other files.
  */
 import { readFileSync } from 'node:fs';

@@ -18,6 +18,7 @@ test.each([
   ['content/cells/handoff/gather/check.ts', 'sweeps', 'content/exercises'],
   ['content/cells/plugins/node-name.ts', 'own', 'content/plugin-cells'],
   ['content/mysteries/refused.yaml', 'sweeps', 'extras/mysteries/core/solve'],
+  ['src/compact/store.ts', 'own', 'content/small-api-server'],
   ['README.md', 'near', 'build/book/readme'],
 ] as const)('for %s, the tests in the group "%s" include %s', (path, kind, name) => {
   const matches = findRelatedTests(path, files)?.[kind] ?? [];

@@ -3,13 +3,33 @@ import type { KubeObject } from '../objects.ts';
 import { wordsOf } from '../words.ts';
 import type { Entry } from './entries.ts';
 import type {
+  Bug,
   Column,
   Command,
+  Note,
   Row,
   ShownPod,
   StoreLog,
 } from './store-log.ts';
-import type { Options, Terminal, Typed } from './terminal.ts';
+
+/** A command, and what followed from it. */
+export interface Typed {
+  line: string;
+  by: string | undefined;
+  printed: string[];
+  failed: boolean;
+  note?: Note | undefined;
+  entries: Entry[];
+}
+
+/** The parts of a `Terminal` that its log is built from. */
+interface LogSource {
+  typed: Typed[];
+  writers: Set<string>;
+  options: { own?: string | undefined; rowsShown?: number };
+  bug: Bug | undefined;
+  objects(kind: string): KubeObject[];
+}
 
 /** The page refuses a view that's much longer than this. */
 const CHARS_MAX = 400_000;
@@ -33,7 +53,7 @@ export const PARTS: readonly Column[] = [
   { title: 'custom', tone: 'scheduler', file: 'custom.ts' },
 ];
 
-export function logOf(terminal: Terminal): StoreLog {
+export function logOf(terminal: LogSource): StoreLog {
   const { typed, writers, options, bug } = terminal;
   const senders = typed
     .flatMap(({ entries }) => entries)
@@ -78,7 +98,7 @@ function fitted(commands: Command[]): Command[] {
 function commandOf(
   { line, by, printed, failed, note, entries }: Typed,
   columns: Column[],
-  { own, rowsShown = 12 }: Options,
+  { own, rowsShown = 12 }: LogSource['options'],
 ): Command {
   const rows: Row[] = [];
   const problems = new Set<string>();
@@ -162,7 +182,7 @@ export function rowOf(
 }
 
 export function nodesOf(
-  terminal: Terminal,
+  terminal: LogSource,
 ): Pick<StoreLog, 'nodes' | 'waiting'> {
   const pods = terminal.objects('Pod').map(shownPod);
   const nodes = terminal

@@ -12,8 +12,8 @@ import { Store } from '../store.ts';
 import { placeOf, report } from './bugs.ts';
 import { CheckedClient } from './checked-client.ts';
 import { captureConsole } from './console.ts';
-import type { Entry, Thrown } from './entries.ts';
-import { logOf, PARTS } from './log-of.ts';
+import type { Thrown } from './entries.ts';
+import { logOf, PARTS, type Typed } from './log-of.ts';
 import {
   Network,
   type NetworkOptions,
@@ -21,7 +21,6 @@ import {
 } from './network.ts';
 import {
   type Bug,
-  type Note,
   type StoreLog,
   textOf,
 } from './store-log.ts';
@@ -38,14 +37,7 @@ export interface Options extends NetworkOptions {
   shell?(typed: Typed, terminal: Terminal): Promise<void>;
 }
 
-export interface Typed {
-  line: string;
-  by: string | undefined;
-  printed: string[];
-  failed: boolean;
-  note?: Note | undefined;
-  entries: Entry[];
-}
+export type { Typed };
 
 /** A cluster with all its parts, and nothing in its log. */
 export async function startCluster({
