@@ -4,7 +4,7 @@ import { CHAPTER_FILES, type ChapterFile } from '../../../../explain/chapters/ch
 import { type Point, RISE, shifted } from '../../shapes/projection.ts';
 import { MACHINE_HEIGHT } from '../../shapes/small-node.tsx';
 import { onScreen, type ScreenBox } from '../camera.ts';
-import { inPlot, middleOf, placeOf } from '../floor-plan.ts';
+import { CONTAINERD, inPlot, middleOf, placeOf } from '../floor-plan.ts';
 import { truncateLabel } from '../labels.ts';
 import { DISK, ETCD, GATES, LAPTOP, NODES_V } from '../layout.ts';
 import { signAt, TOWER_TOP } from '../scenery/api-server.tsx';
@@ -30,6 +30,8 @@ import {
   stackAt,
 } from './stage.ts';
 
+import { stopOf } from './writes.ts';
+
 type Shown = ChapterStage & ChapterFrame & ChapterView;
 
 export function layOutCallouts(
@@ -51,13 +53,20 @@ export function layOutCallouts(
     ...labelRejections(shown),
     ...nodes.filter(({ isEssential }) => !isEssential),
     ...labelServer(shown),
+    ...labelNodeParts(shown),
     ...(view.chapter === 5 && !view.isSmall ? scores : []),
   ];
   return placeCallouts(callouts, view, findObstacles(shown));
 }
 
-const shorten = (text: string, { isSmall }: ChapterView, length = 12): string =>
+const shorten = (text: string, { isSmall }: ChapterView, length: number): string =>
   truncateLabel(text, isSmall ? length : length + 4);
+
+/** Shortens a Pod's name in the middle, because similar names tend to differ at the end. */
+function formatName(name: string, { isSmall }: ChapterView): string {
+  const length = isSmall ? 9 : 12;
+  return name.length > length ? `${name.slice(0, length - 4)}…${name.slice(-3)}` : name;
+}
 
 function labelFiles(
   { files, chapter, isSmall, scheduler }: Shown,
@@ -77,7 +86,7 @@ function labelFiles(
       at: shifted(scheduler?.roof ?? DISK, 30, 14, -10),
       gap: [0.8, -0.1],
     },
-    'sync.ts': { tone: 'kubelet', at: kubelet, gap: [-0.8, -0.6] },
+    'sync.ts': { tone: 'kubelet', at: kubelet, gap: [-0.8, files.includes('report.ts') ? -1.5 : -0.1] },
     'report.ts': { tone: 'kubelet', at: kubelet, gap: [-0.8, 0] },
   };
   return files.flatMap((file) => {
@@ -97,8 +106,14 @@ function columnsOf({ chapter, isSmall }: ChapterView): ((pod: KubeObject) => str
   return isSmall ? [chapter === 4 ? formatNode : formatStatus] : [formatNode, formatStatus];
 }
 
+function databaseGapOf({ chapter, isSmall }: ChapterView): Callout['gap'] {
+  if (chapter === 2) return [0.1, 1.2];
+  if (chapter === 3) return [0, isSmall ? 4.5 : 3.5];
+  return [chapter === 4 && isSmall ? -0.1 : 2, -0.1];
+}
+
 function labelDatabase(shown: Shown): Callout {
-  const { chapter, facts, lastRow, isSmall } = shown;
+  const { facts, lastRow } = shown;
   const columns = columnsOf(shown);
   const written = lastRow?.event?.type === 'stored' ? lastRow.event.object : undefined;
   return {
@@ -106,14 +121,14 @@ function labelDatabase(shown: Shown): Callout {
     notes: facts.pods.length ? [] : ['no Pods'],
     rows: facts.pods.map((pod) => ({
       cells: [
-        shorten(pod.metadata.name, shown, 9),
+        formatName(pod.metadata.name, shown),
         ...columns.map((format) => truncateLabel(format(pod), 17)),
       ],
       isCurrent: pod === written,
     })),
     tone: 'server',
     at: [ETCD, 40, 14],
-    gap: chapter === 3 ? [0, isSmall ? 4.5 : 3.5] : chapter === 2 ? [0.1, 1.2] : [2, -0.1],
+    gap: databaseGapOf(shown),
     isEssential: true,
   };
 }
@@ -135,7 +150,7 @@ function labelNodes(shown: Shown): Callout[] {
       aside: isSmall && !isBusy ? '' : truncateLabel(traits.join(', '), 16),
       rows: sandboxes.map((sandbox) => ({
         cells: [
-          shorten(sandbox.pod, shown, 9),
+          formatName(sandbox.pod, shown),
           sandbox.isOrphan ? (isSmall ? 'left behind' : 'deleted, still here') : formatContainer(sandbox),
         ],
         tone: lookOf(sandbox).tone,
@@ -143,10 +158,20 @@ function labelNodes(shown: Shown): Callout[] {
       })),
       tone: 'quiet',
       at: inPlot(plot, [130, plot.depth, -4]),
-      gap: [0.6, 0.3],
+      gap: [0.9, 0.4],
       isEssential: isBusy,
     };
   });
+}
+
+/** Names a kubelet and a runtime, in the chapter that introduces them. */
+function labelNodeParts({ chapter, isSmall, plots, facts }: Shown): Callout[] {
+  const plot = plots.get(facts.nodes.find(({ sandboxes }) => sandboxes.length)?.name ?? '');
+  if (chapter !== 4 || isSmall || !plot) return [];
+  return [
+    { title: 'kubelet', tone: 'kubelet', at: plot.kubelet.roof, gap: [-0.1, -1.2] },
+    { title: 'runtime', tone: 'runtime', at: inPlot(plot, shifted(CONTAINERD, 30, 10, 50)), gap: [0, -1.2] },
+  ];
 }
 
 const stackPointAt = (index: number, height: number): Point =>
@@ -200,7 +225,7 @@ function labelScores(shown: Shown): Callout[] {
       ];
     }),
     {
-      title: `${fits ? 'points' : 'no node'} for ${shorten(scoring.pod, shown)}`,
+      title: `${fits ? 'points' : 'no node'} for ${formatName(scoring.pod, shown)}`,
       tone: fits ? 'scheduler' : 'bad',
       ...(isEssential
         ? { at: stackPointAt(1, Math.max(0, ...state.scores.map(heightOf)) + 18), gap: [0, -2.1] }
@@ -212,11 +237,11 @@ function labelScores(shown: Shown): Callout[] {
 }
 
 function labelRejections(shown: Shown): Callout[] {
-  const { facts, chapter, isSmall, lastRow, state } = shown;
+  const { facts, chapter, isSmall, lastRow } = shown;
   if (!facts.rejected.length) return [];
-  const atGate = lastRow?.event?.type === 'rejected' && state.movers.find(({ key }) => key === 'write');
+  const at: Point = lastRow?.event?.type === 'rejected' ? [stopOf(lastRow.event), 14, 14] : rejectedAt(0);
   const rows = facts.rejected.map((event) => ({
-    cells: [shorten(event.pod, shown, 9), truncateLabel(event.message, isSmall || chapter > 2 ? 20 : 36)],
+    cells: [formatName(event.pod, shown), truncateLabel(event.message, isSmall || chapter > 2 ? 20 : 36)],
     isCurrent: event === lastRow?.event,
   }));
   return [
@@ -224,7 +249,7 @@ function labelRejections(shown: Shown): Callout[] {
       title: 'rejected',
       rows,
       tone: 'bad',
-      at: atGate ? atGate.at : rejectedAt(0),
+      at,
       gap: [1, 0.6],
       isEssential: true,
     },
@@ -261,7 +286,7 @@ function labelLastEvent(shown: Shown): Callout[] {
       isLoud: chapter === 5,
       at: shifted(KEYBOARD, 0, 34),
       // Chapter 4's laptop is outside the picture, so the answer goes below the request's trail.
-      gap: [0.3, chapter === 4 ? 3 : 1.4],
+      gap: [0, chapter === 4 ? 3 : 1.4],
       isEssential: true,
     },
   ];
@@ -274,12 +299,12 @@ function labelServer({ chapter, files, facts, isSmall }: Shown): Callout[] {
       title: 'status dropped',
       tone: 'bad',
       isLoud: true,
-      at: [GATES[1], -56, 96],
+      at: [GATES[3], -56, 96],
       gap: [-0.5, -1],
     });
   if (chapter === 2 && files.includes('admission.ts'))
     for (const [title, gate] of Object.entries(ADMISSION_GATES))
-      callouts.push({ title, tone: 'server', at: shifted(signAt(gate), -10, -8, 6), gap: [-0.8, -0.1] });
+      callouts.push({ title, tone: 'server', at: shifted(signAt(gate), -14, -12, 6), gap: [-0.8, -0.1] });
   if (chapter < 3 || !isSmall)
     callouts.push({ title: 'API server', tone: 'server', at: TOWER_TOP, gap: [0, -0.3] });
   return callouts;

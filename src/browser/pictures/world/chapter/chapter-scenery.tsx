@@ -13,9 +13,9 @@ import { LitRoad, Pipe, Roads } from '../scenery/lanes.tsx';
 import { boostAt, isBehindServer, Moving } from '../scenery/mover.tsx';
 import { NodePlot } from '../scenery/node.tsx';
 import { Laptop, LaptopIsland, Screen } from '../scenery/outside.tsx';
-import type { WorldState } from '../state.ts';
 import { isInTower } from '../traffic.ts';
 import { pathAlong } from '../way.ts';
+import type { ChapterFrame } from './frame.ts';
 import {
   ADMISSION_GATES,
   type ChapterStage,
@@ -27,11 +27,15 @@ import {
 
 interface ChapterSceneryProps {
   readonly stage: ChapterStage;
-  readonly state: WorldState;
+  readonly frame: ChapterFrame;
   readonly view: ChapterView;
 }
 
-export function ChapterScenery({ stage, state, view }: ChapterSceneryProps): ComponentChildren {
+export function ChapterScenery({
+  stage,
+  frame: { state, passedGates },
+  view,
+}: ChapterSceneryProps): ComponentChildren {
   const { x, y, zoom } = view.camera;
   const { files, writers, scheduler, hasKubelets } = stage;
   const gates = files.includes('admission.ts')
@@ -82,11 +86,7 @@ export function ChapterScenery({ stage, state, view }: ChapterSceneryProps): Com
       <Hall clients={writers.map(({ tone }) => tone)} />
       <LitTrack to={Math.round(state.checkedTo)} />
       <TowerAndGates gates={gates} />
-      <GateSigns
-        gates={gates}
-        passed={GATES.filter((u) => u < state.checkedTo).length}
-        rejecting={state.rejectingGate}
-      />
+      <GateSigns gates={gates} passed={passedGates} rejecting={state.rejectingGate} />
       {hasKubelets && plots.map(([, { kubelet }]) => drawPipe(kubelet))}
       {plots.map(([name, plot]) => (
         <NodePlot

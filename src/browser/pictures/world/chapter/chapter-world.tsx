@@ -36,12 +36,16 @@ export function ChapterWorld({
   const stage = useMemo(() => buildStage(log), [log]);
   const view = buildView(chapter, width, height);
   const frame = buildChapterFrame(stage, time, edited);
-  const callouts = layOutCallouts(stage, frame, view, edited);
+  // Placing callouts is the slowest step, and they only change when a row starts, takes effect or ends.
+  const callouts = useMemo(
+    () => layOutCallouts(stage, frame, view, edited),
+    [stage, chapter, width, height, edited.join(), Math.ceil(time), frame.hasEffect, Math.floor(time)],
+  );
   const viewBox = `0 0 ${width} ${height}`;
   return (
     <div class="chapter-world">
       <svg viewBox={viewBox} font-size={view.fontSize} aria-hidden="true">
-        <ChapterScenery stage={stage} state={frame.state} view={view} />
+        <ChapterScenery stage={stage} frame={frame} view={view} />
         {callouts.map((callout, index) => (
           <CalloutLeader key={index} {...callout} />
         ))}

@@ -8,7 +8,8 @@ import type { ChapterStage } from './stage.ts';
 export const formatTeam = ({ metadata }: KubeObject): string =>
   metadata.labels?.team === undefined ? 'no team' : `team=${metadata.labels.team}`;
 
-export const formatImage = ({ spec }: KubeObject): string => `image ${spec?.containers?.[0]?.image}`;
+export const formatImage = ({ spec }: KubeObject): string =>
+  `image ${spec?.containers?.[0]?.image ?? 'missing'}`;
 
 export const formatNode = ({ spec }: KubeObject): string => `${spec?.nodeName ?? 'no node'}`;
 

@@ -1,6 +1,7 @@
 /** Reads the facts that a chapter's picture shows at one moment. The labels and the text alternative share them. */
 import type { ChapterLog, NodeScore, Sandbox } from '../../../../compact/chapters/chapter-log.ts';
-import { hasFinished, type KubeObject } from '../../../../compact/objects.ts';
+import type { KubeObject } from '../../../../compact/objects.ts';
+import { roomOn } from '../../../../compact/scheduling.ts';
 import {
   type ClusterState,
   clusterAt,
@@ -86,9 +87,8 @@ function readNode(cluster: ClusterState, name: string): NodeFacts {
 function readTraits({ nodes, pods }: ClusterState, name: string): string[] {
   const node = nodes.get(name);
   if (!node) return ['deleted'];
-  const bound = [...pods.values()].filter((pod) => pod.spec?.nodeName === name && !hasFinished(pod));
   const disk = node.metadata.labels?.disk;
-  return [`room ${Number(node.status?.allocatable?.pods ?? 0) - bound.length}`, ...(disk ? [`${disk}`] : [])];
+  return [`room ${roomOn(node, [...pods.values()])}`, ...(disk ? [`${disk}`] : [])];
 }
 
 function readScoring(log: ChapterLog, moment: number): ChapterFacts['scoring'] {

@@ -5,11 +5,11 @@ import { clusterAt, type EventOf, rowsOf } from '../../../../explain/chapters/cl
 import { between, clamp, eased } from '../../clock/motion.ts';
 import { type Point, shifted, sideways } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
-import { DISK, LAPTOP, type Station } from '../layout.ts';
+import { DISK, GATES, LAPTOP, type Station } from '../layout.ts';
 import { wrapForScreen } from '../scenery/outside.tsx';
 import { emptyState, type ScoreStack, type WorldState } from '../state.ts';
 import { sendCopy } from '../traffic.ts';
-import { arcBetween } from '../way.ts';
+import { arcBetween, wayThrough } from '../way.ts';
 import { type ChapterFacts, readFacts, type ScoreFacts } from './facts.ts';
 import { buildNodeState, sandboxAt } from './runtimes.ts';
 import { type ChapterStage, rejectedAt } from './stage.ts';
@@ -17,8 +17,11 @@ import { barsOf, drawWrite, REJECTED_BARS } from './writes.ts';
 
 export interface ChapterFrame {
   readonly state: WorldState;
+  /** How many of `GATES` have admitted the write. A binding, a status or a deletion skips the hooks. */
+  readonly passedGates: number;
   /** The facts to label. They change when the playing row takes effect. */
   readonly facts: ChapterFacts;
+  readonly hasEffect: boolean;
   /** The command's latest row that has taken effect. */
   readonly lastRow: ChapterRow | undefined;
 }
@@ -85,7 +88,9 @@ export function buildChapterFrame(
         pile: 0,
       });
   }
-  return { state, facts, lastRow };
+  const isPodWrite = event?.type === 'stored' ? event.object.kind === 'Pod' : event?.type !== 'deleted';
+  const passedGates = isPodWrite && state.roads.kubectl ? GATES.filter((u) => u < state.checkedTo).length : 0;
+  return { state, passedGates, facts, hasEffect, lastRow };
 }
 
 /** Returns the kubelet that learns of another client's write through its watch. */
@@ -161,13 +166,28 @@ function drawCurl(
 ): void {
   const plot = plots.get(node);
   if (!plot) return;
-  const way = arcBetween(KEYBOARD, shifted(sandboxAt(plot, state.nodes[node], pod), -26, -8, 14), -10);
+  const target = sandboxAt(plot, state.nodes[node], pod);
+  const street = plot.at[1] + plot.depth + 10;
+  // Go around the first node to reach another one, or the request would seem to pass through a kubelet.
+  const way =
+    plot.at[0] === 0
+      ? arcBetween(KEYBOARD, shifted(target, -26, -8, 14), -10)
+      : wayThrough(
+          [
+            KEYBOARD,
+            [-24, plot.at[1] + 30, 0],
+            [-24, street, 0],
+            [target[0], street, 0],
+            shifted(target, 0, 26),
+          ],
+          40,
+        );
   const [there, back] = [eased(share, 0, 0.5), eased(share, 0.55, 1)];
   const tone = there < 1 ? 'kubectl' : result === 'welcome' ? 'good' : 'bad';
   state.trails.push({ way, share: there, tone });
   state.movers.push({
     key: 'curl',
-    at: way.at(there - 0.9 * back),
+    at: way.at(there - (1 - 50 / way.length) * back),
     cargo: { shape: 'envelope', tone },
     size: 1.2,
   });

@@ -53,43 +53,72 @@ const FARTHEST_MOVE = 4;
 
 const MARGIN_PX = 4;
 
-/** Places callouts in order, each in the free spot that's nearest to the one that it prefers. */
+/** What a layout loses by cutting a table to one line, or hiding an essential callout, as a distance in em. */
+const CUT_TABLE_COST = 10;
+const MISSING_COST = 100;
+
+/** Places callouts, and shortens their tables if that keeps them much closer to the things that they label. */
 export function placeCallouts(
   callouts: readonly Callout[],
   view: ChapterView,
   obstacles: readonly ScreenBox[],
 ): PlacedCallout[] {
-  const { fontSize } = view;
-  const taken = [...obstacles];
-  return callouts.flatMap((callout) => {
-    const [x, y] = onScreen(view.camera, callout.at);
-    const isVisible = x > 0 && x < view.width && y > 0 && y < view.height;
-    if (!isVisible && !callout.isEssential) return [];
-    const startOf = (anchor: number, gap: number, length: number): number =>
-      anchor + gap * fontSize + ((Math.sign(gap) - 1) * length) / 2;
-    for (const limit of [Math.floor(view.height / fontSize / 4), 3, 2, 1]) {
-      const shown = { ...callout, rows: limitRows(callout.rows ?? [], limit) };
-      const { size, columns } = measure(shown, fontSize);
-      const wanted = [startOf(x, callout.gap[0], size[0]), startOf(y, callout.gap[1], size[1])] as const;
-      const box = findFreeBox(
-        wanted,
-        size,
-        view,
-        taken,
-        callout.isEssential ? Infinity : FARTHEST_MOVE * fontSize,
-      );
-      if (!box) continue;
-      taken.push(box);
-      return { ...shown, box, columns, anchor: isVisible ? ([x, y] as const) : undefined };
-    }
-    return [];
-  });
+  const longest = Math.max(...callouts.map(({ rows = [] }) => rows.length));
+  const most = clamp(Math.floor(view.height / view.fontSize / 4), 1, longest);
+  let best = placeInOrder(callouts, view, obstacles, most);
+  for (let limit = most - 1; limit > 0 && best.cost > 0; limit--) {
+    const shorter = placeInOrder(callouts, view, obstacles, limit);
+    if (shorter.cost < best.cost) best = shorter;
+  }
+  return best.placed;
 }
 
-/** Shortens a table to `limit` lines. It keeps the current row, then those with a problem, then the first. */
+/** Gives each callout the free spot that's nearest to the one that it prefers. */
+function placeInOrder(
+  callouts: readonly Callout[],
+  view: ChapterView,
+  obstacles: readonly ScreenBox[],
+  rowLimit: number,
+): { placed: PlacedCallout[]; cost: number } {
+  const { fontSize } = view;
+  const taken = [...obstacles];
+  const placed: PlacedCallout[] = [];
+  let cost = 0;
+  const startOf = (anchor: number, gap: number, length: number, end: number): number =>
+    clamp(anchor + gap * fontSize + ((Math.sign(gap) - 1) * length) / 2, 0, end - length);
+  for (const callout of callouts) {
+    const { rows = [], gap, isEssential } = callout;
+    const [x, y] = onScreen(view.camera, callout.at);
+    const isVisible = x > 0 && x < view.width && y > 0 && y < view.height;
+    if (!isVisible && !isEssential) continue;
+    const shown = { ...callout, rows: limitRows(rows, rowLimit) };
+    const { size, columns } = measure(shown, fontSize);
+    const [left, top] = [startOf(x, gap[0], size[0], view.width), startOf(y, gap[1], size[1], view.height)];
+    const box = findFreeBox(
+      [left, top],
+      size,
+      view,
+      taken,
+      isEssential ? Infinity : FARTHEST_MOVE * fontSize,
+    );
+    if (!box) {
+      if (isEssential) cost += MISSING_COST;
+      continue;
+    }
+    cost += Math.max(0, Math.hypot(box.left - left, box.top - top) / fontSize - FARTHEST_MOVE);
+    // The first rows matter most, so hiding them costs more.
+    if (rows.length > rowLimit) cost += CUT_TABLE_COST / rowLimit;
+    taken.push(box);
+    placed.push({ ...shown, box, columns, anchor: isVisible ? [x, y] : undefined });
+  }
+  return { placed, cost };
+}
+
+/** Shortens a table to `limit` lines. It prefers the current row, then problems, the newest and the oldest. */
 function limitRows(rows: readonly CalloutRow[], limit: number): readonly CalloutRow[] {
   if (rows.length <= limit) return rows;
-  const rank = ({ isCurrent, tone }: CalloutRow): number => (isCurrent ? 2 : Number(tone === 'bad'));
+  const rank = (row: CalloutRow): number =>
+    row.isCurrent ? 3 : row.tone === 'bad' ? 2 : Number(row === rows.at(-1));
   const shown = rows.toSorted((a, b) => rank(b) - rank(a)).slice(0, limit - 1);
   const rest = shown.length ? `and ${rows.length - shown.length} more` : `${rows.length} Pods`;
   return [...rows.filter((row) => shown.includes(row)), { cells: [rest] }];

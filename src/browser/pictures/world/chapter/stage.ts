@@ -1,7 +1,7 @@
 /** The parts of a chapter's picture that don't change during a run: what exists, where, and the camera. */
 import type { ChapterLog } from '../../../../compact/chapters/chapter-log.ts';
 import { CHAPTER_FILES, type ChapterFile } from '../../../../explain/chapters/chapters.ts';
-import { rowsOf } from '../../../../explain/chapters/cluster-at.ts';
+
 import { type Point, RISE, sideways } from '../../shapes/projection.ts';
 import { type Camera, fitCamera } from '../camera.ts';
 import type { FloorArea } from '../floor-plan.ts';
@@ -39,19 +39,18 @@ export function buildStage(log: ChapterLog): ChapterStage {
   const scheduler = files.includes('scheduler.ts')
     ? buildStation('scheduler', 'scheduler', [360, -350, FLOOR], 480, -190)
     : undefined;
-  const kubeletsWrite =
-    files.includes('report.ts') || rowsOf(log).some(({ event }) => event && 'by' in event && event.by.node);
+  const hasKubelets = files.includes('sync.ts');
   return {
     log,
     files,
     kubectl,
     scheduler,
     plots: new Map(plots.flatMap((plot) => plot.nodes.map((name) => [name, plot] as const))),
-    hasKubelets: files.includes('sync.ts'),
+    hasKubelets,
     writers: [
       files.includes('run.ts') ? kubectl : [],
       scheduler ?? [],
-      kubeletsWrite ? plots.map(({ kubelet }) => kubelet) : [],
+      hasKubelets ? plots.map(({ kubelet }) => kubelet) : [],
     ].flat(),
     end,
   };

@@ -12,7 +12,7 @@ export function rowDurationMs({ event }: ChapterRow): number {
     case 'scored':
       return 1200;
     case 'stored':
-      return event.by.part === 'scheduler' ? 1400 : 900;
+      return { kubectl: 800, scheduler: 1300, kubelet: 850 }[event.by.part];
     case 'deleted':
       return 1600;
     case 'runtime':

@@ -19,13 +19,13 @@ export const REJECTED_BARS: readonly Tone[] = ['bad', 'bad', 'bad'];
 export function barsOf({ spec, status }: KubeObject): Tone[] {
   const bars: Tone[] = [...SENT_BARS, 'server'];
   if (spec?.nodeName) bars.push('scheduler');
-  if (status?.phase && status.phase !== 'Pending') bars.push('kubelet');
+  if (status?.reason || (status?.phase ?? 'Pending') !== 'Pending') bars.push('kubelet');
   return bars;
 }
 
 /** Returns how far into the API server's hall a write has come after an event. */
-function stopOf(event: ChapterEvent): number {
-  if (event.type === 'status-dropped') return GATES[1];
+export function stopOf(event: ChapterEvent): number {
+  if (event.type === 'status-dropped') return GATES[3];
   if (event.type === 'mutated') return MUTATE + 44;
   if (event.type !== 'rejected') return Infinity;
   return GATES[event.at === 'server' ? 3 : ADMISSION_GATES[event.at]] - STOPPING_DISTANCE;

@@ -1,0 +1,166 @@
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { describe, expect, test } from 'vitest';
+import { layOutCallouts } from '../../../src/browser/pictures/world/chapter/callouts.ts';
+import {
+  ChapterWorld,
+  type ChapterWorldProps,
+} from '../../../src/browser/pictures/world/chapter/chapter-world.tsx';
+import { buildChapterFrame, type ChapterFrame } from '../../../src/browser/pictures/world/chapter/frame.ts';
+import type { PlacedCallout } from '../../../src/browser/pictures/world/chapter/place-callouts.ts';
+import { buildStage, buildView } from '../../../src/browser/pictures/world/chapter/stage.ts';
+import { rowDurationMs } from '../../../src/browser/pictures/world/chapter/timing.ts';
+import { overlap } from '../../../src/browser/pictures/world/labels.ts';
+import { gateSigns } from '../../../src/browser/pictures/world/scenery/api-server.tsx';
+import type { ChapterLog } from '../../../src/compact/chapters/chapter-log.ts';
+import { CHAPTER_FILES } from '../../../src/explain/chapters/chapters.ts';
+import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
+import { runChapter } from '../../compact/run-chapter.ts';
+
+type Size = readonly [width: number, height: number];
+const LAPTOP: Size = [720, 340];
+const SIZES: Size[] = [LAPTOP, [780, 380], [1100, 600], [390, 230]];
+
+const frameOf = (log: ChapterLog, time = Infinity): ChapterFrame =>
+  buildChapterFrame(buildStage(log), time, []);
+
+const calloutsOf = (log: ChapterLog, size = LAPTOP, time = Infinity): PlacedCallout[] =>
+  layOutCallouts(buildStage(log), frameOf(log, time), buildView(log.fileCount, ...size), CHAPTER_FILES);
+
+/** Returns each callout's lines, by its title. */
+const textsOf = (log: ChapterLog, size?: Size, time?: number): Record<string, string[]> =>
+  Object.fromEntries(
+    calloutsOf(log, size, time).map(({ title, notes = [], rows = [] }) => [
+      title,
+      [...notes, ...rows.map(({ cells }) => cells.join(' '))],
+    ]),
+  );
+
+const render = (log: ChapterLog, props: Partial<ChapterWorldProps> = {}): string =>
+  renderToString(
+    h(ChapterWorld, { log, chapter: 5, time: Infinity, edited: [], width: 720, height: 340, ...props }),
+  );
+
+test.each([0, 1, 2, 3, 4, 5])('with %i files, the picture only has the parts that exist', async (count) => {
+  const html = render(await runChapter(count || 1, { without: count === 0 }));
+  expect(gateSigns.filter((sign) => html.includes(sign))).toHaveLength(count >= 2 ? 2 : 0);
+  expect(html.includes('data-tone="scheduler"')).toBe(count >= 3);
+  expect(html.includes('data-tone="kubelet"')).toBe(count >= 4);
+  expect(html.match(/(?<=data-file=")[^"]+/g) ?? []).toEqual(CHAPTER_FILES.slice(0, count));
+  expect(html.match(/data-node=/g)).toHaveLength(3);
+});
+
+test('file names are amber once edited, and are buttons if the page can open files', async () => {
+  const log = await runChapter(2);
+  expect(render(log)).not.toMatch(/<button|data-tone="reader"/);
+  const html = render(log, { edited: ['run.ts'], onOpenFile: () => {} });
+  expect(html.match(/Open [^"]+/g)).toEqual(['Open run.ts (edited)', 'Open admission.ts']);
+  expect(html.match(/data-tone="reader" data-loud/g)).toHaveLength(1);
+});
+
+test('a Pod travels on from the gate that mutated it, and is only listed once it arrives', async () => {
+  const log = await runChapter(2);
+  const stored = rowsOf(log).findIndex(({ event }) => event?.type === 'stored');
+  const positionAt = (time: number): number =>
+    frameOf(log, time).state.movers.find(({ key }) => key === 'write')?.at[0] ?? NaN;
+  expect(positionAt(stored + 0.0001)).toBeCloseTo(positionAt(stored), 0);
+  expect(positionAt(stored + 0.5)).toBeGreaterThan(positionAt(stored));
+  expect(textsOf(log, LAPTOP, stored + 0.5).database).toEqual(['no Pods']);
+  expect(textsOf(log, LAPTOP, stored + 1).database).toEqual(['nginx team=web image nginx']);
+  expect(textsOf(log).rejected).toEqual(['miner no team "nobody"']);
+});
+
+test('kubectl run plays for about seven seconds in chapter 5', async () => {
+  const rows = (await runChapter(5)).commands[0]?.rows ?? [];
+  expect(rows.reduce((sum, row) => sum + rowDurationMs(row), 0) / 1000).toBeCloseTo(7, 0);
+});
+
+describe('the stacks', () => {
+  test.each([
+    ['[10, 70, 25]', ['10', '70', '25'], [1, 7, 3]],
+    ['[-30, -10, -20]', ['-30', '-10', '-20'], [0, 2, 1]],
+    ['[1e12, 1 / 3, 5e11]', ['1e12', '0.3333', '5e11'], [7, 1, 4]],
+    ['[0, 0, 0]', ['0', '0', '0'], [0, 0, 0]],
+  ])('show the points %s that score returned', async (points, labels, bricks) => {
+    const log = await runChapter(3, {
+      edits: { 'scheduler.ts': [['10 * node.room', `${points}[node.name.at(-1) - 1]`]] },
+    });
+    expect(frameOf(log).state.scores.map((stack) => stack.bricks.length)).toEqual(bricks);
+    for (const size of SIZES) {
+      const titles = calloutsOf(log, size)
+        .toSorted((a, b) => a.box.left - b.box.left)
+        .map(({ title }) => title);
+      expect(titles.filter((title) => /^-?\d/.test(title))).toEqual(labels);
+      expect(titles).toContain('points for redis');
+    }
+  });
+
+  test('show the room that each node had before the Pod was bound', async () => {
+    expect(textsOf(await runChapter(3))).toMatchObject({ 'node-1': ['room 4'], 'node-2': ['room 2', 'ssd'] });
+  });
+
+  test('say so if filter rules out every node', async () => {
+    const log = await runChapter(3, { edits: { 'scheduler.ts': [['node.room > 0', 'false']] } });
+    expect(frameOf(log).state.scores.map(({ isRefused }) => isRefused)).toEqual([true, true, true]);
+    expect(textsOf(log)).toHaveProperty('no node for redis');
+  });
+});
+
+describe('a node shows its runtime, and the database shows what was stored', () => {
+  test('the deleted blog stays on its node, unless sync.ts cleans up', async () => {
+    const log = await runChapter(4);
+    for (const size of SIZES) {
+      expect(textsOf(log, size)['node-1']?.at(-1)).toMatch(/^blog (deleted, still here|left behind)$/);
+      expect(textsOf(log, size).database?.join()).not.toContain('blog');
+    }
+    expect(render(log)).toContain('data-pod="blog"');
+    expect(render(log)).toContain('a sandbox for the deleted Pod blog');
+    expect(render(await runChapter(4, { warmUps: ['sync.ts'] }))).not.toContain('data-pod="blog"');
+  });
+
+  test('a recreated Pod does not adopt the deleted Pod’s sandbox', async () => {
+    const log = await runChapter(4, { commands: ['kubectl run blog --image nginx'] });
+    expect(textsOf(log)['node-1']?.slice(2)).toEqual(['blog deleted, still here', 'blog created']);
+  });
+
+  test('a crashed nginx is Running in the database until the kubelet reports it', async () => {
+    const log = await runChapter(5, { commands: ['crash nginx'] });
+    const exit = rowsOf(log).findIndex(({ event }) => event?.type === 'runtime' && event.action === 'exit');
+    for (const size of SIZES) expect(textsOf(log, size, exit)['Welcome to nginx!']).toEqual(['from node-1']);
+    expect(textsOf(log, LAPTOP, exit + 1)['node-1']).toContain('nginx exited');
+    expect(textsOf(log, LAPTOP, exit + 1).database).toContain('nginx node-1 Running');
+    expect(textsOf(log).database).toContain('nginx node-1 Error');
+    expect(render(log)).not.toContain('Welcome');
+  });
+});
+
+test.each([1, 2, 3, 4, 5])(
+  'chapter %i’s callouts stay apart and in the picture as the cluster overflows',
+  async (chapter) => {
+    const commands = Array.from(
+      { length: 10 },
+      (_, index) => `kubectl run a-pod-with-a-very-long-name-${index} --image nginx`,
+    );
+    const log = await runChapter(chapter, {
+      commands: [...commands, 'kubectl delete node node-3', 'curl nginx'],
+    });
+    const problems: string[] = [];
+    for (const size of SIZES)
+      for (let time = rowsOf(log).length; time >= 0; time -= 5) {
+        const callouts = calloutsOf(log, size, time);
+        const report = (problem: string): number => problems.push(`${size} at ${time}: ${problem}`);
+        for (const title of ['database', CHAPTER_FILES[chapter - 1]])
+          if (!callouts.some((callout) => callout.title === title)) report(`${title} is missing`);
+        for (const [index, { title, box }] of callouts.entries()) {
+          if (!(box.left >= 0 && box.top >= 0 && box.right <= size[0] && box.bottom <= size[1]))
+            report(`${title} is clipped`);
+          if (callouts.slice(0, index).some((other) => overlap(box, other.box))) report(`${title} overlaps`);
+        }
+      }
+    expect(problems).toEqual([]);
+    expect(textsOf(log).database?.at(-1)).toMatch(/^and \d+ more$/);
+    const html = render(log, { chapter });
+    expect(html).toContain('a-pod-with-a-very-long-name-9');
+    expect(html).not.toMatch(/NaN|undefined/);
+  },
+);
