@@ -14,7 +14,7 @@ import { guides } from '../src/build/book/guides.ts';
 import { movedSources } from '../src/build/book/moved-sources.ts';
 import { programFileExists } from '../src/build/book/program-file.ts';
 import { readPublicSurface } from '../src/build/book/public-surface.ts';
-import { retiredPrograms } from '../src/build/book/retired.ts';
+import { retiredPrograms, retiredTable } from '../src/build/book/retired.ts';
 import { bookSteps } from '../src/build/book/steps.ts';
 import * as engine from '../src/engine/index.ts';
 import { coursePages } from '../src/explain/course.ts';
@@ -70,7 +70,9 @@ function programs(): string[] {
     .flatMap((folder) => pathsIn(folder).map((path) => join(folder, path)))
     .filter((file) => /\.(?:mdx|astro)$/.test(file))
     .flatMap((file) => readFileSync(file, 'utf8').match(/[\w-]+\/[\w-]+\.ts(?=["'])/g) ?? []);
-  const retired = bookSteps().flatMap(({ name }) => retiredPrograms(name).map(({ file }) => file));
+  const retired = Object.keys(retiredTable()).flatMap((name) =>
+    retiredPrograms(name).map(({ file }) => file),
+  );
   return [
     ...named,
     ...retired,

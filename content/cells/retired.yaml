@@ -1,9 +1,30 @@
-# What each step no longer has, but links and saved work still name.
+# What each chapter or step no longer has, but links and saved work still name.
 #
 #   FOLDER/NAME.ts: {}   A retired program. Its file is retired/NAME.ts, and it's hidden until a link or saved work
 #                        names it. It can have the `title` of the fold that went with it, and a Cell's `subject`.
 #   old-anchor: anchor   Where a link leads today: a fold, a heading, a program, another old anchor, or `text` for
 #                        the top of the step. `workbench-NAME` leads on to that workbench.
+
+# The chapters' programs share files with the course, so they're in small/ instead of retired/.
+client:
+  chapters/run.ts: {}
+  kubectl-run-in-28-lines: try-it
+
+gate:
+  chapters/admission.ts: {}
+  admission-in-18-lines: try-it
+
+handoff:
+  chapters/scheduler.ts: {}
+  a-scheduler-in-26-lines: try-it
+
+node:
+  chapters/sync.ts: {}
+  a-kubelets-preparations-in-29-lines: try-it
+
+first-breath:
+  chapters/report.ts: {}
+  start-restart-and-report-in-25-lines: try-it
 
 command-line:
   client/build-a-pod.ts: { subject: '*run *' }

@@ -1,13 +1,13 @@
 claims:
   posts:
     - { claim: story/https }
-    - { cell: chapters/run.ts, holds: ['kubectl: creates nginx'] }
+    - { cell: cluster/run.ts, holds: [stores nginx, pod/nginx created] }
   only-stored:
-    - { cell: chapters/run.ts, holds: [pod/nginx created, Pending, <none>, team=web] }
+    - { cell: cluster/run.ts, holds: [Pending, <none>, no address] }
   real:
     - { claim: kubeconfig/entries }
     - { claim: story/https }
 waived:
   direction:
-    - So each of the five phases
-    - The second tab
+    - Here are three idle machines
+    - In five chapters

@@ -3,13 +3,15 @@ claims:
     - { claim: story/reports }
     - { claim: pleg/new-container }
   whole-run:
-    - { cell: chapters/report.ts, holds: ['kubectl: creates nginx', 'kubelet: nginx is Running', 'runtime: nginx exits'] }
+    - { cell: cluster/report.ts, holds: ['Welcome to nginx!'] }
   whole-story:
     - { claim: story/no-orders }
     - { claim: first-breath/whole-run }
   real:
     - { claim: pleg/liveness }
     - { claim: pleg/back-off }
+  only-stored:
+    - { claim: story/only-stored }
 waived:
   direction:
-    - A browser can't run containers
+    - Try it with our shortcut

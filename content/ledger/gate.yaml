@@ -4,7 +4,11 @@ claims:
   hooks:
     - { claim: small/admission }
   stored:
-    - { cell: chapters/admission.ts, holds: [team=web, team=data, Forbidden, Pending, <none>] }
+    - { cell: cluster/admission.ts, holds: [adds team=web, stores redis, Forbidden, stores helper] }
   real:
     - { claim: story/who }
     - { claim: story/adds }
+waived:
+  direction:
+    - Suppose that two teams
+    - Worse, a stranger

@@ -1,12 +1,13 @@
 claims:
   watches:
-    - { cell: chapters/scheduler.ts, holds: ['scheduler: nginx → node-1'] }
+    - { claim: story/watches }
   three-moves:
     - { claim: story/filter-and-score }
     - { claim: story/binding }
-    - { cell: chapters/scheduler.ts, holds: ['scheduler: nginx → node-1', 'scheduler: redis → node-2'] }
+  misses-ssd:
+    - { cell: cluster/scheduler.ts, holds: [nginx → node-1, redis → node-1] }
   bound:
-    - { cell: chapters/scheduler.ts, holds: [Pending, node-1] }
+    - { cell: cluster/scheduler.ts, holds: [Pending, node-1, no address] }
   real:
     - { claim: filter/requests }
     - { claim: score/who-scores }

@@ -4,16 +4,11 @@ claims:
     - { claim: story/sync }
     - { claim: story/network }
     - { claim: story/pull }
-  ask-runtime:
-    - { cell: chapters/sync.ts, holds: [ask runtime, container created] }
   created:
-    - { cell: chapters/sync.ts, holds: [ContainerCreating, container created] }
+    - { cell: cluster/sync.ts, holds: [ContainerCreating] }
+  refused:
+    - { cell: cluster/sync.ts, holds: [refused] }
   real:
     - { claim: sync-pod/reports-first }
     - { claim: image-pull/waits }
-waived:
-  direction:
-    - A browser can't run containers
-    - To check, open commands.yaml
-  said again:
-    - The scheduler never called
+    - { claim: deleting/removal }

@@ -4,7 +4,7 @@ claims:
     - { cell: prologue/first.ts, holds: [control-plane, node-1, node-2, node-3] }
   engines:
     - { claim: prologue/held }
-    - { cell: chapters/report.ts, holds: ['kubectl: creates nginx', 'scheduler: nginx → node-1', 'kubelet: nginx is Running'] }
+    - { cell: cluster/report.ts, holds: [stores nginx, nginx → node-1, 'Welcome to nginx!'] }
   rings:
     - { recording: story/claims.json, at: about, holds: Evidence }
 waived:
@@ -15,7 +15,7 @@ waived:
     - The programs are written in
     - We added six more
   direction:
-    - You'll find a piece of the compact one
+    - The next five chapters build
     - Each step starts with a question
     - Then it asks what
     - One day, a Pod of yours

@@ -53,6 +53,13 @@ export function withFile(text: string, name: string | undefined, content: string
   );
 }
 
+/** Copies the files that differ between `before` and `after` into `text`. */
+export function withChangedFiles(text: string, before: string, after: string): string {
+  return [undefined, ...Object.keys(splitFiles(after).others)]
+    .filter((name) => fileIn(after, name) !== fileIn(before, name))
+    .reduce((all: string, name) => withFile(all, name, fileIn(after, name) ?? ''), text);
+}
+
 export const isYaml = (file: string): boolean => file.endsWith('.yaml');
 
 /** Whether a command or a string names this file. `my-pod.yaml`, `pod.yaml.bak` and `old/pod.yaml` aren't `pod.yaml`. */

@@ -2,6 +2,7 @@
 import type { Browser, CDPSession, Locator, Page } from '@playwright/test';
 import { type Workbench, workbenchPath } from '../../src/explain/workbenches.ts';
 import { openEditor } from '../e2e/cell-card.ts';
+import { median } from './bench.ts';
 
 export interface Timing {
   readonly ms: number;
@@ -139,6 +140,24 @@ export class TimedStep {
     const { metrics } = await this.#devtools.send('Performance.getMetrics');
     return 1000 * (metrics.find(({ name }) => name === 'ThreadTime')?.value ?? Number.NaN);
   }
+}
+
+const TURNS = 4;
+const KEYS_PER_TURN = 5;
+const REST_MS = 600;
+
+/** Types digits into each page's open editor in turn, and returns each page's median time in ms. */
+export async function timeTypingInTurns(steps: readonly TimedStep[]): Promise<number[]> {
+  const pages = steps.map((step) => ({ step, times: [] as number[] }));
+  for (let turn = 0; turn < TURNS; turn++)
+    for (const { step, times } of pages) {
+      await step.page.waitForTimeout(REST_MS);
+      for (let key = 0; key < KEYS_PER_TURN; key++) {
+        times.push((await step.type(9 - (times.length % 8))).ms);
+        await step.page.waitForTimeout(50);
+      }
+    }
+  return pages.map(({ times }) => Math.round(median(times)));
 }
 
 // The functions below run in the page.

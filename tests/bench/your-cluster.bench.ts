@@ -2,14 +2,9 @@
  * Times a keystroke on the "Your cluster" page until its log of 20 commands is repainted. The goal is at most
  * twice the time of a keystroke on step 14.
  */
-import { setTimeout } from 'node:timers/promises';
 import { YOUR_CLUSTER } from '../../src/explain/course.ts';
-import { type Bench, median } from './bench.ts';
-import { TimedStep } from './timed-step.ts';
-
-const TURNS = 4;
-const KEYS_PER_TURN = 5;
-const REST_MS = 600;
+import type { Bench } from './bench.ts';
+import { TimedStep, timeTypingInTurns } from './timed-step.ts';
 
 /** The 19 commands to type after the one that the page starts with. */
 const commands = [
@@ -45,18 +40,9 @@ export const bench: Bench = {
     await page.keyboard.insertText(' if (0 % 2) fitting.reverse();');
     for (const _ of ' % 2) fitting.reverse();') await page.keyboard.press('ArrowLeft');
 
-    const pages = [step, cluster].map((timed) => ({ timed, times: [] as number[] }));
-    for (let turn = 0; turn < TURNS; turn++)
-      for (const { timed, times } of pages) {
-        await setTimeout(REST_MS);
-        for (let key = 0; key < KEYS_PER_TURN; key++) {
-          times.push((await timed.type(9 - (times.length % 8))).ms);
-          await setTimeout(50);
-        }
-      }
+    const [step14Ms = 0, editMs = 0] = await timeTypingInTurns([step, cluster]);
     const rows = await page.locator('.own-run .row').count();
-    for (const { timed } of pages) await timed.page.close();
-    const [step14Ms = 0, editMs = 0] = pages.map(({ times }) => Math.round(median(times)));
+    for (const timed of [step, cluster]) await timed.page.close();
     return {
       commands: commands.length + 1,
       rows,

@@ -1,13 +1,12 @@
 // @module-tag slow
-/** Tests the live cells on the chapters' opening pages. cells.test.ts checks their suggested changes. */
+/** Tests the chapters' retired cells, which links and saved work still open. */
 import { describe, expect, test } from 'vitest';
-import { describeSuggestedChange } from '../../src/browser/state/change/written-sentence.ts';
 import { editedPath } from '../../src/browser/widgets/cell/source.ts';
 import { fileOfCell, readCard, readCardText } from '../../src/build/book/card-files.ts';
 import { contentIndex } from '../../src/build/book/content-index.ts';
 import { type Edit, withEdits } from '../../src/build/book/mdx-cells.ts';
 import { isChapterCell } from '../../src/build/book/small.ts';
-import { splitFiles, withFile } from '../../src/runtime/card-text.ts';
+import { withFile } from '../../src/runtime/card-text.ts';
 import { runAsBuilt } from './run-cell.ts';
 
 const cells = [...contentIndex().cells.values()].filter(({ file }) => isChapterCell(file));
@@ -24,7 +23,7 @@ async function outputOf(name: string, commands?: readonly string[], edit?: Edit)
   return error?.message ?? shown.join('\n').replace(/ +/g, ' ');
 }
 
-test('each of the five phases has one cell, whose heading states its length', () => {
+test('each of the five phases keeps its retired cell', () => {
   // Saved work and links refer to these keys.
   expect(cells.map(({ path, file }) => [path, file])).toEqual([
     ['1-client/', 'chapters/run.ts'],
@@ -33,11 +32,6 @@ test('each of the five phases has one cell, whose heading states its length', ()
     ['4-node/', 'chapters/sync.ts'],
     ['5-first-breath/', 'chapters/report.ts'],
   ]);
-  for (const { file, heading } of cells) {
-    const lines = splitFiles(readCardText(file)).first.split('\n').length;
-    expect(heading).toContain(`in ${lines} lines`);
-    expect(lines).toBeLessThanOrEqual(35);
-  }
 });
 
 test.each(['admission', 'scheduler'])('the %s cell shares the course’s files, but not its key', (name) => {
@@ -45,17 +39,6 @@ test.each(['admission', 'scheduler'])('the %s cell shares the course’s files, 
   expect(inChapter.original).toBe(inCourse.original);
   expect(editedPath(inChapter)).toBe(editedPath(inCourse));
   expect(inChapter.key).not.toBe(inCourse.key);
-});
-
-test('a warm-up’s verdict follows from the output, however the edit is spelled', async () => {
-  const { outcome = '', evidence = [] } = contentIndex().cells.get('chapters/scheduler.ts') ?? {};
-  const verdictOn = async (score: string) =>
-    describeSuggestedChange({ words: outcome, evidence, fitsAnyEdit: true }, '', {
-      code: score,
-      output: await outputOf('scheduler', undefined, ['return room;', score]),
-    });
-  expect(await verdictOn('return 3 - room;')).toContainEqual({ mark: 'both Pods go to node-1' });
-  expect(await verdictOn('return 2 * room;')).toBeUndefined();
 });
 
 describe('run.ts', () => {

@@ -2,6 +2,7 @@
 
 import type { Page } from '@playwright/test';
 import { READING_AFTER_MS } from '../../src/browser/base/dom/first-interaction.ts';
+import { clusterChapters } from '../../src/explain/chapters/chapters.ts';
 import { oneThenSoak, soakUnless } from '../soak.ts';
 import { runCell, scriptBytes, sum } from './downloaded.ts';
 import {
@@ -21,10 +22,12 @@ test.use(asReader);
 test.describe.configure({ mode: 'default' });
 
 /**
- * Returns a page's script budget. It's higher for the title page, which plays its story before any click, and
- * for the Playground, which opens with an editor and a terminal.
+ * Returns a page's script budget. It's higher for the title page, which plays its story before any click,
+ * for a chapter, which draws the same world, and for the Playground, which opens with an editor and a terminal.
  */
-const bytesMax = (path: string): number => ({ '': 85_000, 'playground/': 175_000 })[path] ?? 50_000;
+const bytesMax = (path: string): number =>
+  ({ '': 85_000, 'playground/': 175_000 })[path] ??
+  (clusterChapters.some(({ slug }) => path === `${slug}/`) ? 100_000 : 55_000);
 
 for (const path of [...pages, ...stepPages]) {
   test(

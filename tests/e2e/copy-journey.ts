@@ -32,7 +32,11 @@ const checks = {
   },
   'a policy': (copy) => runStep(copy, 'steps/validating-admission.ts'),
   'a rollout': (copy) => runStep(copy, 'steps/rollout.ts'),
-  'a chapter’s cell': (copy) => runStep(copy, 'chapters/report.ts'),
+  async 'a chapter’s cell'({ page, root }) {
+    await page.goto(addressIn(root, '5-first-breath/'));
+    await page.getByRole('button', { name: 'Make this change' }).click();
+    await expect(page.locator('.outcome')).toContainText('nginx is back');
+  },
   async 'the course'({ page, root }) {
     await page.goto(addressIn(root, '8-small/your-cluster/'));
     await page.getByRole('button', { name: 'Check my cluster' }).click();

@@ -142,13 +142,13 @@ test('the projector’s arrow keys pass through the questions and opening pages 
   await page.goto('3-handoff/watch-fan-out/#projector');
   await expect(bar).toContainText('program 1 of');
   await page.keyboard.press('ArrowLeft');
-  await expect(bar).toContainText('The scheduler · → next');
-  await expect(page.getByRole('figure', { name: 'The scheduler compares' })).toBeVisible();
+  await expect(bar).toContainText('The scheduler · program 1 of 1');
+  await expect(page.getByRole('figure', { name: 'The compact cluster' })).toBeVisible();
   await expect(page.getByRole('banner')).toBeHidden();
   await page.keyboard.press('ArrowLeft');
   await expect(bar).toContainText('Three questions');
   await page.keyboard.press('ArrowRight');
-  await expect(bar).toContainText('The scheduler · → next');
+  await expect(bar).toContainText('The scheduler · program 1 of 1');
   await page.keyboard.press('ArrowRight');
   await expect(page).toHaveURL(/3-handoff\/watch-fan-out\/#projector/);
 });

@@ -26,7 +26,10 @@ export function readChapterCard(chapter: ClusterChapter): CellSource {
   const [firstFile, ...laterFiles] = CHAPTER_FILES;
   const commandsFiles = clusterChapters.map(commandsFileOf);
   const hiddenFile = commandsFileOf(chapter);
-  const commands = chapter.commands.map((line) => JSON.stringify(line));
+  const commands = [
+    ...chapter.commands.map((line) => JSON.stringify(line)),
+    `...readCommands('${hiddenFile}')`,
+  ];
   const card: CellSource = {
     key: CHAPTERS_KEY,
     tab: chapter.file,
@@ -40,7 +43,7 @@ export function readChapterCard(chapter: ClusterChapter): CellSource {
     driver: MAIN_ENTRY,
     beside: {
       ...readImportedFiles([...CHAPTER_FILES, DRIVER]),
-      [MAIN_ENTRY]: writeEntry(chapter.number, [...commands, `...readCommands('${hiddenFile}')`]),
+      [MAIN_ENTRY]: writeEntry(chapter.number, commands),
       [WITHOUT_ENTRY]: writeEntry(chapter.number - 1, commands),
     },
     hiddenFile,

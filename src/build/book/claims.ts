@@ -5,11 +5,14 @@
  */
 
 import { existsSync, readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { z } from 'astro/zod';
 import { parse } from 'yaml';
+import { textOf } from '../../compact/driver/store-log.ts';
+import { CHAPTERS_KEY, chapterOfFile } from '../../explain/chapters/chapters.ts';
 import { runAtBuild } from '../prerender/prerender.ts';
 import { fileOfCell } from './card-files.ts';
+import { prerenderChapter } from './chapter-card.ts';
 import { claimOf, factOf } from './ledger.ts';
 import { releases, type UpstreamProject, upstreamUrl } from './links.ts';
 import { readText } from './read-text.ts';
@@ -119,6 +122,11 @@ async function resolvePiece(piece: Exclude<LedgerEvidence, { claim: string }>): 
   if ('ledger' in piece) {
     const statement = piece.ledger.startsWith('c') ? claimOf(piece.ledger).really : factOf(piece.ledger).fact;
     return { words: statement, name: `claims.json, ${piece.ledger}` };
+  }
+  if ('cell' in piece && dirname(piece.cell) === dirname(CHAPTERS_KEY)) {
+    const { log } = await prerenderChapter(chapterOfFile(basename(piece.cell)));
+    assertContains(textOf(log), piece.holds, `what ${piece.cell} shows`);
+    return { words: 'shown by', name: piece.cell };
   }
   if ('cell' in piece) {
     const text = piece.whatIf && programOfWhatIf(piece.cell, piece.whatIf);

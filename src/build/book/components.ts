@@ -4,6 +4,9 @@ import BookLink from '../../../components/BookLink.astro';
 import Cell from '../../../components/Cell.astro';
 import Claim from '../../../components/Claim.astro';
 import Cue from '../../../components/Cue.astro';
+import AddFile from '../../../components/chapter/AddFile.astro';
+import ChapterCard from '../../../components/chapter/ChapterCard.astro';
+import CrashButton from '../../../components/chapter/CrashButton.astro';
 import Ending from '../../../components/Ending.astro';
 import EngineSource from '../../../components/EngineSource.astro';
 import Exercise from '../../../components/Exercise.astro';
@@ -30,10 +33,13 @@ import WhereTheTimeGoes from '../../../components/WhereTheTimeGoes.astro';
 
 export const components = {
   a: BookLink,
+  AddFile,
   Belief,
   Cell,
+  ChapterCard,
   Claim,
   CloseUp,
+  CrashButton,
   Cue,
   Ending,
   EngineSource,

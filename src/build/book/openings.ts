@@ -4,8 +4,8 @@ import { sceneKinds } from '../../explain/story/story.ts';
 
 /** The schema of `opening` in a chapter's frontmatter. In its texts, backticks mark code. */
 export const openingFrontmatter = z.strictObject({
-  /** The ID of one of the title page's examples. `pod` is `kubectl run nginx`. */
-  example: z.string().default('pod'),
+  /** The ID of one of the title page's examples. */
+  example: z.string(),
   scene: z.enum(sceneKinds),
   /** The picture's caption. */
   shows: z.string().max(100),

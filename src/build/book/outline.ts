@@ -19,7 +19,7 @@ export interface Chapter {
   title: string;
   short: string;
   summary: string;
-  /** The opening picture and its texts. Only chapters with steps have one. */
+  /** The opening picture and its texts. Only a chapter with steps and without a card has one. */
   opening?: Opening | undefined;
   /** False if the page has neither the map nor the terminal. */
   map?: boolean;

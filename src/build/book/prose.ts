@@ -95,7 +95,10 @@ function paragraphsIn(text: string): Paragraph[] {
       return;
     }
     const inside: WalkContext = {
-      isTask: isTask || name === 'Cell' || name === 'Exercise' || task.test(attribute(node, 'title') ?? ''),
+      isTask:
+        isTask ||
+        ['Cell', 'ChapterCard', 'Exercise'].includes(name ?? '') ||
+        task.test(attribute(node, 'title') ?? ''),
       proven: proven || componentsWithEvidence.includes(name ?? ''),
     };
     let under = inside;

@@ -6,3 +6,6 @@ export function formatReadingTime(steps: readonly unknown[]): string {
   const halfHours = Math.round((steps.length * MINUTES_PER_STEP) / 30);
   return `${Math.floor(halfHours / 2) || ''}${halfHours % 2 ? '½' : ''} ${halfHours > 2 ? 'hours' : 'hour'}`;
 }
+
+/** Each of the five chapters takes two minutes for its text, three for its file, and three for its task. */
+export const CHAPTERS_MINUTES = 5 * (2 + 3 + 3);

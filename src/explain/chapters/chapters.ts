@@ -46,3 +46,12 @@ export const clusterChapters: readonly ClusterChapter[] = [
 
 /** Returns the name of the draft's hidden file with the commands that the reader typed in a chapter. */
 export const commandsFileOf = ({ number }: ClusterChapter): string => `commands-${number}.yaml`;
+
+export function chapterOfFile(file: string): ClusterChapter {
+  const chapter = clusterChapters.find((each) => each.file === file);
+  if (!chapter) throw new Error(`No chapter adds ${file}. Use one of ${CHAPTER_FILES.join(', ')}.`);
+  return chapter;
+}
+
+/** The page that shows all of the draft's files. */
+export const LAST_CHAPTER_PATH = `${chapterOfFile('report.ts').slug}/`;

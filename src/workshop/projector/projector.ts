@@ -18,7 +18,7 @@ const root = document.documentElement;
 
 /**
  * Projects the program that `hash` names, or the first one. Navigates if that program is on another page. A
- * page without programs, such as a chapter's opening, is shown whole. Returns a function that closes the
+ * page without programs, such as a chapter's questions, is shown whole. Returns a function that closes the
  * view.
  */
 export function openProjectorFromHash(hash: string): (() => void) | undefined {
@@ -78,16 +78,18 @@ export function openProjector(
       shown.removeAttribute('data-projected');
     const task = cell?.closest('.exercise')?.previousElementSibling;
     const picture = cell?.closest('.lesson')?.querySelector('one-pod-close-up');
+    const log = cell?.closest('.lesson')?.querySelector('#log');
     whatIfs =
       picture && !singleCard ? [...document.querySelectorAll<HTMLElement>('.what-if .ask button')] : [];
     const others = document.querySelectorAll(
       '.findings, .running-cluster, .cluster-download, one-pod-column, one-pod-terminal',
     );
-    for (const element of [cell ?? document.querySelector('main'), task, picture, bar, ...others])
+    for (const element of [cell ?? document.querySelector('main'), task, picture, log, bar, ...others])
       if (element) markWithParents(element);
     const title =
-      document.querySelector(':is([data-step], .without-map, .workbench) h1')?.textContent?.trim() ??
-      document.title;
+      document
+        .querySelector(':is([data-step], [data-chapter], .without-map, .workbench) h1')
+        ?.textContent?.trim() ?? document.title;
     const parts = [
       !singleCard && cell && `program ${at + 1} of ${cells.length}`,
       !singleCard && '→ next · ← previous',
@@ -198,7 +200,7 @@ function markWithParents(element: Element): void {
 /** Opens the previous or next page in the projector. */
 function goToAdjacentPage(direction: 'next' | 'prev'): void {
   const linkIn = (part: string) => document.querySelector<HTMLAnchorElement>(`${part} a[rel="${direction}"]`);
-  const link = linkIn('main') ?? linkIn('[data-fills-window] .bar');
+  const link = linkIn('main') ?? linkIn(':is([data-fills-window], [data-column]) .bar');
   if (link) location.assign(link.href + prefix);
 }
 

@@ -1,14 +1,17 @@
 import { globSync } from 'node:fs';
 import { basename } from 'node:path';
 import { expect, test } from 'vitest';
+import { chapterSlugs } from '../../../src/build/book/chapters.ts';
+import { sectionOf } from '../../../src/build/book/claim-paragraphs.ts';
 import { retiredPrograms, retiredTable, withOldAnchors } from '../../../src/build/book/retired.ts';
 import { bookSteps } from '../../../src/build/book/steps.ts';
 
 const html = '<h2 id="more">More</h2><details id="fold"><summary>Fold</summary>Text</details>';
 const span = (id: string): string => `<span class="old-anchor" id="${id}"></span>`;
 
-test('retired.yaml names only existing steps, and lists each retired program once', () => {
-  const steps = Object.keys(retiredTable());
+test('retired.yaml names only existing chapters and steps, and lists each retired program once', () => {
+  const chapters = chapterSlugs().map(sectionOf);
+  const steps = Object.keys(retiredTable()).filter((name) => !chapters.includes(name));
   expect(bookSteps().map(({ name }) => name)).toEqual(expect.arrayContaining(steps));
   const files = steps.flatMap(retiredPrograms).map(({ file }) => basename(file));
   expect(files.sort()).toEqual(globSync('*.ts', { cwd: 'content/cells/retired' }).sort());

@@ -17,7 +17,7 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { chooseRuntime } from '../../widgets/cell/node/choose-runtime.ts';
 import type { Notice } from '../../widgets/cell/notices.tsx';
-import { fileNameOf, tabsOf } from '../../widgets/cell/source.ts';
+import { canOpen, fileNameOf, tabsOf } from '../../widgets/cell/source.ts';
 import { findBookmark } from '../../widgets/permalink/bookmark.ts';
 import {
   decodeLink,
@@ -56,7 +56,9 @@ async function showLinkInCell(cell: Cell, link: Link): Promise<void> {
     cell.draft.show(code, FROM_LINK);
     // The card opens on the first file that differs from the book's, so the reader sees what Run would run.
     const [linked, book] = [tabsOf(cell.source, code), tabsOf(cell.source, cell.source.original)];
-    cell.tabs.pick(Object.keys(linked).find((name) => linked[name] !== book[name]));
+    cell.tabs.pick(
+      Object.keys(linked).find((name) => canOpen(cell.source, name) && linked[name] !== book[name]),
+    );
   }
   const earlierRun = cell.runs.result.peek()?.run;
   cell.notices.show('link', {

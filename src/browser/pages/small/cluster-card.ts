@@ -7,6 +7,7 @@ import type { TaskVerdict } from '../../../explain/exercise/task-verdict.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
+import { QUICK_RERUNS } from '../../widgets/cell/extensions.ts';
 import type { CardAction } from '../../widgets/cell/notices.tsx';
 import { undo } from '../../widgets/cell/reset.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
@@ -19,11 +20,6 @@ import {
 } from './answers.ts';
 import { commandsIn, tabsIn, withCommands, withTabs } from './cluster-text.ts';
 import { ClusterWork, mayHaveIsolatedStorage, whenWorkChanges } from './cluster-work.ts';
-
-/** How long a new run waits for the previous one to end. Stopping that run costs a worker restart. */
-const PREVIOUS_RUN_WAIT_MS = 600;
-/** The debounce delay between a keystroke and a rerun. It can be short, because runs never overlap. */
-const DEBOUNCE_MS = 20;
 
 export class ClusterCard {
   readonly cell: Cell;
@@ -40,8 +36,7 @@ export class ClusterCard {
       resetAction: () => this.#resetAction(),
       readWork: (work) => this.#loadWork(work),
       lastVerdict: () => this.#lastVerdict(),
-      pauseMs: DEBOUNCE_MS,
-      patienceMs: PREVIOUS_RUN_WAIT_MS,
+      ...QUICK_RERUNS,
     });
   }
 

@@ -38,7 +38,7 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     const { cell } = card;
     this.#card = card;
     this.#cell = cell;
-    const shown = followLog(cell, built);
+    const shown = followLog(cell, built, commandsIn);
     this.shown = computed(() => ({ ...shown.value, log: this.#markEditedColumns(shown.value.log) }));
     cell.runs.result.subscribe((result) => {
       if (result?.wasAskedFor) this.backToCommands();

@@ -35,10 +35,10 @@ export const parseCommandLines = (lines: string): string[] =>
     .map((line) => line.replace(/^\s*(?:[-$](?:\s+|$))*/, '').trim())
     .filter((line) => line && !line.startsWith('#'));
 
-export const commandsIn = (text: string): string[] =>
-  (fileIn(text, COMMANDS_FILE) ?? '')
+export const commandsIn = (text: string, file = COMMANDS_FILE): string[] =>
+  (fileIn(text, file) ?? '')
     .split('\n')
     .flatMap((line) => (line.startsWith('- ') ? line.slice(2).trim() : []));
 
-export const withCommands = (text: string, commands: readonly string[]): string =>
-  withFile(text, COMMANDS_FILE, commands.map((line) => `- ${line}`).join('\n'));
+export const withCommands = (text: string, commands: readonly string[], file = COMMANDS_FILE): string =>
+  withFile(text, file, commands.map((line) => `- ${line}`).join('\n'));

@@ -1,4 +1,4 @@
-/** The command prompt below the log on the "Your cluster" page, with suggested commands to click. */
+/** The command prompt below the log of "Your cluster" or a chapter, with suggested commands to click. */
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { StoreLog } from '../../../compact/driver/store-log.ts';
@@ -6,19 +6,13 @@ import { COMMANDS_MAX, parseCommandLines } from './cluster-text.ts';
 
 interface Props {
   readonly log: StoreLog;
+  /** The commands that get a button. A button leaves out the leading `kubectl`. */
+  readonly suggestions: readonly string[];
   /** Called with the entered commands. Leave it undefined to disable the prompt. */
   readonly onType: ((lines: string[]) => void) | undefined;
 }
 
-/** Suggests commands to type next in this cluster, without the leading `kubectl`. */
-function suggestionsFor({ commands, nodes }: StoreLog): string[] {
-  const isNew = (command: string): boolean => !commands.some(({ line }) => line.includes(command));
-  const pod = nodes.flatMap(({ pods }) => pods).at(-1)?.name;
-  const forWeb = ['apply -f web.yaml', 'scale rs web --replicas 4'].find(isNew);
-  return [forWeb, 'get pods', pod ? `delete pod ${pod}` : 'get nodes'].flatMap((command) => command ?? []);
-}
-
-export function Prompt({ log, onType }: Props): VNode {
+export function Prompt({ log, suggestions, onType }: Props): VNode {
   const field = useRef<HTMLInputElement>(null);
   /** The position in the command history (ArrowUp goes back), and the text that was in the field before. */
   const recall = useRef({ back: 0, draft: '' }).current;
@@ -27,7 +21,7 @@ export function Prompt({ log, onType }: Props): VNode {
     const lines = parseCommandLines(text);
     const fits = log.commands.length + lines.length <= COMMANDS_MAX;
     field.current?.setCustomValidity(
-      fits ? '' : `The log holds ${COMMANDS_MAX} commands. Remove some, or start over.`,
+      fits ? '' : `The log holds ${COMMANDS_MAX} commands. Remove some to go on.`,
     );
     field.current?.reportValidity();
     if (fits && lines.length > 0) onType?.(lines);
@@ -60,7 +54,7 @@ export function Prompt({ log, onType }: Props): VNode {
         <input
           ref={field}
           aria-label="kubectl command"
-          placeholder="Type a kubectl command, or help"
+          placeholder="Type a command, or help"
           disabled={!onType}
           autocomplete="off"
           autocapitalize="off"
@@ -72,9 +66,9 @@ export function Prompt({ log, onType }: Props): VNode {
         />
       </label>
       <fieldset aria-label="Commands to try">
-        {suggestionsFor(log).map((command, at) => (
-          <button key={at} type="button" disabled={!onType} onClick={() => type(`kubectl ${command}`)}>
-            {command}
+        {suggestions.map((command, at) => (
+          <button key={at} type="button" disabled={!onType} onClick={() => type(command)}>
+            {command.replace(/^kubectl /, '')}
           </button>
         ))}
       </fieldset>

@@ -1,7 +1,7 @@
 /** The right side of "Your cluster". The nodes and the prompt stay in view, and the log scrolls between them. */
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
-import type { Note } from '../../../compact/driver/store-log.ts';
+import type { Note, StoreLog } from '../../../compact/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { LogSheet } from '../../pictures/output/store-log.tsx';
@@ -86,7 +86,7 @@ export function RunningCluster({
             </p>
           )}
         </section>
-        <Prompt log={log} onType={allowed?.type} />
+        <Prompt log={log} suggestions={suggestionsFor(log)} onType={allowed?.type} />
       </div>
       <footer>
         <span>After each edit, these commands run again on a new cluster.</span>
@@ -108,12 +108,23 @@ export function RunningCluster({
   );
 }
 
-const drawNote = ({ words, needsPlayground }: Note): VNode => (
+/** Suggests commands to type next in this cluster. */
+function suggestionsFor({ commands, nodes }: StoreLog): string[] {
+  const isNew = (command: string): boolean => !commands.some(({ line }) => line.includes(command));
+  const pod = nodes.flatMap(({ pods }) => pods).at(-1)?.name;
+  const forWeb = ['apply -f web.yaml', 'scale rs web --replicas 4'].find(isNew);
+  return [forWeb, 'get pods', pod ? `delete pod ${pod}` : 'get nodes'].flatMap((command) =>
+    command ? `kubectl ${command}` : [],
+  );
+}
+
+/** @param root the relative path from the page to the title page */
+export const drawNote = ({ words, needsPlayground }: Note, root = '../../'): VNode => (
   <p class="aside">
     <TextWithCode of={words} />{' '}
     {needsPlayground && (
       <>
-        For the others, use <a href="../../playground/">the Playground</a>.
+        For the others, use <a href={`${root}playground/`}>the Playground</a>.
       </>
     )}
   </p>
@@ -122,10 +133,10 @@ const drawNote = ({ words, needsPlayground }: Note): VNode => (
 interface ErrorProps {
   readonly error: CellError;
   readonly isOld?: boolean | undefined;
-  readonly actions: ClusterActions | undefined;
+  readonly actions: Pick<ClusterActions, 'goToLine' | 'run'> | undefined;
 }
 
-function ClusterError({ error, isOld, actions }: ErrorProps): VNode {
+export function ClusterError({ error, isOld, actions }: ErrorProps): VNode {
   const { file, line, column = 1, message, hint = '', longerMs } = error;
   return (
     <div class="bug" role="alert">

@@ -1,5 +1,5 @@
 /**
- * Decides which log the "Your cluster" page shows. Errors are delayed until the reader pauses, because
+ * Decides which log "Your cluster" or a chapter shows. Errors are delayed until the reader pauses, because
  * half-typed code usually has some.
  */
 import { effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
@@ -8,13 +8,12 @@ import type { CellError } from '../../../runtime/protocol.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { CardResultData } from '../../widgets/cell/runs.ts';
 import { TYPING_PAUSE_MS } from '../workbench/run-error.ts';
-import { commandsIn } from './cluster-text.ts';
 import { readLogOrError } from './run-in-background.ts';
 
-export interface ShownLog {
-  readonly log: StoreLog;
+export interface ShownLog<Log extends StoreLog = StoreLog> {
+  readonly log: Log;
   /** The log of the same commands before the reader's edit, for comparison. */
-  readonly before?: StoreLog | undefined;
+  readonly before?: Log | undefined;
   readonly error?: CellError | undefined;
   /** Whether the log is stale, meaning that it didn't come from the code that's now in the tabs. */
   readonly isOld?: boolean;
@@ -23,7 +22,7 @@ export interface ShownLog {
 }
 
 /** Replaces the log's commands with `lines`. The first changed command and all later ones get no results. */
-function withPendingCommands(log: StoreLog, lines: readonly string[]): StoreLog {
+function withPendingCommands<Log extends StoreLog>(log: Log, lines: readonly string[]): Log {
   const differs = lines.findIndex((line, at) => line !== log.commands[at]?.line);
   const unchanged = log.commands.slice(0, differs < 0 ? lines.length : differs);
   const rest = lines.slice(unchanged.length).map((line) => ({ line, printed: '', rows: [], more: 0 }));
@@ -32,19 +31,23 @@ function withPendingCommands(log: StoreLog, lines: readonly string[]): StoreLog 
 
 /**
  * Returns a signal with the log to show for the cell. It starts as `built`, the prebuilt log of the book's
- * cluster.
+ * cluster. `commandsIn` returns the commands that a text runs.
  */
-export function followLog(cell: Cell, built: StoreLog): ReadonlySignal<ShownLog> {
-  const shown = signal<ShownLog>({ log: built });
+export function followLog<Log extends StoreLog>(
+  cell: Cell,
+  built: Log,
+  commandsIn: (text: string) => string[],
+): ReadonlySignal<ShownLog<Log>> {
+  const shown = signal<ShownLog<Log>>({ log: built });
   let [shownCode, shownAt] = [cell.source.original, Number.NEGATIVE_INFINITY];
   /**
    * The log that edits are compared with: the last error-free one that stayed on screen long enough to be
    * read.
    */
-  let baseline: StoreLog | undefined;
+  let baseline: Log | undefined;
 
   function show({ code, outputs, wasAskedFor }: CardResultData): (() => void) | undefined {
-    const { log } = readLogOrError(cell.store.latest.value?.outputs ?? []);
+    const log = readLogOrError(cell.store.latest.value?.outputs ?? []).log as Log | undefined;
     const { error } = readLogOrError(outputs);
     const isEdit = commandsIn(code).join('\n') === commandsIn(shownCode).join('\n');
     const draw = (): undefined => {

@@ -38,6 +38,11 @@ interface SheetProps extends Pick<ErrorActions, 'onLine'> {
   /** The log from before the reader's edit. Rows that it lacks are marked as new. */
   readonly before?: StoreLog | undefined;
   readonly onRemove?: ((index: number) => void) | undefined;
+  /** How many of the first commands can't be removed. */
+  readonly fixed?: number;
+  /** Makes each row a button, instead of a fold with its object. `current` is the selected row. */
+  readonly onSelect?: ((row: Row) => void) | undefined;
+  readonly current?: Row | undefined;
   readonly drawNote?: (note: Note) => VNode;
 }
 
@@ -78,7 +83,8 @@ interface CommandProps extends SheetProps {
   readonly at: number;
 }
 
-function CommandRows({ log, before, command, at, onRemove, onLine, drawNote }: CommandProps): VNode {
+function CommandRows(props: CommandProps): VNode {
+  const { log, before, command, at, fixed = 0, current, onRemove, onSelect, onLine, drawNote } = props;
   const { line, by, printed, failed, note, rows, more } = command;
   const isNew = ({ words, admission }: Row): boolean =>
     before?.commands[at]?.rows.every((old) => old.words !== words || old.admission !== admission) ?? false;
@@ -90,9 +96,10 @@ function CommandRows({ log, before, command, at, onRemove, onLine, drawNote }: C
         <b>
           {by && `${by} `}$ {line}
         </b>
-        {printed && `\n${printed}`}
+        {printed && '\n'}
+        <span>{printed}</span>
       </pre>
-      {onRemove && (
+      {onRemove && at >= fixed && (
         <button
           type="button"
           class="remove"
@@ -110,6 +117,8 @@ function CommandRows({ log, before, command, at, onRemove, onLine, drawNote }: C
           writer={log.columns[row.column]}
           isNew={isNew(row)}
           isWrong={row.revision !== undefined && row.revision === log.wrongRevision}
+          isCurrent={row === current}
+          onSelect={onSelect && (() => onSelect(row))}
           onLine={onLine}
         />
       ))}
@@ -124,11 +133,13 @@ interface RowProps extends Pick<ErrorActions, 'onLine'> {
   readonly writer: Column | undefined;
   readonly isNew: boolean;
   readonly isWrong: boolean;
+  readonly isCurrent: boolean;
+  readonly onSelect: (() => void) | undefined;
 }
 
 const signs = { refusal: '✗', log: '›', error: '!' } as const;
 
-function LogRow({ row, writer, isNew, isWrong, onLine }: RowProps): VNode {
+function LogRow({ row, writer, isNew, isWrong, isCurrent, onSelect, onLine }: RowProps): VNode {
   const { kind, revision, column, words, object, detail, admission, file, line, tone = writer?.tone } = row;
   // In the browser, only render an object once its row opens. Rendering all would slow down typing.
   const [hasObject, setHasObject] = useState(typeof document === 'undefined');
@@ -167,7 +178,14 @@ function LogRow({ row, writer, isNew, isWrong, onLine }: RowProps): VNode {
     </>
   );
   const classes = isNew ? 'row new' : 'row';
-  if (!useContext(RowsCanOpen) || !object) return <div class={classes}>{cells}</div>;
+  const canOpen = useContext(RowsCanOpen);
+  if (onSelect)
+    return (
+      <button type="button" class={classes} aria-current={isCurrent || undefined} onClick={onSelect}>
+        {cells}
+      </button>
+    );
+  if (!canOpen || !object) return <div class={classes}>{cells}</div>;
   return (
     <details onToggle={() => setHasObject(true)}>
       <summary class={classes} data-wrong={isWrong || undefined}>

@@ -11,8 +11,6 @@ export interface ExpectedEffect {
    * `-` if only the original does, and `=` if both do. `…` stands for any text within a line.
    */
   readonly evidence: readonly string[];
-  /** Whether the evidence proves all of the words, so that they also fit other edits with the same effect. */
-  readonly fitsAnyEdit?: boolean | undefined;
 }
 
 /** Whether an output has the text of a piece of evidence. The number of spaces doesn't matter. */
@@ -30,11 +28,11 @@ function hasInOrder(line: string, [piece, ...rest]: readonly string[]): boolean 
 
 /** The sentence for a suggested change, if the reader's program is that change and its output has the evidence. */
 export function describeSuggestedChange(
-  { words, evidence, fitsAnyEdit }: ExpectedEffect,
+  { words, evidence }: ExpectedEffect,
   suggested: string,
   ran: { readonly code: string; readonly output: string },
 ): readonly SentencePart[] | undefined {
-  if (!fitsAnyEdit && normalizeCode(ran.code) !== normalizeCode(suggested)) return undefined;
+  if (normalizeCode(ran.code) !== normalizeCode(suggested)) return undefined;
   const isProven = evidence.every((each) => isPrinted(each, ran.output) !== each.startsWith('-'));
   return isProven ? ['With your change, ', ...parseSentence(words)] : undefined;
 }

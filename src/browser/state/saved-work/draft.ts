@@ -5,6 +5,7 @@
  * code needs the reader's consent to run or to use the network.
  */
 import { batch, type ReadonlySignal, signal } from '@preact/signals';
+import { withChangedFiles } from '../../../runtime/card-text.ts';
 import { FileOrigins, marksOf, mirroredOrigin, savedOrigins, strictestOrigin } from './file-origins.ts';
 import { type Mirror, mirrorOf } from './mirrors.ts';
 import { afterRun, FROM_OUTSIDE, isForeign, type Origin, OWN } from './origin.ts';
@@ -28,6 +29,11 @@ export interface DraftSource {
   readonly bookTexts?: readonly string[];
   /** Whether `original` may contain someone else's code. */
   readonly isFromOutside?: boolean | undefined;
+  /**
+   * Whether several pages edit the draft, and each only shows some of its files. Edits from two tabs then add
+   * up, and a link only replaces the saved text when the reader asks.
+   */
+  readonly isShared?: boolean | undefined;
 }
 
 /** Another tab's edit, and this tab's edit that it replaced. */
@@ -109,6 +115,13 @@ export class Draft {
     return savedTextOf(this.#history.value.findLast(({ isFromOutside }) => !isFromOutside));
   }
 
+  /** Whether a link's text hides the reader's shared draft. Only a write with the reason `link` saves it. */
+  get isTryingLink(): boolean {
+    return (
+      this.#source.isShared === true && this.#origin.value.kind === 'link' && this.savedText !== undefined
+    );
+  }
+
   /** The reason for the last change, if the Undo button can revert that change. */
   get undoable(): RevisionReason | undefined {
     return undoableReasons.find((reason) => reason === this.#history.value.at(-1)?.reason);
@@ -157,7 +170,10 @@ export class Draft {
       this.#saveError.value = work.saveError;
       this.#merge(revisions);
       this.#merge(this.#importMirrorEdit(work));
-      for (const change of this.#pendingChanges.splice(0)) this.#save(change);
+      const saved = this.#source.isShared ? this.savedText : undefined;
+      for (const change of this.#pendingChanges.splice(0))
+        if (saved === undefined) this.#save(change);
+        else this.write(withChangedFiles(saved, this.#source.original, change.text), change.reason);
     });
   }
 
@@ -167,7 +183,8 @@ export class Draft {
    */
   write(text: string, reason: RevisionReason, from: Origin = OWN): void {
     const before = this.#origin.peek();
-    if (before.kind === 'submission') return this.show(text, before);
+    if (before.kind === 'submission' || (this.isTryingLink && reason !== 'link'))
+      return this.show(text, before);
     // A link's text is saved on its first edit. The reason `link` starts a new revision, which preserves the
     // reader's text.
     const why = before.kind === 'link' && reason === 'typed' ? 'link' : reason;
@@ -322,6 +339,7 @@ export class Draft {
     if (!newest || (before && compareRevisions(newest, before) <= 0)) return;
     if (isForeign(this.#origin.peek()) || this.#pendingChanges.length > 0) return;
     this.showSaved();
+    if (this.#source.isShared) return;
     if (before && before.tab === this.#work.peek()?.tab && before.text !== newest.text)
       this.#conflict.value = { ours: before, theirs: newest };
   }

@@ -63,9 +63,7 @@ export class CellElement extends HTMLElement {
     // Reveal a card that has saved edits, so that they aren't hidden in the collapsed "More" section.
     if (texts.includes(source.key)) reveal(this);
     const restoring = texts.includes(source.key) && whileOpening(restore(cell));
-    // Most readers leave a chapter's opening page above its cell, and don't need the engine there.
-    const near = this.closest('.chapter-cell') && waitUntilNear(this);
-    void Promise.allSettled([restoring, waitUntilReading(), near]).then(() =>
+    void Promise.allSettled([restoring, waitUntilReading()]).then(() =>
       Promise.allSettled([warmCell(cell), loadResultView()]),
     );
   }
@@ -121,14 +119,6 @@ export function createCell(element: Element, source: CellSource): Cell {
   const step = Number(element.closest<HTMLElement>('[data-step]')?.dataset['step'] ?? 0);
   return new Cell(source, storeOf(element), runCell, { step });
 }
-
-/** Resolves when the element comes within 200 px of the window. */
-const waitUntilNear = (element: Element): Promise<void> =>
-  new Promise((resolve) =>
-    new IntersectionObserver((entries) => entries.some((entry) => entry.isIntersecting) && resolve(), {
-      rootMargin: '200px',
-    }).observe(element),
-  );
 
 const filesIn = (element: Element): HTMLElement[] => [
   ...element.querySelectorAll<HTMLElement>('.card [data-name]'),

@@ -67,7 +67,9 @@ export class Cell {
     this.source = source;
     this.store = store;
     this.step = step;
-    this.draft = draft ?? new Draft({ ...source, bookTexts: bookTexts(source) });
+    this.draft =
+      draft ??
+      new Draft({ ...source, bookTexts: bookTexts(source), isShared: source.unusedFiles !== undefined });
     this.text = this.draft.text;
     this.origin = this.draft.origin;
     this.tabs = new Tabs(source, this.text);

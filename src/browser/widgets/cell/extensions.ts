@@ -62,6 +62,12 @@ export interface CardExtension {
   readonly lastVerdict?: () => Promise<{ readonly task: string; readonly verdict: string } | undefined>;
 }
 
+/**
+ * For a program on the compact control plane. A new run waits for the previous one, because stopping that run
+ * costs a worker restart. So runs never overlap, and the debounce delay can be short.
+ */
+export const QUICK_RERUNS: CardExtension = { pauseMs: 20, patienceMs: 600 };
+
 export class Extensions {
   readonly #merged = signal<CardExtension>({});
 

@@ -1,0 +1,110 @@
+/** Adapts a card to the draft that the five chapters share: its Reset, its warm-up, and the reader's commands. */
+import { computed, effect, type ReadonlySignal, untracked } from '@preact/signals';
+import {
+  CHAPTER_FILES,
+  type ChapterFile,
+  type ClusterChapter,
+  commandsFileOf,
+} from '../../../explain/chapters/chapters.ts';
+import { CRASH_COMMANDS } from '../../../explain/chapters/tasks.ts';
+import { warmUpEdits } from '../../../explain/chapters/warm-ups.ts';
+import { fileIn, withFile } from '../../../runtime/card-text.ts';
+import { isForeign } from '../../state/saved-work/origin.ts';
+import type { Cell } from '../../widgets/cell/cell.ts';
+import { QUICK_RERUNS } from '../../widgets/cell/extensions.ts';
+import type { CardAction } from '../../widgets/cell/notices.tsx';
+import { commandsIn, withCommands } from '../small/cluster-text.ts';
+
+/** In a card's text, the first file has no name. */
+const nameInText = (file: ChapterFile): string | undefined => (file === CHAPTER_FILES[0] ? undefined : file);
+
+export class ChapterCard {
+  readonly cell: Cell;
+  readonly chapter: ClusterChapter;
+  /** The files of this chapter and the earlier ones that differ from the book's. */
+  readonly edited: ReadonlySignal<ChapterFile[]> = computed(() =>
+    CHAPTER_FILES.slice(0, this.chapter.number).filter(
+      (file) =>
+        fileIn(this.cell.text.value, nameInText(file)) !==
+        fileIn(this.cell.source.original, nameInText(file)),
+    ),
+  );
+
+  constructor(cell: Cell, chapter: ClusterChapter) {
+    this.cell = cell;
+    this.chapter = chapter;
+    cell.extensions.add({ ...QUICK_RERUNS, resetAction: () => this.#resetAction() });
+    // The text also changes without an edit: when saved work opens, or another browser tab edits it.
+    cell.text.subscribe((text) => {
+      if (cell.runs.hasBegun || text !== cell.source.original) cell.runs.rerunAfterPause();
+    });
+    effect(() => {
+      const isUnsaved = cell.draft.isTryingLink;
+      untracked(() => this.#offerToKeepLink(isUnsaved));
+    });
+  }
+
+  /** Returns the commands that the reader has typed in this chapter. */
+  typedIn(text: string): string[] {
+    return commandsIn(text, commandsFileOf(this.chapter));
+  }
+
+  withTyped(text: string, commands: readonly string[]): string {
+    return withCommands(text, commands, commandsFileOf(this.chapter));
+  }
+
+  /** Changes the reader's commands, and runs them all again. */
+  async changeCommands(change: (old: string[]) => string[]): Promise<void> {
+    await this.cell.loadSavedDraft();
+    const text = this.cell.text.peek();
+    const commands = change(this.typedIn(text));
+    // `restored` keeps the removed commands in the card's history.
+    await this.cell.write(
+      this.withTyped(text, commands),
+      commands.length < this.typedIn(text).length ? 'restored' : 'typed',
+    );
+    await this.cell.run({ trigger: 'typing' });
+  }
+
+  /** Adds the warm-up to the reader's file. If it doesn't fit there, it replaces that file, which Undo restores. */
+  async makeWarmUp(): Promise<void> {
+    const { cell, chapter } = this;
+    await cell.loadSavedDraft();
+    const name = nameInText(chapter.file);
+    const own = fileIn(cell.text.peek(), name) ?? '';
+    const missing = warmUpEdits[chapter.file].filter(([, replacement]) => !own.includes(replacement));
+    const fits = missing.every(([anchor]) => own.includes(anchor));
+    let code = fits ? own : (fileIn(cell.source.original, name) ?? '');
+    for (const [anchor, replacement] of fits ? missing : warmUpEdits[chapter.file])
+      code = code.replace(anchor, () => replacement);
+    let text = withFile(cell.text.peek(), name, code);
+    const typed = this.typedIn(text);
+    if (chapter.file === 'report.ts' && !typed.some((line) => line === CRASH_COMMANDS[0]))
+      text = this.withTyped(text, [...typed, ...CRASH_COMMANDS]);
+    cell.tabs.pick(name);
+    await cell.write(text, 'restored');
+    // Only Run approves code from a link, and the other tabs may have some.
+    await cell.run({ trigger: 'typing' });
+  }
+
+  /** Returns Undo or Reset, which both only change the open tab. */
+  #resetAction(): CardAction | undefined {
+    const { cell } = this;
+    if (isForeign(cell.origin.value)) return undefined;
+    const name = cell.tabs.open.value;
+    const offer = (label: string, from: string, reason: 'undone' | 'restored'): CardAction | undefined => {
+      const code = fileIn(from, name) ?? '';
+      if (code === cell.tabs.openText.value) return undefined;
+      return { label, press: () => cell.write(withFile(cell.text.peek(), name, code), reason) };
+    };
+    const undo = cell.draft.undoable && offer('Undo', cell.draft.replacedText, 'undone');
+    return undo ?? offer('Reset tab', cell.source.original, 'restored');
+  }
+
+  #offerToKeepLink(isUnsaved: boolean): void {
+    const { cell } = this;
+    const keep = { label: 'Replace my five files', press: () => cell.write(cell.text.peek(), 'link') };
+    const message = 'Changes to this program aren’t saved, and the other chapters still use your own.';
+    cell.notices.show('keep', isUnsaved ? { tone: 'plain', message, actions: [keep] } : undefined);
+  }
+}

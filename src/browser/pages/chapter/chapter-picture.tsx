@@ -1,0 +1,80 @@
+/** A chapter's picture, in the frame of a step's close-up: the run's name, the world, and a caption. */
+import type { ComponentChildren, VNode } from 'preact';
+import { useRef } from 'preact/hooks';
+import type { ChapterFile, ClusterChapter } from '../../../explain/chapters/chapters.ts';
+import { momentAfter, rowsOf } from '../../../explain/chapters/cluster-at.ts';
+import { describeEditedRun, describeNginx } from '../../../explain/chapters/describe-run.ts';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
+import { useSize } from '../../base/dom/use-size.ts';
+import { ChapterWorld } from '../../pictures/world/chapter/chapter-world.tsx';
+import { fileNameOf } from '../../widgets/cell/source.ts';
+import type { ChapterPlayback } from './chapter-playback.ts';
+import type { ShownRun } from './chapter-runs.ts';
+
+/** The size of the pictures that the build draws. */
+const STILL_SIZE = { width: 688, height: 340 };
+
+interface Props {
+  readonly chapter: ClusterChapter;
+  readonly run: ShownRun;
+  /** The build leaves out the remaining props. */
+  readonly playback?: ChapterPlayback;
+  readonly onOpenFile?: (file: ChapterFile) => void;
+  /** The buttons next to the run's name. */
+  readonly children?: ComponentChildren;
+}
+
+/** Returns the picture's caption, in which backticks mark code. */
+export function describeRun({ log, before, edited, error, isOld, isStarting }: ShownRun): string {
+  if (isStarting) return 'Starting your cluster…';
+  if (error) {
+    const place =
+      error.file && error.line
+        ? `\`${fileNameOf(error.file)}\` has an error in line ${error.line}.`
+        : error.message;
+    return isOld ? `${place} This picture is from an earlier run.` : `${place} ${describeNginx(log)}`;
+  }
+  if (isOld) return 'This code hasn’t run yet.';
+  return before ? describeEditedRun(log, before, edited) : describeNginx(log);
+}
+
+export function ChapterPicture(props: Props): VNode {
+  const { chapter, run, playback, children } = props;
+  const isAdded = run.log.fileCount === chapter.number;
+  const moment = playback?.current.value;
+  const command =
+    moment !== undefined && run.log.commands.find((_, at) => momentAfter(run.log, at + 1) >= moment);
+  return (
+    <>
+      <div class="close-up-top">
+        <div class="close-up-name" data-run={isAdded ? undefined : 'what-if'}>
+          <p>
+            {isAdded ? 'With' : 'Without'} <code>{chapter.file}</code>
+          </p>
+          {children}
+        </div>
+      </div>
+      <div class="close-up-picture" data-old={run.isOld || undefined}>
+        <Stage {...props} />
+      </div>
+      <p class="close-up-caption" data-failed={run.error && ''}>
+        {command ? <code>$ {command.line}</code> : <TextWithCode of={describeRun(run)} />}
+      </p>
+    </>
+  );
+}
+
+/** Only this component reads the clock, so nothing else renders on each frame. */
+function Stage({ chapter, run: { log, edited }, playback, onOpenFile }: Props): VNode {
+  const stage = useRef<HTMLDivElement>(null);
+  const size = useSize(stage) ?? STILL_SIZE;
+  const time = playback?.clock.time.value ?? rowsOf(log).length;
+  return (
+    <div ref={stage} class="chapter-stage">
+      <ChapterWorld
+        {...{ log, edited, time, ...size, ...(onOpenFile && { onOpenFile }) }}
+        chapter={chapter.number}
+      />
+    </div>
+  );
+}

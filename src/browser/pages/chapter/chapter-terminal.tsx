@@ -1,0 +1,121 @@
+/** A chapter's log and prompt. Selecting an entry of the log shows the stored Pod at that moment. */
+import type { VNode } from 'preact';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import type { ChapterLog } from '../../../compact/chapters/chapter-log.ts';
+import type { ClusterChapter } from '../../../explain/chapters/chapters.ts';
+import { rowsOf } from '../../../explain/chapters/cluster-at.ts';
+import { readStoredObject } from '../../../explain/chapters/stored-object.ts';
+import { suggestCommands } from '../../../explain/chapters/tasks.ts';
+import { LogSheet, RowsCanOpen } from '../../pictures/output/store-log.tsx';
+import { Prompt } from '../small/prompt.tsx';
+import { drawNote } from '../small/running-cluster.tsx';
+import type { ChapterPlayback } from './chapter-playback.ts';
+import type { ShownRun } from './chapter-runs.ts';
+
+interface Props {
+  readonly chapter: ClusterChapter;
+  readonly run: ShownRun;
+  readonly playback?: ChapterPlayback;
+  /** Leave it undefined to disable the prompt. */
+  readonly onCommands?: ((change: (typed: string[]) => string[]) => void) | undefined;
+}
+
+/** Scrolls a box until its first match of `selector` is in view. `scrollIntoView` would scroll the page, too. */
+function scrollWithin(box: HTMLElement | null, selector: string): void {
+  const part = box?.querySelector(selector)?.getBoundingClientRect();
+  if (!box || !part) return;
+  const { top, bottom } = box.getBoundingClientRect();
+  box.scrollTop += Math.min(part.top - top, Math.max(0, part.bottom - bottom + 4));
+}
+
+export const StillLog = ({ log }: { readonly log: ChapterLog }): VNode => (
+  <RowsCanOpen.Provider value={false}>
+    <LogSheet log={log} />
+  </RowsCanOpen.Provider>
+);
+
+export function ChapterTerminal({
+  chapter,
+  run: { log, before, isOld },
+  playback,
+  onCommands,
+}: Props): VNode {
+  const scroller = useRef<HTMLElement>(null);
+  const [current, selected] = [playback?.current.value, playback?.selected.value];
+  const fixed = chapter.commands.length;
+  // Follow the entry that's playing, and end on the last command's answer.
+  useLayoutEffect(() => {
+    if (selected === undefined && scroller.current?.querySelector('.row:focus')) return;
+    scrollWithin(scroller.current, current === undefined ? '.sheet > :last-child' : '[aria-current]');
+  }, [current, log.commands.length, log.fileCount]);
+
+  const remove = (index: number): void => {
+    scroller.current?.focus({ preventScroll: true });
+    // The log may still show a command that the last click has removed.
+    onCommands?.((typed) =>
+      typed.filter((line, at) => at + fixed !== index || line !== log.commands[index]?.line),
+    );
+  };
+  const close = (): void => {
+    scroller.current?.querySelector<HTMLElement>('[aria-current]')?.focus({ preventScroll: true });
+    playback?.select();
+  };
+  const rows = rowsOf(log);
+  return (
+    <>
+      <section
+        ref={scroller}
+        class="chapter-log"
+        tabIndex={0}
+        aria-label="Log"
+        translate={false}
+        data-old={isOld || undefined}
+      >
+        <LogSheet
+          log={log}
+          before={before}
+          fixed={fixed}
+          onRemove={onCommands && remove}
+          drawNote={(note) => drawNote(note, '../')}
+          current={rows[(current ?? 0) - 1]}
+          onSelect={(row) =>
+            playback?.select(rows.indexOf(row) + 1 === selected ? undefined : rows.indexOf(row) + 1)
+          }
+        />
+      </section>
+      {selected !== undefined && <StoredPod log={log} moment={selected} onClose={close} />}
+      <Prompt
+        log={log}
+        suggestions={suggestCommands(chapter, log)}
+        onType={onCommands && ((lines) => onCommands((typed) => [...typed, ...lines]))}
+      />
+      <p class="rerun-note">
+        Select an entry to see the stored Pod. Each edit runs all commands again on a new cluster.
+      </p>
+    </>
+  );
+}
+
+function StoredPod({ log, moment, onClose }: { log: ChapterLog; moment: number; onClose(): void }): VNode {
+  const { title, lines } = readStoredObject(log, moment);
+  const yaml = useRef<HTMLElement>(null);
+  useLayoutEffect(() => scrollWithin(yaml.current, 'ins:last-of-type'), [moment]);
+  return (
+    <div class="stored-pod">
+      <p>
+        <b>{title}</b>
+        <button type="button" onClick={onClose}>
+          Close
+        </button>
+      </p>
+      <section ref={yaml} tabIndex={0} aria-label={title}>
+        <pre translate={false}>
+          {lines.map(({ change, text }, at) => {
+            const Line = ({ added: 'ins', removed: 'del', same: 'span' } as const)[change];
+            return <Line key={at}>{text}</Line>;
+          })}
+        </pre>
+      </section>
+    </div>
+  );
+}

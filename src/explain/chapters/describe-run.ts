@@ -1,0 +1,128 @@
+/** Writes the caption of a chapter's picture: how far nginx got, and what the reader's edits changed. */
+import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
+import type { KubeObject } from '../../compact/objects.ts';
+import type { ChapterFile } from './chapters.ts';
+import { type ClusterState, clusterAt, eventsOfType, rowsOf } from './cluster-at.ts';
+import { imageOf, type PodFacts, readPodFacts, subjectOf } from './pod-facts.ts';
+
+/** How many Pods a caption names. */
+const PODS_MAX = 2;
+
+/** Says how far nginx is at the end of a run. */
+export function describeNginx(log: ChapterLog): string {
+  const cluster = clusterAt(log);
+  const { stored, node, sandbox, answer } = readPodFacts(cluster, 'nginx');
+  if (answer?.result === 'welcome') return `nginx answers from ${answer.node}.`;
+  if (!stored && sandbox) return 'nginx is deleted, but it’s still on its node.';
+  if (!stored) return cluster.pods.size > 0 ? 'The database has no nginx.' : 'The database has no Pods.';
+  if (!node) return 'nginx is stored, but it has no node.';
+  if (!sandbox) return `nginx belongs on ${node}, but nothing is there yet.`;
+  if (!sandbox.container) return `nginx has a sandbox on ${node}, but no container.`;
+  if (sandbox.container === 'created') return `nginx has a container on ${node}, which hasn’t started.`;
+  if (sandbox.container === 'exited') return `nginx has exited on ${node}.`;
+  return `nginx is running on ${node}${answer ? ', but curl gets no page' : ''}.`;
+}
+
+/**
+ * Compares the reader's run with a run of the same commands on the book's files. Backticks mark code.
+ * @param edited the files that ran, and that differ from the book's
+ */
+export function describeEditedRun(
+  log: ChapterLog,
+  original: ChapterLog,
+  edited: readonly ChapterFile[],
+): string {
+  const [now, book] = [clusterAt(log), clusterAt(original)];
+  const stop = describeEarlyStop(now, book, edited);
+  if (stop) return stop;
+  const names = new Set([...book.events, ...now.events].map(subjectOf));
+  const changes = [...names].flatMap((name) => {
+    const change = describePodChange(readPodFacts(now, name), readPodFacts(book, name));
+    return change ? `${name} ${change}` : [];
+  });
+  const cause = `With your ${edited.length === 1 ? `\`${edited[0]}\`` : 'edits'}`;
+  if (changes.length === 0) return `${describeNginx(log)} ${cause}, ${describeSameEnding(log, original)}.`;
+  const more = changes.length > PODS_MAX ? ' The log has more changes.' : '';
+  const ending = log.fileCount === 5 ? ` ${describeNginx(log)}` : more;
+  return `${cause}, ${changes.slice(0, PODS_MAX).join(', and ')}.${ending}`;
+}
+
+/** Names the file in which nginx stops, if it gets further with the book's files. */
+function describeEarlyStop(
+  now: ClusterState,
+  book: ClusterState,
+  edited: readonly ChapterFile[],
+): string | undefined {
+  const [nginx, expected] = [readPodFacts(now, 'nginx'), readPodFacts(book, 'nginx')];
+  const stopsIn = (file: ChapterFile, why: string): string =>
+    `nginx stops in \`${file}\`${why.replace(/[^.!?]$/, '$&.')}`;
+  if (!expected.stored) return undefined;
+  if (!nginx.stored) {
+    const { rejection } = nginx;
+    if (eventsOfType(now, 'deleted').some((event) => subjectOf(event) === 'nginx')) return undefined;
+    // Without a rejection, the Pod was either never sent, or stored under another name.
+    if (!rejection) return now.pods.size > 0 ? undefined : stopsIn('run.ts', ', which stores no Pod');
+    if (rejection.at !== 'server') return stopsIn('admission.ts', `: ${rejection.message}`);
+    const suspects = edited.filter((file) => file === 'run.ts' || file === 'admission.ts');
+    return `The API server rejects nginx after your \`${suspects.join('` and `')}\`: ${rejection.message}`;
+  }
+  if (expected.node && !nginx.node) return stopsIn('scheduler.ts', ', which gives it no node');
+  if (nginx.node && !now.nodes.has(nginx.node))
+    return `nginx belongs on ${nginx.node}, but there’s no such node.`;
+  const refusal = nginx.refusal && `: ${nginx.refusal}`;
+  if (expected.sandbox?.container && !nginx.sandbox?.container) {
+    const wasRemoved =
+      eventsOfType(now, 'runtime').findLast(({ pod }) => pod === 'nginx')?.action === 'remove';
+    if (!wasRemoved) return stopsIn('sync.ts', refusal ?? ', which gives it no container');
+  }
+  if (expected.sandbox?.container === 'running' && nginx.sandbox?.container === 'created')
+    return stopsIn('report.ts', refusal ?? ', which doesn’t start its container');
+  return undefined;
+}
+
+const CONTAINER_CHANGES = {
+  none: 'gets no container',
+  created: 'has a container that hasn’t started',
+  running: 'is running',
+  exited: 'has exited',
+} as const;
+
+const statusOf = ({ status }: KubeObject): string => status?.reason ?? status?.phase ?? 'nothing';
+const labelsOf = ({ metadata }: KubeObject): string[] =>
+  Object.entries(metadata.labels ?? {}).map(([key, value]) => `\`${key}=${value}\``);
+const withoutVersion = (pod: KubeObject): string =>
+  JSON.stringify({ ...pod, metadata: { ...pod.metadata, resourceVersion: '' }, status: {} });
+
+/** Describes the most important difference in one Pod, such as "goes to node-2". */
+function describePodChange(now: PodFacts, book: PodFacts): string | undefined {
+  if (!now.stored && now.rejection && !book.rejection) return 'is rejected';
+  if (!now.stored !== !book.stored) return now.stored ? 'is stored' : 'isn’t in the database';
+  if (now.node !== book.node) return now.node ? `goes to ${now.node}` : 'gets no node';
+  if (book.sandbox && !now.sandbox) return now.stored ? 'has nothing on its node' : 'leaves nothing behind';
+  if (now.sandbox?.container !== book.sandbox?.container)
+    return now.sandbox?.restarts
+      ? 'gets a new container'
+      : CONTAINER_CHANGES[now.sandbox?.container ?? 'none'];
+  if (!now.stored || !book.stored) return undefined;
+  if (statusOf(now.stored) !== statusOf(book.stored)) return `is reported as ${statusOf(now.stored)}`;
+  if (imageOf(now.stored) !== imageOf(book.stored)) return `has the image \`${imageOf(now.stored)}\``;
+  const [has, had] = [labelsOf(now.stored), labelsOf(book.stored)];
+  const gained = has.filter((label) => !had.includes(label));
+  if (gained.length > 0) return `gets ${gained.join(' and ')}`;
+  const lost = had.filter((label) => !has.includes(label));
+  if (lost.length > 0) return `lacks ${lost.join(' and ')}`;
+  return withoutVersion(now.stored) === withoutVersion(book.stored)
+    ? undefined
+    : 'is stored with other fields';
+}
+
+/** Says what differs between two runs in which all Pods end up the same. */
+function describeSameEnding(log: ChapterLog, original: ChapterLog): string {
+  const differs = (read: (each: ChapterLog) => unknown): boolean =>
+    JSON.stringify(read(log)) !== JSON.stringify(read(original));
+  if (differs((each) => eventsOfType(clusterAt(each), 'scored')))
+    return 'the scores differ, but no Pod moves';
+  if (differs(({ commands }) => commands.map(({ printed }) => printed))) return 'the output differs';
+  if (differs((each) => rowsOf(each).map(({ words }) => words))) return 'only the log differs';
+  return 'this run stays the same';
+}

@@ -1,0 +1,38 @@
+/** Reads what has become of one Pod in a chapter's run, in the database and on the nodes. */
+import type { Sandbox } from '../../compact/chapters/chapter-log.ts';
+import type { KubeObject } from '../../compact/objects.ts';
+import { type ClusterState, type EventOf, eventsOfType } from './cluster-at.ts';
+
+export interface PodFacts {
+  readonly stored: KubeObject | undefined;
+  /** The node that the stored Pod names. */
+  readonly node: string | undefined;
+  /** The Pod's latest sandbox. A deleted Pod can still have one. */
+  readonly sandbox: Sandbox | undefined;
+  readonly rejection: EventOf<'rejected'> | undefined;
+  /** The runtime's first refusal to do something for the Pod. */
+  readonly refusal: string | undefined;
+  /** The result of the last `curl`, unless something has happened to the Pod since. */
+  readonly answer: EventOf<'curl'> | undefined;
+}
+
+export const subjectOf = (event: ClusterState['events'][number]): string =>
+  'object' in event ? event.object.metadata.name : event.pod;
+
+export function readPodFacts(cluster: ClusterState, name: string): PodFacts {
+  const own = { ...cluster, events: cluster.events.filter((event) => subjectOf(event) === name) };
+  const stored = cluster.pods.get(name);
+  const node = stored?.spec?.nodeName;
+  const runtimes = stored ? [cluster.runtimes.get(node ?? '')] : [...cluster.runtimes.values()];
+  const last = own.events.at(-1);
+  return {
+    stored,
+    node,
+    sandbox: runtimes.flatMap((runtime) => runtime?.sandboxes ?? []).findLast(({ pod }) => pod === name),
+    rejection: eventsOfType(own, 'rejected').at(-1),
+    refusal: eventsOfType(own, 'runtime').find(({ refusal }) => refusal)?.refusal,
+    answer: last?.type === 'curl' ? last : undefined,
+  };
+}
+
+export const imageOf = (pod: KubeObject | undefined): string | undefined => pod?.spec?.containers?.[0]?.image;

@@ -1,0 +1,157 @@
+/** Tests the five chapters that build one cluster. */
+import type { Locator, Page } from '@playwright/test';
+import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
+import { readCardText } from '../../src/build/book/card-files.ts';
+import { CHAPTERS_KEY, clusterChapters } from '../../src/explain/chapters/chapters.ts';
+import { cell, codeOf, openEditor, outputOf, run } from './cell-card.ts';
+import { expect, findAxeViolations, firstVisit, overflow, phone, test } from './fixtures.ts';
+
+test.use(firstVisit);
+
+const cardOf = (page: Page): Locator => cell(page, CHAPTERS_KEY);
+const captionOf = (page: Page): Locator => page.locator('#picture .close-up-caption');
+const press = (page: Page, name: string): Promise<void> =>
+  page.getByRole('button', { name, exact: true }).click();
+const nextChapter = async (page: Page): Promise<void> => {
+  const url = page.url();
+  await page.getByRole('link', { name: /^Next chapter/ }).click();
+  await page.waitForURL(({ href }) => href !== url);
+};
+
+/** Types at the end of the line that contains `line`. */
+async function typeAfter(page: Page, line: string, text: string): Promise<void> {
+  await openEditor(cardOf(page));
+  await cardOf(page).locator('.view-line', { hasText: line }).click();
+  await page.keyboard.press('End');
+  await page.keyboard.insertText(text);
+}
+
+test('from the title page, a reader sends nginx to node-2 with admission and scoring, and it answers', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const [card, caption, log] = [cardOf(page), captionOf(page), page.locator('#log')];
+  await page.goto('');
+  await page.locator('.to-book a').first().click();
+  await page.waitForURL('1-client/');
+  await expect(caption).toHaveText('The database has no Pods.');
+  await press(page, 'Add run.ts');
+  await expect(log).toContainText('pod/nginx created');
+  await nextChapter(page);
+  await nextChapter(page);
+
+  await test.step('an error and a result are on the same screen as the edited line', async () => {
+    await typeAfter(page, 'let points', ' oops;');
+    await expect(card.getByRole('alert').filter({ hasText: 'scheduler.ts, line' })).toBeInViewport();
+    await page.keyboard.press('ControlOrMeta+Z');
+    await typeAfter(
+      page,
+      'let points',
+      " if (node.labels.disk + pod.metadata.labels.team === 'ssddata') points += 50;",
+    );
+    await expect(caption).toHaveText('With your scheduler.ts, redis goes to node-2.');
+    for (const part of [
+      caption,
+      card.getByText('redis gets the SSD'),
+      card.locator('.view-line', { hasText: 'let points' }),
+    ])
+      await expect(part).toBeInViewport();
+  });
+
+  await test.step('a building opens its file, whose edit changes what the scheduler does', async () => {
+    await page.locator('#picture').getByRole('button', { name: 'admission.ts' }).press('Enter');
+    await expect(card.getByRole('tab', { name: 'admission.ts' })).toBeFocused();
+    await typeAfter(page, '...pod.metadata', " pod.metadata.labels.team = 'data';");
+    await expect(card).toContainText('nginx gets the SSD, too!');
+    await log.getByRole('button', { name: 'nginx → node-2' }).press('Enter');
+    await expect(log.locator('ins').last()).toHaveText('nodeName: node-2');
+    expect(await findAxeViolations(page)).toEqual([]);
+  });
+
+  await nextChapter(page);
+  await expect(caption, 'the run without sync.ts has the earlier edits').toContainText('node-2');
+  await nextChapter(page);
+  await press(page, 'Add report.ts');
+  await expect(caption).toContainText('nginx answers from node-2.');
+  await page.getByLabel('kubectl command').fill('curl nginx');
+  await page.keyboard.press('Enter');
+  await expect(log.locator('pre', { hasText: 'Welcome to nginx!' })).toHaveCount(2);
+  await press(page, 'Original');
+  await expect(caption).toHaveText('nginx answers from node-1.');
+});
+
+test('on a phone, a reader does each chapter’s warm-up, and they’re saved as one program', async ({
+  page,
+}) => {
+  await page.setViewportSize(phone);
+  await page.emulateMedia({ colorScheme: 'dark' });
+  for (const { slug, number } of clusterChapters) {
+    await page.goto(`${slug}/`);
+    await press(page, 'Make this change');
+    await expect(cardOf(page).locator('.outcome')).toBeInViewport();
+    await expect(captionOf(page)).toBeInViewport();
+    await expect(cardOf(page).locator('[title="Changed"]')).toHaveCount(number === 1 ? 0 : number);
+    expect(await overflow(page), slug).toBeLessThanOrEqual(0);
+  }
+  await expect(page.locator('#log .command').last()).toContainText('Welcome to nginx!');
+  await page.goto('your-work/');
+  await expect(page.locator('one-pod-work li code')).toHaveText([CHAPTERS_KEY]);
+});
+
+test('neither a second tab, Reset nor a link loses an edit of the chapters', async ({ page, context }) => {
+  const other = await context.newPage();
+  await page.goto('3-handoff/');
+  await other.goto('2-gate/');
+  const card = cardOf(page);
+  const original = await codeOf(card);
+  for (const each of [page, other]) {
+    await press(each, 'Make this change');
+    await expect(cardOf(each).locator('.outcome')).toBeVisible();
+  }
+  const changed = card.locator('[title="Changed"]');
+  await expect(changed).toHaveText(['admission.ts', 'scheduler.ts']);
+  const own = await codeOf(card);
+  await press(page, 'Reset tab');
+  await expect(changed).toHaveText(['admission.ts']);
+  await press(page, 'Undo');
+  await expect.poll(() => codeOf(card)).toBe(own);
+
+  await test.step('a link waits for Run, and a command at its prompt leaves the draft alone', async () => {
+    await page.goto(
+      `4-node/${await encodeLink({ cell: CHAPTERS_KEY, code: original.replace('10 *', '-10 *') })}`,
+    );
+    await expect(captionOf(page)).toHaveText('This code hasn’t run yet.');
+    await run(card);
+    await press(page, 'curl nginx');
+    await expect(page.getByRole('button', { name: 'Remove curl nginx' })).toBeVisible();
+    await page.goto('5-first-breath/');
+    expect(await codeOf(card)).toBe(own);
+  });
+
+  await test.step('a link and the projector open a retired cell', async () => {
+    const key = 'chapters/scheduler.ts';
+    await page.goto(
+      `3-handoff/${await encodeLink({ cell: key, code: readCardText(key).replace('return room', 'return -room') })}`,
+    );
+    await run(cell(page, key));
+    await expect(outputOf(cell(page, key))).toContainText('redis → node-1');
+    expect(await codeOf(card)).toBe(own);
+    await other.goto(`3-handoff/#projector/${key}`);
+    await expect(cell(other, key)).toBeVisible();
+    await expect(other.locator('#picture')).toBeHidden();
+  });
+});
+
+test.describe('without JavaScript', () => {
+  test.use({ javaScriptEnabled: false });
+
+  test('a chapter shows its code, its output and a still picture', async ({ page }) => {
+    await page.goto('5-first-breath/', { waitUntil: 'load' });
+    await expect(cardOf(page).getByText('keepRunning').first()).toBeVisible();
+    await expect(page.getByRole('region', { name: 'Log' }).locator('pre').last()).toHaveText(
+      /Welcome to nginx!/,
+      { useInnerText: true },
+    );
+    await expect(page.getByRole('figure').locator('svg').first()).toBeVisible();
+  });
+});

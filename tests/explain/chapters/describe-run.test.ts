@@ -1,0 +1,82 @@
+/** Tests what a chapter's page says about a run: its caption, its tasks, and the stored Pod. */
+import { expect, test } from 'vitest';
+import { type ChapterFile, chapterOfFile, clusterChapters } from '../../../src/explain/chapters/chapters.ts';
+import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
+import { describeEditedRun, describeNginx } from '../../../src/explain/chapters/describe-run.ts';
+import { readStoredObject } from '../../../src/explain/chapters/stored-object.ts';
+import { CRASH_COMMANDS, countDoneTasks, suggestCommands } from '../../../src/explain/chapters/tasks.ts';
+import { runChapter } from '../../compact/run-chapter.ts';
+
+const TEAM_DATA: [string, string] = ["{ team: 'web',", "{ team: 'data',"];
+
+test.each([
+  [1, [], 'nginx is stored, but it has no node.'],
+  [3, [], 'nginx belongs on node-1, but nothing is there yet.'],
+  [4, [], 'nginx has a container on node-1, which hasn’t started.'],
+  [5, [], 'nginx answers from node-1.'],
+  [5, ['crash nginx'], 'nginx has exited on node-1.'],
+  [5, ['kubectl delete pod nginx'], 'nginx is deleted, but it’s still on its node.'],
+])('chapter %i’s caption after %j is: %s', async (number, commands, caption) => {
+  expect(describeNginx(await runChapter(number, { commands }))).toBe(caption);
+});
+
+test.each<[number, ChapterFile, string, string, string]>([
+  [3, 'admission.ts', ...TEAM_DATA, 'With your `admission.ts`, nginx gets `team=data`.'],
+  [3, 'scheduler.ts', '10 *', '20 *', 'the scores differ, but no Pod moves'],
+  [5, 'scheduler.ts', '10 *', '-10 *', 'nginx answers from node-2.'],
+  [5, 'run.ts', 'await api.send', '// await api.send', 'nginx stops in `run.ts`'],
+  [5, 'admission.ts', "{ team: 'web',", "{ team: 'ops',", 'nginx stops in `admission.ts`: no team "ops".'],
+  [5, 'scheduler.ts', 'room > 0', 'room > 9', 'nginx stops in `scheduler.ts`'],
+  [5, 'sync.ts', 'runtime.runSandbox(pod)', '{}', 'nginx stops in `sync.ts`'],
+  [5, 'report.ts', 'runtime.startContainer(pod)', '{}', 'nginx stops in `report.ts`'],
+  [5, 'report.ts', "state !== 'created'", 'false', 'nginx is reported as ContainerCreating'],
+])('in chapter %i, changing %s from %j to %j says: %s', async (number, file, from, to, caption) => {
+  const log = await runChapter(number, { edits: { [file]: [[from, to]] } });
+  expect(describeEditedRun(log, await runChapter(number), [file])).toContain(caption);
+});
+
+test.each(clusterChapters)(
+  'chapter $number’s task is done by its warm-up, and not before',
+  async (chapter) => {
+    const commands = chapter.file === 'report.ts' ? [...CRASH_COMMANDS] : [];
+    expect(countDoneTasks(chapter, await runChapter(chapter.number, { commands }))).toBe(0);
+    expect(
+      countDoneTasks(chapter, await runChapter(chapter.number, { commands, warmUps: [chapter.file] })),
+    ).toBe(1);
+  },
+);
+
+test('chapter 3’s tasks are judged by the run, however the edit is spelled', async () => {
+  const count = async (bonus: string, admission: [string, string][] = []): Promise<number> => {
+    const scheduler: [string, string][] = [['return points;', `return points + ${bonus};`]];
+    const log = await runChapter(3, { edits: { 'scheduler.ts': scheduler, 'admission.ts': admission } });
+    return countDoneTasks(chapterOfFile('scheduler.ts'), log);
+  };
+  const forData = "99 * +(node.labels.disk + pod.metadata.labels.team === 'ssddata')";
+  expect(await count(forData)).toBe(1);
+  expect(await count(forData, [TEAM_DATA])).toBe(2);
+  expect(await count("99 * +(node.labels.disk === 'ssd')")).toBe(0);
+});
+
+test('a suggested command makes way for the next one once it’s typed', async () => {
+  const chapter = chapterOfFile('scheduler.ts');
+  const [first = ''] = suggestCommands(chapter, await runChapter(3));
+  const log = await runChapter(3, { commands: [first] });
+  expect(log.commands.at(-1)?.printed).toBe('pod/blog created');
+  expect(suggestCommands(chapter, log)).not.toContain(first);
+});
+
+test('the stored Pod at its binding has nodeName as a new line, and a rejected Pod has no lines', async () => {
+  const objectAt = async (number: number, words: RegExp) => {
+    const log = await runChapter(number);
+    return readStoredObject(log, rowsOf(log).findIndex((row) => words.test(row.words)) + 1);
+  };
+  expect((await objectAt(3, /nginx → node-1/)).lines).toContainEqual({
+    change: 'added',
+    text: '  nodeName: node-1',
+  });
+  expect(await objectAt(2, /miner/)).toEqual({
+    title: 'miner isn’t in the database at this moment',
+    lines: [],
+  });
+});
