@@ -33,6 +33,7 @@ const testsOfContent: Readonly<Record<string, readonly string[]>> = {
   'content/cells/admission-plugins': ['tests/content/built-ins'],
   'content/cells/authorizers': ['tests/content/built-ins'],
   'content/cells/playground': ['tests/browser/pages/playground'],
+  'content/cells/cluster': ['tests/compact/chapters'],
   'content/cells/plugins': ['tests/content/plugin-cells'],
   'content/cells/small': compactTests,
   'content/cells/workbench': ['tests/content/starters', `${CLOSE_UPS}/workbenches`],

@@ -25,8 +25,8 @@ const cells = (await readdir(folder, { recursive: true }))
   )
   // Skip programs that need Node.js, whose servers share ports. node-programs.spec.ts runs them.
   .filter((file) => !needsNode({ [file]: readFileSync(join(folder, file), 'utf8') }))
-  // The files in small/ form one program, which small.spec.ts covers.
-  .filter((file) => !/^small[\\/]/.test(file))
+  // The files in small/ form one program, which small.spec.ts covers. So do those in cluster/.
+  .filter((file) => !/^(small|cluster)[\\/]/.test(file))
   .sort();
 
 const samples = cells.filter((file, index) => dirname(file) !== dirname(cells[index - 1] ?? ''));

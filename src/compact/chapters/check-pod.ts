@@ -16,9 +16,23 @@ class Invalid extends Status {
 
 /** @param old the stored Pod, if this is an update */
 export function checkPod(pod: Pod, old?: Pod): void {
+  const undecodable = findDecodingProblem(pod);
+  if (undecodable) throw new Status('BadRequest', undecodable);
   check(pod, 'Pod');
   const problem = findProblem(pod) ?? (old && findForbiddenChange(pod, old));
   if (problem) throw new Invalid('BadRequest', `Pod "${pod.metadata.name}" is invalid: ${problem}`);
+}
+
+/** Says why a real API server couldn't read this as a Pod in the namespace `default`. */
+export function findDecodingProblem(sent: object | undefined): string | undefined {
+  const { kind, apiVersion = 'v1', metadata, spec } = Object(sent);
+  if (kind !== 'Pod') return undefined;
+  if (apiVersion !== 'v1') return `there's no kind "Pod" in the version "${apiVersion}"`;
+  if (typeof (metadata ?? {}) !== 'object') return 'metadata must be an object';
+  if ((metadata?.namespace || 'default') !== 'default') return 'this cluster only has the namespace default';
+  const containers = spec?.containers ?? [];
+  const isList = Array.isArray(containers) && containers.every((each) => each && typeof each === 'object');
+  return isList ? undefined : 'spec.containers must be a list of objects';
 }
 
 function findProblem({ metadata, spec }: Pod): string | undefined {

@@ -43,7 +43,12 @@ export class CompactCluster {
     this.files = files;
     const store = new Store();
     for (const [name, room, disk] of NODES) {
-      const labels = { ...disk, 'kubernetes.io/hostname': name };
+      const labels = {
+        ...disk,
+        'kubernetes.io/arch': 'amd64',
+        'kubernetes.io/hostname': name,
+        'kubernetes.io/os': 'linux',
+      };
       store.put(`nodes/${name}`, node(name, room, labels) as KubeObject);
     }
     this.terminal = new Terminal({
@@ -119,8 +124,8 @@ export class CompactCluster {
       new FunctionMistake(
         'report',
         `report.ts never settles, so we stopped it after ${ROUNDS_MAX} rounds.`,
-        'Each round changed a container or a status. Check that ' +
-          "it leaves a running container alone, and that sync.ts doesn't undo its work.",
+        'Each round changed a container or a status. Check that report.ts and sync.ts leave a running ' +
+          "container alone, and that each kubelet only watches its own node's Pods.",
       ),
     );
   }

@@ -15,6 +15,7 @@ const MISSING_FEATURES: [RegExp, string][] = [
   ],
   [/^(\S+ +)?drain /, 'This API server has no evictions. Use `kubectl delete pod`.'],
   [/^(\S+ +)?wait .*condition/, 'Our kubelet reports no conditions. Use `kubectl get pods`.'],
+  [/^(\S+ +)?explain /, 'This API server publishes no schemas, which `explain` needs.'],
   [/the path .* does not exist/, 'This prompt has no files. To send another Pod, change `run.ts`.'],
   [
     /only has Pods|have a resource type|^(\S+ +)?(scale|rollout|expose|autoscale) /,
@@ -25,6 +26,10 @@ const MISSING_FEATURES: [RegExp, string][] = [
 /** The fields of a Pod that Kubernetes acts on, and we don't. */
 const UNUSED_FIELDS =
   /"(affinity|topologySpreadConstraints|schedulerName|schedulingGates|priorityClassName|resources|initContainers|volumes|restartPolicy|imagePullPolicy|\w+Probe|finalizers)":/;
+const METADATA_FIELDS =
+  /^(name|namespace|labels|annotations|uid|resourceVersion|finalizers|ownerReferences|managedFields|(generat|creation|deletion)\w+)$/;
+/** Fields that people often put into a Pod's `spec` by mistake. */
+const NOT_IN_SPEC = /^(replicas|labels|name|node|image|ports?|env|status|phase)$/;
 
 export function noteOn({ line, printed, failed, entries }: Typed, cluster: CompactCluster): Note | undefined {
   const text = [line, ...printed].join('\n');
@@ -32,6 +37,10 @@ export function noteOn({ line, printed, failed, entries }: Typed, cluster: Compa
   if (missing) return { words: missing[1], needsPlayground: true };
   const words = entries.map((entry) => entry.kind === 'write' && noteOnWrite(entry, cluster)).find(Boolean);
   if (words) return { words };
+  if (!failed && / (-w|--watch)\b/.test(line))
+    return {
+      words: 'A real watch would stay open. Ours ends, because nothing changes between your commands.',
+    };
   if (/^ +"?(restarts|reason)"?: |^IP: +\d/m.test(text))
     return {
       words:
@@ -46,13 +55,9 @@ function noteOnWrite({ key, before, after }: Write, cluster: CompactCluster): st
   if (after.kind !== 'Pod') return 'This cluster has no controllers, so a ReplicaSet gets no Pods.';
   const pod = after as Pod;
   if (pod.spec.nodeName && !before?.spec?.nodeName) return noteOnPlacement(pod, !before, cluster);
-  if (!before) {
-    const { metadata, spec } = pod;
-    if ('replicas' in spec)
-      return "A Pod has no `replicas`, so Kubernetes wouldn't store that field. Each copy is a Pod of its own.";
-    const [, field] = UNUSED_FIELDS.exec(JSON.stringify([{ ...metadata, labels: {} }, spec])) ?? [];
-    return field && `Kubernetes acts on \`${field}\`. Here, that field only counts if your files read it.`;
-  }
+  if (!before) return noteOnFields(pod);
+  if (pod.spec.nodeName && before.metadata.labels?.['team'] !== pod.metadata.labels['team'])
+    return 'The Pod stays on its node, as in Kubernetes. A scheduler only places Pods that have no node.';
   const container = cluster.runtimes
     .get(pod.spec.nodeName ?? '')
     ?.listContainers()
@@ -60,6 +65,18 @@ function noteOnWrite({ key, before, after }: Write, cluster: CompactCluster): st
   if (container && imageOf(before) !== imageOf(pod) && imageOf(container.pod) !== imageOf(pod))
     return 'Only the record has the new image. A real kubelet would also replace the container.';
   return undefined;
+}
+
+function noteOnFields(pod: Pod): string | undefined {
+  const { metadata, spec } = pod;
+  const misplaced = [
+    ...Object.keys(pod).filter((key) => !/^(apiVersion|kind|metadata|spec|status)$/.test(key)),
+    ...Object.keys(metadata).flatMap((key) => (METADATA_FIELDS.test(key) ? [] : `metadata.${key}`)),
+    ...Object.keys(spec).flatMap((key) => (NOT_IN_SPEC.test(key) ? `spec.${key}` : [])),
+  ];
+  if (misplaced[0]) return `A Pod has no field \`${misplaced[0]}\`, so Kubernetes wouldn't store it.`;
+  const [, field] = UNUSED_FIELDS.exec(JSON.stringify([{ ...metadata, labels: {} }, spec])) ?? [];
+  return field && `Kubernetes acts on \`${field}\`. Here, that field only counts if your files read it.`;
 }
 
 function noteOnNode(before?: KubeObject, after?: KubeObject): string | undefined {

@@ -112,7 +112,8 @@ export class PodRegistry extends NotingRegistry {
     const { journal } = this.#owner;
     try {
       return stage();
-    } catch (error) {
+    } catch (thrown) {
+      const error = explainThrown(at, thrown);
       const status = error instanceof Status ? error : new Status('InternalError', `${at} failed`);
       if (status !== error) journal.fail(FILE, error);
       this.noted = { isRefused: true };
@@ -135,9 +136,24 @@ const withDefaults = (pod: KubeObject): Pod =>
     spec: { containers: [], ...pod.spec },
   }) as Pod;
 
-/** Turns `+a=1 +b=2 −c=3` into `adds a=1 b=2, removes c=3`. */
-const describeChanges = (changes: string): string =>
-  changes
-    .replace(/^\+/, 'adds ')
-    .replace(/^−| −/, (sign) => (sign === '−' ? 'removes ' : ', removes '))
-    .replace(/ [+−]/g, ' ');
+/** Turns `+a=1 +b=2 −b=1 −c=3` into `adds a=1, sets b=2, removes c=3`. */
+function describeChanges(changes: string): string {
+  const all = changes.split(/ (?=[+−])/);
+  const phrases = all.flatMap((change) => {
+    const [pair, name] = [change.slice(1), change.slice(1, change.indexOf('=') + 1)];
+    const isReplaced = ['+', '−'].every((sign) => all.some((other) => other.startsWith(sign + name)));
+    if (change.startsWith('−')) return isReplaced ? [] : `removes ${pair}`;
+    return `${isReplaced ? 'sets' : 'adds'} ${pair}`;
+  });
+  return phrases.join(', ');
+}
+
+/** Explains a rejection that lacks a reason or a message, such as `throw 'no'`. Other errors stay as they are. */
+function explainThrown(hook: string, thrown: unknown): unknown {
+  if (thrown instanceof Status ? thrown.message : Object(thrown).stack !== undefined) return thrown;
+  return new FunctionMistake(
+    hook,
+    'A rejection needs a reason and a message.',
+    "Write throw new Status('Forbidden', 'your message').",
+  );
+}

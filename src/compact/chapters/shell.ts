@@ -2,8 +2,8 @@
 import type { Typed } from '../driver/terminal.ts';
 import type { Columns } from '../tables.ts';
 import type { CompactCluster } from './cluster.ts';
-import { CommandError, kubectlRun } from './kubectl-run.ts';
 import type { Pod } from './objects.ts';
+import { CommandError, kubectlRun } from './run-command.ts';
 import { crash, curl } from './shortcuts.ts';
 
 const HELP = `kubectl run NAME --image IMAGE

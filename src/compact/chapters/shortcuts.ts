@@ -2,8 +2,8 @@
 import type { ChapterEvent } from './chapter-log.ts';
 import type { CompactCluster } from './cluster.ts';
 import { programIn } from './images.ts';
-import { CommandError } from './kubectl-run.ts';
 import { imageOf } from './objects.ts';
+import { CommandError } from './run-command.ts';
 
 type CurlResult = Extract<ChapterEvent, { type: 'curl' }>['result'];
 

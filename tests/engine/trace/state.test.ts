@@ -66,8 +66,8 @@ describe('etcdAt matches the live etcd at 200 random trace positions', () => {
       !/[\\/](check|solution|(near-miss|starter)-[\w-]+|other-solution)\.ts$/.test(name) &&
       // Skip modules that other programs import.
       !/[\\/](plugin|webhook|figures)\.ts$/.test(name) &&
-      // The programs in small/ have their own control plane, which isn't traced.
-      !/^small[\\/]/.test(name) &&
+      // The programs in small/ and cluster/ have their own control plane, which isn't traced.
+      !/^(small|cluster)[\\/]/.test(name) &&
       // Skip programs that need a separate Node.js process.
       !needsNode({ [name]: readFileSync(join(CELLS_FOLDER, name), 'utf8') }),
   );

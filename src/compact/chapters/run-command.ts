@@ -3,8 +3,9 @@ import { Refused } from '../client.ts';
 import type { Typed } from '../driver/terminal.ts';
 import type { Labels } from '../objects.ts';
 import { ChapterClient } from './chapter-client.ts';
+import { findDecodingProblem } from './check-pod.ts';
 import type { CompactCluster } from './cluster.ts';
-import type { Journal } from './journal.ts';
+import { type Journal, senderOf } from './journal.ts';
 import { callExport } from './reader-files.ts';
 
 const FILE = 'run.ts';
@@ -15,6 +16,8 @@ export class CommandError extends Error {}
 
 /** kubectl's client, which stops at any error of the server. */
 class RunClient extends ChapterClient {
+  #pod: string;
+
   constructor(typed: Typed, pod: string, journal: Journal) {
     const server = journal.network.connect('kubectl');
     super('kubectl', FILE, journal, async (request) => {
@@ -24,23 +27,30 @@ class RunClient extends ChapterClient {
       if (warning) typed.printed.push(`Warning: ${warning}`);
       if (response.ok) return response;
       const { reason, message } = await response.json();
-      // A bad name or path fails before admission has a say.
-      if (request.method !== 'GET' && journal.lastEvent === lastEvent)
-        journal.record('API server', `rejects ${pod}`, {
-          type: 'rejected',
-          pod,
-          by: { part: 'kubectl' },
-          at: 'server',
-          message,
-        });
-      throw new Refused(`Error from server (${reason}): ${message}`);
+      // A bad name or path fails before admission, which records its own rejections.
+      if (request.method !== 'GET' && journal.lastEvent === lastEvent) this.#recordRejection(message);
+      throw serverError(reason, message);
     });
+    this.#pod = pod;
   }
 
   override send(method: string, path: string, object?: object): Promise<Response> {
-    return this.follow('send', super.send(method, path, object));
+    // The course's API server decodes any JSON, so we make this check on its behalf.
+    const problem = findDecodingProblem(object);
+    if (!problem) return this.follow('send', super.send(method, path, object));
+    this.#recordRejection(problem);
+    return this.follow('send', Promise.reject(serverError('BadRequest', problem)));
+  }
+
+  #recordRejection(message: string): void {
+    const pod = this.#pod;
+    const by = senderOf('kubectl');
+    this.journal.record('API server', `rejects ${pod}`, { type: 'rejected', pod, by, at: 'server', message });
   }
 }
+
+const serverError = (reason: string, message: string): Refused =>
+  new Refused(`Error from server (${reason}): ${message}`);
 
 export async function kubectlRun(
   words: string[],
