@@ -8,7 +8,7 @@ import type { CloseUp } from '../../src/browser/pictures/close-ups/close-up.ts';
 import type { Settings } from '../../src/browser/pictures/close-ups/settings.ts';
 import type { EmbedVersion } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
 
-interface RecordedLink {
+export interface RecordedLink {
   readonly cell: string;
   readonly hash: string;
   readonly defaults?: 3;
@@ -114,7 +114,7 @@ export const classCode = [
 ];
 
 /** Returns the first saved version of a cell's program, which has that release's default settings. */
-export const recordedProgram = (cell: string, { workFile }: Release = first): string =>
+export const recordedProgram = (cell: string, { workFile }: Pick<Release, 'workFile'> = first): string =>
   JSON.parse(workFile).revisions.find((revision: { cell: string }) => revision.cell === cell).text;
 
 /**
