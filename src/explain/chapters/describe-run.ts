@@ -1,16 +1,22 @@
 /** Writes the caption of a chapter's picture: how far nginx got, and what the reader's edits changed. */
 import type { ChapterLog } from '../../compact/chapters/chapter-log.ts';
 import type { KubeObject } from '../../compact/objects.ts';
-import type { ChapterFile } from './chapters.ts';
-import { type ClusterState, clusterAt, eventsOfType, rowsOf } from './cluster-at.ts';
+import { CHAPTER_FILES, type ChapterFile } from './chapters.ts';
+import { type ClusterState, clusterAt, eventsOfType } from './cluster-at.ts';
 import { imageOf, type PodFacts, readPodFacts, subjectOf } from './pod-facts.ts';
 
 /** How many Pods a caption names. */
 const PODS_MAX = 2;
 
-/** Says how far nginx is at the end of a run. */
-export function describeNginx(log: ChapterLog): string {
+/** Says how far nginx is at the end of a run, or before there's a scheduler, which Pods are stored. */
+export function describeEnding(log: ChapterLog): string {
   const cluster = clusterAt(log);
+  if (log.fileCount < 3 && cluster.pods.size > 1) {
+    const names = [...cluster.pods.keys()];
+    const pods =
+      names.length > 4 ? `${names.length} Pods` : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+    return `${pods} are stored. The nodes are idle.`;
+  }
   const { stored, node, sandbox, answer } = readPodFacts(cluster, 'nginx');
   if (answer?.result === 'welcome') return `nginx answers from ${answer.node}.`;
   if (!stored && sandbox) return 'nginx is deleted, but it’s still on its node.';
@@ -41,9 +47,13 @@ export function describeEditedRun(
     return change ? `${name} ${change}` : [];
   });
   const cause = `With your ${edited.length === 1 ? `\`${edited[0]}\`` : 'edits'}`;
-  if (changes.length === 0) return `${describeNginx(log)} ${cause}, ${describeSameEnding(log, original)}.`;
+  if (changes.length === 0) {
+    // An earlier chapter's edit is only worth a sentence if it changes a Pod.
+    const isOwnFileEdited = edited.some((file) => file === CHAPTER_FILES[log.fileCount - 1]);
+    return describeEnding(log) + (isOwnFileEdited ? ` ${cause}, ${describeSameEnding(log, original)}.` : '');
+  }
   const more = changes.length > PODS_MAX ? ' The log has more changes.' : '';
-  const ending = log.fileCount === 5 ? ` ${describeNginx(log)}` : more;
+  const ending = log.fileCount === 5 ? ` ${describeEnding(log)}` : more;
   return `${cause}, ${changes.slice(0, PODS_MAX).join(', and ')}.${ending}`;
 }
 
@@ -122,7 +132,8 @@ function describeSameEnding(log: ChapterLog, original: ChapterLog): string {
     JSON.stringify(read(log)) !== JSON.stringify(read(original));
   if (differs((each) => eventsOfType(clusterAt(each), 'scored')))
     return 'the scores differ, but no Pod moves';
+  if (log.fileCount === 1 && differs((each) => eventsOfType(clusterAt(each), 'status-dropped')))
+    return 'the API server drops a status';
   if (differs(({ commands }) => commands.map(({ printed }) => printed))) return 'the output differs';
-  if (differs((each) => rowsOf(each).map(({ words }) => words))) return 'only the log differs';
-  return 'this run stays the same';
+  return 'each Pod ends up as before';
 }

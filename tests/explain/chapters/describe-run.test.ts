@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { type ChapterFile, chapterOfFile, clusterChapters } from '../../../src/explain/chapters/chapters.ts';
 import { rowsOf } from '../../../src/explain/chapters/cluster-at.ts';
-import { describeEditedRun, describeNginx } from '../../../src/explain/chapters/describe-run.ts';
+import { describeEditedRun, describeEnding } from '../../../src/explain/chapters/describe-run.ts';
 import { readStoredObject } from '../../../src/explain/chapters/stored-object.ts';
 import { CRASH_COMMANDS, countDoneTasks, suggestCommands } from '../../../src/explain/chapters/tasks.ts';
 import { runChapter } from '../../compact/run-chapter.ts';
@@ -17,7 +17,7 @@ test.each([
   [5, ['crash nginx'], 'nginx has exited on node-1.'],
   [5, ['kubectl delete pod nginx'], 'nginx is deleted, but it’s still on its node.'],
 ])('chapter %i’s caption after %j is: %s', async (number, commands, caption) => {
-  expect(describeNginx(await runChapter(number, { commands }))).toBe(caption);
+  expect(describeEnding(await runChapter(number, { commands }))).toBe(caption);
 });
 
 test.each<[number, ChapterFile, string, string, string]>([

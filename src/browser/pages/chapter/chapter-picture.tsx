@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { ChapterFile, ClusterChapter } from '../../../explain/chapters/chapters.ts';
 import { momentAfter, rowsOf } from '../../../explain/chapters/cluster-at.ts';
-import { describeEditedRun, describeNginx } from '../../../explain/chapters/describe-run.ts';
+import { describeEditedRun, describeEnding } from '../../../explain/chapters/describe-run.ts';
 import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { useSize } from '../../base/dom/use-size.ts';
 import { ChapterWorld } from '../../pictures/world/chapter/chapter-world.tsx';
@@ -32,10 +32,10 @@ export function describeRun({ log, before, edited, error, isOld, isStarting }: S
       error.file && error.line
         ? `\`${fileNameOf(error.file)}\` has an error in line ${error.line}.`
         : error.message;
-    return isOld ? `${place} This picture is from an earlier run.` : `${place} ${describeNginx(log)}`;
+    return isOld ? `${place} This picture is from an earlier run.` : `${place} ${describeEnding(log)}`;
   }
   if (isOld) return 'This code hasn’t run yet.';
-  return before ? describeEditedRun(log, before, edited) : describeNginx(log);
+  return before ? describeEditedRun(log, before, edited) : describeEnding(log);
 }
 
 export function ChapterPicture(props: Props): VNode {

@@ -99,7 +99,11 @@ export function ChapterTerminal({
 function StoredPod({ log, moment, onClose }: { log: ChapterLog; moment: number; onClose(): void }): VNode {
   const { title, lines } = readStoredObject(log, moment);
   const yaml = useRef<HTMLElement>(null);
-  useLayoutEffect(() => scrollWithin(yaml.current, 'ins:last-of-type'), [moment]);
+  useLayoutEffect(() => {
+    scrollWithin(yaml.current, 'ins:last-of-type');
+    // On a phone, this panel opens below the log.
+    yaml.current?.scrollIntoView({ block: 'nearest' });
+  }, [moment]);
   return (
     <div class="stored-pod">
       <p>

@@ -109,7 +109,12 @@ export function connectChapter(): void {
     document.querySelector<HTMLButtonElement>(`[data-action="${action}"]`),
   );
   if (add) connectAddButton(add, runs.isAdded, () => playback.autoplay(0));
-  warmUp?.addEventListener('click', () => outcome.peek() ?? card.makeWarmUp());
+  warmUp?.addEventListener('click', async () => {
+    if (outcome.peek()) return;
+    await card.makeWarmUp();
+    // The button can be at the bottom of the window, with the changed lines out of view.
+    element.scrollIntoView({ block: 'start' });
+  });
   effect(() => {
     warmUp?.setAttribute('aria-disabled', `${outcome.value !== undefined}`);
     warmUp?.replaceChildren(outcome.value ? '✓ Done' : 'Make this change');
