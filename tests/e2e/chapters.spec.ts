@@ -21,7 +21,7 @@ const nextChapter = async (page: Page): Promise<void> => {
 /** Types at the end of the line that contains `line`. */
 async function typeAfter(page: Page, line: string, text: string): Promise<void> {
   await openEditor(cardOf(page));
-  await cardOf(page).locator('.view-line', { hasText: line }).click();
+  await cardOf(page).locator('.view-line, .cm-line', { hasText: line }).click();
   await page.keyboard.press('End');
   await page.keyboard.insertText(text);
 }
@@ -53,7 +53,7 @@ test('from the title page, a reader sends nginx to node-2 with admission and sco
     for (const part of [
       caption,
       card.getByText('redis gets the SSD'),
-      card.locator('.view-line', { hasText: 'let points' }),
+      card.locator('.view-line, .cm-line', { hasText: 'let points' }),
     ])
       await expect(part).toBeInViewport();
   });
@@ -131,7 +131,7 @@ test('neither a second tab, Reset nor a link loses an edit of the chapters', asy
   await test.step('a link and the projector open a retired cell', async () => {
     const key = 'chapters/scheduler.ts';
     await page.goto(
-      `3-handoff/${await encodeLink({ cell: key, code: readCardText(key).replace('return room', 'return -room') })}`,
+      `3-handoff/${await encodeLink({ cell: key, code: readCardText(key).replace('return room;', 'return -room;') })}`,
     );
     await run(cell(page, key));
     await expect(outputOf(cell(page, key))).toContainText('redis → node-1');
